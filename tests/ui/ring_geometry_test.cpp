@@ -163,9 +163,11 @@ void RingGeometryTest::aKeysLabelCoversNothing()
     const RingLayout layout = RingLayout::fitting(area);
     for (int step = 0; step < 256; ++step) {
         for (const double width : {68.0, 180.0}) {
-            const KeyLabel label = placeKeyLabel(layout, step / 256.0, QSizeF(width, 18));
+            LabelRoom room(area);
+            room.reserve(layout.client);
+            const KeyLabel label = placeKeyLabel(layout.ring, step / 256.0, QSizeF(width, 18), room);
             const QByteArray at = QByteArray::number(step) + " of 256, " + QByteArray::number(width);
-            QVERIFY2(area.contains(label.text) && label.text.width() >= 68, at);
+            QVERIFY2(area.contains(label.text) && label.text.width() == width, at);
             QVERIFY2(!label.text.contains(label.lineTo) && !label.text.intersects(layout.client), at);
         }
     }

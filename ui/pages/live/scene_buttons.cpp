@@ -131,8 +131,7 @@ void SceneButtons::arrangeHeal()
     const bool isCutOnPurpose =
         std::ranges::any_of(faults, [](const Fault& fault) { return fault.link.isCut; });
     const bool showsCut = !places.tears.isEmpty() || !m_view.scene().cutLinks.isEmpty();
-    const QPointF centre =
-        places.tears.size() == 1 ? places.tears.first().center() : places.layout.ring.centre;
+    const QPointF centre = showsCut ? m_view.labels().heal : QPointF();
     const QSize size = m_heal->sizeHint();
     showAt(m_heal, showsCut && isCutOnPurpose && m_view.player().isLive(),
            centre.toPoint() - QPoint(size.width(), size.height()) / 2);

@@ -16,8 +16,6 @@ constexpr double aroundRing = 26; // of a RingLayout, for the key's dot and name
 constexpr double wordsLeft = 20;
 constexpr double leastWords = 112;
 constexpr double mostWords = 220;
-constexpr double usualWords = 72; // their height
-constexpr double leastLabel = 68;
 constexpr double wordsAbove = 48; // their height, if they are not beside the ring
 constexpr QSizeF clientSize{68, 32};
 constexpr double gap = 8;
@@ -165,30 +163,16 @@ bool KeyLabel::covers(const QRectF& box) const
            line.adjusted(-dotRadius, -dotRadius, dotRadius, dotRadius).intersects(box);
 }
 
-KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished)
+KeyLabel placeKeyLabel(const RingGeometry& ring, double place, QSizeF name, LabelRoom& room)
 {
-    constexpr double toText = dotRadius + 5;
-    const QRectF room = layout.area.adjusted(2, 0, -2, 0);
-    KeyLabel label;
-    label.lineFrom = layout.ring.at(place, layout.ring.outer + 1);
-    label.lineTo = layout.ring.at(place, layout.ring.outer + dotDistance);
-    label.leftward = wrapped(place) > 0.5;
-    const double beside =
-        (label.leftward ? label.lineTo.x() - room.left() : room.right() - label.lineTo.x()) - toText;
-    label.text.setSize({std::min(wished.width(), std::max(beside - 1, leastLabel)), wished.height()});
-    label.text.moveCenter(label.lineTo +
-                          QPointF((label.leftward ? -1 : 1) * (toText + label.text.width() / 2), 0));
-    if (label.text.left() < room.left() || label.text.right() > room.right()) // then it stands above the dot
-        label.text.moveBottom(label.lineTo.y() - toText);
-    label.text.moveLeft(std::clamp(label.text.left(), room.left(), room.right() - label.text.width()));
-    const QRectF written(layout.words.topLeft(),
-                         QSizeF(layout.words.width(), std::min(layout.words.height(), usualWords)));
-    if (layout.areWordsBeside && label.text.intersects(written) &&
-        label.text.right() - written.right() >= leastLabel)
-        label.text.setLeft(written.right());
-    if (label.text.intersects(layout.client))
-        label.text.moveBottom(layout.client.top() - 2);
-    return label;
+    constexpr double reach = 96;
+    const QPointF dot = ring.at(place, ring.outer + dotDistance);
+    room.reserve(Disc{dot, dotRadius + 1});
+    QList<LabelSpot> spots =
+        spotsAround({dot, dotRadius + 5}, name, {wrapped(place) > 0.5 ? -1.0 : 1.0, 0}, reach);
+    for (LabelSpot& spot : spots)
+        spot.cost += Disc{ring.centre, ring.outer}.touches(spot.box) ? reach / 2 : 0;
+    return {ring.at(place, ring.outer + 1), dot, room.place(spots).value_or(QRectF())};
 }
 
 } // namespace ringmaster

@@ -5,6 +5,7 @@
 // in logical pixels.
 #pragma once
 
+#include "ui/widgets/ring/label_room.h"
 #include "ui/widgets/ring/ring_viewport.h"
 
 #include <QList>
@@ -64,15 +65,13 @@ QList<double> spread(QList<double> turns, double gap);
 
 struct KeyLabel {
     QPointF lineFrom, lineTo; // from the edge of the ring to the dot
-    QRectF text;              // may be narrower than requested
-    bool leftward = false;    // the text is right-aligned
+    QRectF text;              // null if there is no room
 
     // Returns true if the dot, its line or the text would hide a part of the box.
     bool covers(const QRectF& box) const;
 };
 
-// Returns the place of a key's name beside its dot: inside the area, and clear of the client. wished: size of
-// the name.
-KeyLabel placeKeyLabel(const RingLayout& layout, double place, QSizeF wished);
+// Reserves a key's dot, and a place for its name nearby.
+KeyLabel placeKeyLabel(const RingGeometry& ring, double place, QSizeF name, LabelRoom& room);
 
 } // namespace ringmaster

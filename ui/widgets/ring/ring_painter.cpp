@@ -7,18 +7,17 @@
 #include "ui/widgets/ring/ring_words.h"
 
 #include <QCoreApplication>
+#include <QPaintEngine>
 #include <QPainter>
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
 
 namespace ringmaster {
 namespace {
 
-constexpr double badgeRadius = 9.5;
+constexpr double badgeRadius = RingLabels::badgeRadius;
 constexpr int quarters = 4;
-constexpr double mostForName = 180; // of a key, in pixels
 
 // Draws the numbers of the slots at the quarters of the circle; the opening of a zoomed circle names both its
 // ends. Omits a number that the key's label would cover.
@@ -44,22 +43,17 @@ void drawScale(QPainter& painter, const RingGeometry& ring, const std::optional<
     }
 }
 
-// Draws the headline, and as many lines below as fit.
-void drawWords(QPainter& painter, const RingLayout& layout, const RingPicture& picture, const Theme& theme)
+void drawWords(QPainter& painter, const RingLabels& labels, const RingPicture& picture, const Theme& theme)
 {
-    QRectF room = layout.words;
-    const auto add = [&](const QString& text, FontRole role, const QColor& colour) {
-        painter.setFont(theme.font(role));
-        const double height = painter.boundingRect(room, Qt::TextWordWrap, text).height();
-        if (height <= room.height() || role == FontRole::Headline) {
-            painter.setPen(colour);
-            painter.drawText(room, Qt::TextWordWrap | Qt::TextDontClip, text);
-        }
-        room.setTop(room.top() + height + 3);
-    };
-    add(picture.headline, FontRole::Headline, theme.palette().text);
-    for (const RingLine& line : picture.lines)
-        add(line.text, FontRole::Secondary, toneColour(line.tone, theme.palette()));
+    constexpr int flags = Qt::TextWordWrap | Qt::TextDontClip;
+    painter.setFont(theme.font(FontRole::Headline));
+    painter.setPen(theme.palette().text);
+    painter.drawText(labels.headline, flags, picture.headline);
+    painter.setFont(theme.font(FontRole::Secondary));
+    for (qsizetype i = 0; i < labels.lines.size(); ++i) {
+        painter.setPen(toneColour(picture.lines.at(i).tone, theme.palette()));
+        painter.drawText(labels.lines.at(i), flags, picture.lines.at(i).text);
+    }
 }
 
 QPainterPath sectorOfSpan(const RingGeometry& ring, const RingSpan& span, double grow = 0)
@@ -133,34 +127,6 @@ void drawBadge(QPainter& painter, QPointF at, const KeyStop& stop, const RingLoo
                          : QCoreApplication::translate("RingPainter", "H", "a fallback keeps a hint"));
 }
 
-// Ends before the first stop that the view does not show.
-void drawStops(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
-               const QList<KeyStop>& stops, const Theme& theme)
-{
-    QList<double> places;
-    for (const KeyStop& stop : stops) {
-        const auto shown = ring.view.placesOf(turnsOf(picture.spans.at(stop.span).range));
-        if (shown.isEmpty())
-            break;
-        places.append(shown.last().middle());
-    }
-    const double radius = (ring.inner + ring.outer) / 2;
-    places = spread(places, (2 * badgeRadius + 3) / (2 * std::numbers::pi * radius));
-    for (qsizetype i = 0; i < places.size(); ++i)
-        drawBadge(painter, ring.at(places.at(i), radius), stops.at(i),
-                  picture.members.at(picture.spans.at(stops.at(i).span).member), theme);
-}
-
-// Returns nothing if the view does not show the key.
-std::optional<KeyLabel> labelOf(const MarkedKey& key, const RingLayout& layout, const Theme& theme)
-{
-    const std::optional<double> place = layout.ring.view.placeOf(turnOf(key.position));
-    if (!place)
-        return std::nullopt;
-    const double name = QFontMetricsF(theme.font(FontRole::Strong)).horizontalAdvance(key.label);
-    return placeKeyLabel(layout, *place, {std::min(name, mostForName) + 2, 18});
-}
-
 void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key, const Theme& theme)
 {
     const Palette& palette = theme.palette();
@@ -169,6 +135,8 @@ void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key
     painter.drawRoundedRect(label.text.adjusted(-2, 0, 2, 0), 4, 4);
     painter.setPen(QPen(palette.text, 1.5));
     painter.drawLine(label.lineFrom, label.lineTo);
+    if (!label.text.isNull() && !Disc{label.lineTo, 16}.touches(label.text))
+        painter.drawLine(label.lineTo, nearestIn(label.text, label.lineTo));
     painter.setFont(theme.font(FontRole::Strong));
     painter.drawText(
         label.text, Qt::AlignCenter | Qt::TextSingleLine,
@@ -180,13 +148,11 @@ void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key
 
 } // namespace
 
-void RingPainter::paint(QPainter& painter, const RingLayout& layout, double pixelRatio,
-                        const RingPicture& picture, const RingMarks& marks,
-                        const std::function<void()>& paintInside)
+void RingPainter::paintBand(QPainter& painter, const RingLayout& layout, const RingPicture& picture,
+                            const QList<KeyStop>& stops)
 {
     const RingGeometry& ring = layout.ring;
-    const QList<KeyStop> stops =
-        marks.key ? keyStops(picture, slotOf(marks.key->position)) : QList<KeyStop>();
+    const double pixelRatio = painter.device()->devicePixelRatio();
     CacheKey wanted{.members = picture.members,
                     .spans = picture.spans,
                     .density = picture.density,
@@ -197,6 +163,10 @@ void RingPainter::paint(QPainter& painter, const RingLayout& layout, double pixe
                     .dark = m_theme.palette().dark};
     for (const KeyStop& stop : stops)
         wanted.strong.append(stop.span);
+    if (painter.paintEngine()->type() != QPaintEngine::Raster) { // a file keeps the shapes
+        painter.fillRect(layout.area, m_theme.palette().background);
+        return drawRingBand(painter, ring, picture, m_theme, wanted.strong);
+    }
     if (m_ring.isNull() || !(m_cached == wanted)) {
         m_ring = QPixmap((wanted.area * pixelRatio).toSize());
         m_ring.setDevicePixelRatio(pixelRatio);
@@ -206,19 +176,28 @@ void RingPainter::paint(QPainter& painter, const RingLayout& layout, double pixe
         m_cached = wanted;
     }
     painter.drawPixmap(QPointF(), m_ring);
+}
+
+void RingPainter::paint(QPainter& painter, const RingLayout& layout, const RingPicture& picture,
+                        const RingMarks& marks, const RingLabels& labels,
+                        const std::function<void()>& paintInside)
+{
+    const RingGeometry& ring = layout.ring;
+    paintBand(painter, layout, picture, labels.stops);
     painter.setRenderHint(QPainter::Antialiasing);
     drawPicked(painter, ring, picture, marks, m_theme.palette());
     if (paintInside)
         paintInside();
-    drawWords(painter, layout, picture, m_theme);
-    const std::optional<KeyLabel> label =
-        stops.isEmpty() ? std::nullopt : labelOf(*marks.key, layout, m_theme);
+    drawWords(painter, labels, picture, m_theme);
     if (!ring.view.isWhole())
-        drawScale(painter, ring, label, m_theme);
-    if (!label)
-        return;
-    drawKeyLabel(painter, *label, *marks.key, m_theme);
-    drawStops(painter, ring, picture, stops, m_theme);
+        drawScale(painter, ring, labels.key, m_theme);
+    if (labels.key)
+        drawKeyLabel(painter, *labels.key, *marks.key, m_theme);
+    for (qsizetype i = 0; i < labels.badges.size(); ++i) {
+        const KeyStop& stop = labels.stops.at(i);
+        drawBadge(painter, labels.badges.at(i), stop, picture.members.at(picture.spans.at(stop.span).member),
+                  m_theme);
+    }
 }
 
 } // namespace ringmaster

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/theme/theme.h"
-#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/ring/ring_labels.h"
 #include "ui/widgets/ring/ring_marks.h"
 #include "ui/widgets/ring/ring_picture.h"
 
@@ -21,12 +21,16 @@ public:
         : m_theme(theme)
     {}
 
-    // Paints the area from the origin. pixelRatio: of the painter's device. paintInside: called after the
-    // ring, and before the key is painted over both.
-    void paint(QPainter& painter, const RingLayout& layout, double pixelRatio, const RingPicture& picture,
-               const RingMarks& marks, const std::function<void()>& paintInside = {});
+    // Paints the area from the origin. paintInside: called after the ring, and before the key is painted over
+    // both.
+    void paint(QPainter& painter, const RingLayout& layout, const RingPicture& picture,
+               const RingMarks& marks, const RingLabels& labels,
+               const std::function<void()>& paintInside = {});
 
 private:
+    void paintBand(QPainter& painter, const RingLayout& layout, const RingPicture& picture,
+                   const QList<KeyStop>& stops);
+
     struct CacheKey {
         QList<RingLook> members;
         QList<RingSpan> spans;

@@ -131,12 +131,14 @@ bool RingWidget::event(QEvent* event)
 void RingWidget::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
-    paintRing(painter);
+    LabelRoom room(rect());
+    paintRing(painter, RingLabels::of(layoutNow(), m_picture, m_marks, m_theme, room));
 }
 
-void RingWidget::paintRing(QPainter& painter, const std::function<void()>& paintInside)
+void RingWidget::paintRing(QPainter& painter, const RingLabels& labels,
+                           const std::function<void()>& paintInside)
 {
-    m_painter.paint(painter, layoutNow(), devicePixelRatioF(), m_picture, m_marks, paintInside);
+    m_painter.paint(painter, layoutNow(), m_picture, m_marks, labels, paintInside);
     if (hasFocus() && m_showFocus) {
         const RingGeometry shown = geometryNow();
         painter.setPen(QPen(m_theme.palette().accent, 2));

@@ -43,7 +43,8 @@ Q_SIGNALS:
     void viewChanged();
 
 protected:
-    void paintRing(QPainter& painter, const std::function<void()>& paintInside = {});
+    void paintRing(QPainter& painter, const RingLabels& labels,
+                   const std::function<void()>& paintInside = {});
     // Called whenever paintRing() would paint something else.
     virtual void redraw() { update(); }
     // The nodes that Left and Right go through.

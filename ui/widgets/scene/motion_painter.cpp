@@ -15,6 +15,8 @@ namespace ringmaster {
 namespace {
 
 constexpr double fadeMs = 300;
+constexpr double headLength = 8;
+constexpr double noteReach = 112;
 constexpr double missingEndsAt = 0.68; // of the way
 constexpr qsizetype mostLabelledStreams = 6;
 
@@ -33,6 +35,7 @@ public:
         , m_geometry(moment.geometry)
         , m_theme(theme)
         , m_palette(theme.palette())
+        , m_room(moment.labels.room)
     {}
 
     void stream(const SceneStream& stream)
@@ -48,12 +51,13 @@ public:
         dots.setDashPattern({0.1, 2.9});
         dots.setDashOffset(m_theme.isMotionReduced() ? 0 : -static_cast<double>(m_moment.ms % 300) / 100);
         m_painter.strokePath(beside.until(1), dots);
-        arrowHead(beside, hue);
-        if (m_moment.scene.streams.size() <= mostLabelledStreams)
-            drawPill(m_painter, beside.at(0.42),
-                     {QCoreApplication::translate("MotionPainter", "%1 %")
-                          .arg(static_cast<int>(100 * stream.progress))},
-                     m_geometry.layout.area, m_theme);
+        drawArrowHead(m_painter, beside, headLength, hue);
+        if (m_moment.scene.streams.size() > mostLabelledStreams)
+            return;
+        const QString share =
+            QCoreApplication::translate("MotionPainter", "%1 %").arg(static_cast<int>(100 * stream.progress));
+        if (const auto box = m_room.place(beside.spotsOn(pillSize(share, m_theme))))
+            drawPill(m_painter, *box, {share}, m_theme);
     }
 
     void faint(const Playing& playing)
@@ -79,8 +83,7 @@ public:
         const int ms = isStill ? play.lengthMs() : playing.ms;
         if (play.weight == ScenePlay::Weight::Whole && !isStill && !play.stays)
             m_painter.setOpacity(std::min(1.0, (play.lengthMs() - ms) / fadeMs));
-        for (qsizetype i = 0; i < play.flights.size(); ++i) {
-            const Flight& flight = play.flights.at(i);
+        for (const Flight& flight : play.flights) {
             const std::optional<SceneWay> way = wayOf(flight);
             if (!way || ms < flight.beginsMs)
                 continue;
@@ -88,16 +91,16 @@ public:
                 hint(flight, *way, ms);
             else
                 message(flight, *way, shareOf(flight, ms));
-            if (isStill && flight.kind != Flight::Kind::Hint)
-                number(*way, static_cast<int>(i) + 1, colourOf(flight));
         }
         if (play.weight == ScenePlay::Weight::Whole)
-            paintCaptions(m_painter, m_moment.scene, m_geometry, m_theme);
+            paintCaptions(m_painter, m_moment.labels, m_theme);
         if (play.isUsers)
             paintClient(m_painter, m_geometry.layout.client,
                         QCoreApplication::translate("MotionPainter", "You"), m_palette.text, m_theme);
         quorum(play, ms);
         notes(play, ms);
+        if (isStill)
+            numbers(play);
         m_painter.setOpacity(1);
     }
 
@@ -134,15 +137,6 @@ private:
         return way;
     }
 
-    void arrowHead(const SceneWay& way, const QColor& colour)
-    {
-        const QPointF base = way.at(1 - 8 / std::max(way.line.length(), 8.0));
-        const QPointF across = SceneWay{{base, way.line.p2()}}.across() * 3.6;
-        m_painter.setPen(Qt::NoPen);
-        m_painter.setBrush(colour);
-        m_painter.drawPolygon(QPolygonF{way.line.p2(), base + across, base - across});
-    }
-
     void message(const Flight& flight, const SceneWay& way, double share)
     {
         const QColor colour = colourOf(flight);
@@ -157,7 +151,7 @@ private:
             if (share >= 1)
                 drawCross(m_painter, head, 5, colour);
         } else if (share >= 1) {
-            arrowHead(way, colour);
+            drawArrowHead(m_painter, way, headLength, colour);
         } else {
             QColor glow = colour;
             glow.setAlphaF(0.25F);
@@ -183,9 +177,20 @@ private:
                      m_palette);
     }
 
-    void number(const SceneWay& way, int value, const QColor& colour)
+    void numbers(const ScenePlay& play)
     {
-        const QPointF at = way.at(0.36) + way.across() * 6;
+        for (int i = 0; i < play.flights.size(); ++i) {
+            const Flight& flight = play.flights.at(i);
+            const std::optional<SceneWay> way = wayOf(flight);
+            if (!way || flight.kind == Flight::Kind::Hint)
+                continue;
+            if (const auto box = m_room.place(way->spotsOn({18, 18})))
+                number(box->center(), i + 1, colourOf(flight));
+        }
+    }
+
+    void number(QPointF at, int value, const QColor& colour)
+    {
         m_painter.setPen(QPen(colour, 1.5));
         m_painter.setBrush(m_palette.panel);
         m_painter.drawEllipse(at, 9, 9);
@@ -221,16 +226,44 @@ private:
 
     void notes(const ScenePlay& play, int ms)
     {
-        QMap<QString, RingLine> latest;
+        QStringList nodes{play.coordinator}; // it chooses first
+        for (const PlayNote& note : play.notes)
+            nodes.append(note.node);
+        nodes.removeDuplicates();
+        for (const QString& node : std::as_const(nodes)) {
+            if (m_geometry.centres.contains(node))
+                noteAt(node, play, ms);
+        }
+    }
+
+    // The place fits all notes that the node will have, so no note jumps while the play goes on.
+    void noteAt(const QString& node, const ScenePlay& play, int ms)
+    {
+        QSizeF widest;
+        QSizeF size;
+        const PlayNote* latest = nullptr;
         for (const PlayNote& note : play.notes) {
-            if (note.atMs <= ms && m_geometry.centres.contains(note.node))
-                latest.insert(note.node, note.words);
+            if (note.node != node)
+                continue;
+            const QSizeF needed = pillSize(note.words.text, m_theme);
+            widest = widest.expandedTo(needed);
+            if (note.atMs <= ms) {
+                latest = &note;
+                size = needed;
+            }
         }
-        for (auto note = latest.begin(); note != latest.end(); ++note) {
-            const double above = m_geometry.radius + (note.key() == play.coordinator ? 24 : 17);
-            drawPill(m_painter, m_geometry.centres.value(note.key()) - QPointF(0, above), *note,
-                     m_geometry.layout.area, m_theme);
-        }
+        if (widest.isEmpty())
+            return;
+        const QPointF centre = m_geometry.centres.value(node);
+        const double clearance = node == play.coordinator ? 13 : 6;
+        const auto room =
+            m_room.place(spotsAround({centre, m_geometry.radius + clearance}, widest, {0, -1}, noteReach));
+        if (!room || latest == nullptr)
+            return;
+        const double slack = (widest.width() - size.width()) / 2;
+        const QRectF box = boxAround(nearestIn(boxAround(room->center(), {2 * slack, 0}), centre), size);
+        drawLeader(m_painter, {centre, m_geometry.radius}, box, m_palette);
+        drawPill(m_painter, box, latest->words, m_theme);
     }
 
     QPainter& m_painter;
@@ -238,6 +271,7 @@ private:
     const SceneGeometry& m_geometry;
     const Theme& m_theme;
     const Palette& m_palette;
+    LabelRoom m_room;
 };
 
 } // namespace

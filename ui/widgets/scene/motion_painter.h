@@ -4,8 +4,8 @@
 #pragma once
 
 #include "ui/theme/theme.h"
-#include "ui/widgets/scene/scene_geometry.h"
 #include "ui/widgets/scene/scene_history.h"
+#include "ui/widgets/scene/scene_labels.h"
 
 class QPainter;
 
@@ -14,6 +14,7 @@ namespace ringmaster {
 struct SceneMoment {
     const ClusterScene& scene;
     const SceneGeometry& geometry;
+    const SceneLabels& labels;
     QList<Playing> playing;
     qint64 ms = 0; // of the player
 };

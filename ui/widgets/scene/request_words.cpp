@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/request_words.h"
 
+#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
@@ -59,7 +60,7 @@ QString byNumber(const QStringList& names, const QString& one, const QString& ma
 
 QString outcomeWords(const ClientTrace& request, const Parts& parts)
 {
-    QString key = visibleBytes(request.key);
+    QString key = shownKeyName(request.key);
     if (key.size() > mostKeyInSentence)
         key = key.left(mostKeyInSentence) + QChar(0x2026);
     const bool lacksQuorum =

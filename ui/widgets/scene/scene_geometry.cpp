@@ -13,9 +13,7 @@ constexpr double captionsHeight = 38;
 constexpr double leastForCaptions = 78; // between the centres of neighbours
 constexpr double leastInRow = 40;
 constexpr int mostRows = 3;
-constexpr qsizetype mostToPass = 16;   // among more nodes, messages go straight
-constexpr double leastStatement = 100; // width
-constexpr QSizeF statementSize{176, 76};
+constexpr qsizetype mostToPass = 16; // among more nodes, messages go straight
 
 using Groups = QList<SceneGeometry::Group>;
 
@@ -108,6 +106,14 @@ Orbits fitNodes(SceneGeometry& geometry, qsizetype nodes, double pitch)
     return orbits;
 }
 
+Orbits fitLargeNodes(SceneGeometry& geometry, qsizetype nodes, double pitch)
+{
+    const double inner = geometry.layout.ring.inner;
+    geometry.radius = inner * std::min(0.15, 0.58 * std::sin(std::numbers::pi * std::min(pitch, 0.5)));
+    geometry.mostNamePixels = geometry.radius;
+    return {nodes == 1 ? 0 : inner * 0.93 - geometry.radius};
+}
+
 // Two sides are parted by a straight line, more of them by lines from the middle.
 QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
 {
@@ -173,7 +179,15 @@ QPainterPath SceneWay::until(double share) const
     return path;
 }
 
-SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& layout)
+QList<LabelSpot> SceneWay::spotsOn(QSizeF size) const
+{
+    QList<LabelSpot> spots;
+    for (int percent = 10; percent <= 85; percent += 5)
+        spots.append({boxAround(at(percent / 100.0), size), std::abs(percent - 40) / 2.0});
+    return spots;
+}
+
+SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& layout, Viewer viewer)
 {
     SceneGeometry geometry;
     geometry.layout = layout;
@@ -189,12 +203,15 @@ SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& lay
     if (isSplit)
         groups = sides;
     const Spacing spacing = spacingOf(order.size(), groups.size(), isSplit);
-    const Orbits orbits = fitNodes(geometry, order.size(), spacing.pitch);
+    const bool isLarge = viewer == Viewer::InHall && order.size() <= mostToPass;
+    const Orbits orbits = (isLarge ? fitLargeNodes : fitNodes)(geometry, order.size(), spacing.pitch);
     const auto halfOf = [&](const Group& group) {
         return static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
     };
     // The smallest side stays where its nodes were.
     double place = isSplit ? groups.last().place + halfOf(groups.last()) + spacing.gap : 0;
+    if (isLarge)
+        place += 0.5 + 0.5 / static_cast<double>(order.size());
     for (Group& group : groups) {
         group.place = wrapped(place + halfOf(group));
         for (int i = 0; i < group.members.size(); ++i)
@@ -232,43 +249,24 @@ QString SceneGeometry::nodeAt(QPointF point) const
 
 std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to) const
 {
+    return way(from, to, {layout.client.right(), layout.client.center().y()});
+}
+
+std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to, QPointF client) const
+{
     const auto isKnown = [this](const QString& name) { return name.isEmpty() || centres.contains(name); };
     if (from == to || !isKnown(from) || !isKnown(to))
         return std::nullopt;
     if (to < from) { // both directions pass a node on the same side
-        const SceneWay back = way(to, from).value_or(SceneWay());
+        const SceneWay back = way(to, from, client).value_or(SceneWay());
         return SceneWay{{back.line.p2(), back.line.p1()}, -back.bend};
     }
-    const QPointF client(layout.client.right(), layout.client.center().y());
     const QLineF line(centres.value(from, client), centres.value(to, client));
     const SceneWay whole{line, centres.size() <= mostToPass ? bendPastNodes(*this, line) : 0};
     const double edge = std::min(0.5, (radius + 4) / std::max(line.length(), 1.0));
     const double begins = from.isEmpty() ? 0 : edge;
     const double left = 1 - edge - begins;
     return SceneWay{{whole.at(begins), whole.at(1 - edge)}, whole.bend * left * left};
-}
-
-// The top left corner has the headline. Each side takes the nearest of the others, the smallest side first.
-QList<QRectF> SceneGeometry::statementBoxes() const
-{
-    QList<QRectF> boxes(groups.size());
-    const QRectF area = layout.area.adjusted(12, 8, -12, -4);
-    const QSizeF size(std::min(statementSize.width(), area.width() / 2 - 0.7 * layout.ring.outer),
-                      statementSize.height());
-    if (size.width() < leastStatement)
-        return boxes;
-    const QPointF far = area.bottomRight() - QPointF(size.width(), size.height());
-    QList<QRectF> corners{{QPointF(far.x(), area.top()), size}, {far, size}};
-    if (const QRectF left(QPointF(area.left() + 8, far.y()), size); !left.intersects(layout.client))
-        corners.append(left);
-    for (qsizetype side = std::min(groups.size(), corners.size()) - 1; side >= 0; --side) {
-        const QPointF at = layout.ring.at(groups.at(side).place, layout.ring.outer);
-        const auto nearest = std::ranges::min_element(
-            corners, {}, [&](const QRectF& corner) { return QLineF(corner.center(), at).length(); });
-        boxes[side] = *nearest;
-        corners.erase(nearest);
-    }
-    return boxes;
 }
 
 QStringList nodesCutOff(const ClusterScene& scene, const SceneGeometry& geometry, const QLineF& cut)

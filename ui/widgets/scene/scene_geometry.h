@@ -22,6 +22,8 @@ struct SceneWay {
     // share: 0 to 1, for both functions.
     QPointF at(double share) const;
     QPainterPath until(double share) const;
+    // Spots for a label whose middle is on the way; the best is a little before half of it.
+    QList<LabelSpot> spotsOn(QSizeF size) const;
 };
 
 struct SceneGeometry {
@@ -32,14 +34,19 @@ struct SceneGeometry {
         friend bool operator==(const Group&, const Group&) = default;
     };
 
+    // For a hall the nodes are large, and stand near the ring. The first half of them is at the left.
+    enum class Viewer { AtDesk, InHall };
+
     RingLayout layout;
     QHash<QString, QPointF> centres; // by node
     double radius = 0;               // of a node
-    bool hasCaptions = false;        // there is room for words below each node
-    QList<Group> groups;             // the sides in their order, or else the zones; empty if there is one
-    QList<QLineF> tears;             // between the sides
+    double mostNamePixels = 18;
+    bool hasCaptions = false; // there is room for words below each node
+    QList<Group> groups;      // the sides in their order, or else the zones; empty if there is one
+    QList<QLineF> tears;      // between the sides
 
-    static SceneGeometry of(const ClusterScene& scene, const RingLayout& layout);
+    static SceneGeometry of(const ClusterScene& scene, const RingLayout& layout,
+                            Viewer viewer = Viewer::AtDesk);
     // Returns the geometry on its way to this one. share: 0 to 1.
     SceneGeometry comingFrom(const SceneGeometry& before, double share) const;
 
@@ -47,8 +54,8 @@ struct SceneGeometry {
     // Returns the way of a message from edge to edge; nothing if a node is not in the scene. An empty name is
     // the client.
     std::optional<SceneWay> way(const QString& from, const QString& to) const;
-    // The box for the statement of each side; a null box if there is no room.
-    QList<QRectF> statementBoxes() const;
+    // The same for a client that stands at this point.
+    std::optional<SceneWay> way(const QString& from, const QString& to, QPointF client) const;
 };
 
 // Returns the running nodes on the smaller side of the line, extended in both directions; none if the line

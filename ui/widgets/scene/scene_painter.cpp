@@ -13,9 +13,7 @@
 namespace ringmaster {
 namespace {
 
-constexpr double captionLine = 15;
 constexpr double leastForName = 8; // radius of a node
-constexpr double mostCaptionWidth = 136;
 constexpr double toothLength = 16; // of a tear
 
 class StillPainter {
@@ -29,24 +27,29 @@ public:
         , m_palette(theme.palette())
     {}
 
-    void groups()
+    void grounds()
     {
-        const bool isSplit = !m_geometry.tears.isEmpty();
-        const QList<QRectF> boxes = m_geometry.statementBoxes();
         for (qsizetype i = 0; i < m_geometry.groups.size(); ++i) {
-            const SceneGeometry::Group& group = m_geometry.groups.at(i);
-            if (!isSplit) {
-                zone(group);
+            QStringList members = m_geometry.groups.at(i).members;
+            if (m_geometry.tears.isEmpty()) {
+                ground(members, m_palette.secondary, false);
                 continue;
             }
             const SceneSide& side = m_scene.sides.at(i);
-            const QColor colour = hueOf(side.members.first());
-            QStringList running = group.members;
-            running.removeIf([&](const QString& node) { return !side.members.contains(node); });
-            ground(running, colour, true);
-            if (!boxes.at(i).isNull())
-                statement(side, boxes.at(i), colour);
+            members.removeIf([&](const QString& node) { return !side.members.contains(node); });
+            ground(members, hueOf(side.members.first()), true);
         }
+    }
+
+    void groupLabel(qsizetype group, const QRectF& box)
+    {
+        if (box.isNull())
+            return;
+        if (!m_geometry.tears.isEmpty())
+            return statement(m_scene.sides.at(group), box);
+        m_painter.setFont(m_theme.font(FontRole::Section));
+        m_painter.setPen(m_palette.secondary);
+        centred(m_geometry.groups.at(group).zone, box.center(), box.width());
     }
 
     void tear(const QLineF& line)
@@ -106,40 +109,11 @@ public:
         badge(node, centre + QPointF(0.74, -0.74) * radius);
     }
 
-    // Where nodes are many, only the selected one has words, and a pile is one envelope.
-    void details(const ShownNode& node, bool isSelected)
+    void piles()
     {
-        if (!m_geometry.hasCaptions && !isSelected && node.hints.isEmpty())
-            return;
-        const QPointF centre = m_geometry.centres.value(node.name);
-        pile(node, centre);
-        if (m_geometry.hasCaptions)
-            return captions(node);
-        QPointF at = centre + QPointF(0, m_geometry.radius + 18);
-        for (const RingLine& line : isSelected ? linesOf(node) : QList<RingLine>()) {
-            drawPill(m_painter, at, line, m_geometry.layout.area, m_theme);
-            at.ry() += 24;
-        }
-    }
-
-    void captions(const ShownNode& node)
-    {
-        QPointF at =
-            m_geometry.centres.value(node.name) + QPointF(0, m_geometry.radius + 7 + captionLine / 2);
-        for (const RingLine& line : linesOf(node)) {
-            m_painter.setFont(
-                sized(line.tone == Health::Unknown ? FontRole::Secondary : FontRole::Strong, 11));
-            QRectF box(
-                0, 0,
-                std::min<double>(mostCaptionWidth, m_painter.fontMetrics().horizontalAdvance(line.text)) + 8,
-                captionLine);
-            box.moveCenter(at);
-            m_painter.setPen(Qt::NoPen);
-            m_painter.setBrush(m_palette.background);
-            m_painter.drawRoundedRect(box, 5, 5);
-            m_painter.setPen(toneColour(line.tone, m_palette));
-            centred(line.text, at, mostCaptionWidth);
-            at.ry() += captionLine;
+        for (const ShownNode& node : m_scene.nodes) {
+            if (!node.hints.isEmpty())
+                pile(node, m_geometry.centres.value(node.name));
         }
     }
 
@@ -175,31 +149,18 @@ private:
             m_painter.drawPolyline(centres);
     }
 
-    void zone(const SceneGeometry::Group& group)
-    {
-        ground(group.members, m_palette.secondary, false);
-        const RingGeometry& ring = m_geometry.layout.ring;
-        double orbit = ring.inner;
-        for (const QString& member : group.members)
-            orbit = std::min(orbit, QLineF(ring.centre, m_geometry.centres.value(member)).length());
-        m_painter.setFont(m_theme.font(FontRole::Section));
-        m_painter.setPen(m_palette.secondary);
-        centred(group.zone,
-                ring.at(group.place, orbit - m_geometry.radius - (m_geometry.hasCaptions ? 52 : 32)), 72);
-    }
-
-    void statement(const SceneSide& side, QRectF box, const QColor& colour)
+    void statement(const SceneSide& side, QRectF box)
     {
         const bool isRight = box.center().x() > m_geometry.layout.ring.centre.x();
-        const double height = 19 + 17 * static_cast<double>(side.statement.size());
-        m_painter.fillRect(QRectF(isRight ? box.right() - 3 : box.left(), box.top(), 3, height), colour);
-        box.adjust(11, 0, -11, 0);
+        m_painter.fillRect(box, m_palette.background);
+        m_painter.fillRect(QRectF(isRight ? box.right() - 3 : box.left(), box.top(), 3, box.height()),
+                           hueOf(side.members.first()));
+        box.translate(isRight ? -SceneLabels::statementIndent : SceneLabels::statementIndent, 0);
         const auto line = [&](const QString& text, FontRole role, const QColor& ink) {
             m_painter.setFont(m_theme.font(role));
             m_painter.setPen(ink);
-            m_painter.drawText(box, (isRight ? Qt::AlignRight : Qt::AlignLeft) | Qt::TextSingleLine,
-                               QFontMetricsF(m_painter.font()).elidedText(text, Qt::ElideRight, box.width()));
-            box.translate(0, role == FontRole::Strong ? 19 : 17);
+            m_painter.drawText(box, (isRight ? Qt::AlignRight : Qt::AlignLeft) | Qt::TextSingleLine, text);
+            box.translate(0, SceneLabels::statementLine);
         };
         line(groupWords(side.members), FontRole::Strong, m_palette.text);
         for (const RingLine& each : side.statement)
@@ -217,7 +178,7 @@ private:
     {
         constexpr double leastPixels = 8;
         const double room = 2 * m_geometry.radius - 4;
-        const double wished = std::min(m_geometry.radius * 0.55 + 2, 18.0);
+        const double wished = std::min(m_geometry.radius * 0.55 + 2, m_geometry.mostNamePixels);
         const double width = QFontMetricsF(sized(FontRole::Strong, wished)).horizontalAdvance(node.name);
         m_painter.setFont(
             sized(FontRole::Strong, std::max(leastPixels, std::min(wished, wished * (room - 2) / width))));
@@ -268,13 +229,6 @@ private:
         }
     }
 
-    static QList<RingLine> linesOf(const ShownNode& node)
-    {
-        QList<RingLine> lines{node.caption, {keptHintsWords(node), Health::Warning}};
-        lines.removeIf([](const RingLine& line) { return line.text.isEmpty(); });
-        return lines;
-    }
-
     QPainter& m_painter;
     const ClusterScene& m_scene;
     const SceneGeometry& m_geometry;
@@ -284,32 +238,52 @@ private:
 
 } // namespace
 
-void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+void paintNodes(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const QString& selected, const Theme& theme)
 {
-    if (scene.nodes.isEmpty())
-        return;
     painter.setRenderHint(QPainter::Antialiasing);
     StillPainter still(painter, scene, geometry, theme);
-    still.groups();
+    still.grounds();
     for (const QLineF& tear : geometry.tears)
         still.tear(tear);
     for (const SceneLink& link : scene.cutLinks)
         still.cutLink(link);
-    paintClient(painter, geometry.layout.client, QCoreApplication::translate("ScenePainter", "Clients"),
-                theme.palette().faint, theme);
     for (const ShownNode& node : scene.nodes)
         still.node(node, node.name == selected);
-    for (const ShownNode& node : scene.nodes)
-        still.details(node, node.name == selected);
 }
 
-void paintCaptions(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
-                   const Theme& theme)
+void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                const SceneLabels& labels, const QString& selected, const Theme& theme)
 {
+    if (scene.nodes.isEmpty())
+        return;
+    paintNodes(painter, scene, geometry, selected, theme);
+    paintClient(painter, geometry.layout.client, QCoreApplication::translate("ScenePainter", "Clients"),
+                theme.palette().faint, theme);
     StillPainter still(painter, scene, geometry, theme);
-    for (const ShownNode& node : geometry.hasCaptions ? scene.nodes : QList<ShownNode>())
-        still.captions(node);
+    still.piles();
+    for (qsizetype group = 0; group < labels.groups.size(); ++group)
+        still.groupLabel(group, labels.groups.at(group));
+    for (const SceneLabels::Caption& caption : labels.captions)
+        drawLeader(painter, {geometry.centres.value(caption.node), geometry.radius}, caption.box,
+                   theme.palette());
+    paintCaptions(painter, labels, theme);
+}
+
+void paintCaptions(QPainter& painter, const SceneLabels& labels, const Theme& theme)
+{
+    for (const SceneLabels::Caption& caption : labels.captions) {
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(theme.palette().background);
+        painter.drawRoundedRect(caption.box, 5, 5);
+        QRectF row(caption.box.topLeft(), QSizeF(caption.box.width(), SceneLabels::captionLine));
+        for (const RingLine& line : caption.lines) {
+            painter.setFont(SceneLabels::captionFont(line, theme));
+            painter.setPen(toneColour(line.tone, theme.palette()));
+            painter.drawText(row, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, line.text);
+            row.translate(0, row.height());
+        }
+    }
 }
 
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/theme/theme.h"
-#include "ui/widgets/scene/scene_geometry.h"
+#include "ui/widgets/scene/scene_labels.h"
 
 class QPainter;
 
@@ -12,11 +12,14 @@ namespace ringmaster {
 
 // selected: the name of a node; may be empty.
 void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
+                const SceneLabels& labels, const QString& selected, const Theme& theme);
+
+// Paints only the shapes of the cluster: sides, tears, cut links and nodes.
+void paintNodes(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const QString& selected, const Theme& theme);
 
 // Paints the words below the nodes once more, over whatever crosses them.
-void paintCaptions(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
-                   const Theme& theme);
+void paintCaptions(QPainter& painter, const SceneLabels& labels, const Theme& theme);
 
 // Paints the box from which requests come, with this name.
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,

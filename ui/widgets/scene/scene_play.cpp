@@ -215,6 +215,7 @@ ScenePlay playOf(const Timeline& timeline, ScenePlay::Weight weight)
         return play;
     }
     std::ranges::stable_sort(play.notes, {}, &PlayNote::atMs);
+    play.timeline = std::make_shared<Timeline>(timeline);
     play.label = requestNoun(request);
     play.sentence = {requestSentence(timeline),
                      request.outcome == RequestTrace::Outcome::Ok ? Health::Unknown : Health::Bad};

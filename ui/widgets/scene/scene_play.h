@@ -6,6 +6,8 @@
 #include "nodecore/client/timeline/timeline.h"
 #include "ui/widgets/ring/ring_picture.h"
 
+#include <memory>
+
 namespace ringmaster {
 
 // A message on its way. An empty name stands for the client.
@@ -50,7 +52,8 @@ struct ScenePlay {
 
     // Only for a request.
     QString trace;
-    bool isUsers = false; // the person at the window has sent it
+    std::shared_ptr<const Timeline> timeline; // null for a faint play
+    bool isUsers = false;                     // the person at the window has sent it
     QString coordinator;
     int needed = 0;       // R or W
     QList<int> answersMs; // when each replica's answer counts

@@ -33,6 +33,7 @@ void ScenePlayer::show(ClusterScene scene)
 
 void ScenePlayer::play(ScenePlay play)
 {
+    Q_EMIT playAdded(play);
     const bool joinsFrames =
         play.weight == ScenePlay::Weight::Faint && m_frame.isActive() && m_frame.interval() <= calmFrameMs;
     if (!joinsFrames)
@@ -45,12 +46,14 @@ void ScenePlayer::play(ScenePlay play)
 void ScenePlayer::mark(const QString& label, const RingLine& sentence)
 {
     m_history.add(SceneMark{label, sentence, nowMs()});
+    Q_EMIT markAdded(sentence);
     advance();
 }
 
 void ScenePlayer::markAfterPlays(const QString& label, const RingLine& sentence)
 {
     m_history.add(SceneMark{label, sentence, std::max(nowMs(), m_history.busyUntilMs())});
+    Q_EMIT markAdded(sentence);
     advance();
 }
 

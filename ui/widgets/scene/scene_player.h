@@ -52,6 +52,8 @@ public:
 
 Q_SIGNALS:
     void moved(); // anything above may have changed
+    void playAdded(const ringmaster::ScenePlay& play);
+    void markAdded(const ringmaster::RingLine& sentence);
 
 private:
     static constexpr qint64 mostLiveLagMs = 1000;

@@ -6,6 +6,18 @@
 #include <QPainter>
 
 namespace ringmaster {
+namespace {
+
+constexpr double besideNode = 14;
+
+QFont pillFont(const Theme& theme)
+{
+    QFont font = theme.font(FontRole::Strong);
+    font.setPixelSize(11);
+    return font;
+}
+
+} // namespace
 
 void drawEnvelope(QPainter& painter, QPointF centre, double width, const QColor& colour,
                   const Palette& palette)
@@ -26,16 +38,33 @@ void drawCross(QPainter& painter, QPointF centre, double reach, const QColor& co
     painter.drawLine(centre + QPointF(-reach, reach), centre + QPointF(reach, -reach));
 }
 
-void drawPill(QPainter& painter, QPointF centre, const RingLine& words, const QRectF& area,
-              const Theme& theme)
+void drawArrowHead(QPainter& painter, const SceneWay& way, double length, const QColor& colour)
+{
+    const QPointF base = way.at(1 - length / std::max(way.line.length(), length));
+    const QPointF across = SceneWay{{base, way.line.p2()}}.across() * 0.45 * length;
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colour);
+    painter.drawPolygon(QPolygonF{way.line.p2(), base + across, base - across});
+}
+
+void drawLeader(QPainter& painter, const Disc& node, const QRectF& label, const Palette& palette)
+{
+    const QLineF line(node.centre, nearestIn(label, node.centre));
+    if (line.length() <= node.radius + besideNode)
+        return;
+    painter.setPen(QPen(palette.secondary, 1, Qt::DotLine));
+    painter.drawLine(line.pointAt(node.radius / line.length()), line.p2());
+}
+
+QSizeF pillSize(const QString& text, const Theme& theme)
+{
+    return {QFontMetricsF(pillFont(theme)).horizontalAdvance(text) + 20, 22};
+}
+
+void drawPill(QPainter& painter, const QRectF& box, const RingLine& words, const Theme& theme)
 {
     const Palette& palette = theme.palette();
-    QFont font = theme.font(FontRole::Strong);
-    font.setPixelSize(11);
-    painter.setFont(font);
-    QRectF box(0, 0, painter.fontMetrics().horizontalAdvance(words.text) + 20, 22);
-    box.moveCenter(centre);
-    box.moveLeft(std::max(area.left(), std::min(box.left(), area.right() - box.width())));
+    painter.setFont(pillFont(theme));
     const QColor colour = words.tone == Health::Unknown ? palette.text : toneColour(words.tone, palette);
     painter.setPen(QPen(mixed(colour, palette.panel, 0.3), 1));
     painter.setBrush(palette.panel);

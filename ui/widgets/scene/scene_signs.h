@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/theme/theme.h"
-#include "ui/widgets/ring/ring_picture.h"
+#include "ui/widgets/scene/scene_geometry.h"
 
 class QPainter;
 
@@ -15,8 +15,14 @@ void drawEnvelope(QPainter& painter, QPointF centre, double width, const QColor&
 
 void drawCross(QPainter& painter, QPointF centre, double reach, const QColor& colour);
 
-// A few words in a rounded box that hides what is below it. The box is moved into `area` if necessary.
-void drawPill(QPainter& painter, QPointF centre, const RingLine& words, const QRectF& area,
-              const Theme& theme);
+// The head at the end of the way.
+void drawArrowHead(QPainter& painter, const SceneWay& way, double length, const QColor& colour);
+
+// A thin line from a node to its label, unless the label stands right beside the node.
+void drawLeader(QPainter& painter, const Disc& node, const QRectF& label, const Palette& palette);
+
+// A few words in a rounded box that hides what is below it.
+QSizeF pillSize(const QString& text, const Theme& theme);
+void drawPill(QPainter& painter, const QRectF& box, const RingLine& words, const Theme& theme);
 
 } // namespace ringmaster

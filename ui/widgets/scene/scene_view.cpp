@@ -109,6 +109,39 @@ SceneGeometry SceneView::placesNow() const
     return isEasing ? m_places.comingFrom(m_placesBefore, m_easing.currentValue().toDouble()) : m_places;
 }
 
+SceneLabels SceneView::labelsAt(SceneGeometry places) const
+{
+    places.layout = layoutNow(); // its lens follows the selected key
+    return SceneLabels::of(m_scene, places, marks(), m_theme);
+}
+
+void SceneView::paintStanding(QPainter& painter)
+{
+    const SceneGeometry places = placesNow();
+    m_labels = labelsAt(places);
+    paintRing(painter, m_labels.ring,
+              [&] { paintScene(painter, m_scene, places, m_labels, marks().node, m_theme); });
+}
+
+void SceneView::paintMoving(QPainter& painter) const
+{
+    const SceneGeometry places = placesNow();
+    paintMotion(painter,
+                {.scene = m_scene,
+                 .geometry = places,
+                 .labels = m_labels,
+                 .playing = m_player.playing(),
+                 .ms = m_player.shownMs()},
+                m_theme);
+}
+
+void SceneView::paintTo(QPainter& painter)
+{
+    m_easing.setCurrentTime(easingMs);
+    paintStanding(painter);
+    paintMoving(painter);
+}
+
 void SceneView::paintStill()
 {
     const QSize pixels = size() * devicePixelRatioF();
@@ -118,7 +151,7 @@ void SceneView::paintStill()
     }
     m_still.setDevicePixelRatio(devicePixelRatioF());
     QPainter painter(&m_still);
-    paintRing(painter, [&] { paintScene(painter, m_scene, placesNow(), marks().node, m_theme); });
+    paintStanding(painter);
     m_isStillCurrent = true;
 }
 
@@ -134,10 +167,7 @@ void SceneView::paintEvent(QPaintEvent*)
         painter.setOpacity(1);
     }
     m_paintedMs = m_player.shownMs();
-    const SceneGeometry places = placesNow();
-    paintMotion(painter,
-                {.scene = m_scene, .geometry = places, .playing = m_player.playing(), .ms = m_paintedMs},
-                m_theme);
+    paintMoving(painter);
     if (isCutting())
         paintCut(painter);
 }
@@ -162,7 +192,9 @@ void SceneView::paintCut(QPainter& painter) const
         painter.drawEllipse(m_places.centres.value(node), m_places.radius + 5, m_places.radius + 5);
     const RingLine words = side.isEmpty() ? RingLine{tr("Draw the line between nodes")}
                                           : RingLine{tr("Cuts off %1").arg(groupWords(side)), Health::Bad};
-    drawPill(painter, cut.p2() - QPointF(0, 22), words, rect(), m_theme);
+    if (const auto box =
+            LabelRoom(rect()).place(spotsAround({cut.p2(), 11}, pillSize(words.text, m_theme), {0, -1}, 32)))
+        drawPill(painter, *box, words, m_theme);
 }
 
 bool SceneView::event(QEvent* event)

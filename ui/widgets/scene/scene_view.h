@@ -7,7 +7,7 @@
 #pragma once
 
 #include "ui/widgets/ring/ring_widget.h"
-#include "ui/widgets/scene/scene_geometry.h"
+#include "ui/widgets/scene/scene_labels.h"
 #include "ui/widgets/scene/scene_player.h"
 
 #include <QVariantAnimation>
@@ -24,6 +24,9 @@ public:
     const ClusterScene& scene() const { return m_scene; }
     // Where the nodes are once they have stopped moving.
     const SceneGeometry& places() const { return m_places; }
+    SceneLabels labels() const { return labelsAt(m_places); }
+    // Paints the present picture without the cached pixels, for a file.
+    void paintTo(QPainter& painter);
     const QString& hoveredNode() const { return m_hovered; } // empty: none
 
 Q_SIGNALS:
@@ -55,7 +58,10 @@ private:
     void setHovered(const QString& node);
     void askForMenu(const QString& node);
     SceneGeometry placesNow() const;
+    SceneLabels labelsAt(SceneGeometry places) const;
     void paintStill();
+    void paintStanding(QPainter& painter);
+    void paintMoving(QPainter& painter) const;
     void paintCut(QPainter& painter) const;
     bool isCutting() const;
 
@@ -66,7 +72,8 @@ private:
     QString m_hovered;
     std::optional<QLineF> m_cut; // while the mouse draws it
 
-    QPixmap m_still; // everything but the motion
+    QPixmap m_still;      // everything but the motion
+    SceneLabels m_labels; // of m_still
     bool m_isStillCurrent = false;
     bool m_hadMotion = false;
     qint64 m_paintedMs = 0;

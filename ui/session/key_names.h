@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the window calls a key in pictures and sentences.
+#pragma once
+
+#include <QString>
+
+namespace ringmaster {
+
+// The key of a story or of the tour has a long random name, so that it touches nobody's data. This stands for
+// it.
+QString storyKeyName();
+
+// Returns storyKeyName() for such a key, and visibleBytes() of any other.
+QString shownKeyName(const QByteArray& key);
+
+} // namespace ringmaster
