@@ -2,8 +2,9 @@
 ringmaster_library(ringmaster_ui FOLDER . HEADERS window USES ringmaster_lab Qt6::Widgets Qt6::Charts
     HOT widgets/ring+theme widgets/scene
     COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets
-         session/servers+flows/servers pages/servers)
+         session/servers+flows/servers pages/servers widgets/slides+flows/present+pages/stories)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
+target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:Qt6::Svg>)
 
 set(manual "${CMAKE_SOURCE_DIR}/resources/manual")
 file(GLOB_RECURSE chapters CONFIGURE_DEPENDS RELATIVE "${manual}" "${manual}/*.md")

@@ -1,7 +1,7 @@
 title Anti-entropy without reads
 about Replicas compare their hash trees in the background, so even keys that nobody reads are repaired.
 
-> The key lives on {A}, {B} and {C}. All three hold the old value.
+> The cart lives on {A}, {B} and {C}. All three hold the old value.
   put "old" via A w=3 strict
   expect C holds "old"
 
@@ -14,7 +14,7 @@ about Replicas compare their hash trees in the background, so even keys that nob
   expect no node stood in
   expect C holds "old"
 
-> The links come back, and nobody reads the key. The replicas compare their hash trees, find the slot that
-> differs, and copy the key.
+> The links come back, and nobody reads the cart. The replicas compare their hash trees, find the slot that
+> differs, and copy the cart.
   heal
   wait C holds "new"

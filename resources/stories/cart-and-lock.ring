@@ -1,7 +1,8 @@
 title A cart and a lock in one split
 about The cart takes writes on both sides of a split. The lock is a strict key, and answers on one.
 
-> A cart and a lock live on {A}, {B} and {C}. The cart is an ordinary key, and the lock is strict.
+> A cart and a lock live on {A}, {B} and {C}. The cart is an ordinary key. The lock is strict: it needs the
+> votes of two of these three.
   put "milk" via A as alice w=3
   get via C as bob r=2
   expect answer is "milk"
@@ -20,19 +21,28 @@ about The cart takes writes on both sides of a split. The lock is a strict key, 
 > Alice gets the lock. {A} and {B} are a majority: first they promise, then they accept.
   lock via A as alice
 
-> Bob is refused. {C} alone cannot know that the lock is free, and nobody stands in for a vote.
+> Bob is refused. {C} alone cannot know whether the lock is free, and nobody stands in for a vote.
   lock via C as bob
   expect answer is refused
 
-> The split heals. The cart has two siblings to merge, and the lock has one holder.
+> The split heals. Neither Alice nor Bob had seen the other's write, so the cart keeps both versions.
   heal
   wait all nodes are up
   wait C holds "milk, eggs" "milk, tea"
+  wait A holds "milk, eggs" "milk, tea"
+  wait B holds "milk, eggs" "milk, tea"
+  wait no hints are left
+
+> The lock has only one holder. Now a majority answers Bob, and says that Alice has it.
   lock via C as bob
   expect answer is taken
 
-> Alice releases the lock. Bob gets it with a larger token, which fences off late writes of hers.
+> Alice has released the lock.
   unlock via A as alice
+
+> Bob gets the lock with a larger token. Whoever checks tokens can now refuse a late write of Alice's.
   lock via C as bob
+
+> Now it is Alice who finds the lock taken.
   lock via A as alice
   expect answer is taken

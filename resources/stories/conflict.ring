@@ -1,26 +1,25 @@
 title A conflict and its merge
 about Two clients change the same version. The store keeps both changes until a client merges them.
 
-> A shopping cart holds milk. Alice and Bob both read it, and get the same context.
-  put "milk" via A w=3 strict
-  get via A as alice r=2
-  get via B as bob r=2
+> Alice has put milk into the cart, and Bob has read it. Both have seen the same version.
+  put "milk" via A as alice w=3 strict
+  get via C as bob r=2
   expect answer is "milk"
 
-> Alice adds eggs. Her write replaces the version that she has read.
+> Alice adds eggs. Her write replaces the version that she has seen.
   put "milk, eggs" via A as alice w=3 strict
   expect B holds "milk, eggs"
 
-> Bob adds tea. His context does not cover Alice's write, so his write does not replace it: the key has two
-> siblings.
-  put "milk, tea" via B as bob w=3 strict
+> Bob adds tea. He has not seen Alice's eggs, so his write must not replace them. The cart keeps both
+> versions as siblings.
+  put "milk, tea" via C as bob w=3 strict
   expect C holds "milk, eggs" "milk, tea"
 
 > The next read returns both siblings, with one context for both.
-  get via C as alice r=2
+  get via A as alice r=2
   expect answer is "milk, eggs" "milk, tea"
 
 > Alice merges them, and writes with that context. One version is left, and nothing was lost.
-  put "milk, eggs, tea" via C as alice w=3 strict
-  get via A as bob r=2
+  put "milk, eggs, tea" via A as alice w=3 strict
+  get via C as bob r=2
   expect answer is "milk, eggs, tea"

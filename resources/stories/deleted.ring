@@ -1,20 +1,20 @@
 title Deleted stays deleted
 about A replica that has missed a delete comes back with the old value. The tombstone wins.
 
-> The key lives on {A}, {B} and {C}. All three hold the value.
-  put "secret" via A w=3 strict
-  expect C holds "secret"
+> The cart lives on {A}, {B} and {C}. All three hold the value.
+  put "milk" via A w=3 strict
+  expect C holds "milk"
 
 > {C} loses all its links.
   isolate C
   wait A sees C down
 
-> The key is deleted. {A} and {B} keep a tombstone, which says what the delete has seen. {C} still holds the
+> The cart is deleted. {A} and {B} keep a tombstone, which says what the delete has seen. {C} still holds the
 > value.
   delete via A w=2 strict
   expect A holds a tombstone
   expect B holds a tombstone
-  expect C holds "secret"
+  expect C holds "milk"
 
 > The links come back. Without the tombstone, anti-entropy would copy the value from {C} to the others. With
 > it, {C} learns of the delete.

@@ -6,19 +6,19 @@ about Clocks differ. A store that orders writes by their timestamps silently dro
   put "first" via A as alice w=3 strict
   expect B holds "first"
 
-> Bob writes later, through {B}, whose clock is right. Ringmaster keeps both writes as siblings.
-  put "second" via B as bob w=3 strict
+> Bob writes later, through {C}, whose clock is right. Ringmaster keeps both writes as siblings.
+  put "second" via C as bob w=3 strict
   expect C holds "first" "second"
 
 > By the timestamps, the first write is the newest.
-  get via C as carol r=3
+  get via B as carol r=3
   expect answer is "first" "second"
   expect newest is "first"
 
 > Carol does what a last-write-wins store does by itself: she keeps the sibling with the largest timestamp.
-  put newest via C as carol w=3 strict
+  put newest via B as carol w=3 strict
   expect B holds "first"
 
 > Bob's write was the last one, and three replicas acknowledged it. It is gone, and nobody saw an error.
-  get via B as bob r=3
+  get via C as bob r=3
   expect answer is "first"

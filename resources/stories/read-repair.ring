@@ -1,7 +1,7 @@
 title Read repair
 about A read finds a replica that is behind, and sends it the newer version.
 
-> The key lives on {A}, {B} and {C}. All three hold the old value.
+> The cart lives on {A}, {B} and {C}. All three hold the old value.
   put "old" via A w=3 strict
   expect C holds "old"
 

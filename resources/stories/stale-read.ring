@@ -1,7 +1,7 @@
 title A stale read at R=1, W=1
 about If R + W is not above N, a read may miss a write that was acknowledged before it began.
 
-> The key lives on {A}, {B} and {C}. All three hold the old value.
+> The cart lives on {A}, {B} and {C}. All three hold the old value.
   put "old" via A as alice w=3 strict
   expect C holds "old"
 

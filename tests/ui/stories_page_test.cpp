@@ -5,7 +5,7 @@
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
-#include "ui/widgets/scene/scene_view.h"
+#include "ui/widgets/slides/slide_view.h"
 
 #include <QApplication>
 #include <QFileDialog>
@@ -54,6 +54,7 @@ private:
     QString status() const { return part<QLabel>("storyStatus")->text(); }
     // What the nodes in the picture hold, as "old,old,old,".
     QByteArray held() const;
+    SlideDeck& deck() const { return part<SlideView>("storyPicture")->deck(); }
     QByteArray ask(const QStringList& command) const;
     void shoot(const QString& name);
 
@@ -148,13 +149,10 @@ bool StoriesPageTest::statusBecomes(const QString& beginning, const char* label)
 QByteArray StoriesPageTest::held() const
 {
     QByteArrayList values;
-    const auto* view = part<SceneView>("storyPicture");
-    const RingPicture& ring = view->picture();
-    for (const int member :
-         view->marks().key ? ring.ring.walk(slotOf(view->marks().key->position)) : QList<int>()) {
-        const QString caption = view->scene().node(ring.members.at(member).name)->caption.text;
-        values.append(caption.section(u'“', 1, 1).section(u'”', 0, 0).toUtf8());
-    }
+    const Slide& slide = deck().current();
+    for (const ShownNode& node : slide.scene.nodes)
+        values.append(node.isRunning() ? slide.holdings.value(node.name).value(0).values.value(0).toUtf8()
+                                       : QByteArray());
     return values.join(',');
 }
 
@@ -182,11 +180,14 @@ void StoriesPageTest::aStoryIsSteppedAndPlayed()
     shoot(u"stories-idle"_s);
     key(Qt::Key_F10, {}, 3);
     QVERIFY(statusBecomes(u"Next: step 4 of 5 · 3 checks held"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("new,new,old"), patienceMs);
+    QVERIFY(tabTo("storyPicture"));
+    key(Qt::Key_End);
+    QCOMPARE(held(), QByteArray("new,new,old"));
     QVERIFY(ask({u"fault"_s, u"show"_s}).contains("are lost"));
     shoot(u"stories-stale"_s);
+    QVERIFY(!part<QListView>("storySteps")->isVisible());
+    QVERIFY(press("showScript"));
     QCOMPARE(part<QListView>("storySteps")->currentIndex().row(), 2); // the step that the picture shows
-    QVERIFY(!part<SceneView>("storyPicture")->player().history().marks().empty()); // its requests are played
     QVERIFY(tabTo("storySteps"));
     key(Qt::Key_Home);
     QCOMPARE(held(), QByteArray("old,old,old")); // at the end of the first step
@@ -196,7 +197,7 @@ void StoriesPageTest::aStoryIsSteppedAndPlayed()
     QVERIFY(part<QPushButton>("storySpeed2")->isChecked());
     key(Qt::Key_F5);
     QVERIFY(statusBecomes(u"Passed: 6 checks held. Everything is cleaned up."_s));
-    QCOMPARE(held(), QByteArray("new,new,new"));
+    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("new,new,new"), patienceMs);
     QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("are lost"));
 }
 
@@ -207,7 +208,7 @@ void StoriesPageTest::aStoryIsRepeatedUntilItIsStopped()
     QVERIFY(press("repeatStory"));
     QVERIFY(tabTo("storyList"));
     key(Qt::Key_Return);
-    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"Run "_s) && held() == ",red,red", patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"Run "_s) && held() == ",milk,milk", patienceMs);
     key(Qt::Key_F5, Qt::ShiftModifier);
     QTRY_VERIFY_WITH_TIMEOUT(status().endsWith(u"Stopped. Everything is cleaned up."_s), patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(m_window->session().facts().availability.isWhole(), patienceMs);
@@ -239,7 +240,7 @@ void StoriesPageTest::aProductionClusterIsNotTouched()
     QVERIFY(part<QLabel>("storyPlace")->text().startsWith(u"shop is marked as production."_s));
     key(Qt::Key_F10, {}, 3);
     QVERIFY(statusBecomes(u"Next: step 4"_s));
-    QCOMPARE(held(), QByteArray("first,first,first,"));
+    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("first,first,first,"), patienceMs);
     QCOMPARE(ask({u"keys"_s}), QByteArray());
     QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("clock"));
     shoot(u"stories-clocks"_s);

@@ -51,7 +51,9 @@ int TemporaryCluster::nodesFor(const Script& script)
 void TemporaryCluster::prepare(const Script& script, Ready ready)
 {
     const int nodes = nodesFor(script);
-    const QStringList arguments = script.has(Verb::Lock) ? QStringList{u"--strict=lock/"_s} : QStringList();
+    QStringList arguments{u"--tokens=6"_s}; // few enough to see each range
+    if (script.has(Verb::Lock))
+        arguments.append(u"--strict=lock/"_s);
     if (!m_cluster || m_cluster->nodes().size() != nodes || arguments != m_arguments) {
         if (const Result<void> created = create(nodes, arguments); !created)
             return ready(tl::make_unexpected(created.error()));

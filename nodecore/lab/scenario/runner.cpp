@@ -5,6 +5,13 @@ namespace ringmaster::scenario {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+constexpr int lateLookMs = 100;
+constexpr int mostLateLooks = 5;
+
+} // namespace
+
 int Run::checksHeld() const
 {
     int held = 0;
@@ -17,13 +24,11 @@ int Run::checksHeld() const
     return held;
 }
 
-Runner::Runner(QObject* parent)
-    : QObject(parent)
+Runner::Runner(Looks looks)
+    : m_looks(looks)
 {
     m_pace.setSingleShot(true);
-    m_watch.setInterval(std::chrono::milliseconds(300));
     connect(&m_pace, &QTimer::timeout, this, &Runner::beginStep);
-    connect(&m_watch, &QTimer::timeout, this, &Runner::watch);
 }
 
 Runner::~Runner() = default;
@@ -37,7 +42,6 @@ void Runner::start(const Script& script, ClusterPort& port)
     m_run.script = script;
     m_run.key = m_stage->key().bytes();
     m_allowedSteps = 0;
-    m_isWatching = false;
     setPhase(Run::Phase::Preparing);
     m_stage->open(later(&Runner::opened));
 }
@@ -100,9 +104,19 @@ void Runner::opened(const Verdict& verdict)
     if (m_run.outcome != Run::Outcome::Open)
         return finish({});
     m_run.cast = m_stage->cast();
+    if (m_looks == Looks::EachStep)
+        return awaitStep();
+    m_stage->look([this](const Sight& sight) {
+        m_run.opening = sight;
+        awaitStep();
+    });
+}
+
+void Runner::awaitStep()
+{
+    if (m_run.outcome != Run::Outcome::Open)
+        return cleanUp();
     m_run.phase = Run::Phase::BeforeStep;
-    m_watch.start();
-    watch();
     proceed();
 }
 
@@ -156,43 +170,38 @@ void Runner::takeVerdict(const Verdict& verdict)
             m_run.problem += u'.';
     }
     Q_EMIT statementEnded();
-    runStatement();
+    if (m_looks == Looks::EachStep)
+        return runStatement();
+    lookAfterStatement(statement.subject == Subject::Request ? mostLateLooks : 0);
+}
+
+// A request goes on after its answer: the last replica stores the write, or one is repaired.
+void Runner::lookAfterStatement(int attemptsLeft)
+{
+    const auto take = [this, attemptsLeft](const Sight& sight) {
+        if (attemptsLeft > 1 && !sight.requests.isEmpty() && !isComplete(sight.requests.last()))
+            return lookAfterStatement(attemptsLeft - 1);
+        m_run.steps.last().sights.append(sight);
+        runStatement();
+    };
+    QTimer::singleShot(attemptsLeft > 0 ? lateLookMs : 0, this, [this, take] { m_stage->look(take); });
 }
 
 void Runner::endStep()
 {
-    m_watch.stop();
-    ++m_looks;
     m_stage->look([this](const Sight& sight) {
         m_run.sight = sight;
         m_run.steps.last().sight = sight;
         Q_EMIT stepEnded();
         if (m_run.outcome == Run::Outcome::Open && m_run.steps.size() == m_run.script.steps.size())
             m_run.outcome = Run::Outcome::Passed;
-        if (m_run.outcome != Run::Outcome::Open)
-            return cleanUp();
-        m_run.phase = Run::Phase::BeforeStep;
-        m_watch.start();
-        proceed();
-    });
-}
-
-void Runner::watch()
-{
-    if (std::exchange(m_isWatching, true))
-        return;
-    m_stage->look([this, look = ++m_looks](const Sight& sight) {
-        m_isWatching = false;
-        if (look == m_looks && std::exchange(m_run.sight, sight) != sight)
-            Q_EMIT changed();
+        awaitStep();
     });
 }
 
 void Runner::cleanUp()
 {
     m_pace.stop();
-    m_watch.stop();
-    ++m_looks;
     setPhase(Run::Phase::CleaningUp);
     m_stage->cleanUp(later(&Runner::finish));
 }

@@ -22,6 +22,7 @@ struct Run {
     };
     struct StepRecord {
         QList<Verdict> verdicts;    // of the statements that have ended
+        QList<Sight> sights;        // after each of them; see Runner::Looks
         std::optional<Sight> sight; // at the end of the step
     };
 
@@ -30,10 +31,11 @@ struct Run {
     Outcome outcome = Outcome::Open; // known before the cleaning up
     Cast cast;
     QByteArray key;
-    QList<StepRecord> steps; // those that have begun
-    Sight sight;             // the latest one before the cleaning up
-    QString problem;         // for Failed and NotStarted
-    QString leftovers;       // what could not be cleaned up; empty if nothing is left
+    std::optional<Sight> opening; // before the first step; see Runner::Looks
+    QList<StepRecord> steps;      // those that have begun
+    Sight sight;                  // at the end of the latest step
+    QString problem;              // for Failed and NotStarted
+    QString leftovers;            // what could not be cleaned up; empty if nothing is left
 
     bool isActive() const { return phase != Phase::Idle && phase != Phase::Finished; }
     int checksHeld() const;
@@ -42,7 +44,11 @@ struct Run {
 class Runner : public QObject {
     Q_OBJECT
 public:
-    explicit Runner(QObject* parent = nullptr);
+    // When the runner waits for a look at the nodes. EachStatement also fills Run::opening and
+    // StepRecord::sights, and slows the script a little.
+    enum class Looks { EachStep, EachStatement };
+
+    explicit Runner(Looks looks = Looks::EachStep);
     ~Runner() override;
 
     const Run& run() const { return m_run; }
@@ -73,23 +79,22 @@ private:
     Stage::Done later(void (Runner::*next)(const Verdict&));
     void setPhase(Run::Phase phase);
     void opened(const Verdict& verdict);
+    void awaitStep();
     void proceed();
     void beginStep();
     void runStatement();
     void takeVerdict(const Verdict& verdict);
+    void lookAfterStatement(int attemptsLeft);
     void endStep();
-    void watch();
     void cleanUp();
     void finish(const Verdict& cleaned);
 
+    const Looks m_looks;
     Run m_run;
     std::unique_ptr<Stage> m_stage;
     bool m_isPlaying = false;
     int m_allowedSteps = 0;
-    int m_looks = 0; // begun so far; only the latest one counts
-    bool m_isWatching = false;
     QTimer m_pace;
-    QTimer m_watch;
 };
 
 } // namespace ringmaster::scenario

@@ -10,11 +10,22 @@
 
 namespace ringmaster::scenario {
 
+// versions: ClientSiblings or ClientVersions.
+template <class Versions>
+QByteArrayList livingValues(const Versions& versions)
+{
+    QByteArrayList values;
+    for (const auto& version : versions) {
+        if (!version.deleted)
+            values.append(version.value);
+    }
+    return values;
+}
+
 struct VersionSight {
     QByteArray value;
     bool isTombstone = false;
-    qint64 writtenMs = 0;  // by the clock of the node that minted it
-    bool isLatest = false; // the run's latest write has made it
+    qint64 writtenMs = 0; // by the clock of the node that minted it
     friend bool operator==(const VersionSight&, const VersionSight&) = default;
 };
 
@@ -24,9 +35,22 @@ struct NodeSight {
     bool hasAnswered = false;
     NodeDamage damage = {};
     QList<VersionSight> versions = {}; // of the run's key, sorted by value
+    QList<VersionSight> lock = {};     // the same of its lock; the value is the holder
     QMap<QString, qint64> hints = {};  // of all keys, by the member that they are for
     qint64 keys = 0;
     friend bool operator==(const NodeSight&, const NodeSight&) = default;
+};
+
+// A request of the script, and what its client was told.
+struct RequestSight {
+    enum class Outcome { Done, Taken, Refused, Unknown }; // Unknown: a failed write that may exist
+
+    QString via;                // the node that took it
+    QString trace = {};         // its id; may be empty
+    QByteArrayList values = {}; // that were written or read, sorted
+    Outcome outcome = Outcome::Done;
+    quint64 token = 0; // of a granted lock
+    friend bool operator==(const RequestSight&, const RequestSight&) = default;
 };
 
 struct Sight {
@@ -38,8 +62,9 @@ struct Sight {
     bool showsKey = false;    // the script makes requests; otherwise NodeSight::keys is of interest
     ClusterSnapshot cluster;  // its members and ring; not who is up
     QList<Timeline> requests; // the run's latest ones whose trace could be had; the oldest first
-    QString via;              // the node that took the latest request; may be empty
-    QString caption;          // that request and its answer, or the counts of the load
+    RequestSight request;     // the latest one
+    qint64 loadAcknowledged = 0;
+    qint64 loadFailed = 0;
     friend bool operator==(const Sight&, const Sight&) = default;
 };
 

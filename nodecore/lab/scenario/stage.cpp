@@ -249,7 +249,7 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
 // verifies.
 void Stage::deleteKeys(const Done& done)
 {
-    QList<Key> keys = m_latestWrite ? QList<Key>{m_key} : QList<Key>();
+    QList<Key> keys = m_hasWritten ? QList<Key>{m_key} : QList<Key>();
     if (!m_lockContexts.isEmpty())
         keys.append(m_lock);
     for (const WriteLoad::Written& written : m_load.written())

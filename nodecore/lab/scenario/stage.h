@@ -105,7 +105,9 @@ private:
     Sight emptySight() const;
     void lookAt(NodeSight& node, const Done& done);
     void lookAtRing(const Done& done);
-    void rememberRequest(const Answer& answer);
+    void rememberRequest(const QByteArray& written);
+    void rememberTrace(const QString& id, const QString& coordinator);
+    void findTraceOfLock(const std::function<void()>& done);
     void lookAtTraces(const QString& node, const Done& done);
 
     ClusterPort& m_port;
@@ -126,7 +128,7 @@ private:
     Answer m_answer;                      // to the latest request
     Verb m_answerVerb = Verb::Get;        // of that request
     QString m_via;                        // the node that took it
-    QString m_caption;
+    RequestSight m_request;
     struct Traced {
         QString id;
         QStringList nodes;                      // that keep its trace
@@ -134,7 +136,7 @@ private:
     };
     QList<Traced> m_traced;       // the latest requests
     ClusterSnapshot m_clusterNow; // after a join
-    std::optional<VersionSight> m_latestWrite;
+    bool m_hasWritten = false;
     Done m_preparing; // waits for the port
     bool m_isInterrupted = false;
 };

@@ -67,7 +67,9 @@ void Stage::request(const Statement& statement, const Done& done)
         send(statement, *value, [=, this](const Answer& answer) {
             m_answer = answer;
             m_answerVerb = statement.verb;
-            rememberRequest(answer);
+            rememberRequest(*value);
+            if (m_request.outcome == RequestSight::Outcome::Taken)
+                return findTraceOfLock([attempted] { attempted({}); });
             attempted({answer || mayFail || answer.error().mayExist || answer.error().status / 100 == 4});
         });
     };
@@ -80,7 +82,6 @@ void Stage::request(const Statement& statement, const Done& done)
             remark = statement.verb == Verb::Lock
                          ? u"granted, with the token %1"_s.arg(m_answer->version.value_or(0))
                          : u"acknowledged"_s;
-        m_caption = u"%1 → %2"_s.arg(m_cast.filled(statement.text), remark);
         done(m_answer || mayFail ? Verdict{true, remark} : unanswered(m_via, m_answer.error()));
     });
 }
@@ -98,7 +99,7 @@ void Stage::send(const Statement& statement, const QByteArray& value, const Clie
     if (statement.verb == Verb::Get)
         return client(m_via).get(m_key, options, this, done);
     const QByteArray context = m_contexts.value(statement.request.client);
-    m_latestWrite = VersionSight{value, statement.verb == Verb::Delete};
+    m_hasWritten = true;
     if (statement.verb == Verb::Delete)
         return client(m_via).remove(m_key, context, options, this, done);
     client(m_via).put(m_key, {.bytes = value}, context, options, this, done);

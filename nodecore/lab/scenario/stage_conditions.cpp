@@ -18,17 +18,6 @@ Verdict holdsIf(bool holds, const QString& otherwise)
     return {holds, holds ? QString() : otherwise};
 }
 
-template <class Versions>
-QByteArrayList livingValues(const Versions& versions)
-{
-    QByteArrayList values;
-    for (const auto& version : versions) {
-        if (!version.deleted)
-            values.append(version.value);
-    }
-    return values;
-}
-
 bool areSameValues(const QByteArrayList& a, const QByteArrayList& b)
 {
     return std::is_permutation(a.begin(), a.end(), b.begin(), b.end());

@@ -13,14 +13,22 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-QList<VersionSight> sightsOf(const ClientKeyHistory& copy, const std::optional<VersionSight>& latest)
+RequestSight::Outcome requestOutcome(const ClientResult<ClientValue>& answer)
+{
+    using Outcome = RequestSight::Outcome;
+    if (answer)
+        return Outcome::Done;
+    if (answer.error().word == ErrorWord::PreconditionFailed)
+        return Outcome::Taken;
+    return answer.error().mayExist ? Outcome::Unknown : Outcome::Refused;
+}
+
+QList<VersionSight> sightsOf(const ClientKeyHistory& copy)
 {
     QList<VersionSight> versions;
     for (const ClientVersion& version : copy.versions) {
-        const bool isLatest =
-            latest && latest->value == version.value && latest->isTombstone == version.deleted;
         if (!version.supersededMs)
-            versions.append({version.value, version.deleted, version.writtenMs, isLatest});
+            versions.append({version.value, version.deleted, version.writtenMs});
     }
     std::sort(versions.begin(), versions.end(),
               [](const VersionSight& a, const VersionSight& b) { return a.value < b.value; });
@@ -35,11 +43,9 @@ Sight Stage::emptySight() const
                 .showsKey = m_script.has(Subject::Request),
                 .cluster = {},
                 .requests = {},
-                .via = m_via,
-                .caption = m_caption};
-    if (m_caption.isEmpty() && !m_load.written().isEmpty())
-        sight.caption =
-            u"load: %1 writes acknowledged, %2 failed"_s.arg(m_load.acknowledged()).arg(m_load.failed());
+                .request = m_request,
+                .loadAcknowledged = m_load.acknowledged(),
+                .loadFailed = m_load.failed()};
     QStringList names = m_members;
     if (!sight.showsKey)
         names.sort();
@@ -89,11 +95,39 @@ void Stage::lookAtRing(const Done& done)
     });
 }
 
-void Stage::rememberRequest(const Answer& answer)
+void Stage::rememberRequest(const QByteArray& written)
 {
-    const ClientQuorum quorum = answer ? answer->quorum : answer.error().quorum.value_or(ClientQuorum());
+    const ClientQuorum quorum =
+        m_answer ? m_answer->quorum : m_answer.error().quorum.value_or(ClientQuorum());
+    m_request = {.via = m_via,
+                 .outcome = requestOutcome(m_answer),
+                 .token = m_answer ? static_cast<quint64>(m_answer->version.value_or(0)) : 0};
+    if (m_answerVerb == Verb::Put || m_answerVerb == Verb::PutNewest)
+        m_request.values = {written};
+    else if (m_answerVerb == Verb::Get && m_answer)
+        m_request.values = livingValues(m_answer->siblings);
+    std::ranges::sort(m_request.values);
     if (!quorum.trace.isEmpty())
-        m_traced.append({quorum.trace, {m_via, quorum.coordinator}});
+        rememberTrace(quorum.trace, quorum.coordinator);
+}
+
+// The answer "precondition failed" does not name its trace.
+void Stage::findTraceOfLock(const std::function<void()>& done)
+{
+    constexpr int latest = 50;
+    client(m_via).traces(latest, this, [=, this](const ClientResult<QList<ClientTrace>>& answer) {
+        const QList<ClientTrace> traces = answer.value_or(QList<ClientTrace>());
+        if (const auto trace = std::ranges::find(traces, m_lock.bytes(), &ClientTrace::key);
+            trace != traces.end())
+            rememberTrace(trace->id, m_via);
+        done();
+    });
+}
+
+void Stage::rememberTrace(const QString& id, const QString& coordinator)
+{
+    m_request.trace = id;
+    m_traced.append({id, {m_via, coordinator}});
     if (m_traced.size() > Sight::mostRequests)
         m_traced.removeFirst();
 }
@@ -137,8 +171,17 @@ void Stage::lookAt(NodeSight& node, const Done& done)
     const Done askForHints = [=, this, name = node.name](const Verdict& verdict) {
         verdict.isOk ? client(name).hints(this, judged<ClientHints>(name, done, takeHints)) : done(verdict);
     };
-    const auto takeCopy = [this, &node](const ClientKeyHistory& copy) {
-        node.versions = sightsOf(copy, m_latestWrite);
+    const auto takeLock = [&node](const ClientKeyHistory& copy) {
+        node.lock = sightsOf(copy);
+        return Verdict();
+    };
+    const Done askForLock = [=, this, name = node.name](const Verdict& verdict) {
+        if (!verdict.isOk || !m_script.has(Verb::Lock))
+            return askForHints(verdict);
+        client(name).history(m_lock, this, judged<ClientKeyHistory>(name, askForHints, takeLock));
+    };
+    const auto takeCopy = [&node](const ClientKeyHistory& copy) {
+        node.versions = sightsOf(copy);
         return Verdict();
     };
     const auto takeKeys = [&node](const QList<qint64>& keys) {
@@ -146,7 +189,7 @@ void Stage::lookAt(NodeSight& node, const Done& done)
         return Verdict();
     };
     if (m_script.has(Subject::Request))
-        client(node.name).history(m_key, this, judged<ClientKeyHistory>(node.name, askForHints, takeCopy));
+        client(node.name).history(m_key, this, judged<ClientKeyHistory>(node.name, askForLock, takeCopy));
     else
         client(node.name).density(1, this, judged<QList<qint64>>(node.name, askForHints, takeKeys));
 }

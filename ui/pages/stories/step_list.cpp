@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/step_list.h"
 
+#include "ui/flows/present/story_words.h"
 #include "ui/session/words.h"
 #include "ui/theme/row_painting.h"
 
 #include <QAbstractItemView>
-#include <QCoreApplication>
 #include <QPainter>
 
 namespace ringmaster {
@@ -42,11 +42,6 @@ StepRow dueRow(const scenario::Run& run, qsizetype step, StepRow row)
 }
 
 } // namespace
-
-QString storyText(const QString& text)
-{
-    return QCoreApplication::translate("Story", text.toUtf8().constData());
-}
 
 QList<StepRow> stepRows(const scenario::Run& run)
 {

@@ -26,8 +26,6 @@ struct StepRow {
     friend bool operator==(const StepRow&, const StepRow&) = default;
 };
 
-// Returns a title or sentence of a script in the user's language, if there is a translation.
-QString storyText(const QString& text);
 // A row for each step of run.script. A run that has not started shows only sentences.
 QList<StepRow> stepRows(const scenario::Run& run);
 

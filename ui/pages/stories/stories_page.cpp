@@ -1,21 +1,19 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/stories_page.h"
 
-#include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "nodecore/protocol/route.h"
+#include "ui/flows/present/story_words.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_delegate.h"
-#include "ui/pages/stories/story_scene.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
-#include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
-#include "ui/widgets/scene/scene_view.h"
+#include "ui/widgets/slides/slide_view.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
@@ -42,6 +40,9 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
     , m_open(context.session.source())
+    , m_picture(new SlideView(context.theme, this))
+    , m_teller(m_picture->deck())
+    , m_runner(m_teller.runner())
     , m_steps(new StepList(this))
 {
     auto* columns = new QHBoxLayout(this);
@@ -49,12 +50,16 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     columns->setSpacing(20);
     columns->addWidget(buildChoice());
     columns->addLayout(buildStory(), 1);
+    buildTools();
     forwardFocus(this, m_stories);
     for (const scenario::Story& story : scenario::stories())
         addScript(story.script);
     m_stories->setCurrentRow(0);
     connect(&m_runner, &scenario::Runner::changed, this, &StoriesPage::showNow);
     connect(&m_runner, &scenario::Runner::finished, this, &StoriesPage::takeEnd);
+    connect(&m_runner, &scenario::Runner::stepEnded, this, [this] { m_runner.setPace(timeToSee()); });
+    connect(&m_picture->deck(), &SlideDeck::changed, this, &StoriesPage::markShownStep);
+    connect(&m_picture->deck(), &SlideDeck::moreAsked, this, &StoriesPage::goOn);
     connect(&context.session, &Session::factsChanged, this, [this] {
         if (isVisible())
             showPlace();
@@ -85,6 +90,8 @@ void StoriesPage::showSubject(const QString& subject)
         m_wantsOwn = true;
         step();
     }
+    if (steps > 0)
+        m_picture->deck().play({});
 }
 
 bool StoriesPage::mayClose(const std::function<void()>& proceed)
@@ -129,8 +136,7 @@ void StoriesPage::choose(int row)
     m_chosen.script = m_scripts.at(row);
     m_showsRunner = false;
     m_fileProblem.clear();
-    m_title->setWhole(storyText(m_chosen.script.title), Qt::ElideRight);
-    m_about->setText(storyText(m_chosen.script.about));
+    m_picture->deck().restart(titleSlide(m_chosen.script));
     showNow();
 }
 
@@ -170,29 +176,78 @@ void StoriesPage::startUnlessActive()
     m_round = 1;
     m_fileProblem.clear();
     m_play->setFocus(); // the list and the choice of the cluster are about to be disabled
-    m_runner.start(m_chosen.script, port());
+    startRun();
+}
+
+void StoriesPage::startRun()
+{
+    m_teller.start(m_chosen.script, port(), m_runsOnOwn ? NodeHues() : m_context.session.facts().hues);
 }
 
 void StoriesPage::step()
 {
     const bool hadFocus = m_step->hasFocus();
+    SlideDeck& deck = m_picture->deck();
+    if (!m_runner.run().isActive() && deck.slidesAhead() > 0)
+        return deck.goToEndOf(deck.slides().at(deck.index() + 1).step);
     startUnlessActive();
+    deck.goTo(deck.slides().size() - 1);
+    deck.play(m_pace / 2);
     m_runner.step();
     if (hadFocus)
         m_step->setFocus();
 }
 
+// The user has asked for the slide after the last one.
+void StoriesPage::goOn()
+{
+    if (!m_showsRunner) {
+        startUnlessActive();
+        m_picture->setFocus();
+        m_runner.step();
+    } else if (m_runner.run().phase == Run::Phase::BeforeStep) {
+        m_runner.step();
+    }
+}
+
+bool StoriesPage::isPlaying() const
+{
+    const SlideDeck& deck = m_picture->deck(); // it goes on for a while after the run
+    return m_runner.run().isActive() ? m_runner.isPlaying() : deck.isPlaying() && deck.slidesAhead() > 0;
+}
+
 void StoriesPage::playOrPause()
 {
-    if (m_runner.isPlaying())
+    SlideDeck& deck = m_picture->deck();
+    if (isPlaying()) {
+        deck.goTo(deck.index());
         return m_runner.pause();
-    startUnlessActive();
+    }
+    if (deck.slidesAhead() == 0)
+        startUnlessActive();
+    deck.play(m_pace / 2);
+    m_runner.setPace(deck.slidesAhead() == 0 ? m_pace / 2 : timeToSee());
     m_runner.play();
+}
+
+// Each message gets half the time of a step's sentence.
+std::chrono::milliseconds StoriesPage::timeToSee() const
+{
+    return m_pace + m_picture->deck().slidesAhead() * m_pace / 2;
+}
+
+void StoriesPage::setPace(std::chrono::milliseconds pace)
+{
+    m_pace = pace;
+    if (m_picture->deck().isPlaying())
+        m_picture->deck().play(m_pace / 2);
+    m_runner.setPace(timeToSee());
 }
 
 void StoriesPage::stop()
 {
     m_repeat->setChecked(false);
+    m_picture->deck().play({});
     m_runner.stop();
 }
 
@@ -209,11 +264,19 @@ void StoriesPage::takeEnd()
         return askAboutLeftovers(run.leftovers + u'\n' + keyRemovalWords(QLatin1String(storyKeyPrefix)), this,
                                  proceed);
     }
-    if (!hasPassed || !m_repeat->isChecked() || (!m_runsOnOwn && m_context.session.mark().production))
+    if (run.outcome == Run::Outcome::Failed)
+        m_script->setChecked(true);
+    if (!hasPassed || !m_repeat->isChecked())
         return;
-    ++m_round;
-    m_runner.start(m_chosen.script, port());
-    m_runner.play();
+    // The last step has ended, but its slides have not been seen yet.
+    QTimer::singleShot(timeToSee(), this, [this, round = m_round] {
+        if (round != m_round || !m_showsRunner || !m_repeat->isChecked() || m_runner.run().isActive() ||
+            (!m_runsOnOwn && m_context.session.mark().production))
+            return;
+        ++m_round;
+        startRun();
+        playOrPause();
+    });
 }
 
 const Run& StoriesPage::shownRun() const
@@ -228,7 +291,6 @@ void StoriesPage::showNow()
         {run.isActive() ? tr("%1 of %2").arg(run.steps.size()).arg(run.script.steps.size()) : QString()});
     m_stories->setEnabled(!run.isActive());
     m_openFile->setEnabled(!run.isActive());
-    m_play->setText(m_runner.isPlaying() ? tr("Pause") : tr("Play"));
     m_stop->setEnabled(run.isActive());
     RunWords words = runWords(run);
     if (run.phase == Run::Phase::Idle)
@@ -240,8 +302,8 @@ void StoriesPage::showNow()
     m_status->setText(words.text);
     setLook(m_status, "role", words.role);
     showPlace();
-    showSteps();
-    showSight();
+    m_steps->setRows(stepRows(run));
+    markShownStep();
 }
 
 void StoriesPage::showPlace()
@@ -262,51 +324,20 @@ void StoriesPage::showPlace()
     m_placeNote->setText(why.isEmpty() ? note : why + u' ' + note);
 }
 
-// The list marks the step that the picture shows; between two steps the user may select an earlier one.
-void StoriesPage::showSteps()
+void StoriesPage::markShownStep()
 {
-    const Run& run = shownRun();
-    m_steps->setRows(stepRows(run));
-    const int due = int(run.steps.size()) - 1;
-    if (std::exchange(m_dueStep, due) == due)
-        return;
-    m_stepView->setCurrentIndex(m_steps->index(due));
-    if (due < 0)
-        return m_stepView->scrollToTop();
-    m_stepView->scrollTo(m_steps->index(std::min(m_steps->rowCount() - 1, due + 1)));
-    m_stepView->scrollTo(m_steps->index(due));
+    const SlideDeck& deck = m_picture->deck();
+    if (m_runner.isPlaying() && !deck.isPlaying()) // the user has turned a slide
+        m_runner.pause();
+    m_play->setText(isPlaying() ? tr("Pause") : tr("Play"));
+    m_stepView->setCurrentIndex(m_steps->index(deck.current().step - 1));
 }
 
-// Choosing an earlier step plays its requests again.
-void StoriesPage::showSight()
+void StoriesPage::showStep(int row)
 {
-    const Run& run = shownRun();
-    const int step = m_stepView->currentIndex().row();
-    const int latest = int(run.steps.size()) - 1;
-    const bool isLatest = step < 0 || step >= latest;
-    const scenario::Sight sight = isLatest ? run.sight : run.steps.at(step).sight.value_or(run.sight);
-    const int shown = isLatest ? latest : step;
-    ScenePlayer& player = m_picture->player();
-    if (const int before = std::exchange(m_picturedStep, shown); shown != before && shown != before + 1) {
-        player.restart();
-        m_pictured = run.steps.value(shown - 1).sight.value_or(scenario::Sight());
-    }
-    ClusterScene scene = sceneOf(sight, m_runsOnOwn ? NodeHues() : m_context.session.facts().hues);
-    if (scene.nodes.isEmpty())
-        scene.ring.lines = {
-            {tr("While the story runs, you see here what each node holds, and every request.")}};
-    player.show(scene);
-    for (const ScenePlay& play : playsBetween(std::exchange(m_pictured, sight), sight))
-        player.play(play);
-    RingMarks marks;
-    if (const Result<Key> key = Key::fromBytes(run.key); key && sight.showsKey)
-        marks.key = MarkedKey{
-            tr("the key"),
-            positionOf(partitionerNamed(sight.cluster.partitioner).value_or(Partitioner::Md5), *key)};
-    m_picture->setMarks(marks);
-    const bool isOfEarlierStep =
-        sight.caption == run.steps.value(shown - 1).sight.value_or(scenario::Sight()).caption;
-    m_caption->setWhole(isOfEarlierStep ? QString() : visibleText(sight.caption), Qt::ElideRight);
+    SlideDeck& deck = m_picture->deck();
+    if (row >= 0 && row < deck.slides().last().step && row + 1 != deck.current().step)
+        deck.goToEndOf(row + 1);
 }
 
 } // namespace ringmaster

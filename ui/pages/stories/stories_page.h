@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Stories page: plays a built-in story or a .ring file step by step, on the picture of the cluster.
+// The Stories page: plays a built-in story or a .ring file step by step, as slides.
 //
 // A story runs on the open cluster, or on a temporary one that the page starts and that ends with the window.
 // It never runs on a cluster that is marked as production.
 #pragma once
 
-#include "nodecore/lab/scenario/clusters.h"
-#include "nodecore/lab/scenario/runner.h"
+#include "ui/flows/present/story_teller.h"
 #include "ui/flows/scenarios/open_cluster.h"
 #include "ui/pages/page.h"
 
@@ -19,8 +18,7 @@ class QRadioButton;
 
 namespace ringmaster {
 
-class ElidedLabel;
-class SceneView;
+class SlideView;
 class StepList;
 
 PageSpec storiesPage();
@@ -36,6 +34,8 @@ public:
     // A story on the open cluster cleans up before the window closes.
     bool mayClose(const std::function<void()>& proceed) override;
 
+    QWidget* tools() override { return m_tools; }
+
 protected:
     void showEvent(QShowEvent* event) override;
 
@@ -44,6 +44,7 @@ private:
     QWidget* buildChoice();
     QLayout* buildStory();
     QLayout* buildControls();
+    void buildTools();
     QPushButton* makeControl(const QString& name, const QString& description, const QKeySequence& shortcut,
                              void (StoriesPage::*act)());
 
@@ -52,32 +53,37 @@ private:
     void choose(int row);
     QString whyNotHere() const;
     scenario::ClusterPort& port();
+    void startRun();
     void startUnlessActive();
     void step();
     void playOrPause();
     void stop();
     void takeEnd();
+    void goOn();
+    bool isPlaying() const;
+    std::chrono::milliseconds timeToSee() const;
+    void setPace(std::chrono::milliseconds pace);
 
     const scenario::Run& shownRun() const;
     void showNow();
     void showPlace();
-    void showSteps();
-    void showSight();
+    void showStep(int row);
+    void markShownStep();
 
     const PageContext m_context;
     OpenCluster m_open;
     scenario::TemporaryCluster m_own;
-    scenario::Runner m_runner;
+    SlideView* m_picture;
+    StoryTeller m_teller;
+    scenario::Runner& m_runner;        // the teller's
     QList<scenario::Script> m_scripts; // parallel to the rows of m_stories; a file comes last
     scenario::Run m_chosen;            // the chosen script as a run that has not started
     bool m_showsRunner = false;        // the runner's run is of the chosen script
     bool m_wantsOwn = false;           // the user's choice, where there is one
     bool m_runsOnOwn = false;          // of the latest run
     Injection m_injection = Injection::Unknown;
-    int m_dueStep = -1; // the step that the list has followed last
-    int m_round = 0;    // counts repeated runs from 1
-    scenario::Sight m_pictured;
-    int m_picturedStep = -1;
+    int m_round = 0;                     // counts repeated runs from 1
+    std::chrono::milliseconds m_pace{0}; // the time to read the sentence of a step
     QString m_fileProblem;
     std::function<void()> m_closeWhenClean;
 
@@ -87,10 +93,8 @@ private:
     QRadioButton* m_here = nullptr;
     QRadioButton* m_elsewhere = nullptr;
     QLabel* m_placeNote = nullptr;
-    ElidedLabel* m_title = nullptr;
-    QLabel* m_about = nullptr;
-    SceneView* m_picture = nullptr;
-    ElidedLabel* m_caption = nullptr;
+    QWidget* m_tools = nullptr;
+    QPushButton* m_script = nullptr;
     QPushButton* m_step = nullptr;
     QPushButton* m_play = nullptr;
     QPushButton* m_stop = nullptr;

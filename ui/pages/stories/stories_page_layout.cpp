@@ -3,16 +3,17 @@
 #include "ui/flows/scenarios/script_dialog.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/stories_page.h"
+#include "ui/pages/stories/story_acts.h"
 #include "ui/pages/stories/story_delegate.h"
-#include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/scene/scene_view.h"
+#include "ui/widgets/slides/slide_view.h"
 
 #include <QAction>
 #include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCheckBox>
 #include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QShortcut>
@@ -82,14 +83,7 @@ QWidget* StoriesPage::buildChoice()
 
 QLayout* StoriesPage::buildStory()
 {
-    m_title = new ElidedLabel(QStringLiteral("headline"), this);
-    m_title->setObjectName(QStringLiteral("storyTitle"));
-    m_about = makeParagraph(QStringLiteral("storyAbout"), this);
-    m_picture = new SceneView(m_context.theme, this);
     m_picture->setObjectName(QStringLiteral("storyPicture"));
-    m_picture->setFocusPolicy(Qt::NoFocus);
-    m_caption = new ElidedLabel(QStringLiteral("mono"), this);
-    m_caption->setAlignment(Qt::AlignCenter);
     QLayout* controls = buildControls();
     m_status = makeParagraph(QStringLiteral("storyStatus"), this);
     m_stepView = new QListView(this);
@@ -102,23 +96,42 @@ QLayout* StoriesPage::buildStory()
     m_stepView->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_stepView->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     connect(m_stepView->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            &StoriesPage::showSight);
+            [this](const QModelIndex& row) { showStep(row.row()); });
+    m_stepView->hide();
     m_stepView->setMinimumWidth(leastStepsWidth);
 
-    auto* stage = new QVBoxLayout;
-    stage->addWidget(m_picture, 1);
-    stage->addWidget(m_caption);
     auto* columns = new QHBoxLayout;
-    columns->addLayout(stage, 2);
+    columns->addWidget(m_picture, 2);
     columns->addWidget(m_stepView, 1);
     auto* layout = new QVBoxLayout;
     layout->setSpacing(4);
-    layout->addWidget(m_title);
-    layout->addWidget(m_about);
     layout->addLayout(columns, 1);
     layout->addLayout(controls);
     layout->addWidget(m_status);
     return layout;
+}
+
+void StoriesPage::buildTools()
+{
+    auto* acts = new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this);
+    m_tools = new QWidget(this);
+    m_script = new QPushButton(tr("Script"), m_tools);
+    m_script->setObjectName(QStringLiteral("showScript"));
+    m_script->setProperty("kind", QStringLiteral("choice"));
+    m_script->setCheckable(true);
+    connect(m_script, &QPushButton::toggled, m_stepView, &QWidget::setVisible);
+    auto* save = new QPushButton(tr("Save"), m_tools);
+    save->setMenu(new QMenu(save));
+    save->menu()->addActions(acts->saveActions());
+    auto* present = new QPushButton(tr("Present"), m_tools);
+    present->setObjectName(QStringLiteral("presentStory"));
+    present->setToolTip(tr("Shows the story on the full screen, message by message (F11)"));
+    connect(present, &QPushButton::clicked, acts, &StoryActs::present);
+    auto* row = new QHBoxLayout(m_tools);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    for (QPushButton* button : {m_script, save, present})
+        row->addWidget(button);
 }
 
 QLayout* StoriesPage::buildControls()
@@ -139,7 +152,6 @@ QLayout* StoriesPage::buildControls()
         row->addWidget(button);
     row->addStretch(1);
     auto* speeds = new QButtonGroup(this);
-    // The time to read a sentence before its step begins.
     for (const auto& [name, pace] :
          {std::pair(tr("Slow"), 8000ms), std::pair(tr("Normal"), 4000ms), std::pair(tr("Fast"), 300ms)}) {
         auto* button = new QPushButton(name, this);
@@ -149,7 +161,7 @@ QLayout* StoriesPage::buildControls()
         button->setCheckable(true);
         connect(button, &QPushButton::toggled, this, [this, time = pace](bool isChosen) {
             if (isChosen)
-                m_runner.setPace(time);
+                setPace(time);
         });
         speeds->addButton(button);
         row->addWidget(button);

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/present/story_presentation.h"
+
+#include "ui/flows/present/picture_files.h"
+
+#include <QAction>
+
+namespace ringmaster {
+
+StoryPresentation::StoryPresentation(scenario::Script script, const Theme& theme, QWidget* parent)
+    : PresentWindow(theme, parent)
+    , m_script(std::move(script))
+    , m_saveStory(addAct(tr("Save PDF"), Qt::Key_P, [this] { saveStory(); }))
+{
+    addAct(tr("Reset"), Qt::Key_R, [this] { reset(); });
+    reset();
+    setWindowTitle(deck().current().title);
+    connect(&deck(), &SlideDeck::changed, this, &StoryPresentation::showProgress);
+}
+
+void StoryPresentation::reset()
+{
+    m_recording = std::make_unique<StoryRecording>(m_script, deck());
+    connect(m_recording.get(), &StoryRecording::finished, this, &StoryPresentation::showProgress);
+    showProgress();
+}
+
+void StoryPresentation::saveStory()
+{
+    const PicturePages steps = pagesOf(deck().stepEnds(), theme());
+    choosePictureFile(this, PictureFormats::Pdf, steps.title,
+                      [this, steps](const QString& path) { say(saveAndTell(steps, path)); });
+}
+
+void StoryPresentation::showProgress()
+{
+    m_saveStory->setEnabled(isRecorded());
+    if (deck().slidesAhead() > 0)
+        setNextWords(tr("Space: Next"));
+    else
+        setNextWords(isRecorded() ? tr("The end") : tr("The nodes are at work…"));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns what a story sees into the picture of its cluster. Pure.
+#pragma once
+
+#include "nodecore/lab/scenario/sight.h"
+#include "ui/widgets/slides/slide.h"
+
+namespace ringmaster {
+
+// The nodes are in the order of the key's walk, so a role has the same place in every run. hues: of the nodes
+// that already have one.
+ClusterScene sceneOf(const scenario::Sight& sight, NodeHues hues);
+
+// earlier: a node that does not answer keeps its copies of then, which are still on its disk.
+Holdings holdingsOf(const scenario::Sight& sight, const scenario::Script& script, const Holdings& earlier);
+
+} // namespace ringmaster

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Presents the chosen story, and saves it or its picture. A presentation and a PDF each run the story on a
+// temporary cluster, so they leave the open one alone. GUI thread.
+#pragma once
+
+#include "ui/flows/present/story_teller.h"
+#include "ui/pages/page.h"
+
+#include <QPointer>
+
+namespace ringmaster {
+
+class StoryActs : public QObject {
+    Q_OBJECT
+public:
+    // Adds the actions to the page, which becomes the parent. The other arguments must live as long as the
+    // page.
+    StoryActs(const PageContext& context, const scenario::Script& chosen, const SlideDeck& shown, Page& page);
+
+    QList<QAction*> saveActions() const { return {m_saveStory, m_savePicture}; }
+    void present();
+
+private:
+    void saveStory(const QString& path);
+    void savePicture();
+
+    const PageContext& m_context;
+    const scenario::Script& m_chosen;
+    const SlideDeck& m_shown;
+    Page& m_page;
+    QAction* m_saveStory;
+    QAction* m_savePicture;
+    QPointer<QWidget> m_presentation;
+    SlideDeck m_recorded;
+    std::unique_ptr<StoryRecording> m_recording;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/slides/slide.h"
+
+#include "ui/session/words.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+void SlideClient::tell(const RingLine& answer)
+{
+    constexpr qsizetype mostTold = 3;
+    told.append(answer);
+    if (told.size() > mostTold)
+        told.removeFirst();
+}
+
+void Slide::hold(const QString& node, const QList<HeldRow>& held)
+{
+    if (std::exchange(holdings[node], held) != held && !changed.contains(node))
+        changed.append(node);
+}
+
+SlideClient& Slide::client(const QString& name, const QString& near)
+{
+    if (const auto known = std::ranges::find(clients, name, &SlideClient::name); known != clients.end())
+        return *known;
+    if (clients.size() == mostClients)
+        clients.removeLast();
+    return clients.emplaceBack(SlideClient{name, near});
+}
+
+QString slideValue(const QByteArray& bytes)
+{
+    constexpr qsizetype mostCharacters = 32;
+    if (bytes.isEmpty())
+        return QCoreApplication::translate("Slide", "(empty)");
+    if (!isUtf8(bytes))
+        return sizeWords(bytes.size());
+    const QString text = visibleText(QString::fromUtf8(bytes.left(8 * mostCharacters)).simplified());
+    if (text.size() <= mostCharacters)
+        return text;
+    return text.left(mostCharacters - (text.at(mostCharacters).isLowSurrogate() ? 1 : 0)) + QChar(0x2026);
+}
+
+QString slideWords(const Slide& slide)
+{
+    QStringList words{slide.caption.text};
+    for (const ShownNode& node : slide.scene.nodes) {
+        for (const HeldRow& held : slide.holdings.value(node.name))
+            words.append(QStringLiteral("%1 %2: %3.")
+                             .arg(node.name, held.name, held.values.join(QStringLiteral("; "))));
+    }
+    for (const SlideClient& client : slide.clients) {
+        for (const RingLine& answer : client.told)
+            words.append(QStringLiteral("%1: %2.").arg(client.name, answer.text));
+    }
+    return words.join(u' ');
+}
+
+} // namespace ringmaster

@@ -1,0 +1,74 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One still picture of a cluster, made to be read from the back of a room. A plain value: the caption and the
+// picture are made together, so neither can run ahead of the other. All texts are safe to display.
+#pragma once
+
+#include "ui/widgets/ring/ring_marks.h"
+#include "ui/widgets/scene/cluster_scene.h"
+#include "ui/widgets/scene/scene_play.h"
+
+namespace ringmaster {
+
+// One row of a node's card, such as "cart: milk".
+struct HeldRow {
+    QString name;
+    QStringList values; // several: siblings
+    Health tone = Health::Unknown;
+    friend bool operator==(const HeldRow&, const HeldRow&) = default;
+};
+using Holdings = QMap<QString, QList<HeldRow>>; // by node
+
+struct SlideClient {
+    QString name;
+    QString near;              // the client stands on the side of this node
+    QList<RingLine> told = {}; // its latest answers, the oldest first
+
+    // Adds an answer, and forgets those for which the card has no room.
+    void tell(const RingLine& answer);
+    friend bool operator==(const SlideClient&, const SlideClient&) = default;
+};
+
+// An empty name stands for the client.
+struct SlideArrow {
+    Flight::Kind kind = Flight::Kind::Request;
+    QString from;
+    QString to;
+    friend bool operator==(const SlideArrow&, const SlideArrow&) = default;
+};
+
+// A message to one or several receivers. Its number is its place in Slide::messages.
+struct SlideMessage {
+    QString words;
+    QList<SlideArrow> arrows; // at least one
+    QString client = {};      // whose request it belongs to; may be empty
+    friend bool operator==(const SlideMessage&, const SlideMessage&) = default;
+};
+
+struct Slide {
+    static constexpr qsizetype mostClients = 4;
+
+    QString title;
+    int step = 0;  // from 1; 0: before the first one
+    int steps = 0; // 0: this is no story
+    ClusterScene scene;
+    std::optional<MarkedKey> key;
+    Holdings holdings;
+    QStringList changed; // the nodes whose holdings stand out as new
+    QList<SlideClient> clients;
+    QList<SlideMessage> messages;
+    bool isLastMessageNew = false; // the caption is about that message
+    RingLine caption;
+
+    // Replaces a node's holdings, and notes if they have changed.
+    void hold(const QString& node, const QList<HeldRow>& held);
+    // Adds the client if it is new. Beyond mostClients it replaces the last one.
+    SlideClient& client(const QString& name, const QString& near);
+    friend bool operator==(const Slide&, const Slide&) = default;
+};
+
+// A value as a card or an arrow shows it: on one line, and shortened if it is long.
+QString slideValue(const QByteArray& bytes);
+// All that the slide shows, for screen readers.
+QString slideWords(const Slide& slide);
+
+} // namespace ringmaster

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sets the texts of a slide in type. Lengths are those of the canvas; see slide_layout.h.
+#pragma once
+
+#include "ui/theme/theme.h"
+#include "ui/widgets/slides/slide.h"
+#include "ui/widgets/slides/text_card.h"
+
+namespace ringmaster {
+
+class SlideCards {
+public:
+    static constexpr double clientWidth = 236;
+
+    // theme: must outlive this object. scale: of the type inside the picture; below 1 if that is crowded.
+    SlideCards(const Theme& theme, double scale)
+        : m_theme(theme)
+        , m_scale(scale)
+    {}
+
+    // Uses the largest type, up to `mostPixels`, in which the whole text fits the room.
+    TextCard sentence(const RingLine& line, int mostPixels, QSizeF room, Qt::Alignment alignment) const;
+    TextCard aside(const QString& text, int pixels) const;
+    TextCard client(const SlideClient& client, const Slide& slide, double mostHeight) const;
+    TextCard holdings(const ShownNode& node, const Slide& slide) const;
+    // For an arrow or the key.
+    TextCard tag(const QString& text, const QColor& ink, const QColor& fill) const;
+
+private:
+    TextStyle style(FontRole role, double pixels, const QColor& colour) const;
+    QColor inkOf(Health tone) const;
+
+    const Theme& m_theme;
+    double m_scale;
+};
+
+} // namespace ringmaster
