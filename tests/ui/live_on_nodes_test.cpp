@@ -7,6 +7,7 @@
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/scene/scene_view.h"
+#include "ui/widgets/slides/slide_view.h"
 
 #include <QApplication>
 #include <QDialog>
@@ -73,6 +74,7 @@ private Q_SLOTS:
     void productionIsOfferedNothing();
     void trafficRemovesItsKeys();
     void theTourShowsFailoverAndLeavesNothing();
+    void theClusterIsPresentedMessageByMessage();
     void failoverWithTheMouse();
     void failoverWithTheKeyboard();
     void aConflictWithTheMouse();
@@ -208,11 +210,19 @@ void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()
     keepScreenshot(*m_window, u"live-first-minute"_s);
     click(u"showFailoverButton"_s);
     const auto dead = [&] { return std::ranges::find(scene().nodes, NodeState::Down, &ShownNode::state); };
+    SOON(button(u"nextInTour"_s));
+    QVERIFY2(dead() == scene().nodes.end(), "the tour waits");
+    QCOMPARE(m_view->marks().key->label, u"cart"_s);
+    click(u"nextInTour"_s);
     SOON(dead() != scene().nodes.end());
     const QString name = dead()->name;
+    click(u"nextInTour"_s);
+    click(u"nextInTour"_s);
     SOON(hintsFor(name) > 10);
     keepScreenshot(*m_window, u"live-tour"_s);
+    click(u"nextInTour"_s);
     SOON(hintsFlyTo(name));
+    click(u"nextInTour"_s);
     SOON(m_window->findChild<QLabel*>(u"liveSentence"_s)
              ->text()
              .startsWith(u"No acknowledged write was lost"_s));
@@ -397,6 +407,26 @@ void LiveOnNodesTest::productionIsOfferedNothing()
     session().setMark({});
     m_source->restartNode(u"n2"_s);
     m_window->activateWindow();
+}
+
+void LiveOnNodesTest::theClusterIsPresentedMessageByMessage()
+{
+    session().clearSelection();
+    click(u"presentClusterButton"_s);
+    const QPointer<SlideView> shown = m_window->findChild<SlideView*>(u"presentation"_s);
+    QVERIFY(shown && QTest::qWaitForWindowActive(shown.data()));
+    const SlideDeck& deck = shown->deck();
+    QTest::keyClick(shown.data(), Qt::Key_W);
+    SOON(slideWords(deck.slides().last()).contains(u"You: write of sample:cart:"));
+    QCOMPARE(deck.index(), 1); // the first slide has come by itself, and the others wait
+    QTest::keyClick(shown.data(), Qt::Key_Space);
+    QCOMPARE(deck.index(), 2);
+    QTest::keyClick(shown.data(), Qt::Key_End);
+    SOON(slideWords(deck.slides().last()).count(u"milk") == 3);
+    QTest::keyClick(shown.data(), Qt::Key_Escape);
+    SOON(!shown);
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
 }
 
 QTEST_MAIN(LiveOnNodesTest)

@@ -7,30 +7,45 @@
 namespace ringmaster {
 namespace {
 
-constexpr std::chrono::milliseconds tourPace{1500};
+constexpr std::chrono::milliseconds filmPace{2000};
 constexpr qsizetype leastTourNodes = 3;
 
-// The sleeps leave the time to watch.
+struct TourStep {
+    QString doing; // said while the step runs
+    QString done;  // said when the picture shows it
+    const char* statements;
+};
+
+// The sleeps let the picture catch up.
+QList<TourStep> tourSteps()
+{
+    return {
+        {FailoverTour::tr("A client writes the key cart through {B}…"),
+         FailoverTour::tr(
+             "{B} has sent the cart to its replicas, and has answered when enough of them had stored it."),
+         "put \"milk\" via B\nsleep 1800ms"},
+        {FailoverTour::tr("Now {A} gets killed, without warning…"),
+         FailoverTour::tr("{A} is dead, and its ranges are pale. It is one of the cart's replicas."),
+         "kill A\nwait B sees A down\nwait C sees A down\nsleep 1s"},
+        {FailoverTour::tr("The client writes the cart again…"),
+         FailoverTour::tr("The write has succeeded. Another node keeps the copy for {A} as a hint."),
+         "put \"milk, tea\" via B\nsleep 1800ms"},
+        {FailoverTour::tr("More clients write…"), FailoverTour::tr("The hints for {A} have piled up."),
+         "load start\nwait 100 more writes succeed\nload stop\nsleep 500ms"},
+        {FailoverTour::tr("{A} starts again…"),
+         FailoverTour::tr("The hints have flown home, and {A} has the writes that it missed."),
+         "restart A\nwait no hints are left\nwait A holds \"milk, tea\"\nsleep 2s"},
+        {FailoverTour::tr("The tour reads all its keys back, and removes them…"),
+         {},
+         "expect no write is lost"},
+    };
+}
+
 scenario::Script tourScript()
 {
-    const QList<std::pair<QString, const char*>> steps{
-        {FailoverTour::tr(
-             "A client writes a key. {B} sends it to the key's replicas, and answers when enough "
-             "have stored it."),
-         "put \"red\" via B\nsleep 1s"},
-        {FailoverTour::tr("{A} is killed without warning. Its ranges go pale."),
-         "kill A\nwait B sees A down\nwait C sees A down"},
-        {FailoverTour::tr("Writes go on. Another node keeps the copy for {A} as a hint."),
-         "put \"green\" via B\nsleep 1500ms"},
-        {FailoverTour::tr("More clients write, and the hints for {A} pile up."),
-         "load start\nwait 45 more writes succeed"},
-        {FailoverTour::tr("{A} starts again, and its hints fly home."),
-         "load stop\nrestart A\nwait no hints are left\nwait A holds \"green\"\nsleep 2500ms\nexpect no "
-         "write is lost"},
-    };
     QByteArray text;
-    for (const auto& [sentence, statements] : steps)
-        text += "> " + sentence.toUtf8() + '\n' + statements + '\n';
+    for (const TourStep& step : tourSteps())
+        text += "> " + step.doing.toUtf8() + '\n' + step.statements + '\n';
     return scenario::parseScript(text, QStringLiteral("failover")).value_or(scenario::Script());
 }
 
@@ -40,13 +55,13 @@ FailoverTour::FailoverTour(Session& session)
     : m_session(session)
     , m_cluster(session.source())
 {
-    m_runner.setPace(tourPace);
+    m_runner.setPace(filmPace);
     connect(&m_runner, &scenario::Runner::changed, this, &FailoverTour::follow);
     connect(&m_runner, &scenario::Runner::finished, this, [this] {
         const scenario::Run& run = m_runner.run();
         const bool hasPassed = run.outcome == scenario::Run::Outcome::Passed;
-        Q_EMIT ended(hasPassed ? tr("No acknowledged write was lost, and the tour has removed its keys. Try "
-                                    "it yourself: point at a node, and press Kill.")
+        Q_EMIT ended(hasPassed ? tr("No acknowledged write was lost, and the tour has removed its keys. Now "
+                                    "kill a node yourself.")
                                : runWords(run).text,
                      run.leftovers);
     });
@@ -70,12 +85,24 @@ QString FailoverTour::whyNot() const
     return {};
 }
 
-void FailoverTour::start()
+void FailoverTour::start(Pace pace)
 {
     if (isRunning() || !whyNot().isEmpty())
         return;
+    m_pace = pace;
     m_runner.start(tourScript(), m_cluster);
     m_runner.step();
+}
+
+bool FailoverTour::isWaiting() const
+{
+    return m_pace == Pace::Waits && m_runner.run().phase == scenario::Run::Phase::BeforeStep;
+}
+
+void FailoverTour::goOn()
+{
+    if (isWaiting())
+        m_runner.step();
 }
 
 QString FailoverTour::narration() const
@@ -83,7 +110,10 @@ QString FailoverTour::narration() const
     const scenario::Run& run = m_runner.run();
     if (!run.isActive() || run.steps.isEmpty())
         return {};
-    return run.cast.filled(run.script.steps.at(run.steps.size() - 1).sentence);
+    if (run.outcome == scenario::Run::Outcome::Stopped || run.outcome == scenario::Run::Outcome::Failed)
+        return runWords(run).text;
+    const TourStep step = tourSteps().at(run.steps.size() - 1);
+    return run.cast.filled(run.phase == scenario::Run::Phase::BeforeStep ? step.done : step.doing);
 }
 
 // The picture draws the requests of the selected key whole.
@@ -98,7 +128,7 @@ void FailoverTour::follow()
         else if (m_session.selectedKey() && m_session.selectedKey()->bytes() == run.key)
             m_session.clearSelection();
     }
-    if (run.phase == Phase::InStep && !m_runner.isPlaying())
+    if (m_pace == Pace::Film && run.phase == Phase::InStep && !m_runner.isPlaying())
         m_runner.play();
     Q_EMIT changed();
 }

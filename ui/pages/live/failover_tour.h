@@ -17,11 +17,16 @@ public:
 
     // Empty if the tour can start.
     QString whyNot() const;
-    void start();
+    enum class Pace { Waits, Film }; // after each step it waits for goOn(), or only for a moment
+    void start(Pace pace);
+    bool isStepped() const { return isRunning() && m_pace == Pace::Waits; }
+    bool isWaiting() const;
+    // Does nothing unless the tour waits.
+    void goOn();
     // Starts the killed node again and removes the keys; ended() follows.
     void stop() { m_runner.stop(); }
     bool isRunning() const { return m_runner.run().isActive(); }
-    // The sentence of the present step; empty unless the tour runs.
+    // What the present step does, or has done; empty unless the tour runs.
     QString narration() const;
 
 Q_SIGNALS:
@@ -35,6 +40,7 @@ private:
     Session& m_session;
     OpenCluster m_cluster;
     scenario::Runner m_runner;
+    Pace m_pace = Pace::Waits;
     bool m_showsKey = false;
 };
 

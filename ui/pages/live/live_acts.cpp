@@ -44,8 +44,8 @@ LiveActs::LiveActs(const PageContext& context, Page& page)
           }))
     , m_toggleTraffic(addAct(QStringLiteral("toggleTraffic"), {}, tr("Ctrl+Shift+T"),
                              [this] { setTraffic(m_traffic.rate() > 0 ? 0 : usualTraffic); }))
-    , m_showTour(
-          addAct(QStringLiteral("showFailover"), tr("Show me failover"), {}, [this] { m_tour.start(); }))
+    , m_showTour(addAct(QStringLiteral("showFailover"), tr("Show me failover"), {},
+                        [this] { m_tour.start(FailoverTour::Pace::Waits); }))
     , m_offer(new QAction(this))
 {
     m_offer->setShortcut(QKeySequence(tr("Ctrl+.")));
@@ -225,10 +225,10 @@ void LiveActs::follow()
                isConnected && !m_samples.isBusy());
     m_toggleTraffic->setText(m_traffic.rate() > 0 ? tr("Stop the traffic") : tr("Start traffic"));
     m_showTour->setEnabled(!m_tour.isRunning() && m_tour.whyNot().isEmpty());
-    m_showTour->setToolTip(
-        plainToolTip(m_showTour->isEnabled()
-                         ? tr("Kills a node under load, and starts it again. It takes a quarter of a minute.")
-                         : m_tour.whyNot()));
+    m_showTour->setToolTip(plainToolTip(
+        m_showTour->isEnabled()
+            ? tr("Kills a node under load, and starts it again. It waits for you after each step.")
+            : m_tour.whyNot()));
     const Offer offer = nextOffer();
     m_offer->setText(offer.text);
     m_offer->setEnabled(offer.take != nullptr);

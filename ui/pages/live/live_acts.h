@@ -30,6 +30,7 @@ public:
     // The thing to try next in the present state of the cluster; empty if there is none.
     QString offer() const { return m_offer->isEnabled() ? m_offer->text() : QString(); }
     void takeOffer() { m_offer->trigger(); }
+    FailoverTour& tour() { return m_tour; }
     QString narration() const { return m_tour.narration(); }
     // The cluster has no keys, is whole, and is not marked as production.
     bool isFirstMinute() const;

@@ -2,10 +2,13 @@
 #include "ui/pages/live/live_page.h"
 
 #include "nodecore/admin/servers/job_request.h"
+#include "ui/flows/present/picture_files.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/pages/live/live_presentation.h"
 #include "ui/pages/live/scene_buttons.h"
 #include "ui/pages/live/time_bar.h"
 #include "ui/pages/live/zoom_buttons.h"
+#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -60,6 +63,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     , m_density(context.session)
 {
     m_view->setObjectName(QStringLiteral("livePicture"));
+    m_view->setMinimumHeight(200); // in a low window it gives way to a long sentence
     auto* below = new QVBoxLayout;
     below->setContentsMargins(16, 0, 16, 8);
     below->addWidget(m_time);
@@ -77,6 +81,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     connect(&m_acts, &LiveActs::tourEnded, this,
             [this](const QString& sentence) { m_view->player().mark({}, {sentence}); });
     connect(m_time, &TimeBar::offerTaken, &m_acts, &LiveActs::takeOffer);
+    connect(m_time, &TimeBar::nextAsked, &m_acts.tour(), &FailoverTour::goOn);
     showActs();
 }
 
@@ -84,6 +89,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
 LivePage::~LivePage()
 {
     m_view->disconnect(this);
+    delete m_presentation;
     delete m_time;
     delete m_view;
 }
@@ -126,6 +132,38 @@ void LivePage::buildTools()
             m_context.openPage(QStringLiteral("plan"), QStringLiteral("join"));
     });
     row->addWidget(m_add);
+    QAction* present =
+        addAction(tr("Present the cluster"), QKeySequence(tr("F11")), this, &LivePage::present);
+    present->setObjectName(QStringLiteral("presentCluster"));
+    present->setToolTip(tr("Shows the cluster on the full screen, message by message (F11)"));
+    addButtonFor(present, tr("Present"), m_tools);
+    addAction(tr("Save the cluster's picture as SVG or PNG…"), this, &LivePage::savePicture)
+        ->setProperty("clusterMenu", true);
+}
+
+void LivePage::present()
+{
+    delete m_presentation;
+    auto* window = new LivePresentation(m_context, m_acts, this);
+    m_presentation = window;
+    window->present();
+}
+
+// The file gets the moment at which the user has asked.
+void LivePage::savePicture()
+{
+    m_context.openPage(livePage().id, {});
+    const qint64 askedMs = m_view->player().shownMs();
+    choosePictureFile(
+        this, PictureFormats::SvgOrPng, m_session.mark().name, [this, askedMs](const QString& path) {
+            ScenePlayer& player = m_view->player();
+            const bool wasLive = player.isLive();
+            player.goTo(askedMs);
+            m_context.say(saveAndTell(
+                {{}, m_view->size(), {[this](QPainter& painter) { m_view->paintTo(painter); }}}, path));
+            if (wasLive)
+                player.goLive();
+        });
 }
 
 void LivePage::buildFirstMinute()
@@ -144,7 +182,9 @@ void LivePage::buildFirstMinute()
 void LivePage::showSubject(const QString& subject)
 {
     if (subject == u":failover")
-        m_acts.tourAction()->trigger();
+        m_acts.tour().start(FailoverTour::Pace::Film);
+    else if (subject == u":present")
+        present();
 }
 
 bool LivePage::mayClose(const std::function<void()>& proceed)
@@ -178,9 +218,7 @@ void LivePage::showSelection()
 {
     RingMarks marks;
     if (const std::optional<Key>& key = m_session.selectedKey())
-        marks.key =
-            MarkedKey{key->bytes().startsWith(storyKeyPrefix) ? tr("the key") : visibleBytes(key->bytes()),
-                      positionIn(m_session.facts(), *key)};
+        marks.key = MarkedKey{shownKeyName(key->bytes()), positionIn(m_session.facts(), *key)};
     if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
         marks.node = node->name;
     else if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))
@@ -195,6 +233,10 @@ void LivePage::showActs()
     m_traffic->setHidden(m_session.mark().production && rate == 0);
     m_add->setHidden(!m_session.facts().managesProcesses);
     m_time->setOffer(m_acts.offer());
+    const FailoverTour& tour = m_acts.tour();
+    m_time->setNext(tour.isWaiting()   ? TimeBar::Next::Enabled
+                    : tour.isStepped() ? TimeBar::Next::Disabled
+                                       : TimeBar::Next::Hidden);
     m_time->setNarration(m_acts.narration());
     const bool mayKill = m_session.facts().managesProcesses && !m_session.mark().production;
     m_time->setInvitation(

@@ -7,6 +7,8 @@
 #include "ui/pages/live/live_feed.h"
 #include "ui/pages/page.h"
 
+#include <QPointer>
+
 class QPushButton;
 
 namespace ringmaster {
@@ -23,7 +25,7 @@ public:
     ~LivePage() override;
 
     QWidget* tools() override { return m_tools; }
-    // The subject ":failover" starts the tour.
+    // The subject ":failover" plays the tour without waiting, and ":present" presents the cluster.
     void showSubject(const QString& subject) override;
     bool mayClose(const std::function<void()>& proceed) override;
     // See LiveActs::end().
@@ -36,6 +38,8 @@ protected:
 private:
     void connectPicture();
     void buildTools();
+    void present();
+    void savePicture();
     void buildFirstMinute();
     void showSelection();
     void showActs();
@@ -53,6 +57,7 @@ private:
     LiveFeed m_feed;
     LiveActs m_acts;
     KeyDensity m_density;
+    QPointer<QWidget> m_presentation;
 };
 
 } // namespace ringmaster

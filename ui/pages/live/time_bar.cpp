@@ -11,6 +11,7 @@
 #include <QMenu>
 #include <QPainter>
 #include <QPushButton>
+#include <QResizeEvent>
 
 namespace ringmaster {
 namespace {
@@ -26,6 +27,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     , m_player(player)
     , m_theme(theme)
     , m_sentence(makeLabel({}, QStringLiteral("body"), this))
+    , m_next(new QPushButton(tr("Next"), this))
     , m_offer(new QPushButton(this))
     , m_pause(new QPushButton(this))
     , m_live(new QPushButton(tr("Go live"), this))
@@ -35,6 +37,10 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     m_sentence->setWordWrap(true);
     m_sentence->setFixedHeight(sentenceHeight);
     m_sentence->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+    m_sentence->installEventFilter(this);
+    m_next->setObjectName(QStringLiteral("nextInTour"));
+    m_next->setProperty("kind", QStringLiteral("primary"));
+    m_next->hide();
     m_offer->setObjectName(QStringLiteral("liveOffer"));
     m_offer->hide();
     m_pause->setObjectName(QStringLiteral("pausePicture"));
@@ -50,6 +56,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     auto* words = new QHBoxLayout;
     words->setContentsMargins(8, 0, 0, 0);
     words->addWidget(m_sentence, 1);
+    words->addWidget(m_next);
     words->addWidget(m_offer);
     auto* controls = new QHBoxLayout;
     controls->addWidget(m_pause, 0, Qt::AlignTop);
@@ -70,6 +77,7 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
         addAction(tr("Go live"), QKeySequence(tr("Ctrl+Shift+L")), &m_player, &ScenePlayer::goLive);
     connect(m_pause, &QPushButton::clicked, pause, &QAction::trigger);
     connect(m_live, &QPushButton::clicked, live, &QAction::trigger);
+    connect(m_next, &QPushButton::clicked, this, &TimeBar::nextAsked);
     connect(m_offer, &QPushButton::clicked, this, &TimeBar::offerTaken);
     connect(&player, &ScenePlayer::moved, this, &TimeBar::follow);
     connect(&theme, &Theme::changed, this, &TimeBar::showPause);
@@ -118,6 +126,38 @@ void TimeBar::setOffer(const QString& text)
     m_offer->setVisible(!text.isEmpty());
 }
 
+void TimeBar::setNext(Next next)
+{
+    if (next != Next::Enabled && m_next->hasFocus())
+        setFocus(); // otherwise the next Space would stop the tour
+    const bool beginsToWait = next == Next::Enabled && !m_next->isEnabled();
+    m_next->setVisible(next != Next::Hidden);
+    m_next->setEnabled(next == Next::Enabled);
+    if (beginsToWait && parentWidget()->isAncestorOf(window()->focusWidget()))
+        m_next->setFocus();
+}
+
+bool TimeBar::eventFilter(QObject* watched, QEvent* event)
+{
+    if (event->type() == QEvent::Resize || event->type() == QEvent::FontChange)
+        fitSentence();
+    return QFrame::eventFilter(watched, event);
+}
+
+void TimeBar::resizeEvent(QResizeEvent* event)
+{
+    if (event->size().width() != event->oldSize().width())
+        m_sentence->setFixedHeight(sentenceHeight);
+    fitSentence();
+}
+
+void TimeBar::fitSentence()
+{
+    const int needed = m_sentence->heightForWidth(m_sentence->width());
+    if (needed > m_sentence->minimumHeight())
+        m_sentence->setFixedHeight(needed);
+}
+
 void TimeBar::follow()
 {
     const SceneMark* mark = m_player.history().markAt(m_player.shownMs());
@@ -135,9 +175,7 @@ void TimeBar::follow()
         text = tr("%1 behind · %2").arg(durationWords(std::max<qint64>(behindMs, 1000)), text);
     if (text != m_sentence->text()) {
         m_sentence->setText(text);
-        m_sentence->setToolTip(plainToolTip(text));
-        const bool fits = m_sentence->heightForWidth(m_sentence->width()) <= sentenceHeight;
-        m_sentence->setAlignment(Qt::AlignLeft | (fits ? Qt::AlignVCenter : Qt::AlignTop));
+        fitSentence();
     }
     setLook(m_sentence, "role", isCurrent ? QStringLiteral("body") : QStringLiteral("secondary"));
     m_live->setVisible(!m_player.isLive());

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The card below the live picture: the sentence about the shown moment, a button for the next thing to try,
-// and the controls of time. Its height is fixed, so nothing moves when the sentence changes.
+// and the controls of time. It grows for a sentence that needs more than two lines, and keeps that height
+// until its width changes, so the picture does not jump back and forth.
 #pragma once
 
 #include "ui/theme/theme.h"
@@ -26,12 +27,22 @@ public:
     // text: empty hides the button.
     void setOffer(const QString& text);
 
+    // The button Next of a tour, which takes the focus when the tour begins to wait.
+    enum class Next { Hidden, Disabled, Enabled };
+    void setNext(Next next);
+
 Q_SIGNALS:
     void offerTaken();
+    void nextAsked();
+
+protected:
+    bool eventFilter(QObject* watched, QEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     QPushButton* makeSpeed();
     void follow();
+    void fitSentence();
     void showPause();
 
     ScenePlayer& m_player;
@@ -39,6 +50,7 @@ private:
     QString m_invitation;
     QString m_narration;
     QLabel* m_sentence;
+    QPushButton* m_next;
     QPushButton* m_offer;
     QPushButton* m_pause;
     QPushButton* m_live;

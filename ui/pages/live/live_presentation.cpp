@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/live/live_presentation.h"
+
+#include "ui/session/faults/fault_watch.h"
+
+#include <QAction>
+#include <QMouseEvent>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+LivePresentation::LivePresentation(const PageContext& context, LiveActs& acts, QWidget* parent)
+    : PresentWindow(context.theme, parent)
+    , m_context(context)
+    , m_acts(acts)
+    , m_slides(context.session, deck())
+    , m_samples(context.session)
+    , m_split(addAct({}, Qt::Key_X, [this] { splitOrHeal(); }))
+    , m_tour(
+          addAct(tr("Show failover"), Qt::Key_T, [this] { m_acts.tour().start(FailoverTour::Pace::Waits); }))
+    , m_write(addAct(tr("Write a sample"), Qt::Key_W, [this] { write(); }))
+{
+    connect(&deck(), &SlideDeck::changed, this, &LivePresentation::followDeck);
+    connect(&deck(), &SlideDeck::moreAsked, &acts.tour(), &FailoverTour::goOn);
+    connect(&acts, &LiveActs::changed, this, &LivePresentation::followTour);
+    connect(&acts, &LiveActs::tourEnded, this,
+            [this](const QString& sentence) { m_slides.tell({sentence}); });
+    connect(&m_samples, &SampleData::said, this, &LivePresentation::say);
+    showActs();
+}
+
+void LivePresentation::mousePressEvent(QMouseEvent* event)
+{
+    const QString node = nodeAt(event->position());
+    if (node.isEmpty() || event->button() != Qt::LeftButton)
+        return PresentWindow::mousePressEvent(event);
+    m_context.showNodeMenu(node, event->globalPosition().toPoint());
+}
+
+// The sample shows most if a node that is down is one of its replicas.
+void LivePresentation::write()
+{
+    const ClusterScene& scene = deck().slides().last().scene;
+    if (!scene.sides.isEmpty())
+        return m_samples.writeOnBothSides();
+    const auto down = std::ranges::find_if_not(scene.nodes, &ShownNode::isRunning);
+    m_samples.writeKeyOf(down != scene.nodes.end() ? down->name : scene.nodes.value(0).name);
+}
+
+void LivePresentation::splitOrHeal()
+{
+    const ClusterScene& scene = deck().slides().last().scene;
+    if (!scene.sides.isEmpty())
+        return m_context.session.faults().healCuts();
+    QStringList running;
+    for (const ShownNode& node : scene.nodes) {
+        if (node.isRunning())
+            running.append(node.name);
+    }
+    m_acts.cut(running.first(running.size() / 2));
+    say(tr("The picture shows the split as soon as the nodes notice it."));
+}
+
+void LivePresentation::followTour()
+{
+    const QString narration = m_acts.tour().isWaiting() ? m_acts.narration() : QString();
+    if (std::exchange(m_narration, narration) != narration && !narration.isEmpty())
+        m_slides.tell({narration});
+    showActs();
+}
+
+void LivePresentation::followDeck()
+{
+    const bool hasStayed = std::exchange(m_index, deck().index()) == deck().index();
+    if (std::exchange(m_wasAtEnd, deck().slidesAhead() == 0) && !m_wasAtEnd && hasStayed)
+        deck().next();
+    showActs();
+}
+
+void LivePresentation::showActs()
+{
+    const bool mayTry = !m_context.session.mark().production && !m_acts.tour().isRunning();
+    m_split->setText(deck().slides().last().scene.sides.isEmpty() ? tr("Split") : tr("Heal"));
+    m_split->setEnabled(mayTry && m_acts.splitAction()->isEnabled());
+    m_write->setEnabled(mayTry && m_acts.sampleAction()->isEnabled());
+    m_tour->setEnabled(m_acts.tourAction()->isEnabled());
+    if (deck().slidesAhead() > 0)
+        setNextWords(tr("Space: Next of %1   ·   End: Now").arg(deck().slidesAhead()));
+    else
+        setNextWords(m_acts.tour().isWaiting() ? tr("Space: Next") : tr("Click a node for its menu"));
+}
+
+} // namespace ringmaster
