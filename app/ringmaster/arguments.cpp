@@ -5,6 +5,8 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/base/build.h"
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
 #include "ui/flows/clusters/node_url.h"
 
 #include <QCommandLineParser>
@@ -72,6 +74,18 @@ void addOptions(QCommandLineParser& parser)
         {QStringLiteral("mutant"),
          QStringLiteral("Plays the seed with this rule of the engine broken; see ringsim_mutants --list."),
          QStringLiteral("name")},
+        {QStringLiteral("present"),
+         QStringLiteral(
+             "Shows a story or a .ring file on the full screen, on a temporary cluster; \"live\" shows the "
+             "cluster. With --screenshot present, a story is saved: to a PDF with a page for each step, or "
+             "the step of --select to an SVG or PNG file, or with --frames each message."),
+         QStringLiteral("story")},
+    });
+}
+
+void addPictureOptions(QCommandLineParser& parser)
+{
+    parser.addOptions({
         {QStringLiteral("screenshot"),
          QStringLiteral(
              "Writes a picture of a page (live or ring, plan, faults, keys, conflicts, changes, requests, "
@@ -100,8 +114,6 @@ void addOptions(QCommandLineParser& parser)
              "NAME-light.png and NAME-dark.png."),
          QStringLiteral("name"), QStringLiteral("system")},
     });
-    parser.addHelpOption();
-    parser.addVersionOption();
 }
 
 Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parser)
@@ -150,7 +162,7 @@ Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser
             "The picture of a replay is made with --screenshot replay FILE --replay SEED|FILE."));
     if (!isSet)
         return std::nullopt;
-    for (const char* other : {"attach", "dir", "nodes", "base-port"}) {
+    for (const char* other : {"attach", "dir", "nodes", "base-port", "present"}) {
         if (parser.isSet(QLatin1String(other)))
             return wrong(QStringLiteral("--replay needs no cluster. It cannot be combined with --%1.")
                              .arg(QLatin1String(other)));
@@ -160,6 +172,45 @@ Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser
     if (!QFileInfo::exists(given))
         return wrong(QStringLiteral("--replay: \"%1\" is neither a seed nor an existing file.").arg(given));
     return ReplaySubject(given);
+}
+
+Result<scenario::Script> scriptNamed(const QString& given)
+{
+    if (const scenario::Story* story = scenario::storyNamed(given))
+        return story->script;
+    if (const QString path = cli::meantPath(given); QFileInfo::exists(path))
+        return scenario::readScript(path);
+    QStringList names;
+    for (const scenario::Story& story : scenario::stories())
+        names.append(story.name);
+    return wrong(QStringLiteral("--present: \"%1\" is neither a file, nor live, nor one of the stories: %2.")
+                     .arg(given, names.join(u", ")));
+}
+
+Result<std::optional<scenario::Script>> storyFrom(const QCommandLineParser& parser)
+{
+    const bool isSet = parser.isSet(QStringLiteral("present"));
+    const bool isStory = isSet && parser.value(QStringLiteral("present")) != u"live";
+    const bool isSaved = parser.value(QStringLiteral("screenshot")) == u"present";
+    if (isSaved ? !isStory : isSet && parser.isSet(QStringLiteral("screenshot")))
+        return wrong(QStringLiteral("A story is saved with --screenshot present FILE --present STORY."));
+    if (!isStory)
+        return std::nullopt;
+    for (const char* other : {"attach", "dir", "nodes", "base-port"}) {
+        if (parser.isSet(QLatin1String(other)))
+            return wrong(
+                QStringLiteral(
+                    "A story has a cluster of its own. --present STORY cannot be combined with --%1.")
+                    .arg(QLatin1String(other)));
+    }
+    const Result<scenario::Script> script = scriptNamed(parser.value(QStringLiteral("present")));
+    if (!script)
+        return tl::make_unexpected(script.error());
+    const int step = parser.value(QStringLiteral("select")).toInt();
+    if (parser.isSet(QStringLiteral("select")) && (step < 1 || step > script->steps.size()))
+        return wrong(
+            QStringLiteral("--select takes a step of the story, from 1 to %1.").arg(script->steps.size()));
+    return *script;
 }
 
 Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser)
@@ -187,16 +238,30 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
     parsed.namesCluster = parsed.attach || parsed.screenshot || isSet("dir") || isSet("nodes");
     if (!parsed.namesCluster && !isSet("base-port"))
         parsed.nodes = nodesOfFirstCluster;
-    parsed.namesCluster = parsed.namesCluster || isSet("base-port");
+    parsed.presentsCluster = isSet("present");
+    parsed.namesCluster = parsed.namesCluster || isSet("base-port") || parsed.presentsCluster;
     return parsed;
 }
 
 } // namespace
 
+QString Screenshot::fileWith(const QString& tag) const
+{
+    return QString(file).insert(file.size() - QFileInfo(file).suffix().size() - 1, u'-' + tag);
+}
+
+QString Screenshot::fileOfFrame(int frame) const
+{
+    return fileWith(QString::number(frame).rightJustified(3, u'0'));
+}
+
 Result<Arguments> parseArguments(const QStringList& arguments)
 {
     QCommandLineParser parser;
     addOptions(parser);
+    addPictureOptions(parser);
+    parser.addHelpOption();
+    parser.addVersionOption();
     if (!parser.parse(arguments))
         return wrong(parser.errorText());
     const QStringList given = parser.optionNames();
@@ -236,7 +301,11 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     if (!replay)
         return tl::make_unexpected(replay.error());
     parsed.replay = *replay;
-    if (parsed.replay)
+    const Result<std::optional<scenario::Script>> story = storyFrom(parser);
+    if (!story)
+        return tl::make_unexpected(story.error());
+    parsed.story = *story;
+    if (parsed.replay || parsed.story)
         return parsed;
     return withCluster(parsed, parser);
 }

@@ -4,6 +4,7 @@
 
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/base/result.h"
+#include "nodecore/lab/scenario/script.h"
 #include "ui/replay/run_loader.h"
 #include "ui/theme/theme.h"
 
@@ -25,15 +26,21 @@ struct Screenshot {
     std::chrono::seconds delay{0}; // the page watches the cluster for at least so long
     int frames = 0; // of a film, 15 a second, each with its number added to the name; 0: one picture
     bool inBothThemes = false; // writes two files, with -light and -dark added to the name
+
+    // Return the name of the file with "-TAG" or "-001" before its suffix.
+    QString fileWith(const QString& tag) const;
+    QString fileOfFrame(int frame) const;
 };
 
 struct Arguments {
     int nodes = 3;
-    int basePort = usualBasePort;         // of a new local cluster; 0: any free ports
-    QString folder;                       // of the local cluster
-    std::optional<QUrl> attach;           // show this cluster instead of a local one
-    bool namesCluster = false;            // otherwise the user chooses one on the start screen
-    std::optional<ReplaySubject> replay;  // play this instead of showing a cluster
+    int basePort = usualBasePort;          // of a new local cluster; 0: any free ports
+    QString folder;                        // of the local cluster
+    std::optional<QUrl> attach;            // show this cluster instead of a local one
+    bool namesCluster = false;             // otherwise the user chooses one on the start screen
+    std::optional<ReplaySubject> replay;   // play this instead of showing a cluster
+    std::optional<scenario::Script> story; // present this instead of showing a cluster
+    bool presentsCluster = false;
     std::optional<ThemeMode> theme;       // nothing: the one that is remembered
     std::optional<Screenshot> screenshot; // write this picture and exit
     QString answer;                       // the text for --help or --version: print it and exit

@@ -5,6 +5,7 @@
 #include "app/ringmaster/arguments.h"
 #include "app/ringmaster/display_check.h"
 #include "app/ringmaster/screenshot.h"
+#include "app/ringmaster/story.h"
 #include "app/ringmaster/windows.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/base/build.h"
@@ -60,6 +61,9 @@ int main(int argc, char* argv[])
     QApplication::setStyle(QStyleFactory::create(QStringLiteral("Fusion")));
     Theme theme(arguments->theme.value_or(ThemeMode::System));
     Windows windows(*arguments, theme);
+    if (arguments->story)
+        return arguments->screenshot ? saveStory(*arguments->story, theme, *arguments->screenshot)
+                                     : presentStory(*arguments->story, theme);
     if (arguments->replay) {
         ReplayWindow& replay = windows.openReplay(arguments->replay);
         return arguments->screenshot ? takeScreenshot(replay, theme, *arguments->screenshot)
@@ -72,5 +76,7 @@ int main(int argc, char* argv[])
     MainWindow& window = windows.openCluster();
     if (arguments->screenshot)
         return takeScreenshot(window, windows.source(), theme, *arguments->screenshot);
+    if (arguments->presentsCluster)
+        window.openPage(QStringLiteral("live"), QStringLiteral(":present"));
     return QApplication::exec();
 }

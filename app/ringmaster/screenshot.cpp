@@ -10,7 +10,6 @@
 
 #include <QApplication>
 #include <QElapsedTimer>
-#include <QFileInfo>
 #include <QImage>
 #include <QPixmap>
 #include <QTimer>
@@ -55,11 +54,10 @@ int save(QWidget& window, Theme& theme, const Screenshot& wanted)
 {
     if (!wanted.inBothThemes)
         return saveAs(window, wanted.file);
-    const qsizetype dot = wanted.file.size() - QFileInfo(wanted.file).suffix().size() - 1;
-    if (const int code = saveAs(window, QString(wanted.file).insert(dot, u"-light")); code != 0)
+    if (const int code = saveAs(window, wanted.fileWith(QStringLiteral("light"))); code != 0)
         return code;
     theme.setMode(ThemeMode::Dark);
-    return saveAs(window, QString(wanted.file).insert(dot, u"-dark"));
+    return saveAs(window, wanted.fileWith(QStringLiteral("dark")));
 }
 
 // --select may have started the tour, a check or a measurement, which must clean up first.
@@ -99,9 +97,7 @@ void film(MainWindow& window, const Screenshot& wanted)
     auto* timer = new QTimer(&window);
     timer->setTimerType(Qt::PreciseTimer);
     QObject::connect(timer, &QTimer::timeout, &window, [&window, wanted, timer, frame = 0]() mutable {
-        const qsizetype dot = wanted.file.size() - QFileInfo(wanted.file).suffix().size() - 1;
-        const QString file =
-            QString(wanted.file).insert(dot, QStringLiteral("-%1").arg(++frame, 3, 10, QLatin1Char('0')));
+        const QString file = wanted.fileOfFrame(++frame);
         const int code = window.grab().save(file, nullptr, quickQuality)
                              ? 0
                              : failed(QStringLiteral("%1 cannot be written.").arg(file));
