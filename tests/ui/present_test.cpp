@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Stories as slides, on real ringnode processes: what the slides say, how they are turned, and their files.
+#include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/stories.h"
+#include "tests/support/paths/paths.h"
+#include "tests/ui/painted_text.h"
+#include "tests/ui/sample_scenes.h"
+#include "ui/flows/present/picture_files.h"
+#include "ui/flows/present/story_presentation.h"
+#include "ui/widgets/slides/request_slides.h"
+
+#include <QPointer>
+#include <QProcess>
+#include <QSignalSpy>
+#include <QTemporaryDir>
+#include <QTest>
+#include <QXmlStreamReader>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int patienceMs = 90'000;
+
+scenario::Script scriptOf(const QByteArray& text)
+{
+    return scenario::parseScript(text, u"mine"_s).value();
+}
+
+// What the three replicas hold under this name, as "a; a; a + b".
+QString heldOn(const Slide& slide, const QString& name)
+{
+    QStringList copies;
+    for (const ShownNode& node : slide.scene.nodes.mid(0, 3)) {
+        for (const HeldRow& row : slide.holdings.value(node.name)) {
+            if (row.name == name)
+                copies.append(row.values.join(u" + "));
+        }
+    }
+    return copies.join(u"; ");
+}
+
+QString messagesOn(const Slide& slide)
+{
+    QStringList words;
+    for (const SlideMessage& message : slide.messages)
+        words.append(message.words);
+    return words.join(u' ');
+}
+
+QByteArray contentOf(const QString& path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+} // namespace
+
+class PresentTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void initTestCase()
+    {
+        qputenv("PATH", QFile::encodeName(programFolder()) + ':' + qgetenv("PATH"));
+        qputenv("TMPDIR", QFile::encodeName(m_folder.path()));
+    }
+
+    void cleanup() { QCOMPARE(clusterFolders(), QStringList()); }
+
+    void aCopyChangesWhenItsMessageArrives()
+    {
+        const QList<HeldRow> milk{{u"cart"_s, {u"milk"_s}}};
+        const ToldRequest told{.client = u"Bob"_s,
+                               .via = u"n1"_s,
+                               .question = {u"write"_s, {}},
+                               .answer = {u"done"_s, {}},
+                               .told = {u"wrote"_s, Health::Good}};
+        const QList<Slide> slides = requestSlides({}, {{u"n2"_s, milk}}, told, sample::failoverWrite());
+        QCOMPARE(messagesOn(slides.last()), u"write forward unreachable store confirmed done confirmed"_s);
+        for (qsizetype i = 0; i < slides.size(); ++i) {
+            QCOMPARE(slides.at(i).messages.size(), i + 1);
+            QCOMPARE(slides.at(i).holdings.value(u"n2"_s) == milk, i >= 3);
+            QCOMPARE(slides.at(i).clients.first().told.size(), i >= 5 ? 1 : 0);
+        }
+        QCOMPARE(messagesOn(requestSlides({}, {}, told, {}).last()), u"write done"_s); // without a trace
+    }
+
+    void aMessageThatNobodyHasGivenUpEndsAtTheTear()
+    {
+        Slide split;
+        split.scene = sceneOf(sample::facts(sample::clusterOf(5, 0, 2)));
+        Timeline write = sample::failoverWrite();
+        write.request.steps = {sample::step(1, TraceEvent::Asked, u"n2"_s),
+                               sample::step(1, TraceEvent::Asked, u"n3"_s)};
+        const QList<SlideArrow> sent = requestSlides(split, {}, {}, write).last().messages.at(1).arrows;
+        QCOMPARE(sent.at(0).kind, Flight::Kind::Request);
+        QCOMPARE(sent.at(1).kind, Flight::Kind::Missing);
+    }
+
+    void everySlideOfAStoryCanBeRead_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const scenario::Story& story : scenario::stories())
+            QTest::newRow(qPrintable(story.name)) << story.name;
+    }
+
+    void everySlideOfAStoryCanBeRead()
+    {
+        QFETCH(QString, name);
+        const scenario::Script& script = scenario::storyNamed(name)->script;
+        SlideDeck deck;
+        StoryRecording recording(script, deck);
+        QVERIFY(QSignalSpy(&recording, &StoryRecording::finished).wait(patienceMs));
+        QCOMPARE(recording.problem(), QString());
+        QCOMPARE(deck.stepEnds().size(), script.steps.size());
+        for (const Slide& slide : deck.slides()) {
+            QVERIFY(!slide.caption.text.isEmpty() && !slideWords(slide).contains(u"ringmaster-story"));
+            QCOMPARE(flawsOfSlide(slide, {960, 540}, m_theme), QString());
+        }
+        if (name == u"cart-and-lock")
+            checkCartAndLock(deck.stepEnds());
+    }
+
+    void aClickerTurnsTheSlides()
+    {
+        const QPointer window =
+            new StoryPresentation(scriptOf("> One.\nput \"a\" via A w=3\n> Two.\nget via A"), m_theme);
+        window->present();
+        QVERIFY(QTest::qWaitForWindowActive(window.data()) && window->isFullScreen());
+        const SlideDeck& deck = window->deck();
+        QTest::keyClick(window.data(), Qt::Key_Space); // perhaps before the nodes run
+        QTRY_VERIFY_WITH_TIMEOUT(window->isRecorded(), patienceMs);
+        QCOMPARE(messagesOn(deck.current()), u"“a”"_s);
+        QTest::keyClick(window.data(), Qt::Key_PageDown);
+        QCOMPARE(heldOn(deck.current(), u"cart"_s), u"a; a; a"_s);
+        QTest::keyClick(window.data(), Qt::Key_Left);
+        QCOMPARE(heldOn(deck.current(), u"cart"_s), u"no copy; no copy; no copy"_s);
+        QTest::keyClick(window.data(), Qt::Key_Right, Qt::ShiftModifier);
+        QCOMPARE(deck.current().caption.text, u"One."_s);
+        QTest::keyClick(window.data(), Qt::Key_R);
+        QCOMPARE(deck.slides().size(), 1);
+        QCOMPARE(clusterFolders().size(), 1);
+        QTest::keyClick(window.data(), Qt::Key_Escape);
+        QTRY_VERIFY(!window);
+    }
+
+    void aFalseSentenceIsNotShown()
+    {
+        SlideDeck deck;
+        StoryRecording recording(scriptOf("> It holds b.\nput \"a\" w=3\nexpect n1 holds \"b\""), deck);
+        QVERIFY(QSignalSpy(&recording, &StoryRecording::finished).wait(patienceMs));
+        QVERIFY(recording.problem().startsWith(u"Line 3: expected that n1 holds"));
+        QCOMPARE(deck.slides().last().caption.text, recording.problem());
+    }
+
+    void aPictureKeepsTextAsText()
+    {
+        Slide slide;
+        slide.title = u"<b>a & b</b>"_s;
+        slide.scene = sceneOf(sample::facts(sample::clusterOf(5, 0, 2)));
+        const PicturePages picture = pagesOf({slide}, m_theme);
+        QVERIFY(savePictures(picture, m_folder.filePath(u"a.svg"_s)));
+        QXmlStreamReader svg(contentOf(m_folder.filePath(u"a.svg"_s)));
+        QVERIFY(svg.readNextStartElement());
+        QVERIFY(svg.readElementText(QXmlStreamReader::IncludeChildElements).contains(slide.title) &&
+                !svg.hasError());
+        QVERIFY(savePictures(picture, m_folder.filePath(u"a.PNG"_s)));
+        QCOMPARE(QImage(m_folder.filePath(u"a.PNG"_s)).size(), QSize(2732, 1536));
+        QVERIFY(!savePictures(picture, m_folder.filePath(u"a.doc"_s)));
+        QVERIFY(!savePictures(picture, m_folder.filePath(u"absent/a.svg"_s)));
+    }
+
+    void theCommandSavesAPageForEachStep()
+    {
+        const QString file = m_folder.filePath(u"conflict.pdf"_s);
+        const auto save = [&](const QString& story) {
+            return QProcess::execute(programPath("ringmaster"),
+                                     {u"--present"_s, story, u"--screenshot"_s, u"present"_s, file});
+        };
+        QCOMPARE(save(u"nothing"_s), 2);
+        QCOMPARE(save(u"conflict"_s), 0);
+        QCOMPARE(contentOf(file).count("/Type /Page\n"),
+                 scenario::storyNamed(u"conflict"_s)->script.steps.size());
+    }
+
+    void anInterruptedCommandEndsItsNodes()
+    {
+        QProcess program;
+        program.start(programPath("ringmaster"), {u"--present"_s, u"swizzle"_s});
+        QTRY_COMPARE_WITH_TIMEOUT(clusterFolders().size(), 1, patienceMs);
+        program.terminate();
+        QVERIFY(program.waitForFinished(patienceMs));
+        QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+    }
+
+private:
+    QStringList clusterFolders() const { return QDir(m_folder.path()).entryList({u"ringmaster-story-*"_s}); }
+
+    static void checkCartAndLock(const QList<Slide>& steps)
+    {
+        const Slide& refused = steps.at(4);
+        QCOMPARE(refused.scene.sides.size(), 2);
+        QCOMPARE(heldOn(refused, u"cart"_s), u"milk, eggs; milk, eggs; milk, tea"_s);
+        QCOMPARE(heldOn(refused, u"lock"_s), u"Alice; Alice; free"_s);
+        QCOMPARE(messagesOn(refused), u"lock? no vote refused"_s);
+        QCOMPARE(refused.clients.at(1).name, u"Bob"_s);
+        QCOMPARE(refused.clients.at(1).told.last().text, u"lock: no majority"_s);
+        QCOMPARE(heldOn(steps.at(5), u"cart"_s).count(u"milk, eggs + milk, tea"), 3);
+        QVERIFY2(steps.last().messages.size() > 2, "the votes on a taken lock are shown");
+        QCOMPARE(steps.last().clients.first().told.last().text, u"the lock is taken"_s);
+    }
+
+    QTemporaryDir m_folder;
+    Theme m_theme{ThemeMode::Dark};
+};
+
+QTEST_MAIN(PresentTest)
+#include "present_test.moc"
