@@ -6,11 +6,11 @@
 #include "ui/session/session.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/editor/changed_prompt.h"
-#include "ui/widgets/editor/editable_text.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/editor/unsaved_prompt.h"
-#include "ui/widgets/editor/value_editor.h"
 #include "ui/widgets/values/diff_view.h"
+#include "ui/widgets/values/editable_text.h"
+#include "ui/widgets/values/value_editor.h"
 
 #include <QLabel>
 #include <QLineEdit>

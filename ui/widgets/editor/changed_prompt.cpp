@@ -7,8 +7,8 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/editor/editable_text.h"
 #include "ui/widgets/values/diff_view.h"
+#include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/value_text.h"
 
 #include <QGridLayout>

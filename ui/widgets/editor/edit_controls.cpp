@@ -6,8 +6,8 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/editor/key_editor.h"
-#include "ui/widgets/editor/value_editor.h"
 #include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/values/value_editor.h"
 
 #include <QBoxLayout>
 #include <QGridLayout>

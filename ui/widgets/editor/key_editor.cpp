@@ -12,9 +12,9 @@
 #include "ui/widgets/editor/changed_prompt.h"
 #include "ui/widgets/editor/edit_command.h"
 #include "ui/widgets/editor/unsaved_prompt.h"
-#include "ui/widgets/editor/value_editor.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/undo_prompt.h"
+#include "ui/widgets/values/value_editor.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/editor/editable_text.h"
+#include "ui/widgets/values/editable_text.h"
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merge/json_merge.h"

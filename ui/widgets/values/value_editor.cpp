@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/editor/value_editor.h"
+#include "ui/widgets/values/value_editor.h"
 
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/editor/json_highlighter.h"
+#include "ui/widgets/values/json_highlighter.h"
 #include "ui/widgets/values/value_file.h"
 #include "ui/widgets/values/value_view.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/editor/json_highlighter.h"
+#include "ui/widgets/values/json_highlighter.h"
 
 #include "ui/theme/theme.h"
 

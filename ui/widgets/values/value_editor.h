@@ -2,7 +2,7 @@
 // Edits the bytes of one value as text, JSON or hex, or takes them from a file.
 #pragma once
 
-#include "ui/widgets/editor/editable_text.h"
+#include "ui/widgets/values/editable_text.h"
 
 #include <QTimer>
 #include <QWidget>
