@@ -263,6 +263,26 @@ private Q_SLOTS:
         QCOMPARE(valuesOf("long"), {piece + "1c"});
     }
 
+    void textIsFoundAcrossPiecesAndAroundTheEnd()
+    {
+        write("haystack", "a.b axb " + QByteArray(EditableText::longestLine - 9, 'x') + "A.B");
+        QVERIFY(open("haystack"));
+        QTest::keySequence(text(), QKeySequence::Find);
+        auto* field = part<QLineEdit>("findInValue");
+        QVERIFY(field->isVisible());
+        QTest::keyClicks(field, u"a.b"_s);
+        for (const Qt::KeyboardModifier direction : {Qt::NoModifier, Qt::ShiftModifier}) {
+            for (const QString& found : {u"A↩\u2029.B"_s, u"a.b"_s}) {
+                QTest::keyClick(field, Qt::Key_Return, direction);
+                QCOMPARE(text()->textCursor().selectedText(), found);
+            }
+        }
+        QTest::keyClicks(field, u"c"_s);
+        QCOMPARE(field->accessibleDescription(), u"not found"_s);
+        QTest::keyClick(field, Qt::Key_Escape);
+        QVERIFY(!field->isVisible() && !part<QPushButton>("editorSave")->isEnabled());
+    }
+
     void aChangeMeanwhileIsMergedNotReplaced()
     {
         write("cart", R"({"tea":1,"milk":2})");

@@ -8,6 +8,7 @@
 
 #include <QCoreApplication>
 #include <QJsonDocument>
+#include <QTextDocument>
 
 namespace ringmaster {
 
@@ -62,21 +63,6 @@ bool isLostInDocument(QChar c)
     const char16_t code = c.unicode();
     return (code < 0x20 && code != u'\n' && code != u'\t') || code == 0x2028 || code == 0x2029 ||
            code == 0xfdd0 || code == 0xfdd1;
-}
-
-QString inPieces(const QString& text)
-{
-    QString pieces;
-    qsizetype length = 0;
-    for (const QChar c : text) {
-        if (length >= EditableText::longestLine && c != u'\n' && !c.isLowSurrogate()) {
-            pieces.append(EditableText::continuationMark).append(u'\n');
-            length = 0;
-        }
-        pieces += c;
-        length = c == u'\n' ? 0 : length + 1;
-    }
-    return pieces;
 }
 
 QString hexLines(const QByteArray& value)
@@ -180,6 +166,28 @@ QByteArray EditableText::valueAsText(const QString& edited) const
     if (m_isInPieces)
         text.replace(continuationMark + u"\n"_s, QString()).remove(continuationMark);
     return m_hasCrLf ? text.toUtf8().replace("\n", "\r\n") : text.toUtf8();
+}
+
+QString inPieces(const QString& text)
+{
+    QString pieces;
+    qsizetype length = 0;
+    for (const QChar c : text) {
+        if (length >= EditableText::longestLine && c != u'\n' && !c.isLowSurrogate()) {
+            pieces.append(EditableText::continuationMark).append(u'\n');
+            length = 0;
+        }
+        pieces += c;
+        length = c == u'\n' ? 0 : length + 1;
+    }
+    return pieces;
+}
+
+QString textOfDocument(const QTextDocument& document)
+{
+    return document.toRawText()
+        .replace(QChar::ParagraphSeparator, u'\n')
+        .replace(QChar::LineSeparator, u'\n');
 }
 
 } // namespace ringmaster

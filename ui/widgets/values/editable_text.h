@@ -9,6 +9,8 @@
 
 #include <optional>
 
+class QTextDocument;
+
 namespace ringmaster {
 
 enum class EditForm { Text, Json, Hex };
@@ -43,5 +45,18 @@ private:
     bool m_isInPieces = false;
     QString m_text;
 };
+
+// What an editor holds, also while its text is not valid.
+struct TypedValue {
+    std::optional<EditableText> editable; // nothing: the value is too large to be shown
+    QString text;
+    Result<QByteArray> value;
+};
+
+// Cuts long lines as EditableText does.
+QString inPieces(const QString& text);
+
+// As toPlainText(), which would turn no-break spaces into blanks.
+QString textOfDocument(const QTextDocument& document);
 
 } // namespace ringmaster

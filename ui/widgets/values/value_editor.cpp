@@ -4,7 +4,9 @@
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/values/find_bar.h"
 #include "ui/widgets/values/json_highlighter.h"
+#include "ui/widgets/values/picture_view.h"
 #include "ui/widgets/values/value_file.h"
 #include "ui/widgets/values/value_view.h"
 
@@ -36,19 +38,34 @@ ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_text(new QPlainTextEdit(this))
     , m_highlighter(new JsonHighlighter(theme, this))
+    , m_picture(new PictureView(this))
+    , m_find(new FindBar(*m_text, this))
+    , m_heading(makeLabel({}, u"section"_s, this))
     , m_remark(makeLabel({}, u"warning"_s, this))
     , m_menu(new QPushButton(this))
     , m_forms(new QActionGroup(this))
 {
-    m_text->setObjectName(u"editorValue"_s);
-    m_text->setAccessibleName(tr("Value"));
+    setNames(tr("Value"), u"editorValue"_s);
     m_text->setTabChangesFocus(true);
     m_text->setMinimumHeight(64);
     m_text->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
     m_text->installEventFilter(this);
     buildMenu();
+    layOut();
+    connect(&m_nextLoad, &QTimer::timeout, this, [this] { loadMore(loadedAtOnce); });
+    m_typingPause.setSingleShot(true);
+    m_typingPause.setInterval(pauseInTyping);
+    connect(&m_typingPause, &QTimer::timeout, this, &ValueEditor::edited);
+    connect(this, &ValueEditor::edited, this, &ValueEditor::showForm);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &ValueEditor::takeTyping);
+    setValue({});
+}
+
+void ValueEditor::layOut()
+{
+    m_picture->setMinimumHeight(m_text->minimumHeight());
     auto* head = new QHBoxLayout;
-    head->addWidget(makeLabel(tr("VALUE"), u"section"_s, this));
+    head->addWidget(m_heading);
     head->addSpacing(4);
     head->addWidget(m_remark, 1);
     head->addWidget(m_menu);
@@ -57,14 +74,23 @@ ValueEditor::ValueEditor(const Theme& theme, QWidget* parent)
     layout->setSpacing(2);
     layout->addLayout(head);
     layout->addWidget(m_text, 1);
-    forwardFocus(this, m_text);
-    connect(&m_nextLoad, &QTimer::timeout, this, [this] { loadMore(loadedAtOnce); });
-    m_typingPause.setSingleShot(true);
-    m_typingPause.setInterval(pauseInTyping);
-    connect(&m_typingPause, &QTimer::timeout, this, &ValueEditor::edited);
-    connect(this, &ValueEditor::edited, this, &ValueEditor::showForm);
-    connect(m_text, &QPlainTextEdit::textChanged, this, &ValueEditor::takeTyping);
-    setValue({});
+    layout->addWidget(m_picture, 1);
+    layout->addWidget(m_find);
+}
+
+void ValueEditor::setNames(const QString& heading, const QString& objectName)
+{
+    m_heading->setText(heading.toUpper());
+    m_text->setAccessibleName(heading);
+    m_text->setObjectName(objectName);
+}
+
+void ValueEditor::setHint(const QString& hint)
+{
+    m_hint = hint;
+    m_text->setPlaceholderText(m_editable ? hint
+                                          : tr("Too large to be edited here. The menu above copies the value "
+                                               "to a file, and takes it from one."));
 }
 
 void ValueEditor::buildMenu()
@@ -77,7 +103,16 @@ void ValueEditor::buildMenu()
         action->setCheckable(true);
         m_forms->addAction(action);
     }
+    m_asPicture = menu->addAction(tr("Show as a picture"), this, [this] {
+        showPicture(true);
+        if (m_picture->isHidden())
+            Q_EMIT said(tr("This value cannot be shown as a picture."));
+    });
+    m_asPicture->setCheckable(true);
+    m_forms->addAction(m_asPicture);
     menu->addSeparator();
+    menu->addAction(tr("Find…"), QKeySequence::Find, this, &ValueEditor::findText)
+        ->setShortcutContext(Qt::WidgetShortcut);
     m_loadFile = menu->addAction(tr("Take the value from a file…"), this, [this] { askForFile(false); });
     menu->addAction(tr("Copy the value to a file…"), this, [this] { askForFile(true); });
     m_menu->setObjectName(u"editorForm"_s);
@@ -85,6 +120,37 @@ void ValueEditor::buildMenu()
     m_menu->setAccessibleName(tr("Form of the value"));
     connect(m_menu, &QPushButton::clicked, menu,
             [this, menu] { menu->popup(m_menu->mapToGlobal(m_menu->rect().bottomLeft())); });
+}
+
+// Outside the editor, the page uses the keys of Find for its own search.
+bool ValueEditor::event(QEvent* event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find))
+        return QWidget::event(event);
+    if (event->type() == QEvent::KeyPress)
+        findText();
+    event->accept();
+    return true;
+}
+
+void ValueEditor::findText()
+{
+    showPicture(false);
+    if (!m_unloaded.isEmpty())
+        loadMore(m_unloaded.size());
+    m_find->open();
+}
+
+void ValueEditor::showPicture(bool isWanted)
+{
+    const bool isShown = isWanted && value() && isImage(*value()) && m_picture->setValue(*value());
+    m_picture->setVisible(isShown);
+    m_text->setVisible(!isShown);
+    if (isShown)
+        m_find->hide();
+    forwardFocus(this, isShown ? static_cast<QWidget*>(m_menu) : m_text);
+    showForm();
 }
 
 // Typing and deleting step over the mark and the line end between two pieces of a line.
@@ -117,27 +183,30 @@ void ValueEditor::setValue(const QByteArray& value)
         load(value, EditableText::of(value));
 }
 
-void ValueEditor::load(const QByteArray& value, std::optional<EditableText> editable)
+void ValueEditor::load(const QByteArray& value, const std::optional<EditableText>& editable)
+{
+    restore({editable, editable ? editable->text() : QString(), value});
+}
+
+void ValueEditor::restore(const TypedValue& typed)
 {
     m_isLoading = true;
-    m_editable = std::move(editable);
-    const QStringView text = m_editable ? m_editable->text() : QStringView();
+    m_editable = typed.editable;
+    m_givenText = typed.text;
     m_highlighter->setDocument(nullptr);
     m_text->clear();
-    m_unloaded = text;
+    m_unloaded = m_givenText;
     loadMore(loadedAtOnce);
     m_text->moveCursor(QTextCursor::Start);
-    if (m_editable && m_editable->form() == EditForm::Json && text.size() <= longestLiveText)
+    if (m_editable && m_editable->form() == EditForm::Json && m_givenText.size() <= longestLiveText)
         m_highlighter->setDocument(m_text->document());
-    m_text->setPlaceholderText(m_editable ? QString()
-                                          : tr("Too large to be edited here. The menu above copies the value "
-                                               "to a file, and takes it from one."));
-    m_value = value;
+    setHint(m_hint);
+    m_value = typed.value;
     m_isValueOutdated = false;
     m_isLoading = false;
     m_typingPause.stop();
     setReadOnly(m_isReadOnly);
-    showForm();
+    showPicture(true);
 }
 
 void ValueEditor::loadMore(qsizetype characters)
@@ -161,14 +230,17 @@ const Result<QByteArray>& ValueEditor::value() const
     return m_value;
 }
 
-// toPlainText() would turn no-break spaces into blanks.
 QString ValueEditor::typedText() const
 {
-    return m_text->document()
-        ->toRawText()
-        .replace(QChar::ParagraphSeparator, u'\n')
-        .replace(QChar::LineSeparator, u'\n')
-        .append(m_unloaded);
+    return textOfDocument(*m_text->document()).append(m_unloaded);
+}
+
+void ValueEditor::finishTyping()
+{
+    if (!m_typingPause.isActive())
+        return;
+    m_typingPause.stop();
+    Q_EMIT edited();
 }
 
 void ValueEditor::setReadOnly(bool isReadOnly)
@@ -205,14 +277,18 @@ void ValueEditor::switchTo(EditForm form)
         load(*bytes, editable);
     else
         Q_EMIT said(bytes ? tr("This value cannot be edited in that form.") : bytes.error().message);
+    showPicture(false);
     Q_EMIT edited();
 }
 
 void ValueEditor::showForm()
 {
-    const QStringList names{tr("text"), value() ? tr("✓ valid JSON") : tr("✗ invalid JSON"), tr("hex")};
-    const auto form = static_cast<int>(m_editable ? m_editable->form() : EditForm::Hex);
-    QStringList words{m_editable ? names.at(form) : tr("file")};
+    const QStringList names{tr("text"), value() ? tr("✓ valid JSON") : tr("✗ invalid JSON"), tr("hex"),
+                            tr("picture")};
+    const bool isPicture = !m_picture->isHidden();
+    const qsizetype form = isPicture ? m_forms->actions().indexOf(m_asPicture)
+                                     : static_cast<int>(m_editable ? m_editable->form() : EditForm::Hex);
+    QStringList words{m_editable || isPicture ? names.at(form) : tr("file")};
     if (value())
         words.prepend(sizeWords(value()->size()));
     m_menu->setText(words.join(u" · "_s) + u" ▾"_s);

@@ -26,15 +26,6 @@ bool looksLikeJson(const QByteArray& value)
            !QJsonDocument::fromJson(value).isNull();
 }
 
-bool looksLikeImage(const QByteArray& value)
-{
-    if (isUtf8(value.left(64)))
-        return false; // SVG and other images in text are shown as the text that they are
-    QByteArray bytes = value;
-    QBuffer buffer(&bytes);
-    return buffer.open(QIODevice::ReadOnly) && !QImageReader::imageFormat(&buffer).isEmpty();
-}
-
 bool isBlank(char c)
 {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';
@@ -117,9 +108,18 @@ ShownText shownOf(const QByteArray& utf8)
 
 } // namespace
 
+bool isImage(const QByteArray& value)
+{
+    if (isUtf8(value.left(64)))
+        return false; // SVG and other images in text are shown as the text that they are
+    QByteArray bytes = value;
+    QBuffer buffer(&bytes);
+    return buffer.open(QIODevice::ReadOnly) && !QImageReader::imageFormat(&buffer).isEmpty();
+}
+
 ValueKind detectKind(const QByteArray& value)
 {
-    if (looksLikeImage(value))
+    if (isImage(value))
         return ValueKind::Image;
     if (!isUtf8(value))
         return ValueKind::Hex;

@@ -14,6 +14,7 @@ enum class ValueKind { Text, Json, Hex, Image };
 
 // Json: an object or an array. Image: by the first bytes, for formats that Qt reads. Hex: not UTF-8.
 ValueKind detectKind(const QByteArray& value);
+bool isImage(const QByteArray& value);
 
 // The longest text that a view lays out; larger values are cut there.
 inline constexpr qsizetype mostValueShown = 256 * 1024;

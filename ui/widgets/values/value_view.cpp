@@ -3,17 +3,15 @@
 
 #include "nodecore/io/files/durable_file.h"
 #include "ui/theme/elided_label.h"
-#include "ui/theme/style_sheet.h"
+#include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/fold_text.h"
+#include "ui/widgets/values/picture_view.h"
 
 #include <QActionGroup>
-#include <QBuffer>
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
 #include <QHBoxLayout>
-#include <QImageReader>
-#include <QLabel>
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
@@ -24,7 +22,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int mostImageSide = 8192;
 constexpr int imageHeight = 160;
 constexpr int oneLineHeight = 32;
 
@@ -35,7 +32,7 @@ ValueView::ValueView(const Theme& theme, QWidget* parent)
     , m_kinds(new QActionGroup(this))
     , m_forms(new QStackedWidget(this))
     , m_text(new FoldText(theme, this))
-    , m_image(makeLabel({}, QStringLiteral("secondary"), this))
+    , m_image(new PictureView(this))
     , m_caption(new ElidedLabel(QStringLiteral("secondary"), this))
     , m_menu(new QPushButton(this))
 {
@@ -48,8 +45,6 @@ void ValueView::build()
     m_text->setObjectName(QStringLiteral("valueText"));
     m_text->setAccessibleName(tr("Value"));
     m_text->setProperty("value", QStringLiteral("true"));
-    m_image->setAlignment(Qt::AlignCenter);
-    m_image->setWordWrap(true);
     m_forms->addWidget(m_text);
     m_forms->addWidget(m_image);
 
@@ -95,6 +90,7 @@ void ValueView::buildMenu()
 void ValueView::setCaption(const QString& caption)
 {
     m_caption->setWhole(caption, Qt::ElideRight);
+    m_text->setAccessibleDescription(caption);
 }
 
 QWidget* ValueView::takeTabAfter(QWidget* widget)
@@ -130,40 +126,21 @@ void ValueView::show()
     m_forms->setMinimumHeight(m_kind == ValueKind::Image ? imageHeight : oneLineHeight);
     QString form = m_kinds->actions().at(int(m_kind))->text();
     if (m_kind == ValueKind::Image) {
-        showImage();
+        m_image->setValue(m_value);
     } else {
         const ShownText shown = m_kind == ValueKind::Json  ? indentedJson(m_value)
                                 : m_kind == ValueKind::Hex ? hexDump(m_value)
                                                            : plainText(m_value);
         m_text->setLineWrapMode(m_kind == ValueKind::Text ? QPlainTextEdit::WidgetWidth
                                                           : QPlainTextEdit::NoWrap);
-        m_text->setText(shown.text, m_kind == ValueKind::Json);
+        // The time to wrap a word grows with the square of its length.
+        m_text->setText(m_kind == ValueKind::Text ? inPieces(shown.text) : shown.text,
+                        m_kind == ValueKind::Json);
         if (shown.isCut)
             form = tr("%1, the beginning").arg(form);
     }
     m_menu->setText(form + QStringLiteral(" ▾"));
     m_menu->setToolTip(kindWords(m_value, m_detected));
-}
-
-void ValueView::showImage()
-{
-    QBuffer buffer(&m_value);
-    QImageReader reader(&buffer);
-    const QSize size = reader.size();
-    const bool isLarge = size.width() > mostImageSide || size.height() > mostImageSide;
-    const QImage image = isLarge ? QImage() : reader.read();
-    if (image.isNull()) {
-        m_image->setText(isLarge ? tr("The image is too large to be shown. Save it to look at it.")
-                                 : tr("The image is damaged: %1").arg(reader.errorString()));
-        return;
-    }
-    const double ratio = devicePixelRatioF();
-    QPixmap pixmap =
-        QPixmap::fromImage(image.scaled(QSize(width(), imageHeight).boundedTo(image.size()) * ratio,
-                                        Qt::KeepAspectRatio, Qt::SmoothTransformation));
-    pixmap.setDevicePixelRatio(ratio);
-    m_image->setPixmap(pixmap);
-    m_image->setAccessibleName(tr("Image, %1 × %2 pixels").arg(size.width()).arg(size.height()));
 }
 
 QString ValueView::saveTo(const QString& path, const QByteArray& value)

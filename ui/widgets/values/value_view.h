@@ -10,7 +10,6 @@
 #include <QWidget>
 
 class QActionGroup;
-class QLabel;
 class QPushButton;
 class QStackedWidget;
 
@@ -18,6 +17,7 @@ namespace ringmaster {
 
 class ElidedLabel;
 class FoldText;
+class PictureView;
 
 class ValueView : public QWidget {
     Q_OBJECT
@@ -45,7 +45,6 @@ private:
     void build();
     void buildMenu();
     void show();
-    void showImage();
     void save();
 
     QByteArray m_value;
@@ -54,7 +53,7 @@ private:
     QActionGroup* m_kinds;
     QStackedWidget* m_forms;
     FoldText* m_text;
-    QLabel* m_image;
+    PictureView* m_image;
     ElidedLabel* m_caption;
     QPushButton* m_menu;
 };
