@@ -6,7 +6,6 @@
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/session/local_source.h"
 
-#include <QButtonGroup>
 #include <QProcess>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -172,7 +171,7 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
     auto* write = page.findChild<QPushButton*>(u"writeMerge"_s);
     QTRY_VERIFY_WITH_TIMEOUT(write->isVisible(), patienceMs);
     keepScreenshot(page, u"merge-unchosen"_s);
-    write->parent()->findChild<QButtonGroup*>()->buttons().last()->click();
+    page.findChildren<QPushButton*>(u"takeVersion"_s).at(1)->click();
     QCOMPARE(write->text(), u"Delete the key"_s);
     keepScreenshot(page, u"merge-delete"_s);
     for (const QByteArray& value : writtenMeanwhile)

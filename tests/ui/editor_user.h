@@ -7,6 +7,7 @@
 #include "ui/session/session.h"
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/editor/key_editor.h"
+#include "ui/widgets/merge/merge_view.h"
 
 #include <QDialog>
 #include <QLineEdit>
@@ -148,17 +149,24 @@ private:
     Announced answer(QDialog& asked)
     {
         QList<QPushButton*> buttons = asked.findChildren<QPushButton*>();
-        buttons.removeIf([](const QPushButton* button) { return !button->isEnabled(); });
+        const auto* merge = asked.findChild<MergeView*>();
+        buttons.removeIf([merge](const QPushButton* button) {
+            return merge != nullptr ? merge->isAncestorOf(button) : !button->isEnabled();
+        });
         QPushButton* button = buttons.at(m_model.below(buttons.size()));
         const QString name = button->objectName();
         if (name == u"save")
             return save(key(), [button] { button->click(); });
+        if (!button->isEnabled()) { // a clash: takes all of the last version, which is the user's own
+            auto* parts = merge->findChild<PartsModel*>();
+            parts->choose(parts->index(0, parts->columnOf(int(merge->draft().versions().names.size()) - 1)));
+        }
         button->click();
         if (name == u"discard" || name == u"takeTheirs")
             m_unsaved = {};
         if (name == u"takeMerge")
             m_unsaved.value.reset();
-        m_isMerged |= name == u"takeMerge" || name == u"takeYours";
+        m_isMerged |= name == u"takeMerge";
         return {QStringLiteral("answers ") + name};
     }
 

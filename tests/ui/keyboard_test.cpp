@@ -184,7 +184,8 @@ void KeyboardTest::conflictsWritesAMerge()
 {
     press("Ctrl+3");
     QTRY_COMPARE_WITH_TIMEOUT(rows("conflictList"), 1, patienceMs);
-    QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>("mergeText")->toPlainText().contains(u"tea"), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(part("writeMerge")->isEnabled(), patienceMs);
+    QVERIFY(tabTo(part("mergeParts")));
     QVERIFY(tabTo(part("writeMerge")));
     press("Space");
     QTRY_COMPARE_WITH_TIMEOUT(rows("conflictList"), 0, patienceMs);

@@ -272,7 +272,7 @@ void LiveOnNodesTest::aConflictWithTheMouse()
     click(u"healInPicture"_s);
     SOON(offers(u"Merge"_s));
     click(u"liveOffer"_s);
-    const auto* merge = m_window->findChild<QWidget*>(u"mergeText"_s);
+    const auto* merge = m_window->findChild<QWidget*>(u"mergeView"_s);
     SOON(merge->isVisible() && merge->visibleRegion() == merge->rect());
     click(u"writeMerge"_s);
     SOON(versions() == 1);

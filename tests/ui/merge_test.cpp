@@ -1,314 +1,329 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Putting siblings together: lines, JSON and words, with and without what all writers had read.
-#include "nodecore/client/merge/common_parts.h"
-#include "nodecore/client/merge/json_merge.h"
-#include "nodecore/client/merge/line_merge.h"
-#include "ui/pages/conflicts/merge_card.h"
-#include "ui/pages/conflicts/merge_draft.h"
-#include "ui/pages/conflicts/sibling_card.h"
-#include "ui/widgets/values/value_text.h"
+// The merge as a person uses it, and the clocks beside it.
+#include "ui/theme/theme.h"
+#include "ui/widgets/causality/sibling_clocks.h"
+#include "ui/widgets/merge/merge_view.h"
+#include "ui/widgets/merge/merge_words.h"
+#include "ui/widgets/values/picture_view.h"
+#include "ui/widgets/values/value_view.h"
 
-#include <QAbstractButton>
-#include <QButtonGroup>
-#include <QLabel>
+#include <QBuffer>
 #include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTableView>
 #include <QTest>
 
 using namespace ringmaster;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
 
 namespace {
 
-ClientSibling sibling(const QByteArray& value)
+// With the dots that every key has after such writes through one node. Nothing is a delete.
+MergeVersions versionsOf(const QList<PartContent>& values, const PartContent& ancestor = {})
 {
-    ClientSibling made;
-    made.value = value;
-    return made;
+    MergeVersions versions{.ancestor = ancestor};
+    for (const PartContent& value : values) {
+        versions.names += QChar(ushort(u'A' + versions.names.size()));
+        ClientSibling& sibling = versions.siblings.emplace_back();
+        sibling.value = value.value_or(QByteArray());
+        sibling.deleted = !value;
+        sibling.writtenMs = versions.names.size();
+        sibling.dot = u"a:%1"_s.arg(sibling.writtenMs);
+    }
+    return versions;
 }
 
-// Two siblings with the dots that every key has after two writes without a context.
-QList<ClientSibling> twoWrites(const QByteArray& first, const QByteArray& second)
+MergeVersions carts()
 {
-    QList<ClientSibling> siblings{sibling(first), sibling(second)};
-    siblings[0].dot = QStringLiteral("a:1");
-    siblings[1].dot = QStringLiteral("a:2");
-    return siblings;
+    return versionsOf({R"({"id":1.10,"ship":{"city":"Bergen"},"off":5,"milk":3,"jam":2})",
+                       R"({"id":1.10,"ship":{"city":"Oslo"},"milk":2,"tea":1})"},
+                      R"({"id":1.10,"ship":{"city":"Oslo"},"off":5,"milk":1})");
 }
 
-const QStringList letters{QStringLiteral("A"), QStringLiteral("B")};
-
-void press(const MergeCard& card, int choice)
+QByteArray pictureOf(Qt::GlobalColor colour)
 {
-    card.findChild<QButtonGroup*>()->button(choice)->click();
+    QImage image(8, 8, QImage::Format_RGB32);
+    image.fill(colour);
+    QBuffer buffer;
+    image.save(&buffer, "PNG");
+    return buffer.data();
 }
 
-ClientSibling tombstone()
+QStringList printed(const SiblingClocks& clocks)
 {
-    ClientSibling made;
-    made.deleted = true;
-    return made;
-}
-
-bool canWrite(const MergeCard& card)
-{
-    return card.findChild<QWidget*>(QStringLiteral("writeMerge"))->isEnabled();
-}
-
-QString noteOf(const MergeCard& card)
-{
-    return card.findChild<QLabel*>(QStringLiteral("mergeNote"))->text();
+    QStringList rows;
+    for (const ClockRow& row : clocks.rows)
+        rows += row.counters.join(u'|');
+    return rows;
 }
 
 } // namespace
 
 class MergeTest : public QObject {
     Q_OBJECT
+
+    Theme m_theme{ThemeMode::Light};
+    std::unique_ptr<MergeView> m_view;
+
+    const MergeDraft& draft() const { return m_view->draft(); }
+    QByteArray result() const
+    {
+        return !draft().isComplete() ? "open" : draft().deletesKey() ? "deleted" : draft().value().bytes;
+    }
+    QTableView* table() const { return m_view->findChild<QTableView*>(); }
+    QPlainTextEdit* text() const { return m_view->findChild<QPlainTextEdit*>(u"mergeText"_s); }
+    void press(const QString& name, int number = 0)
+    {
+        m_view->findChildren<QPushButton*>(name).at(number)->click();
+    }
+    void take(int version) { press(u"takeVersion"_s, version); }
+    void click(int row, int column)
+    {
+        QTest::mouseClick(table()->viewport(), Qt::LeftButton, {},
+                          table()->visualRect(table()->model()->index(row, column)).center());
+    }
+    void typeInto(int row, const QString& typed)
+    {
+        click(row, table()->model()->columnCount() - 1);
+        QTest::keyClicks(table()->indexWidget(table()->currentIndex()), typed);
+        m_view->finishTyping();
+    }
+    QString rowText(int row) const
+    {
+        QStringList cells;
+        for (int column = 0; column < table()->model()->columnCount(); ++column) {
+            const QModelIndex cell = table()->model()->index(row, column);
+            cells += cell.data().toString() + (cell.data(Qt::CheckStateRole).toBool() ? u"✓"_s : QString());
+        }
+        return cells.join(u'|');
+    }
+
 private Q_SLOTS:
-    void linesAreMerged_data();
-    void linesAreMerged();
-    void jsonIsMerged_data();
-    void jsonIsMerged();
-    void numbersKeepTheirDigits();
-    void wordsThatDifferAreFound();
-    void aDraftIsWrittenAsTheSiblingsWere();
-    void severalSiblingsBecomeOneDraft();
-    void bytesAreNotPutTogether();
-    void aLargeValueIsTakenWhole();
-    void oneKeysMergeIsNeverAnothers();
-    void aChosenSiblingIsWrittenByteForByte();
-    void aChoiceStaysWhenMoreBecomesKnown();
-    void withoutAUnionTheUserMustChoose();
-    void aUnionThatBecomesImpossibleIsNoLongerChosen();
-    void aValueBehindManyTombstonesCanBeChosen();
-    void aTombstoneClashesWithAValue();
-    void forgottenSiblingsCannotBeChosen();
-    void aMergeKeepsTheContentTypeOrSaysWhichOne();
+    void init()
+    {
+        m_view = std::make_unique<MergeView>(m_theme);
+        m_view->resize(900, 400);
+        m_view->show();
+        QVERIFY(QTest::qWaitForWindowActive(m_view.get()));
+    }
+    void cleanup() { m_view.reset(); }
+
+    void onlyATrueClashWaits()
+    {
+        m_view->setVersions(carts());
+        QCOMPARE(rowText(1), u"milk|1|3|2|Choose, or type"_s);
+        QCOMPARE(rowText(2), u"ship.city|\"Oslo\"|\"Bergen\"✓|\"Oslo\"|\"Bergen\""_s);
+        QCOMPARE(rowText(3), u"off|5|5|removed✓|removed"_s);
+        QCOMPARE(rowText(4), u"jam|–|2✓|–|2"_s);
+        QCOMPARE(MergeWords::sameParts(draft()), u"1 field is the same in both"_s);
+        QCOMPARE(MergeWords::progress(draft()), u"1 field needs your choice."_s);
+        QCOMPARE(result(), "open");
+        click(1, 2);
+        QCOMPARE(result(), R"({"id":1.10,"ship":{"city":"Bergen"},"milk":3,"jam":2,"tea":1})");
+    }
+
+    void theKeyboardBeginsAtTheClash()
+    {
+        m_view->setVersions(carts());
+        table()->setFocus();
+        const auto key = [this](const QKeySequence& keys) {
+            QTest::keySequence(m_view->windowHandle(), keys);
+        };
+        key(Qt::Key_Right);
+        QCOMPARE(table()->currentIndex().data(Qt::AccessibleTextRole), u"milk, B: 2, needs your choice"_s);
+        key(Qt::Key_Space);
+        QVERIFY(result().contains("\"milk\":2,"));
+        key({Qt::Key_Right, Qt::Key_7, Qt::Key_Return});
+        QTRY_VERIFY(result().contains("\"milk\":7,"));
+        key(QKeySequence::Undo);
+        QVERIFY(result().contains("\"milk\":2,"));
+    }
+
+    void aTypedFieldMustBeOneJsonValue()
+    {
+        m_view->setVersions(carts());
+        typeInto(1, {});
+        QVERIFY(!m_view->isEdited());
+        for (const QString& wrong : {u"five"_s, u"1,2"_s, u"1,\"x\":2"_s, u"1 2"_s}) {
+            typeInto(1, wrong);
+            QCOMPARE(result(), "open");
+            QVERIFY(rowText(1).endsWith(wrong) && MergeWords::progress(draft()).contains(u"milk is no JSON"));
+        }
+        typeInto(1, u"5.00"_s);
+        QVERIFY(result().contains("\"milk\":5.00,"));
+    }
+
+    void undoBringsBackEvenInvalidText()
+    {
+        m_view->setVersions(carts());
+        click(1, 2);
+        const QByteArray chosen = result();
+        press(u"mergeWhole"_s);
+        QTest::keyClicks(text(), u"mine"_s);
+        const QString typed = text()->toPlainText();
+        take(0);
+        QCOMPARE(result(), carts().siblings.first().value);
+        press(u"mergeUndo"_s);
+        m_theme.toggle(); // colours the text anew, which is no typing
+        QVERIFY(m_view->findChild<QPushButton*>(u"mergeRedo"_s)->isEnabled());
+        QCOMPARE(text()->toPlainText(), typed);
+        QCOMPARE(result(), "open");
+        press(u"mergeUndo"_s);
+        QCOMPARE(result(), chosen);
+        press(u"mergeUndo"_s);
+        QVERIFY(!m_view->isEdited() && text()->toPlainText().isEmpty());
+        press(u"mergeRedo"_s);
+        QCOMPARE(result(), chosen);
+    }
+
+    void theLastKeystrokeInALargeValueCanBeUndoneToo()
+    {
+        const QByteArray large(200'000, 'x');
+        m_view->setVersions(versionsOf({large, "b"}));
+        take(0);
+        QTest::keyClicks(text(), u"y"_s);
+        take(1);
+        press(u"mergeUndo"_s);
+        QVERIFY(result() == 'y' + large);
+    }
+
+    void otherValuesAreChosenWhole()
+    {
+        for (const QByteArray& value :
+             QByteArrayList{"500", "500\n", "\xff\na\nb", "", "{ \"a\":  1 }\r\n"}) {
+            m_view->clear();
+            m_view->setVersions(versionsOf({value, "1300"}, "1000"));
+            QVERIFY(!table()->isVisible());
+            QCOMPARE(result(), "open");
+            take(0);
+            QCOMPARE(result(), value);
+        }
+    }
+
+    void addedLinesAndElementsComeTogetherOnlyByChoice()
+    {
+        m_view->setVersions(versionsOf({"a\nb\n", "a\nc\n"}, "a\n"));
+        QCOMPARE(rowText(1), u"line 2|–|b|c|b\nc|Choose, or type"_s);
+        QCOMPARE(MergeWords::sameParts(draft()), u"1 line is the same in both"_s);
+        typeInto(1, u"d"_s);
+        QCOMPARE(result(), "a\nd\n");
+        m_view->clear();
+        m_view->setVersions(versionsOf({"[2,3]", "[1,2,4]"}, "[1,2]"));
+        QCOMPARE(result(), "open");
+        click(1, 4);
+        QCOMPARE(result(), "[2,3,4]");
+    }
+
+    void jsonKeepsItsStyle()
+    {
+        const auto merged = [](const QByteArray& a, const QByteArray& b, const PartContent& ancestor = {}) {
+            return MergeDraft(versionsOf({a, b}, ancestor)).value().bytes;
+        };
+        QCOMPARE(merged("{\"a\": 1}\n", "{\"b\": 2}\n"), "{\"a\": 1, \"b\": 2}\n");
+        QCOMPARE(merged("{\"a\":1}", "{\r\n\t\"b\": 2\r\n}"), "{\r\n\t\"a\": 1,\r\n\t\"b\": 2\r\n}");
+        QCOMPARE(merged("{\"a\" :1,\n\"b\":0 }", "{\"a\" :0,\n\"b\":2 }", "{\"a\" :0,\n\"b\":0 }"),
+                 "{\"a\" :1,\n\"b\":2 }");
+    }
+
+    void aDeleteClashesWithEveryWrite()
+    {
+        QVERIFY(!MergeDraft(versionsOf({std::nullopt, "same"}, "same")).isComplete());
+        m_view->setVersions(versionsOf({"{\"a\":1}", std::nullopt, "{\"c\":3}"}));
+        QCOMPARE(rowText(1), u"the key|stays|deleted|stays|Choose one"_s);
+        QCOMPARE(result(), "open");
+        click(0, 2);
+        QCOMPARE(result(), "deleted");
+        click(1, 1);
+        QCOMPARE(result(), "{\"a\":1,\"c\":3}");
+        QVERIFY(MergeWords::progress(draft()).contains(u"undoes the delete"));
+    }
+
+    void aLateAncestorChangesOnlyAnUntouchedDraft()
+    {
+        m_view->setVersions(versionsOf({"milk", "tea"}));
+        m_view->setVersions(versionsOf({"milk", "tea"}, "tea"));
+        QCOMPARE(result(), "milk");
+        take(1);
+        m_view->setVersions(versionsOf({"milk", "tea"}, "water"));
+        QCOMPARE(result(), "tea");
+    }
+
+    void oneKeysMergeIsNeverAnothers()
+    {
+        m_view->setVersions(versionsOf({"milk", "tea"}));
+        QTest::keyClicks(text(), u"typed for the first key"_s);
+        m_view->clear();
+        QCOMPARE(result(), "open");
+        m_view->setVersions(versionsOf({"red", "blue"}));
+        press(u"mergeUndo"_s);
+        text()->undo();
+        QVERIFY(result() == "open" && text()->toPlainText().isEmpty());
+    }
+
+    void typeAndExpiryAreKeptAndSaid()
+    {
+        MergeVersions versions = versionsOf({"{\"a\":1}", "{\"b\":1}"});
+        versions.siblings[0].contentType = "text/a";
+        versions.siblings[0].ttl = 1h;
+        QCOMPARE(MergeWords::keptFacts(MergeDraft(versions)),
+                 u"The type text/a stays. The key will not expire."_s);
+        versions.siblings[1].contentType = "text/b";
+        versions.siblings[1].ttl = 2h;
+        MergeDraft merge(versions);
+        QCOMPARE(MergeWords::keptFacts(merge),
+                 u"The types differ: the merge gets text/b. The key expires in 2h."_s);
+        QVERIFY(merge.value() == (WholeValue{"{\"a\":1,\"b\":1}", "text/b", 2h}));
+        merge.take(0);
+        QVERIFY(merge.value() == versions.siblings.first().whole());
+    }
+
+    void theLastOfAHundredLargeVersionsCanBeTaken()
+    {
+        QList<PartContent> values(99, QByteArray("1234567\n").repeated(128 * 1024));
+        m_view->setVersions(versionsOf(values << "last"));
+        QVERIFY(MergeWords::progress(draft()).contains(u"too large"));
+        QCOMPARE(m_view->findChildren<ValueView*>().size(), 4);
+        for (QPushButton* button : m_view->findChildren<QPushButton*>()) {
+            while (button->accessibleName() == u"Later versions" && button->isEnabled())
+                button->click();
+        }
+        take(2);
+        QCOMPARE(result(), "last");
+    }
+
+    void picturesAreShownAsPictures()
+    {
+        m_view->setVersions(versionsOf({pictureOf(Qt::red), pictureOf(Qt::blue)}));
+        take(1);
+        QList<QColor> shown;
+        for (const PictureView* picture : m_view->findChildren<PictureView*>()) {
+            if (picture->isVisible())
+                shown += picture->pixmap().toImage().pixelColor(0, 0);
+        }
+        QCOMPARE(shown, (QList<QColor>{Qt::red, Qt::blue, Qt::blue}));
+        QCOMPARE(result(), pictureOf(Qt::blue));
+    }
+
+    void clocksShowWhyNoVersionReplacesAnother()
+    {
+        MergeVersions two = versionsOf({"x", "y"});
+        two.siblings[0].dot = u"a:3"_s;
+        two.siblings[0].clock = {{u"a"_s, 3}};
+        two.siblings[1].dot = u"b:1"_s;
+        two.siblings[1].clock = {{u"a"_s, 2}, {u"b"_s, 1}};
+        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
+                 (QStringList{u"3|0"_s, u"2|1"_s, u"3|1"_s}));
+        two.siblings[1].dot = u"a:4"_s;
+        two.siblings[1].clock = {{u"a"_s, 4}};
+        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
+                 (QStringList{u"1–3"_s, u"1–2, 4"_s, u"1–4"_s}));
+        ClientVersion blind;
+        blind.dot = u"a:4"_s;
+        blind.seen.emplace();
+        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {blind}, {})).at(1), u"only 4"_s);
+    }
 };
-
-void MergeTest::linesAreMerged_data()
-{
-    QTest::addColumn<QString>("ancestor"); // null: not known
-    QTest::addColumn<QString>("a");
-    QTest::addColumn<QString>("b");
-    QTest::addColumn<QString>("merged");
-    QTest::addColumn<int>("clashes");
-    const auto row = [](const char* name, const char* ancestor, const char* a, const char* b,
-                        const char* merged, int clashes) {
-        QTest::newRow(name) << QString::fromUtf8(ancestor) << QString::fromUtf8(a) << QString::fromUtf8(b)
-                            << QString::fromUtf8(merged) << clashes;
-    };
-    row("each adds a line", "milk", "milk\ntea", "jam\nmilk", "jam\nmilk\ntea", 0);
-    row("one takes a line out", "milk\ntea\njam", "milk\njam", "milk\ntea\njam\nbread", "milk\njam\nbread",
-        0);
-    row("both change a line", "a\nb\nc", "a\nx\nc", "a\ny\nc", "a\nx\ny\nc", 1);
-    row("one deletes a line that the other changes", "a\nb\nc", "a\nc", "a\ny\nc", "a\ny\nc", 1);
-    row("one changes a line that the other deletes", "a\nb\nc", "a\nx\nc", "a\nc", "a\nx\nc", 1);
-    row("both change it alike", "a\nb\nc", "a\nx\nc", "a\nx\nc", "a\nx\nc", 0);
-    row("nothing is known of before", nullptr, "milk\ntea", "milk\njam", "milk\ntea\njam", 1);
-}
-
-void MergeTest::linesAreMerged()
-{
-    QFETCH(QString, ancestor);
-    QFETCH(QString, a);
-    QFETCH(QString, b);
-    const LineMerge merge = mergeLines(ancestor.isNull() ? std::nullopt : std::optional(ancestor), a, b);
-    QTEST(merge.text, "merged");
-    QTEST(merge.clashes, "clashes");
-}
-
-void MergeTest::jsonIsMerged_data()
-{
-    QTest::addColumn<QByteArray>("ancestor"); // empty: not known
-    QTest::addColumn<QByteArray>("a");
-    QTest::addColumn<QByteArray>("b");
-    QTest::addColumn<QByteArray>("merged");
-    QTest::addColumn<QStringList>("clashes");
-    const auto row = [](const char* name, const char* ancestor, const char* a, const char* b,
-                        const char* merged, const QStringList& clashes = {}) {
-        QTest::newRow(name) << QByteArray(ancestor) << QByteArray(a) << QByteArray(b) << QByteArray(merged)
-                            << clashes;
-    };
-    row("different members", R"({"milk":1})", R"({"milk":1,"tea":2})", R"({"milk":2,"jam":1})",
-        R"({"milk":2,"tea":2,"jam":1})");
-    row("a member that one took out", R"({"milk":1,"tea":2})", R"({"tea":2})", R"({"milk":1,"tea":3})",
-        R"({"tea":3})");
-    row("a member that one took out and the other changed", R"({"milk":1})", R"({})", R"({"milk":2})",
-        R"({"milk":2})", {QStringLiteral("milk")});
-    row("both changed a member", R"({"n":{"x":1}})", R"({"n":{"x":2}})", R"({"n":{"x":3}})",
-        R"({"n":{"x":3}})", {QStringLiteral("n.x")});
-    row("arrays are sets", R"([1,2])", R"([2,3])", R"([1,2,4])", R"([2,3,4])");
-    row("arrays with equal elements are no sets", "[5]", "[5,7]", "[5,5]", "[5,5]",
-        {QStringLiteral("the whole value")});
-    row("nothing is known of before", "", R"({"a":1,"b":2})", R"({"b":2,"c":3})", R"({"a":1,"b":2,"c":3})");
-    row("blanks do not matter", R"({"a": 1})", "{ \"a\" : 1 }", R"({"a":1,"b":"x y"})",
-        R"({"a":1,"b":"x y"})");
-    row("names with commas and quotes", "", R"({"a,\"b":1})", R"({"c:d":[{"e":"}"}]})",
-        R"({"a,\"b":1,"c:d":[{"e":"}"}]})");
-}
-
-void MergeTest::jsonIsMerged()
-{
-    QFETCH(QByteArray, ancestor);
-    QFETCH(QByteArray, a);
-    QFETCH(QByteArray, b);
-    const JsonMerge merge = mergeJson(ancestor.isEmpty() ? std::nullopt : std::optional(ancestor), a, b);
-    QTEST(merge.json, "merged");
-    QTEST(merge.clashes, "clashes");
-}
-
-void MergeTest::numbersKeepTheirDigits()
-{
-    const JsonMerge merge = mergeJson({}, R"({"id":12345678901234567890})", R"({"price":1.10})");
-    QCOMPARE(merge.json, QByteArray(R"({"id":12345678901234567890,"price":1.10})"));
-}
-
-void MergeTest::wordsThatDifferAreFound()
-{
-    using Kind = DiffPiece::Kind;
-    const QList<DiffPiece> pieces =
-        wordDiff(QStringLiteral("milk 1, tea"), QStringLiteral("milk 2, tea, jam"));
-    QCOMPARE(pieces, (QList<DiffPiece>{{QStringLiteral("milk "), Kind::Same},
-                                       {QStringLiteral("1"), Kind::Removed},
-                                       {QStringLiteral("2"), Kind::Added},
-                                       {QStringLiteral(", tea"), Kind::Same},
-                                       {QStringLiteral(", jam"), Kind::Added}}));
-    QVERIFY(wordDiff({}, {}).isEmpty());
-}
-
-void MergeTest::aDraftIsWrittenAsTheSiblingsWere()
-{
-    const MergeDraft compact = draftOf(R"({"a":1})");
-    QCOMPARE(compact.text, QStringLiteral("{\n  \"a\": 1\n}"));
-    QCOMPARE(bytesOf(compact, compact.text.toUtf8()), QByteArray(R"({"a":1})"));
-    const MergeDraft spread = draftOf("{\n  \"a\": 1\n}");
-    QCOMPARE(bytesOf(spread, spread.text.toUtf8()), QByteArray("{\n  \"a\": 1\n}"));
-    QCOMPARE(bytesOf(compact, "no json"), QByteArray("no json")); // as a person typed it
-}
-
-void MergeTest::severalSiblingsBecomeOneDraft()
-{
-    const MergeDraft draft =
-        unionOf({sibling(R"({"a":1})"), sibling(R"({"b":2})"), sibling(R"({"c":3})")}, {});
-    QVERIFY(draft.isJson);
-    QVERIFY(draft.clashes.isEmpty());
-    QCOMPARE(bytesOf(draft, draft.text.toUtf8()), QByteArray(R"({"a":1,"b":2,"c":3})"));
-    const MergeDraft lines = unionOf({sibling("a\nb"), sibling("a\nc")}, QByteArray("a"));
-    QCOMPARE(lines.text, QStringLiteral("a\nb\nc"));
-    QCOMPARE(lines.clashes.size(), 1);
-}
-
-void MergeTest::bytesAreNotPutTogether()
-{
-    QVERIFY(!unionOf({sibling("\xff"), sibling("a")}, {}).isText);
-}
-
-void MergeTest::aLargeValueIsTakenWhole()
-{
-    const QByteArray nested =
-        QByteArray(1000, '[') + QByteArray("1,").repeated(30'000) + '1' + QByteArray(1000, ']');
-    QVERIFY(unionOf({sibling(nested), sibling("[]")}, {}).isLarge); // 60 MB if it were indented
-    MergeCard card;
-    card.setSiblings(twoWrites(nested, "[]"), letters, {});
-    QVERIFY(!canWrite(card));
-    press(card, 1);
-    QVERIFY(card.value().bytes == nested);
-}
-
-void MergeTest::oneKeysMergeIsNeverAnothers()
-{
-    MergeCard card;
-    card.setSiblings(twoWrites("milk", "milk\ntea"), letters, {});
-    card.findChild<QPlainTextEdit*>()->setPlainText(QStringLiteral("typed for the first key"));
-    card.forget();
-    card.setSiblings(twoWrites("red", "red\nblue"), letters, {});
-    QVERIFY2(card.value().bytes.contains("blue"), card.value().bytes.constData());
-}
-
-void MergeTest::aChosenSiblingIsWrittenByteForByte()
-{
-    const QByteArray value = "{ \"a\":  1 }\r\n";
-    MergeCard card;
-    card.setSiblings(twoWrites("milk", value), letters, {});
-    press(card, 2);
-    QCOMPARE(card.value().bytes, value);
-}
-
-void MergeTest::aChoiceStaysWhenMoreBecomesKnown()
-{
-    MergeCard card;
-    card.setSiblings(twoWrites("milk", "tea"), letters, {});
-    press(card, 2);
-    card.setSiblings(twoWrites("milk", "tea"), letters, QByteArray("water"));
-    QCOMPARE(card.value().bytes, QByteArray("tea"));
-}
-
-void MergeTest::withoutAUnionTheUserMustChoose()
-{
-    MergeCard card;
-    card.setSiblings(twoWrites("\xff", "tea"), letters, {});
-    card.setBusy(false);
-    QVERIFY(!card.findChild<QButtonGroup*>()->checkedButton());
-    QVERIFY(!canWrite(card));
-    press(card, 1);
-    QVERIFY(canWrite(card));
-    QVERIFY(noteOf(card).startsWith(QStringLiteral("Sibling B will be discarded.")));
-}
-
-void MergeTest::aUnionThatBecomesImpossibleIsNoLongerChosen()
-{
-    MergeCard card;
-    card.setSiblings(twoWrites("milk", "tea"), letters, {});
-    QVERIFY(canWrite(card));
-    card.setSiblings(twoWrites("milk", "tea"), letters, QByteArray(mostValueShown + 1, 'x'));
-    QVERIFY(!canWrite(card));
-}
-
-void MergeTest::aValueBehindManyTombstonesCanBeChosen()
-{
-    QList<ClientSibling> siblings(8, tombstone());
-    siblings.append(sibling("\xff"));
-    MergeCard card;
-    card.setSiblings(siblings, QStringLiteral("A B C D E F G H I").split(u' '), {});
-    press(card, 9);
-    QCOMPARE(card.value().bytes, QByteArray("\xff"));
-}
-
-void MergeTest::aTombstoneClashesWithAValue()
-{
-    MergeCard card;
-    card.setSiblings({tombstone(), sibling("tea")}, letters, {});
-    QVERIFY(noteOf(card).contains(QStringLiteral("undoes the delete")));
-    QVERIFY(!card.deletesKey());
-    press(card, 1);
-    QVERIFY(card.deletesKey());
-    QCOMPARE(noteOf(card), QStringLiteral("Sibling B will be discarded. The key will be deleted."));
-}
-
-void MergeTest::forgottenSiblingsCannotBeChosen()
-{
-    MergeCard card;
-    card.setSiblings(twoWrites("milk", "tea"), letters, {});
-    card.forget();
-    QVERIFY(card.findChild<QButtonGroup*>()->buttons().isEmpty());
-    QVERIFY(!canWrite(card));
-}
-
-void MergeTest::aMergeKeepsTheContentTypeOrSaysWhichOne()
-{
-    QList<ClientSibling> siblings = twoWrites("milk", "tea");
-    siblings[0].contentType = "text/plain";
-    MergeCard card;
-    card.setSiblings(siblings, letters, {});
-    QCOMPARE(card.value().contentType, QByteArray("text/plain"));
-    siblings[1].contentType = "text/html";
-    siblings[1].writtenMs = 1;
-    card.forget();
-    card.setSiblings(siblings, letters, {});
-    QCOMPARE(card.value().contentType, QByteArray("text/html"));
-    QVERIFY(noteOf(card).contains(QStringLiteral("different content types")));
-    press(card, 1);
-    QCOMPARE(card.value().contentType, QByteArray("text/plain"));
-}
 
 QTEST_MAIN(MergeTest)
 #include "merge_test.moc"

@@ -221,11 +221,12 @@ void PagesOnNodesTest::aConflictIsUnderstoodAndMerged()
     QTRY_COMPARE_WITH_TIMEOUT(part<QLabel>("conflictKey")->isVisible(), true, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(
         part<QLabel>("conflictWhy")->text().startsWith(QStringLiteral("Two clients read")), patienceMs);
+    shoot(QStringLiteral("conflict"));
+    press("mergeWhole");
     auto* merge = part<QPlainTextEdit>("mergeText");
     QTRY_COMPARE_WITH_TIMEOUT(merge->toPlainText(),
                               QStringLiteral("{\n  \"milk\": 12,\n  \"tea\": 2,\n  \"jam\": 1\n}"),
                               patienceMs);
-    shoot(QStringLiteral("conflict"));
     press("writeMerge");
     QTRY_COMPARE_WITH_TIMEOUT(list->model()->rowCount(), 0, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!merge->isVisible(), patienceMs);
@@ -242,7 +243,7 @@ void PagesOnNodesTest::aMergedKeyCanBeInConflictAgain()
     const auto offersMerge = [&] {
         if (const QModelIndex row = list->model()->index(0, 0); row.isValid())
             QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(row).center());
-        return part<QWidget>("mergeText")->isVisible();
+        return part<QWidget>("mergeView")->isVisible();
     };
     QVERIFY(QTest::qWaitFor(offersMerge, patienceMs));
 }
@@ -250,12 +251,15 @@ void PagesOnNodesTest::aMergedKeyCanBeInConflictAgain()
 void PagesOnNodesTest::aFurtherSiblingAppears()
 {
     QVERIFY(put("cart:4711", R"({"honey":1})"));
-    QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>("mergeText")->toPlainText().contains(u"honey"), patienceMs);
+    const QAbstractItemModel* parts = part<QTableView>("mergeParts")->model();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        parts->match(parts->index(0, 0), Qt::DisplayRole, QStringLiteral("honey")).size() == 1, patienceMs);
 }
 
 void PagesOnNodesTest::anEditedMergeIsDiscardedOnlyAfterAQuestion()
 {
     auto* merge = part<QPlainTextEdit>("mergeText");
+    press("mergeWhole");
     QTest::keyClicks(merge, QStringLiteral("mine"));
     m_window->findChild<ConflictsPage*>()->showSubject(QStringLiteral("another key"));
     auto* question = m_window->findChild<DangerPrompt*>();

@@ -68,8 +68,8 @@ void ValueTextTest::indentingKeepsEveryToken()
     const QByteArray expected =
         "{\n  \"b\": 12345678901234567890.10,\n  \"a\": {\n    \"x\": \"a, \\\"b\\\": {\",\n"
         "    \"y\": []\n  },\n  \"c\": [\n    1,\n    {\n      \"d\": null\n    }\n  ]\n}";
-    QCOMPARE(indented(json), expected);
-    QCOMPARE(indented(expected), expected);
+    QCOMPARE(indentedWithin(json, mostValueShown).value(), expected);
+    QCOMPARE(indentedWithin(expected, mostValueShown).value(), expected);
 }
 
 void ValueTextTest::longValuesAreCutOnlyOnTheScreen()
@@ -86,7 +86,7 @@ void ValueTextTest::longValuesAreCutOnlyOnTheScreen()
 
 void ValueTextTest::aBlockFoldsWithWhatIsFoldedInside()
 {
-    const QString text = QString::fromUtf8(indented(R"({"a":{"b":[1,2]},"c":3})"));
+    const QString text = indentedJson(R"({"a":{"b":[1,2]},"c":3})").text;
     QCOMPARE(foldsIn(text), (QHash<int, int>{{0, 8}, {1, 6}, {2, 5}}));
     const Theme theme(ThemeMode::Light);
     FoldText view(theme);

@@ -67,16 +67,11 @@ Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByt
     if (ancestor && !isJsonContainer(*ancestor))
         ancestor.reset();
     std::ranges::stable_sort(siblings, {}, &ClientSibling::writtenMs);
-    QByteArray united = siblings.first().value;
-    QStringList clashes;
-    for (const ClientSibling& sibling : siblings.mid(1)) {
-        if (sibling.value == united)
-            continue; // equal siblings keep their formatting
-        const JsonMerge merge = mergeJson(ancestor, united, sibling.value);
-        united = merge.json;
-        clashes += merge.clashes;
-    }
-    clashes.removeDuplicates();
+    QByteArrayList values;
+    for (const ClientSibling& sibling : std::as_const(siblings))
+        values.append(sibling.value);
+    const bool areEqual = values.count(values.first()) == values.size(); // then they keep their formatting
+    const auto [united, clashes] = areEqual ? JsonMerge{values.first(), {}} : mergeJson(ancestor, values);
     if (!clashes.isEmpty())
         return undecided(
             u"the siblings disagree on %1"_s.arg(clashes.mid(0, mostClashesNamed).join(u", "_s)));

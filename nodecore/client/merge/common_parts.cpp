@@ -7,15 +7,13 @@ namespace ringmaster {
 
 namespace {
 
-constexpr qint64 mostCells = 4'000'000;
-
 // Of the middle parts: a from `begin` to `aEnd`, b from `begin` to `bEnd`.
 void addMiddle(const QStringList& a, const QStringList& b, int begin, int aEnd, int bEnd,
                QList<CommonPart>& to)
 {
     const int rows = aEnd - begin;
     const int columns = bEnd - begin;
-    if (rows == 0 || columns == 0 || qint64(rows) * columns > mostCells)
+    if (rows == 0 || columns == 0)
         return;
     // longest[i][j]: of what follows a[begin + i] and b[begin + j].
     std::vector<int> longest(size_t(rows + 1) * size_t(columns + 1));
@@ -39,7 +37,7 @@ void addMiddle(const QStringList& a, const QStringList& b, int begin, int aEnd, 
 
 } // namespace
 
-QList<CommonPart> commonParts(const QStringList& a, const QStringList& b)
+QList<CommonPart> commonParts(const QStringList& a, const QStringList& b, qint64 mostComparisons)
 {
     const int aSize = static_cast<int>(a.size());
     const int bSize = static_cast<int>(b.size());
@@ -52,31 +50,11 @@ QList<CommonPart> commonParts(const QStringList& a, const QStringList& b)
     QList<CommonPart> parts;
     for (int i = 0; i < begin; ++i)
         parts.append({i, i});
-    addMiddle(a, b, begin, aSize - same, bSize - same, parts);
+    if (qint64(aSize - same - begin) * (bSize - same - begin) <= mostComparisons)
+        addMiddle(a, b, begin, aSize - same, bSize - same, parts);
     for (int i = same; i > 0; --i)
         parts.append({aSize - i, bSize - i});
     return parts;
-}
-
-QStringList splitWords(const QString& text)
-{
-    enum class Kind { Word, Blank, Other };
-    const auto kindOf = [](QChar c) {
-        return c.isLetterOrNumber() || c == QLatin1Char('_') ? Kind::Word
-               : c.isSpace()                                 ? Kind::Blank
-                                                             : Kind::Other;
-    };
-    QStringList words;
-    Kind last = Kind::Other;
-    for (const QChar c : text) {
-        const Kind kind = kindOf(c);
-        if (!words.isEmpty() && kind == last && kind != Kind::Other)
-            words.last() += c;
-        else
-            words.append(c);
-        last = kind;
-    }
-    return words;
 }
 
 } // namespace ringmaster

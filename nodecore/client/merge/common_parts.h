@@ -13,11 +13,12 @@ struct CommonPart {
     int b = 0; // and in the second
 };
 
-// Ascending in both. Lists that are too long to compare in a few milliseconds have only their equal
-// beginnings and ends in common.
-QList<CommonPart> commonParts(const QStringList& a, const QStringList& b);
+// They take a few milliseconds.
+inline constexpr qint64 usualComparisons = 4'000'000;
 
-// Words, runs of blanks, and single other characters: "a b!" gives "a", " ", "b", "!".
-QStringList splitWords(const QString& text);
+// Ascending in both. Lists that would need more comparisons have only their equal beginnings and ends in
+// common.
+QList<CommonPart> commonParts(const QStringList& a, const QStringList& b,
+                              qint64 mostComparisons = usualComparisons);
 
 } // namespace ringmaster

@@ -1,14 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/merge/json_merge.h"
 
+#include "nodecore/base/json_document.h"
+
 #include <QCoreApplication>
 #include <QHash>
+#include <QJsonArray>
 #include <QList>
 #include <QSet>
+
+#include <algorithm>
 
 namespace ringmaster {
 
 namespace {
+
+// Each level reads its objects again, and each field has a content for each version.
+constexpr qsizetype mostFieldDepth = 32;
+constexpr qsizetype mostFieldContents = 1'000'000;
 
 struct JsonMember {
     QByteArray name; // as it stands, with its quotes; empty in an array
@@ -49,124 +58,99 @@ Members membersOf(const QByteArray& compact)
     return members;
 }
 
-using Values = QHash<QByteArray, QByteArray>;
-
-// Of equal names the last one counts, as for every reader of JSON.
-Values valuesOf(const Members& members)
+Members membersIf(char bracket, const PartContent& content)
 {
-    Values values;
-    for (const JsonMember& member : members)
-        values.insert(member.name, member.value);
-    return values;
+    return content && content->startsWith(bracket) ? membersOf(*content) : Members();
 }
 
-std::optional<QByteArray> valueIn(const Values& values, const QByteArray& name)
+// One writer may escape a character of a name that another writes as it is.
+QString unquotedName(const QByteArray& name)
 {
-    const auto found = values.constFind(name);
-    return found == values.cend() ? std::nullopt : std::optional(*found);
+    return name.contains('\\') ? documentFrom('[' + name + ']').array().at(0).toString()
+                               : textFromUtf8(name.mid(1, name.size() - 2));
 }
 
-QSet<QByteArray> elementsOf(const Members& members)
+// Returns the array with what any version added, and without what any removed; nothing unless all are sets.
+PartContent unitedArrays(const MergePart& part)
 {
-    QSet<QByteArray> elements;
-    for (const JsonMember& member : members)
-        elements.insert(member.value);
-    return elements;
-}
-
-class Merger {
-public:
-    QStringList clashes;
-
-    QByteArray merge(const std::optional<QByteArray>& ancestor, const QByteArray& a, const QByteArray& b,
-                     const QString& path)
-    {
-        if (a == b || b == ancestor)
-            return a;
-        if (a == ancestor)
-            return b;
-        if (a.startsWith('{') && b.startsWith('{'))
-            return mergeObjects(ancestor, a, b, path);
-        if (a.startsWith('[') && b.startsWith('['))
-            return mergeArrays(ancestor, a, b, path);
-        return clash(b, path);
-    }
-
-private:
-    QByteArray clash(const QByteArray& taken, const QString& path)
-    {
-        clashes.append(path.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : path);
-        return taken;
-    }
-
-    static Members ancestors(const std::optional<QByteArray>& ancestor, char kind)
-    {
-        return ancestor && ancestor->startsWith(kind) ? membersOf(*ancestor) : Members();
-    }
-
-    QByteArray mergeObjects(const std::optional<QByteArray>& ancestor, const QByteArray& a,
-                            const QByteArray& b, const QString& path)
-    {
-        const Members all = membersOf(a) + membersOf(b);
-        const Values old = valuesOf(ancestors(ancestor, '{'));
-        const Values inA = valuesOf(membersOf(a));
-        const Values inB = valuesOf(membersOf(b));
-        QSet<QByteArray> seen;
-        QByteArrayList parts;
-        for (const auto& [name, _] : all) {
-            if (seen.contains(name))
-                continue;
-            seen.insert(name);
-            const QString word = QString::fromUtf8(name.mid(1, name.size() - 2));
-            const std::optional<QByteArray> value =
-                mergeMember(valueIn(old, name), valueIn(inA, name), valueIn(inB, name),
-                            path.isEmpty() ? word : path + QLatin1Char('.') + word);
-            if (value)
-                parts.append(name + ':' + *value);
-        }
-        return '{' + parts.join(',') + '}';
-    }
-
-    // std::nullopt: the member is not there.
-    std::optional<QByteArray> mergeMember(const std::optional<QByteArray>& old,
-                                          const std::optional<QByteArray>& a,
-                                          const std::optional<QByteArray>& b, const QString& path)
-    {
-        if (a && b)
-            return merge(old, *a, *b, path);
-        const std::optional<QByteArray>& left = a ? a : b;
-        if (!old || !left)
-            return left;
-        if (*left == *old) // one took it out, the other left it as it was
+    const Members before = membersIf('[', part.before);
+    QHash<QByteArray, qsizetype> keptBy; // the ancestor's elements
+    for (const JsonMember& element : before)
+        keptBy.insert(element.value, 0);
+    const QList<PartContent> changes = part.changes();
+    QSet<QByteArray> listed;
+    QByteArrayList elements;
+    for (const PartContent& change : changes) {
+        if (!change || !change->startsWith('[') || keptBy.size() < before.size())
             return std::nullopt;
-        clashes.append(path);
-        return left;
+        QSet<QByteArray> own;
+        for (const auto& [_, element] : membersOf(*change)) {
+            if (own.contains(element))
+                return std::nullopt;
+            own.insert(element);
+            if (keptBy.contains(element))
+                ++keptBy[element];
+            if (!listed.contains(element))
+                elements.append(element);
+        }
+        listed += own;
     }
+    elements.removeIf(
+        [&](const QByteArray& element) { return keptBy.value(element, changes.size()) < changes.size(); });
+    return '[' + elements.join(',') + ']';
+}
 
-    QByteArray mergeArrays(const std::optional<QByteArray>& ancestor, const QByteArray& a,
-                           const QByteArray& b, const QString& path)
-    {
-        const Members before = ancestors(ancestor, '[');
-        const Members listA = membersOf(a);
-        const Members listB = membersOf(b);
-        const QSet<QByteArray> old = elementsOf(before);
-        const QSet<QByteArray> inA = elementsOf(listA);
-        const QSet<QByteArray> inB = elementsOf(listB);
-        if (old.size() < before.size() || inA.size() < listA.size() || inB.size() < listB.size())
-            return clash(b, path); // no sets
-        QByteArrayList elements;
-        for (const JsonMember& element : listA) {
-            const bool wasTakenOut = old.contains(element.value) && !inB.contains(element.value);
-            if (!wasTakenOut)
-                elements.append(element.value);
+// An object that one version has removed or replaced stays whole, so that this change is one choice.
+bool hasFieldsToCompare(const MergePart& part)
+{
+    const auto isObject = [](const PartContent& content) { return content && content->startsWith('{'); };
+    return part.state != MergePart::State::Same && part.path.size() < mostFieldDepth &&
+           std::ranges::all_of(part.state == MergePart::State::Clash ? part.changes() : part.versions,
+                               isObject);
+}
+
+// Returns the fields of an object in the order of their first appearance; none if there are more than `most`.
+// Of equal names in one version the last one counts, as for every reader of JSON.
+QList<MergePart> fieldsOf(const MergePart& object, qsizetype most)
+{
+    QList<MergePart> fields;
+    QHash<QString, qsizetype> places;
+    for (qsizetype version = 0; version < object.versions.size(); ++version) {
+        for (const JsonMember& member : membersIf('{', object.versions.at(version))) {
+            const QString name = unquotedName(member.name);
+            const qsizetype place = places.value(name, fields.size());
+            if (place >= most)
+                return {};
+            if (place == fields.size()) {
+                places.insert(name, place);
+                fields.append({.versions = QList<PartContent>(object.versions.size()),
+                               .path = object.path + QByteArrayList{member.name}});
+            }
+            fields[place].versions[version] = member.value;
         }
-        for (const JsonMember& element : listB) {
-            if (!inA.contains(element.value) && !old.contains(element.value))
-                elements.append(element.value);
-        }
-        return '[' + elements.join(',') + ']';
     }
-};
+    for (const JsonMember& member : membersIf('{', object.before)) {
+        if (const qsizetype place = places.value(unquotedName(member.name), -1); place >= 0)
+            fields[place].before = member.value;
+    }
+    return fields;
+}
+
+// room: the number of fields that may still be made.
+void addJsonParts(const MergePart& field, qsizetype& room, QList<MergePart>& parts)
+{
+    MergePart part = MergePart::of(field.before, field.versions);
+    part.path = field.path;
+    const QList<MergePart> fields = hasFieldsToCompare(part) ? fieldsOf(part, room) : QList<MergePart>();
+    room -= fields.size();
+    for (const MergePart& inner : fields)
+        addJsonParts(inner, room, parts);
+    if (!fields.isEmpty())
+        return;
+    if (part.state == MergePart::State::Clash)
+        part.combined = unitedArrays(part);
+    parts.append(std::move(part));
+}
 
 } // namespace
 
@@ -188,12 +172,59 @@ QByteArray compactJson(const QByteArray& json)
     return compact;
 }
 
-JsonMerge mergeJson(const std::optional<QByteArray>& ancestor, const QByteArray& a, const QByteArray& b)
+QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions)
 {
-    Merger merger;
-    const std::optional<QByteArray> old = ancestor ? std::optional(compactJson(*ancestor)) : std::nullopt;
-    const QByteArray merged = merger.merge(old, compactJson(a), compactJson(b), {});
-    return {merged, merger.clashes};
+    MergePart whole{.before = ancestor ? compactJson(*ancestor) : PartContent()};
+    for (const QByteArray& version : versions)
+        whole.versions.append(compactJson(version));
+    QList<MergePart> parts;
+    qsizetype room = mostFieldContents / versions.size();
+    addJsonParts(whole, room, parts);
+    return parts;
+}
+
+QByteArray joinJson(const QList<MergePart>& parts, const QList<PartContent>& contents)
+{
+    if (parts.first().path.isEmpty())
+        return contents.first().value_or(QByteArray());
+    QByteArray json = "{";
+    const auto add = [&json](const QByteArray& name, const QByteArray& text) {
+        json += (json.endsWith('{') ? "" : ",") + name + ':' + text;
+    };
+    QByteArrayList open; // the path of the innermost open object
+    for (qsizetype at = 0; at < parts.size(); ++at) {
+        const QByteArrayList& path = parts.at(at).path;
+        for (; open != path.mid(0, open.size()); open.removeLast())
+            json += '}';
+        while (open.size() < path.size() - 1)
+            add(open.emplace_back(path.at(open.size())), "{");
+        if (contents.at(at))
+            add(path.last(), *contents.at(at));
+    }
+    return json + QByteArray(open.size() + 1, '}');
+}
+
+QString fieldName(const MergePart& part)
+{
+    QStringList names;
+    for (const QByteArray& quoted : part.path) {
+        const QString name = textFromUtf8(quoted);
+        names += name.size() == 2 || name.contains(u'.') ? name : name.mid(1, name.size() - 2);
+    }
+    return names.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : names.join(u'.');
+}
+
+JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions)
+{
+    const QList<MergePart> parts = splitJson(ancestor, versions);
+    QList<PartContent> contents;
+    QStringList clashes;
+    for (const MergePart& part : parts) {
+        if (part.state == MergePart::State::Clash && !part.combined)
+            clashes += fieldName(part);
+        contents.append(part.combined ? part.combined : part.proposal);
+    }
+    return {clashes.isEmpty() ? joinJson(parts, contents) : QByteArray(), clashes};
 }
 
 } // namespace ringmaster

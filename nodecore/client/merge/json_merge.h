@@ -1,24 +1,32 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Merges two JSON texts member by member against what both had read. Works on the text itself: numbers keep
-// their digits, and members their order.
+// Merges JSON texts field by field against what their writers had read. Works on the text itself: numbers
+// keep their digits, and fields their order.
 #pragma once
 
-#include <QByteArray>
-#include <QStringList>
+#include "nodecore/client/merge/merge_part.h"
 
-#include <optional>
+#include <QStringList>
 
 namespace ringmaster {
 
+// Returns the fields of all versions, with compact contents. Objects that differ are split further, within
+// bounds of depth and number; an array is one part. ancestor: nothing if it is not known.
+// REQUIRES: valid JSON, and at least one version.
+QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions);
+
+// The way back. contents: one for each part.
+QByteArray joinJson(const QList<MergePart>& parts, const QList<PartContent>& contents);
+
+// "ship.city", or "the whole value". A name that is empty or has a dot keeps its quotes.
+QString fieldName(const MergePart& part);
+
 struct JsonMerge {
-    QByteArray json;     // compact
-    QStringList clashes; // members that both changed, as paths: "items.tea". The second text's value is taken
+    QByteArray json;     // compact; empty if there are clashes
+    QStringList clashes; // as fieldName()
 };
 
-// Objects are merged member by member, arrays as sets of elements; anything else clashes, also arrays with
-// equal elements. ancestor: what both
-// had read; std::nullopt: not known. Then no member of either is lost. REQUIRES: valid JSON.
-JsonMerge mergeJson(const std::optional<QByteArray>& ancestor, const QByteArray& a, const QByteArray& b);
+// Merges without a person. Arrays count as sets, unless one has equal elements. Arguments as for splitJson().
+JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions);
 
 // Without blanks and line ends between its tokens. REQUIRES: valid JSON.
 QByteArray compactJson(const QByteArray& json);

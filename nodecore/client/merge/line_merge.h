@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Merges two texts line by line against what both had read, as diff3 does (Khanna, Kunal, Pierce: "A Formal
-// Investigation of Diff3", 2007).
+// Merges texts line by line against what their writers had read. Two changes clash if they replace the same
+// line or add lines at the same place. Unlike in diff3, changes of neighbouring lines do not clash.
 #pragma once
 
-#include <QString>
-
-#include <optional>
+#include "nodecore/client/merge/merge_part.h"
 
 namespace ringmaster {
 
-struct LineMerge {
-    QString text;
-    // Places that both changed; deleting a line is a change. The lines of both are kept there, a's first.
-    int clashes = 0;
+struct LineParts {
+    QList<MergePart> parts; // each line of a content has its line end
+    QByteArray lineEnd;     // was appended to each text, so that its last line has one too
 };
 
-// ancestor: what both had read; std::nullopt: not known. Then no line of either text is lost.
-LineMerge mergeLines(const std::optional<QString>& ancestor, const QString& a, const QString& b);
+// ancestor: nothing if it is not known; the lines that all versions have then stand for it.
+// REQUIRES: at least one version.
+LineParts splitLines(const PartContent& ancestor, const QByteArrayList& versions);
+
+// The way back. contents: one for each part.
+QByteArray joinLines(const QList<PartContent>& contents, const QByteArray& lineEnd);
 
 } // namespace ringmaster

@@ -123,7 +123,8 @@ public:
         page.show();
         page.showSubject(cell.key);
         auto* write = partOf<QPushButton>(page, "writeMerge");
-        waitUntil("the page offers a merge", [write] { return write->isVisible() && write->isEnabled(); });
+        waitUntil("the page offers a merge", [write] { return write->isVisible(); });
+        partOf<QPushButton>(page, "mergeWhole")->click();
         typeOver(partOf<QPlainTextEdit>(page, "mergeText"), QString::fromLatin1(typedBytes));
         write->click();
         waitUntil("the merge is written", [&said] { return !said.isEmpty(); });

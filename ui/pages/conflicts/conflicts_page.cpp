@@ -2,13 +2,11 @@
 #include "ui/pages/conflicts/conflicts_page.h"
 
 #include "ui/pages/conflicts/conflict_list.h"
-#include "ui/pages/conflicts/merge_card.h"
-#include "ui/pages/conflicts/sibling_card.h"
+#include "ui/pages/conflicts/conflict_view.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/causality/causality_area.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -17,7 +15,6 @@
 #include <QLabel>
 #include <QListView>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -28,12 +25,6 @@ namespace ringmaster {
 namespace {
 
 constexpr int listWidth = 210;
-constexpr qsizetype mostSiblingCards = 4;
-
-QString letter(qsizetype sibling)
-{
-    return sibling < 26 ? QString(QChar(ushort(u'A' + sibling))) : QString::number(sibling + 1);
-}
 
 } // namespace
 
@@ -113,14 +104,7 @@ QWidget* ConflictsPage::buildConflict()
     m_title = new ElidedLabel(QStringLiteral("title"), body);
     m_title->setObjectName(QStringLiteral("conflictKey"));
     m_state = makeLabel({}, QStringLiteral("warning"), body);
-    m_why = makeLabel({}, QStringLiteral("body"), body);
-    m_why->setObjectName(QStringLiteral("conflictWhy"));
-    m_why->setWordWrap(true);
-    m_graph = new CausalityView(m_context.theme);
-    m_graphArea = new CausalityArea(m_graph, body);
-    m_merge = new MergeCard(body);
-    m_cards = new QHBoxLayout;
-    m_cards->setSpacing(12);
+    m_view = new ConflictView(m_context.theme, body);
     auto* ring = new QPushButton(tr("Show on the ring"), body);
     ring->setProperty("kind", QStringLiteral("small"));
     connect(ring, &QPushButton::clicked, this, [this] {
@@ -136,19 +120,11 @@ QWidget* ConflictsPage::buildConflict()
         m_context.session.source(), [this] { return mergeArguments(); }, body));
     head->addWidget(ring);
     auto* layout = new QVBoxLayout(body);
-    layout->setContentsMargins(24, 14, 24, 16);
-    layout->setSpacing(10);
+    layout->setContentsMargins(24, 14, 24, 12);
+    layout->setSpacing(4);
     layout->addLayout(head);
-    layout->addWidget(m_why);
-    layout->addWidget(m_graphArea);
-    layout->addLayout(m_cards);
-    layout->addWidget(m_merge, 1);
-    layout->addStretch(); // for a key that has nothing to merge
-    auto* scroll = new QScrollArea(this);
-    scroll->setWidget(body);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    return scroll;
+    layout->addWidget(m_view, 1);
+    return body;
 }
 
 void ConflictsPage::connectParts()
@@ -170,15 +146,15 @@ void ConflictsPage::connectParts()
     connect(m_byRule, &QPushButton::clicked, this, &ConflictsPage::askForRule);
     connect(m_list->selectionModel(), &QItemSelectionModel::selectionChanged, this, &ConflictsPage::showActs);
     connect(&m_context.session, &Session::factsChanged, this, &ConflictsPage::showActs);
-    connect(m_merge, &MergeCard::writeAsked, this, &ConflictsPage::write);
-    connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
+    connect(m_view, &ConflictView::writeAsked, this, &ConflictsPage::write);
+    connect(m_view, &ConflictView::said, this, [this](const QString& message) { m_context.say(message); });
 }
 
 void ConflictsPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
     m_scan.setWatched(true);
-    if (m_key && !m_merge->isEdited())
+    if (m_key && !m_view->isEdited())
         readAgain();
     else
         showConflicts();
@@ -193,7 +169,7 @@ void ConflictsPage::hideEvent(QHideEvent* event)
 void ConflictsPage::showSubject(const QString& subject)
 {
     const Result<Key> key = Key::fromBytes(subject.toUtf8());
-    const bool isBeingMerged = key && m_key == *key && (m_merge->isEdited() || m_writing);
+    const bool isBeingMerged = key && m_key == *key && (m_view->isEdited() || m_writing);
     if (key && !isBeingMerged)
         askToOpen(*key);
 }
@@ -230,7 +206,7 @@ void ConflictsPage::showConflicts()
 
 void ConflictsPage::askToOpen(const Key& key)
 {
-    if (!m_merge->isEdited() || m_merge->isHidden())
+    if (!m_view->isEdited())
         return open(key);
     // The list shows the open key again, after the click that has chosen the other one.
     QMetaObject::invokeMethod(this, &ConflictsPage::listConflicts, Qt::QueuedConnection);
@@ -243,13 +219,12 @@ void ConflictsPage::askToOpen(const Key& key)
 
 void ConflictsPage::open(const Key& key)
 {
-    m_merge->forget();
+    m_view->clear();
     m_key = key;
     m_asking.reset(); // answers about the previous key
     m_value.reset();
     m_histories.clear();
     m_writing.reset();
-    m_merge->setBusy(false);
     m_title->setWhole(visibleBytes(key.bytes()));
     showCurrentRow();
     showActs();
@@ -280,7 +255,7 @@ void ConflictsPage::readIfOutdated()
     const int listed = m_scan.conflicts().value(m_key->bytes());
     const bool hasChanged =
         showsConflict ? listed != m_value->siblings.size() + m_value->siblingsLeft : listed > 0;
-    if (hasChanged && !(showsConflict && m_merge->isEdited()))
+    if (hasChanged && !(showsConflict && m_view->isEdited()))
         readAgain();
 }
 
@@ -288,12 +263,7 @@ void ConflictsPage::showUnread(const ClientError& error)
 {
     m_state->setText(tr("cannot be read"));
     setLook(m_state, "role", QStringLiteral("warning"));
-    m_why->setText(error.message);
-    if (m_value) // what was read before stays
-        return;
-    m_graphArea->hide();
-    m_merge->hide();
-    clearCards();
+    m_view->showUnread(error.message);
 }
 
 void ConflictsPage::take(const ClientValue& value)
@@ -323,109 +293,15 @@ void ConflictsPage::askHistories()
     }
 }
 
-QString ConflictsPage::nameOf(qsizetype sibling) const
-{
-    return dotWords(m_context.session.facts(), m_value->siblings.at(sibling).dot);
-}
-
 void ConflictsPage::showConflict()
 {
-    const ClusterFacts& facts = m_context.session.facts();
     const QList<ClientSibling>& siblings = m_value->siblings;
     const bool isConflict = siblings.size() > 1;
-    QList<ClientVersion> versions = mergedHistory(m_histories);
-    // What a read returns is present, whatever a slower replica says.
-    for (const ClientSibling& sibling : siblings) {
-        const auto known = std::find_if(versions.begin(), versions.end(), [&](const ClientVersion& version) {
-            return version.dot == sibling.dot;
-        });
-        if (known != versions.end())
-            known->supersededMs.reset();
-        else
-            versions.append({sibling.dot, sibling.value, sibling.deleted, sibling.writtenMs, {}, {}});
-    }
-    const ClientVersion* ancestor = commonAncestor(versions);
-
     m_state->setText(isConflict           ? tr("▲ %1 siblings").arg(siblings.size() + m_value->siblingsLeft)
                      : siblings.isEmpty() ? tr("deleted")
                                           : tr("✓ one value"));
     setLook(m_state, "role", isConflict ? QStringLiteral("warning") : QStringLiteral("good"));
-    m_why->setText(isConflict ? whySiblings(versions, facts)
-                   : siblings.isEmpty()
-                       ? tr("There is no conflict: the key has no value.")
-                       : tr("There is no conflict: every replica that answered agrees on one value."));
-    m_graph->setGraph(causalGraph(versions, facts), isConflict);
-    m_graphArea->updateGeometry();
-    m_graphArea->show();
-    showCards(isConflict ? ancestor : nullptr);
-    m_merge->setVisible(isConflict);
-    if (!isConflict)
-        return;
-    QStringList names;
-    for (qsizetype i = 0; i < siblings.size(); ++i)
-        names.append(letter(i));
-    m_merge->setSiblings(siblings, names,
-                         ancestor && !ancestor->deleted ? std::optional(ancestor->value) : std::nullopt);
-    QStringList replaced;
-    for (qsizetype i = 0; i < siblings.size(); ++i)
-        replaced.append(nameOf(i));
-    if (!m_writing)
-        m_merge->setFoot(
-            tr("Replaces %1 on all replicas. A value that somebody writes meanwhile stays as a sibling.")
-                .arg(replaced.mid(0, 10).join(QStringLiteral(", "))) +
-            (m_value->hidesContentTypes
-                 ? tr(" A node of an earlier release has answered, so the merge loses any content type.")
-                 : QString()));
-}
-
-void ConflictsPage::clearCards()
-{
-    while (QLayoutItem* item = m_cards->takeAt(0)) {
-        delete item->widget();
-        delete item;
-    }
-}
-
-void ConflictsPage::showCards(const ClientVersion* ancestor)
-{
-    clearCards();
-    const ClusterFacts& facts = m_context.session.facts();
-    const auto add = [&](SiblingLook look, const QString& dot) {
-        look.name = dotWords(facts, dot);
-        look.node = look.name.section(QLatin1Char(':'), 0, 0);
-        if (facts.node(look.node) == nullptr)
-            look.node.clear();
-        look.hue = facts.hues.hueOf(look.node);
-        m_cards->addWidget(new SiblingCard(look, m_context.theme, this), 1);
-    };
-    if (ancestor)
-        add({.title = tr("Before"),
-             .value = ancestor->value,
-             .deleted = ancestor->deleted,
-             .comparedWith = {},
-             .about = tr("what all of them had read")},
-            ancestor->dot);
-    const QList<ClientSibling>& siblings = m_value->siblings;
-    for (qsizetype i = 0; i < qMin(siblings.size(), mostSiblingCards); ++i) {
-        const ClientSibling& sibling = siblings.at(i);
-        const bool isFirst = i == 0 && !ancestor;
-        SiblingLook look{.title = siblings.size() > 1 ? tr("Sibling %1").arg(letter(i)) : tr("The value"),
-                         .value = sibling.value,
-                         .deleted = sibling.deleted,
-                         .comparedWith = {},
-                         .about = {}};
-        if (!isFirst && siblings.size() > 1 && !sibling.deleted) {
-            look.comparedWith = ancestor ? ancestor->value : siblings.first().value;
-            look.about = ancestor ? tr("compared with what was before") : tr("compared with sibling A");
-        }
-        if (!sibling.contentType.isEmpty())
-            look.about = visibleBytes(sibling.contentType) +
-                         (look.about.isEmpty() ? QString() : QStringLiteral(" · ") + look.about);
-        add(look, sibling.dot);
-    }
-    if (siblings.size() > mostSiblingCards)
-        m_cards->addWidget(makeLabel(tr("and %1 more").arg(siblings.size() - mostSiblingCards),
-                                     QStringLiteral("secondary"), this));
+    m_view->showValue(*m_value, mergedHistory(m_histories), m_context.session.facts());
 }
 
 } // namespace ringmaster

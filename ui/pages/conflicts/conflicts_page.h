@@ -7,7 +7,6 @@
 #include "ui/pages/conflicts/conflict_scan.h"
 #include "ui/pages/page.h"
 
-class QHBoxLayout;
 class QLabel;
 class QListView;
 class QPushButton;
@@ -15,11 +14,10 @@ class QStackedWidget;
 
 namespace ringmaster {
 
-class CausalityArea;
-class CausalityView;
 class ConflictModel;
+class ConflictView;
 class ElidedLabel;
-class MergeCard;
+class MergeDraft;
 
 PageSpec conflictsPage();
 
@@ -50,18 +48,14 @@ private:
     void take(const ClientValue& value);
     void askHistories();
     void showConflict();
-    void clearCards();
-    void showCards(const ClientVersion* ancestor);
     void showCurrentRow();
     void showActs();
     QList<Key> keysForRule() const; // the selected ones if there are several, otherwise all
     void askForRule();
     QStringList mergeArguments() const;
-    void write();
+    void write(const MergeDraft& draft);
     void deleteKey(const WriteOrder& order);
     void wrote(const ClientResult<ClientValue>& answer);
-    // Of the sibling in the present value.
-    QString nameOf(qsizetype sibling) const;
 
     const PageContext m_context;
     ConflictScan m_scan;
@@ -82,11 +76,7 @@ private:
     QLabel* m_empty = nullptr;
     ElidedLabel* m_title = nullptr;
     QLabel* m_state = nullptr;
-    QLabel* m_why = nullptr;
-    CausalityView* m_graph = nullptr;
-    CausalityArea* m_graphArea = nullptr;
-    QHBoxLayout* m_cards = nullptr;
-    MergeCard* m_merge = nullptr;
+    ConflictView* m_view = nullptr;
 };
 
 } // namespace ringmaster

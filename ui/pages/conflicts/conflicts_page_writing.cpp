@@ -2,12 +2,13 @@
 // ConflictsPage: writes the merge, and opens the dialog for many keys.
 #include "nodecore/admin/bulk/write_name.h"
 #include "ui/pages/conflicts/conflict_list.h"
+#include "ui/pages/conflicts/conflict_view.h"
 #include "ui/pages/conflicts/conflicts_page.h"
-#include "ui/pages/conflicts/merge_card.h"
 #include "ui/pages/conflicts/rule_dialog.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
+#include "ui/widgets/merge/merge_draft.h"
 
 #include <QListView>
 
@@ -33,7 +34,7 @@ void ConflictsPage::showActs()
                                        : tr("Resolve all…"));
     setAllowed(m_byRule, whyNotWriteAny(source), m_model->rowCount() > 0);
     if (m_key)
-        m_merge->setRefusal(whyNotWrite(source, m_key->bytes()));
+        m_view->setRefusal(whyNotWrite(source, m_key->bytes()));
 }
 
 QList<Key> ConflictsPage::keysForRule() const
@@ -61,19 +62,19 @@ QStringList ConflictsPage::mergeArguments() const
     return m_key ? QStringList{QStringLiteral("resolve")} + keyArguments(m_key->bytes()) : QStringList();
 }
 
-void ConflictsPage::write()
+void ConflictsPage::write(const MergeDraft& draft)
 {
     if (m_writing || !m_value)
         return;
     WriteOrder order{.key = *m_key,
-                     .value = m_merge->value(),
+                     .value = draft.deletesKey() ? WholeValue() : draft.value(),
                      .context = m_value->context,
                      .idempotencyId = m_order ? m_order->idempotencyId : QByteArray()};
     if (m_order != order)
         order.idempotencyId = newWriteName();
     m_order = order;
-    m_merge->setBusy(true);
-    if (m_merge->deletesKey())
+    m_view->setBusy(true);
+    if (draft.deletesKey())
         return deleteKey(order);
     m_writing = m_context.session.source().port().write(
         order, [this](const ClientResult<ClientValue>& answer) { wrote(answer); });
@@ -93,12 +94,12 @@ void ConflictsPage::deleteKey(const WriteOrder& order)
 void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
 {
     finish(m_writing);
-    m_merge->setBusy(false);
+    m_view->setBusy(false);
     if (!answer)
-        return m_merge->setFoot(
+        return m_view->setFailure(
             (answer.error().mayExist
-                 ? tr("It may have been written: %1 Your text is still here; you can try again.")
-                 : tr("It was not written: %1 Your text is still here; try again."))
+                 ? tr("It may have been written: %1 Your merge is still here; you can try again.")
+                 : tr("It was not written: %1 Your merge is still here; try again."))
                 .arg(answer.error().message));
     m_order.reset();
     take(*answer);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scrolls a causal graph sideways where it has more versions than fit. Begins with the latest ones, and keeps
+// Scrolls a causal graph where it has more versions than fit. Begins with the latest ones, and keeps
 // the chosen one in sight.
 #pragma once
 
@@ -20,20 +20,20 @@ public:
         setWidget(view);
         setWidgetResizable(true);
         setFrameShape(QFrame::NoFrame);
-        setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         connect(horizontalScrollBar(), &QScrollBar::rangeChanged, this,
                 [this](int, int latest) { horizontalScrollBar()->setValue(latest); });
         connect(view, &CausalityView::chosenAt, this,
-                [this](QPoint at) { ensureVisible(at.x(), at.y(), 90, 0); });
+                [this](QPoint at) { ensureVisible(at.x(), at.y(), 90, 32); });
     }
 
     QSize sizeHint() const override
     {
-        return {widget()->sizeHint().width(),
-                widget()->sizeHint().height() + horizontalScrollBar()->sizeHint().height()};
+        constexpr int mostHeight = 3 * static_cast<int>(CausalGeometry::rowHeight);
+        return {widget()->sizeHint().width(), std::min(widget()->sizeHint().height(), mostHeight) +
+                                                  horizontalScrollBar()->sizeHint().height()};
     }
-    QSize minimumSizeHint() const override { return {240, sizeHint().height()}; }
+    QSize minimumSizeHint() const override { return {120, sizeHint().height()}; }
 };
 
 } // namespace ringmaster

@@ -1,38 +1,45 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shown when a key has changed while it was edited: the ancestor, theirs and yours, and a merge of the two.
-// It writes nothing; the choice goes back into the editor.
+// Shown when a key has changed while it was edited: merges theirs and yours. It writes nothing; the merge
+// goes back into the editor.
 #pragma once
 
 #include "nodecore/client/node_client.h"
 
 #include <QDialog>
 
+class QLabel;
+
 namespace ringmaster {
 
+class MergeView;
 class Theme;
-
-struct EditMerge {
-    std::optional<QByteArray> value; // nothing: the values are no text, or the key is deleted
-    int clashes = 0;                 // places that both have changed
-};
-// Keeps the formatting where the lines can be merged, and merges JSON by its members otherwise.
-EditMerge mergeEdit(const QByteArray& ancestor, const QList<ClientSibling>& theirs, const QByteArray& yours);
 
 class ChangedPrompt : public QDialog {
     Q_OBJECT
 public:
     struct Versions {
-        QString key; // safe to display
-        QByteArray ancestor;
-        QList<ClientSibling> theirs;
+        QString key;                        // safe to display
+        std::optional<QByteArray> ancestor; // nothing: the key did not exist
+        QList<ClientSibling> theirs;        // empty: the key is deleted, or has expired
         QByteArray yours;
     };
     // Call open(); the prompt deletes itself.
     ChangedPrompt(const Versions& versions, const Theme& theme, QWidget* parent);
 
+    void reject() override; // asks first if the merge was edited
+
 Q_SIGNALS:
     void chosen(const QByteArray& value);
     void theirsChosen();
+
+private:
+    QLayout* makeFoot();
+    void showProgress();
+    void goOn();
+
+    MergeView* m_merge;
+    QLabel* m_progress;
+    QPushButton* m_goOn = nullptr;
 };
 
 } // namespace ringmaster

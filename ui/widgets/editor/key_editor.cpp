@@ -407,11 +407,12 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
 void KeyEditor::offerMerge(const ClientValue& present)
 {
     m_session.selectRead(*m_draft.key, present);
-    auto* prompt = new ChangedPrompt({.key = visibleBytes(m_draft.key->bytes()),
-                                      .ancestor = m_draft.openedValue(),
-                                      .theirs = present.siblings,
-                                      .yours = *m_draft.value},
-                                     m_theme, window());
+    auto* prompt =
+        new ChangedPrompt({.key = visibleBytes(m_draft.key->bytes()),
+                           .ancestor = m_draft.exists() ? std::optional(m_draft.openedValue()) : std::nullopt,
+                           .theirs = present.siblings,
+                           .yours = *m_draft.value},
+                          m_theme, window());
     connect(prompt, &ChangedPrompt::theirsChosen, this, &KeyEditor::discard);
     connect(prompt, &ChangedPrompt::chosen, this, [this, present](const QByteArray& value) {
         const bool keepsType = m_draft.contentType == m_draft.openedType();

@@ -126,14 +126,6 @@ DiffView::DiffView(const Theme& theme, QWidget* parent)
     new DiffColours(theme, document());
 }
 
-void DiffView::setValue(const QByteArray& value)
-{
-    QStringList lines;
-    addLines(u"  "_s, comparableText(value, detectKind(value)).text.split(u'\n').mid(0, mostDiffLines),
-             lines);
-    setPlainText(lines.join(u'\n'));
-}
-
 void DiffView::setValues(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after)
 {
     setPlainText(differenceOf(before, after).join(u'\n'));

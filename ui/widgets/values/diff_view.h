@@ -20,7 +20,6 @@ public:
     // theme: must outlive the view.
     explicit DiffView(const Theme& theme, QWidget* parent = nullptr);
 
-    void setValue(const QByteArray& value); // without a comparison
     void setValues(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after);
 };
 

@@ -9,8 +9,6 @@
 #include <QImageReader>
 #include <QJsonDocument>
 
-#include <limits>
-
 namespace ringmaster {
 
 namespace {
@@ -132,11 +130,6 @@ ShownText plainText(const QByteArray& value)
         return shownOf(value);
     const bool isCut = value.size() > mostValueShown / 4;
     return {visibleBytes(isCut ? value.left(mostValueShown / 4) : value), isCut};
-}
-
-QByteArray indented(const QByteArray& json)
-{
-    return Indenter(json).run(std::numeric_limits<qsizetype>::max());
 }
 
 std::optional<QByteArray> indentedWithin(const QByteArray& json, qsizetype mostBytes)

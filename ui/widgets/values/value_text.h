@@ -29,9 +29,8 @@ struct ShownText {
 ShownText plainText(const QByteArray& value);
 
 // The same tokens in the same order, one member a line, indented by two blanks: numbers keep their digits and
-// members their order, which a parser would not promise. REQUIRES: valid JSON.
-QByteArray indented(const QByteArray& json);
-// The same; nothing if the result would have more than mostBytes.
+// members their order, which a parser would not promise. Returns nothing if the result would have more
+// than mostBytes. REQUIRES: valid JSON.
 std::optional<QByteArray> indentedWithin(const QByteArray& json, qsizetype mostBytes);
 // As plainText().
 ShownText indentedJson(const QByteArray& json);

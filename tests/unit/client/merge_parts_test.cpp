@@ -1,0 +1,286 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Cutting versions into fields or lines, and joining what was chosen.
+#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/line_merge.h"
+
+#include <QMap>
+#include <QRandomGenerator>
+#include <QTest>
+
+#include <algorithm>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// The model of a JSON object, which needs no parser: the text of each value by its path. An object is "{}".
+using Document = QMap<QByteArrayList, QByteArray>;
+
+bool isWithin(const QByteArrayList& path, const QByteArrayList& outer)
+{
+    return path.mid(0, outer.size()) == outer;
+}
+
+void removeField(Document& document, const QByteArrayList& field)
+{
+    document.removeIf([&](Document::iterator each) { return isWithin(each.key(), field); });
+}
+
+QByteArray jsonOf(const Document& document, const QByteArray& blank = {}, const QByteArrayList& path = {})
+{
+    if (document.value(path) != "{}")
+        return document.value(path);
+    QByteArrayList members;
+    for (const QByteArrayList& inner : document.keys()) {
+        if (inner.size() == path.size() + 1 && isWithin(inner, path))
+            members += blank + inner.last() + ':' + blank + jsonOf(document, blank, inner);
+    }
+    return '{' + members.join(',') + '}';
+}
+
+// Reads compact JSON that consists of the given tokens, so a number with other digits is a failure.
+struct Tokens {
+    QByteArrayList names{"\"a\"", "\"b\"", "\"a.b\"", "\"\"", "\"{\\\",:\"", "\"é\""};
+    QByteArrayList values{"12345678901234567890",
+                          "12345678901234567891",
+                          "1.10",
+                          "1.1",
+                          "1e2",
+                          "-0.0",
+                          "null",
+                          "\"x, }\\\\\"",
+                          "[]",
+                          "[0.10,2]",
+                          "[2,0.10]",
+                          "[{\"a\":9007199254740993}]"};
+
+    static QByteArray take(QByteArray& json, const QByteArrayList& tokens)
+    {
+        for (const QByteArray& token : tokens) {
+            if (json.startsWith(token)) {
+                json.remove(0, token.size());
+                return token;
+            }
+        }
+        qFatal("No version has this: %s", json.constData());
+    }
+
+    Document read(QByteArray& json, const QByteArrayList& path = {}) const
+    {
+        const QByteArray first = take(json, values + QByteArrayList{"{}", "{"});
+        Document document{{path, first == "{" ? "{}" : first}};
+        for (bool hasMore = first == "{"; hasMore; hasMore = take(json, {",", "}"}) == ",") {
+            const QByteArray name = take(json, names);
+            take(json, {":"});
+            document.insert(read(json, path + QByteArrayList{name}));
+        }
+        return document;
+    }
+};
+
+Document edited(Document document, int edits, QRandomGenerator& random)
+{
+    const Tokens tokens;
+    const auto anyOf = [&random](const auto& list) { return list.at(random.bounded(list.size())); };
+    for (; edits > 0; --edits) {
+        const QByteArrayList field = anyOf(document.keys("{}")) << anyOf(tokens.names);
+        removeField(document, field);
+        if (const int dice = random.bounded(5); dice > 0)
+            document.insert(field, dice < 3 ? QByteArray("{}") : anyOf(tokens.values));
+    }
+    return document;
+}
+
+// Returns the paths at which two documents differ.
+QList<QByteArrayList> changedPaths(const Document& before, const Document& after)
+{
+    QList<QByteArrayList> paths = before.keys() + after.keys();
+    paths.removeIf([&](const QByteArrayList& path) { return before.value(path) == after.value(path); });
+    return paths;
+}
+
+// Applies the changes of all versions. Only a choice may override one.
+Document expectedMerge(const Document& before, const QList<Document>& versions,
+                       const QMap<QByteArrayList, int>& choices)
+{
+    Document merged = before;
+    for (int version = 0; version < versions.size(); ++version) {
+        for (const QByteArrayList& path : changedPaths(before, versions.at(version))) {
+            const auto overrides = [&](const QByteArrayList& field) {
+                return isWithin(path, field) && choices.value(field) != version;
+            };
+            if (std::ranges::any_of(choices.keys(), overrides))
+                continue;
+            const QByteArray value = versions.at(version).value(path);
+            const bool isFree = merged.value(path) == before.value(path) || merged.value(path) == value;
+            merged.insert(path, isFree ? value : "a clash that nobody was asked about");
+        }
+    }
+    merged.removeIf([](Document::iterator each) { return each.value().isEmpty(); });
+    return merged;
+}
+
+bool isTrueClash(const QByteArrayList& field, const Document& before, const QList<Document>& versions)
+{
+    QSet<QByteArray> changes;
+    for (const Document& version : versions)
+        changes += jsonOf(version, {}, field);
+    changes -= jsonOf(before, {}, field);
+    return changes.size() > 1 &&
+           !std::ranges::all_of(changes, [](const QByteArray& json) { return json.startsWith('{'); });
+}
+
+PartContent ancestorOf(const QByteArray& text)
+{
+    return text.isEmpty() ? PartContent() : text;
+}
+
+} // namespace
+
+class MergePartsTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void randomJsonLosesNoChangeWithoutAChoiceAndNoDigit()
+    {
+        qsizetype clashes = 0;
+        for (quint32 seed = 1; seed <= 1000; ++seed) {
+            QRandomGenerator random(seed);
+            const Document empty{{QByteArrayList(), "{}"}};
+            const Document origin = edited(empty, random.bounded(12), random);
+            const bool isOriginKnown = seed % 4 != 0;
+            const Document& before = isOriginKnown ? origin : empty;
+            QList<Document> versions;
+            QByteArrayList texts;
+            for (int count = random.bounded(2, 5); count > 0; --count) {
+                versions += edited(origin, random.bounded(6), random);
+                texts += jsonOf(versions.last(), count % 2 == 0 ? "" : "\n ");
+            }
+            const QByteArray story =
+                "seed " + QByteArray::number(seed) + ": " + jsonOf(before) + " → " + texts.join(" | ");
+
+            const QList<MergePart> parts = splitJson(isOriginKnown ? jsonOf(origin) : PartContent(), texts);
+            QMap<QByteArrayList, int> choices;
+            QList<PartContent> contents;
+            for (const MergePart& part : parts) {
+                contents += part.proposal;
+                if (part.state != MergePart::State::Clash)
+                    continue;
+                QVERIFY2(isTrueClash(part.path, before, versions), story.constData());
+                choices[part.path] = random.bounded(static_cast<int>(versions.size()));
+                contents.last() = part.versions.at(choices[part.path]);
+            }
+            QByteArray merged = joinJson(parts, contents);
+            QVERIFY2(Tokens().read(merged) == expectedMerge(before, versions, choices) && merged.isEmpty(),
+                     story.constData());
+            clashes += choices.size();
+        }
+        QVERIFY(clashes > 100);
+    }
+
+    void jsonIsMerged_data();
+    void jsonIsMerged()
+    {
+        QFETCH(QByteArray, ancestor);
+        QFETCH(QByteArray, a);
+        QFETCH(QByteArray, b);
+        const JsonMerge merge = mergeJson(ancestorOf(ancestor), {a, b});
+        QTEST(merge.json, "merged");
+        QTEST(merge.clashes, "clashes");
+    }
+
+    void tooManyFieldsAreOneChoice()
+    {
+        QByteArrayList versions(100, "{\"\":0");
+        for (int field = 0; field < 20000; ++field)
+            versions[field % 100] += ",\"" + QByteArray::number(field) + "\":1";
+        for (QByteArray& version : versions)
+            version += '}';
+        QCOMPARE(mergeJson({}, versions).clashes, {u"the whole value"_s});
+    }
+
+    void linesAreMerged_data()
+    {
+        QTest::addColumn<QByteArray>("ancestor"); // empty: not known
+        QTest::addColumn<QByteArrayList>("versions");
+        QTest::addColumn<QByteArray>("merged"); // with ? for a clash
+        const auto row = [](const char* name, const QByteArray& ancestor, const QByteArrayList& versions,
+                            const QByteArray& merged) {
+            QTest::newRow(name) << ancestor << versions << merged;
+        };
+        row("each adds a line", "milk", {"milk\ntea", "jam\nmilk"}, "jam\nmilk\ntea");
+        row("one takes a line out", "a\nb\nc", {"a\nc", "a\nb\nc\nd"}, "a\nc\nd");
+        row("three change neighbours", "a\nb\nc\n", {"x\nb\nc\n", "a\ny\nc\n", "a\nb\nz\n"}, "x\ny\nz\n");
+        row("both change a line", "a\nb\nc", {"a\nx\nc", "a\ny\nc"}, "a\n?\nc");
+        row("one deletes a line that the other changes", "a\nb\nc", {"a\nc", "a\ny\nc"}, "a\n?\nc");
+        row("one adds within what the other deletes", "a\nb\nc", {"c", "a\nx\nb\nc"}, "?\nc");
+        row("both change it alike", "a\nb\nc", {"a\nx\nc", "a\nx\nc"}, "a\nx\nc");
+        row("nothing is known of before", "", {"a\nmilk\ntea", "milk\njam"}, "a\nmilk\n?");
+        row("line ends of Windows", "a\r\nb", {"a\r\nx", "a\r\nb\r\nc"}, "a\r\nx\r\nc");
+    }
+    void linesAreMerged()
+    {
+        QFETCH(QByteArray, ancestor);
+        QFETCH(QByteArrayList, versions);
+        const LineParts split = splitLines(ancestorOf(ancestor), versions);
+        QList<PartContent> contents;
+        for (const MergePart& part : split.parts)
+            contents += part.state == MergePart::State::Clash ? PartContent("?\n") : part.proposal;
+        QTEST(joinLines(contents, split.lineEnd), "merged");
+    }
+
+    void theLinesOfOneVersionGiveItsBytes()
+    {
+        const QByteArrayList pieces{"a\n", "b\n", "c\n", "é", "\n", "\r"};
+        for (quint32 seed = 1; seed <= 1000; ++seed) {
+            QRandomGenerator random(seed);
+            QByteArrayList texts(4);
+            for (int count = random.bounded(30); count > 0; --count)
+                texts[random.bounded(4)] += pieces.at(random.bounded(pieces.size()));
+            const PartContent ancestor = ancestorOf(texts.takeLast());
+            const LineParts split = splitLines(ancestor, texts);
+            QList<PartContent> contents;
+            for (const MergePart& part : split.parts)
+                contents += part.versions.at(seed % 3);
+            QVERIFY2(joinLines(contents, split.lineEnd) == texts.at(seed % 3),
+                     qPrintable(u"seed %1"_s.arg(seed)));
+        }
+    }
+};
+
+// Outside the class, because moc cannot read these raw strings.
+void MergePartsTest::jsonIsMerged_data()
+{
+    QTest::addColumn<QByteArray>("ancestor"); // empty: not known
+    QTest::addColumn<QByteArray>("a");
+    QTest::addColumn<QByteArray>("b");
+    QTest::addColumn<QByteArray>("merged");
+    QTest::addColumn<QStringList>("clashes");
+    const auto row = [](const char* name, const char* ancestor, const char* a, const char* b,
+                        const char* merged, const QStringList& clashes = {}) {
+        QTest::newRow(name) << QByteArray(ancestor) << QByteArray(a) << QByteArray(b) << QByteArray(merged)
+                            << clashes;
+    };
+    row("different members", R"({"milk":1})", R"({"milk":1,"tea":2})", R"({"milk":2,"jam":1})",
+        R"({"milk":2,"tea":2,"jam":1})");
+    row("a member that one took out", R"({"milk":1,"tea":2})", R"({"tea":2})", R"({"milk":1,"tea":3})",
+        R"({"tea":3})");
+    row("a member that one took out and the other changed", R"({"milk":1})", R"({})", R"({"milk":2})", "",
+        {QStringLiteral("milk")});
+    row("both changed a member", R"({"n":{"x":1}})", R"({"n":{"x":2}})", R"({"n":{"x":3}})", "",
+        {QStringLiteral("n.x")});
+    row("arrays are sets", R"([1,2])", R"([2,3])", R"([1,2,4])", R"([2,3,4])");
+    row("arrays with equal elements are no sets", "[5]", "[5,7]", "[5,5]", "",
+        {QStringLiteral("the whole value")});
+    row("nothing is known of before", "", R"({"a":1,"b":2})", R"({"b":2,"c":3})", R"({"a":1,"b":2,"c":3})");
+    row("blanks do not matter", R"({"a": 1})", "{ \"a\" : 1 }", R"({"a":1,"b":"x y"})",
+        R"({"a":1,"b":"x y"})");
+    row("names with commas and quotes", "", R"({"a,\"b":1})", R"({"c:d":[{"e":"}"}]})",
+        R"({"a,\"b":1,"c:d":[{"e":"}"}]})");
+    row("an escaped name", R"({"é":1})", R"({"\u00e9":1,"a":1})", R"({"é":2})", R"({"\u00e9":2,"a":1})");
+    row("each empties half an object", R"({"o":{"a":1,"b":2}})", R"({"o":{"a":1}})", R"({"o":{"b":2}})",
+        R"({"o":{}})");
+}
+
+QTEST_GUILESS_MAIN(MergePartsTest)
+#include "merge_parts_test.moc"

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/pages/conflicts/conflict_view.h"
+
+#include "ui/session/access/permissions.h"
+#include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/causality/causality_area.h"
+#include "ui/widgets/causality/clock_table.h"
+#include "ui/widgets/merge/merge_view.h"
+#include "ui/widgets/merge/merge_words.h"
+#include "ui/widgets/values/value_view.h"
+
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QShortcut>
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int leastWidthWithRemarks = 800;
+
+QStringList siblingLetters(qsizetype count)
+{
+    QStringList letters;
+    for (qsizetype at = 0; at < count; ++at)
+        letters += at < 26 ? QString(QChar(ushort(u'A' + at))) : QString::number(at + 1);
+    return letters;
+}
+
+// What a read returns is present, whatever a slower replica says.
+QList<ClientVersion> withSiblings(QList<ClientVersion> history, const QList<ClientSibling>& siblings)
+{
+    for (const ClientSibling& sibling : siblings) {
+        const auto known = std::ranges::find(history, sibling.dot, &ClientVersion::dot);
+        if (known != history.end())
+            known->supersededMs.reset();
+        else
+            history.append({.dot = sibling.dot,
+                            .value = sibling.value,
+                            .deleted = sibling.deleted,
+                            .writtenMs = sibling.writtenMs,
+                            .seen = {},
+                            .supersededMs = {}});
+    }
+    return history;
+}
+
+void nameVertex(CausalGraph& graph, const QString& dot, const QString& name)
+{
+    const auto vertex = std::ranges::find(graph.vertices, dot, &CausalVertex::dot);
+    if (vertex != graph.vertices.end())
+        vertex->name.prepend(name + u" · "_s);
+}
+
+} // namespace
+
+ConflictView::ConflictView(const Theme& theme, QWidget* parent)
+    : QWidget(parent)
+    , m_why(makeLabel({}, u"body"_s, this))
+    , m_graph(new CausalityView(theme))
+    , m_graphArea(new CausalityArea(m_graph, this))
+    , m_clocks(new ClockTable(theme, this))
+    , m_soleValue(new ValueView(theme, this))
+    , m_merge(new MergeView(theme, this))
+    , m_write(new QPushButton(this))
+    , m_foot(makeLabel({}, u"secondary"_s, this))
+{
+    layOut();
+    const auto write = [this] {
+        m_merge->finishTyping();
+        if (m_write->isEnabled())
+            Q_EMIT writeAsked(m_merge->draft());
+    };
+    new QShortcut(QKeySequence(tr("Ctrl+Return")), m_merge, this, write);
+    connect(m_write, &QPushButton::clicked, this, write);
+    connect(m_merge, &MergeView::changed, this, [this] { setFailure({}); });
+    connect(m_merge, &MergeView::said, this, &ConflictView::said);
+    connect(m_soleValue, &ValueView::said, this, &ConflictView::said);
+    connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
+    clear();
+}
+
+void ConflictView::layOut()
+{
+    m_why->setObjectName(u"conflictWhy"_s);
+    m_why->setWordWrap(true);
+    m_soleValue->setCaption(tr("The value"));
+    m_write->setObjectName(u"writeMerge"_s);
+    m_write->setProperty("kind", u"primary"_s);
+    m_write->setToolTip(tr(
+        "Replaces these versions (Ctrl+Return). A value that somebody writes meanwhile stays as a sibling."));
+    m_foot->setObjectName(u"mergeFoot"_s);
+    m_foot->setWordWrap(true);
+    m_foot->setMinimumHeight(32); // no control moves for a second line
+    auto* foot = new QHBoxLayout;
+    foot->setSpacing(12);
+    foot->addWidget(m_write);
+    foot->addWidget(m_foot, 1);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addWidget(makeScrolledPart(), 1);
+    layout->addLayout(foot);
+    orderTabsAsLaidOut(this);
+}
+
+// All but the button, which a low window must show too.
+QWidget* ConflictView::makeScrolledPart()
+{
+    auto* body = new QWidget;
+    auto* reasons = new QHBoxLayout;
+    reasons->addWidget(m_graphArea, 1);
+    reasons->addWidget(m_clocks, 0, Qt::AlignVCenter);
+    auto* layout = new QVBoxLayout(body);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    layout->addWidget(m_why);
+    layout->addLayout(reasons);
+    layout->addWidget(m_soleValue, 1);
+    layout->addWidget(m_merge, 1);
+    layout->addStretch(); // for a key without a value
+    auto* scroll = new QScrollArea(this);
+    scroll->setWidget(body);
+    scroll->setWidgetResizable(true);
+    scroll->setFocusPolicy(Qt::NoFocus);
+    return scroll;
+}
+
+void ConflictView::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    m_clocks->setShowsRemarks(width() >= leastWidthWithRemarks);
+}
+
+void ConflictView::clear()
+{
+    m_isBusy = false;
+    m_why->clear();
+    m_graphArea->hide();
+    m_soleValue->hide();
+    showMerging(false);
+}
+
+void ConflictView::showMerging(bool isMerging)
+{
+    for (QWidget* part : std::initializer_list<QWidget*>{m_clocks, m_merge, m_write, m_foot})
+        part->setVisible(isMerging);
+    if (!isMerging)
+        m_merge->clear();
+}
+
+void ConflictView::showValue(const ClientValue& value, const QList<ClientVersion>& history,
+                             const ClusterFacts& facts)
+{
+    const QList<ClientSibling>& siblings = value.siblings;
+    const QList<ClientVersion> versions = withSiblings(history, siblings);
+    const bool isConflict = siblings.size() > 1;
+    CausalGraph graph = causalGraph(versions, facts);
+    m_hidesTypes = value.hidesContentTypes;
+    if (isConflict) {
+        MergeVersions merged{.siblings = siblings, .names = siblingLetters(siblings.size())};
+        if (const ClientVersion* ancestor = commonAncestor(versions); ancestor && !ancestor->deleted) {
+            merged.ancestor = ancestor->value;
+            nameVertex(graph, ancestor->dot, tr("Before"));
+        }
+        for (qsizetype at = 0; at < siblings.size(); ++at)
+            nameVertex(graph, siblings.at(at).dot, merged.names.at(at));
+        m_why->setText(whySiblings(versions, facts));
+        m_clocks->setClocks(siblingClocks(siblings, merged.names, versions, facts.actors), facts.hues);
+        m_merge->setVersions(merged);
+    } else {
+        m_why->setText(siblings.isEmpty()
+                           ? tr("There is no conflict: the key has no value.")
+                           : tr("There is no conflict: every replica that answered agrees on one value."));
+        m_soleValue->setValue(siblings.value(0).value);
+    }
+    m_graph->setGraph(graph, isConflict);
+    m_graphArea->updateGeometry();
+    m_graphArea->show();
+    m_soleValue->setVisible(siblings.size() == 1);
+    showMerging(isConflict);
+}
+
+void ConflictView::showUnread(const QString& reason)
+{
+    m_why->setText(reason);
+}
+
+void ConflictView::setBusy(bool isBusy)
+{
+    m_isBusy = isBusy;
+    setFailure({});
+}
+
+void ConflictView::setRefusal(const QString& refusal)
+{
+    if (std::exchange(m_refusal, refusal) != refusal)
+        showFoot();
+}
+
+void ConflictView::setFailure(const QString& failure)
+{
+    m_failure = failure;
+    showFoot();
+}
+
+bool ConflictView::isEdited() const
+{
+    return m_merge->isEdited();
+}
+
+void ConflictView::showFoot()
+{
+    const MergeDraft& draft = m_merge->draft();
+    QStringList sentences{m_refusal, MergeWords::progress(draft), MergeWords::keptFacts(draft)};
+    if (m_hidesTypes)
+        sentences += tr("A node of an earlier release has answered, so the merge loses any content type.");
+    sentences.removeAll(QString());
+    m_foot->setText(m_failure.isEmpty() ? sentences.join(u' ') : m_failure);
+    setLook(m_foot, "role", m_failure.isEmpty() ? u"secondary"_s : u"bad"_s);
+    setAllowed(m_write, m_refusal, !m_isBusy && draft.isComplete());
+    m_write->setText(m_isBusy             ? tr("Writing…")
+                     : draft.deletesKey() ? tr("Delete the key")
+                                          : tr("Write the merge"));
+    m_write->setAccessibleDescription(m_foot->text());
+}
+
+} // namespace ringmaster

@@ -1,0 +1,236 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/merge/merge_draft.h"
+
+#include "nodecore/base/utf8.h"
+#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/line_merge.h"
+#include "nodecore/client/rewrite.h"
+#include "ui/session/words.h"
+#include "ui/widgets/merge/json_style.h"
+#include "ui/widgets/values/value_text.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qsizetype longestTypedPart = 16 * 1024;
+
+bool hasFields(const QByteArray& value)
+{
+    return detectKind(value) == ValueKind::Json;
+}
+
+bool isPlainText(const QByteArray& value)
+{
+    return isUtf8(value) && !value.contains('\0');
+}
+
+bool hasSeveralLines(const QByteArray& value)
+{
+    return value.trimmed().contains('\n');
+}
+
+// Only a single value is valid in both places.
+bool isOneJsonValue(const QByteArray& text)
+{
+    return EditableText::of('[' + text + ']', EditForm::Json) &&
+           EditableText::of("{\"\":" + text + '}', EditForm::Json);
+}
+
+} // namespace
+
+MergeDraft::MergeDraft(MergeVersions versions)
+    : m_versions(std::move(versions))
+    , m_hasDelete(std::ranges::any_of(m_versions.siblings, &ClientSibling::deleted))
+{
+    split();
+    if (m_hasDelete)
+        addDeletes();
+}
+
+QByteArrayList MergeDraft::values() const
+{
+    QByteArrayList values;
+    for (const ClientSibling& sibling : m_versions.siblings) {
+        if (!sibling.deleted)
+            values.append(sibling.value);
+    }
+    return values;
+}
+
+bool MergeDraft::isTooLargeToSplit() const
+{
+    qsizetype size = m_versions.ancestor.value_or(QByteArray()).size();
+    for (const ClientSibling& sibling : m_versions.siblings)
+        size += sibling.value.size();
+    return size > mostSplitBytes;
+}
+
+void MergeDraft::split()
+{
+    const QByteArrayList all = values();
+    const PartContent& ancestor = m_versions.ancestor;
+    const bool maySplit = !isTooLargeToSplit() && all.count(all.first()) < all.size();
+    if (maySplit && std::ranges::all_of(all, hasFields)) {
+        m_form = Form::Fields;
+        m_parts = splitJson(ancestor && hasFields(*ancestor) ? ancestor : std::nullopt, all);
+    } else if (maySplit && std::ranges::all_of(all, isPlainText) &&
+               std::ranges::any_of(all, hasSeveralLines)) {
+        const LineParts lines = splitLines(ancestor, all);
+        m_form = Form::Lines;
+        m_parts = lines.parts;
+        m_lineEnd = lines.lineEnd;
+    } else {
+        m_parts = {MergePart::of(ancestor, {all.begin(), all.end()})};
+    }
+}
+
+// A delete clashes with every write, even with one that left the bytes as they were.
+void MergeDraft::addDeletes()
+{
+    if (m_form != Form::Whole)
+        m_parts.prepend({.versions = QList<PartContent>(values().size(), QByteArray())});
+    m_parts.first().state = MergePart::State::Clash;
+    for (MergePart& part : m_parts) {
+        for (int version = 0; version < m_versions.siblings.size(); ++version) {
+            if (m_versions.siblings.at(version).deleted)
+                part.versions.insert(version, std::nullopt);
+        }
+    }
+}
+
+void MergeDraft::take(int version)
+{
+    m_choices = {.version = version};
+}
+
+void MergeDraft::choose(int part, const PartContent& content)
+{
+    if (m_choices.version && m_versions.siblings.at(*m_choices.version).deleted)
+        m_choices.version.reset(); // a delete has no content for the other parts
+    m_choices.typed.reset();
+    m_choices.invalidParts.removeAll(part);
+    if (isOpen(part) || contentOf(part) != content)
+        m_choices.parts.insert(part, content);
+}
+
+void MergeDraft::typePart(int part, const QString& text)
+{
+    QByteArray typed = text.toUtf8();
+    if (m_form == Form::Lines)
+        return choose(part, typed.isEmpty() ? PartContent() : typed.append('\n').replace('\n', m_lineEnd));
+    if (typed.trimmed().isEmpty() && !m_parts.at(part).path.isEmpty())
+        return choose(part, std::nullopt);
+    if (isOneJsonValue(typed))
+        return choose(part, compactJson(typed));
+    choose(part, typed);
+    m_choices.invalidParts.append(part);
+}
+
+std::optional<QString> MergeDraft::textOf(int part) const
+{
+    const QByteArray content = contentOf(part).value_or(QByteArray());
+    if (decidesDelete(part) || content.size() > longestTypedPart ||
+        !EditableText::of(content, EditForm::Text))
+        return std::nullopt;
+    return textFromUtf8(m_form == Form::Lines ? joinLines({content}, m_lineEnd).replace("\r\n", "\n")
+                                              : content);
+}
+
+bool MergeDraft::hasSameChoices(const MergeDraft& other) const
+{
+    return !typed() && !other.typed() && m_choices.version == other.m_choices.version &&
+           m_choices.parts == other.m_choices.parts;
+}
+
+std::optional<int> MergeDraft::takenVersion() const
+{
+    if (typed() || !m_choices.parts.isEmpty())
+        return std::nullopt;
+    if (m_choices.version || m_form != Form::Whole || m_parts.value(0).state != MergePart::State::Changed)
+        return m_choices.version;
+    return static_cast<int>(m_parts.first().versions.lastIndexOf(m_parts.first().proposal));
+}
+
+bool MergeDraft::isOpen(int part) const
+{
+    return m_parts.at(part).state == MergePart::State::Clash && !typed() && !m_choices.version &&
+           !m_choices.parts.contains(part) && (decidesDelete(part) || !deletesKey());
+}
+
+bool MergeDraft::isInvalid(int part) const
+{
+    return firstInvalidPart() && m_choices.invalidParts.contains(part);
+}
+
+std::optional<int> MergeDraft::firstInvalidPart() const
+{
+    if (typed() || deletesKey() || m_choices.invalidParts.isEmpty())
+        return std::nullopt;
+    return m_choices.invalidParts.first();
+}
+
+int MergeDraft::openParts() const
+{
+    int open = 0;
+    for (int part = 0; part < m_parts.size(); ++part)
+        open += isOpen(part) ? 1 : 0;
+    return open;
+}
+
+PartContent MergeDraft::contentOf(int part) const
+{
+    const MergePart& all = m_parts.at(part);
+    return m_choices.parts.value(part,
+                                 m_choices.version ? all.versions.at(*m_choices.version) : all.proposal);
+}
+
+bool MergeDraft::isComplete() const
+{
+    return !m_parts.isEmpty() &&
+           (typed() ? typed()->value.has_value() : openParts() == 0 && !firstInvalidPart());
+}
+
+bool MergeDraft::deletesKey() const
+{
+    return m_hasDelete && !typed() && !isOpen(0) && !contentOf(0);
+}
+
+WholeValue MergeDraft::keptFacts() const
+{
+    const QList<ClientSibling>& siblings = m_versions.siblings;
+    const std::optional<int> chosen = m_choices.parts.isEmpty() ? m_choices.version : std::nullopt;
+    WholeValue kept =
+        chosen && !siblings.at(*chosen).deleted ? siblings.at(*chosen).whole() : keptValueOf(siblings);
+    // A proposed picture must not get the type of the picture that it replaces.
+    if (const std::optional<int> taken = takenVersion(); taken && !siblings.at(*taken).contentType.isEmpty())
+        kept.contentType = siblings.at(*taken).contentType;
+    kept.bytes.clear();
+    return kept;
+}
+
+WholeValue MergeDraft::value() const
+{
+    return ValueChange{.bytes = bytes()}.appliedTo(keptFacts());
+}
+
+QByteArray MergeDraft::bytes() const
+{
+    if (typed())
+        return *typed()->value;
+    if (const std::optional<int> taken = takenVersion())
+        return m_versions.siblings.at(*taken).value;
+    if (m_form == Form::Whole)
+        return *contentOf(0);
+    const int first = m_hasDelete ? 1 : 0;
+    QList<PartContent> contents;
+    for (int part = first; part < m_parts.size(); ++part)
+        contents.append(contentOf(part));
+    if (m_form == Form::Lines)
+        return joinLines(contents, m_lineEnd);
+    return inStyleOf(joinJson(m_parts.mid(first), contents), m_versions.ancestor, values());
+}
+
+} // namespace ringmaster

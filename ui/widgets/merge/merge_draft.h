@@ -1,0 +1,86 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The versions of a key, cut into parts, with what a person has chosen so far. A plain value that is cheap to
+// copy: undo keeps earlier drafts.
+#pragma once
+
+#include "nodecore/client/merge/merge_part.h"
+#include "nodecore/client/node_client.h"
+#include "ui/widgets/values/editable_text.h"
+
+#include <QMap>
+
+namespace ringmaster {
+
+struct MergeVersions {
+    QList<ClientSibling> siblings = {}; // the oldest first
+    QStringList names = {};             // one for each sibling: "A", "Yours"
+    PartContent ancestor = {};          // what all writers had read; nothing: not known
+};
+
+class MergeDraft {
+public:
+    enum class Form { Fields, Lines, Whole };
+    // Versions that are larger together, with their ancestor, are chosen whole.
+    static constexpr qsizetype mostSplitBytes = 4 * 1024 * 1024;
+
+    MergeDraft() = default;
+    // REQUIRES: at least one sibling has a value.
+    explicit MergeDraft(MergeVersions versions);
+
+    const MergeVersions& versions() const { return m_versions; }
+    Form form() const { return m_form; }
+    bool isTooLargeToSplit() const;
+    // Each part has a content for each sibling. Form::Whole has one part.
+    const QList<MergePart>& parts() const { return m_parts; }
+    // With a delete among the versions, the first part decides whether the key stays.
+    bool decidesDelete(int part) const { return m_hasDelete && part == 0; }
+
+    // Replaces all earlier choices by one version, with its content type and expiry.
+    void take(int version);
+    // Both replace a typed value.
+    void choose(int part, const PartContent& content);
+    void typePart(int part, const QString& text); // an empty text removes the part
+    // The whole value, in place of its parts.
+    void type(const TypedValue& value) { m_choices.typed = value; }
+
+    bool hasSameChoices(const MergeDraft& other) const;
+    const std::optional<TypedValue>& typed() const { return m_choices.typed; }
+    // Returns the version that is written as it is, if there is one.
+    std::optional<int> takenVersion() const;
+    bool isOpen(int part) const;    // a clash that waits for a choice
+    bool isInvalid(int part) const; // a typed field that is no JSON
+    int openParts() const;
+    std::optional<int> firstInvalidPart() const;
+    PartContent contentOf(int part) const;
+    // Returns the text to edit for typePart(); nothing if a small editor would not keep the part's bytes.
+    std::optional<QString> textOf(int part) const;
+
+    bool isComplete() const;
+    bool deletesKey() const;
+    // Returns the content type and the expiry of value(), without its bytes.
+    WholeValue keptFacts() const;
+    // REQUIRES: isComplete() and not deletesKey().
+    WholeValue value() const;
+
+private:
+    struct Choices {
+        std::optional<int> version = {}; // for all parts that are not in `parts`
+        QMap<int, PartContent> parts = {};
+        QList<int> invalidParts = {};
+        std::optional<TypedValue> typed = {};
+    };
+
+    QByteArrayList values() const; // without the deletes
+    void split();
+    void addDeletes();
+    QByteArray bytes() const;
+
+    MergeVersions m_versions;
+    Form m_form = Form::Whole;
+    QList<MergePart> m_parts;
+    QByteArray m_lineEnd; // for Form::Lines
+    bool m_hasDelete = false;
+    Choices m_choices;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The sentences about a merge. Pure.
+#pragma once
+
+#include "ui/widgets/merge/merge_draft.h"
+
+#include <QCoreApplication>
+
+namespace ringmaster {
+
+struct MergeWords {
+    Q_DECLARE_TR_FUNCTIONS(MergeWords)
+public:
+    // "ship.city", "line 4" or "the key".
+    static QString partName(const MergeDraft& draft, int part);
+    // "6 fields are the same in both"; empty if there are none.
+    static QString sameParts(const MergeDraft& draft);
+    // What is still to do, or what the merge keeps and discards.
+    static QString progress(const MergeDraft& draft);
+    // The content type and the expiry of the merge; empty if no version has either.
+    static QString keptFacts(const MergeDraft& draft);
+};
+
+} // namespace ringmaster

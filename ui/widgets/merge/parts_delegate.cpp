@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/merge/parts_delegate.h"
+
+#include "ui/theme/row_painting.h"
+#include "ui/theme/theme.h"
+#include "ui/widgets/merge/parts_model.h"
+
+#include <QLineEdit>
+#include <QPainter>
+#include <QPlainTextEdit>
+
+#include <limits>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int partLineHeight = 18;
+constexpr qsizetype mostPartLines = 8;
+constexpr QMargins aroundPartBox{1, 5, 12, 6};
+constexpr QMargins insidePartBox{8, 5, 8, 5};
+
+} // namespace
+
+PartsDelegate::PartsDelegate(const PartsModel& model, const Theme& theme, QObject* parent)
+    : QStyledItemDelegate(parent)
+    , m_model(model)
+    , m_theme(theme)
+{}
+
+int PartsDelegate::heightFor(qsizetype lines)
+{
+    const QMargins margins = aroundPartBox + insidePartBox;
+    return margins.top() + static_cast<int>(std::min(lines, mostPartLines)) * partLineHeight +
+           margins.bottom();
+}
+
+void PartsDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
+                          const QModelIndex& index) const
+{
+    const Palette& palette = m_theme.palette();
+    const PartCell cell = m_model.cellAt(index);
+    const bool isMarked = m_model.needsAttention(index.row());
+    const bool isHovered = option.state.testFlag(QStyle::State_MouseOver);
+    painter->save();
+    if (isMarked)
+        painter->fillRect(option.rect, mixed(palette.warning, palette.panel, 0.14));
+    paintRowGround(*painter, option, palette);
+    painter->setRenderHint(QPainter::Antialiasing);
+    const QRect box =
+        option.rect - (index.row() == 0 ? QMargins(1, 1, aroundPartBox.right(), 2) : aroundPartBox);
+    if (cell.kind == PartCell::Kind::Choice ||
+        (cell.kind == PartCell::Kind::Input && (isMarked || isHovered))) {
+        painter->setPen(cell.isChosen || isHovered ? palette.accent : palette.hairline);
+        painter->setBrush(cell.isChosen ? palette.selection : palette.panel);
+        painter->drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    }
+    if (option.state.testFlag(QStyle::State_HasFocus)) {
+        painter->setPen(QPen(palette.accent, 2));
+        painter->setBrush(Qt::NoBrush);
+        painter->drawRoundedRect(box, 6, 6);
+    }
+    paintText(*painter, box - insidePartBox, cell);
+    painter->restore();
+}
+
+void PartsDelegate::paintText(QPainter& painter, QRect box, const PartCell& cell) const
+{
+    const Palette& palette = m_theme.palette();
+    box.setHeight(partLineHeight);
+    if (cell.isChosen) {
+        painter.setFont(m_theme.font(FontRole::Strong));
+        painter.setPen(palette.accentText);
+        painter.drawText(box, Qt::AlignRight | Qt::AlignVCenter, u"✓"_s);
+        box.setWidth(box.width() - partLineHeight);
+    }
+    painter.setFont(m_theme.font(cell.isRemark ? FontRole::Secondary : FontRole::Mono));
+    painter.setPen(cell.kind == PartCell::Kind::Link ? palette.accentText
+                   : cell.isFaint                    ? palette.secondary
+                                                     : palette.text);
+    QStringList lines = cell.text.split(u'\n');
+    if (lines.size() > mostPartLines)
+        lines = lines.first(mostPartLines - 1) << u"…"_s;
+    for (const QString& line : std::as_const(lines)) {
+        paintCut(painter, box, Qt::AlignLeft, line);
+        box.translate(0, partLineHeight);
+    }
+}
+
+QWidget* PartsDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem&,
+                                     const QModelIndex& index) const
+{
+    const QString name = tr("The merge of %1").arg(index.siblingAtColumn(0).data().toString());
+    if (m_model.draft().form() == MergeDraft::Form::Lines) {
+        auto* lines = new QPlainTextEdit(parent);
+        lines->setAccessibleName(name);
+        lines->setTabChangesFocus(true);
+        lines->setPlaceholderText(tr("Tab ends the typing"));
+        return lines;
+    }
+    auto* field = new QLineEdit(parent);
+    field->setAccessibleName(name);
+    field->setProperty("data", u"true"_s);
+    field->setMaxLength(std::numeric_limits<int>::max()); // the default would cut pasted text
+    return field;
+}
+
+void PartsDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
+                                         const QModelIndex&) const
+{
+    QRect box = option.rect - aroundPartBox;
+    if (qobject_cast<QPlainTextEdit*>(editor) != nullptr) {
+        box.setHeight(std::max(box.height(), heightFor(3)));
+        box.moveBottom(std::min(box.bottom(), editor->parentWidget()->rect().bottom()));
+    }
+    editor->setGeometry(box);
+}
+
+void PartsDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const
+{
+    if (const auto* lines = qobject_cast<QPlainTextEdit*>(editor))
+        model->setData(index, textOfDocument(*lines->document()));
+    else
+        QStyledItemDelegate::setModelData(editor, model, index);
+}
+
+} // namespace ringmaster

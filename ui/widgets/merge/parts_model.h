@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A draft as a table. The columns are the part's name, the ancestor, each version, all changes together where
+// that is offered, and the merge. The first row takes a whole version; each other row is a part.
+#pragma once
+
+#include "ui/widgets/merge/merge_draft.h"
+
+#include <QAbstractTableModel>
+
+namespace ringmaster {
+
+struct PartCell {
+    enum class Kind { Text, Link, Choice, Input };
+    Kind kind = Kind::Text;
+    QString text = {};     // safe to display, and of bounded length
+    bool isRemark = false; // words such as "removed", not content
+    bool isFaint = false;  // as it was before
+    bool isChosen = false;
+};
+
+class PartsModel : public QAbstractTableModel {
+    Q_OBJECT
+public:
+    using QAbstractTableModel::QAbstractTableModel;
+
+    // For other versions.
+    void reset(const MergeDraft& draft);
+    // For other choices among the same versions. No row moves.
+    void showChoices(const MergeDraft& draft);
+    void setShowsSameParts(bool shows);
+
+    const MergeDraft& draft() const { return m_draft; }
+    int columnOf(int version) const { return version + (m_draft.versions().ancestor ? 2 : 1); }
+    PartCell cellAt(const QModelIndex& index) const;
+    bool needsAttention(int row) const;
+    qsizetype mostLinesIn(int row) const;
+    // Emits chosen() if the cell is a link or a choice.
+    void choose(const QModelIndex& index);
+
+    int rowCount(const QModelIndex& parent = {}) const override;
+    int columnCount(const QModelIndex& parent = {}) const override;
+    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    Qt::ItemFlags flags(const QModelIndex& index) const override;
+    QVariant data(const QModelIndex& index, int role) const override;
+    bool setData(const QModelIndex& index, const QVariant& value, int role) override;
+
+Q_SIGNALS:
+    // The receiver answers with showChoices().
+    void chosen(const ringmaster::MergeDraft& draft);
+
+private:
+    enum class Column { Name, Before, Version, Combined, Merge };
+    Column kindOf(int column) const;
+    int versionAt(int column) const { return column - columnOf(0); }
+    int partAt(int row) const { return m_parts.at(row - 1); }
+    QString titleOf(int column) const;
+    PartCell contentCell(int part, const PartContent& content) const;
+    PartCell choiceCell(int part, const PartContent& content) const;
+    PartCell mergeCell(int part) const;
+    QString spokenText(const QModelIndex& index) const;
+
+    MergeDraft m_draft;
+    QList<int> m_parts; // by row, from the second one
+    bool m_hasCombined = false;
+    bool m_showsSameParts = false;
+};
+
+} // namespace ringmaster
