@@ -83,6 +83,7 @@ void StatusLine::setFacts(const ClusterFacts& facts)
         m_message.clear();
     if (m_health != before)
         update();
+    m_isSplit = facts.sides.size() > 1;
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
@@ -145,10 +146,12 @@ void StatusLine::fitWords(const QString& text, int room)
     m_fittedRoom = room;
     const QFontMetrics metrics = m_words->fontMetrics();
     const int besideMore = room - m_more->sizeHint().width() - layout()->spacing();
-    QString shown = sentencesThatFit(text, metrics, room, usualStatusLines);
+    // The picture says what each side of a split can do, so that is not worth a second line.
+    const int wantedLines = m_isSplit && m_message.isEmpty() ? 1 : usualStatusLines;
+    QString shown = sentencesThatFit(text, metrics, room, wantedLines);
     if (shown != text)
         shown.clear();
-    for (int lines = usualStatusLines; shown.isEmpty() && lines <= mostStatusLines; ++lines)
+    for (int lines = wantedLines; shown.isEmpty() && lines <= mostStatusLines; ++lines)
         shown = sentencesThatFit(text, metrics, besideMore, lines);
     const bool isWhole = shown == text;
     m_words->setText(isWhole || !shown.isEmpty() ? shown : tr("There is a long message."));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The line at the bottom: whether every key can be read and written, the rate and latency of requests if
 // there is room, and the nodes as marks. say() temporarily replaces the sentence by a message.
-// Sentences that find no room in two lines are left out whole, and the button More shows them.
+// Sentences that find no room are left out whole, and the button More shows them.
 #pragma once
 
 #include "ui/session/cluster_facts.h"
@@ -46,6 +46,7 @@ private:
     QString m_message;     // shown instead of the sentence for now
     QString m_messageRole; // see makeLabel()
     Health m_health = Health::Unknown;
+    bool m_isSplit = false;
     QTimer m_messageTime;
     QString m_fitted; // the text of the last fitWords()
     int m_fittedRoom = 0;
