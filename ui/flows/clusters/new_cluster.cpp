@@ -5,7 +5,7 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/engine/membership/table/member.h"
-#include "ui/flows/restart/apply_services.h"
+#include "ui/session/change_log_size.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>

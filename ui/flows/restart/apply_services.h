@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/node_services.h"
+#include "ui/session/change_log_size.h"
 
 class QWidget;
 
@@ -11,9 +12,6 @@ namespace ringmaster {
 
 class Session;
 class Theme;
-
-// The size of each change log that the window turns on.
-inline constexpr QLatin1StringView changeLogSize{"64M"};
 
 // Keeps the request in the cluster's folder, and offers the restart that applies it: one node at a time, if
 // all are up and the cluster can spare one.
