@@ -20,6 +20,7 @@ public:
         setWidget(view);
         setWidgetResizable(true);
         setFrameShape(QFrame::NoFrame);
+        setFocusPolicy(Qt::NoFocus); // the view takes the keys
         setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
         connect(horizontalScrollBar(), &QScrollBar::rangeChanged, this,
                 [this](int, int latest) { horizontalScrollBar()->setValue(latest); });
