@@ -172,8 +172,10 @@ function parseTtl(text) {
     : Object.values(secondsIn).reduce((sum, unit, index) => sum + unit * (parts[index + 1] ?? 0), 0) || NaN;
 }
 
-// The two largest units: "59m 58s".
+// The two largest units, rounded up as ringctl does: "59m 58s".
 function ttlText(seconds) {
+  const step = seconds >= secondsIn.d ? secondsIn.h : seconds >= secondsIn.h ? secondsIn.m : 1;
+  seconds = Math.ceil(seconds / step) * step;
   const words = Object.entries(secondsIn).map(([letter, unit]) => {
     const count = Math.floor(seconds / unit);
     seconds %= unit;

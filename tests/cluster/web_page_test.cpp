@@ -160,10 +160,10 @@ void WebPageTest::showsKeepsAndRemovesTheFacts()
     };
     QCOMPARE(factsAfter("value", "p {}"), QString());
     QCOMPARE(factsAfter("content_type", "<b>/css"), QStringLiteral("<b>/css"));
-    QVERIFY(factsAfter("expiry", "1d 90m").startsWith(QStringLiteral("<b>/css, expires in 1d 1h")));
-    QCOMPARE(factsAfter("content_type", "none"), QStringLiteral("expires in 1d 1h"));
+    QVERIFY(factsAfter("expiry", "1d 90m").startsWith(QStringLiteral("<b>/css, expires in 1d 2h")));
+    QCOMPARE(factsAfter("content_type", "none"), QStringLiteral("expires in 1d 2h"));
     QCOMPARE(m_browser->evaluate(QStringLiteral("write.expiry.placeholder")).toString(),
-             QStringLiteral("in 1d 1h (kept)"));
+             QStringLiteral("in 1d 2h (kept)"));
     QCOMPARE(factsAfter("expiry", "never"), QString());
     QCOMPARE(m_browser->evaluate(QStringLiteral("write.value.value")).toString(), QStringLiteral("p {}"));
 }

@@ -44,7 +44,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
         for (int i = 100; i < 200; ++i)
             put("user:eu:" + QByteArray::number(i), i == 150 ? R"({"city":"Rome"})" : R"({"city":"Oslo"})");
-        put("user:us:1", "Rome", std::chrono::minutes(59));
+        put("user:us:1", "Rome", std::chrono::days(2));
         put("cart:1", "milk");
         put("cart:1", "tea");
         QTRY_COMPARE_WITH_TIMEOUT(m_awaitedWrites, 0, patienceMs);
@@ -162,7 +162,7 @@ private Q_SLOTS:
         m_search->setMode(SearchBar::Mode::Pattern);
         m_search->field()->setText(u"*:1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(count(), u"2 keys"_s, patienceMs);
-        QTRY_COMPARE(cell(1, KeyTableModel::ExpiresColumn), u"in 58 min"_s);
+        QTRY_COMPARE(cell(1, KeyTableModel::ExpiresColumn), u"in 2 d"_s);
     }
 
 private:

@@ -38,13 +38,18 @@ QString durationWords(qint64 ms)
     const qint64 seconds = ms / 1000;
     if (seconds < 1)
         return unitText("now");
-    if (seconds < 60)
+    // The next unit begins at two, or at exactly one: neither "1 h" nor "2 h" describes 90 minutes.
+    const auto staysInUnit = [](qint64 count, qint64 inNext) {
+        return count != inNext && count < 2 * inNext;
+    };
+    const auto rounded = [seconds](qint64 unit) { return (seconds + unit / 2) / unit; };
+    if (staysInUnit(seconds, 60))
         return unitText("%1 s").arg(seconds);
-    if (seconds < 3600)
-        return unitText("%1 min").arg(seconds / 60);
-    if (seconds < 86400)
-        return unitText("%1 h").arg(seconds / 3600);
-    return unitText("%1 d").arg(seconds / 86400);
+    if (staysInUnit(rounded(60), 60))
+        return unitText("%1 min").arg(rounded(60));
+    if (staysInUnit(rounded(3600), 24))
+        return unitText("%1 h").arg(rounded(3600));
+    return unitText("%1 d").arg(rounded(86400));
 }
 
 QString latencyWords(double ms)

@@ -171,7 +171,7 @@ QString ageWords(qint64 seconds)
 {
     if (seconds < 2 * secondsADay)
         return durationWords(std::max<qint64>(seconds, 1) * 1000);
-    return ServerRow::tr("%1 days").arg(grouped(seconds / secondsADay));
+    return ServerRow::tr("%1 days").arg(grouped((seconds + secondsADay / 2) / secondsADay));
 }
 
 QList<ServerRow> serverRows(const ServerRowSources& from)
