@@ -82,6 +82,9 @@ QWidget* ConflictsPage::buildList()
     m_list->setObjectName(QStringLiteral("conflictList"));
     m_list->setAccessibleName(tr("Keys with siblings"));
     m_list->setModel(m_model);
+    // A view whose current index was never set goes to its first row when it gets the focus. That would
+    // replace an open key that the scan has not listed yet.
+    m_list->setCurrentIndex({});
     m_list->setItemDelegate(new ConflictDelegate(m_context.theme, m_list));
     m_list->setSelectionMode(QAbstractItemView::ExtendedSelection);
     m_byRule = new QPushButton(left);
