@@ -5,6 +5,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/forms/details_link.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
 #include "ui/widgets/values/value_view.h"
@@ -80,7 +81,7 @@ QString cardFacts(const VersionCard& card)
 }
 
 // For example "A · written through n2 at 18:32:05".
-QString cardCaption(const VersionCard& card)
+QString cardCaption(const VersionCard& card, bool namesDot)
 {
     QStringList words{card.deleted ? KeyPane::tr("deleted") : KeyPane::tr("written")};
     if (!card.writer.isEmpty())
@@ -91,7 +92,8 @@ QString cardCaption(const VersionCard& card)
                          ? KeyPane::tr("at %1").arg(written.toString(QStringLiteral("HH:mm:ss")))
                          : KeyPane::tr("on %1").arg(written.toString(QStringLiteral("yyyy-MM-dd"))));
     }
-    QStringList parts{card.letter.isEmpty() ? card.name : card.letter};
+    QStringList parts{card.letter, namesDot ? card.name : QString()};
+    parts.removeAll(QString());
     if (!card.oldCopyOn.isEmpty())
         parts.append(KeyPane::tr("old copy on %1").arg(listed(card.oldCopyOn, KeyPane::tr("and"))));
     if (!card.contentType.isEmpty())
@@ -101,6 +103,21 @@ QString cardCaption(const VersionCard& card)
     if (words.size() > 1 || card.deleted)
         parts.append(words.join(u' '));
     return parts.join(QStringLiteral(" · "));
+}
+
+// Keeps the dots only if they can be compared at a glance: one for each copy, such as n2:4.
+QList<PlacementRow> briefRows(QList<PlacementRow> rows)
+{
+    const auto isPlain = [](const PlacementRow& row) {
+        const QString dot = row.versions.value(0);
+        return row.versions.size() <= 1 && row.letters.isEmpty() && !dot.contains(u'\'') &&
+               !dot.contains(u'*');
+    };
+    if (!std::ranges::all_of(rows, isPlain)) {
+        for (PlacementRow& row : rows)
+            row.versions.clear();
+    }
+    return rows;
 }
 
 QString noteOn(const KeyInspection& inspection)
@@ -127,11 +144,13 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
     , m_conflict(new QPushButton(tr("Merge…"), this))
     , m_heal(new QPushButton(tr("Heal, then merge…"), this))
-    , m_history(new QPushButton(tr("History and undo…"), this))
+    , m_history(new QPushButton(tr("History…"), this))
     , m_radar(new QPushButton(tr("When does the tombstone go?"), this))
+    , m_details(new DetailsLink(tr("Details of the key"), this))
 {
     m_title->setObjectName(QStringLiteral("inspectedKey"));
     m_siblings->setObjectName(QStringLiteral("inspectedState"));
+    m_position->setObjectName(QStringLiteral("inspectedPosition"));
     m_problem->setWordWrap(true);
     m_note->setObjectName(QStringLiteral("inspectedNote"));
     m_note->setWordWrap(true);
@@ -179,14 +198,21 @@ QLayout* KeyPane::buildActs()
     };
     offer(m_conflict, "openConflict", "primary", &KeyPane::conflictAsked);
     offer(m_heal, "healThenMerge", "primary", &KeyPane::healAsked);
-    offer(m_history, "openHistory", "link", &KeyPane::historyAsked);
+    offer(m_history, "openHistory", "plain", &KeyPane::historyAsked);
     offer(m_radar, "openRadar", "link", &KeyPane::radarAsked);
+    m_history->setToolTip(tr("Shows earlier values, and can undo a write or a delete."));
+    m_details->setObjectName(QStringLiteral("keyDetails"));
+    connect(m_details, &DetailsLink::toggled, this, [this] {
+        if (const std::optional<KeyInspection> shown = std::exchange(m_shown, std::nullopt))
+            show(*shown);
+    });
     auto* acts = new QHBoxLayout;
     acts->addStrut(32); // the values keep their size when a button appears
     acts->addWidget(m_conflict);
     acts->addWidget(m_heal);
-    acts->addStretch(1);
     acts->addWidget(m_history);
+    acts->addStretch(1);
+    acts->addWidget(m_details);
     return acts;
 }
 
@@ -206,7 +232,8 @@ void KeyPane::show(const KeyInspection& inspection)
         Qt::ElideRight);
     m_problem->setText(inspection.problem);
     m_problem->setVisible(!inspection.problem.isEmpty());
-    m_table->setRows(inspection.rows);
+    m_position->setVisible(m_details->isChecked());
+    m_table->setRows(m_details->isChecked() ? inspection.rows : briefRows(inspection.rows));
     if (!m_shown || m_shown->versions != inspection.versions || m_shown->oldCopies != inspection.oldCopies)
         showVersions(inspection.versions.value_or(QList<VersionCard>()) + inspection.oldCopies);
     m_radar->setVisible(hasTombstone(inspection));
@@ -244,7 +271,7 @@ QWidget* KeyPane::makeCard(const VersionCard& card)
     if (!card.deleted && m_cards->count() < mostWholeValues) {
         auto* view = new ValueView(m_theme);
         view->setValue(card.bytesOfValue);
-        view->setCaption(cardCaption(card));
+        view->setCaption(cardCaption(card, m_details->isChecked()));
         view->setToolTip(details);
         connect(view, &ValueView::said, this, &KeyPane::said);
         return view;
@@ -255,7 +282,7 @@ QWidget* KeyPane::makeCard(const VersionCard& card)
     layout->setContentsMargins(0, 8, 0, 0);
     layout->setSpacing(4);
     auto* caption = new ElidedLabel(QStringLiteral("secondary"), brief);
-    caption->setWhole(cardCaption(card), Qt::ElideRight);
+    caption->setWhole(cardCaption(card, m_details->isChecked()), Qt::ElideRight);
     layout->addWidget(caption);
     if (card.deleted)
         return brief;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The inspector for a key: its copies, and the value of each version. It needs 400 by 360 pixels for two
-// versions, and scrolls if there are more.
+// versions, and scrolls if there are more. The link "Details" adds the slot, the hash and the names of
+// actors.
 #pragma once
 
 #include "ui/theme/theme.h"
@@ -14,6 +15,7 @@ class QVBoxLayout;
 
 namespace ringmaster {
 
+class DetailsLink;
 class ElidedLabel;
 class PlacementTable;
 
@@ -50,6 +52,7 @@ private:
     QPushButton* m_heal;
     QPushButton* m_history;
     QPushButton* m_radar;
+    DetailsLink* m_details;
     QVBoxLayout* m_cards;
 };
 

@@ -9,7 +9,7 @@
 namespace ringmaster {
 namespace {
 
-constexpr int placementHeight = 28;
+constexpr int placementHeight = 26;
 constexpr int placementSign = 13;
 
 QColor wordColour(const Palette& palette, const PlacementRow& row)
@@ -25,6 +25,8 @@ QColor wordColour(const Palette& palette, const PlacementRow& row)
     case Standing::Empty:
     case Standing::Hinted:
         return palette.warningText;
+    case Standing::Current:
+        return palette.goodText;
     default:
         return palette.secondary;
     }
