@@ -109,6 +109,22 @@ private Q_SLOTS:
         }
     }
 
+    void onlyIfAbsentIgnoresTheClock()
+    {
+        m_forms->writeForm()->setSource(m_source);
+        auto* condition = find<QAbstractButton>("onlyIfAbsent");
+        readOne(u"lock/door"_s, sibling("alice", 1, 4));
+        QVERIFY(condition->isVisible());
+        condition->click();
+        QCOMPARE(effect(), u"Replaces nothing: the strict key holds “alice”."_s);
+        QVERIFY(find<CommandLink>("writeCommand")->command().contains(u"--if-absent"));
+        click("writeData");
+        QVERIFY(m_port->orders.last().ifAbsent);
+        QCOMPARE(m_port->orders.last().context, QByteArray());
+        type("writeKey", u"cart"_s);
+        QVERIFY(!condition->isVisible());
+    }
+
     void aSecondClientReplacesNoStrictKey()
     {
         readOne(u"lock/door"_s, sibling("alice", 1, 4));

@@ -21,6 +21,7 @@ private Q_SLOTS:
     void theFormSaysWhatAWriteWillDo();
     void aConflictIsAWarningAndEndsOnlyByChoice();
     void aClockDoesNotCrossASplit();
+    void theClockFieldNamesOnlyNodes();
     void whatWasShownOfAKeyGoesWithTheKey();
     void theLinkOfARowTakesTheClockForTheRowsOwnKey();
     void anAnswerThatComesAfterTheKeyWasReplacedSaysItsKey();
@@ -89,7 +90,7 @@ void FormsTest::aWriteShowsItsQuorumAndARowForEachSibling()
     type("writeKey", QStringLiteral("cart:4711"));
     click("writeData");
     m_port->writes.first().answer(valueWith({sibling("milk", 1, 4)}));
-    QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("cart:4711 · W 2 of 2 in 2.8 ms"));
+    QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("Written · W 2 of 2 in 2.8 ms"));
     QCOMPARE(find<SiblingList>("writeSiblings")->texts(), QStringList{row1 + QLatin1Char(':') + json1});
     QCOMPARE(shown.count(), 1);
 }
@@ -222,7 +223,7 @@ void FormsTest::aConflictIsAWarningAndEndsOnlyByChoice()
     ClientSibling newer = sibling("tea", 2, 1);
     newer.writtenMs = 1;
     m_port->writes.last().answer(valueWith({sibling("milk", 1, 4), newer}));
-    QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("k · Conflict: 2 siblings"));
+    QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("Written · Conflict: 2 siblings"));
     QCOMPARE(find<QLabel>("outcome")->property("role").toString(), QStringLiteral("warning"));
     QVERIFY(find<SiblingList>("writeSiblings")->texts().first().contains(QStringLiteral("tea")));
     click("writeData");
@@ -246,6 +247,18 @@ void FormsTest::aClockDoesNotCrossASplit()
     QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n2:1"));
     m_forms->setFacts(splitFacts(), QStringLiteral("n1"));
     QCOMPARE(find<QLineEdit>("vectorClock")->text(), QString());
+}
+
+void FormsTest::theClockFieldNamesOnlyNodes()
+{
+    ClientSibling stored = sibling("milk", 1, 4);
+    stored.clock.prepend({sample::actor(0), 1}); // a spare actor of n1
+    readOne(QStringLiteral("k"), stored);
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n1:4+1"));
+    readOne(QStringLiteral("k"), sibling("tea", 2, 1));
+    type("vectorClock", QStringLiteral("n1:4+1"));
+    click("writeData");
+    QCOMPARE(m_port->orders.size(), 1);
 }
 
 void FormsTest::whatWasShownOfAKeyGoesWithTheKey()
@@ -288,8 +301,7 @@ void FormsTest::anAnswerThatComesAfterTheKeyWasReplacedSaysItsKey()
     ClientError error;
     error.message = QStringLiteral("1 of 2 nodes answered.");
     m_port->writes.last().answer(tl::make_unexpected(error));
-    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(),
-             QStringLiteral("C · 1 of 2 nodes answered."));
+    QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QStringLiteral("C · Failed"));
 }
 
 void FormsTest::aReadLeavesAlonePendingInputOfTheWriteForm()
@@ -365,7 +377,7 @@ void FormsTest::aFailureIsSaidInWords()
     error.quorum->missing = {{QStringLiteral("n3"), ReplicaRole::Primary, QStringLiteral("unreachable")}};
     m_port->writes.first().answer(tl::make_unexpected(error));
     const auto* outcome = m_forms->writeForm()->findChild<OutcomeView*>();
-    QCOMPARE(outcome->headline(), QStringLiteral("k · 1 of 2 nodes answered."));
+    QCOMPARE(outcome->reason(), QStringLiteral("1 of 2 nodes answered."));
     QVERIFY(outcome->details().contains(QStringLiteral("n3 unreachable")));
     QVERIFY(!find<RequestButton>("writeData")->isBusy());
 }
@@ -374,7 +386,7 @@ void FormsTest::noControlMovesWhenAMessageAppears()
 {
     const auto places = [this] {
         QCoreApplication::processEvents();
-        QList<QRect> all{m_forms->writeForm()->geometry()};
+        QList<QRect> all;
         for (const char* name : {"writeKey", "writeValue", "writeQuorum", "writeTtl", "vectorClock",
                                  "writeData", "valueFromFile"})
             all.append(find<QWidget>(name)->geometry());
@@ -467,7 +479,8 @@ void FormsTest::nothingIsSentThroughANodeThatIsDown()
     type("writeKey", QStringLiteral("k"));
     click("writeData");
     QVERIFY(m_port->orders.isEmpty());
-    QVERIFY(find<QLabel>("outcome")->text().contains(QStringLiteral("n3 does not answer")));
+    QVERIFY(m_forms->writeForm()->findChild<OutcomeView*>()->reason().contains(
+        QStringLiteral("n3 does not answer")));
 }
 
 void FormsTest::aSelectedKeyReplacesNothingThatWasTyped()

@@ -129,6 +129,11 @@ void KeyboardTest::theFormWritesAKeyTwice()
         QVERIFY(tabTo(part(siblings == 0 ? "writeData" : "writeAsSecondClient")));
         press("Space");
         ++siblings;
+        QTRY_COMPARE_WITH_TIMEOUT(shown("outcomeDetails"), 1, patienceMs);
+        if (siblings == 1) {
+            QVERIFY(tabTo(part("outcomeDetails")));
+            press("Space");
+        }
         QTRY_COMPARE_WITH_TIMEOUT(shown("siblingRow"), siblings, patienceMs);
     }
 }

@@ -215,6 +215,10 @@ void WindowTest::aSecondWriteWithoutAClockMakesASibling()
 
 void WindowTest::aWriteWithAllClocksLeavesOneValue()
 {
+    part<SiblingList>("readSiblings")
+        ->parentWidget()
+        ->findChild<QPushButton*>(QStringLiteral("outcomeDetails"))
+        ->click();
     auto* all = part<SiblingList>("readSiblings")->findChild<QPushButton*>(QStringLiteral("useAllClocks"));
     QVERIFY(all);
     QTest::mouseClick(all, Qt::LeftButton);

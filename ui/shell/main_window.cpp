@@ -236,7 +236,7 @@ void MainWindow::showSelection()
     if (key != nullptr && isUtf8(key->bytes()) && !key->bytes().startsWith(storyKeyPrefix))
         m_forms->offerKey(QString::fromUtf8(key->bytes()));
     if (!std::holds_alternative<std::monostate>(m_selection))
-        m_forms->showTab(FormsPanel::Tab::Details);
+        m_forms->showTab(FormsPanel::Tab::Inspector);
 }
 
 void MainWindow::showFacts()
@@ -327,7 +327,7 @@ void MainWindow::writeKey(const Key& key)
     showForms();
     m_forms->showTab(FormsPanel::Tab::Write);
     m_forms->setKey(QString::fromUtf8(key.bytes()));
-    m_forms->writeForm()->focusKey();
+    m_forms->writeForm()->focusValue();
 }
 
 void MainWindow::findKey(const QString& text)

@@ -77,10 +77,8 @@ Result<QByteArray> checkClock(const QString& text, const Key& key, const SeenCon
         return QByteArray();
     if (std::optional<QByteArray> token = isRow ? seen.find(key, *clock) : std::nullopt)
         return std::move(*token);
-    return failure(
-        ErrorCode::Absent,
-        checkText("No answer shown here had this clock. Read the key, and use the clock of a row, or "
-                  "paste the context of a read."));
+    return failure(ErrorCode::Absent, checkText("No answer shown here had this clock. Read the key, or "
+                                                "paste the context of a read."));
 }
 
 } // namespace ringmaster

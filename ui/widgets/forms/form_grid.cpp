@@ -34,6 +34,12 @@ QLabel* FormGrid::labelField(const QString& label, const QString& name, QWidget*
 {
     auto* words = makeLabel(label, QStringLiteral("secondary"), m_parent);
     words->setBuddy(field);
+    adopt(label, name, field);
+    return words;
+}
+
+void FormGrid::adopt(const QString& label, const QString& name, QWidget* field)
+{
     field->setObjectName(name);
     field->setAccessibleName(label);
     auto* error = makeLabel({}, QStringLiteral("bad"), m_parent);
@@ -43,7 +49,6 @@ QLabel* FormGrid::labelField(const QString& label, const QString& name, QWidget*
     if (m_errorLayout != nullptr)
         m_errorLayout->addWidget(error);
     m_errors.insert(field, error);
-    return words;
 }
 
 void FormGrid::addField(const QString& label, const QString& name, QWidget* field)

@@ -30,6 +30,8 @@ public:
     void addBelowLabel(QWidget* control);
     // Adds a row that takes both columns.
     void addAcross(QWidget* widget);
+    // Names a field that the caller lays out, and lets it have an error. REQUIRES: showErrorsIn().
+    void adopt(const QString& label, const QString& name, QWidget* field);
     int rows() const { return m_row; }
 
     // An empty message removes the error.

@@ -15,24 +15,23 @@ namespace {
 
 constexpr int leastFormWidth = 352;
 constexpr int leastFormHeight = 288;
-constexpr int mostFormHeight = 380;
-constexpr int leastDetailsHeight = 250;
-constexpr int wantedDetailsHeight = 361; // with the rule
+constexpr int leastInspectorHeight = 250;
 
 } // namespace
 
-FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details, QWidget* parent)
+FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspector, QWidget* parent)
     : QWidget(parent)
     , m_write(new WriteForm(port, theme, this))
     , m_read(new ReadForm(port, theme, this))
     , m_through(new ThroughButton(theme, this))
     , m_rule(new QFrame(this))
-    , m_details(details)
+    , m_inspector(inspector)
 {
     setProperty("ground", QStringLiteral("panel"));
     setAttribute(Qt::WA_StyledBackground);
     m_rule->setProperty("rule", QStringLiteral("across"));
-    m_details->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_inspector->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_inspector->setMinimumHeight(leastInspectorHeight);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
@@ -40,7 +39,7 @@ FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details,
     layout->addWidget(m_write);
     layout->addWidget(m_read);
     layout->addWidget(m_rule);
-    layout->addWidget(m_details, 1);
+    layout->addWidget(m_inspector, 1);
     connectForms();
     arrange();
 }
@@ -62,7 +61,7 @@ QWidget* FormsPanel::makeBar(const Theme& theme)
     };
     add(Tab::Write, tr("Write"), "writeTab", tr("Ctrl+S"));
     add(Tab::Read, tr("Read"), "readTab", tr("Ctrl+R"));
-    add(Tab::Details, tr("Details"), "detailsTab", {});
+    add(Tab::Inspector, tr("Inspect"), "inspectorTab", {});
     layout->addStretch(1);
     layout->addWidget(m_through);
     return bar;
@@ -104,6 +103,8 @@ void FormsPanel::setFacts(const ClusterFacts& facts, const QString& through)
     m_write->setFacts(facts, through);
     m_read->setFacts(facts, through);
     m_through->setChoice(through, facts);
+    if (const bool isSplit = facts.sides.size() > 1; std::exchange(m_isSplit, isSplit) != isSplit)
+        arrange();
 }
 
 void FormsPanel::setKey(const QString& key)
@@ -120,7 +121,7 @@ void FormsPanel::offerKey(const QString& key)
 
 void FormsPanel::showTab(Tab tab)
 {
-    if (tab != Tab::Details || isLow())
+    if (tab != Tab::Inspector || isLow())
         m_tab = tab;
     arrange();
 }
@@ -139,27 +140,23 @@ void FormsPanel::resizeEvent(QResizeEvent* event)
 
 bool FormsPanel::isLow() const
 {
-    return height() < TabButton::rowHeight + leastFormHeight + leastDetailsHeight;
+    return height() < TabButton::rowHeight + leastFormHeight + leastInspectorHeight;
 }
 
-// The height of the forms depends on that of the panel alone, so that nothing below them moves.
 void FormsPanel::arrange()
 {
-    if (m_tab == Tab::Details && !isLow())
+    if (m_tab == Tab::Inspector && !isLow())
         m_tab = Tab::Write;
-    const int room = std::max(0, height() - TabButton::rowHeight);
-    const int spare = (room - leastFormHeight - wantedDetailsHeight) / 3;
-    const int formHeight =
-        isLow() ? room : std::clamp(leastFormHeight + spare, leastFormHeight, mostFormHeight);
     for (qsizetype at = 0; at < m_tabs.size(); ++at)
         m_tabs.at(at)->setChecked(static_cast<Tab>(at) == m_tab);
     m_tabs.last()->setVisible(isLow());
-    m_write->setFixedHeight(formHeight);
-    m_read->setFixedHeight(formHeight);
+    // The inspector shows the value, unless it is out of sight or combines the sides of a split.
+    m_write->setRowsPinned(isLow());
+    m_read->setRowsPinned(isLow() || m_isSplit);
     m_write->setVisible(m_tab == Tab::Write);
     m_read->setVisible(m_tab == Tab::Read);
     m_rule->setVisible(!isLow());
-    m_details->setVisible(!isLow() || m_tab == Tab::Details);
+    m_inspector->setVisible(!isLow() || m_tab == Tab::Inspector);
 }
 
 } // namespace ringmaster

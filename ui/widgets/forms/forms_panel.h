@@ -17,10 +17,10 @@ class ThroughButton;
 class FormsPanel : public QWidget {
     Q_OBJECT
 public:
-    enum class Tab { Write, Read, Details };
+    enum class Tab { Write, Read, Inspector };
 
-    // port and theme: must outlive the panel. Takes ownership of `details`.
-    FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* details, QWidget* parent = nullptr);
+    // port and theme: must outlive the panel. Takes ownership of `inspector`.
+    FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspector, QWidget* parent = nullptr);
 
     WriteForm* writeForm() const { return m_write; }
     ReadForm* readForm() const { return m_read; }
@@ -31,7 +31,7 @@ public:
     void setKey(const QString& key);
     // Gives the key to each form that holds nothing that the user has typed and not sent.
     void offerKey(const QString& key);
-    // Details does nothing while they stand below the forms.
+    // Tab::Inspector does nothing while the inspector stands below the forms.
     void showTab(Tab tab);
     QSize minimumSizeHint() const override;
 
@@ -53,9 +53,10 @@ private:
     ReadForm* m_read;
     ThroughButton* m_through;
     QFrame* m_rule;
-    QWidget* m_details;
+    QWidget* m_inspector;
     QList<TabButton*> m_tabs; // by Tab
     Tab m_tab = Tab::Write;
+    bool m_isSplit = false;
 };
 
 } // namespace ringmaster

@@ -82,6 +82,19 @@ bool covers(const SiblingClock& clock, const SiblingClock& other)
     });
 }
 
+QString shortClockWords(const ClusterFacts& facts, const SiblingClock& clock)
+{
+    QMap<QString, QMap<QString, QString>> counters; // by node and actor
+    for (const auto& [actor, count] : clock) {
+        const ActorName name = facts.actors.nameOf(actor);
+        counters[name.node.isEmpty() ? name.text : name.node].insert(name.text, QString::number(count));
+    }
+    QStringList entries;
+    for (auto node = counters.cbegin(); node != counters.cend(); ++node)
+        entries.append(node.key() + u':' + node->values().join(u'+'));
+    return entries.join(u' ');
+}
+
 QString railsName(const SiblingClock& clock)
 {
     QString name;

@@ -36,6 +36,9 @@ QList<RailsRow> railsRows(const QList<ClientSibling>& siblings, const QStringLis
 // True if `clock` has seen everything that `other` has seen.
 bool covers(const SiblingClock& clock, const SiblingClock& other);
 
+// Names only the nodes, and joins the counters of a node's actors: "n1:4+1" for "n1:4 n1'4*ltq:1".
+QString shortClockWords(const ClusterFacts& facts, const SiblingClock& clock);
+
 QString railsName(const SiblingClock& clock);
 
 // Returns the smallest clock that covers all rows, or all siblings.

@@ -8,6 +8,7 @@ namespace ringmaster {
 
 ReadForm::ReadForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     : RequestForm({.name = QStringLiteral("read"),
+                   .verb = tr("Read"),
                    .letter = QLatin1Char('R'),
                    .quorum = &ClusterSnapshot::readQuorum,
                    .separator = QStringLiteral("  ===>  "),

@@ -7,6 +7,7 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/forms/message_area.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/sibling_list.h"
@@ -16,7 +17,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QScrollArea>
 #include <QScrollBar>
 
 #include <algorithm>
@@ -37,25 +37,16 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     : QWidget(parent)
     , m_kind(std::move(kind))
     , m_grid(std::make_unique<FormGrid>(new QGridLayout(this), this))
-    , m_messages(new QScrollArea(this))
+    , m_messages(new MessageArea(this))
     , m_advice(makeLabel({}, QStringLiteral("warning"), this))
-    , m_outcome(new OutcomeView(this))
     , m_siblings(new SiblingList(m_kind.separator, this))
+    , m_outcome(new OutcomeView(m_siblings, this))
 {
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
     m_advice->setObjectName(m_kind.name + QStringLiteral("Advice"));
     m_advice->setWordWrap(true);
     m_advice->hide();
-    auto* content = new QWidget(m_messages);
-    auto* lines = new QVBoxLayout(content);
-    lines->setContentsMargins(0, 0, 0, 0);
-    lines->setSpacing(4);
-    m_messages->setWidget(content);
-    m_messages->setWidgetResizable(true);
-    m_messages->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_messages->setFocusPolicy(Qt::NoFocus);
-    m_messages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    m_grid->showErrorsIn(lines);
+    m_grid->showErrorsIn(m_messages->lines());
     m_key = addLine(tr("Key"), m_kind.name + QStringLiteral("Key"), true);
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
     connect(m_key, &QLineEdit::textChanged, this,
@@ -92,14 +83,15 @@ QLineEdit* RequestForm::addQuorum(const QString& label)
     return m_quorum;
 }
 
-void RequestForm::addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links)
+void RequestForm::addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links,
+                            QWidget* moreActs)
 {
     m_button = button;
     m_siblings->setAccessibleName(siblings);
     auto* layout = static_cast<QGridLayout*>(this->layout());
-    layout->setContentsMargins(20, 4, 20, 2);
+    layout->setContentsMargins(20, 4, 20, 6);
     layout->setHorizontalSpacing(8);
-    layout->setVerticalSpacing(4);
+    layout->setVerticalSpacing(8);
     m_command = new CommandLink([this] { return commandLine(); }, this);
     m_command->setObjectName(m_kind.name + QStringLiteral("Command"));
     m_command->hide();
@@ -115,15 +107,21 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings, cons
     acts->setColumnStretch(1, 1);
     acts->addWidget(m_command, 0, 2);
     layout->addLayout(acts, m_grid->rows(), 0, 1, 2);
-    layout->addWidget(m_messages, m_grid->rows() + 1, 0, 1, 2);
-    layout->setRowStretch(m_grid->rows() + 1, 1);
-    auto* lines = static_cast<QVBoxLayout*>(m_messages->widget()->layout());
+    if (moreActs != nullptr)
+        layout->addWidget(moreActs, m_grid->rows() + 1, 0, 1, 2);
+    layout->addWidget(m_messages, m_grid->rows() + 2, 0, 1, 2);
+    layout->setRowStretch(m_grid->rows() + 2, 1);
+    QVBoxLayout* lines = m_messages->lines();
     lines->addWidget(m_advice);
     lines->addWidget(m_outcome);
-    lines->addWidget(m_siblings);
     lines->addStretch(1);
     connect(m_button, &RequestButton::asked, this, &RequestForm::submit);
     connect(m_button, &RequestButton::cancelAsked, this, &RequestForm::cancel);
+}
+
+void RequestForm::setRowsPinned(bool arePinned)
+{
+    m_outcome->setRowsPinned(arePinned);
 }
 
 void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
@@ -148,16 +146,19 @@ void RequestForm::setSource(ClusterSource& source)
     followFacts(false);
 }
 
+QStringList RequestForm::nodeOptions() const
+{
+    const QList<QUrl> urls = m_through.isEmpty() ? QList<QUrl>() : m_source->clientOf(m_through).nodes();
+    return urls.isEmpty() ? QStringList() : QStringList{QStringLiteral("--url"), urls.first().toString()};
+}
+
 QString RequestForm::commandLine() const
 {
     const Result<Key> key = checkKey(m_key->text());
     const Result<std::optional<int>> quorum = typedQuorum();
     if (m_source == nullptr || !key || !quorum)
         return {};
-    QStringList options;
-    if (const QList<QUrl> urls = m_through.isEmpty() ? QList<QUrl>() : m_source->clientOf(m_through).nodes();
-        !urls.isEmpty())
-        options << QStringLiteral("--url") << urls.first().toString();
+    QStringList options = nodeOptions();
     if (*quorum)
         options << QStringLiteral("--quorum") << QString::number(**quorum);
     return command(*key, options);
@@ -311,7 +312,7 @@ void RequestForm::submit()
     if (const QString problem = problemOfNode(); !problem.isEmpty()) {
         ClientError error;
         error.message = problem;
-        return m_outcome->showFailed(error, m_shownKey);
+        return m_outcome->showFailed(error, {});
     }
     m_button->setBusy(true);
     Q_EMIT asked(m_shownKey);
@@ -335,11 +336,12 @@ void RequestForm::stopWaiting()
 void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& result)
 {
     stopWaiting();
+    const QString otherKey = holdsKey(key) ? QString() : m_shownKey;
     if (!result) {
-        m_outcome->showFailed(result.error(), m_shownKey);
+        m_outcome->showFailed(result.error(), otherKey);
         return takeFailure(key, result.error());
     }
-    m_outcome->showDone(m_kind.letter, *result, m_shownKey);
+    m_outcome->showDone(m_kind.verb, m_kind.letter, *result, otherKey);
     m_siblings->setRows(railsRows(newestFirst(result->siblings), replicaActors(m_facts, key), m_facts));
     take(m_shown.emplace(KeyAnswer{key, *result}));
     Q_EMIT answered(key, *result);

@@ -2,9 +2,9 @@
 // The common parts of the Write and Read forms: the fields for key and quorum, the button that sends or
 // cancels the request, the result, and a row per sibling.
 //
-// All messages, the result and the rows share an area below the button that scrolls, so no control moves.
-// The result and the rows belong to one key, which the result names, and disappear when the key field
-// changes. A derived class adds its fields from top to bottom in its constructor, and calls addButton() after
+// All messages, the result and the rows stand below the button, so no control of the form moves. The result
+// and the rows belong to one key, and disappear when the key field changes.
+// A derived class adds its fields from top to bottom in its constructor, and calls addButton() after
 // the last one.
 #pragma once
 
@@ -18,11 +18,11 @@
 
 class QLabel;
 class QLineEdit;
-class QScrollArea;
 
 namespace ringmaster {
 
 class ClusterSource;
+class MessageArea;
 class OutcomeView;
 class RequestButton;
 class SiblingList;
@@ -41,6 +41,8 @@ public:
     // Takes over the key, unless the form holds something that the user has typed and not sent.
     void offerKey(const QString& key);
     void focusKey();
+    // Shows the rows also while the details are folded: for when nothing else shows the answer.
+    void setRowsPinned(bool arePinned);
 
 Q_SIGNALS:
     void asked(const QString& key); // A request was sent.
@@ -51,7 +53,8 @@ Q_SIGNALS:
 protected:
     struct Kind {
         QString name;                 // "read"; prefix for the names of the fields
-        QChar letter;                 // displayed before the result: R or W
+        QString verb;                 // "Read"; begins the result
+        QChar letter;                 // of the quorum: R or W
         int ClusterSnapshot::*quorum; // the default for an empty quorum field
         QString separator;            // displayed in each row between the clock's name and the object
         QString cancelled;            // the message after the request was cancelled
@@ -69,7 +72,9 @@ protected:
     QLineEdit* addQuorum(const QString& label);
     // Adds the button, and the area for messages below it. siblings: description of the
     // rows for screen readers. links: share one place beside the button, so only one may be visible.
-    void addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links = {});
+    // moreActs: a row below the button.
+    void addButton(RequestButton* button, const QString& siblings, const QList<QWidget*>& links = {},
+                   QWidget* moreActs = nullptr);
 
     QLineEdit* keyField() const { return m_key; }
     bool holdsKey(const Key& key) const;
@@ -80,6 +85,8 @@ protected:
     // The key of the displayed or expected result; empty: none.
     const QString& shownKey() const { return m_shownKey; }
     bool isWaiting() const { return m_call != nullptr; }
+    // The options of ringctl that choose the node. REQUIRES: source().
+    QStringList nodeOptions() const;
     void submit();
     // Ends the request from within its callback, without a result.
     void stopWaiting();
@@ -127,15 +134,15 @@ private:
     std::optional<KeyAnswer> m_shown; // the answer in the rows
     QString m_sentKey;                // of the last request
     std::unique_ptr<FormGrid> m_grid;
-    QScrollArea* m_messages;
+    MessageArea* m_messages;
     QLabel* m_advice;
     QLineEdit* m_key = nullptr;
     QLineEdit* m_quorum = nullptr;
     QList<QLineEdit*> m_paired; // share a line, so each needs the room for its placeholder
     RequestButton* m_button = nullptr;
     QWidget* m_command = nullptr;
-    OutcomeView* m_outcome;
     SiblingList* m_siblings;
+    OutcomeView* m_outcome;
 };
 
 } // namespace ringmaster

@@ -80,7 +80,10 @@ std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& word
         if (answer.key != key)
             continue;
         for (const Named& named : answer.contexts) {
-            if (clockWords(facts, entriesOf(named.clock)) != words)
+            const SiblingClock clock = entriesOf(named.clock);
+            const bool isOfWholeAnswer = &named == &answer.contexts.front();
+            if (clockWords(facts, clock) != words &&
+                !(isOfWholeAnswer && shortClockWords(facts, clock) == words))
                 continue;
             if (found && found->clock != named.clock)
                 return std::nullopt;

@@ -29,7 +29,7 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
 
     const auto row = std::ranges::find(all, clock, &ClientSibling::clock);
     const bool isPart = covered.size() < all.size() && row != all.end();
-    m_filled.carried = {.words = clockWords(facts, clock),
+    m_filled.carried = {.words = isPart ? clockWords(facts, clock) : shortClockWords(facts, clock),
                         .clock = clock,
                         .context = isPart ? row->context : answer.value.context,
                         .answer = answer,
@@ -61,10 +61,14 @@ void WriteFields::markSent(const QString& key, const Input& sent, bool isShown)
         return;
     m_filled.value = sent.value;
     m_filled.contentType = sent.contentType;
-    if (m_ttl->text() == sent.ttl) {
-        m_filled.ttlText = sent.ttl;
-        m_ttl->setModified(false);
-    }
+    if (m_ttl->text() == sent.ttl)
+        markTtlSent();
+}
+
+void WriteFields::markTtlSent()
+{
+    m_filled.ttlText = m_ttl->text();
+    m_ttl->setModified(false);
 }
 
 bool WriteFields::setAside(const QString& key)
@@ -119,6 +123,11 @@ const WriteFields::Carried* WriteFields::carried() const
 WriteFields::Input WriteFields::input() const
 {
     return {m_value->bytes(), m_ttl->text(), m_type->text()};
+}
+
+QString WriteFields::clockText() const
+{
+    return m_clock->text().trimmed();
 }
 
 bool WriteFields::holdsUnsent() const

@@ -46,6 +46,7 @@ public:
     void fill(const KeyAnswer& answer, const SiblingClock& clock, const ClusterFacts& facts);
     // The cluster has stored this input, so it is not unsent input of the key.
     void markSent(const QString& key, const Input& sent, bool isShown);
+    void markTtlSent();
     // Empties the fields. Returns true if they held input, which is then kept for the key.
     bool setAside(const QString& key);
     // Brings back the input that was kept for the key. Returns false if there is none, or if the fields hold
@@ -57,6 +58,8 @@ public:
     // Returns null unless the clock field shows the clock that fill() has taken.
     const Carried* carried() const;
     Input input() const;
+    QString clockText() const; // trimmed
+    bool hasValue() const { return m_value->holdsBytes() || !m_value->bytes().isEmpty(); }
     bool hasTypedValue() const { return m_value->bytes() != m_filled.value; }
     bool hasTypedType() const;
     bool keepsExpiry() const { return !hasTypedTtl(); }

@@ -1,22 +1,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_form.h"
 
+#include "nodecore/admin/bulk/write_name.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/theme/accessibility.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/clock_parser.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/forms/value_file_link.h"
 #include "ui/widgets/forms/write_command.h"
 
-#include <QFileDialog>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRandomGenerator>
 #include <QScopedValueRollback>
 
 namespace ringmaster {
@@ -30,6 +31,7 @@ constexpr int typeWidth = 92; // the clock beside it needs the room
 
 WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     : RequestForm({.name = QStringLiteral("write"),
+                   .verb = tr("Written"),
                    .letter = QLatin1Char('W'),
                    .quorum = &ClusterSnapshot::writeQuorum,
                    .separator = QStringLiteral(":"),
@@ -41,7 +43,9 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     , m_effect(new ElidedLabel(QStringLiteral("secondary"), this))
 {
     grid().addField(tr("Value"), QStringLiteral("writeValue"), m_value);
-    QWidget* fileLink = makeFileLink();
+    auto* fileLink = new ValueFileLink(m_value, this);
+    connect(fileLink, &ValueFileLink::fileChosen, this,
+            [this](const QString& problem) { grid().setError(m_value, problem); });
     grid().addBelowLabel(fileLink);
     m_ttl = addLineBeside(addQuorum(tr("Write quorum")), tr("Expires"), QStringLiteral("writeTtl"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
@@ -62,16 +66,33 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     grid().addAcross(m_effect);
     m_write = new RequestButton(tr("Write data"), QStringLiteral("good"), theme, this);
     m_write->setObjectName(QStringLiteral("writeData"));
+    addActs();
+    setTabOrder(keyField(), m_value);
+    setTabOrder(m_useKeysClock, fileLink);
+    connectFields();
+    announce();
+}
+
+void WriteForm::addActs()
+{
     m_asSecondClient = makeLink(tr("Write as a second client"), "writeAsSecondClient",
                                 tr("Writes without the clock, like a client that has not read the key. The "
                                    "write replaces nothing, and so makes a conflict."));
     m_useKeysClock = makeLink(tr("Use the key's clock"), "useKeysClock",
                               tr("The next write then replaces what the key holds."));
-    addButton(m_write, tr("Siblings after the write"), {m_asSecondClient, m_useKeysClock});
-    setTabOrder(keyField(), m_value);
-    setTabOrder(m_useKeysClock, fileLink);
-    connectFields();
-    announce();
+    const auto commandOfIncrement = [this] {
+        const std::optional<IncrementOrder> order = incrementOrder();
+        return order ? incrementCommand(*order, nodeOptions(), *source()) : QString();
+    };
+    m_strict = new StrictActs(commandOfIncrement, this);
+    grid().adopt(tr("Increment by"), QStringLiteral("incrementStep"), m_strict->stepField());
+    addButton(m_write, tr("Siblings after the write"), {m_asSecondClient, m_useKeysClock}, m_strict);
+}
+
+void WriteForm::submitAs(Act act)
+{
+    const QScopedValueRollback during(m_act, act);
+    submit();
 }
 
 void WriteForm::connectFields()
@@ -89,10 +110,9 @@ void WriteForm::connectFields()
         m_clock->setToolTip(clock.isEmpty() ? QString() : plainToolTip(clock)); // a long clock does not fit
     });
     connect(this, &RequestForm::clockTaken, this, &WriteForm::useClock);
-    connect(m_asSecondClient, &QPushButton::clicked, this, [this] {
-        const QScopedValueRollback asSecondClient(m_isSecondClient, true);
-        submit();
-    });
+    connect(m_asSecondClient, &QPushButton::clicked, this, [this] { submitAs(Act::WriteAsSecondClient); });
+    connect(m_strict, &StrictActs::incrementAsked, this, [this] { submitAs(Act::Increment); });
+    connect(m_strict, &StrictActs::conditionChanged, this, &WriteForm::announce);
     connect(m_useKeysClock, &QPushButton::clicked, this, [this] {
         if (const std::optional<KeyAnswer> known = m_known)
             useClock(*known, mergedClock(known->value.siblings));
@@ -111,38 +131,6 @@ QPushButton* WriteForm::makeLink(const QString& text, const char* name, const QS
     return link;
 }
 
-QWidget* WriteForm::makeFileLink()
-{
-    auto* link = new QPushButton(this);
-    link->setObjectName(QStringLiteral("valueFromFile"));
-    link->setProperty("kind", QStringLiteral("bare"));
-    const auto follow = [this, link] {
-        link->setText(m_value->holdsBytes() ? tr("type a value") : tr("from a file…"));
-    };
-    follow();
-    connect(m_value, &ValueEdit::textChanged, link, follow);
-    connect(link, &QPushButton::clicked, this, [this] {
-        m_value->setFocus();
-        if (m_value->holdsBytes())
-            m_value->clear();
-        else
-            askForFile();
-    });
-    return link;
-}
-
-void WriteForm::askForFile()
-{
-    auto* dialog = new QFileDialog(window(), tr("Take the value from a file"));
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    dialog->setFileMode(QFileDialog::ExistingFile);
-    connect(dialog, &QFileDialog::fileSelected, this, [this](const QString& path) {
-        const Result<void> loaded = m_value->loadFile(path);
-        grid().setError(m_value, loaded ? QString() : loaded.error().message);
-    });
-    dialog->open();
-}
-
 // Until a key has been read or written, the user may still be correcting its name, so the input stays.
 void WriteForm::changeKey()
 {
@@ -150,9 +138,10 @@ void WriteForm::changeKey()
     const QString owner = std::exchange(m_owner, {});
     m_known.reset();
     m_lookUp.reset();
-    m_isUnchosen = false;
+    m_isUnchosen = m_wantsSide = false;
     if (!owner.isEmpty()) {
         grid().clearErrors();
+        m_strict->dropCondition();
         if (m_fields->setAside(owner))
             outcome().showNote(
                 tr("What you typed for %1 was not sent. It returns with that key.").arg(visibleText(owner)));
@@ -171,12 +160,17 @@ void WriteForm::changeKey()
         if (!m_fields->holdsInput())
             carryAll(*selected);
     }
-    m_typingPause.start();
+    m_wantsSide = std::exchange(m_isKeyChosen, false) && facts().sides.size() > 1 && !m_fields->holdsInput();
+    if (awaitsSide())
+        lookUp();
+    else
+        m_typingPause.start();
     announce();
 }
 
 void WriteForm::aboutToSetKey()
 {
+    m_isKeyChosen = true;
     if (m_owner.isEmpty())
         m_owner = keyField()->text();
 }
@@ -185,9 +179,15 @@ void WriteForm::useClock(const KeyAnswer& answer, const SiblingClock& clock)
 {
     setKey(QString::fromUtf8(answer.key.bytes()));
     carry(answer, clock);
+    m_strict->dropCondition();
     m_isUnchosen = false;
     grid().setError(m_value, {});
     announce();
+    focusValue();
+}
+
+void WriteForm::focusValue()
+{
     m_value->setFocus();
     m_value->selectAll();
 }
@@ -217,6 +217,7 @@ void WriteForm::offerValue(const Key& key, const ClientValue& value)
 void WriteForm::carry(const KeyAnswer& answer, const SiblingClock& clock)
 {
     m_lookUp.reset();
+    m_wantsSide = false;
     if (!m_known || m_known->received <= answer.received)
         m_known = answer;
     if (!answer.value.siblings.isEmpty())
@@ -232,8 +233,8 @@ void WriteForm::carryAll(const KeyAnswer& answer)
     announce();
 }
 
-// The answer only informs the sentence. If it brought the clock, a write would replace the value or make a
-// conflict depending on how fast the user types.
+// For a typed key the answer only informs the sentence. If it brought the clock, a write would replace the
+// value or make a conflict depending on how fast the user types.
 void WriteForm::lookUp()
 {
     const Result<Key> key = checkKey(keyField()->text());
@@ -241,7 +242,9 @@ void WriteForm::lookUp()
         return;
     m_lookUp = readInBackground(*key, [this, asked = *key](const ClientResult<ClientValue>& result) {
         finish(m_lookUp);
-        if (result && !m_known)
+        if (result && awaitsSide())
+            takeRead(asked, *result);
+        else if (result && !m_known)
             m_known = KeyAnswer{asked, *result};
         announce();
     });
@@ -249,85 +252,84 @@ void WriteForm::lookUp()
 
 PendingCall WriteForm::readInBackground(const Key& key, ClientCallback<ClientValue> done)
 {
-    const QString node = strictKey() ? decidingNode(facts(), key) : through();
-    NodeClientPort chosen(node.isEmpty() ? source()->client() : source()->clientOf(node));
-    const ReadOrder order{
-        .key = key, .quorum = facts().sides.size() > 1 && !strictKey() ? std::optional(1) : std::nullopt};
-    return source()->backgroundReads().read(node.isEmpty() ? source()->port() : chosen, order,
-                                            std::move(done));
+    const QString node = through().isEmpty() ? facts().sides.value(0).members.value(0) : through();
+    return readOnSide(*source(), facts(), through(), key,
+                      [this, key, node, done = std::move(done)](const ClientResult<ClientValue>& read) {
+                          done(awaitsSide() ? m_ancestors.completed(key, read, node) : read);
+                      });
 }
 
-bool WriteForm::isKnownAbsent() const
+bool WriteForm::awaitsSide() const
 {
-    return m_known && liveSiblings(m_known->value.siblings, {}).isEmpty();
+    return m_wantsSide && source() != nullptr && !strictKey() && m_clock->text().isEmpty();
 }
 
-bool WriteForm::readsFirst() const
+bool WriteForm::isOnlyIfAbsent() const
 {
-    return source() != nullptr && m_clock->text().trimmed().isEmpty() && !m_value->holdsBytes() &&
-           m_value->bytes().isEmpty() && !isKnownAbsent();
+    return strictKey() && m_strict->isOnlyIfAbsent();
 }
 
 void WriteForm::writeAfterRead(const Key& key, const ClientValue& value)
 {
     stopWaiting();
-    const bool isUnchanged = holdsKey(key) && m_fields->input() == m_sent;
+    const bool isUnchanged = holdsKey(key) && m_fields->input() == m_sent && m_sentThrough == through();
+    const bool hadValue = !m_sent.value.isEmpty(); // one that came from another side goes with the read
     takeRead(key, value);
+    if (m_sentThrough != through())
+        followSide();
     if (!isUnchanged)
         outcome().showNote(tr("Nothing was written, because the form has changed meanwhile."));
-    else if (isKnownAbsent() || m_fields->holdsUnsent())
+    else if ((planFor(key).isKnownAbsent() && !hadValue) || m_fields->holdsUnsent())
         submit();
     else
         outcome().showNote(tr("Nothing was written. The form now holds what the key has."));
 }
 
-// A client on one side of a split cannot have seen what was written on the other side. With such a clock, its
-// write would replace that version at the heal. The clock of a strict key is only a condition.
 void WriteForm::followFacts(bool isChoice)
 {
-    const bool isSplit = facts().sides.size() > 1;
-    if (isSplit && isChoice && !strictKey()) {
-        const WriteFields::Carried* carried = m_fields->carried();
-        const auto isOneSide = [&](const ClusterSide& side) {
-            return side.members.contains(through()) && side.members.contains(carried->side);
-        };
-        if (carried && !carried->side.isEmpty() && std::ranges::none_of(facts().sides, isOneSide)) {
-            m_fields->dropClock();
-            outcome().showNote(tr("The clock came from another side of the split, so it was removed."));
-        }
-        if (m_clock->text().isEmpty()) {
-            m_known.reset();
-            lookUp();
-        }
+    if (facts().sides.size() <= 1) {
+        m_ancestors.clear();
+        m_wantsSide = false;
     }
+    if (isChoice && followSide())
+        outcome().showNote(tr("The form starts from the version that this side knows."));
     m_fields->countDown();
     announce();
 }
 
-// Otherwise Return, pressed twice or after a TTL, would drop all siblings but one.
-bool WriteForm::needsChoice() const
+// A client on one side of a split cannot have seen what was written on the other side. With such a clock, its
+// write would replace that version at the heal. With no clock, it would make a conflict on its own side.
+bool WriteForm::followSide()
 {
-    return m_isUnchosen && m_fields->carried() && !m_clock->text().isEmpty() && !m_fields->hasTypedValue();
+    if (facts().sides.size() <= 1 || strictKey()) // the clock of a strict key is only a condition
+        return false;
+    const WriteFields::Carried* carried = m_fields->carried();
+    const auto isOneSide = [&](const ClusterSide& side) {
+        return side.members.contains(through()) && side.members.contains(carried->side);
+    };
+    const bool isForeign =
+        carried && !carried->side.isEmpty() && std::ranges::none_of(facts().sides, isOneSide);
+    if (isForeign)
+        m_fields->dropClock();
+    if (!m_clock->text().isEmpty())
+        return false;
+    m_wantsSide = m_wantsSide || isForeign || !m_fields->holdsInput();
+    m_known.reset();
+    lookUp();
+    return isForeign;
 }
 
-PlannedWrite WriteForm::plannedWrite(const Result<Key>& key) const
+WritePlan WriteForm::planFor(const Key& key) const
 {
-    PlannedWrite write{.value = {.bytes = m_value->bytes(),
-                                 .contentType = m_fields->contentType().value_or(QByteArray()),
-                                 .ttl = m_fields->ttl().value_or(std::chrono::seconds(0))},
-                       .clock = SiblingClock(),
-                       .current = {},
-                       .isSplit = facts().sides.size() > 1,
-                       .isStrict = strictKey().has_value(),
-                       .hidesTypes = m_known && m_known->value.hidesContentTypes};
-    if (m_known)
-        write.current = liveSiblings(m_known->value.siblings, m_known->age());
-    const Result<QByteArray> context = key ? contextFor(*key) : QByteArray();
-    if (const WriteFields::Carried* carried = m_fields->carried())
-        write.clock = carried->clock;
-    else if (!m_clock->text().trimmed().isEmpty() && context && !context->isEmpty())
-        write.clock = m_seen.clockOfToken(*key, *context);
-    return write;
+    return {.key = key,
+            .fields = *m_fields,
+            .known = m_known,
+            .seen = m_seen,
+            .facts = facts(),
+            .ignoresClock = m_act == Act::WriteAsSecondClient || isOnlyIfAbsent(),
+            .isUnchosen = m_isUnchosen,
+            .mayRead = source() != nullptr && !isOnlyIfAbsent(),
+            .awaitsSide = awaitsSide()};
 }
 
 void WriteForm::announce()
@@ -336,76 +338,77 @@ void WriteForm::announce()
     const QString reason = source() == nullptr ? QString()
                            : key               ? whyNotWrite(*source(), key->bytes())
                                                : whyNotWriteAny(*source());
-    const PlannedWrite write = plannedWrite(key);
-    WriteEffect effect = key ? effectOf(write) : WriteEffect();
-    if (!reason.isEmpty())
-        effect = {reason};
-    else if (key && !contextFor(*key))
-        effect = {tr("Writes nothing with this clock.")};
-    else if (!m_fields->ttl())
-        effect = {tr("Writes nothing until the expiry is a time.")};
-    else if (!m_fields->contentType())
-        effect = {tr("Writes nothing until the type is like text/html.")};
-    else if (needsChoice())
-        effect = {tr("A conflict: edit the value, or use a clock."), true};
-    else if (key && readsFirst())
-        effect = effectOf(ValueChange{
-            .contentType = m_fields->hasTypedType() ? std::optional(write.value.contentType) : std::nullopt,
-            .ttl = m_fields->keepsExpiry() ? std::nullopt : std::optional(write.value.ttl)});
+    const WriteEffect effect = key && reason.isEmpty() ? planFor(*key).effect() : WriteEffect{reason};
     m_effect->setWhole(effect.sentence, reason.isEmpty() ? Qt::ElideMiddle : Qt::ElideRight);
     const QString role = effect.isRisky ? QStringLiteral("warning") : QStringLiteral("secondary");
     if (m_effect->property("role") != role)
         setLook(m_effect, "role", role);
-    m_write->setAccessibleDescription(effect.sentence);
+    setDescription(m_write, effect.sentence);
     setAllowed(m_write, reason);
-    showLinks(write, reason);
+    setAllowed(m_asSecondClient, reason);
+    m_strict->setRefusal(reason);
+    const bool offersClock = key && planFor(*key).offersKeysClock();
+    m_useKeysClock->setVisible(offersClock && reason.isEmpty());
+    // A strict key has no conflicts, so a second client has nothing to show there.
+    m_asSecondClient->setVisible(!m_fields->clockText().isEmpty() && !offersClock && !strictKey());
+    m_strict->setVisible(strictKey().has_value());
+    m_clock->setEnabled(!isOnlyIfAbsent());
 }
 
-// A strict key has no conflicts, so a second client has nothing to show there.
-void WriteForm::showLinks(const PlannedWrite& write, const QString& refusal)
+RequestForm::Send WriteForm::refuse(QWidget* field, const QString& message)
 {
-    const bool isKnown = write.current && write.clock;
-    const bool leavesSome =
-        isKnown && coveredSiblings(*write.current, *write.clock).size() < write.current->size();
-    const bool isOutdated = isKnown && write.isStrict && *write.clock != mergedClock(m_known->value.siblings);
-    const bool offersClock = leavesSome || isOutdated || needsChoice();
-    setAllowed(m_asSecondClient, refusal);
-    m_useKeysClock->setVisible(offersClock && refusal.isEmpty());
-    m_asSecondClient->setVisible(!m_clock->text().trimmed().isEmpty() && !offersClock && !write.isStrict);
+    grid().setError(field, message);
+    field->setFocus();
+    return {};
 }
 
-Result<QByteArray> WriteForm::contextFor(const Key& key) const
+std::optional<IncrementOrder> WriteForm::incrementOrder() const
 {
-    // The context of an ordinary key without a value replaces only its tombstones.
-    if (m_clock->text().trimmed().isEmpty() || m_isSecondClient) {
-        return !strictKey() && isKnownAbsent() ? m_known->value.context : QByteArray();
-    }
-    if (const WriteFields::Carried* carried = m_fields->carried())
-        return carried->context;
-    return checkClock(m_clock->text(), key, m_seen, facts());
+    const Result<std::chrono::seconds> ttl =
+        m_fields->keepsExpiry() ? std::chrono::seconds(0) : m_fields->ttl();
+    if (source() == nullptr || !strictKey() || !m_strict->step() || !ttl)
+        return std::nullopt;
+    return IncrementOrder{.key = *strictKey(), .by = *m_strict->step(), .ttl = *ttl};
+}
+
+RequestForm::Send WriteForm::prepareIncrement()
+{
+    const std::optional<IncrementOrder> order = incrementOrder();
+    if (!order)
+        return refuse(m_strict->stepField(), tr("A whole number of 64 bits, such as 5 or -1."));
+    m_unanswered.reset();
+    return [this, order](ClientCallback<ClientValue> done) {
+        const auto take = [this, order, done = std::move(done)](const ClientResult<ClientValue>& sum) {
+            if (sum && holdsKey(order->key) &&
+                m_fields->ttl().value_or(std::chrono::seconds(0)) == order->ttl)
+                m_fields->markTtlSent();
+            done(sum);
+        };
+        return m_strict->increment(through().isEmpty() ? source()->client() : source()->clientOf(through()),
+                                   *order, take);
+    };
 }
 
 RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
 {
-    const auto refuse = [this](QWidget* field, const QString& message) {
-        grid().setError(field, message);
-        field->setFocus();
-        return Send();
-    };
-    const Result<QByteArray> context = contextFor(key);
-    if (!context)
-        return refuse(m_clock, context.error().message);
     const Result<std::chrono::seconds> ttl = m_fields->ttl();
     if (!ttl)
         return refuse(m_ttl, tr("A time such as 90s, 10m, 2h or 7d, or empty."));
+    if (m_act == Act::Increment)
+        return prepareIncrement();
+    const WritePlan plan = planFor(key);
+    const Result<QByteArray> context = plan.context();
+    if (!context)
+        return refuse(m_clock, context.error().message);
     const Result<QByteArray> type = m_fields->contentType();
     if (!type)
         return refuse(m_type, type.error().message);
-    if (needsChoice())
+    if (plan.needsChoice())
         return refuse(m_value, tr("Nothing was written, because this value would replace the other siblings. "
                                   "Edit it, or press “Use the key's clock”."));
     m_sent = m_fields->input();
-    if (readsFirst()) {
+    m_sentThrough = through();
+    if (plan.readsFirst() || awaitsSide()) {
         m_lookUp.reset();
         m_unanswered.reset();
         return [this, key](const ClientCallback<ClientValue>& done) {
@@ -437,8 +440,7 @@ void WriteForm::setIdempotencyId(WriteOrder& order)
     if (m_unanswered)
         order.idempotencyId = m_unanswered->idempotencyId;
     if (m_unanswered != order)
-        order.idempotencyId = QByteArray::number(QRandomGenerator::system()->generate64(), 16) +
-                              QByteArray::number(QRandomGenerator::system()->generate64(), 16);
+        order.idempotencyId = newWriteName();
     m_unanswered = order;
 }
 
@@ -446,10 +448,16 @@ void WriteForm::take(const KeyAnswer& answer)
 {
     m_seen.remember(answer.key, answer.value);
     m_selected.reset(); // is older, or about to be replaced
+    const WriteFields::Carried* carried = m_fields->carried();
+    if (m_unanswered && carried && carried->answer &&
+        carried->answer->value.context == m_unanswered->context && facts().sides.size() > 1)
+        m_ancestors.noteReplaced(*carried->answer);
     if (std::exchange(m_unanswered, std::nullopt))
         m_fields->markSent(shownKey(), m_sent, holdsKey(answer.key));
     if (holdsKey(answer.key))
         carryAll(answer);
+    if (m_sentThrough != through())
+        followSide();
 }
 
 // The strict key is not as the form has known it.
@@ -457,7 +465,8 @@ void WriteForm::takeFailure(const Key& key, const ClientError& error)
 {
     if (error.word != ErrorWord::PreconditionFailed || !holdsKey(key))
         return;
-    grid().setError(m_clock, tr("To change this strict key, press “Use the key's clock” first."));
+    if (m_unanswered && !isOnlyIfAbsent())
+        grid().setError(m_clock, tr("To change this strict key, press “Use the key's clock” first."));
     m_known.reset();
     m_selected.reset();
     lookUp();
@@ -466,7 +475,8 @@ void WriteForm::takeFailure(const Key& key, const ClientError& error)
 
 QString WriteForm::command(const Key& key, const QStringList& options) const
 {
-    const Result<QByteArray> context = contextFor(key);
+    const WritePlan plan = planFor(key);
+    const Result<QByteArray> context = plan.context();
     const Result<std::chrono::seconds> ttl = m_fields->ttl();
     const Result<QByteArray> type = m_fields->contentType();
     if (!context || !ttl || !type)
@@ -474,7 +484,7 @@ QString WriteForm::command(const Key& key, const QStringList& options) const
     const WriteOrder order{.key = key,
                            .value = {.contentType = *type, .ttl = *ttl},
                            .context = *context,
-                           .ifAbsent = context->isEmpty() && (strictKey() || readsFirst())};
+                           .ifAbsent = context->isEmpty() && (strictKey() || plan.readsFirst())};
     return writeCommand(order, m_value->content(), options, *source());
 }
 

@@ -9,13 +9,15 @@
 //
 // A write without a clock replaces nothing: an ordinary key gets a sibling, and a strict key is only created.
 // Without a value too, the form reads the key first, and changes only the TTL or the type that was typed.
+//
+// During a split the form is a client of one side: with another side it takes the version of that side.
 #pragma once
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/forms/request_form.h"
-#include "ui/widgets/forms/seen_contexts.h"
-#include "ui/widgets/forms/write_effect.h"
-#include "ui/widgets/forms/write_fields.h"
+#include "ui/widgets/forms/side_reads.h"
+#include "ui/widgets/forms/strict_acts.h"
+#include "ui/widgets/forms/write_plan.h"
 
 #include <QLineEdit>
 #include <QTimer>
@@ -40,6 +42,7 @@ public:
     // clock unless it holds input.
     void offerValue(const Key& key, const ClientValue& value);
     void withdrawOffer() { m_selected.reset(); }
+    void focusValue();
     // Returns the keys for which the user has typed input and not sent it. A key without a name is empty.
     QStringList unsentKeys() const
     {
@@ -47,24 +50,27 @@ public:
     }
 
 private:
-    QWidget* makeFileLink();
+    enum class Act { Write, WriteAsSecondClient, Increment };
+
+    void addActs();
+    void submitAs(Act act);
     QPushButton* makeLink(const QString& text, const char* name, const QString& toolTip);
     void connectFields();
-    void askForFile();
     void changeKey();
     void carry(const KeyAnswer& answer, const SiblingClock& clock);
     void carryAll(const KeyAnswer& answer);
     void lookUp();
     PendingCall readInBackground(const Key& key, ClientCallback<ClientValue> done);
-    bool isKnownAbsent() const;
-    bool readsFirst() const;
+    bool followSide(); // returns true if the clock was from another side
+    bool awaitsSide() const;
+    bool isOnlyIfAbsent() const;
     void writeAfterRead(const Key& key, const ClientValue& value);
     void announce();
-    PlannedWrite plannedWrite(const Result<Key>& key) const;
-    void showLinks(const PlannedWrite& write, const QString& refusal);
-    bool needsChoice() const;
-    Result<QByteArray> contextFor(const Key& key) const;
+    WritePlan planFor(const Key& key) const;
     void setIdempotencyId(WriteOrder& order);
+    Send refuse(QWidget* field, const QString& message);
+    std::optional<IncrementOrder> incrementOrder() const; // nothing if a field is invalid
+    Send prepareIncrement();
 
     Send prepare(const Key& key, std::optional<int> quorum) override;
     QString command(const Key& key, const QStringList& options) const override;
@@ -76,14 +82,18 @@ private:
 
     KeyValuePort& m_port;
     SeenContexts m_seen;
+    SplitAncestors m_ancestors;
     std::optional<WriteFields> m_fields;
     QString m_owner;                        // the key that the fields belong to; empty: none yet
     std::optional<KeyAnswer> m_known;       // the latest answer about the key in the field
     std::optional<KeyAnswer> m_selected;    // the latest offer
     bool m_isUnchosen = false;              // the clock covers several values, and the user has not chosen it
-    bool m_isSecondClient = false;          // while such a write is prepared
+    Act m_act = Act::Write;                 // while a request is prepared
+    bool m_isKeyChosen = false;             // the window is setting the key
+    bool m_wantsSide = false;               // the next answer of the chosen side fills the fields
     std::optional<WriteOrder> m_unanswered; // the last write, until it is known to be carried out
     WriteFields::Input m_sent;              // the fields at that write
+    QString m_sentThrough;                  // the chosen node at that write
     bool m_keptExpiry = false;              // by that write
     QTimer m_typingPause;
     PendingCall m_lookUp;
@@ -95,6 +105,7 @@ private:
     RequestButton* m_write;
     QPushButton* m_asSecondClient;
     QPushButton* m_useKeysClock;
+    StrictActs* m_strict;
 };
 
 } // namespace ringmaster

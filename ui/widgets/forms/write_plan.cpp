@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/forms/write_plan.h"
+
+#include "ui/session/strict_sides.h"
+#include "ui/widgets/forms/form_checks.h"
+
+namespace ringmaster {
+
+bool WritePlan::isKnownAbsent() const
+{
+    return known && liveSiblings(known->value.siblings, {}).isEmpty();
+}
+
+bool WritePlan::readsFirst() const
+{
+    return mayRead && fields.clockText().isEmpty() && !fields.hasValue() && !isKnownAbsent();
+}
+
+bool WritePlan::needsChoice() const
+{
+    return isUnchosen && fields.carried() && !fields.clockText().isEmpty() && !fields.hasTypedValue();
+}
+
+bool WritePlan::offersKeysClock() const
+{
+    const PlannedWrite planned = write();
+    const bool isKnown = planned.current && planned.clock;
+    const bool leavesSome =
+        isKnown && coveredSiblings(*planned.current, *planned.clock).size() < planned.current->size();
+    const bool isOutdated =
+        isKnown && planned.isStrict && *planned.clock != mergedClock(known->value.siblings);
+    return !ignoresClock && (leavesSome || isOutdated || needsChoice());
+}
+
+Result<QByteArray> WritePlan::context() const
+{
+    // The context of an ordinary key without a value replaces only its tombstones.
+    if (fields.clockText().isEmpty() || ignoresClock)
+        return !isStrict(facts, key) && isKnownAbsent() ? known->value.context : QByteArray();
+    if (const WriteFields::Carried* carried = fields.carried())
+        return carried->context;
+    return checkClock(fields.clockText(), key, seen, facts);
+}
+
+PlannedWrite WritePlan::write() const
+{
+    PlannedWrite planned{.value = {.bytes = fields.input().value,
+                                   .contentType = fields.contentType().value_or(QByteArray()),
+                                   .ttl = fields.ttl().value_or(std::chrono::seconds(0))},
+                         .clock = SiblingClock(),
+                         .current = {},
+                         .isSplit = facts.sides.size() > 1,
+                         .isStrict = isStrict(facts, key),
+                         .hidesTypes = known && known->value.hidesContentTypes};
+    if (known)
+        planned.current = liveSiblings(known->value.siblings, known->age());
+    if (ignoresClock || fields.clockText().isEmpty())
+        return planned;
+    if (const WriteFields::Carried* carried = fields.carried())
+        planned.clock = carried->clock;
+    else if (const Result<QByteArray> token = context(); token && !token->isEmpty())
+        planned.clock = seen.clockOfToken(key, *token);
+    return planned;
+}
+
+WriteEffect WritePlan::effect() const
+{
+    if (!context())
+        return {tr("Writes nothing with this clock.")};
+    if (!fields.ttl())
+        return {tr("Writes nothing until the expiry is a time.")};
+    if (!fields.contentType())
+        return {tr("Writes nothing until the type is like text/html.")};
+    if (needsChoice())
+        return {tr("A conflict: edit the value, or use a clock."), true};
+    if (readsFirst())
+        return effectOf(ValueChange{
+            .contentType = fields.hasTypedType() ? std::optional(*fields.contentType()) : std::nullopt,
+            .ttl = fields.keepsExpiry() ? std::nullopt : std::optional(*fields.ttl())});
+    return awaitsSide ? WriteEffect{tr("Replaces what this side holds.")} : effectOf(write());
+}
+
+} // namespace ringmaster
