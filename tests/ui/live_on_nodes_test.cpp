@@ -303,7 +303,6 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
         return m_window->findChild<QLabel*>(u"liveSentence"_s)->text().contains(words);
     };
     const auto writeValue = [&](const QString& value) {
-        press(Qt::Key_Tab);
         press(Qt::Key_A, Qt::ControlModifier);
         QTest::keyClicks(QApplication::focusWidget(), value);
         press(Qt::Key_Return);
@@ -316,8 +315,9 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
         key += 'e';
     press(Qt::Key_S, Qt::ControlModifier);
     QTest::keyClicks(QApplication::focusWidget(), QString::fromLatin1(key));
+    press(Qt::Key_Tab);
     writeValue(u"left"_s);
-    SOON(offers(u"Write it through n1"_s));
+    SOON(offers(u"Write the key through n1"_s));
     press(Qt::Key_S, Qt::ControlModifier);
     press(Qt::Key_Tab);
     QTest::keyClicks(QApplication::focusWidget(), u"again"_s);

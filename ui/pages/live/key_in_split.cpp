@@ -1,7 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/key_in_split.h"
 
+#include "ui/session/strict_sides.h"
+#include "ui/session/words.h"
+
 namespace ringmaster {
+namespace {
+
+// Returns an empty text unless the selected key has exactly one version.
+QString onlyDotOf(const KeyProbe& key)
+{
+    return key.value() && key.value()->siblings.size() == 1 ? key.value()->siblings.first().dot : QString();
+}
+
+bool isMadeByWindow(const Key& key)
+{
+    return key.bytes().startsWith("sample:") || key.bytes().startsWith("ringmaster-");
+}
+
+} // namespace
 
 bool allKnowOfSplit(const ClusterFacts& facts)
 {
@@ -34,6 +51,33 @@ QList<int> sidesWithNews(const Session& session)
             writers.append(holders.first());
     }
     return writers;
+}
+
+void SplitGuide::follow(const Session& session)
+{
+    const std::optional<Key> key = session.facts().sides.size() > 1 ? session.selectedKey() : std::nullopt;
+    if (std::exchange(m_key, key) != key || m_firstDot.isEmpty())
+        m_firstDot = onlyDotOf(session.keyAnswers());
+}
+
+std::optional<int> SplitGuide::nextSide(const Session& session) const
+{
+    const ClusterFacts& facts = session.facts();
+    if (!m_key || facts.sides.size() < 2 || !isUtf8(m_key->bytes()) || isStrict(facts, *m_key))
+        return std::nullopt;
+    const auto otherThan = [](int side) { return side == 0 ? 1 : 0; };
+    if (const QList<int> writers = sidesWithNews(session); !writers.isEmpty())
+        return writers.size() == 1 ? std::optional(otherThan(writers.first())) : std::nullopt;
+    const QString dot = onlyDotOf(session.keyAnswers());
+    if (dot.isEmpty() || isMadeByWindow(*m_key) || !allKnowOfSplit(facts))
+        return std::nullopt;
+    // The first side must be able to read the ancestor. If the other side has no copy to compare with, only
+    // the new dot shows that the first side has written.
+    for (int side = 0; side < facts.sides.size(); ++side) {
+        if (!primariesAmong(facts.sides.at(side).members, facts, *m_key).isEmpty())
+            return dot == m_firstDot ? side : otherThan(side);
+    }
+    return std::nullopt;
 }
 
 } // namespace ringmaster

@@ -12,4 +12,18 @@ bool allKnowOfSplit(const ClusterFacts& facts);
 // Returns the indices of the sides that have a version which another side lacks, and which outlasts a heal.
 QList<int> sidesWithNews(const Session& session);
 
+// Leads to two versions of the selected key with one ancestor: names the side to write on next.
+class SplitGuide {
+public:
+    // Call after each change of the facts or the selection.
+    void follow(const Session& session);
+    // Returns an index into the sides. Returns nothing if two sides have written, or if the key is not
+    // suitable.
+    std::optional<int> nextSide(const Session& session) const;
+
+private:
+    std::optional<Key> m_key;
+    QString m_firstDot; // of the key's version when it was first seen in this split
+};
+
 } // namespace ringmaster

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_acts.h"
 
-#include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/split_dialog.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/faults/fault_watch.h"
@@ -155,13 +154,13 @@ bool LiveActs::isFirstMinute() const
            });
 }
 
-LiveActs::Offer LiveActs::offerOtherSide(int side)
+LiveActs::Offer LiveActs::offerWriteOn(int side)
 {
     const std::optional<Key>& key = m_session.selectedKey();
-    if (!key || !isUtf8(key->bytes()))
+    if (!key)
         return {};
-    const QString node = m_session.facts().sides.at(side == 0 ? 1 : 0).members.first();
-    return {tr("Write it through %1").arg(node), [this, node, chosen = *key] {
+    const QString node = m_session.facts().sides.at(side).members.first();
+    return {tr("Write the key through %1").arg(node), [this, node, chosen = *key] {
                 m_session.port().setThrough(node);
                 m_context.writeKey(chosen);
             }};
@@ -188,9 +187,10 @@ LiveActs::Offer LiveActs::nextOffer()
     };
     if (m_session.source().isOnServers()) // sample keys stay, so only a local cluster gets them unasked
         return away != facts.nodes.end() ? startAway() : Offer();
-    if (const QList<int> writers = sidesWithNews(m_session); !writers.isEmpty())
-        return writers.size() == 1 ? offerOtherSide(writers.first())
-                                   : Offer(); // then Heal stands on the tear
+    if (const std::optional<int> side = m_guide.nextSide(m_session))
+        return offerWriteOn(*side);
+    if (!sidesWithNews(m_session).isEmpty())
+        return {}; // Heal stands on the tear
     if (facts.sides.size() > 1) {
         if (!allKnowOfSplit(facts) || !m_samples.cartOf({}))
             return {};
@@ -229,6 +229,7 @@ void LiveActs::follow()
         m_showTour->isEnabled()
             ? tr("Kills a node under load, and starts it again. It waits for you after each step.")
             : m_tour.whyNot()));
+    m_guide.follow(m_session);
     const Offer offer = nextOffer();
     m_offer->setText(offer.text);
     m_offer->setEnabled(offer.take != nullptr);

@@ -6,6 +6,7 @@
 #include "ui/flows/samples/sample_data.h"
 #include "ui/flows/samples/traffic.h"
 #include "ui/pages/live/failover_tour.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/pages/page.h"
 
 class QAction;
@@ -56,7 +57,7 @@ private:
                     const std::function<void()>& run);
     QStringList runningNodes() const;
     Offer nextOffer();
-    Offer offerOtherSide(int side);
+    Offer offerWriteOn(int side);
     void follow();
     void setTraffic(int perSecond);
     // Runs `act` at once, or after a question if the cluster is marked as production.
@@ -68,6 +69,7 @@ private:
     SampleData m_samples;
     Traffic m_traffic;
     FailoverTour m_tour;
+    SplitGuide m_guide;
     QString m_leftovers; // of the tour
     Ended m_ended;
     QAction* m_split;
