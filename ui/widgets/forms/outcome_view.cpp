@@ -2,8 +2,8 @@
 #include "ui/widgets/forms/outcome_view.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/details_link.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/forms/details_link.h"
 #include "ui/widgets/forms/quorum_text.h"
 
 #include <QLabel>

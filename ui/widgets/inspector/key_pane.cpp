@@ -3,9 +3,9 @@
 
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
+#include "ui/theme/details_link.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/forms/details_link.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
 #include "ui/widgets/values/value_view.h"
