@@ -203,6 +203,8 @@ Result<std::optional<scenario::Script>> storyFrom(const QCommandLineParser& pars
                     "A story has a cluster of its own. --present STORY cannot be combined with --%1.")
                     .arg(QLatin1String(other)));
     }
+    if (parser.isSet(QStringLiteral("size")))
+        return wrong(QStringLiteral("The pictures of a story have one size. An SVG or a PDF can be scaled."));
     const Result<scenario::Script> script = scriptNamed(parser.value(QStringLiteral("present")));
     if (!script)
         return tl::make_unexpected(script.error());

@@ -53,6 +53,8 @@ int presentStory(const scenario::Script& story, const Theme& theme)
 
 int saveStory(const scenario::Script& story, Theme& theme, const Screenshot& wanted)
 {
+    if (const Result<void> named = validatePictureName(wanted.file); !named)
+        return storyNotSaved(named.error().message);
     const cli::Interrupt interrupt;
     SlideDeck deck;
     StoryRecording recording(story, deck);

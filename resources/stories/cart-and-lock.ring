@@ -13,19 +13,20 @@ about The cart takes writes on both sides of a split. The lock is a strict key, 
   wait C sees A down
   wait C sees B down
 
-> The cart stays available. {D} stands in, and both sides take a write.
+> Both sides take a write of the cart, and {D} stands in. A copy that cannot be delivered waits as a hint.
   put "milk, eggs" via A as alice w=2
   put "milk, tea" via C as bob w=2
   expect C holds "milk, tea"
 
-> Alice gets the lock. {A} and {B} are a majority: first they promise, then they accept.
+> Alice gets the lock. {A} and {B} have two of the three votes, which is a majority.
   lock via A as alice
 
-> Bob is refused. {C} alone cannot know whether the lock is free, and nobody stands in for a vote.
+> Bob is refused. The copy on {C} says “free”, but one vote of three cannot know that this is still true.
   lock via C as bob
   expect answer is refused
 
-> The split heals. Neither Alice nor Bob had seen the other's write, so the cart keeps both versions.
+> The split heals, and all copies catch up. Neither Alice nor Bob had seen the other's write, so the cart
+> keeps both versions.
   heal
   wait all nodes are up
   wait C holds "milk, eggs" "milk, tea"
@@ -43,6 +44,7 @@ about The cart takes writes on both sides of a split. The lock is a strict key, 
 > Bob gets the lock with a larger token. Whoever checks tokens can now refuse a late write of Alice's.
   lock via C as bob
 
-> Now it is Alice who finds the lock taken.
+> Now Alice finds the lock taken. The lock refused one side, and never had two holders. The cart refused
+> nobody, and has two versions to merge.
   lock via A as alice
   expect answer is taken

@@ -19,7 +19,9 @@ about Two clients change the same version. The store keeps both changes until a 
   get via A as alice r=2
   expect answer is "milk, eggs" "milk, tea"
 
-> Alice merges them, and writes with that context. One version is left, and nothing was lost.
+> Alice merges them, and writes with that context. She has seen both, so her write replaces both.
   put "milk, eggs, tea" via A as alice w=3 strict
+
+> Bob reads again. One version is left, and nothing was lost.
   get via C as bob r=2
   expect answer is "milk, eggs, tea"

@@ -2,7 +2,7 @@ title Deleted stays deleted
 about A replica that has missed a delete comes back with the old value. The tombstone wins.
 
 > The cart lives on {A}, {B} and {C}. All three hold the value.
-  put "milk" via A w=3 strict
+  put "milk" via A as alice w=3 strict
   expect C holds "milk"
 
 > {C} loses all its links.
@@ -11,7 +11,7 @@ about A replica that has missed a delete comes back with the old value. The tomb
 
 > The cart is deleted. {A} and {B} keep a tombstone, which says what the delete has seen. {C} still holds the
 > value.
-  delete via A w=2 strict
+  delete via A as alice w=2 strict
   expect A holds a tombstone
   expect B holds a tombstone
   expect C holds "milk"
@@ -23,5 +23,5 @@ about A replica that has missed a delete comes back with the old value. The tomb
   expect A holds no value
 
 > A read of all three replicas finds nothing.
-  get via C r=3 strict
+  get via C as bob r=3 strict
   expect answer is absent

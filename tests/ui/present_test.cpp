@@ -77,7 +77,7 @@ private Q_SLOTS:
                                .answer = {u"done"_s, {}},
                                .told = {u"wrote"_s, Health::Good}};
         const QList<Slide> slides = requestSlides({}, {{u"n2"_s, milk}}, told, sample::failoverWrite());
-        QCOMPARE(messagesOn(slides.last()), u"write forward unreachable store confirmed done confirmed"_s);
+        QCOMPARE(messagesOn(slides.last()), u"write forward missing store confirmed done confirmed"_s);
         for (qsizetype i = 0; i < slides.size(); ++i) {
             QCOMPARE(slides.at(i).messages.size(), i + 1);
             QCOMPARE(slides.at(i).holdings.value(u"n2"_s) == milk, i >= 3);
@@ -96,6 +96,23 @@ private Q_SLOTS:
         const QList<SlideArrow> sent = requestSlides(split, {}, {}, write).last().messages.at(1).arrows;
         QCOMPARE(sent.at(0).kind, Flight::Kind::Request);
         QCOMPARE(sent.at(1).kind, Flight::Kind::Missing);
+    }
+
+    void eachMissingVoteHasItsOwnReason()
+    {
+        Timeline write = sample::failoverWrite();
+        write.request.steps.clear();
+        for (const QString& reason : {u"is unreachable"_s, u"is overloaded"_s, u"is unreachable"_s}) {
+            write.request.steps.append(
+                sample::step(1, TraceEvent::Missing, u"n%1"_s.arg(write.request.steps.size() + 2)));
+            write.request.steps.last().detail = reason;
+        }
+        ToldRequest told;
+        told.voters = 5;
+        const QList<Slide> slides = requestSlides({}, {}, told, write);
+        QCOMPARE(slides.at(2).caption.text, u"n3 is overloaded."_s);
+        QCOMPARE(slides.at(3).caption.text,
+                 u"n1 cannot reach n4. That leaves 3 of 5 votes, and a strict key needs 3."_s);
     }
 
     void everySlideOfAStoryCanBeRead_data()
@@ -189,9 +206,14 @@ private Q_SLOTS:
         QProcess program;
         program.start(programPath("ringmaster"), {u"--present"_s, u"swizzle"_s});
         QTRY_COMPARE_WITH_TIMEOUT(clusterFolders().size(), 1, patienceMs);
+        const QString pidFile = m_folder.filePath(clusterFolders().first() + u"/n1/node.pid"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(contentOf(pidFile).count(' ') > 0, patienceMs);
+        const QString command = u"/proc/%1/cmdline"_s.arg(contentOf(pidFile).split(' ').at(1).toInt());
+        QVERIFY(contentOf(command).contains("ringnode"));
         program.terminate();
         QVERIFY(program.waitForFinished(patienceMs));
         QCOMPARE(program.exitStatus(), QProcess::NormalExit);
+        QTRY_COMPARE_WITH_TIMEOUT(contentOf(command), QByteArray(), patienceMs);
     }
 
 private:

@@ -151,8 +151,10 @@ QByteArray StoriesPageTest::held() const
     QByteArrayList values;
     const Slide& slide = deck().current();
     for (const ShownNode& node : slide.scene.nodes)
-        values.append(node.isRunning() ? slide.holdings.value(node.name).value(0).values.value(0).toUtf8()
-                                       : QByteArray());
+        values.append(
+            node.isRunning()
+                ? slide.holdings.value(node.name).value(0).values.value(0).section(u" ("_s, 0, 0).toUtf8()
+                : QByteArray());
     return values.join(',');
 }
 
@@ -240,7 +242,7 @@ void StoriesPageTest::aProductionClusterIsNotTouched()
     QVERIFY(part<QLabel>("storyPlace")->text().startsWith(u"shop is marked as production."_s));
     key(Qt::Key_F10, {}, 3);
     QVERIFY(statusBecomes(u"Next: step 4"_s));
-    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("first,first,first,"), patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(held(), QByteArray("first,first,first,no replica"), patienceMs);
     QCOMPARE(ask({u"keys"_s}), QByteArray());
     QVERIFY(!ask({u"fault"_s, u"show"_s}).contains("clock"));
     shoot(u"stories-clocks"_s);

@@ -191,7 +191,6 @@ void Runner::endStep()
 {
     m_stage->look([this](const Sight& sight) {
         m_run.sight = sight;
-        m_run.steps.last().sight = sight;
         Q_EMIT stepEnded();
         if (m_run.outcome == Run::Outcome::Open && m_run.steps.size() == m_run.script.steps.size())
             m_run.outcome = Run::Outcome::Passed;

@@ -21,9 +21,8 @@ struct Run {
         Stopped,
     };
     struct StepRecord {
-        QList<Verdict> verdicts;    // of the statements that have ended
-        QList<Sight> sights;        // after each of them; see Runner::Looks
-        std::optional<Sight> sight; // at the end of the step
+        QList<Verdict> verdicts; // of the statements that have ended
+        QList<Sight> sights;     // after each of them; see Runner::Looks
     };
 
     Script script;
@@ -70,7 +69,7 @@ Q_SIGNALS:
     void changed(); // anything in run(), or isPlaying()
     // Run::steps.last() has a new verdict.
     void statementEnded();
-    // Run::steps.last() has its sight, also if the step has failed.
+    // Run::sight is that of the latest step, also if the step has failed.
     void stepEnded();
     void finished();
 

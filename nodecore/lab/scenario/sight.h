@@ -43,7 +43,7 @@ struct NodeSight {
 
 // A request of the script, and what its client was told.
 struct RequestSight {
-    enum class Outcome { Done, Taken, Refused, Unknown }; // Unknown: a failed write that may exist
+    enum class Outcome { Done, Taken, NoQuorum, Refused, Unknown }; // Unknown: a failed write that may exist
 
     QString via;                // the node that took it
     QString trace = {};         // its id; may be empty

@@ -20,7 +20,9 @@ RequestSight::Outcome requestOutcome(const ClientResult<ClientValue>& answer)
         return Outcome::Done;
     if (answer.error().word == ErrorWord::PreconditionFailed)
         return Outcome::Taken;
-    return answer.error().mayExist ? Outcome::Unknown : Outcome::Refused;
+    if (answer.error().mayExist)
+        return Outcome::Unknown;
+    return answer.error().word == ErrorWord::QuorumNotMet ? Outcome::NoQuorum : Outcome::Refused;
 }
 
 QList<VersionSight> sightsOf(const ClientKeyHistory& copy)

@@ -61,6 +61,12 @@ void writePng(const PicturePages& pictures, QIODevice& out)
     image.save(&out, "png");
 }
 
+auto writerFor(const QString& path)
+{
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    return suffix == u"pdf" ? writePdf : suffix == u"svg" ? writeSvg : suffix == u"png" ? writePng : nullptr;
+}
+
 } // namespace
 
 PicturePages pagesOf(const QList<Slide>& slides, const Theme& theme)
@@ -73,23 +79,25 @@ PicturePages pagesOf(const QList<Slide>& slides, const Theme& theme)
     return pictures;
 }
 
-Result<void> savePictures(const PicturePages& pictures, const QString& path)
+Result<void> validatePictureName(const QString& path)
 {
-    const QString suffix = QFileInfo(path).suffix().toLower();
-    const auto write = suffix == u"pdf"   ? writePdf
-                       : suffix == u"svg" ? writeSvg
-                       : suffix == u"png" ? writePng
-                                          : nullptr;
-    if (write == nullptr)
+    if (writerFor(path) == nullptr)
         return failure(
             ErrorCode::Malformed,
             PictureText::tr("%1 was not written: its name must end with .pdf, .svg or .png.").arg(path));
+    return {};
+}
+
+Result<void> savePictures(const PicturePages& pictures, const QString& path)
+{
+    if (const Result<void> named = validatePictureName(path); !named)
+        return named;
     if (pictures.pages.isEmpty())
         return failure(ErrorCode::Absent,
                        PictureText::tr("%1 was not written: there is no picture.").arg(path));
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
-    write(pictures, bytes);
+    writerFor(path)(pictures, bytes);
     return writeDurably(QFileInfo(path).absoluteFilePath(), bytes.data());
 }
 

@@ -21,6 +21,9 @@ struct PicturePages {
 // theme: must outlive the result.
 PicturePages pagesOf(const QList<Slide>& slides, const Theme& theme);
 
+// Fails unless the name ends with .pdf, .svg or .png.
+[[nodiscard]] Result<void> validatePictureName(const QString& path);
+
 // The file's suffix chooses the format. A PDF gets all pages; the other formats get the last one, a PNG with
 // twice the pixels. An existing file stays as it is unless the new one is written whole.
 [[nodiscard]] Result<void> savePictures(const PicturePages& pictures, const QString& path);

@@ -6,6 +6,7 @@
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
+#include <QDateTime>
 
 namespace ringmaster {
 namespace {
@@ -45,11 +46,15 @@ ClusterSnapshot damagedCluster(const Sight& sight)
     return cluster;
 }
 
-HeldRow keyHolding(const NodeSight& node)
+// Timestamps order nothing, so only a story about clocks shows them.
+HeldRow keyHolding(const NodeSight& node, const scenario::Script& script)
 {
     HeldRow held{storyKeyName(), {}};
-    for (const scenario::VersionSight& version : node.versions)
+    for (const scenario::VersionSight& version : node.versions) {
         held.values.append(version.isTombstone ? StoryText::tr("tombstone") : slideValue(version.value));
+        if (script.has(scenario::Verb::Clock))
+            held.values.last() += QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u" (HH:mm)");
+    }
     if (held.values.isEmpty())
         held.values.append(StoryText::tr("no copy"));
     return held;
@@ -67,10 +72,12 @@ QList<HeldRow> copiesOn(const NodeSight& node, const scenario::Script& script)
     if (!script.has(scenario::Subject::Request))
         return {{StoryText::tr("keys"), {grouped(node.keys)}}};
     if (!node.isReplica && node.versions.isEmpty())
-        return {};
+        return {{{},
+                 {script.has(scenario::Verb::Lock) ? StoryText::tr("no replica, no vote")
+                                                   : StoryText::tr("no replica")}}};
     if (script.has(scenario::Verb::Lock))
-        return {keyHolding(node), lockHolding(node)};
-    return {keyHolding(node)};
+        return {keyHolding(node, script), lockHolding(node)};
+    return {keyHolding(node, script)};
 }
 
 QList<HeldRow> troublesOf(const NodeSight& node)
@@ -120,12 +127,18 @@ ClusterScene sceneOf(const Sight& sight, NodeHues hues)
     return scene;
 }
 
+QList<HeldRow> copiesIn(QList<HeldRow> rows)
+{
+    rows.removeIf([](const HeldRow& row) { return row.tone != Health::Unknown; });
+    return rows;
+}
+
 Holdings holdingsOf(const Sight& sight, const scenario::Script& script, const Holdings& earlier)
 {
     Holdings holdings;
     for (const NodeSight& node : sight.nodes) {
-        QList<HeldRow> copies = node.hasAnswered ? copiesOn(node, script) : earlier.value(node.name);
-        copies.removeIf([](const HeldRow& row) { return row.tone != Health::Unknown; });
+        const QList<HeldRow> copies =
+            node.hasAnswered ? copiesOn(node, script) : copiesIn(earlier.value(node.name));
         holdings.insert(node.name, copies + troublesOf(node));
     }
     return holdings;

@@ -11,6 +11,9 @@ namespace ringmaster {
 // that already have one.
 ClusterScene sceneOf(const scenario::Sight& sight, NodeHues hues);
 
+// A node's rows begin with its copies of keys, and end with its troubles. Returns the copies.
+QList<HeldRow> copiesIn(QList<HeldRow> rows);
+
 // earlier: a node that does not answer keeps its copies of then, which are still on its disk.
 Holdings holdingsOf(const scenario::Sight& sight, const scenario::Script& script, const Holdings& earlier);
 

@@ -18,13 +18,6 @@ struct StepText {
     Q_DECLARE_TR_FUNCTIONS(StorySlides)
 };
 
-// The rows that are copies of keys, not troubles.
-QList<HeldRow> copiesIn(QList<HeldRow> rows)
-{
-    rows.removeIf([](const HeldRow& row) { return row.tone != Health::Unknown; });
-    return rows;
-}
-
 // The verdict names the node that "any" has hit.
 QStringList nodesHit(const scenario::Statement& statement, const scenario::Verdict& verdict,
                      const scenario::Cast& cast)

@@ -28,7 +28,7 @@ void StoryTeller::start(const scenario::Script& script, scenario::ClusterPort& p
 void StoryTeller::follow()
 {
     if (run().opening && !m_slides) {
-        m_deck.replaceLast(m_slides.emplace(run(), m_hues).latest());
+        m_deck.replaceLast({m_slides.emplace(run(), m_hues).latest()});
     } else if (run().outcome == scenario::Run::Outcome::NotStarted) {
         Slide slide = titleSlide(run().script);
         slide.caption = {runWords(run()).text, Health::Bad};

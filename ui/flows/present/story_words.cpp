@@ -88,6 +88,12 @@ ToldAnswer toldSuccess(Verb verb, const QString& who, const RequestSight& reques
 
 ToldAnswer toldRefusal(Verb verb, const QString& who, const RequestSight& request, int needed)
 {
+    if (request.outcome == RequestSight::Outcome::Refused)
+        return {ToldText::tr("refused"), ToldText::tr("%1 is refused.").arg(who), ToldText::tr("refused")};
+    if (request.outcome == RequestSight::Outcome::Taken && verb == Verb::Unlock)
+        return {ToldText::tr("refused"),
+                ToldText::tr("%1 does not hold the lock, and cannot release it.").arg(who),
+                ToldText::tr("not the holder")};
     if (request.outcome == RequestSight::Outcome::Taken)
         return {ToldText::tr("taken"),
                 ToldText::tr("%1 is refused: a majority says that the lock is taken.").arg(who),

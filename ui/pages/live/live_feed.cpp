@@ -6,6 +6,7 @@
 #include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
+#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
@@ -124,7 +125,7 @@ void LiveFeed::tellOfKey()
     const KeyProbe& answers = m_session.keyAnswers();
     if (answers.versionLetters() != m_letters)
         showFacts();
-    const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
+    const QString key = answers.key() ? shownKeyName(answers.key()->bytes()) : QString();
     const qsizetype versions = answers.value() ? answers.value()->siblings.size() : 0;
     QString news;
     if (answers.differsBetweenSides())

@@ -53,6 +53,12 @@ Holdings liveHoldings(const ClusterScene& scene, const KeyProbe& key)
     return holdings;
 }
 
+// Without news, the caption says what clients can do.
+bool hasNews(const Slide& slide)
+{
+    return slide.caption != slide.scene.ring.lines.value(0);
+}
+
 ToldRequest liveRequest(const ScenePlay& play, const ClusterSnapshot& cluster)
 {
     const ClientTrace& request = play.timeline->request;
@@ -76,11 +82,9 @@ LiveSlides::LiveSlides(Session& session, SlideDeck& deck)
     , m_deck(deck)
     , m_feed(session, m_player)
 {
-    Slide first = slideNow();
-    first.caption = first.scene.ring.lines.value(0);
-    m_deck.restart(first);
+    m_deck.restart(slideNow());
     m_feed.setWatched(true);
-    // Queued, so that a slide has the scene that its news is about, and the slide before it does not.
+    // Queued, so that a slide has the scene that its news is about.
     connect(&m_player, &ScenePlayer::markAdded, this, &LiveSlides::tell, Qt::QueuedConnection);
     connect(&m_player, &ScenePlayer::playAdded, this, &LiveSlides::takePlay);
     connect(&session, &Session::factsChanged, this, &LiveSlides::refresh, Qt::QueuedConnection);
@@ -89,8 +93,18 @@ LiveSlides::LiveSlides(Session& session, SlideDeck& deck)
 
 Slide LiveSlides::slideNow() const
 {
-    Slide slide = m_deck.slides().last();
+    const Slide& last = m_deck.slides().last();
+    Slide slide = last;
     slide.scene = m_player.scene();
+    if (!hasNews(last) || !haveSameStates(slide.scene, last.scene)) {
+        slide.caption = slide.scene.ring.lines.value(0);
+        slide.messages.clear();
+    }
+    // Hints may arrive a moment before the picture knows that their way is open.
+    QList<SlideArrow> hints = m_hintsAreNews.hasExpired() ? QList<SlideArrow>() : m_hints;
+    hints.removeIf([&](const SlideArrow& arrow) { return isCutOff(arrow, slide.scene); });
+    if (!hints.isEmpty())
+        slide.messages = {{tr("hints"), hints}};
     slide.title = slide.scene.ring.headline;
     slide.holdings = liveHoldings(slide.scene, m_session.keyAnswers());
     slide.key.reset();
@@ -107,57 +121,69 @@ void LiveSlides::refresh()
         m_heldBefore = last.holdings;
         m_hasJustChanged.setRemainingTime(std::chrono::seconds(1));
     }
-    m_deck.replaceLast(now);
+    // News keep the picture that they were about.
+    if (hasNews(last) && !hasNews(now))
+        add({now});
+    else if (!m_awaitsCopies.hasExpired() && now.key == last.key)
+        m_deck.replaceLast(m_retell(now.holdings));
+    else
+        m_deck.replaceLast({now});
 }
 
 void LiveSlides::tell(const RingLine& sentence)
 {
     Slide slide = slideNow();
     const Slide& last = m_deck.slides().last();
-    if (sentence.text == last.caption.text)
+    if (sentence.text == slide.caption.text)
         return;
     slide.caption = {sentence.text};
-    if (!m_hints.isEmpty())
-        slide.messages = {{tr("hints"), std::exchange(m_hints, {})}};
-    else if (slide.title != last.title)
-        slide.messages.clear();
-    const auto showsHints = [](const Slide& each) {
-        return !each.messages.isEmpty() && each.messages.first().client.isEmpty();
-    };
-    if (showsHints(slide) && showsHints(last) && sentence.tone == Health::Good) // they come in many batches
-        return m_deck.replaceLast(slide);
-    add({slide});
+    const bool countsHintsAgain =
+        sentence.tone == Health::Good && !m_hintsAreNews.hasExpired() && last.title == slide.title;
+    if (hasNews(last) && !countsHintsAgain)
+        add({slide});
+    else
+        m_deck.replaceLast({slide});
 }
 
 void LiveSlides::takePlay(const ScenePlay& play)
 {
     if (play.weight == ScenePlay::Weight::Aside) {
-        const QList<SlideMessage>& shown = m_deck.slides().last().messages;
-        if (m_hints.isEmpty() && !shown.isEmpty() && shown.first().client.isEmpty())
-            m_hints = shown.first().arrows;
+        if (m_hintsAreNews.hasExpired())
+            m_hints.clear();
+        m_hintsAreNews.setRemainingTime(std::chrono::seconds(3));
         const SlideArrow arrow{Flight::Kind::Hint, play.flights.first().from, play.flights.first().to};
         if (!m_hints.contains(arrow))
             m_hints.append(arrow);
     }
-    if (!play.timeline || (!play.isUsers && m_deck.slidesAhead() > mostSlidesBehind))
-        return;
-    m_hints.clear();
-    Slide slide = slideNow();
-    const Holdings after = slide.holdings;
+    if (play.timeline && (play.isUsers || m_deck.slidesAhead() <= mostSlidesBehind))
+        takeRequest(play);
+}
+
+void LiveSlides::takeRequest(const ScenePlay& play)
+{
+    m_hintsAreNews = {};
+    Slide before = slideNow();
+    const Holdings now = before.holdings;
     if (!m_hasJustChanged.hasExpired())
-        slide.holdings = m_heldBefore;
+        before.holdings = m_heldBefore;
     const ToldRequest told = liveRequest(play, m_session.facts().snapshot);
-    slide.client(told.client, told.via).near = told.via;
-    QList<Slide> slides = requestSlides(slide, after, told, *play.timeline);
-    slide.holdings = after;
-    slide.clients = slides.last().clients;
-    slide.messages = slides.last().messages;
-    slide.caption = play.sentence;
-    add(slides << slide);
+    before.client(told.client, told.via).near = told.via;
+    m_retell = [before, told, play](const Holdings& after) {
+        QList<Slide> slides = requestSlides(before, after, told, *play.timeline);
+        Slide whole = before;
+        whole.holdings = after;
+        whole.clients = slides.last().clients;
+        whole.messages = slides.last().messages;
+        whole.caption = play.sentence;
+        return slides << whole;
+    };
+    add(m_retell(now));
+    m_awaitsCopies.setRemainingTime(std::chrono::seconds(2));
 }
 
 void LiveSlides::add(const QList<Slide>& slides)
 {
+    m_awaitsCopies = {};
     m_deck.append(slides);
     m_deck.keepLatest(mostLiveSlides);
 }

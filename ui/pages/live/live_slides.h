@@ -22,14 +22,19 @@ private:
     Slide slideNow() const;
     void refresh();
     void takePlay(const ScenePlay& play);
+    void takeRequest(const ScenePlay& play);
     void add(const QList<Slide>& slides);
 
     Session& m_session;
     SlideDeck& m_deck;
     ScenePlayer m_player;
     LiveFeed m_feed;
-    QList<SlideArrow> m_hints; // that have gone home, until the sentence about them
-    // The copies of a key may be known a moment before the trace of the write that has changed them.
+    QList<SlideArrow> m_hints; // that have just gone home
+    QDeadlineTimer m_hintsAreNews;
+    // Makes the slides of the latest request again, for copies that are known only after its trace.
+    std::function<QList<Slide>(const Holdings& after)> m_retell;
+    QDeadlineTimer m_awaitsCopies;
+    // The copies may also be known a moment before the trace.
     Holdings m_heldBefore;
     QDeadlineTimer m_hasJustChanged;
 };

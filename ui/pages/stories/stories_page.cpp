@@ -7,6 +7,7 @@
 #include "ui/flows/present/story_words.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/stories/step_list.h"
+#include "ui/pages/stories/story_acts.h"
 #include "ui/pages/stories/story_delegate.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
@@ -96,6 +97,14 @@ void StoriesPage::showSubject(const QString& subject)
 
 bool StoriesPage::mayClose(const std::function<void()>& proceed)
 {
+    const auto askAgain = [this, proceed] {
+        if (mayClose(proceed))
+            proceed();
+    };
+    if (m_acts->waitForSave(askAgain)) {
+        m_context.say(tr("The window closes when the story is saved."));
+        return false;
+    }
     if (!m_runner.run().isActive() || m_runsOnOwn)
         return true;
     m_closeWhenClean = proceed;

@@ -20,6 +20,7 @@ namespace ringmaster {
 
 class SlideView;
 class StepList;
+class StoryActs;
 
 PageSpec storiesPage();
 
@@ -93,6 +94,7 @@ private:
     QRadioButton* m_here = nullptr;
     QRadioButton* m_elsewhere = nullptr;
     QLabel* m_placeNote = nullptr;
+    StoryActs* m_acts = nullptr;
     QWidget* m_tools = nullptr;
     QPushButton* m_script = nullptr;
     QPushButton* m_step = nullptr;

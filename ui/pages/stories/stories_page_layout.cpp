@@ -113,7 +113,7 @@ QLayout* StoriesPage::buildStory()
 
 void StoriesPage::buildTools()
 {
-    auto* acts = new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this);
+    m_acts = new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this);
     m_tools = new QWidget(this);
     m_script = new QPushButton(tr("Script"), m_tools);
     m_script->setObjectName(QStringLiteral("showScript"));
@@ -122,11 +122,11 @@ void StoriesPage::buildTools()
     connect(m_script, &QPushButton::toggled, m_stepView, &QWidget::setVisible);
     auto* save = new QPushButton(tr("Save"), m_tools);
     save->setMenu(new QMenu(save));
-    save->menu()->addActions(acts->saveActions());
+    save->menu()->addActions(m_acts->saveActions());
     auto* present = new QPushButton(tr("Present"), m_tools);
     present->setObjectName(QStringLiteral("presentStory"));
     present->setToolTip(tr("Shows the story on the full screen, message by message (F11)"));
-    connect(present, &QPushButton::clicked, acts, &StoryActs::present);
+    connect(present, &QPushButton::clicked, m_acts, &StoryActs::present);
     auto* row = new QHBoxLayout(m_tools);
     row->setContentsMargins(0, 0, 0, 0);
     row->setSpacing(8);

@@ -43,9 +43,22 @@ void StoryActs::saveStory(const QString& path)
     connect(m_recording.get(), &StoryRecording::finished, this, [this, path] {
         m_saveStory->setEnabled(true);
         const QString& problem = m_recording->problem();
-        m_context.say(problem.isEmpty() ? saveAndTell(pagesOf(m_recorded.stepEnds(), m_context.theme), path)
-                                        : tr("The story was not saved. %1").arg(problem));
+        const Result<void> saved = problem.isEmpty()
+                                       ? savePictures(pagesOf(m_recorded.stepEnds(), m_context.theme), path)
+                                       : failure(ErrorCode::Unavailable, problem);
+        m_context.say(saved ? tr("The story is saved.")
+                            : tr("The story was not saved. %1").arg(saved.error().message));
+        if (const auto proceed = std::exchange(m_whenSaved, nullptr); proceed && saved)
+            proceed();
     });
+}
+
+bool StoryActs::waitForSave(const std::function<void()>& saved)
+{
+    if (!m_recording || m_recording->isFinished())
+        return false;
+    m_whenSaved = saved;
+    return true;
 }
 
 void StoryActs::savePicture()

@@ -19,6 +19,8 @@ public:
 
     QList<QAction*> saveActions() const { return {m_saveStory, m_savePicture}; }
     void present();
+    // Returns true if a story is being saved, and then calls `saved` when its file is written.
+    bool waitForSave(const std::function<void()>& saved);
 
 private:
     void saveStory(const QString& path);
@@ -31,6 +33,7 @@ private:
     QAction* m_saveStory;
     QAction* m_savePicture;
     QPointer<QWidget> m_presentation;
+    std::function<void()> m_whenSaved;
     SlideDeck m_recorded;
     std::unique_ptr<StoryRecording> m_recording;
 };

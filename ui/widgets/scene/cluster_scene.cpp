@@ -209,6 +209,12 @@ ClusterScene sceneOf(const ClusterFacts& facts)
     return scene;
 }
 
+bool haveSameStates(const ClusterScene& a, const ClusterScene& b)
+{
+    return a.sides.size() == b.sides.size() && a.cutLinks == b.cutLinks && a.ring.spans == b.ring.spans &&
+           std::ranges::equal(a.nodes, b.nodes, {}, &ShownNode::state, &ShownNode::state);
+}
+
 QString keptHintsWords(const ShownNode& node)
 {
     if (node.hints.isEmpty())

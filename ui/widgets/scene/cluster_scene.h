@@ -59,6 +59,9 @@ struct ClusterScene {
 // Leaves streams and canCut to the caller.
 ClusterScene sceneOf(const ClusterFacts& facts);
 
+// True unless a node, a link or the ring has changed its state.
+bool haveSameStates(const ClusterScene& a, const ClusterScene& b);
+
 // "12 hints for n3", or "15 hints" if they have several owners; empty if there are none.
 QString keptHintsWords(const ShownNode& node);
 // All that the picture says of the node, for tool tips and screen readers.

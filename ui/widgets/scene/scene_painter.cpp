@@ -72,8 +72,9 @@ public:
         const std::optional<SceneWay> way = m_geometry.way(link.from, link.to);
         if (!way)
             return;
-        m_painter.strokePath(way->until(1), QPen(m_palette.bad, 1.2, Qt::DashLine));
-        drawCross(m_painter, way->at(0.5), 5, m_palette.bad);
+        m_painter.strokePath(way->until(1),
+                             QPen(m_palette.bad, std::max(1.2, m_geometry.radius / 20), Qt::DashLine));
+        drawCross(m_painter, way->at(0.5), std::max(5.0, m_geometry.radius / 4.5), m_palette.bad);
     }
 
     void node(const ShownNode& node, bool isSelected)

@@ -18,12 +18,6 @@ constexpr qsizetype mostDescribed = 16; // nodes; of more, a screen reader hears
 constexpr double shortestCut = 70;      // pixels; a shorter drag was a click
 constexpr double hoverMargin = 46;      // around a hovered node, so that the pointer can reach its buttons
 
-bool haveSameStates(const ClusterScene& a, const ClusterScene& b)
-{
-    return a.sides.size() == b.sides.size() && a.cutLinks == b.cutLinks && a.ring.spans == b.ring.spans &&
-           std::ranges::equal(a.nodes, b.nodes, {}, &ShownNode::state, &ShownNode::state);
-}
-
 } // namespace
 
 SceneView::SceneView(const Theme& theme, QWidget* parent)

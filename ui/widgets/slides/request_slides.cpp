@@ -22,8 +22,10 @@ struct Hop {
     Phase phase = Phase::Question;
     QList<SlideArrow> arrows;
     QList<ClientTraceStep> steps = {}; // of the arrows
+    int unreachable = 0;               // nodes, up to this message
 
     QString round() const { return isOfRound(steps.value(0)) ? steps.first().detail : QString(); }
+    QString reason() const { return phase == Phase::Miss ? steps.first().detail : QString(); }
     QStringList ends(QString SlideArrow::*end) const
     {
         QStringList names;
@@ -69,10 +71,10 @@ Hop hopOf(const Flight& flight, const ClientTrace& request)
 // A node that was not asked gets no arrow, and one that is missed in every round gets one.
 bool isWorthAnArrow(const Hop& hop, const QList<Hop>& earlier)
 {
-    return hop.phase != Hop::Phase::Miss ||
-           (hop.steps.first().detail != describeMissing(MissingReason::NotAsked) &&
-            std::ranges::none_of(earlier,
-                                 [&](const Hop& each) { return each.arrows.contains(hop.arrows.first()); }));
+    return hop.phase != Hop::Phase::Miss || (hop.reason() != describeMissing(MissingReason::NotAsked) &&
+                                             std::ranges::none_of(earlier, [&](const Hop& each) {
+                                                 return each.arrows.contains(hop.arrows.first());
+                                             }));
 }
 
 QList<Hop> hopsOf(const Timeline& timeline, const ToldRequest& told)
@@ -80,16 +82,20 @@ QList<Hop> hopsOf(const Timeline& timeline, const ToldRequest& told)
     QList<Flight> flights = playOf(timeline, ScenePlay::Weight::Faint).flights;
     std::ranges::stable_sort(flights, {}, &Flight::step);
     QList<Hop> hops;
+    int unreachable = 0;
     for (const Flight& flight : std::as_const(flights)) {
         const Hop hop = hopOf(flight, timeline.request);
         if (!isWorthAnArrow(hop, hops))
             continue;
-        if (hops.isEmpty() || hops.last().phase != hop.phase || hops.last().round() != hop.round()) {
+        if (hops.isEmpty() || hops.last().phase != hop.phase || hops.last().round() != hop.round() ||
+            hops.last().reason() != hop.reason()) {
             hops.append(hop);
         } else if (!hops.last().arrows.contains(hop.arrows.first())) {
             hops.last().arrows += hop.arrows;
             hops.last().steps += hop.steps;
         }
+        unreachable += hop.reason() == describeMissing(MissingReason::Unreachable) ? 1 : 0;
+        hops.last().unreachable = unreachable;
     }
     if (hops.isEmpty())
         hops.append({Hop::Phase::Question, {{Flight::Kind::Request, {}, told.via}}});
@@ -99,17 +105,6 @@ QList<Hop> hopsOf(const Timeline& timeline, const ToldRequest& told)
                        told.via,
                        {}}}});
     return hops;
-}
-
-bool isCutOff(const SlideArrow& arrow, const ClusterScene& scene)
-{
-    const auto hasOneEnd = [&](const SceneSide& side) {
-        return side.members.contains(arrow.from) != side.members.contains(arrow.to);
-    };
-    const ShownNode* receiver = scene.node(arrow.to);
-    return (receiver != nullptr && !receiver->isRunning()) || std::ranges::any_of(scene.sides, hasOneEnd) ||
-           scene.cutLinks.contains(SceneLink{arrow.from, arrow.to}) ||
-           scene.cutLinks.contains(SceneLink{arrow.to, arrow.from});
 }
 
 // A node that has not noticed a fault yet still sends, and its trace says only that no answer has come.
@@ -128,15 +123,15 @@ void markLost(QList<Hop>& hops, const ClusterScene& scene)
 
 ToldRequest::Part missWords(const Hop& hop, int voters)
 {
-    const QString reason = hop.steps.first().detail;
-    if (reason.startsWith(describeMissing(MissingReason::Refused)))
-        return {HopText::tr("refused"), QStringLiteral("%1 %2").arg(hop.receivers(), visibleText(reason))};
+    if (hop.reason() != describeMissing(MissingReason::Unreachable))
+        return {HopText::tr("missing"), hop.byNumber(HopText::tr("%1 %2."), HopText::tr("Each of %1 %2."))
+                                            .arg(hop.receivers(), visibleText(hop.reason()))};
     const QString caption = HopText::tr("%1 cannot reach %2.").arg(hop.senders(), hop.receivers());
     if (voters == 0)
         return {HopText::tr("unreachable"), caption};
     return {HopText::tr("no vote"),
             caption + HopText::tr(" That leaves %1 of %2 votes, and a strict key needs %3.")
-                          .arg(voters - hop.arrows.size())
+                          .arg(voters - hop.unreachable)
                           .arg(voters)
                           .arg(voters / 2 + 1)};
 }
@@ -162,6 +157,11 @@ ToldRequest::Part sendWords(const Hop& hop, bool isRead)
 
 ToldRequest::Part replyWords(const Hop& hop, bool isRead)
 {
+    if (hop.round() == u"prepare")
+        return {
+            HopText::tr("promise, value"),
+            HopText::tr("%1 gets the promise and the present value from %2. It has a vote of its own, too.")
+                .arg(hop.receivers(), hop.senders())};
     const QString done = !hop.round().isEmpty() ? voteWord(hop.steps.first())
                          : isRead               ? HopText::tr("answered")
                                                 : HopText::tr("confirmed");

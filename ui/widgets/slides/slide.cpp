@@ -32,9 +32,20 @@ SlideClient& Slide::client(const QString& name, const QString& near)
     return clients.emplaceBack(SlideClient{name, near});
 }
 
+bool isCutOff(const SlideArrow& arrow, const ClusterScene& scene)
+{
+    const auto hasOneEnd = [&](const SceneSide& side) {
+        return side.members.contains(arrow.from) != side.members.contains(arrow.to);
+    };
+    const ShownNode* receiver = scene.node(arrow.to);
+    return (receiver != nullptr && !receiver->isRunning()) || std::ranges::any_of(scene.sides, hasOneEnd) ||
+           scene.cutLinks.contains(SceneLink{arrow.from, arrow.to}) ||
+           scene.cutLinks.contains(SceneLink{arrow.to, arrow.from});
+}
+
 QString slideValue(const QByteArray& bytes)
 {
-    constexpr qsizetype mostCharacters = 32;
+    constexpr qsizetype mostCharacters = 40;
     if (bytes.isEmpty())
         return QCoreApplication::translate("Slide", "(empty)");
     if (!isUtf8(bytes))

@@ -66,6 +66,8 @@ struct Slide {
     friend bool operator==(const Slide&, const Slide&) = default;
 };
 
+// True if the receiver does not run, or a cut lies between both ends.
+bool isCutOff(const SlideArrow& arrow, const ClusterScene& scene);
 // A value as a card or an arrow shows it: on one line, and shortened if it is long.
 QString slideValue(const QByteArray& bytes);
 // All that the slide shows, for screen readers.

@@ -106,22 +106,22 @@ TextCard SlideCards::holdings(const ShownNode& node, const Slide& slide) const
     const QList<HeldRow> rows = slide.holdings.value(node.name);
     const QColor hue = palette.node(node.hue);
     const TextStyle nameType = style(FontRole::Body, 19 * m_scale, palette.secondary);
-    const double column = 200 * m_scale;
+    const double column = 220 * m_scale;
     double indent = 0;
-    for (const HeldRow& row : rows) {
-        if (!row.name.isEmpty())
-            indent =
-                std::max(indent, std::min(column, QFontMetricsF(nameType.font).horizontalAdvance(row.name)) +
-                                     12 * m_scale);
-    }
+    for (const HeldRow& row : rows)
+        indent = std::max(indent, QFontMetricsF(nameType.font).horizontalAdvance(row.name) + 12 * m_scale);
+    const bool areNamesAbove = indent > column / 3;
     TextCard card(QSizeF(12, 7) * m_scale);
     const bool isChanged = slide.changed.contains(node.name);
     card.setGround(
         {isChanged ? mixed(hue, palette.panel, 0.12) : palette.panel, QPen(hue, isChanged ? 3 : 1), 8});
     for (const HeldRow& row : rows) {
-        const QPointF at(row.name.isEmpty() ? 0 : indent, card.contentSize().height());
-        const bool isDim = !node.isRunning() && row.tone == Health::Unknown;
-        card.add(row.name, nameType, {0, at.y()}, column);
+        QPointF at(0, card.contentSize().height());
+        const bool isDim = (!node.isRunning() || row.name.isEmpty()) && row.tone == Health::Unknown;
+        if (!row.name.isEmpty()) {
+            card.add(row.name, nameType, at, column);
+            at = areNamesAbove ? QPointF(0, card.contentSize().height()) : QPointF(indent, at.y());
+        }
         const bool hasSiblings = row.values.size() > 1;
         if (hasSiblings)
             card.add(QCoreApplication::translate("Slide", "%1 versions").arg(row.values.size()),

@@ -32,10 +32,11 @@ void SlideDeck::append(const QList<Slide>& slides)
     goOnIfDue();
 }
 
-void SlideDeck::replaceLast(const Slide& slide)
+void SlideDeck::replaceLast(const QList<Slide>& slides)
 {
-    if (std::exchange(m_slides.last(), slide) != slide)
-        Q_EMIT changed();
+    m_slides.resize(std::max<qsizetype>(0, m_slides.size() - slides.size()));
+    m_slides += slides;
+    Q_EMIT changed();
 }
 
 void SlideDeck::keepLatest(qsizetype count)

@@ -23,7 +23,8 @@ public:
 
     void restart(const Slide& first);
     void append(const QList<Slide>& slides);
-    void replaceLast(const Slide& slide);
+    // Replaces as many slides as it is given.
+    void replaceLast(const QList<Slide>& slides);
     void keepLatest(qsizetype count);
 
     // Each of these ends play().

@@ -56,6 +56,15 @@ SceneWay untilLost(const SceneWay& way, const QList<QLineF>& tears)
     return {line};
 }
 
+QList<QPointF> pointsAlong(const SceneWay& way)
+{
+    const int parts = std::max(1, static_cast<int>(way.line.length() / 12));
+    QList<QPointF> points;
+    for (int i = 0; i <= parts; ++i)
+        points.append(way.at(static_cast<double>(i) / parts));
+    return points;
+}
+
 // One attempt to place everything in one size of type.
 class SlideSetter {
 public:
@@ -119,19 +128,19 @@ private:
 
     void avoid(const SceneWay& way, double cost)
     {
-        const int points = std::max(1, static_cast<int>(way.line.length() / 12));
-        for (int i = 0; i <= points; ++i)
-            m_room.avoid(way.at(static_cast<double>(i) / points), cost);
+        for (const QPointF point : pointsAlong(way))
+            m_room.avoid(point, cost);
     }
 
     void setFrame(const QString& footer)
     {
-        put(m_cards.sentence({m_slide.title}, 24, {420, 60}, Qt::AlignLeft), {slideMargin, 20});
+        put(m_cards.sentence({m_slide.title}, 24, {420, 60}, Qt::AlignLeft), {slideMargin, 12});
+        m_room.reserve(m_layout.cards.last().box().adjusted(0, 0, 20, 4));
         if (m_slide.step > 0) {
             const TextCard count = m_cards.aside(
                 QCoreApplication::translate("Slide", "Step %1 of %2").arg(m_slide.step).arg(m_slide.steps),
                 19);
-            put(count, {SlideLayout::canvas.width() - slideMargin - count.size().width(), 24});
+            put(count, {SlideLayout::canvas.width() - slideMargin - count.size().width(), 16});
         }
         putAround(m_cards.sentence(m_slide.caption, 30, captionArea.size(), Qt::AlignHCenter),
                   m_slide.scene.nodes.isEmpty() ? pictureArea.center() : captionArea.center());
@@ -210,6 +219,16 @@ private:
             m_layout.keyDot = dot;
     }
 
+    int lanesNeeded(const SlideArrow& arrow) const
+    {
+        int lanes = 0;
+        for (const SlideMessage& message : m_slide.messages) {
+            for (const SlideArrow& other : message.arrows)
+                lanes += other.from == arrow.from && other.to == arrow.to ? 1 : 0;
+        }
+        return lanes;
+    }
+
     // Messages keep to their right, each in a lane of its own.
     std::optional<SceneWay> laneFor(const SlideArrow& arrow, const QString& client)
     {
@@ -236,7 +255,8 @@ private:
                 arrows.append({.kind = arrow.kind,
                                .way = *way,
                                .colour = arrowColour(arrow.kind, m_palette),
-                               .isNew = isNew});
+                               .isNew = isNew,
+                               .isOutermost = m_lanes.value({arrow.from, arrow.to}) == lanesNeeded(arrow)});
                 m_room.reserve(Disc{way->line.p2(), 11});
                 avoid(*way, 12);
             }
@@ -245,22 +265,29 @@ private:
         QList<QList<Number>> numbers;
         for (qsizetype i = 0; i < byMessage.size(); ++i)
             numbers.append(setNumbers(byMessage.at(i), i + 1));
-        for (qsizetype i = 0; i < byMessage.size(); ++i)
+        for (const SlideLayout::Arrow& arrow : std::as_const(m_layout.arrows)) {
+            for (const QPointF point : pointsAlong(arrow.way))
+                m_room.reserve(Disc{point, 2});
+        }
+        for (qsizetype i = byMessage.size() - 1; i >= 0; --i)
             setWords(m_slide.messages.at(i).words, numbers.at(i));
     }
 
+    // Returns those numbers beside which words cannot be taken for another arrow's.
     QList<Number> setNumbers(const QList<SlideLayout::Arrow>& arrows, qsizetype number)
     {
         QList<Number> places;
+        bool isNumbered = arrows.isEmpty();
         for (const SlideLayout::Arrow& arrow : arrows) {
             const TextCard tag = m_cards.tag(QString::number(number), m_palette.background, arrow.colour);
             std::optional<QRectF> box = place(tag, arrow.way.spotsOn(tag.size()));
             if (!box)
                 box = place(tag, spotsAround({arrow.way.at(0.5), 2}, tag.size(), arrow.way.across(), 40));
-            if (box)
+            isNumbered = isNumbered || box;
+            if (box && arrow.isOutermost)
                 places.append({box->center(), arrow.way.across(), arrow.colour});
         }
-        m_isWhole = m_isWhole && places.isEmpty() == arrows.isEmpty();
+        m_isWhole = m_isWhole && isNumbered;
         return places;
     }
 
@@ -270,7 +297,7 @@ private:
         const TextCard tag = m_cards.tag(words, numbers.value(0).colour, m_palette.background);
         QList<LabelSpot> spots;
         for (const Number& number : numbers) {
-            for (const LabelSpot& spot : spotsAround({number.centre, 17}, tag.size(), number.outwards, 8)) {
+            for (const LabelSpot& spot : spotsAround({number.centre, 17}, tag.size(), number.outwards, 16)) {
                 const bool isOutwards =
                     QPointF::dotProduct(spot.box.center() - number.centre, number.outwards) > 0;
                 if (isOutwards && number.colour == numbers.first().colour)

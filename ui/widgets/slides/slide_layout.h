@@ -24,6 +24,7 @@ struct SlideLayout {
         SceneWay way;
         QColor colour;
         bool isNew = false;
+        bool isOutermost = false; // of the arrows from its sender to its receiver
     };
     struct Leader {
         QLineF line;
@@ -32,7 +33,7 @@ struct SlideLayout {
 
     SceneGeometry geometry;
     std::optional<QPointF> keyDot;
-    QList<Leader> leaders; // from nodes and arrows to their cards
+    QList<Leader> leaders; // from nodes to their cards
     QList<Arrow> arrows;
     QList<TextCard> cards;
 
