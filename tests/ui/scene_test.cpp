@@ -95,14 +95,18 @@ private Q_SLOTS:
         const QList<QPointF> centres = places.centres.values();
         QCOMPARE(centres.size(), nodes);
         QVERIFY2(places.radius >= 11, "a name needs so much room");
-        QCOMPARE(places.tears.size(), cutOff > 0 ? 1 : 0);
+        QCOMPARE(places.tears.isEmpty(), cutOff == 0);
         for (qsizetype i = 0; i < centres.size(); ++i) {
             QVERIFY(QLineF(centres.at(i), places.layout.ring.centre).length() + places.radius <
                     places.layout.ring.inner);
             for (qsizetype other = 0; other < i; ++other)
                 QVERIFY(QLineF(centres.at(i), centres.at(other)).length() > 2 * places.radius);
         }
-        if (cutOff == 0)
+        for (const QLineF& tear : places.tears) {
+            for (int percent = 0; percent <= 100; ++percent)
+                QCOMPARE(places.nodeAt(tear.pointAt(percent / 100.0)), QString());
+        }
+        if (places.tears.size() != 1)
             return;
         QStringList parted = nodesCutOff(shown.view.scene(), places, places.tears.first());
         parted.sort();

@@ -114,26 +114,25 @@ Orbits fitLargeNodes(SceneGeometry& geometry, qsizetype nodes, double pitch)
     return {nodes == 1 ? 0 : inner * 0.93 - geometry.radius};
 }
 
-// Two sides are parted by a straight line, more of them by lines from the middle.
+// Two sides are parted by a straight line if it passes all nodes. Otherwise the lines come from the middle.
 QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
 {
     const RingGeometry& ring = geometry.layout.ring;
     const double reach = ring.outer + 18;
     QList<QLineF> tears;
-    if (geometry.groups.size() > 2) {
-        for (const SceneGeometry::Group& group : geometry.groups) {
-            const double half = static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
-            tears.append({ring.centre, ring.at(group.place + half + spacing.gap / 2, reach)});
-        }
-        return tears;
+    for (const SceneGeometry::Group& group : geometry.groups) {
+        const double half = static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
+        tears.append({ring.centre, ring.at(group.place + half + spacing.gap / 2, reach)});
     }
     const QPointF along = ring.at(geometry.groups.last().place, 1) - ring.centre;
     const auto distance = [&](const QString& node) {
         return QPointF::dotProduct(geometry.centres.value(node) - ring.centre, along);
     };
-    const double middle = (distance(std::ranges::max(geometry.groups.first().members, {}, distance)) +
-                           distance(std::ranges::min(geometry.groups.last().members, {}, distance))) /
-                          2;
+    const double before = distance(std::ranges::max(geometry.groups.first().members, {}, distance));
+    const double beyond = distance(std::ranges::min(geometry.groups.last().members, {}, distance));
+    if (geometry.groups.size() > 2 || beyond - before < 2 * geometry.radius + 8)
+        return tears;
+    const double middle = (before + beyond) / 2;
     const QPointF across = QPointF(-along.y(), along.x()) * std::sqrt(reach * reach - middle * middle);
     return {{ring.centre + along * middle - across, ring.centre + along * middle + across}};
 }
