@@ -2,6 +2,7 @@
 #include "ui/widgets/inspector/key_inspection.h"
 
 #include "nodecore/base/utf8.h"
+#include "ui/session/key_names.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 
@@ -163,7 +164,7 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides)
 {
     KeyInspection inspection;
-    inspection.key = visibleBytes(key.bytes());
+    inspection.key = shownKeyName(key.bytes());
     inspection.position = positionIn(facts, key);
     inspection.slot = slotOf(inspection.position);
     inspection.isStrict = isStrict(facts, key);
