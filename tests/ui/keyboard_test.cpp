@@ -225,7 +225,8 @@ void KeyboardTest::thePaletteIsolatesANode()
     press("Ctrl+K");
     type(u"isolate n3"_s);
     press("Return");
-    QTRY_VERIFY_WITH_TIMEOUT(rows("brokenList") >= 2, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->session().faults().board().faults().size() >= 2, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(rows("brokenList"), 1, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().faults().isSending(), patienceMs);
     press("Ctrl+H");
     QTRY_COMPARE_WITH_TIMEOUT(rows("brokenList"), 0, patienceMs);

@@ -414,7 +414,7 @@ void LiveOnNodesTest::theClusterIsPresentedMessageByMessage()
     session().clearSelection();
     click(u"presentClusterButton"_s);
     const QPointer<SlideView> shown = m_window->findChild<SlideView*>(u"presentation"_s);
-    QVERIFY(shown && QTest::qWaitForWindowActive(shown.data()));
+    SOON(shown && QApplication::activeWindow() == shown);
     const SlideDeck& deck = shown->deck();
     QTest::keyClick(shown.data(), Qt::Key_W);
     SOON(slideWords(deck.slides().last()).contains(u"You: write of sample:cart:"));
