@@ -242,6 +242,8 @@ Result<void> LocalSource::reset()
     auto lock = lockClusterFolder(m_spec.folder);
     if (!lock)
         return tl::make_unexpected(lock.error());
+    if (Result<void> checked = checkNodeFolders(m_spec.folder); !checked)
+        return checked;
     m_followOthers.stop();
     m_followOthers.disconnect(this);
     m_survey.reset();
@@ -256,8 +258,14 @@ Result<void> LocalSource::reset()
     ending->setParent(this);
     const auto startAnew = [this, ending, held = std::shared_ptr(std::move(*lock))] {
         ending->deleteLater();
-        if (const Result<void> emptied = prepareFreshStart(m_spec.folder); !emptied)
-            return setPhase(Phase::Failed, tr("The reset is incomplete. %1").arg(emptied.error().message));
+        const Result<QStringList> leftovers = prepareFreshStart(m_spec.folder);
+        if (!leftovers)
+            return setPhase(Phase::Failed, tr("Nothing was reset, and the nodes are stopped. \"Try again\" "
+                                              "starts them with their data.\n\n%1")
+                                               .arg(leftovers.error().message));
+        if (!leftovers->isEmpty())
+            Q_EMIT refused(tr("The cluster is reset, but old data could not be deleted: %1.")
+                               .arg(leftovers->join(u", ")));
         start();
     };
     connect(ending, &LocalCluster::stopped, this, startAnew, Qt::SingleShotConnection);

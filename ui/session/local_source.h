@@ -44,7 +44,8 @@ public:
     // True if no node had ever served when the folder was opened.
     bool isNew() const { return m_isNew; }
     // Kills all nodes, deletes their data, and starts them as a new cluster on the same ports. The phase is
-    // Starting meanwhile. Fails without changes while a job works on the cluster.
+    // Starting meanwhile. Fails without changes while a job works on the cluster, or if a folder cannot be
+    // deleted. A later failure keeps all data too, and ends in the phase Failed.
     [[nodiscard]] Result<void> reset();
 
 private:

@@ -5,14 +5,20 @@
 #include "nodecore/base/result.h"
 
 #include <QString>
+#include <QStringList>
 
 namespace ringmaster {
 
-// Deletes the node's data and logs, and its folder if that is then empty. REQUIRES: the node does not run.
+// Fails if the folder or the data folder of a node is a link, is no folder, or is not writable.
+[[nodiscard]] Result<void> checkNodeFolders(const QString& clusterFolder);
+
+// Deletes the node's data and logs, and its folder if that is then empty.
+// REQUIRES: the node does not run, and checkNodeFolders() has passed.
 [[nodiscard]] Result<void> deleteNodeFiles(const QString& nodeFolder);
 
 // Deletes the files of all nodes. The next start founds a new cluster with the same ports and options, and
-// with all nodes, also the removed ones. Repeat the call after a failure. REQUIRES: no node runs.
-[[nodiscard]] Result<void> prepareFreshStart(const QString& clusterFolder);
+// with all nodes, also the removed ones. After a failure, for example because a node runs, all nodes have
+// their data. Returns the folders with old data that could not be deleted; no node reads them.
+[[nodiscard]] Result<QStringList> prepareFreshStart(const QString& clusterFolder);
 
 } // namespace ringmaster

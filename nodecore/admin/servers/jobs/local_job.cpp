@@ -170,6 +170,8 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 
 Result<void> deleteLocalFiles(const LocalCluster& cluster)
 {
+    if (Result<void> checked = checkNodeFolders(cluster.spec().folder); !checked)
+        return checked;
     for (const NodeProcess* node : cluster.nodes()) {
         if (const Result<void> deleted = deleteNodeFiles(node->spec().folder); !deleted)
             return deleted;
