@@ -79,6 +79,9 @@ void ConvergenceTest::theSlowestLinkIsNamed()
     QCOMPARE(linkSummary(facts, replicas.answers), QStringLiteral("Slowest: n2 to n3, 4.0 ms."));
     replicas.of(n1).links.first().reachable = false;
     QVERIFY(linkSummary(facts, replicas.answers).endsWith(QStringLiteral("Broken: 1 link.")));
+    for (ClientLink& back : replicas.of(replicas.of(n1).links.first().to).links)
+        back.reachable = back.to != n1;
+    QVERIFY(linkSummary(facts, replicas.answers).endsWith(QStringLiteral("Broken: 1 link.")));
 }
 
 void ConvergenceTest::itSaysWhyReplicasDiffer_data()

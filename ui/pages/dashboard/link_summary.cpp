@@ -4,6 +4,10 @@
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
+#include <QSet>
+
+#include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -20,7 +24,7 @@ QString linkSummary(const ClusterFacts& facts, const std::map<QString, StatsAnsw
 {
     QStringList said;
     double slowestMs = -1;
-    int broken = 0;
+    QSet<std::pair<QString, QString>> broken; // in one direction or in both
     for (const auto& [from, answer] : answers) {
         const MemberSnapshot* member = facts.member(from);
         if (member == nullptr || !member->reachable || hasLeftRing(*member))
@@ -29,15 +33,15 @@ QString linkSummary(const ClusterFacts& facts, const std::map<QString, StatsAnsw
             if (const NodeRow* to = facts.node(link.to); to == nullptr || !to->inRing)
                 continue;
             if (!link.reachable) {
-                ++broken;
+                broken.insert(std::minmax(from, link.to));
             } else if (link.measurements > 0 && link.roundTripMs > slowestMs) {
                 slowestMs = link.roundTripMs;
                 said = {linkText("Slowest: %1 to %2, %3.").arg(from, link.to, latencyWords(slowestMs))};
             }
         }
     }
-    if (broken > 0)
-        said.append(linkText("Broken: %1.").arg(counted(broken, linkText("link"), linkText("links"))));
+    if (!broken.isEmpty())
+        said.append(linkText("Broken: %1.").arg(counted(broken.size(), linkText("link"), linkText("links"))));
     return said.isEmpty() ? linkText("No link has been measured yet.") : said.join(QLatin1Char(' '));
 }
 
