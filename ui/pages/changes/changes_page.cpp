@@ -239,8 +239,6 @@ void ChangesPage::showChanges()
     QList<TextRow> rows;
     for (const WatchedWrite& write : m_changes.latestFirst())
         rows += changeRow(write);
-    std::ranges::stable_sort(rows, std::greater(),
-                             [](const TextRow& row) { return *row.cells.first().number; });
     m_table->setEmptyText(m_refusal.isEmpty() ? tr("Writes and deletes appear here as they happen.")
                                               : m_refusal);
     m_table->setRows(rows);
