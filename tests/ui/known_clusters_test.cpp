@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the start screen says and remembers about clusters, without a window.
+#include "nodecore/admin/launch/local/cluster_file.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/known_cluster.h"
 #include "ui/flows/clusters/new_cluster.h"
@@ -20,6 +21,7 @@ private Q_SLOTS:
     void aClusterThatDoesNotAnswerIsNotCalledDown();
     void aNodeThatIsDownIsNamed();
     void aMarkIsFoundUnderEachAddress();
+    void aMarkFollowsAFolderButNotItsPorts();
     void theClusterUsedLongestAgoIsForgotten();
     void aNewClusterAvoidsThePortsOfOthers();
     void aWrongWishChangesNothing_data();
@@ -75,6 +77,26 @@ void KnownClustersTest::aMarkIsFoundUnderEachAddress()
     QCOMPARE(cluster_memory::markOf(url(1).toString()), mark);
     QCOMPARE(cluster_memory::markOf(url(2).toString()), std::nullopt);
     QCOMPARE(cluster_memory::markOf(url(2).toString(), {url(3), url(1)}), mark);
+}
+
+void KnownClustersTest::aMarkFollowsAFolderButNotItsPorts()
+{
+    const QTemporaryDir shop;
+    const QTemporaryDir other;
+    ClusterFile file;
+    file.cluster = QStringLiteral("local");
+    file.nodes = {{QStringLiteral("n1"), QStringLiteral("127.0.0.1:1"), QStringLiteral("127.0.0.1:2")}};
+    QVERIFY(file.write(shop.path()) && file.write(other.path()));
+    const QString link = m_home.filePath(QStringLiteral("link"));
+    const ClusterMark plain{QStringLiteral("test"), 1, false};
+    const ClusterMark production{QStringLiteral("shop"), 2, true};
+    cluster_memory::setMark(link, plain);
+    cluster_memory::setMark(shop.path(), production);
+    QVERIFY(QFile::link(shop.path(), link));
+    QCOMPARE(cluster_memory::markOf(link), production);
+    QCOMPARE(cluster_memory::markOf(other.path()), std::nullopt);
+    cluster_memory::setMark(link, plain);
+    QCOMPARE(cluster_memory::markOf(shop.path()), plain);
 }
 
 void KnownClustersTest::theClusterUsedLongestAgoIsForgotten()

@@ -5,6 +5,8 @@
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "tests/ui/waiting.h"
+#include "ui/flows/bulk/bulk_acts.h"
+#include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/samples/traffic.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/session/access/cluster_access.h"
@@ -15,7 +17,9 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -106,6 +110,7 @@ private Q_SLOTS:
         QVERIFY(split());
         QTRY_COMPARE(m_window->findChild<FaultsPage*>()->badge().text, u"1 on"_s);
         m_window->close();
+        QVERIFY(status().startsWith(u"Asking the nodes"));
         QVERIFY(comesTrue([this] { return part<QCheckBox>("healFirst") != nullptr; }));
         keepScreenshot(*part<QWidget>("leavePrompt"), u"leave-in-split"_s);
         QVERIFY(click("leaveRunning"));
@@ -121,6 +126,67 @@ private Q_SLOTS:
         QVERIFY(isCalm());
         session().setMark({.name = u"shop"_s, .production = true});
         QVERIFY(!part<QAction>("resetCluster")->isEnabled());
+    }
+
+    void resetSeesAMarkMadeDuringItsQuestion_data()
+    {
+        const QString link = m_home.filePath(u"link"_s);
+        QVERIFY(QFile::link(m_source->place(), link));
+        const QString url = u"http://"_s + m_source->processes().at(1).httpAddress;
+        QTest::addColumn<QString>("place");
+        QTest::newRow("folder") << m_source->place();
+        QTest::newRow("link") << link;
+        QTest::newRow("url") << url;
+        QTest::newRow("localhost") << u"http://localhost:%1/"_s.arg(QUrl(url).port());
+    }
+    void resetSeesAMarkMadeDuringItsQuestion()
+    {
+        QFETCH(QString, place);
+        const QPointer<QAction> reset = part<QAction>("resetCluster");
+        reset->trigger();
+        const ClusterMark mark{.name = u"shop"_s, .production = true};
+        cluster_memory::setMark(place, mark);
+        const auto unmark = qScopeGuard([&] { cluster_memory::forget(place); });
+        QVERIFY(click("agree"));
+        QTRY_VERIFY(status().contains(u"marked as production"));
+        QVERIFY(reset && !reset->isEnabled() && isCalm());
+        QVERIFY(cluster_memory::markOf(u"http://"_s + m_source->processes().first().httpAddress) == mark);
+    }
+
+    void resetSparesABackup()
+    {
+        m_window->openPage(u"backups"_s);
+        part<QLineEdit>("backupFolder")->setText(m_home.filePath(u"backups"_s));
+        QVERIFY(click("backUp"));
+        part<QAction>("resetCluster")->trigger();
+        QVERIFY(status().startsWith(u"Nothing was reset. A backup") && !part<QPushButton>("agree"));
+        QVERIFY(
+            comesTrue([this] { return part<QLabel>("backupStatus")->text().startsWith(u"Made backup"); }));
+    }
+
+    void resetSparesAnExport()
+    {
+        const QString file = m_home.filePath(u"keys.jsonl"_s);
+        m_window->findChild<BulkActs*>()->exportTo({}, file);
+        part<QAction>("resetCluster")->trigger();
+        QVERIFY(status().startsWith(u"Nothing was reset. An export") && !part<QPushButton>("agree"));
+        QVERIFY(comesTrue([&] { return QFile::exists(file); }));
+    }
+
+    void aFailedResetKeepsTheKeys()
+    {
+        part<QAction>("addSamples")->trigger();
+        QVERIFY(comesTrue([this] { return session().selectedKey() && sumOf(&NodeRow::keys) > 0; }));
+        auto starting = StoreLock::take(m_source->place() + u"/n5/start.lock"_s);
+        QVERIFY(starting);
+        part<QAction>("resetCluster")->trigger();
+        QVERIFY(click("agree"));
+        QVERIFY(comesTrue([this] { return m_source->phase() == ClusterSource::Phase::Failed; }));
+        QVERIFY(m_source->problem().startsWith(u"Nothing was reset"));
+        keepScreenshot(*m_window, u"reset-failed"_s);
+        starting->reset();
+        m_source->start();
+        QVERIFY(comesTrue([this] { return isCalm() && sumOf(&NodeRow::keys) > 0; }));
     }
 
     void resetLeavesNoKeysFaultsOrDeadNodes()
@@ -152,6 +218,7 @@ private Q_SLOTS:
 
 private:
     Session& session() const { return m_window->session(); }
+    QString status() const { return m_window->findChild<QLabel*>(u"statusWords"_s)->text(); }
     template <class T>
     T* part(const char* name) const
     {

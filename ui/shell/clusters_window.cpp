@@ -296,8 +296,8 @@ void ClustersWindow::forget(const KnownCluster& cluster)
 
 void ClustersWindow::mark(const KnownCluster& cluster)
 {
-    MarkPrompt::ask(cluster.mark, m_theme, this, [this, place = cluster.place](const ClusterMark& chosen) {
-        cluster_memory::setMark(place, chosen);
+    MarkPrompt::ask(cluster.mark, m_theme, this, [this, cluster](const ClusterMark& chosen) {
+        cluster_memory::setMark(cluster.place, chosen, cluster.urls);
         m_finder.refresh();
     });
 }

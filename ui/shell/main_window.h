@@ -101,12 +101,15 @@ private:
     void showPhase();
     void showStartPage();
     void findKey(const QString& text);
+    QList<QUrl> nodeUrls() const; // empty for a local cluster
     void readMark();
     void showName();
     void changeMark();
     void askForClusters();
     void addReset(QMenu& menu);
+    bool mayReset(); // says why not
     void resetCluster(LocalSource& source);
+    void checkFaultsAndAsk();
     void askToLeave();
     void leave(Leaving leaving);
     void closeNow();
@@ -118,7 +121,8 @@ private:
     Session m_session;
     bool m_everRan = false; // the pages have been shown at least once
     bool m_mayClose = false;
-    QPointer<MainWindow> m_trial; // of a TrialSource; ends with this window at the latest
+    bool m_isCheckingFaults = false; // before closing
+    QPointer<MainWindow> m_trial;    // of a TrialSource; ends with this window at the latest
 
     TopBar* m_top = nullptr;
     CommandPalette* m_palette = nullptr;

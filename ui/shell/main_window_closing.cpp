@@ -5,6 +5,7 @@
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
+#include "ui/shell/status_line.h"
 #include "ui/widgets/forms/forms_panel.h"
 
 #include <QCloseEvent>
@@ -45,15 +46,26 @@ void MainWindow::closeEvent(QCloseEvent* event)
     if (m_mayClose || m_source.phase() == ClusterSource::Phase::Stopped)
         return event->accept();
     event->ignore();
-    if (m_source.phase() == ClusterSource::Phase::Stopping)
+    if (m_source.phase() == ClusterSource::Phase::Stopping || m_isCheckingFaults)
         return;
-    // Another program may have injected a fault since the members were last asked.
     if (m_session.faults().anyMemberHas(Injection::Enabled))
-        m_session.faults().refresh([this] { askToLeave(); });
+        checkFaultsAndAsk();
     else if (looseEnds().isEmpty())
         event->setAccepted(askPages(m_deck, [this] { closeNow(); }));
     else
         askToLeave();
+}
+
+// Another program may have injected a fault since the members were last asked.
+void MainWindow::checkFaultsAndAsk()
+{
+    m_isCheckingFaults = true;
+    m_status->say(tr("Asking the nodes for their faults before closing…"));
+    m_session.faults().refresh([this] {
+        m_isCheckingFaults = false;
+        m_status->say({});
+        askToLeave();
+    });
 }
 
 LooseEnds MainWindow::looseEnds() const

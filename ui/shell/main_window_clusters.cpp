@@ -3,9 +3,11 @@
 // other clusters.
 #include "ui/flows/access/access_badge.h"
 #include "ui/flows/access/sign_in_page.h"
+#include "ui/flows/bulk/job_bar.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/mark_prompt.h"
 #include "ui/flows/servers/ask_job.h"
+#include "ui/pages/backups/backups_page.h"
 #include "ui/pages/users/open_cluster_page.h"
 #include "ui/session/local_source.h"
 #include "ui/session/servers/job_keeper.h"
@@ -22,6 +24,8 @@
 #include <QEvent>
 #include <QStackedWidget>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 // Another window may have changed the mark.
@@ -32,7 +36,7 @@ void MainWindow::changeEvent(QEvent* event)
         readMark();
 }
 
-void MainWindow::readMark()
+QList<QUrl> MainWindow::nodeUrls() const
 {
     QList<QUrl> nodes;
     if (const ServerFacts* servers = m_source.serverFacts()) {
@@ -41,7 +45,12 @@ void MainWindow::readMark()
         for (const MemberSnapshot& member : m_session.facts().snapshot.members)
             nodes.append(member.url());
     }
-    m_session.setMark(cluster_memory::markOf(m_source.place(), nodes).value_or(ClusterMark()));
+    return nodes;
+}
+
+void MainWindow::readMark()
+{
+    m_session.setMark(cluster_memory::markOf(m_source.place(), nodeUrls()).value_or(ClusterMark()));
 }
 
 void MainWindow::addAccess()
@@ -100,7 +109,7 @@ void MainWindow::showName()
 void MainWindow::changeMark()
 {
     MarkPrompt::ask(m_session.mark(), m_theme, this, [this](const ClusterMark& mark) {
-        cluster_memory::setMark(m_source.place(), mark);
+        cluster_memory::setMark(m_source.place(), mark, nodeUrls());
         m_session.setMark(mark);
     });
 }
@@ -131,6 +140,8 @@ void MainWindow::addReset(QMenu& menu)
     if (local == nullptr)
         return;
     QAction* reset = act(menu, tr("R&eset the cluster…"), {}, [this, local] {
+        if (!mayReset())
+            return;
         const Danger danger{
             tr("Delete all keys of %1 and start anew?").arg(m_session.mark().name),
             tr("The keys, logs and faults of the cluster in %1 are deleted, and unfinished work in this "
@@ -148,12 +159,26 @@ void MainWindow::addReset(QMenu& menu)
             [this, reset] { reset->setVisible(!m_session.mark().production); });
 }
 
+bool MainWindow::mayReset()
+{
+    readMark(); // another window may have changed it
+    QString reason;
+    if (m_session.mark().production)
+        reason = tr("The cluster is marked as production.");
+    else if (std::ranges::any_of(findChildren<BackupsPage*>(), &BackupsPage::isCopying))
+        reason = tr("A backup or restore is running. Wait for it, or cancel it on the page Backups.");
+    else if (std::ranges::any_of(findChildren<JobBar*>(), &JobBar::isBusy))
+        reason = tr("An export, import or deletion is running. Wait for it, or cancel it on the page Keys.");
+    if (!reason.isEmpty())
+        m_status->refuse(tr("Nothing was reset. %1").arg(reason));
+    return reason.isEmpty();
+}
+
 // New parts show no key, event or chart of the former cluster, and continue none of its work.
 void MainWindow::resetCluster(LocalSource& source)
 {
-    if (m_session.mark().production ||
-        cluster_memory::markOf(source.place()).value_or(ClusterMark()).production)
-        return m_status->refuse(tr("Nothing was reset: the cluster is marked as production."));
+    if (!mayReset())
+        return;
     if (const Result<void> begun = source.reset(); !begun)
         return m_status->refuse(tr("Nothing was reset. %1").arg(begun.error().message));
     m_everRan = false;

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/cluster_memory.h"
 
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/client/snapshot_builder.h"
 
 #include <QDateTime>
+#include <QFileInfo>
 #include <QSettings>
 #include <QStringList>
 
@@ -63,6 +66,63 @@ std::optional<ClusterMark> readMark(QSettings& memory, const QString& place)
                        memory.value(key + QStringLiteral("/production")).toBool()};
 }
 
+// The same text for all spellings of a folder, or of a node's URL.
+QString canonicalPlace(const QString& place)
+{
+    const QUrl url(place);
+    if (url.scheme().isEmpty() || url.host().isEmpty())
+        return QFileInfo::exists(place) ? QFileInfo(place).canonicalFilePath() : place;
+    const QString host = url.host() == u"localhost" ? QStringLiteral("127.0.0.1") : url.host();
+    return host + u':' + QString::number(url.port(url.scheme() == u"https" ? 443 : 80));
+}
+
+QString canonicalNode(const QString& address)
+{
+    return canonicalPlace(urlOfAddress(address).toString());
+}
+
+// Stopped clusters may share their ports, so only a running node leads from an address to a folder.
+QString localFolderAt(const QString& canonical)
+{
+    if (!canonical.startsWith(u"127."))
+        return QFileInfo(canonical).isAbsolute() ? canonical : QString();
+    for (const RunningNode& node : runningNodes()) {
+        if (canonicalNode(node.httpAddress) == canonical)
+            return canonicalPlace(node.clusterFolder().value_or(QString()));
+    }
+    return {};
+}
+
+QStringList canonicalPlacesOf(const QString& place, const QList<QUrl>& others)
+{
+    QStringList places{canonicalPlace(place)};
+    for (const QUrl& url : others)
+        places.append(canonicalPlace(url.toString()));
+    if (const QString folder = localFolderAt(places.first()); !folder.isEmpty()) {
+        places.append(folder);
+        const ClusterFile file = ClusterFile::read(folder).value_or(std::nullopt).value_or(ClusterFile());
+        for (const ClusterFile::Node& node : file.nodes)
+            places.append(canonicalNode(node.http));
+    }
+    return places;
+}
+
+// Returns `place`, and then the other places under which the same cluster has a mark.
+QStringList markPlacesOf(QSettings& memory, const QString& place, const QList<QUrl>& others)
+{
+    memory.beginGroup(QStringLiteral("marks"));
+    const QStringList groups = memory.childGroups();
+    memory.endGroup();
+    const QStringList same = canonicalPlacesOf(place, others);
+    QStringList places{place};
+    for (const QString& group : groups) {
+        const QString marked = QUrl::fromPercentEncoding(group.toLatin1());
+        if (marked != place && same.contains(canonicalPlace(marked)))
+            places.append(marked);
+    }
+    return places;
+}
+
 qint64 usedAt(const QSettings& memory, const QString& place)
 {
     return memory.value(attachedKey(place) + QStringLiteral("/used")).toLongLong();
@@ -73,22 +133,24 @@ qint64 usedAt(const QSettings& memory, const QString& place)
 std::optional<ClusterMark> markOf(const QString& place, const QList<QUrl>& others)
 {
     Memory memory;
-    if (const auto mark = readMark(memory, place))
-        return mark;
-    for (const QUrl& url : others) {
-        if (const auto mark = readMark(memory, url.toString()))
-            return mark;
+    std::optional<ClusterMark> found;
+    for (const QString& marked : markPlacesOf(memory, place, others)) {
+        const std::optional<ClusterMark> mark = readMark(memory, marked);
+        if (!found || (mark && mark->production && !found->production))
+            found = mark;
     }
-    return std::nullopt;
+    return found;
 }
 
-void setMark(const QString& place, const ClusterMark& mark)
+void setMark(const QString& place, const ClusterMark& mark, const QList<QUrl>& others)
 {
     Memory memory;
-    const QString key = markKey(place);
-    memory.setValue(key + QStringLiteral("/name"), mark.name);
-    memory.setValue(key + QStringLiteral("/hue"), mark.hue);
-    memory.setValue(key + QStringLiteral("/production"), mark.production);
+    for (const QString& marked : markPlacesOf(memory, place, others)) {
+        const QString key = markKey(marked);
+        memory.setValue(key + QStringLiteral("/name"), mark.name);
+        memory.setValue(key + QStringLiteral("/hue"), mark.hue);
+        memory.setValue(key + QStringLiteral("/production"), mark.production);
+    }
 }
 
 QList<AttachedCluster> attachedClusters()

@@ -30,10 +30,10 @@ namespace cluster_memory {
 
 inline constexpr qsizetype mostAttached = 50; // the one that was used longest ago is forgotten first
 
-// others: addresses of the cluster's nodes. A cluster that was marked under one of its addresses keeps its
-// mark when another one is used.
+// A cluster has one mark under all paths to its folder and all addresses of its nodes. Of stored marks that
+// differ, one that says production wins. others: addresses of the nodes; not needed for a local cluster.
 std::optional<ClusterMark> markOf(const QString& place, const QList<QUrl>& others = {});
-void setMark(const QString& place, const ClusterMark& mark);
+void setMark(const QString& place, const ClusterMark& mark, const QList<QUrl>& others = {});
 
 // Most recent first.
 QList<AttachedCluster> attachedClusters();

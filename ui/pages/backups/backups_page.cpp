@@ -354,7 +354,7 @@ void BackupsPage::end(const BackupOutcome& outcome, QWidget* nextFocus)
 // A verification or a preview changes nothing, so the worker ends it without a question.
 bool BackupsPage::mayClose(const std::function<void()>& proceed)
 {
-    if (m_act != Act::Backup && m_act != Act::Restore)
+    if (!isCopying())
         return true;
     const Danger backup{tr("Stop the backup and close?"),
                         tr("A backup is running. Earlier backups stay as they are, and the next backup "

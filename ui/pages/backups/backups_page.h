@@ -24,6 +24,7 @@ class BackupsPage : public Page {
 public:
     BackupsPage(const PageContext& context, QWidget* parent);
 
+    bool isCopying() const { return m_act == Act::Backup || m_act == Act::Restore; }
     bool mayClose(const std::function<void()>& proceed) override;
 
 protected:
