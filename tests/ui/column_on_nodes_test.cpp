@@ -4,6 +4,7 @@
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "tests/ui/waiting.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -15,6 +16,8 @@
 #include <QLabel>
 #include <QScrollArea>
 #include <QScrollBar>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -88,6 +91,32 @@ class ColumnOnNodesTest : public QObject {
         const ClientVersion* ancestor = commonAncestor(history);
         return ancestor && history.size() == 3 ? ancestor->value : QByteArray();
     }
+    ClientValue readThrough(const QString& node, const Key& key, const ClientOptions& options) const
+    {
+        const auto ask = [&](QObject* context, auto done) {
+            m_source->clientOf(node).get(key, options, context, done);
+        };
+        return answerTo<ClientValue>(ask).value_or(ClientValue());
+    }
+    // Sends +1 through a relay that drops the answer, and cancels when the node has answered.
+    bool incrementUnconfirmed(const QByteArray& key) const
+    {
+        QUrl url = m_source->client().nodes().first();
+        QTcpSocket node;
+        node.connectToHost(url.host(), static_cast<quint16>(url.port()));
+        QTcpServer relay;
+        connect(&relay, &QTcpServer::newConnection, &node, [&] {
+            QTcpSocket* from = relay.nextPendingConnection();
+            connect(from, &QTcpSocket::readyRead, &node, [&node, from] { node.write(from->readAll()); });
+        });
+        if (!relay.listen(QHostAddress::LocalHost))
+            return false;
+        url.setPort(relay.serverPort());
+        NodeClient client(QList<QUrl>{url});
+        const PendingCall call = m_column->findChild<StrictActs*>()->increment(
+            client, {.key = *Key::fromBytes(key)}, [](const auto&) {});
+        return comesTrue([&] { return node.canReadLine(); }) && node.readLine().contains(" 200");
+    }
 
     QTemporaryDir m_folder;
     Theme m_theme{ThemeMode::Light};
@@ -128,6 +157,7 @@ private Q_SLOTS:
 
     void aResultIsOneLineAndTheRestIsBehindDetails()
     {
+        QTRY_VERIFY(m_column->writeForm()->height() < m_column->height() / 2); // laid out
         const int height = m_column->writeForm()->height();
         m_column->setKey(u"cart"_s);
         QVERIFY(writeWithoutConflict(uR"({"milk": 3})"_s));
@@ -199,6 +229,42 @@ private Q_SLOTS:
         keepScreenshot(*m_window, u"column-merge-"_s + name);
     }
 
+    void aTypedValueReplacesNoUnseenVersionOfASide_data()
+    {
+        QTest::addColumn<bool>("writesAtOnce");
+        QTest::newRow("before-the-answer") << true;
+        QTest::newRow("after-the-answer") << false;
+    }
+    void aTypedValueReplacesNoUnseenVersionOfASide()
+    {
+        QFETCH(bool, writesAtOnce);
+        const Key key = *Key::fromBytes(QTest::currentDataTag());
+        const QStringList walk = walkOf(key);
+        session().faults().split(walk.mid(2, 2));
+        QVERIFY(comesTrue(
+            [this] { return session().facts().sides.size() == 2 && allKnowOfSplit(session().facts()); }));
+        const auto writeTheirs = [&](QObject* context, auto done) {
+            m_source->clientOf(walk.at(2)).put(key, {.bytes = "theirs"}, {}, {}, context, done);
+        };
+        QVERIFY(answerTo<ClientValue>(writeTheirs));
+        session().port().setThrough(walk.at(0));
+        m_column->setKey(QString::fromUtf8(key.bytes()));
+        QVERIFY(writeWithoutConflict(u"first"_s));
+        part<ValueEdit>("writeValue")->setPlainText(u"mine"_s);
+        session().port().setThrough(walk.at(2));
+        if (writesAtOnce)
+            QVERIFY(press("writeData").startsWith(u"Nothing was written"));
+        QVERIFY(comesTrue([this] { return part("useKeysClock")->isVisible(); }));
+        QCOMPARE(part("writeData")->accessibleDescription(), u"Makes a conflict with “theirs”."_s);
+        QCOMPARE(readThrough(walk.at(2), key, {.quorum = 1}).siblings.value(0).value, "theirs");
+        QTRY_VERIFY(!scrolls());
+        keepScreenshot(*m_window, u"column-unseen"_s);
+        part("useKeysClock")->click();
+        QVERIFY(press("writeData").startsWith(u"Written · W"));
+        QCOMPARE(readThrough(walk.at(2), key, {.quorum = 1}).siblings.value(0).value, "mine");
+        session().faults().healCuts();
+    }
+
     void aStrictKeyIsIncremented()
     {
         m_column->setKey(u"lock/visits"_s);
@@ -217,12 +283,52 @@ private Q_SLOTS:
         QCOMPARE(part<QLineEdit>("writeTtl")->text(), u"2d"_s);
     }
 
+    void anUnconfirmedIncrementIsRepeatedOrGivenUp()
+    {
+        m_column->setKey(u"lock/x"_s);
+        QVERIFY(incrementUnconfirmed("lock/x"));
+        QTRY_COMPARE(part("increment")->text(), u"Repeat increment"_s);
+        m_column->setKey(u"lock/y"_s);
+        QCOMPARE(part("increment")->text(), u"Increment by"_s);
+        part<QLineEdit>("incrementStep")->setText(u"7"_s);
+        press("increment");
+        QCOMPARE(valueInForm(), "7");
+        m_column->setKey(u"lock/x"_s);
+        keepScreenshot(*m_window, u"column-repeat"_s);
+        QVERIFY(press("increment").startsWith(u"Written"));
+        QCOMPARE(valueInForm(), "1");
+
+        part<QLineEdit>("incrementStep")->setText(u"1"_s);
+        QVERIFY(incrementUnconfirmed("lock/x"));
+        QTRY_VERIFY(part("incrementAnew")->isVisible());
+        part("incrementAnew")->click();
+        press("increment");
+        QCOMPARE(valueInForm(), "3");
+    }
+
+    void anExpiryThatAnIncrementLeavesOutStaysUnsent()
+    {
+        m_column->setKey(u"lock/hits"_s);
+        QVERIFY(writeWithoutConflict(u"4"_s));
+        part<QLineEdit>("writeTtl")->setText(u"2d"_s);
+        QVERIFY(press("increment").startsWith(u"Written"));
+        QVERIFY(part<QLabel>("writeTtlError")->isVisible());
+        QCOMPARE(m_column->writeForm()->unsentKeys(), QStringList{u"lock/hits"_s});
+        QTRY_VERIFY(!scrolls());
+        keepScreenshot(*m_window, u"column-expiry"_s);
+        QVERIFY(press("writeData").startsWith(u"Written"));
+        QVERIFY(readThrough(u"n1"_s, *Key::fromBytes("lock/hits"), {}).siblings.value(0).ttl >
+                std::chrono::hours(47));
+    }
+
     void aLockIsTakenOnceAndIsNoCounter()
     {
         m_column->setKey(u"lock/door"_s);
         part("onlyIfAbsent")->click();
         QVERIFY(comesTrue([this] { return writeWithoutConflict(u"alice"_s); }));
         QVERIFY(!writeWithoutConflict(u"bob"_s));
+        QVERIFY(!part("increment")->isEnabled());
+        part("onlyIfAbsent")->click();
         QCOMPARE(press("increment"), u"Failed"_s);
         QCOMPARE(valueInForm(), "bob");
         QCOMPARE(versions().first().value, "alice");

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/seen_contexts.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -25,11 +27,12 @@ SiblingClock entriesOf(const VersionVector& clock)
 
 void SeenContexts::remember(const Key& key, const ClientValue& answer)
 {
-    Answer seen{key, {}};
+    Answer seen{key, {}, {}};
     VersionVector all;
     for (const ClientSibling& sibling : answer.siblings) {
         const VersionVector clock = clockOf(sibling.clock);
         all.merge(clock);
+        seen.dots.append(sibling.dot);
         if (!sibling.context.isEmpty())
             seen.contexts.push_back({clock, sibling.context});
     }
@@ -40,6 +43,12 @@ void SeenContexts::remember(const Key& key, const ClientValue& answer)
     m_answers.push_front(std::move(seen));
     if (m_answers.size() > maxAnswers)
         m_answers.pop_back();
+}
+
+bool SeenContexts::hasDot(const Key& key, const QString& dot) const
+{
+    return std::ranges::any_of(
+        m_answers, [&](const Answer& each) { return each.key == key && each.dots.contains(dot); });
 }
 
 const SeenContexts::Named* SeenContexts::entryFor(const Key& key, const VersionVector& clock) const

@@ -25,6 +25,7 @@ public:
     std::optional<QByteArray> find(const Key& key, const QString& words, const ClusterFacts& facts) const;
     // Returns the clock that belongs to a token; nothing if no answer had the token.
     std::optional<SiblingClock> clockOfToken(const Key& key, const QByteArray& token) const;
+    bool hasDot(const Key& key, const QString& dot) const;
 
 private:
     struct Named {
@@ -34,6 +35,7 @@ private:
     struct Answer {
         Key key;
         std::vector<Named> contexts;
+        QStringList dots;
     };
     const Named* entryFor(const Key& key, const VersionVector& clock) const;
 

@@ -5,6 +5,8 @@
 #include "ui/session/cluster_source.h"
 #include "ui/session/strict_sides.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 PendingCall readOnSide(ClusterSource& source, const ClusterFacts& facts, const QString& through,
@@ -21,6 +23,13 @@ void SplitAncestors::noteReplaced(const KeyAnswer& answer)
 {
     if (!answer.value.siblings.isEmpty() && !m_byKey.contains(answer.key.bytes()))
         m_byKey.insert(answer.key.bytes(), answer);
+}
+
+bool SplitAncestors::hasDot(const Key& key, const QString& dot) const
+{
+    const auto ancestor = m_byKey.find(key.bytes());
+    return ancestor != m_byKey.end() &&
+           std::ranges::count(ancestor->value.siblings, dot, &ClientSibling::dot) > 0;
 }
 
 ClientResult<ClientValue> SplitAncestors::completed(const Key& key, const ClientResult<ClientValue>& read,

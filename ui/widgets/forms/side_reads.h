@@ -23,6 +23,7 @@ class SplitAncestors {
 public:
     void noteReplaced(const KeyAnswer& answer);
     void clear() { m_byKey.clear(); }
+    bool hasDot(const Key& key, const QString& dot) const;
     // Returns `read`, unless the side of `node` had no copy to answer with. Then returns the key's ancestor
     // as an answer of that node, or no value.
     ClientResult<ClientValue> completed(const Key& key, const ClientResult<ClientValue>& read,

@@ -26,8 +26,10 @@ QString incrementCommand(const IncrementOrder& order, const QStringList& options
 StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     : QWidget(parent)
     , m_ifAbsent(new QCheckBox(tr("Only if absent"), this))
-    , m_increment(new QPushButton(tr("Increment by"), this))
+    , m_increment(new QPushButton(this))
     , m_step(new QLineEdit(u"1"_s, this))
+    , m_startAnew(new QPushButton(tr("Start anew"), this))
+    , m_command(new CommandLink(std::move(command), this))
 {
     constexpr int stepWidth = 56;
     m_ifAbsent->setObjectName(u"onlyIfAbsent"_s);
@@ -36,8 +38,10 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     m_increment->setProperty("kind", u"bare"_s);
     m_increment->setToolTip(tr("Adds to the stored number. An absent key counts as 0."));
     m_step->setMaximumWidth(stepWidth);
-    auto* link = new CommandLink(std::move(command), this);
-    link->setObjectName(u"incrementCommand"_s);
+    m_startAnew->setObjectName(u"incrementAnew"_s);
+    m_startAnew->setProperty("kind", u"bare"_s);
+    m_startAnew->setToolTip(tr("Forgets the unconfirmed increment, which may have counted."));
+    m_command->setObjectName(u"incrementCommand"_s);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
@@ -45,10 +49,13 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     layout->addStretch(1);
     layout->addWidget(m_increment);
     layout->addWidget(m_step);
-    layout->addWidget(link);
+    layout->addWidget(m_startAnew);
+    layout->addWidget(m_command);
     connect(m_ifAbsent, &QCheckBox::toggled, this, &StrictActs::conditionChanged);
     connect(m_increment, &QPushButton::clicked, this, &StrictActs::incrementAsked);
     connect(m_step, &QLineEdit::returnPressed, m_increment, &QPushButton::click);
+    connect(m_startAnew, &QPushButton::clicked, this, &StrictActs::startAnew);
+    connect(m_ifAbsent, &QCheckBox::toggled, this, &StrictActs::showState);
 }
 
 bool StrictActs::isOnlyIfAbsent() const
@@ -61,33 +68,77 @@ void StrictActs::dropCondition()
     m_ifAbsent->setChecked(false);
 }
 
-std::optional<qint64> StrictActs::step() const
+void StrictActs::setKey(const std::optional<Key>& key, const QString& refusal)
 {
-    return exactDecimal(m_step->text().trimmed().toUtf8());
+    m_key = key;
+    m_refusal = refusal;
+    showState();
+    setVisible(key.has_value());
 }
 
-void StrictActs::setRefusal(const QString& reason)
+const StrictActs::OpenOrder* StrictActs::openOrder() const
 {
-    setAllowed(m_ifAbsent, reason);
-    setAllowed(m_increment, reason);
+    const auto found = m_key ? m_open.find(m_key->bytes()) : m_open.end();
+    return found == m_open.end() ? nullptr : &*found;
+}
+
+std::optional<IncrementOrder> StrictActs::order(std::chrono::seconds ttl) const
+{
+    if (const OpenOrder* open = openOrder())
+        return open->order;
+    const std::optional<qint64> step = exactDecimal(m_step->text().trimmed().toUtf8());
+    if (!m_key || !step)
+        return std::nullopt;
+    return IncrementOrder{.key = *m_key, .by = *step, .ttl = ttl};
+}
+
+void StrictActs::startAnew()
+{
+    if (m_key)
+        m_open.remove(m_key->bytes());
+    showState();
+    m_step->setFocus();
+}
+
+void StrictActs::showState()
+{
+    const bool repeats = openOrder() != nullptr && m_firstAttempt.isNull();
+    const QString condition =
+        isOnlyIfAbsent() ? tr("An increment has no condition. Clear “Only if absent”.") : QString();
+    setAllowed(m_ifAbsent, m_refusal);
+    setAllowed(m_increment, m_refusal.isEmpty() ? condition : m_refusal);
+    m_increment->setText(repeats ? tr("Repeat increment") : tr("Increment by"));
+    if (repeats && m_step->hasFocus())
+        m_increment->setFocus();
+    m_step->setVisible(!repeats);
+    m_command->setVisible(!repeats); // the command would count again
+    m_startAnew->setVisible(repeats);
 }
 
 PendingCall StrictActs::increment(NodeClient& client, const IncrementOrder& order,
                                   ClientCallback<ClientValue> done)
 {
-    const bool isRetry = std::exchange(m_inDoubt, order) == order;
-    if (!isRetry)
-        m_idempotencyId = newWriteName();
-    const auto take = [this, isRetry, done = std::move(done)](ClientResult<ClientValue> sum) {
+    const QByteArray key = order.key.bytes();
+    const bool isRetry = m_open.contains(key);
+    auto call = std::make_unique<QObject>();
+    if (!isRetry) {
+        m_open.insert(key, {order, newWriteName()});
+        m_firstAttempt = call.get();
+        connect(call.get(), &QObject::destroyed, this, &StrictActs::showState,
+                Qt::QueuedConnection); // cancelled
+    }
+    const auto take = [this, key, isRetry, done = std::move(done)](ClientResult<ClientValue> sum) {
         if (sum || !(isRetry || sum.error().mayExist))
-            m_inDoubt.reset();
-        else
+            m_open.remove(key);
+        else if (m_open.contains(key))
             sum.error().message += u' ' + tr("If you repeat the increment now, it counts only once.");
+        m_firstAttempt.clear();
+        showState();
         done(std::move(sum));
     };
-    auto call = std::make_unique<QObject>();
-    client.increment(order.key, order.by, order.ttl, {.idempotencyId = m_idempotencyId, .trace = true},
-                     call.get(), take);
+    client.increment(order.key, order.by, order.ttl,
+                     {.idempotencyId = m_open.constFind(key)->idempotencyId, .trace = true}, call.get(),
+                     take);
     return call;
 }
 

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The row that the Write form has for a strict key: the condition "Only if absent", and "Increment".
+//
+// An increment with an unknown outcome stays open for its key. The button then repeats it under the same id,
+// so it counts once, until the cluster confirms it or the user starts anew.
 #pragma once
 
 #include "ui/session/key_value_port.h"
 #include "ui/widgets/command/command_link.h"
 
+#include <QHash>
+#include <QPointer>
 #include <QWidget>
 
 class QCheckBox;
@@ -16,7 +21,6 @@ struct IncrementOrder {
     Key key;
     qint64 by = 1;
     std::chrono::seconds ttl{0}; // applies if the increment creates the key
-    friend bool operator==(const IncrementOrder&, const IncrementOrder&) = default;
 };
 
 // options: further options of "incr".
@@ -31,10 +35,12 @@ public:
     bool isOnlyIfAbsent() const;
     void dropCondition();
     QLineEdit* stepField() const { return m_step; }
-    std::optional<qint64> step() const;     // nothing: the field holds no whole number
-    void setRefusal(const QString& reason); // empty: the user may write the key
+    // Without a key the row is hidden. refusal: empty if the user may write the key.
+    void setKey(const std::optional<Key>& key, const QString& refusal);
+    // Returns the key's open order, or a new one with this TTL; nothing if the step is no whole number.
+    std::optional<IncrementOrder> order(std::chrono::seconds ttl) const;
 
-    // An order that repeats one with an unknown outcome gets the same id, so it is counted once.
+    // order: from order().
     // REQUIRES: the call is deleted before this widget.
     [[nodiscard]] PendingCall increment(NodeClient& client, const IncrementOrder& order,
                                         ClientCallback<ClientValue> done);
@@ -44,11 +50,24 @@ Q_SIGNALS:
     void incrementAsked();
 
 private:
+    struct OpenOrder {
+        IncrementOrder order;
+        QByteArray idempotencyId;
+    };
+
+    const OpenOrder* openOrder() const; // of the shown key; may be null
+    void startAnew();
+    void showState();
+
     QCheckBox* m_ifAbsent;
     QPushButton* m_increment;
     QLineEdit* m_step;
-    std::optional<IncrementOrder> m_inDoubt; // may have been counted
-    QByteArray m_idempotencyId;              // of that order
+    QPushButton* m_startAnew;
+    CommandLink* m_command;
+    std::optional<Key> m_key;
+    QString m_refusal;
+    QHash<QByteArray, OpenOrder> m_open; // by key
+    QPointer<QObject> m_firstAttempt;    // while it waits, there is nothing to repeat
 };
 
 } // namespace ringmaster

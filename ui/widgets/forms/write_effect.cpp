@@ -31,9 +31,8 @@ QString versionsWords(const QList<ClientSibling>& siblings)
 
 QString expiryWords(std::chrono::seconds ttl, const QList<ClientSibling>& replaced)
 {
-    const bool isKept = std::ranges::all_of(replaced, [ttl](const ClientSibling& each) {
-        return (each.ttl == 0s) == (ttl == 0s) && std::chrono::abs(each.ttl - ttl) <= ttlRounding;
-    });
+    const bool isKept = std::ranges::all_of(
+        replaced, [ttl](const ClientSibling& each) { return isSameExpiry(each.ttl, ttl); });
     if (ttl == 0s)
         return isKept ? QString() : EffectWords::tr("Removes the expiry.");
     return isKept && !replaced.isEmpty() ? EffectWords::tr("Keeps the expiry.")
@@ -112,6 +111,11 @@ QList<ClientSibling> coveredSiblings(const QList<ClientSibling>& siblings, const
         return !covers(clock, {{each.dot.section(u':', 0, 0), each.dot.section(u':', 1).toULongLong()}});
     });
     return covered;
+}
+
+bool isSameExpiry(std::chrono::seconds one, std::chrono::seconds other)
+{
+    return (one == 0s) == (other == 0s) && std::chrono::abs(one - other) <= ttlRounding;
 }
 
 QList<ClientSibling> newestFirst(QList<ClientSibling> siblings)

@@ -33,4 +33,7 @@ WriteEffect effectOf(const PlannedWrite& write);
 // The effect of a write that reads the key first. REQUIRES: the change has no bytes.
 WriteEffect effectOf(const ValueChange& change);
 
+// Compares two TTLs, and allows for the rounding in answers.
+bool isSameExpiry(std::chrono::seconds one, std::chrono::seconds other);
+
 } // namespace ringmaster

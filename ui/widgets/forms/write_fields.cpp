@@ -65,6 +65,14 @@ void WriteFields::markSent(const QString& key, const Input& sent, bool isShown)
         markTtlSent();
 }
 
+bool WriteFields::confirmTtl(const ClientValue& sum)
+{
+    const Result<std::chrono::seconds> typed = ttl();
+    if (typed && isSameExpiry(*typed, keptValueOf(sum.siblings).ttl))
+        markTtlSent();
+    return !hasTypedTtl();
+}
+
 void WriteFields::markTtlSent()
 {
     m_filled.ttlText = m_ttl->text();

@@ -46,7 +46,8 @@ public:
     void fill(const KeyAnswer& answer, const SiblingClock& clock, const ClusterFacts& facts);
     // The cluster has stored this input, so it is not unsent input of the key.
     void markSent(const QString& key, const Input& sent, bool isShown);
-    void markTtlSent();
+    // After an increment: marks a typed TTL as sent if the sum has it. Returns false if one stays unsent.
+    bool confirmTtl(const ClientValue& sum);
     // Empties the fields. Returns true if they held input, which is then kept for the key.
     bool setAside(const QString& key);
     // Brings back the input that was kept for the key. Returns false if there is none, or if the fields hold
@@ -93,6 +94,7 @@ private:
         Filled filled;
     };
 
+    void markTtlSent();
     bool hasTypedTtl() const;
     std::chrono::seconds ttlLeft() const;
     void showTtlLeft();

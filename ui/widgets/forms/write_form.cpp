@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_form.h"
 
-#include "nodecore/admin/bulk/write_name.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/strict_sides.h"
@@ -243,7 +242,7 @@ void WriteForm::lookUp()
     m_lookUp = readInBackground(*key, [this, asked = *key](const ClientResult<ClientValue>& result) {
         finish(m_lookUp);
         if (result && awaitsSide())
-            takeRead(asked, *result);
+            takeOwnRead(asked, *result);
         else if (result && !m_known)
             m_known = KeyAnswer{asked, *result};
         announce();
@@ -257,6 +256,19 @@ PendingCall WriteForm::readInBackground(const Key& key, ClientCallback<ClientVal
                       [this, key, node, done = std::move(done)](const ClientResult<ClientValue>& read) {
                           done(awaitsSide() ? m_ancestors.completed(key, read, node) : read);
                       });
+}
+
+bool WriteForm::takeOwnRead(const Key& key, const ClientValue& value)
+{
+    if (!holdsKey(key) || !planFor(key).wouldReplaceUnseen(value)) {
+        takeRead(key, value);
+        return true;
+    }
+    m_wantsSide = false;
+    m_known = KeyAnswer{key, value};
+    outcome().showNote(tr("This side holds a version that you have not seen."));
+    announce();
+    return false;
 }
 
 bool WriteForm::awaitsSide() const
@@ -274,10 +286,12 @@ void WriteForm::writeAfterRead(const Key& key, const ClientValue& value)
     stopWaiting();
     const bool isUnchanged = holdsKey(key) && m_fields->input() == m_sent && m_sentThrough == through();
     const bool hadValue = !m_sent.value.isEmpty(); // one that came from another side goes with the read
-    takeRead(key, value);
+    const bool isTaken = takeOwnRead(key, value);
     if (m_sentThrough != through())
         followSide();
-    if (!isUnchanged)
+    if (!isTaken)
+        outcome().showNote(tr("Nothing was written, because this side holds another version."));
+    else if (!isUnchanged)
         outcome().showNote(tr("Nothing was written, because the form has changed meanwhile."));
     else if ((planFor(key).isKnownAbsent() && !hadValue) || m_fields->holdsUnsent())
         submit();
@@ -325,6 +339,7 @@ WritePlan WriteForm::planFor(const Key& key) const
             .fields = *m_fields,
             .known = m_known,
             .seen = m_seen,
+            .ancestors = m_ancestors,
             .facts = facts(),
             .ignoresClock = m_act == Act::WriteAsSecondClient || isOnlyIfAbsent(),
             .isUnchosen = m_isUnchosen,
@@ -346,12 +361,11 @@ void WriteForm::announce()
     setDescription(m_write, effect.sentence);
     setAllowed(m_write, reason);
     setAllowed(m_asSecondClient, reason);
-    m_strict->setRefusal(reason);
+    m_strict->setKey(strictKey(), reason);
     const bool offersClock = key && planFor(*key).offersKeysClock();
     m_useKeysClock->setVisible(offersClock && reason.isEmpty());
     // A strict key has no conflicts, so a second client has nothing to show there.
     m_asSecondClient->setVisible(!m_fields->clockText().isEmpty() && !offersClock && !strictKey());
-    m_strict->setVisible(strictKey().has_value());
     m_clock->setEnabled(!isOnlyIfAbsent());
 }
 
@@ -366,9 +380,7 @@ std::optional<IncrementOrder> WriteForm::incrementOrder() const
 {
     const Result<std::chrono::seconds> ttl =
         m_fields->keepsExpiry() ? std::chrono::seconds(0) : m_fields->ttl();
-    if (source() == nullptr || !strictKey() || !m_strict->step() || !ttl)
-        return std::nullopt;
-    return IncrementOrder{.key = *strictKey(), .by = *m_strict->step(), .ttl = *ttl};
+    return source() != nullptr && ttl ? m_strict->order(*ttl) : std::nullopt;
 }
 
 RequestForm::Send WriteForm::prepareIncrement()
@@ -378,14 +390,8 @@ RequestForm::Send WriteForm::prepareIncrement()
         return refuse(m_strict->stepField(), tr("A whole number of 64 bits, such as 5 or -1."));
     m_unanswered.reset();
     return [this, order](ClientCallback<ClientValue> done) {
-        const auto take = [this, order, done = std::move(done)](const ClientResult<ClientValue>& sum) {
-            if (sum && holdsKey(order->key) &&
-                m_fields->ttl().value_or(std::chrono::seconds(0)) == order->ttl)
-                m_fields->markTtlSent();
-            done(sum);
-        };
         return m_strict->increment(through().isEmpty() ? source()->client() : source()->clientOf(through()),
-                                   *order, take);
+                                   *order, std::move(done));
     };
 }
 
@@ -422,26 +428,9 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
                      .context = *context,
                      .quorum = quorum,
                      .ifAbsent = strictKey() && context->isEmpty()};
-    setIdempotencyId(order);
+    order = m_unanswered.begin(order, m_fields->keepsExpiry());
     m_owner = keyField()->text();
     return [this, order](ClientCallback<ClientValue> done) { return m_port.write(order, std::move(done)); };
-}
-
-// A failed write may have been carried out. If the user repeats the same write, it keeps its id, so the
-// cluster neither makes it twice nor replaces newer writes.
-void WriteForm::setIdempotencyId(WriteOrder& order)
-{
-    // A TTL that came with the clock has become shorter since the first attempt.
-    if (m_unanswered && m_fields->keepsExpiry() && m_unanswered->key == order.key &&
-        m_unanswered->context == order.context && m_unanswered->value.bytes == order.value.bytes &&
-        m_keptExpiry)
-        order.value.ttl = m_unanswered->value.ttl;
-    m_keptExpiry = m_fields->keepsExpiry();
-    if (m_unanswered)
-        order.idempotencyId = m_unanswered->idempotencyId;
-    if (m_unanswered != order)
-        order.idempotencyId = newWriteName();
-    m_unanswered = order;
 }
 
 void WriteForm::take(const KeyAnswer& answer)
@@ -449,11 +438,14 @@ void WriteForm::take(const KeyAnswer& answer)
     m_seen.remember(answer.key, answer.value);
     m_selected.reset(); // is older, or about to be replaced
     const WriteFields::Carried* carried = m_fields->carried();
-    if (m_unanswered && carried && carried->answer &&
-        carried->answer->value.context == m_unanswered->context && facts().sides.size() > 1)
+    if (carried && carried->answer && m_unanswered.replaces(carried->answer->value) &&
+        facts().sides.size() > 1)
         m_ancestors.noteReplaced(*carried->answer);
-    if (std::exchange(m_unanswered, std::nullopt))
+    if (m_unanswered.isOpen())
         m_fields->markSent(shownKey(), m_sent, holdsKey(answer.key));
+    else if (holdsKey(answer.key) && !m_fields->confirmTtl(answer.value))
+        grid().setError(m_ttl, tr("An increment keeps a key's expiry. “Write data” sets this one."));
+    m_unanswered.reset();
     if (holdsKey(answer.key))
         carryAll(answer);
     if (m_sentThrough != through())
@@ -465,7 +457,7 @@ void WriteForm::takeFailure(const Key& key, const ClientError& error)
 {
     if (error.word != ErrorWord::PreconditionFailed || !holdsKey(key))
         return;
-    if (m_unanswered && !isOnlyIfAbsent())
+    if (m_unanswered.isOpen() && !isOnlyIfAbsent())
         grid().setError(m_clock, tr("To change this strict key, press “Use the key's clock” first."));
     m_known.reset();
     m_selected.reset();

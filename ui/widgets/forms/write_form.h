@@ -11,12 +11,14 @@
 // Without a value too, the form reads the key first, and changes only the TTL or the type that was typed.
 //
 // During a split the form is a client of one side: with another side it takes the version of that side.
+// A typed value gets that clock unasked only if the form has shown all that the clock replaces.
 #pragma once
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/forms/request_form.h"
 #include "ui/widgets/forms/side_reads.h"
 #include "ui/widgets/forms/strict_acts.h"
+#include "ui/widgets/forms/unanswered_write.h"
 #include "ui/widgets/forms/write_plan.h"
 
 #include <QLineEdit>
@@ -62,12 +64,12 @@ private:
     void lookUp();
     PendingCall readInBackground(const Key& key, ClientCallback<ClientValue> done);
     bool followSide(); // returns true if the clock was from another side
+    bool takeOwnRead(const Key& key, const ClientValue& value); // returns false if it leaves the clock out
     bool awaitsSide() const;
     bool isOnlyIfAbsent() const;
     void writeAfterRead(const Key& key, const ClientValue& value);
     void announce();
     WritePlan planFor(const Key& key) const;
-    void setIdempotencyId(WriteOrder& order);
     Send refuse(QWidget* field, const QString& message);
     std::optional<IncrementOrder> incrementOrder() const; // nothing if a field is invalid
     Send prepareIncrement();
@@ -84,17 +86,16 @@ private:
     SeenContexts m_seen;
     SplitAncestors m_ancestors;
     std::optional<WriteFields> m_fields;
-    QString m_owner;                        // the key that the fields belong to; empty: none yet
-    std::optional<KeyAnswer> m_known;       // the latest answer about the key in the field
-    std::optional<KeyAnswer> m_selected;    // the latest offer
-    bool m_isUnchosen = false;              // the clock covers several values, and the user has not chosen it
-    Act m_act = Act::Write;                 // while a request is prepared
-    bool m_isKeyChosen = false;             // the window is setting the key
-    bool m_wantsSide = false;               // the next answer of the chosen side fills the fields
-    std::optional<WriteOrder> m_unanswered; // the last write, until it is known to be carried out
-    WriteFields::Input m_sent;              // the fields at that write
-    QString m_sentThrough;                  // the chosen node at that write
-    bool m_keptExpiry = false;              // by that write
+    QString m_owner;                     // the key that the fields belong to; empty: none yet
+    std::optional<KeyAnswer> m_known;    // the latest answer about the key in the field
+    std::optional<KeyAnswer> m_selected; // the latest offer
+    bool m_isUnchosen = false;           // the clock covers several values, and the user has not chosen it
+    Act m_act = Act::Write;              // while a request is prepared
+    bool m_isKeyChosen = false;          // the window is setting the key
+    bool m_wantsSide = false;            // the next answer of the chosen side fills the fields
+    UnansweredWrite m_unanswered;
+    WriteFields::Input m_sent; // the fields at the last write
+    QString m_sentThrough;     // the chosen node at that write
     QTimer m_typingPause;
     PendingCall m_lookUp;
     ValueEdit* m_value;

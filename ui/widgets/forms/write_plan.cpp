@@ -4,6 +4,8 @@
 #include "ui/session/strict_sides.h"
 #include "ui/widgets/forms/form_checks.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 bool WritePlan::isKnownAbsent() const
@@ -19,6 +21,15 @@ bool WritePlan::readsFirst() const
 bool WritePlan::needsChoice() const
 {
     return isUnchosen && fields.carried() && !fields.clockText().isEmpty() && !fields.hasTypedValue();
+}
+
+bool WritePlan::wouldReplaceUnseen(const ClientValue& ofSide) const
+{
+    const auto isUnseen = [this](const ClientSibling& each) {
+        return !each.deleted && !seen.hasDot(key, each.dot) && !ancestors.hasDot(key, each.dot);
+    };
+    return awaitsSide && fields.hasValue() && fields.hasTypedValue() &&
+           std::ranges::any_of(ofSide.siblings, isUnseen);
 }
 
 bool WritePlan::offersKeysClock() const
@@ -77,7 +88,8 @@ WriteEffect WritePlan::effect() const
         return effectOf(ValueChange{
             .contentType = fields.hasTypedType() ? std::optional(*fields.contentType()) : std::nullopt,
             .ttl = fields.keepsExpiry() ? std::nullopt : std::optional(*fields.ttl())});
-    return awaitsSide ? WriteEffect{tr("Replaces what this side holds.")} : effectOf(write());
+    return awaitsSide ? WriteEffect{tr("Replaces this side's version, if you have seen it.")}
+                      : effectOf(write());
 }
 
 } // namespace ringmaster

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/widgets/forms/seen_contexts.h"
+#include "ui/widgets/forms/side_reads.h"
 #include "ui/widgets/forms/write_effect.h"
 #include "ui/widgets/forms/write_fields.h"
 
@@ -15,6 +16,7 @@ struct WritePlan {
     const WriteFields& fields;
     const std::optional<KeyAnswer>& known; // the latest answer about the key
     const SeenContexts& seen;
+    const SplitAncestors& ancestors;
     const ClusterFacts& facts;
     bool ignoresClock = false;
     bool isUnchosen = false; // the clock covers several values, and the user has not chosen it
@@ -26,6 +28,8 @@ struct WritePlan {
     bool readsFirst() const;
     // The write is refused. Otherwise Return, pressed twice or after a TTL, would drop all siblings but one.
     bool needsChoice() const;
+    // With the clock of the awaited answer, the typed value would replace a version that was never shown.
+    bool wouldReplaceUnseen(const ClientValue& ofSide) const;
     // The key's own clock would change what the write does.
     bool offersKeysClock() const;
     [[nodiscard]] Result<QByteArray> context() const;
