@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/client/client_ttl.h"
-#include "nodecore/client/merge/common_ancestor.h"
 #include "nodecore/client/rewrite.h"
 
 #include <algorithm>
@@ -20,18 +19,6 @@ QStringList siblingDots(const ClientValue& value)
     for (const ClientSibling& sibling : value.siblings)
         dots.append(sibling.dot);
     return dots;
-}
-
-// A replica that lacks a sibling would name an ancestor that the sibling's writer may not have read.
-std::optional<QByteArray> ancestorIn(const ClientKeyHistory& history, const QStringList& dots)
-{
-    const auto isSibling = [&](const ClientVersion& version) {
-        return !version.supersededMs && dots.contains(version.dot);
-    };
-    const ClientVersion* ancestor = commonAncestor(history.versions);
-    if (std::ranges::count_if(history.versions, isSibling) < dots.size() || !ancestor || ancestor->deleted)
-        return std::nullopt;
-    return ancestor->value;
 }
 
 QString caveatsOf(const Resolution& resolution, const MergeRule& rule, const ClientValue& present)
@@ -127,20 +114,19 @@ void ConflictResolver::read(qsizetype index)
         if (present->siblingsLeft > 0)
             return finish(index, State::Undecided, u"it has more siblings than one read returns"_s);
         if (m_rule.kind != MergeRule::Kind::Union)
-            return decide(index, *present, std::nullopt);
+            return decide(index, *present, {});
         m_histories.find(one.key, siblingDots(*present),
                          [this, index, value = *present](const ClientResult<ClientKeyHistory>& history) {
-                             decide(index, value,
-                                    history ? ancestorIn(*history, siblingDots(value)) : std::nullopt);
+                             decide(index, value, history ? history->versions : QList<ClientVersion>());
                          });
     });
 }
 
 void ConflictResolver::decide(qsizetype index, const ClientValue& present,
-                              const std::optional<QByteArray>& ancestor)
+                              const QList<ClientVersion>& history)
 {
     using State = KeyResolution::State;
-    const Result<Resolution> resolution = applyMergeRule(m_rule, present.siblings, ancestor, m_actors);
+    const Result<Resolution> resolution = applyMergeRule(m_rule, present.siblings, history, m_actors);
     if (!resolution)
         return finish(index, State::Undecided, resolution.error().message);
     if (m_decidedBytes > maxDecidedBytes)

@@ -63,7 +63,7 @@ private:
     void beginStep(KeyResolution::State of);
     void beginMore();
     void read(qsizetype index);
-    void decide(qsizetype index, const ClientValue& present, const std::optional<QByteArray>& ancestor);
+    void decide(qsizetype index, const ClientValue& present, const QList<ClientVersion>& history);
     void write(qsizetype index);
     void finish(qsizetype index, KeyResolution::State state, const QString& why = {});
 

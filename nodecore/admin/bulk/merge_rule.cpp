@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/merge_rule.h"
 
+#include "nodecore/client/merge/common_ancestor.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/rewrite.h"
 
@@ -53,8 +54,22 @@ Result<Resolution> newestOf(const QList<ClientSibling>& siblings)
     return undecided(u"the clocks do not show which sibling is the newest"_s);
 }
 
-Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByteArray> ancestor)
+// A replica that lacks a sibling would name an ancestor that the sibling's writer may not have read.
+PartContent ancestorIn(const QList<ClientVersion>& history, const QList<ClientSibling>& siblings)
 {
+    const auto isKnown = [&](const ClientSibling& sibling) {
+        const auto known = std::ranges::find(history, sibling.dot, &ClientVersion::dot);
+        return known != history.end() && !known->supersededMs;
+    };
+    const ClientVersion* ancestor = commonAncestor(history);
+    if (!std::ranges::all_of(siblings, isKnown) || !ancestor || ancestor->deleted)
+        return std::nullopt;
+    return ancestor->value;
+}
+
+Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, const QList<ClientVersion>& history)
+{
+    PartContent ancestor = ancestorIn(history, siblings);
     qsizetype bytes = ancestor.value_or(QByteArray()).size();
     for (const ClientSibling& sibling : std::as_const(siblings))
         bytes += sibling.value.size();
@@ -70,8 +85,10 @@ Result<Resolution> jsonUnionOf(QList<ClientSibling> siblings, std::optional<QByt
     QByteArrayList values;
     for (const ClientSibling& sibling : std::as_const(siblings))
         values.append(sibling.value);
+    const QList<MergeFork> forks = ancestor ? forksOf(siblings, history) : QList<MergeFork>();
     const bool areEqual = values.count(values.first()) == values.size(); // then they keep their formatting
-    const auto [united, clashes] = areEqual ? JsonMerge{values.first(), {}} : mergeJson(ancestor, values);
+    const auto [united, clashes] =
+        areEqual ? JsonMerge{values.first(), {}} : mergeJson(ancestor, values, forks);
     if (!clashes.isEmpty())
         return undecided(
             u"the siblings disagree on %1"_s.arg(clashes.mid(0, mostClashesNamed).join(u", "_s)));
@@ -106,10 +123,10 @@ Resolution resolutionTaking(const ClientSibling& sibling)
 }
 
 Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,
-                                  const std::optional<QByteArray>& ancestor, const ActorNames& actors)
+                                  const QList<ClientVersion>& history, const ActorNames& actors)
 {
     if (rule.kind == MergeRule::Kind::Union)
-        return jsonUnionOf(siblings, ancestor);
+        return jsonUnionOf(siblings, history);
     QList<ClientSibling> candidates = siblings;
     if (rule.kind == MergeRule::Kind::Node)
         candidates.removeIf(

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/client/actor_names.h"
+#include "nodecore/client/key_history.h"
 #include "nodecore/client/node_client.h"
 
 namespace ringmaster {
@@ -31,10 +32,10 @@ Resolution resolutionTaking(const ClientSibling& sibling);
 
 // Returns Conflict, with the reason for people, if the rule cannot decide. A union never chooses between two
 // changes of one member, or between a value and a delete. Its content type and TTL are those of
-// keptValueOf(). ancestor: the value that the writers of all siblings had read, if known. REQUIRES: at least
-// one sibling.
+// keptValueOf(). history: the key's versions, in which a union finds its ancestors; may be empty.
+// REQUIRES: at least one sibling.
 [[nodiscard]] Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,
-                                                const std::optional<QByteArray>& ancestor,
+                                                const QList<ClientVersion>& history,
                                                 const ActorNames& actors);
 
 } // namespace ringmaster

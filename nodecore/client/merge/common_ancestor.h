@@ -3,10 +3,17 @@
 #pragma once
 
 #include "nodecore/client/key_history.h"
+#include "nodecore/client/merge/merge_part.h"
 
 namespace ringmaster {
 
 // Returns the latest version that the writers of all siblings had read; null if none is known.
 const ClientVersion* commonAncestor(const QList<ClientVersion>& versions);
+
+struct ClientSibling;
+
+// Returns the latest version of each group of writers that had read more than the common ancestor. The
+// readers are indexes into the siblings without their deletes.
+QList<MergeFork> forksOf(const QList<ClientSibling>& siblings, const QList<ClientVersion>& versions);
 
 } // namespace ringmaster

@@ -10,12 +10,13 @@
 #include <QSet>
 
 #include <algorithm>
+#include <limits>
 
 namespace ringmaster {
 
 namespace {
 
-// Each level reads its objects again, and each field has a content for each version.
+// For splitJson(). Each level reads its objects again, and each field has a content for each version.
 constexpr qsizetype mostFieldDepth = 32;
 constexpr qsizetype mostFieldContents = 1'000'000;
 
@@ -70,9 +71,31 @@ QString unquotedName(const QByteArray& name)
                                : textFromUtf8(name.mid(1, name.size() - 2));
 }
 
+QSet<QByteArray> arrayElements(const PartContent& content)
+{
+    QSet<QByteArray> elements;
+    for (const JsonMember& element : membersIf('[', content))
+        elements.insert(element.value);
+    return elements;
+}
+
+// Returns true if the readers of a fork disagree on an element that the fork has added or removed.
+bool hasDisputedElement(const MergePart& part)
+{
+    return std::ranges::any_of(part.forks, [&](const MergeFork& fork) {
+        const QSet<QByteArray> before = arrayElements(part.before);
+        const QSet<QByteArray> after = arrayElements(fork.content);
+        const QSet<QByteArray> changed = (before - after) + (after - before);
+        const auto keptBy = [&](int reader) { return arrayElements(part.versions.at(reader)) & changed; };
+        return std::ranges::adjacent_find(fork.readers, std::not_equal_to(), keptBy) != fork.readers.end();
+    });
+}
+
 // Returns the array with what any version added, and without what any removed; nothing unless all are sets.
 PartContent unitedArrays(const MergePart& part)
 {
+    if (hasDisputedElement(part))
+        return std::nullopt;
     const Members before = membersIf('[', part.before);
     QHash<QByteArray, qsizetype> keptBy; // the ancestor's elements
     for (const JsonMember& element : before)
@@ -104,13 +127,13 @@ PartContent unitedArrays(const MergePart& part)
 bool hasFieldsToCompare(const MergePart& part)
 {
     const auto isObject = [](const PartContent& content) { return content && content->startsWith('{'); };
-    return part.state != MergePart::State::Same && part.path.size() < mostFieldDepth &&
-           std::ranges::all_of(part.state == MergePart::State::Clash ? part.changes() : part.versions,
-                               isObject);
+    const bool onlyChangesCount = part.state == MergePart::State::Clash && !part.hasDisputedRevert();
+    return part.state != MergePart::State::Same &&
+           std::ranges::all_of(onlyChangesCount ? part.changes() : part.versions, isObject);
 }
 
 // Returns the fields of an object in the order of their first appearance; none if there are more than `most`.
-// Of equal names in one version the last one counts, as for every reader of JSON.
+// Of equal names in one version the last one counts, as for every reader of JSON. For comparedField().
 QList<MergePart> fieldsOf(const MergePart& object, qsizetype most)
 {
     QList<MergePart> fields;
@@ -123,8 +146,8 @@ QList<MergePart> fieldsOf(const MergePart& object, qsizetype most)
                 return {};
             if (place == fields.size()) {
                 places.insert(name, place);
-                fields.append({.versions = QList<PartContent>(object.versions.size()),
-                               .path = object.path + QByteArrayList{member.name}});
+                fields.append(
+                    {.versions = QList<PartContent>(object.versions.size()), .path = {member.name}});
             }
             fields[place].versions[version] = member.value;
         }
@@ -133,18 +156,64 @@ QList<MergePart> fieldsOf(const MergePart& object, qsizetype most)
         if (const qsizetype place = places.value(unquotedName(member.name), -1); place >= 0)
             fields[place].before = member.value;
     }
+    for (const MergeFork& fork : object.forks) {
+        for (MergePart& field : fields)
+            field.forks.append({.readers = fork.readers});
+        for (const JsonMember& member : membersIf('{', fork.content)) {
+            if (const qsizetype place = places.value(unquotedName(member.name), -1); place >= 0)
+                fields[place].forks.last().content = member.value;
+        }
+    }
     return fields;
 }
 
-// room: the number of fields that may still be made.
-void addJsonParts(const MergePart& field, qsizetype& room, QList<MergePart>& parts)
+// Gives the field its state and its whole path.
+MergePart comparedField(const MergePart& object, const MergePart& field)
 {
-    MergePart part = MergePart::of(field.before, field.versions);
-    part.path = field.path;
-    const QList<MergePart> fields = hasFieldsToCompare(part) ? fieldsOf(part, room) : QList<MergePart>();
+    MergePart part = MergePart::of(field.before, field.versions, field.forks);
+    part.path = object.path + field.path;
+    return part;
+}
+
+MergePart comparedDocuments(const PartContent& ancestor, const QByteArrayList& versions,
+                            QList<MergeFork> forks)
+{
+    QList<PartContent> contents;
+    for (const QByteArray& version : versions)
+        contents.append(compactJson(version));
+    for (MergeFork& fork : forks) {
+        const QByteArray json = fork.content.value_or(QByteArray());
+        fork.content = documentFrom(json).isNull() ? PartContent() : compactJson(json);
+    }
+    return MergePart::of(ancestor ? compactJson(*ancestor) : PartContent(), contents, forks);
+}
+
+PartContent unitedJson(const MergePart& part, QStringList& clashes)
+{
+    if (part.state != MergePart::State::Clash)
+        return part.proposal;
+    if (!hasFieldsToCompare(part)) {
+        PartContent united = unitedArrays(part);
+        if (!united)
+            clashes += fieldName(part);
+        return united;
+    }
+    QByteArrayList members;
+    for (const MergePart& field : fieldsOf(part, std::numeric_limits<qsizetype>::max())) {
+        if (const PartContent content = unitedJson(comparedField(part, field), clashes))
+            members.append(field.path.last() + ':' + *content);
+    }
+    return '{' + members.join(',') + '}';
+}
+
+// room: the number of fields that may still be made.
+void addJsonParts(MergePart part, qsizetype& room, QList<MergePart>& parts)
+{
+    const bool maySplit = part.path.size() < mostFieldDepth && hasFieldsToCompare(part);
+    const QList<MergePart> fields = maySplit ? fieldsOf(part, room) : QList<MergePart>();
     room -= fields.size();
     for (const MergePart& inner : fields)
-        addJsonParts(inner, room, parts);
+        addJsonParts(comparedField(part, inner), room, parts);
     if (!fields.isEmpty())
         return;
     if (part.state == MergePart::State::Clash)
@@ -172,14 +241,12 @@ QByteArray compactJson(const QByteArray& json)
     return compact;
 }
 
-QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions)
+QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions,
+                           const QList<MergeFork>& forks)
 {
-    MergePart whole{.before = ancestor ? compactJson(*ancestor) : PartContent()};
-    for (const QByteArray& version : versions)
-        whole.versions.append(compactJson(version));
     QList<MergePart> parts;
-    qsizetype room = mostFieldContents / versions.size();
-    addJsonParts(whole, room, parts);
+    qsizetype room = mostFieldContents / (versions.size() + forks.size());
+    addJsonParts(comparedDocuments(ancestor, versions, forks), room, parts);
     return parts;
 }
 
@@ -214,17 +281,12 @@ QString fieldName(const MergePart& part)
     return names.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : names.join(u'.');
 }
 
-JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions)
+JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions,
+                    const QList<MergeFork>& forks)
 {
-    const QList<MergePart> parts = splitJson(ancestor, versions);
-    QList<PartContent> contents;
     QStringList clashes;
-    for (const MergePart& part : parts) {
-        if (part.state == MergePart::State::Clash && !part.combined)
-            clashes += fieldName(part);
-        contents.append(part.combined ? part.combined : part.proposal);
-    }
-    return {clashes.isEmpty() ? joinJson(parts, contents) : QByteArray(), clashes};
+    const PartContent united = unitedJson(comparedDocuments(ancestor, versions, forks), clashes);
+    return {clashes.isEmpty() ? *united : QByteArray(), clashes};
 }
 
 } // namespace ringmaster

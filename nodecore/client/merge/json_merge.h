@@ -12,7 +12,8 @@ namespace ringmaster {
 // Returns the fields of all versions, with compact contents. Objects that differ are split further, within
 // bounds of depth and number; an array is one part. ancestor: nothing if it is not known.
 // REQUIRES: valid JSON, and at least one version.
-QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions);
+QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions,
+                           const QList<MergeFork>& forks = {});
 
 // The way back. contents: one for each part.
 QByteArray joinJson(const QList<MergePart>& parts, const QList<PartContent>& contents);
@@ -25,8 +26,10 @@ struct JsonMerge {
     QStringList clashes; // as fieldName()
 };
 
-// Merges without a person. Arrays count as sets, unless one has equal elements. Arguments as for splitJson().
-JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions);
+// Merges without a person, at any depth and number of fields. Arrays count as sets, unless one has equal
+// elements. Arguments as for splitJson().
+JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions,
+                    const QList<MergeFork>& forks = {});
 
 // Without blanks and line ends between its tokens. REQUIRES: valid JSON.
 QByteArray compactJson(const QByteArray& json);

@@ -10,12 +10,17 @@ namespace ringmaster {
 
 namespace {
 
-// One version's change of the ancestor. Place 2i is the gap before line i, and place 2i + 1 is that line.
+// One version's change of the ancestor's lines from begin to before end.
 struct Hunk {
     int version = 0;
     int begin = 0;
-    int end = 0; // the first place after the change
+    int end = 0;
+    int shift = 0;  // the number of lines that the version has gained before this hunk
+    int growth = 0; // and by this hunk
     QByteArray lines;
+    // Among repeated lines, a diff cannot tell which copy came or went. The change lies within these lines.
+    int earliest = 0;
+    int latest = 0;
 };
 
 // Latin-1 keeps every byte.
@@ -50,7 +55,31 @@ QStringList linesOfAll(const QList<QStringList>& versions)
     return shared;
 }
 
-// Sorted by their beginning.
+// hunks: all of the version with these lines, in their order.
+void reachOverRepeats(std::span<Hunk> hunks, const QStringList& base, const QStringList& lines)
+{
+    const auto repeats = [](const QStringList& text, int line, int step) {
+        return line + step >= 0 && line + step < text.size() && text.at(line) == text.at(line + step);
+    };
+    for (size_t at = 0; at < hunks.size(); ++at) {
+        Hunk& hunk = hunks[at];
+        if (hunk.growth == 0)
+            continue;
+        const auto isRepeat = [&](int line, int shift, int inwards) {
+            return repeats(base, line, inwards) || repeats(lines, line + shift, inwards) ||
+                   (hunk.growth > 0 ? repeats(lines, line + shift, inwards * hunk.growth)
+                                    : repeats(base, line, -inwards * hunk.growth));
+        };
+        const int previous = at > 0 ? hunks[at - 1].end : 0;
+        const qsizetype next = at + 1 < hunks.size() ? hunks[at + 1].begin : base.size();
+        while (hunk.earliest > previous && isRepeat(hunk.earliest - 1, hunk.shift, 1))
+            --hunk.earliest;
+        while (hunk.latest < next && isRepeat(hunk.latest, hunk.shift + hunk.growth, -1))
+            ++hunk.latest;
+    }
+}
+
+// Sorted for firstGroupOf().
 std::vector<Hunk> hunksOf(const QStringList& base, const QList<QStringList>& versions)
 {
     std::vector<Hunk> hunks;
@@ -58,37 +87,63 @@ std::vector<Hunk> hunksOf(const QStringList& base, const QList<QStringList>& ver
         const QStringList& lines = versions.at(version);
         QList<CommonPart> common = commonParts(base, lines, comparisonsForEach(versions));
         common.append({static_cast<int>(base.size()), static_cast<int>(lines.size())});
+        const size_t first = hunks.size();
         CommonPart next;
         for (const CommonPart& part : std::as_const(common)) {
-            const bool replaces = part.a > next.a;
-            if (replaces || part.b > next.b)
+            if (part.a > next.a || part.b > next.b)
                 hunks.push_back({.version = version,
-                                 .begin = 2 * next.a + (replaces ? 1 : 0),
-                                 .end = 2 * part.a + (replaces ? 0 : 1),
-                                 .lines = textOfLines(lines, next.b, part.b)});
+                                 .begin = next.a,
+                                 .end = part.a,
+                                 .shift = next.b - next.a,
+                                 .growth = (part.b - next.b) - (part.a - next.a),
+                                 .lines = textOfLines(lines, next.b, part.b),
+                                 .earliest = next.a,
+                                 .latest = part.a});
             next = {part.a + 1, part.b + 1};
         }
+        reachOverRepeats(std::span(hunks).subspan(first), base, lines);
     }
-    std::ranges::stable_sort(hunks, {}, &Hunk::begin);
+    std::ranges::stable_sort(hunks, {},
+                             [](const Hunk& hunk) { return std::pair(hunk.earliest, hunk.growth == 0); });
     return hunks;
 }
 
-// The ancestor's lines from begin to end, and what these hunks make of them in each version.
+// Returns the first hunk and those that cannot be decided apart from it.
+std::span<const Hunk> firstGroupOf(std::span<const Hunk> hunks)
+{
+    size_t count = 0;
+    int end = hunks.front().latest;
+    int unevenEnd = -1; // of the hunks that change the number of lines
+    for (const Hunk& hunk : hunks) {
+        if (hunk.earliest > end || (hunk.earliest == end && hunk.growth == 0 && unevenEnd < end))
+            break;
+        end = std::max(end, hunk.latest);
+        if (hunk.growth != 0)
+            unevenEnd = std::max(unevenEnd, hunk.latest);
+        ++count;
+    }
+    return hunks.first(count);
+}
+
+// The ancestor's lines from begin to end, and what these hunks make of them in each version. The hunks
+// number the forks after the versions.
 MergePart partOfLines(const QStringList& base, int begin, int end, std::span<const Hunk> hunks,
-                      qsizetype versions)
+                      qsizetype versions, QList<MergeFork> forks)
 {
     QList<PartContent> contents;
-    for (int version = 0; version < versions; ++version) {
+    for (int version = 0; version < versions + forks.size(); ++version) {
         QByteArray text;
         int line = begin;
         for (const Hunk& hunk : hunks) {
             if (hunk.version == version)
-                text += textOfLines(base, std::exchange(line, hunk.end / 2), hunk.begin / 2) + hunk.lines;
+                text += textOfLines(base, std::exchange(line, hunk.end), hunk.begin) + hunk.lines;
         }
         contents.append(unlessEmpty(text + textOfLines(base, line, end)));
     }
-    MergePart part = MergePart::of(unlessEmpty(textOfLines(base, begin, end)), contents);
-    if (part.state == MergePart::State::Clash && !part.before) {
+    for (MergeFork& fork : forks)
+        fork.content = contents.takeAt(versions);
+    MergePart part = MergePart::of(unlessEmpty(textOfLines(base, begin, end)), contents, forks);
+    if (part.state == MergePart::State::Clash && !part.before && !part.hasDisputedRevert()) {
         part.combined.emplace();
         for (const PartContent& added : part.changes())
             *part.combined += *added;
@@ -98,7 +153,8 @@ MergePart partOfLines(const QStringList& base, int begin, int end, std::span<con
 
 } // namespace
 
-LineParts splitLines(const PartContent& ancestor, const QByteArrayList& versions)
+LineParts splitLines(const PartContent& ancestor, const QByteArrayList& versions,
+                     const QList<MergeFork>& forks)
 {
     const bool hasReturns =
         std::ranges::any_of(versions, [](const QByteArray& text) { return text.contains("\r\n"); });
@@ -107,24 +163,25 @@ LineParts splitLines(const PartContent& ancestor, const QByteArrayList& versions
     for (const QByteArray& version : versions)
         lines.append(linesOfText(version + split.lineEnd));
     const QStringList base = ancestor ? linesOfText(*ancestor + split.lineEnd) : linesOfAll(lines);
+    for (const MergeFork& fork : forks)
+        lines.append(linesOfText(fork.content.value_or(QByteArray()) + split.lineEnd));
 
     int done = 0;
     int number = 1;
     const auto addUntil = [&](int end, std::span<const Hunk> changes) {
         if (end == done && changes.empty())
             return;
-        MergePart part = partOfLines(base, std::exchange(done, end), end, changes, versions.size());
+        MergePart part = partOfLines(base, std::exchange(done, end), end, changes, versions.size(), forks);
         part.line = number;
         number += static_cast<int>(part.versions.first().value_or(QByteArray()).count('\n'));
         split.parts.append(part);
     };
     const std::vector<Hunk> hunks = hunksOf(base, lines);
-    for (auto first = hunks.begin(), last = first; first != hunks.end(); first = last) {
-        int end = first->end;
-        for (; last != hunks.end() && last->begin < end; ++last)
-            end = std::max(end, last->end);
-        addUntil(first->begin / 2, {});
-        addUntil(end / 2, {first, last});
+    for (std::span<const Hunk> rest = hunks; !rest.empty();) {
+        const std::span<const Hunk> group = firstGroupOf(rest);
+        addUntil(std::ranges::min_element(group, {}, &Hunk::begin)->begin, {});
+        addUntil(std::ranges::max_element(group, {}, &Hunk::end)->end, group);
+        rest = rest.subspan(group.size());
     }
     addUntil(static_cast<int>(base.size()), {});
     return split;

@@ -11,6 +11,15 @@ namespace ringmaster {
 // Nothing: the field or the lines are not there.
 using PartContent = std::optional<QByteArray>;
 
+// What only some of the writers had read, after the ancestor of all. If one of them undoes a change of the
+// fork, the ancestor alone would make that version look unchanged.
+struct MergeFork {
+    PartContent content = {};
+    QList<int> readers = {}; // indexes of versions
+
+    friend bool operator==(const MergeFork&, const MergeFork&) = default;
+};
+
 struct MergePart {
     enum class State {
         Same,    // in all versions
@@ -19,12 +28,16 @@ struct MergePart {
     };
 
     // Without an ancestor, pass nothing as `before`: all content then counts as added.
-    static MergePart of(const PartContent& before, const QList<PartContent>& versions);
+    static MergePart of(const PartContent& before, const QList<PartContent>& versions,
+                        const QList<MergeFork>& forks = {});
     // Returns the contents that differ from `before`, each once.
     QList<PartContent> changes() const;
+    // Returns true if one reader of a fork went back to `before`, and another did not.
+    bool hasDisputedRevert() const;
 
     PartContent before = {};
     QList<PartContent> versions = {};
+    QList<MergeFork> forks = {};
     State state = State::Same;
     PartContent proposal = {}; // unless it is a clash
     PartContent combined = {}; // for a clash of lists or of added lines: the changes of all versions

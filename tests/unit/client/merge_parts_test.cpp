@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Cutting versions into fields or lines, and joining what was chosen.
+#include "nodecore/admin/bulk/merge_rule.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/merge/line_merge.h"
 
@@ -136,6 +137,33 @@ PartContent ancestorOf(const QByteArray& text)
     return text.isEmpty() ? PartContent() : text;
 }
 
+// values: the origin, the fork, two siblings that had read the fork, and one that had read only the origin.
+QByteArray unionAfterFork(const QByteArrayList& values)
+{
+    const QStringList dots{u"o:1"_s, u"o:2"_s, u"a:1"_s, u"b:1"_s, u"c:1"_s};
+    const QList<quint64> read{0, 1, 2, 2, 1};
+    QList<ClientVersion> history(values.size());
+    QList<ClientSibling> siblings(values.size());
+    for (int at = 0; at < values.size(); ++at) {
+        siblings[at].dot = history[at].dot = dots.at(at);
+        siblings[at].value = history[at].value = values.at(at);
+        siblings[at].writtenMs = -at; // the rule sorts them
+        history[at].seen.emplace().insert(u"o"_s, read.at(at));
+    }
+    history[0].supersededMs = history[1].supersededMs = 1;
+    const Result<Resolution> united = applyMergeRule({}, siblings.mid(2), history, {});
+    return united ? united->value->bytes : united.error().message.toUtf8();
+}
+
+// {2, 0, 1} gives the lines 0, 0 and 2.
+QByteArray runsOfLines(const QList<int>& lengths)
+{
+    QByteArray text;
+    for (int run = 0; run < lengths.size(); ++run)
+        text += (QByteArray::number(run) + '\n').repeated(lengths.at(run));
+    return text;
+}
+
 } // namespace
 
 class MergePartsTest : public QObject {
@@ -189,14 +217,34 @@ private Q_SLOTS:
         QTEST(merge.clashes, "clashes");
     }
 
-    void tooManyFieldsAreOneChoice()
+    void aUnionLosesNoRevert()
+    {
+        QCOMPARE(unionAfterFork({"{}", "{\"tea\":1}", "{}", "{\"tea\":1,\"jam\":1}", "{\"milk\":2}"}),
+                 "the siblings disagree on tea");
+        QCOMPARE(unionAfterFork({"{}", "{\"tea\":1}", "{}", "{\"jam\":1}", "{\"milk\":2}"}),
+                 "{\"milk\":2,\"jam\":1}");
+        QCOMPARE(unionAfterFork({"[1]", "[1,2]", "[1,3]", "[1,2,4]", "[5]"}),
+                 "the siblings disagree on the whole value");
+        QCOMPARE(unionAfterFork({"[1]", "[1,2]", "[1,2,3]", "[1,2,4]", "[5]"}), "[5,2,4,3]");
+    }
+
+    void aUnionReachesAnyDepth()
+    {
+        const auto deep = [](const QByteArray& members) -> QByteArray {
+            return QByteArray("{\"o\":").repeated(1000) + '{' + members + QByteArray(1001, '}');
+        };
+        QCOMPARE(mergeJson({}, {deep("\"a\":1"), deep("\"b\":2")}).json, deep("\"a\":1,\"b\":2"));
+    }
+
+    void tooManyFieldsAreOneChoiceButStillUnite()
     {
         QByteArrayList versions(100, "{\"\":0");
         for (int field = 0; field < 20000; ++field)
             versions[field % 100] += ",\"" + QByteArray::number(field) + "\":1";
         for (QByteArray& version : versions)
             version += '}';
-        QCOMPARE(mergeJson({}, versions).clashes, {u"the whole value"_s});
+        QCOMPARE(splitJson({}, versions).size(), 1);
+        QCOMPARE(mergeJson({}, versions).json.count(':'), 20001);
     }
 
     void linesAreMerged_data()
@@ -216,7 +264,11 @@ private Q_SLOTS:
         row("one adds within what the other deletes", "a\nb\nc", {"c", "a\nx\nb\nc"}, "?\nc");
         row("both change it alike", "a\nb\nc", {"a\nx\nc", "a\nx\nc"}, "a\nx\nc");
         row("nothing is known of before", "", {"a\nmilk\ntea", "milk\njam"}, "a\nmilk\n?");
-        row("line ends of Windows", "a\r\nb", {"a\r\nx", "a\r\nb\r\nc"}, "a\r\nx\r\nc");
+        row("line ends of Windows", "a\r\nb", {"x\r\nb", "a\r\nb\r\nc"}, "x\r\nb\r\nc");
+        row("each removes one of two copies", "tea\nmilk\nmilk", {"jam\nmilk", "tea\nmilk"}, "?");
+        row("each removes one of three copies", "t\nm\nm\nm", {"j\nm\nm", "t\nm\nm"}, "?");
+        row("each removes a repeated pair", "t\na\nb\na\nb", {"j\na\nb", "t\na\nb"}, "?");
+        row("both add a line beside a change", "a\nb\nc", {"a\nB\nx\nc", "a\nb\nx\nc"}, "a\n?\nc");
     }
     void linesAreMerged()
     {
@@ -227,6 +279,35 @@ private Q_SLOTS:
         for (const MergePart& part : split.parts)
             contents += part.state == MergePart::State::Clash ? PartContent("?\n") : part.proposal;
         QTEST(joinLines(contents, split.lineEnd), "merged");
+    }
+
+    void proposalsNeitherDropNorDoubleARepeatedLine()
+    {
+        int merges = 0;
+        for (quint32 seed = 1; seed <= 2000; ++seed) {
+            QRandomGenerator random(seed);
+            const int step = seed % 2 == 0 ? 1 : -1;
+            QList<int> before;
+            QList<int> a;
+            QList<int> b;
+            QList<int> expected;
+            for (int run = 0; run < 6; ++run) {
+                const int length = before.emplace_back(random.bounded(1, 5));
+                a += length + (random.bounded(4) == 0 ? step : 0);
+                b += length + (random.bounded(4) == 0 ? step : 0);
+                expected += a.last() == length ? b.last() : a.last();
+            }
+            const LineParts split = splitLines(runsOfLines(before), {runsOfLines(a), runsOfLines(b)});
+            if (std::ranges::count(split.parts, MergePart::State::Clash, &MergePart::state) > 0)
+                continue;
+            QList<PartContent> proposals;
+            for (const MergePart& part : split.parts)
+                proposals += part.proposal;
+            QVERIFY2(joinLines(proposals, split.lineEnd) == runsOfLines(expected),
+                     qPrintable(u"seed %1"_s.arg(seed)));
+            ++merges;
+        }
+        QVERIFY(merges > 500);
     }
 
     void theLinesOfOneVersionGiveItsBytes()
