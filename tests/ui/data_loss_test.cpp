@@ -32,6 +32,17 @@ ChosenKeys allOf(const QByteArrayList& keys)
     return ChosenKeys(sorted);
 }
 
+PageContext contextSayingTo(QString& said, Theme& theme, Session& session)
+{
+    return {.theme = theme,
+            .session = session,
+            .openPage = {},
+            .writeKey = {},
+            .say = [&said](const QString& message) { said = message; },
+            .commandNode = {},
+            .showNodeMenu = {}};
+}
+
 bool runToEnd(KeyJob& job)
 {
     QSignalSpy finished(&job, &KeyJob::finished);
@@ -72,6 +83,7 @@ private Q_SLOTS:
 
     void aChosenDeleteRemovesOnlyTheSiblingsShown_data();
     void aChosenDeleteRemovesOnlyTheSiblingsShown();
+    void theTimeOfMergingDoesNotExtendTheExpiry();
     void aDeletionRemovesValuesWrittenAfterTheSelection();
     void onlyACompleteExportReplacesAFile();
     void anIncompleteExportIsWrittenToANewFile();
@@ -156,14 +168,7 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
     Theme theme(ThemeMode::Light);
     Session session(*m_source);
     QString said;
-    ConflictsPage page({.theme = theme,
-                        .session = session,
-                        .openPage = {},
-                        .writeKey = {},
-                        .say = [&](const QString& message) { said = message; },
-                        .commandNode = {},
-                        .showNodeMenu = {}},
-                       nullptr);
+    ConflictsPage page(contextSayingTo(said, theme, session), nullptr);
     theme.applyTo(&page);
     page.resize(920, 720);
     page.show();
@@ -180,6 +185,34 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
     QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), patienceMs);
     QCOMPARE(valuesOf("cart"), writtenMeanwhile);
     QCOMPARE(said == u"The key is deleted.", writtenMeanwhile.isEmpty());
+}
+
+void DataLossTest::theTimeOfMergingDoesNotExtendTheExpiry()
+{
+    const Key key = *Key::fromBytes("lease");
+    for (const char* bytes : {"a", "b"}) {
+        const WholeValue value{.bytes = bytes, .ttl = std::chrono::hours(1)};
+        QVERIFY(await([&](QObject* call, auto done) { client().put(key, value, {}, {}, call, done); }));
+    }
+    const auto secondsLeft = [&] {
+        const auto read = await([&](QObject* call, auto done) { client().get(key, {}, call, done); });
+        return read ? read->siblings.value(0).ttl.count() : 0;
+    };
+    Theme theme(ThemeMode::Light);
+    Session session(*m_source);
+    QString said;
+    ConflictsPage page(contextSayingTo(said, theme, session), nullptr);
+    page.show();
+    page.showSubject(u"lease"_s);
+    auto* write = page.findChild<QPushButton*>(u"writeMerge"_s);
+    QTRY_VERIFY_WITH_TIMEOUT(write->isVisible(), patienceMs);
+    page.findChildren<QPushButton*>(u"takeVersion"_s).first()->click();
+    const auto atFirst = secondsLeft();
+    QTRY_VERIFY_WITH_TIMEOUT(secondsLeft() <= atFirst - 4, patienceMs);
+    write->click();
+    QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), patienceMs);
+    QCOMPARE(valuesOf("lease"), {"a"});
+    QVERIFY(secondsLeft() > 0 && secondsLeft() <= atFirst - 2);
 }
 
 // The prompt of BulkActs::askDelete() warns of this.

@@ -68,9 +68,10 @@ class EditorTest : public QObject {
             values += sibling.value;
         return values;
     }
-    void write(const QByteArray& name, const QByteArray& value, std::chrono::seconds ttl = {})
+    void write(const QByteArray& name, const QByteArray& value, std::chrono::seconds ttl = {},
+               const QByteArray& type = "text/x-test")
     {
-        const WholeValue whole{.bytes = value, .contentType = "text/x-test", .ttl = ttl};
+        const WholeValue whole{.bytes = value, .contentType = type, .ttl = ttl};
         const QByteArray context = read(name).context;
         await([&](auto done) { m_source->client().put(keyOf(name), whole, context, {}, this, done); });
     }
@@ -297,6 +298,30 @@ private Q_SLOTS:
         keepScreenshot(*m_editor, u"editor"_s);
         QVERIFY(saves([&] { pressSave(); }));
         QCOMPARE(valuesOf("cart"), {R"({"tea":5,"milk":3})"});
+    }
+
+    void aTakenVersionKeepsItsType_data()
+    {
+        QTest::addColumn<int>("version");
+        QTest::addColumn<QByteArray>("type");
+        QTest::newRow("theirs") << 0 << QByteArray("text/html");
+        QTest::newRow("yours") << 1 << QByteArray("text/x-test");
+    }
+    void aTakenVersionKeepsItsType()
+    {
+        QFETCH(int, version);
+        const QByteArray key = "retyped-" + QByteArray::number(version);
+        write(key, "old");
+        QVERIFY(open(key));
+        retype(u"old"_s, u"a word"_s);
+        write(key, "<b>word</b>", {}, "text/html");
+        pressSave();
+        QTRY_VERIFY_WITH_TIMEOUT(part<ChangedPrompt>(), patienceMs);
+        part<ChangedPrompt>()->findChildren<QPushButton*>(u"takeVersion"_s).at(version)->click();
+        part<QPushButton>("takeMerge")->click();
+        retype(u"word"_s, u"text"_s);
+        QVERIFY(saves([&] { pressSave(); }));
+        QTEST(read(key).siblings.first().contentType, "type");
     }
 
     void anotherSelectionAsksAboutUnsavedText()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The merge as a person uses it, and the clocks beside it.
+#include "nodecore/client/merge/json_merge.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/causality/sibling_clocks.h"
 #include "ui/widgets/merge/merge_view.h"
@@ -10,6 +11,7 @@
 #include <QBuffer>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QRandomGenerator>
 #include <QTableView>
 #include <QTest>
 
@@ -39,6 +41,16 @@ MergeVersions carts()
     return versionsOf({R"({"id":1.10,"ship":{"city":"Bergen"},"off":5,"milk":3,"jam":2})",
                        R"({"id":1.10,"ship":{"city":"Oslo"},"milk":2,"tea":1})"},
                       R"({"id":1.10,"ship":{"city":"Oslo"},"off":5,"milk":1})");
+}
+
+// A double would lose the last digits of these numbers.
+QByteArray fieldsWith(const QList<int>& digits, const QByteArray& blank = {})
+{
+    QByteArrayList members;
+    for (const int digit : digits)
+        members += blank + '"' + QByteArray::number(members.size()) + "\":12345678901234567890." +
+                   QByteArray::number(digit);
+    return '{' + members.join(',') + blank + '}';
 }
 
 QByteArray pictureOf(Qt::GlobalColor colour)
@@ -226,6 +238,51 @@ private Q_SLOTS:
                  "{\"a\" :1,\n\"b\":2 }");
     }
 
+    void aRevertAfterAForkIsAClash()
+    {
+        for (const auto& [before, fork] :
+             {std::pair{"{}", "{\"tea\":1}"}, {"a\nb", "a\ntea\nb"}, {"a", "tea"}}) {
+            MergeVersions versions = versionsOf({before, fork, before}, before);
+            versions.forks = {{fork, {0, 1}}};
+            QCOMPARE(MergeDraft(versions).openParts(), 1);
+        }
+    }
+
+    void randomForksWriteEveryChangeOrAsk()
+    {
+        const QByteArrayList blanks{"", " ", "\n  ", "\r\n\t"};
+        for (quint32 seed = 1; seed <= 500; ++seed) {
+            QRandomGenerator random(seed);
+            const auto edited = [&](QList<int> digits) {
+                digits[random.bounded(4)] = random.bounded(3);
+                return digits;
+            };
+            const auto styled = [&](const QList<int>& digits) {
+                return fieldsWith(digits, blanks.at(random.bounded(4)));
+            };
+            const QList<int> origin(4, 0);
+            const QList<int> fork = edited(origin);
+            const QList<int> a = edited(fork);
+            const QList<int> b = edited(fork);
+            const QList<int> c = edited(origin);
+            MergeVersions versions = versionsOf({styled(a), styled(b), styled(c)}, styled(origin));
+            versions.forks = {{styled(fork), {0, 1}}};
+            MergeDraft merge(versions);
+            const auto merged = [](int old, int x, int y) {
+                return x == old ? y : y == old || y == x ? x : -1;
+            };
+            QList<int> expected;
+            for (int field = 0; field < 4; ++field) {
+                const bool asks = field < merge.parts().size() && merge.isOpen(field);
+                expected += asks ? c[field] : merged(0, merged(fork[field], a[field], b[field]), c[field]);
+                if (asks)
+                    merge.choose(field, merge.parts().at(field).versions.last());
+            }
+            QVERIFY2(compactJson(merge.value().bytes) == fieldsWith(expected),
+                     qPrintable(u"seed %1"_s.arg(seed)));
+        }
+    }
+
     void aDeleteClashesWithEveryWrite()
     {
         QVERIFY(!MergeDraft(versionsOf({std::nullopt, "same"}, "same")).isComplete());
@@ -276,6 +333,8 @@ private Q_SLOTS:
         QVERIFY(merge.value() == (WholeValue{"{\"a\":1,\"b\":1}", "text/b", 2h}));
         merge.take(0);
         QVERIFY(merge.value() == versions.siblings.first().whole());
+        merge.choose(1, "1");
+        QVERIFY(merge.value() == (WholeValue{"{\"a\":1,\"b\":1}", "text/a", 1h}));
     }
 
     void theLastOfAHundredLargeVersionsCanBeTaken()
@@ -313,15 +372,18 @@ private Q_SLOTS:
         two.siblings[1].dot = u"b:1"_s;
         two.siblings[1].clock = {{u"a"_s, 2}, {u"b"_s, 1}};
         QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
-                 (QStringList{u"3|0"_s, u"2|1"_s, u"3|1"_s}));
+                 (QStringList{u"3|0"_s, u"≤ 2|1"_s, u"3|1"_s}));
         two.siblings[1].dot = u"a:4"_s;
         two.siblings[1].clock = {{u"a"_s, 4}};
         QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
-                 (QStringList{u"1–3"_s, u"1–2, 4"_s, u"1–4"_s}));
+                 (QStringList{u"≤ 2, 3"_s, u"≤ 2, 4"_s, u"1–4"_s}));
         ClientVersion blind;
         blind.dot = u"a:4"_s;
         blind.seen.emplace();
         QCOMPARE(printed(siblingClocks(two.siblings, two.names, {blind}, {})).at(1), u"only 4"_s);
+        ClientVersion informed = blind;
+        informed.seen->insert(u"a"_s, 2);
+        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {informed}, {})).at(1), u"1–2, 4"_s);
     }
 };
 

@@ -168,6 +168,7 @@ void ConflictView::showValue(const ClientValue& value, const QList<ClientVersion
         MergeVersions merged{.siblings = siblings, .names = siblingLetters(siblings.size())};
         if (const ClientVersion* ancestor = commonAncestor(versions); ancestor && !ancestor->deleted) {
             merged.ancestor = ancestor->value;
+            merged.forks = forksOf(siblings, versions);
             nameVertex(graph, ancestor->dot, tr("Before"));
         }
         for (qsizetype at = 0; at < siblings.size(); ++at)

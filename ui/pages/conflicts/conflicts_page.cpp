@@ -227,6 +227,7 @@ void ConflictsPage::open(const Key& key)
     m_asking.reset(); // answers about the previous key
     m_value.reset();
     m_histories.clear();
+    m_isInDoubt = m_isInDoubt || m_writing;
     m_writing.reset();
     m_title->setWhole(visibleBytes(key.bytes()));
     showCurrentRow();
@@ -272,6 +273,7 @@ void ConflictsPage::showUnread(const ClientError& error)
 void ConflictsPage::take(const ClientValue& value)
 {
     m_value = value;
+    m_sinceValue.start();
     if (std::all_of(value.siblings.begin(), value.siblings.end(), std::mem_fn(&ClientSibling::deleted)))
         m_value->siblings.clear(); // the answer to a delete lists tombstones; a read does not
     std::stable_sort(

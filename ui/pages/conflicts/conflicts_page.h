@@ -7,6 +7,8 @@
 #include "ui/pages/conflicts/conflict_scan.h"
 #include "ui/pages/page.h"
 
+#include <QElapsedTimer>
+
 class QLabel;
 class QListView;
 class QPushButton;
@@ -64,9 +66,12 @@ private:
     std::optional<Key> m_key;
     std::optional<ClientValue> m_value;  // siblings in the order in which they were written
     QList<ClientKeyHistory> m_histories; // from the replicas that have answered
+    QElapsedTimer m_sinceValue;
     PendingCall m_reading;
     PendingCall m_writing;
     std::optional<WriteOrder> m_order; // the last one: a retry of the same write has its idempotency id
+    std::chrono::seconds m_sentTtl{0}; // what was left of the TTL of m_order
+    bool m_isInDoubt = false;          // m_order may have been written
     std::unique_ptr<QObject> m_asking; // deleted: answers with histories are ignored
 
     QLabel* m_subtitle = nullptr;

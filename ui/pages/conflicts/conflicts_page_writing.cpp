@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ConflictsPage: writes the merge, and opens the dialog for many keys.
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/client/client_ttl.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/conflicts/conflict_view.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -70,9 +71,13 @@ void ConflictsPage::write(const MergeDraft& draft)
                      .value = draft.deletesKey() ? WholeValue() : draft.value(),
                      .context = m_value->context,
                      .idempotencyId = m_order ? m_order->idempotencyId : QByteArray()};
-    if (m_order != order)
+    m_isInDoubt = m_isInDoubt && m_order == order;
+    if (!m_isInDoubt) {
         order.idempotencyId = newWriteName();
+        m_sentTtl = ttlAfter(order.value.ttl, std::chrono::milliseconds(m_sinceValue.elapsed()));
+    }
     m_order = order;
+    order.value.ttl = m_sentTtl;
     m_view->setBusy(true);
     if (draft.deletesKey())
         return deleteKey(order);
@@ -95,6 +100,7 @@ void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
 {
     finish(m_writing);
     m_view->setBusy(false);
+    m_isInDoubt = !answer && (m_isInDoubt || answer.error().mayExist);
     if (!answer)
         return m_view->setFailure(
             (answer.error().mayExist

@@ -22,6 +22,7 @@ struct DottedClock {
     QString actor;
     quint64 counter = 0;
     QMap<QString, quint64> past = {};
+    bool isPastKnown = false; // otherwise `past` has every replaced write, read or not
 
     bool hasGapAt(const QString& column) const { return column == actor && past.value(actor) + 1 < counter; }
     quint64 latestAt(const QString& column) const { return column == actor ? counter : past.value(column); }
@@ -35,7 +36,8 @@ QList<DottedClock> dottedClocksOf(const QList<ClientSibling>& siblings, const QL
         for (const auto& [actor, counter] : sibling.clock)
             clock.past.insert(actor, counter);
         const auto known = std::ranges::find(history, sibling.dot, &ClientVersion::dot);
-        if (known != history.end() && known->seen)
+        clock.isPastKnown = known != history.end() && known->seen;
+        if (clock.isPastKnown)
             clock.past = *known->seen;
         clocks.append(clock);
     }
@@ -73,6 +75,17 @@ QString listedWrites(const DottedClock& clock, const QString& actor)
     return (past == 0 ? ClockWords::tr("only %1") : writesUpTo(past) + u", %1"_s).arg(clock.counter);
 }
 
+QString clockCell(const DottedClock& clock, const QString& actor, bool listsWrites)
+{
+    const quint64 past = clock.past.value(actor);
+    const bool isBound = !clock.isPastKnown && past > 0;
+    if (isBound && actor != clock.actor)
+        return u"≤ %1"_s.arg(past);
+    if (!listsWrites)
+        return QString::number(clock.latestAt(actor));
+    return isBound ? u"≤ %1, %2"_s.arg(past).arg(clock.counter) : listedWrites(clock, actor);
+}
+
 } // namespace
 
 SiblingClocks siblingClocks(const QList<ClientSibling>& siblings, const QStringList& names,
@@ -92,7 +105,7 @@ SiblingClocks siblingClocks(const QList<ClientSibling>& siblings, const QStringL
         for (qsizetype at = 0; at < clocks.size(); ++at) {
             const DottedClock& clock = clocks.at(at);
             ClockRow& row = table.rows[at];
-            row.counters += hasGap ? listedWrites(clock, actor) : QString::number(clock.latestAt(actor));
+            row.counters += clockCell(clock, actor, hasGap);
             latest = std::max(latest, clock.latestAt(actor));
             if (clock.actor != actor)
                 continue;

@@ -23,8 +23,8 @@ struct SiblingClocks {
     QList<ClockRow> rows;    // the siblings, then their merge
 };
 
-// names: one for each sibling. history: tells what a writer had read. Without it, a sibling's clock includes
-// all writes that have been replaced.
+// names: one for each sibling. history: tells what a writer had read. Without it, only an upper bound is
+// known, and shown as one: "≤ 2".
 SiblingClocks siblingClocks(const QList<ClientSibling>& siblings, const QStringList& names,
                             const QList<ClientVersion>& history, const ActorNames& actors);
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/editor/changed_prompt.h"
 
+#include "nodecore/client/rewrite.h"
+#include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -9,6 +11,8 @@
 
 #include <QBoxLayout>
 #include <QPushButton>
+
+#include <algorithm>
 
 namespace ringmaster {
 
@@ -33,6 +37,7 @@ MergeVersions theirsAndYours(const ChangedPrompt::Versions& versions)
 
 ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidget* parent)
     : QDialog(parent)
+    , m_versions(versions)
     , m_merge(new MergeView(theme, this))
     , m_progress(makeLabel({}, u"secondary"_s, this))
 {
@@ -78,11 +83,27 @@ QLayout* ChangedPrompt::makeFoot()
     return foot;
 }
 
+// A type that was typed stays. Otherwise a taken version brings its own, and a mix follows their change.
+QString ChangedPrompt::contentType() const
+{
+    const QList<ClientSibling>& theirs = m_versions.theirs;
+    const std::optional<int> taken = m_merge->draft().startingVersion();
+    if (m_versions.isTypeEdited || taken == theirs.size() ||
+        std::ranges::all_of(theirs, &ClientSibling::deleted))
+        return m_versions.yourType;
+    return QString::fromLatin1(m_merge->draft().keptFacts().contentType);
+}
+
 void ChangedPrompt::showProgress()
 {
     const MergeDraft& draft = m_merge->draft();
+    const QString type = contentType();
+    QStringList sentences{MergeWords::progress(draft)};
+    if (type != m_versions.yourType || type.toLatin1() != keptValueOf(m_versions.theirs).contentType)
+        sentences += type.isEmpty() ? tr("The merge has no content type.")
+                                    : tr("The merge gets the type %1.").arg(visibleText(type));
     m_progress->setText(draft.deletesKey() ? tr("To keep their delete, discard yours.")
-                                           : MergeWords::progress(draft));
+                                           : sentences.join(u' '));
     m_goOn->setEnabled(draft.isComplete() && !draft.deletesKey());
 }
 
@@ -92,7 +113,7 @@ void ChangedPrompt::goOn()
     if (!m_goOn->isEnabled())
         return;
     accept();
-    Q_EMIT chosen(m_merge->draft().value().bytes);
+    Q_EMIT chosen(m_merge->draft().value().bytes, contentType());
 }
 
 void ChangedPrompt::reject()

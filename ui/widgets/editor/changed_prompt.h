@@ -22,6 +22,8 @@ public:
         std::optional<QByteArray> ancestor; // nothing: the key did not exist
         QList<ClientSibling> theirs;        // empty: the key is deleted, or has expired
         QByteArray yours;
+        QString yourType;
+        bool isTypeEdited = false;
     };
     // Call open(); the prompt deletes itself.
     ChangedPrompt(const Versions& versions, const Theme& theme, QWidget* parent);
@@ -29,14 +31,16 @@ public:
     void reject() override; // asks first if the merge was edited
 
 Q_SIGNALS:
-    void chosen(const QByteArray& value);
+    void chosen(const QByteArray& value, const QString& contentType);
     void theirsChosen();
 
 private:
     QLayout* makeFoot();
+    QString contentType() const;
     void showProgress();
     void goOn();
 
+    const Versions m_versions;
     MergeView* m_merge;
     QLabel* m_progress;
     QPushButton* m_goOn = nullptr;

@@ -411,21 +411,22 @@ void KeyEditor::offerMerge(const ClientValue& present)
         new ChangedPrompt({.key = visibleBytes(m_draft.key->bytes()),
                            .ancestor = m_draft.exists() ? std::optional(m_draft.openedValue()) : std::nullopt,
                            .theirs = present.siblings,
-                           .yours = *m_draft.value},
+                           .yours = *m_draft.value,
+                           .yourType = m_draft.contentType,
+                           .isTypeEdited = m_draft.contentType != m_draft.openedType()},
                           m_theme, window());
     connect(prompt, &ChangedPrompt::theirsChosen, this, &KeyEditor::discard);
-    connect(prompt, &ChangedPrompt::chosen, this, [this, present](const QByteArray& value) {
-        const bool keepsType = m_draft.contentType == m_draft.openedType();
-        m_draft.opened = present;
-        if (keepsType && m_draft.exists()) // a key that was deleted meanwhile gets the type that it had
-            showType(m_draft.openedType());
-        m_draft.isMerging = present.siblings.size() != 1;
-        if (!m_draft.exists())
-            m_draft.purpose = KeyDraft::Purpose::Edit; // there is no key left to rename
-        m_controls.value->setValue(value);
-        takeFields();
-        edit();
-    });
+    connect(prompt, &ChangedPrompt::chosen, this,
+            [this, present](const QByteArray& value, const QString& type) {
+                m_draft.opened = present;
+                showType(type);
+                m_draft.isMerging = present.siblings.size() != 1;
+                if (!m_draft.exists())
+                    m_draft.purpose = KeyDraft::Purpose::Edit; // there is no key left to rename
+                m_controls.value->setValue(value);
+                takeFields();
+                edit();
+            });
     prompt->open();
 }
 

@@ -65,6 +65,8 @@ bool MergeDraft::isTooLargeToSplit() const
     qsizetype size = m_versions.ancestor.value_or(QByteArray()).size();
     for (const ClientSibling& sibling : m_versions.siblings)
         size += sibling.value.size();
+    for (const MergeFork& fork : m_versions.forks)
+        size += fork.content.value_or(QByteArray()).size();
     return size > mostSplitBytes;
 }
 
@@ -75,15 +77,16 @@ void MergeDraft::split()
     const bool maySplit = !isTooLargeToSplit() && all.count(all.first()) < all.size();
     if (maySplit && std::ranges::all_of(all, hasFields)) {
         m_form = Form::Fields;
-        m_parts = splitJson(ancestor && hasFields(*ancestor) ? ancestor : std::nullopt, all);
+        m_parts =
+            splitJson(ancestor && hasFields(*ancestor) ? ancestor : std::nullopt, all, m_versions.forks);
     } else if (maySplit && std::ranges::all_of(all, isPlainText) &&
                std::ranges::any_of(all, hasSeveralLines)) {
-        const LineParts lines = splitLines(ancestor, all);
+        const LineParts lines = splitLines(ancestor, all, m_versions.forks);
         m_form = Form::Lines;
         m_parts = lines.parts;
         m_lineEnd = lines.lineEnd;
     } else {
-        m_parts = {MergePart::of(ancestor, {all.begin(), all.end()})};
+        m_parts = {MergePart::of(ancestor, {all.begin(), all.end()}, m_versions.forks)};
     }
 }
 
@@ -201,7 +204,7 @@ bool MergeDraft::deletesKey() const
 WholeValue MergeDraft::keptFacts() const
 {
     const QList<ClientSibling>& siblings = m_versions.siblings;
-    const std::optional<int> chosen = m_choices.parts.isEmpty() ? m_choices.version : std::nullopt;
+    const std::optional<int> chosen = startingVersion();
     WholeValue kept =
         chosen && !siblings.at(*chosen).deleted ? siblings.at(*chosen).whole() : keptValueOf(siblings);
     // A proposed picture must not get the type of the picture that it replaces.

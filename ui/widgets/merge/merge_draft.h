@@ -15,12 +15,13 @@ struct MergeVersions {
     QList<ClientSibling> siblings = {}; // the oldest first
     QStringList names = {};             // one for each sibling: "A", "Yours"
     PartContent ancestor = {};          // what all writers had read; nothing: not known
+    QList<MergeFork> forks = {};        // as forksOf() returns them
 };
 
 class MergeDraft {
 public:
     enum class Form { Fields, Lines, Whole };
-    // Versions that are larger together, with their ancestor, are chosen whole.
+    // Versions that are larger together, with their ancestors, are chosen whole.
     static constexpr qsizetype mostSplitBytes = 4 * 1024 * 1024;
 
     MergeDraft() = default;
@@ -45,6 +46,8 @@ public:
 
     bool hasSameChoices(const MergeDraft& other) const;
     const std::optional<TypedValue>& typed() const { return m_choices.typed; }
+    // Returns the version of the last take(), whatever has been chosen or typed since.
+    std::optional<int> startingVersion() const { return m_choices.version; }
     // Returns the version that is written as it is, if there is one.
     std::optional<int> takenVersion() const;
     bool isOpen(int part) const;    // a clash that waits for a choice

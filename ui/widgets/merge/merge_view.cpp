@@ -143,7 +143,8 @@ void MergeView::setVersions(const MergeVersions& versions)
     const auto agreeIn = [&](auto member) {
         return std::ranges::equal(versions.siblings, shown.siblings, {}, member, member);
     };
-    const bool knowsMore = versions.ancestor != shown.ancestor || !agreeIn(&ClientSibling::ttl);
+    const bool knowsMore =
+        versions.ancestor != shown.ancestor || versions.forks != shown.forks || !agreeIn(&ClientSibling::ttl);
     if (!agreeIn(&ClientSibling::dot) || (knowsMore && !isEdited() && !m_steps->canRedo()))
         begin(MergeDraft(versions));
 }
