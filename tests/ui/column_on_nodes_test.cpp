@@ -226,6 +226,7 @@ private Q_SLOTS:
         }));
         QCOMPARE(versions().size(), 2);
         QVERIFY(comesTrue([&] { return ancestorOf(key) == R"({"milk":1})"; }));
+        QTRY_COMPARE(session().port().through(), QString()); // the guide has chosen a node only for the split
         keepScreenshot(*m_window, u"column-merge-"_s + name);
     }
 

@@ -421,7 +421,8 @@ void LiveOnNodesTest::theClusterIsPresentedMessageByMessage()
     QCOMPARE(deck.index(), 1); // the first slide has come by itself, and the others wait
     QTest::keyClick(shown.data(), Qt::Key_Space);
     QCOMPARE(deck.index(), 2);
-    QTest::keyClick(shown.data(), Qt::Key_End);
+    QTest::keyClick(shown.data(), Qt::Key_Space, Qt::ShiftModifier);
+    QVERIFY(deck.current().caption.text.contains(u"so it is acknowledged"));
     SOON(slideWords(deck.slides().last()).count(u"milk") == 3);
     QTest::keyClick(shown.data(), Qt::Key_Escape);
     SOON(!shown);

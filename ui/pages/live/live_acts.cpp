@@ -162,7 +162,9 @@ LiveActs::Offer LiveActs::offerWriteOn(int side)
     const QString node = m_session.facts().sides.at(side).members.first();
     return {tr("Write the key through %1").arg(node), [this, node, chosen = *key] {
                 m_session.port().setThrough(node);
+                m_guidedThrough = node;
                 m_context.writeKey(chosen);
+                m_context.say(tr("Change the value, and press Write data."));
             }};
 }
 
@@ -209,6 +211,9 @@ LiveActs::Offer LiveActs::nextOffer()
 
 void LiveActs::follow()
 {
+    if (m_session.facts().sides.size() == 1 &&
+        std::exchange(m_guidedThrough, {}) == m_session.port().through())
+        m_session.port().setThrough({});
     const FaultWatch& faults = m_session.faults();
     const bool isConnected = m_session.facts().snapshot.connected;
     const bool mayCut = faults.canSplit();

@@ -70,7 +70,8 @@ private:
     Traffic m_traffic;
     FailoverTour m_tour;
     SplitGuide m_guide;
-    QString m_leftovers; // of the tour
+    QString m_guidedThrough; // the node that an offer has chosen for the forms, until the split ends
+    QString m_leftovers;     // of the tour
     Ended m_ended;
     QAction* m_split;
     QAction* m_heal;

@@ -2,6 +2,7 @@
 #include "ui/pages/live/live_presentation.h"
 
 #include "ui/session/faults/fault_watch.h"
+#include "ui/session/words.h"
 
 #include <QAction>
 #include <QMouseEvent>
@@ -16,10 +17,10 @@ LivePresentation::LivePresentation(const PageContext& context, LiveActs& acts, Q
     , m_acts(acts)
     , m_slides(context.session, deck())
     , m_samples(context.session)
-    , m_split(addAct({}, Qt::Key_X, [this] { splitOrHeal(); }))
-    , m_tour(
-          addAct(tr("Show failover"), Qt::Key_T, [this] { m_acts.tour().start(FailoverTour::Pace::Waits); }))
-    , m_write(addAct(tr("Write a sample"), Qt::Key_W, [this] { write(); }))
+    , m_split(addLiveAct({}, Qt::Key_X, [this] { splitOrHeal(); }))
+    , m_tour(addLiveAct(tr("Show failover"), Qt::Key_T,
+                        [this] { m_acts.tour().start(FailoverTour::Pace::Waits); }))
+    , m_write(addLiveAct({}, Qt::Key_W, [this] { write(); }))
 {
     connect(&deck(), &SlideDeck::changed, this, &LivePresentation::followDeck);
     connect(&deck(), &SlideDeck::moreAsked, &acts.tour(), &FailoverTour::goOn);
@@ -35,12 +36,33 @@ void LivePresentation::mousePressEvent(QMouseEvent* event)
     const QString node = nodeAt(event->position());
     if (node.isEmpty() || event->button() != Qt::LeftButton)
         return PresentWindow::mousePressEvent(event);
+    deck().goTo(deck().slides().size() - 1);
     m_context.showNodeMenu(node, event->globalPosition().toPoint());
 }
 
-// The sample shows most if a node that is down is one of its replicas.
+QAction* LivePresentation::addLiveAct(const QString& text, Qt::Key key, const std::function<void()>& act)
+{
+    return addAct(text, key, [this, act] {
+        deck().goTo(deck().slides().size() - 1);
+        act();
+    });
+}
+
+bool LivePresentation::hasConflict() const
+{
+    const KeyProbe& key = m_context.session.keyAnswers();
+    return key.value() && key.value()->siblings.size() > 1 && isUtf8(key.key()->bytes());
+}
+
+// The sample shows most if a node that is down is one of its replicas. A conflict is merged, not written
+// over.
 void LivePresentation::write()
 {
+    if (hasConflict()) {
+        close();
+        return m_context.openPage(QStringLiteral("conflicts"),
+                                  QString::fromUtf8(m_context.session.selectedKey()->bytes()));
+    }
     const ClusterScene& scene = deck().slides().last().scene;
     if (!scene.sides.isEmpty())
         return m_samples.writeOnBothSides();
@@ -81,9 +103,13 @@ void LivePresentation::followDeck()
 void LivePresentation::showActs()
 {
     const bool mayTry = !m_context.session.mark().production && !m_acts.tour().isRunning();
-    m_split->setText(deck().slides().last().scene.sides.isEmpty() ? tr("Split") : tr("Heal"));
+    const bool isSplit = !deck().slides().last().scene.sides.isEmpty();
+    m_split->setText(isSplit ? tr("Heal") : tr("Split"));
+    m_write->setText(isSplit         ? tr("Write on both sides")
+                     : hasConflict() ? tr("Merge…")
+                                     : tr("Write a sample"));
     m_split->setEnabled(mayTry && m_acts.splitAction()->isEnabled());
-    m_write->setEnabled(mayTry && m_acts.sampleAction()->isEnabled());
+    m_write->setEnabled(mayTry && m_acts.sampleAction()->isEnabled() && !(isSplit && hasConflict()));
     m_tour->setEnabled(m_acts.tourAction()->isEnabled());
     if (deck().slidesAhead() > 0)
         setNextWords(tr("Space: Next of %1   ·   End: Now").arg(deck().slidesAhead()));

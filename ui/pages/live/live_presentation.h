@@ -19,6 +19,9 @@ protected:
     void mousePressEvent(QMouseEvent* event) override;
 
 private:
+    // The act first shows the present, where it will take effect.
+    QAction* addLiveAct(const QString& text, Qt::Key key, const std::function<void()>& act);
+    bool hasConflict() const;
     void write();
     void splitOrHeal();
     void followTour();

@@ -117,7 +117,10 @@ void LiveSlides::refresh()
 {
     const Slide now = slideNow();
     const Slide& last = m_deck.slides().last();
-    if (now.holdings != last.holdings && m_hasJustChanged.hasExpired()) {
+    if (now.key != last.key) {
+        m_heldBefore = {};
+        m_hasJustChanged.setRemainingTime(std::chrono::seconds(1));
+    } else if (now.holdings != last.holdings && m_hasJustChanged.hasExpired()) {
         m_heldBefore = last.holdings;
         m_hasJustChanged.setRemainingTime(std::chrono::seconds(1));
     }

@@ -30,11 +30,10 @@ std::optional<SceneMark> newsOfNode(const ShownNode* before, const ShownNode& no
         if (!othersRun)
             return mark(NewsText::tr("%1 down"), NewsText::tr("%1 is down, and no other node runs."),
                         Health::Bad);
-        return mark(
-            NewsText::tr("%1 down"),
-            NewsText::tr(
-                "%1 is down. Its ranges go pale, and other nodes keep the writes that it misses as hints."),
-            Health::Bad);
+        return mark(NewsText::tr("%1 down"),
+                    NewsText::tr("%1 is down. Its ranges are hatched, and other nodes keep the writes that "
+                                 "it misses as hints."),
+                    Health::Bad);
     case NodeState::Paused:
         return mark(
             NewsText::tr("%1 paused"),

@@ -198,7 +198,7 @@ void StoriesPage::step()
     const bool hadFocus = m_step->hasFocus();
     SlideDeck& deck = m_picture->deck();
     if (!m_runner.run().isActive() && deck.slidesAhead() > 0)
-        return deck.goToEndOf(deck.slides().at(deck.index() + 1).step);
+        return deck.skip(1);
     startUnlessActive();
     deck.goTo(deck.slides().size() - 1);
     deck.play(m_pace / 2);

@@ -37,6 +37,8 @@ void StoryActs::present()
 
 void StoryActs::saveStory(const QString& path)
 {
+    if (const QList<Slide> shown = m_shown.stepEnds(); shown.size() == m_chosen.steps.size())
+        return m_context.say(saveAndTell(pagesOf(shown, m_context.theme), path));
     m_saveStory->setEnabled(false);
     m_context.say(tr("The story runs on a cluster of its own, and is saved when it has ended."));
     m_recording = std::make_unique<StoryRecording>(m_chosen, m_recorded);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Presents the chosen story, and saves it or its picture. A presentation and a PDF each run the story on a
-// temporary cluster, so they leave the open one alone. GUI thread.
+// Presents the chosen story, and saves it or its picture. A presentation runs the story on a temporary
+// cluster, and so does a PDF unless the page has played all steps. GUI thread.
 #pragma once
 
 #include "ui/flows/present/story_teller.h"

@@ -64,6 +64,18 @@ void SlideDeck::goToEndOf(int step)
          1);
 }
 
+void SlideDeck::skip(int direction)
+{
+    const auto isEnd = [this](qsizetype index) {
+        const Slide& slide = m_slides.at(index);
+        return slide.steps == 0 ? !slide.isLastMessageNew : slide.step != m_slides.at(index + 1).step;
+    };
+    qsizetype index = m_index + direction;
+    while (index > 0 && index < m_slides.size() - 1 && !isEnd(index))
+        index += direction;
+    goTo(index);
+}
+
 void SlideDeck::next()
 {
     if (slidesAhead() > 0)

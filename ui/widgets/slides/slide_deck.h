@@ -30,6 +30,8 @@ public:
     // Each of these ends play().
     void goTo(qsizetype index);
     void goToEndOf(int step);
+    // Goes to the nearest end of a step, or outside a story, of a request. direction: 1 or -1.
+    void skip(int direction);
     // At the last slide, it emits moreAsked(), and goes on when another slide is appended.
     void next();
     bool isWaiting() const { return m_isWaiting; }

@@ -84,13 +84,14 @@ public:
         for (const QLineF& tear : geometry().tears)
             avoid({tear}, 8);
         setClients();
+        const QList<QList<SlideLayout::Arrow>> arrows = setArrows();
         for (const ShownNode& node : m_slide.scene.nodes)
             setHoldings(node);
         setKey();
         for (int i = 0; i < bandPoints; ++i)
             m_room.avoid(ring().at(static_cast<double>(i) / bandPoints, (ring().inner + ring().outer) / 2),
                          4);
-        setMessages();
+        labelArrows(arrows);
         return m_layout;
     }
 
@@ -242,7 +243,8 @@ private:
         return arrow.kind == Flight::Kind::Missing ? untilLost(*way, geometry().tears) : way;
     }
 
-    void setMessages()
+    // Returns the arrows of each message.
+    QList<QList<SlideLayout::Arrow>> setArrows()
     {
         QList<QList<SlideLayout::Arrow>> byMessage;
         for (const SlideMessage& message : m_slide.messages) {
@@ -258,10 +260,15 @@ private:
                                .isNew = isNew,
                                .isOutermost = m_lanes.value({arrow.from, arrow.to}) == lanesNeeded(arrow)});
                 m_room.reserve(Disc{way->line.p2(), 11});
-                avoid(*way, 12);
+                avoid(*way, 20);
             }
             m_layout.arrows += arrows;
         }
+        return byMessage;
+    }
+
+    void labelArrows(const QList<QList<SlideLayout::Arrow>>& byMessage)
+    {
         QList<QList<Number>> numbers;
         for (qsizetype i = 0; i < byMessage.size(); ++i)
             numbers.append(setNumbers(byMessage.at(i), i + 1));

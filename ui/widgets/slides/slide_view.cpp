@@ -77,13 +77,13 @@ void SlideView::keyPressEvent(QKeyEvent* event)
     case Qt::Key_Down:
     case Qt::Key_PageDown:
         if (byStep && m_deck.slidesAhead() > 0)
-            return m_deck.goToEndOf(m_deck.slides().at(m_deck.index() + 1).step);
+            return m_deck.skip(1);
         return m_deck.next();
     case Qt::Key_Left:
     case Qt::Key_Up:
     case Qt::Key_PageUp:
     case Qt::Key_Backspace:
-        return byStep ? m_deck.goToEndOf(m_shown.step - 1) : m_deck.goTo(m_deck.index() - 1);
+        return byStep ? m_deck.skip(-1) : m_deck.goTo(m_deck.index() - 1);
     case Qt::Key_Home:
         return m_deck.goTo(0);
     case Qt::Key_End:
