@@ -17,7 +17,6 @@ import tempfile
 import time
 import typing
 
-import bare
 import big
 import etcd_grpc
 import garage
@@ -69,8 +68,6 @@ def in_turns(last: str, overwrites: bool = False) -> typing.Callable[..., load.S
 
 # In the order of a round: the less time lies between two that are compared, the better.
 MEASURES = [
-    Measure("bare6", "six bare nodes: PUT", "bare6", over_http(lambda nodes: nodes.put(), "fresh")),
-    Measure("bare", "three bare nodes: PUT", "bare", over_http(lambda nodes: nodes.put(), "fresh")),
     Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
     Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
     Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
@@ -200,7 +197,6 @@ def start_servers(options, folder, stack):
               **{name + BEFORE: make for name, make in earlier.items()},
               "etcd": lambda: servers.Etcd(folder), "garage": lambda: garage.Garage(options.garage, folder),
               "hello": lambda: servers.Hello(hello, folder), "nginx": lambda: servers.Nginx(folder),
-              "bare": lambda: bare.BareRing(PLAIN, folder, 3), "bare6": lambda: bare.BareRing(PLAIN, folder, 6),
               "redis": lambda: resp.Redis(folder),
               "redis-again": lambda: resp.Redis(folder / "again", is_durable=True),
               "redis-durable": lambda: resp.Redis(folder, is_durable=True)}
@@ -339,9 +335,6 @@ def ratio_rows(results):
         if results.get(ours) and results.get(theirs):
             name = f"processor time: {titles[ours]} ÷ {titles[theirs]}"
             yield ratio_row(name, results[ours], results[theirs], most, is_rate=False)
-    if all(name in results and results[name].counts() for name in ("bare6", "bare")):
-        ratio = ratios.ratio_of(results["bare6"].values("cpu_us"), results["bare"].values("cpu_us"))
-        yield "for comparison, processor time: six bare nodes ÷ three", "", ratio.text(), ""
     if "import" in results:
         name = (f"import of a million keys ({results['import'].median():,.0f}/s) ÷ single PUTs, before "
                 f"({results['single-puts'].median():,.0f}/s)")
