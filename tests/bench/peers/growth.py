@@ -38,14 +38,8 @@ class Recovery:
     resident_mb: float
 
 
-@contextlib.contextmanager
-def fresh_ring(programs: Path, folder: Path, name: str) -> Iterator[servers.Ring]:
-    ring = servers.Ring(programs, folder, name)
-    try:
-        ring.start()
-        yield ring
-    finally:
-        ring.stop()
+def fresh_ring(programs: Path, folder: Path, name: str) -> contextlib.AbstractContextManager[servers.Ring]:
+    return servers.running(servers.Ring(programs, folder, name))
 
 
 @contextlib.contextmanager

@@ -1,7 +1,8 @@
 -- SPDX-License-Identifier: GPL-3.0-or-later
 -- wrk's side of the load: sends one request again and again, with another key each time.
--- Arguments: MODE TAG KEYS TEMPLATE, where
+-- Arguments: MODE TAG KEYS TEMPLATE SEED, where
 --   TEMPLATE  is a whole HTTP request with one marker, {key} or {key64} (the key in base64);
+--   SEED      differs between runs, or each would find the keys of the one before in the cache;
 --   TAG       six characters; a key is TAG, three digits of a generation, six digits of a number;
 --   MODE      random: any of the KEYS keys of generation 0;
 --             fresh: each key once, in scattered order, then the next generation;
@@ -71,7 +72,7 @@ function init(args)
     for number = 0, 999 do
         triples[number] = encode(string.format("%03d", number))
     end
-    math.randomseed(keys)
+    math.randomseed(tonumber(args[5]))
     startGeneration(0)
     if mode == "fill" then
         response = sayWhenFilled

@@ -2,8 +2,10 @@
 """Loading a server with wrk: 64 connections that are kept open, from one thread."""
 
 import dataclasses
+import itertools
 import json
 import pathlib
+import random
 import signal
 import statistics
 import subprocess
@@ -11,6 +13,8 @@ import subprocess
 import servers
 
 CONNECTIONS = 64
+FILLED = "filled"  # the tag of the keys that are read
+UNUSED_TAGS = (f"w{number:05}" for number in itertools.count())
 SCRIPT = pathlib.Path(__file__).with_name("load.lua")
 
 
@@ -40,10 +44,19 @@ class Series(list):
         return bool(self) and self.errors() == 0 and all(self.values("per_second"))
 
 
+def tag_for(mode: str) -> str:
+    return FILLED if mode == "random" else next(UNUSED_TAGS)
+
+
+def filled_key(number: int) -> str:
+    return f"{FILLED}{number:09}"
+
+
 def run(url, template, mode, tag, keys, seconds, connections=CONNECTIONS):
     """One run of wrk; see load.lua for mode, tag and template. A fill ends as soon as it is done."""
     command = ["wrk", "--threads", "1", "--connections", str(connections), "--duration", f"{seconds}s",
-               "--timeout", "10s", "--script", str(SCRIPT), url, "--", mode, tag, str(keys), template]
+               "--timeout", "10s", "--script", str(SCRIPT), url, "--", mode, tag, str(keys), template,
+               str(random.getrandbits(31))]
     with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as wrk:
         lines = []
         for line in wrk.stdout:
@@ -52,7 +65,12 @@ def run(url, template, mode, tag, keys, seconds, connections=CONNECTIONS):
                 wrk.send_signal(signal.SIGINT)
     if wrk.returncode != 0 or not lines or not lines[-1].startswith("{"):
         raise servers.ServerFailed(f"wrk failed on {url}:\n{''.join(lines)}")
-    said = json.loads(lines[-1])
+    return sample_of(lines[-1])
+
+
+def sample_of(line: str) -> Sample:
+    """Reads the line that load.lua and etcd_load end with."""
+    said = json.loads(line)
     return Sample(said["requests"] / (said["microseconds"] / 1e6), said["p50_ms"], said["p99_ms"],
                   said["refused"] + said["broken"])
 

@@ -55,6 +55,13 @@ def facts(folder):
     ]
 
 
+def print_facts(folder: pathlib.Path) -> None:
+    print("| machine | |")
+    print("|---|---|")
+    for name, value in facts(folder):
+        print(f"| {name} | {value} |")
+
+
 def field_of_release(name):
     for line in pathlib.Path("/etc/os-release").read_text().splitlines():
         if line.startswith(name + "="):

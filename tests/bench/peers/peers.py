@@ -6,22 +6,17 @@ markdown: medians, ratios against the targets, and the machine.
 resources/manual/reference/performance.md says how to read it.
 """
 
-import argparse
 import contextlib
-import dataclasses
 import pathlib
-import signal
 import statistics
-import sys
-import tempfile
 import time
-import typing
 
 import big
 import etcd_grpc
 import garage
 import growth
 import growth_chart
+import harness
 import join
 import load
 import machine
@@ -30,81 +25,11 @@ import ratios
 import resp
 import servers
 import strict
+from harness import say
+from measures import KEYS, MEASURES, Measure
 
-SOURCE = pathlib.Path(__file__).resolve().parents[3]
-PLAIN = SOURCE / "build/release/bin"
-KEYS = 100_000
-FILLED = "filled"
 BEFORE = "-before"  # ends the names of the servers and measures of --before
 OURS = ("ring", "ring1", "ring6", "closed", "mixed", "history", "outage")
-
-
-@dataclasses.dataclass
-class Measure:
-    """A load that is repeated: which server, and a function of it, a round and seconds that returns a Sample."""
-    name: str
-    title: str
-    server: str
-    run: typing.Callable
-
-
-def over_http(template, mode):
-    """What is asked of a server, and of which keys; see load.lua."""
-    def run(server, number, seconds):
-        tag = FILLED if mode == "random" else f"put{number:03}"
-        return load.run(server.url(), template(server), mode, tag, KEYS, seconds)
-    return run
-
-
-def pipelined(command):
-    return lambda server, number, seconds: resp.run(server.resp_port(), command, KEYS, seconds)
-
-
-def in_turns(last: str, overwrites: bool = False) -> typing.Callable[..., load.Sample]:
-    """Each round writes new keys, or else those of the first round again."""
-    return lambda server, number, seconds: resp.run_with_wait(
-        server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
-
-
-# In the order of a round: the less time lies between two that are compared, the better.
-MEASURES = [
-    Measure("put6", "six nodes: PUT, W=2, fsync", "ring6", over_http(lambda ring: ring.put(), "fresh")),
-    Measure("put", "ringnode PUT, W=2, fsync", "ring", over_http(lambda ring: ring.put(), "fresh")),
-    Measure("grpc-put", "etcd put, gRPC, one key", "etcd", etcd_grpc.put),
-    Measure("etcd-put", "etcd put", "etcd", over_http(lambda etcd: etcd.put(), "fresh")),
-    Measure("relaxed-put", "ringnode PUT, W=2, no sync", "relaxed", over_http(lambda ring: ring.put(), "fresh")),
-    Measure("garage-put", "Garage K2V insert, no sync", "garage", over_http(lambda nodes: nodes.put(), "fresh")),
-    Measure("get2", "ringnode GET, R=2", "ring", over_http(lambda ring: ring.get(2), "random")),
-    Measure("grpc-range", "etcd range, linearizable, gRPC, one key", "etcd", etcd_grpc.linearizable_range),
-    Measure("etcd-range", "etcd range, linearizable", "etcd",
-            over_http(lambda etcd: etcd.range(False), "random")),
-    Measure("etcd-serial", "etcd range, serializable", "etcd",
-            over_http(lambda etcd: etcd.range(True), "random")),
-    Measure("get1", "ringnode GET, R=1, held locally", "ring", over_http(lambda ring: ring.get(1), "random")),
-    Measure("web", "ringnode, a file through Qt HttpServer", "ring", over_http(lambda ring: ring.web_file(), "random")),
-    Measure("hello", "Qt HttpServer, constant", "hello", over_http(lambda hello: hello.get(), "random")),
-    Measure("nginx", "nginx, constant", "nginx", over_http(lambda nginx: nginx.get(), "random")),
-    Measure("tls-put", "TLS and a token: PUT, W=2, fsync", "closed", over_http(lambda ring: ring.put(), "fresh")),
-    Measure("tls-get", "TLS and a token: GET, R=2", "closed", over_http(lambda ring: ring.get(2), "random")),
-    Measure("get6", "six nodes: GET, R=2", "ring6", over_http(lambda ring: ring.get(2), "random")),
-    Measure("resp-set", "ringnode SET, W=2, fsync, 16 at a time", "ring1", pipelined("set")),
-    Measure("redis-wait", "Redis SET, fsync, WAIT 1, 16 at a time", "redis-durable", in_turns(resp.WAIT)),
-    Measure("resp-turns", "ringnode SET, W=2, fsync, with the same client and keys", "turns", in_turns("PING")),
-    Measure("redis-again", "Redis SET, fsync, WAIT 1, overwrites", "redis-again", in_turns(resp.WAIT, overwrites=True)),
-    Measure("resp-again", "ringnode SET, W=2, fsync, the same overwrites", "again", in_turns("PING", overwrites=True)),
-    Measure("resp-get", "ringnode GET, R=1, held locally, 16 at a time", "ring1", pipelined("get")),
-    Measure("redis-set", "Redis SET, in memory alone, 16 at a time", "redis", pipelined("set")),
-    Measure("redis-get", "Redis GET, 16 at a time", "redis", pipelined("get")),
-    Measure("cas", "strict compare-and-set, many keys", "strict", strict.compare_and_set),
-    Measure("grpc-txn", "etcd transaction, gRPC, one key", "etcd", etcd_grpc.transaction),
-    Measure("strict-get", "strict GET", "strict", over_http(lambda ring: ring.get(2), "random")),
-    Measure("incr1", "strict increments of one key, one client", "strict", strict.lone_client),
-    Measure("incr16", "strict increments of one key, 16 clients", "strict", strict.contenders),
-    *(Measure(name, title, "mixed", mixes.through_ringctl(options)) for name, title, options in mixes.MIXES),
-    Measure("history", "overwrites of 256 keys with --history 16", "history",
-            mixes.through_ringctl("--read-ratio 0 --keys 256")),
-    Measure("outage", "YCSB A while one node is down", "outage", mixes.through_ringctl("--mix A")),
-]
 
 
 def chosen_measures(options):
@@ -153,22 +78,14 @@ NODE_TARGETS = [
 def parse_arguments():
     names = [each.name for each in MEASURES] + ["idle", "start", "million", "tail", "growth", "space", "join",
                                                 "scattered"]
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--rounds", type=int, default=5, help="how often each is measured (default 5)")
-    parser.add_argument("--seconds", type=int, default=5, help="how long each time (default 5)")
+    parser = harness.argument_parser(__doc__.splitlines()[0], seconds=5)
     parser.add_argument("--tail-seconds", type=int, default=300, help="how long the steady load takes (default 300)")
     parser.add_argument("--only", nargs="+", choices=names, metavar="NAME", default=names,
                         help=f"some of: {' '.join(names)}")
-    parser.add_argument("--bin", type=pathlib.Path, default=PLAIN,
-                        help="where ringnode and ringctl are, such as build/tuned/bin; it may have its own http_hello")
-    parser.add_argument("--before", type=pathlib.Path, metavar="FOLDER",
-                        help="also loads the ringnode in this folder, such as that of a release, in the same rounds")
     parser.add_argument("--garage", type=pathlib.Path, metavar="PROGRAM", help="also loads this Garage, built with K2V")
     parser.add_argument("--sizes", type=int, nargs="+", default=[300_000, 1_000_000, 3_000_000, 10_000_000],
                         metavar="KEYS", help="of the measure growth, ascending; --before gets the first two")
     parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="draws the measure growth as SVG")
-    parser.add_argument("--folder", type=pathlib.Path, default=SOURCE / "build",
-                        help="the data of all servers goes into a new folder in it; it should be on a disk")
     return parser.parse_args()
 
 
@@ -192,7 +109,7 @@ def start_servers(options, folder, stack):
     if {"idle", "start"} & set(options.only):
         wanted.add("ring")
     earlier = our_makers(options, options.before, folder / "before")
-    hello = options.bin if (options.bin / "http_hello").exists() else PLAIN
+    hello = options.bin if (options.bin / "http_hello").exists() else servers.PLAIN
     makers = {**our_makers(options, options.bin, folder),
               **{name + BEFORE: make for name, make in earlier.items()},
               "etcd": lambda: servers.Etcd(folder), "garage": lambda: garage.Garage(options.garage, folder),
@@ -259,45 +176,21 @@ def report_growth(options, folder):
 
 def fill(running, only):
     """Gives the reads something to find."""
-    over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"}, "strict": {"strict-get"},
-                "etcd": {"etcd-range", "etcd-serial", "grpc-range"}}
+    over_wrk = {"ring": {"get1", "get2"}, "ring6": {"get6"}, "closed": {"tls-get"}, "strict": {"strict-get"}}
     over_resp = {"ring1": "resp-get", "redis": "redis-get"}
     for name, server in running.items():
         kind = name.removesuffix(BEFORE)
         if over_wrk.get(kind, set()) & set(only):
             say(f"filling {name} with {KEYS} keys")
-            sample = load.fill(server.url(), server.put(), FILLED, KEYS)
+            sample = load.fill(server.url(), server.put(), load.FILLED, KEYS)
             if sample.errors:
                 say(f"  {sample.errors} errors: some keys will be missing")
         if over_resp.get(kind) in only:
             say(f"filling {name} with {KEYS} keys")
             resp.benchmark(server.resp_port(), "set", KEYS, 3 * KEYS)  # random ones: 95 % of them
-    if over_wrk["etcd"] & set(only):
-        # A missing key is no error there, so it is counted.
-        count = running["etcd"].count(FILLED + "000")
-        if count < KEYS:
-            raise servers.ServerFailed(f"only {count} of {KEYS} keys are in etcd")
-
-
-def measure_loads(options, running):
-    """A Series by the name of a measure."""
-    chosen = list(chosen_measures(options))
-    results = {each.name: load.Series() for each in chosen}
-    for server in running.values():
-        servers.wait_until_idle(server)
-    for number in range(options.rounds):
-        for each in chosen:
-            server = running[each.server]
-            ticks = server.cpu_ticks()
-            began = time.monotonic()
-            sample = each.run(server, number, options.seconds)
-            requests = sample.per_second * (time.monotonic() - began)
-            servers.wait_until_idle(server)
-            sample.cpu_us = sample.cpu_us or (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
-            results[each.name].append(sample)
-            errors = f", {sample.errors} errors" if sample.errors else ""
-            say(f"round {number + 1}: {each.title}: {sample.per_second:,.0f}/s{errors}")
-    return results
+    if {"etcd-range", "etcd-serial", "grpc-range"} & set(only):
+        say(f"filling etcd with {KEYS} keys")
+        etcd_grpc.fill(running["etcd"], KEYS)
 
 
 def print_loads(options, results):
@@ -360,23 +253,8 @@ def print_targets(results, node_figures):
         print()
 
 
-def print_machine(folder):
-    print("| machine | |")
-    print("|---|---|")
-    for name, value in machine.facts(folder):
-        print(f"| {name} | {value} |")
-
-
-def say(text):
-    print(text, file=sys.stderr, flush=True)
-
-
-def main():
-    options = parse_arguments()
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-    options.folder.mkdir(parents=True, exist_ok=True)
+def main(options, folder):
     with contextlib.ExitStack() as stack:
-        folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="peers-", dir=options.folder)))
         running = start_servers(options, folder, stack)
         node_figures = {}
         if "idle" in options.only:
@@ -384,7 +262,7 @@ def main():
         if "start" in options.only:
             node_figures |= measure_starts(running["ring"])
         fill(running, options.only)
-        results = measure_loads(options, running)
+        results = harness.run_rounds(list(chosen_measures(options)), running, options)
         if results.get("put") and results["put"].counts():
             node_figures["put-cpu"] = results["put"].median("cpu_us")
         if results.get("resp-set") and results["resp-set"].counts():
@@ -412,11 +290,8 @@ def main():
             join.report(options.bin, options.before, folder)
         print_loads(options, results)
         print_targets(results, node_figures)
-        print_machine(folder)
+        machine.print_facts(folder)
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except servers.ServerFailed as problem:
-        sys.exit(f"Nothing was measured. {problem}")
+    harness.run_in_folder(main, parse_arguments())

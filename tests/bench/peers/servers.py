@@ -2,6 +2,7 @@
 """The servers that are compared: started on free ports and in a temporary folder, ended always."""
 
 import base64
+import contextlib
 import json
 import pathlib
 import shutil
@@ -11,7 +12,11 @@ import subprocess
 import time
 import urllib.error
 import urllib.request
+from collections.abc import Iterator
+from typing import Any
 
+BUILD = pathlib.Path(__file__).resolve().parents[3] / "build"
+PLAIN = BUILD / "release/bin"
 LOOPBACK = "127.0.0.1"
 VALUE = "v" * 100
 
@@ -41,8 +46,9 @@ def program(name, hint):
 
 def answers(url, body=None, tls=None):
     """What url answers, parsed; None while it does not answer 200."""
+    request = urllib.request.Request(url, body, {"Content-Type": "application/json"} if body else {})
     try:
-        with urllib.request.urlopen(urllib.request.Request(url, data=body), timeout=2, context=tls) as reply:
+        with urllib.request.urlopen(request, timeout=2, context=tls) as reply:
             return reply.read()
     except (urllib.error.URLError, OSError):
         return None
@@ -62,6 +68,15 @@ def wait_until_idle(server, most_seconds=10):
         time.sleep(0.7)  # longer than an idle node waits before it folds its journal
         if server.cpu_ticks() - ticks <= 4:
             return
+
+
+@contextlib.contextmanager
+def running(server: Any) -> Iterator[Any]:
+    try:
+        server.start()
+        yield server
+    finally:
+        server.stop()
 
 
 class Process:
@@ -124,6 +139,8 @@ def http_request(method, target, port, body="", fields=""):
 class Ring:
     """Nodes of ours in three zones, N=3, every group of writes on disk before it is acknowledged."""
 
+    environment: dict[str, str] | None = None  # of the nodes; None: that of this script
+
     def __init__(self, bin_folder, folder, name="ring", options=(), size=3):
         self.program = program(bin_folder / "ringnode", "build it with ./packaging/test or ninja ringnode")
         self.folder = folder / name
@@ -137,7 +154,7 @@ class Ring:
     def start(self):
         for index in range(len(self.nodes)):
             self.start_node(index)
-        self.nodes[2].wait_until(self.all_see_all)
+        self.nodes[-1].wait_until(self.all_see_all)
 
     def add_node(self) -> None:
         """Does not wait for the end of its join."""
@@ -156,7 +173,7 @@ class Ring:
         else:
             command += ["--redis", f"{LOOPBACK}:{self.redis}"]
         command += ["--zone", "ABC"[index % 3], *self.options, *self.options_of(name)]
-        self.nodes[index] = Process(name, command, self.folder)
+        self.nodes[index] = Process(name, command, self.folder, self.environment)
         self.start_ms.append(self.nodes[index].wait_until(
             lambda: self.ask(self.http[index], awaited) is not None))
 
@@ -176,9 +193,9 @@ class Ring:
         return self.nodes
 
     def restart_last(self):
-        self.nodes[2].stop()
-        self.start_node(2)
-        self.nodes[2].wait_until(self.all_see_all)
+        self.nodes[-1].stop()
+        self.start_node(len(self.nodes) - 1)
+        self.nodes[-1].wait_until(self.all_see_all)
 
     def all_see_all(self):
         for port in self.http:
@@ -292,15 +309,6 @@ class Etcd:
 
     def url(self):
         return f"http://{LOOPBACK}:{self.leader}"
-
-    def count(self, prefix):
-        """How many keys begin so."""
-        first = prefix.encode()
-        last = first[:-1] + bytes([first[-1] + 1])
-        body = {"key": base64.b64encode(first).decode(), "range_end": base64.b64encode(last).decode(),
-                "count_only": True}
-        reply = answers(self.url() + "/v3/kv/range", json.dumps(body).encode())
-        return int(json.loads(reply).get("count", 0)) if reply else 0
 
     def put(self):
         value = base64.b64encode(VALUE.encode()).decode()

@@ -127,7 +127,7 @@ Findings checkLinuxCalls(const SourceFile& file)
 
 Findings checkWaits(const SourceFile& file)
 {
-    if (!file.isCpp()) {
+    if (!file.isCpp() || file.path == QLatin1String("tests/bench/slow_pread/slow_pread.cpp")) {
         return {};
     }
     static const QList<Forbidden> waits{

@@ -1,0 +1,135 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Prints the table of resources/manual/reference/performance.md: few and many clients, a slow disk, a far replica."""
+
+import argparse
+import contextlib
+import dataclasses
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import Path
+from typing import Any
+
+import cold_reads
+import etcd_grpc
+import far_replica
+import harness
+import load
+import machine
+import measures
+import page_cache
+import ratios
+import servers
+from measures import Measure
+
+Row = list[str]  # a title, and a cell for each build
+Results = dict[str, dict[str, load.Series]]  # by the name of the load, then of the server
+
+NO_FIGURE = "none: a round had errors or no answers"
+COLD_READS: dict[str, measures.Load] = {
+    "one reader": lambda node, _, seconds: node.read(seconds, 1),
+    "readers": lambda node, _, seconds: node.read(seconds, cold_reads.CLIENTS),
+    "cached key": lambda node, _, seconds: node.read_cached_key(seconds)}
+COLD_WRITES: dict[str, measures.Load] = {
+    "one writer": lambda node, _, seconds: node.overwrite(seconds, 1),
+    "writers": lambda node, _, seconds: node.overwrite(seconds, cold_reads.CLIENTS)}
+
+
+@dataclasses.dataclass
+class Run:
+    options: argparse.Namespace
+    folder: Path
+    builds: dict[str, Path]  # the folders of the programs, by the title of their column
+
+    def start(self, stack: contextlib.ExitStack, make: Callable[[Path, Path], Any]) -> dict[str, Any]:
+        """A server for each build. make gets its programs and a folder."""
+        return {build: stack.enter_context(servers.running(make(programs, self.folder / build)))
+                for build, programs in self.builds.items()}
+
+    def measure(self, loads: Mapping[str, Mapping[str, measures.Load]], running: Mapping[str, Any]) -> Results:
+        """loads: by their name, then by that of the server."""
+        chosen = [Measure(f"{name}, {server}", f"{name}, {server}", server, run)
+                  for name, runs in loads.items() for server, run in runs.items()]
+        series = harness.run_rounds(chosen, running, self.options)
+        return {name: {server: series[f"{name}, {server}"] for server in runs} for name, runs in loads.items()}
+
+
+def ratio_cell(ours: load.Series, theirs: load.Series) -> str:
+    if not (ours.counts() and theirs.counts()):
+        return NO_FIGURE
+    ratio = ratios.ratio_of(ours.values("per_second"), theirs.values("per_second"))
+    return f"{ratio.text()}; {ours.median():,.0f} ÷ {theirs.median():,.0f}".replace(",", " ")
+
+
+def etcd_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    def on_all(request: Callable[[servers.Ring], str], mode: str, clients: int) -> dict[str, measures.Load]:
+        return {"etcd": measures.over_grpc(mode, clients), **dict.fromkeys(rings, measures.over_http(request, mode, clients))}
+
+    rings = run.start(stack, servers.Ring)
+    etcd = stack.enter_context(servers.running(servers.Etcd(run.folder)))
+    etcd_grpc.fill(etcd, measures.KEYS)
+    for ring in rings.values():
+        load.fill(ring.url(), ring.put(), load.FILLED, measures.KEYS)
+    loads = {f"durable PUT by {clients} {'clients' if clients > 1 else 'client'}": on_all(servers.Ring.put, "fresh", clients)
+             for clients in (1, 4, 16, 64)}
+    loads["GET by 64 clients"] = on_all(lambda ring: str(ring.get(2)), "random", 64)
+    for name, series in run.measure(loads, {**rings, "etcd": etcd}).items():
+        yield [f"{name} ÷ etcd's", *(ratio_cell(series[build], series["etcd"]) for build in rings)]
+
+
+def cold_rows(run: Run, nodes: Mapping[str, cold_reads.ColdNode], title: str) -> Iterator[Row]:
+    def gains(many: str, one: str) -> list[str]:
+        return [ratio_cell(results[many][build], results[one][build]) for build in nodes]
+
+    results: Results = {}
+    for loads in (COLD_READS, COLD_WRITES):  # all reads come first, because written keys stay in memory
+        results |= run.measure({name: dict.fromkeys(nodes, each) for name, each in loads.items()}, nodes)
+    yield [f"{title}: reads by {cold_reads.CLIENTS} clients ÷ by one", *gains("readers", "one reader")]
+    yield ["the same: a cached key beside them, median",
+           *(f"{each.median('p50_ms'):.2f} ms" if each.counts() else NO_FIGURE for each in results["cached key"].values())]
+    yield [f"the same: overwrites by {cold_reads.CLIENTS} clients ÷ by one", *gains("writers", "one writer")]
+
+
+def slow_disk_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    return cold_rows(run, run.start(stack, cold_reads.SlowDiskNode), "1 ms a `pread`")
+
+
+def small_memory_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    limit = cold_reads.SmallMemoryNode.LIMIT_BYTES
+    nodes = run.start(stack, lambda programs, folder: cold_reads.SmallMemoryNode(
+        programs, folder, stack.enter_context(page_cache.memory_cgroup(limit))))
+    plain = [f"{page_cache.uncached_read_ms(node.database):.2f} ms" for node in nodes.values()]
+    size = min(node.database.stat().st_size for node in nodes.values())
+    yield from cold_rows(run, nodes, f"{size / 1e6:.0f} MB of data, {limit / 1e6:.0f} MB of memory")
+    yield ["the same: the reads took from the disk",
+           *(f"{node.bytes_from_disk / 1e6:.0f} MB, {node.bytes_from_disk / 1e3 / node.reads:.1f} KB each"
+             for node in nodes.values())]
+    yield ["the same: a plain uncached read of a page, median", *plain]
+
+
+def far_replica_rows(run: Run, _stack: contextlib.ExitStack) -> Iterator[Row]:
+    yield [f"reads that wait for a replica {far_replica.DELAY_MS} ms away",
+           *(f"{far_replica.measure_percent(programs, run.folder / build):.0f} %" for build, programs in run.builds.items())]
+
+
+PARTS: dict[str, Callable[[Run, contextlib.ExitStack], Iterator[Row]]] = {
+    "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows}
+
+
+def main(options: argparse.Namespace, folder: Path) -> None:
+    run = Run(options, folder, {"this build": options.bin} | ({"before": options.before} if options.before else {}))
+    rows: list[Row] = []
+    try:
+        for part in dict.fromkeys(options.only):
+            harness.say(f"preparing {part}")
+            with contextlib.ExitStack() as stack:
+                rows += PARTS[part](run, stack)
+    finally:  # a part that fails does not cost the rows before it
+        print(f"| load | {' | '.join(run.builds)} |\n|---|{'--:|' * len(run.builds)}")
+        print("".join(f"| {' | '.join(row)} |\n" for row in rows))
+    machine.print_facts(folder)
+
+
+if __name__ == "__main__":
+    parser = harness.argument_parser(__doc__, seconds=1)
+    parser.add_argument("--only", nargs="+", choices=PARTS, default=["etcd", "far-replica", "slow-disk"], metavar="PART",
+                        help=f"some of: {' '.join(PARTS)} (default: all but small-memory, which needs root)")
+    harness.run_in_folder(main, parser.parse_args())
