@@ -104,11 +104,9 @@ void Memtable::replay(Area area, const QByteArray& name, const Value& value, qui
     commit(known != nullptr ? *known : add(area, name), value, seq);
 }
 
-bool Memtable::settle(int most)
+void Memtable::markFolded(quint64 seq)
 {
-    while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= m_foldedSeq) {
-        if (most-- == 0)
-            return true;
+    while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= seq) {
         Entry& entry = *m_unfolded.first;
         if (entry.m_pending == 0 && !entry.m_durable.present) {
             evict(entry); // or every scan would have to pass it
@@ -117,7 +115,6 @@ bool Memtable::settle(int most)
         moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry,
                entry.m_goesFirst && !entry.m_used ? End::Front : End::Back);
     }
-    return false;
 }
 
 qsizetype Memtable::roomFor(const Entry& entry) const

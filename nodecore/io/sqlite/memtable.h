@@ -10,7 +10,7 @@
 //             before all others, so that a flood of them leaves the cache to those that are read.
 // An entry may also say that there is no such record. That of a removal leaves with its fold.
 //
-// Not thread-safe. Entries keep their address until trim() or settle() evicts them.
+// Not thread-safe. Entries keep their address until trim() or markFolded() evicts them.
 #pragma once
 
 #include "nodecore/engine/storage/prefetcher.h"
@@ -82,10 +82,9 @@ public:
     // Adds a durable version from the journal, when the store is opened.
     void replay(Area area, const QByteArray& name, const Value& value, quint64 seq);
 
-    // The journal is folded up to row seq, so these entries become clean. Each call of
-    // settle() handles at most `most` of them, and returns true if some are left.
-    void markFolded(quint64 seq) { m_foldedSeq = seq; }
-    bool settle(int most);
+    // The journal is folded up to row seq, so its entries become clean. The size of the journal bounds their
+    // number.
+    void markFolded(quint64 seq);
 
     // Removes clean entries until the rest fits the cache. This invalidates pointers to clean entries.
     // One call spares at most mostSecondChances used entries.
@@ -115,7 +114,6 @@ private:
     std::vector<NameIndex<Entry>> m_areas; // by area
     EntryList m_unfolded;                  // ascending by m_durableSeq
     EntryList m_clean;                     // in the order of the clock's hand
-    quint64 m_foldedSeq = 0;
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;
     qsizetype m_cacheBytes;

@@ -32,7 +32,6 @@ void prefetchForCommit(const std::vector<PendingBatch>& batches, const std::vect
 
 SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     : m_memtable(options.cacheBytes)
-    , m_settler(m_memtable, options.hasThread ? Settler::Pace::InSteps : Settler::Pace::AtOnce)
     , m_identity(StorePaths(options.directory).identity, StorePaths(options.directory).database)
     , m_openMark(StorePaths(options.directory).open,
                  options.boot.isEmpty() ? QSysInfo::bootUniqueId() : options.boot)
@@ -312,7 +311,8 @@ void SqliteStore::handle(WriterEvent& event)
     }
     case WriterEvent::Kind::Folded:
         ++m_counters.folds;
-        m_settler.foldEnded(event.seq);
+        m_memtable.markFolded(event.seq);
+        m_memtable.trim();
         break;
     case WriterEvent::Kind::Full:
         m_health = {StoreHealth::State::ReadOnly, event.error.message};
@@ -345,7 +345,7 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
         if (batch.done)
             batch.done(batch.refusal ? Result<void>(tl::make_unexpected(*batch.refusal)) : Result<void>());
     }
-    m_settler.committed(batches);
+    m_memtable.trim();
 }
 
 void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& error)

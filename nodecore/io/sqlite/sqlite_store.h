@@ -21,7 +21,6 @@
 #include "nodecore/io/sqlite/merged_scan.h"
 #include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/opening_report.h"
-#include "nodecore/io/sqlite/settler.h"
 #include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
@@ -143,7 +142,6 @@ private:
     std::unique_ptr<StoreLock> m_lock;
     std::unique_ptr<ReserveFile> m_reserve;
     Memtable m_memtable;
-    Settler m_settler;
     std::vector<SlotSummary> m_slots; // of the durable objects
     SlotSummary m_totals;
     StoreHealth m_health;

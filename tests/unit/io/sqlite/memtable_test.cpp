@@ -14,13 +14,6 @@ Value valueOf(const QByteArray& bytes)
     return {true, true, bytes};
 }
 
-void settleAll(Memtable& table)
-{
-    while (table.settle(1)) {
-    }
-    table.trim();
-}
-
 } // namespace
 
 class MemtableTest : public QObject {
@@ -59,7 +52,7 @@ private Q_SLOTS:
         table.replay(1, "unfolded", {}, 2);
         table.stage(*table.find(1, "rewritten"), valueOf("v"));
         table.markFolded(1);
-        settleAll(table);
+        table.trim();
         QVERIFY(!table.find(1, "folded"));
         QVERIFY(table.find(1, "rewritten") && table.find(1, "unfolded"));
     }
@@ -86,12 +79,12 @@ private Q_SLOTS:
         Memtable::Entry& rewritten = *table.find(1, "a");
         table.stage(rewritten, valueOf("w"));
         table.markFolded(1);
-        settleAll(table);
+        table.trim();
         QVERIFY(table.find(1, "a") != nullptr);
         QVERIFY(table.find(2, "b") != nullptr);
         table.rollBack(rewritten); // what the keyed table holds is the newest again
         table.markFolded(2);
-        settleAll(table);
+        table.trim();
         QVERIFY(table.find(1, "a") == nullptr);
         QVERIFY(table.find(2, "b") == nullptr);
         QVERIFY(table.next(0, std::nullopt, areaCount - 1) == nullptr);
@@ -105,10 +98,10 @@ private Q_SLOTS:
         table.stage(entry, valueOf("w"));
         table.commit(entry, valueOf("w"), 2);
         table.markFolded(1);
-        settleAll(table);
+        table.trim();
         QVERIFY(table.find(1, "a") != nullptr);
         table.markFolded(2);
-        settleAll(table);
+        table.trim();
         QVERIFY(table.find(1, "a") == nullptr);
     }
 
@@ -156,7 +149,7 @@ private Q_SLOTS:
         small.stage(written, valueOf("v"));
         small.commit(written, valueOf("v"), 1);
         small.markFolded(1);
-        settleAll(small);
+        small.trim();
         QVERIFY(small.find(1, "read") != nullptr);
         QVERIFY(small.find(1, "written") == nullptr);
     }
@@ -182,7 +175,7 @@ private Q_SLOTS:
             if (isRead)
                 QVERIFY(table.find(1, QByteArray::number(seq)) != nullptr);
             table.markFolded(seq);
-            settleAll(table);
+            table.trim();
             QVERIFY(table.cleanBytes() <= 5000);
         }
         QTEST(table.find(1, "old") != nullptr, "oldStays");
@@ -197,7 +190,7 @@ private Q_SLOTS:
             table.stage(entry, {});
             table.commit(entry, {}, seq);
             table.markFolded(seq);
-            settleAll(table);
+            table.trim();
         }
         QVERIFY(table.find(1, "old") != nullptr);
     }
@@ -213,7 +206,7 @@ private Q_SLOTS:
         for (const char* name : {"unused", "used", "unused too"})
             table.replay(2, name, value, 1);
         table.markFolded(1);
-        settleAll(table);
+        table.trim();
         QCOMPARE(table.cleanBytes(), 10 * one.cleanBytes());
         QVERIFY(table.find(2, "used") != nullptr);
 

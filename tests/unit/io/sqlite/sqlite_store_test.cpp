@@ -88,25 +88,6 @@ private Q_SLOTS:
         QTRY_VERIFY(comesFromDisk(harness.store(), 49, "k1999"));
     }
 
-    // No timer fires here, so only the commit can settle them.
-    void aLargeWriteSettlesManyFoldedRecords()
-    {
-        SqliteHarness harness;
-        harness.options().cacheBytes = 0;
-        SqliteStore& store = harness.store();
-        const auto deliverUntil = [](const auto& condition) {
-            for (const QDeadlineTimer deadline(10'000); !condition() && !deadline.hasExpired();)
-                QCoreApplication::sendPostedEvents();
-            return condition();
-        };
-        store.write(many("k", 2000, QByteArray(100, 'v')), {});
-        QVERIFY(deliverUntil([&] { return store.counters().folds > 0; }));
-        QVERIFY(!comesFromDisk(store, 49, "k1999"));
-        store.write(put(1, "large", QByteArray(1 << 20, 'v')), {});
-        QVERIFY(deliverUntil([&] { return store.pending() == 0; }));
-        QVERIFY(comesFromDisk(store, 49, "k1999"));
-    }
-
     // Each round keeps one key, so the filter is filled anew while some are folded and others are not.
     void theFilterForgetsRemovedRecordsAndNoOthers()
     {
