@@ -16,7 +16,5 @@ QByteArray filterOf(std::span<const quint64> hashes);
 bool isFilter(QByteArrayView bytes);
 // False if the hash was certainly not among those of filterOf().
 bool mayContain(QByteArrayView filter, quint64 hash);
-// Starts to load the memory that mayContain() will read.
-void prefetch(QByteArrayView filter, quint64 hash);
 
 } // namespace ringmaster::segments

@@ -10,24 +10,18 @@ namespace ringmaster::segments {
 
 namespace {
 
-// Returns the segments whose filters have the record, newest first. The filters of a large store are not in
-// the processor's cache, so all are requested before the first is tested.
+// Returns the segments whose filters have the record, newest first.
 QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place place)
 {
     const quint64 hash = filterHashOf(place);
     QVarLengthArray<const Segment*, 32> found;
     if (isMutant(Mutant::FilterForgetsKeys) && hash % 8 == 0)
         return found;
-    for (const Run& run : stripe.runs)
-        run.prefetchFor(place);
     for (auto run = stripe.runs.rbegin(); run != stripe.runs.rend(); ++run) {
         const std::span<const Segment> rest = run->from(place);
-        if (rest.empty() || place <= run->after.place())
-            continue;
-        prefetch(rest.front().filter(), hash);
-        found.append(&rest.front());
+        if (!rest.empty() && run->after.place() < place && mayContain(rest.front().filter(), hash))
+            found.append(&rest.front());
     }
-    found.removeIf([hash](const Segment* segment) { return !mayContain(segment->filter(), hash); });
     return found;
 }
 

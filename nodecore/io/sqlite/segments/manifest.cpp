@@ -2,7 +2,6 @@
 #include "nodecore/io/sqlite/segments/manifest.h"
 
 #include "nodecore/io/sqlite/segments/seal.h"
-#include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <algorithm>
 #include <numeric>
@@ -102,12 +101,6 @@ std::span<const Segment> Run::from(Place place) const
     return {std::partition_point(segments.begin(), segments.end(),
                                  [place](const Segment& each) { return each.last() < place; }),
             segments.end()};
-}
-
-void Run::prefetchFor(Place place) const
-{
-    const std::span<const Segment> likely = likelyToHold(segments, place);
-    prefetchBytes(likely.data(), likely.size_bytes());
 }
 
 qint64 Stripe::bytes() const

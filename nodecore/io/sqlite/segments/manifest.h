@@ -36,8 +36,6 @@ struct Run {
     qint64 bytes() const;
     // Returns the segments that end at the place or later.
     std::span<const Segment> from(Place place) const;
-    // Requests the memory that from() will probably read.
-    void prefetchFor(Place place) const;
 };
 
 struct Stripe {
