@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells without the disk that a record does not exist: a blocked Bloom filter over the names of all records
-// (Putze, Sanders, Singler: "Cache-, Hash- and Space-Efficient Bloom Filters", 2007).
+// Tells without the disk that a record of the keyed table does not exist: a growing list of Bloom filters.
 //
 // "May contain" is wrong for up to 1 % of the names that were never added, for each of its parts, and never
 // the other way round. Names cannot be removed. The filter grows by further parts, each twice as large as the
@@ -9,7 +8,6 @@
 
 #include "nodecore/io/sqlite/tables/change.h"
 
-#include <array>
 #include <vector>
 
 namespace ringmaster {
@@ -27,16 +25,11 @@ public:
     size_t bytes() const;
 
 private:
-    using Block = std::array<quint64, 8>; // a cache line
-    struct Part {
-        std::vector<Block> blocks;
-        size_t names = 0;
-        size_t capacity = 0;
-    };
-    static Part partFor(size_t names);
-    static bool contains(const Part& part, quint64 hash);
+    void addPart(size_t names);
+    bool contains(quint64 hash) const;
 
-    std::vector<Part> m_parts; // names are added to the last one
+    std::vector<QByteArray> m_parts; // names are added to the last one
+    size_t m_capacity = 0;           // of all parts, in names
     size_t m_names = 0;
 };
 

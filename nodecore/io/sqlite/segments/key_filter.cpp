@@ -32,14 +32,23 @@ quint64 filterHashOf(Place place)
     return checksumOf(place.name, place.area);
 }
 
+QByteArray emptyFilter(qsizetype bits)
+{
+    return QByteArray((bits / (8 * bucketBytes) + 1) * bucketBytes, '\0');
+}
+
+void addToFilter(QByteArray& filter, quint64 hash)
+{
+    char* at = filter.data() + bucketOf(filter, hash);
+    for (int lane = 0; lane < lanes; ++lane, at += laneBytes)
+        qToLittleEndian(qFromLittleEndian<quint32>(at) | bitOf(hash, lane), at);
+}
+
 QByteArray filterOf(std::span<const quint64> hashes)
 {
-    QByteArray filter((std::ssize(hashes) * bitsPerKey / (8 * bucketBytes) + 1) * bucketBytes, '\0');
-    for (const quint64 hash : hashes) {
-        char* at = filter.data() + bucketOf(filter, hash);
-        for (int lane = 0; lane < lanes; ++lane, at += laneBytes)
-            qToLittleEndian(qFromLittleEndian<quint32>(at) | bitOf(hash, lane), at);
-    }
+    QByteArray filter = emptyFilter(std::ssize(hashes) * bitsPerKey);
+    for (const quint64 hash : hashes)
+        addToFilter(filter, hash);
     return filter;
 }
 
