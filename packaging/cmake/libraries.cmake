@@ -20,6 +20,8 @@ endif()
 ringmaster_need(Qt6Keychain_FOUND "QtKeychain for Qt 6")
 find_package(tl-expected QUIET)
 ringmaster_need(tl-expected_FOUND "tl::expected")
+find_package(absl QUIET)
+ringmaster_need(absl_FOUND "Abseil")
 find_package(OpenSSL 3 QUIET)
 ringmaster_need(OpenSSL_FOUND "OpenSSL 3")
 find_library(RINGMASTER_ARGON2 argon2 DOC "Argon2id, for passwords")
@@ -41,6 +43,10 @@ endif()
 add_library(Lua::lua UNKNOWN IMPORTED)
 set_target_properties(Lua::lua PROPERTIES IMPORTED_LOCATION "${RINGMASTER_LUA}"
     INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_LUA_HEADERS}")
+# The B-tree needs Abseil's many shared libraries only for the checks that it adds under a sanitizer.
+add_library(Abseil::btree INTERFACE IMPORTED)
+target_include_directories(Abseil::btree INTERFACE $<TARGET_PROPERTY:absl::btree,INTERFACE_INCLUDE_DIRECTORIES>)
+target_link_libraries(Abseil::btree INTERFACE $<$<BOOL:${RINGMASTER_SANITIZE}>:absl::btree>)
 
 # ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
 # -DRINGMASTER_<NAME>= leaves it out.

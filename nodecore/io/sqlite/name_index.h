@@ -2,12 +2,13 @@
 // Owns the memtable's entries of one area, and finds them by name.
 //
 // A look-up mostly waits for memory. A slot seldom has more than a few entries, so the first six share one
-// cache line, with a byte of each name's hash. Further entries go into a tree.
+// cache line, with a byte of each name's hash. Further entries go into a B-tree.
 #pragma once
 
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/io/sqlite/tables/name_tree.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
+#include <absl/container/btree_map.h>
 #include <algorithm>
 #include <array>
 #include <memory>
@@ -25,7 +26,7 @@ public:
             if (m_tags[i] == tag && m_first[i]->name() == name)
                 return m_first[i].get();
         }
-        return (m_furtherTags & bitOf(tag)) == 0 ? nullptr : m_further->find(name);
+        return (m_furtherTags & bitOf(tag)) == 0 ? nullptr : entryAt(m_further->find(keyOf(name)));
     }
 
     // Returns the entry that probably has the name, without touching any entry; nullptr if there is no guess.
@@ -39,7 +40,9 @@ public:
     // none.
     const Entry* next(std::optional<QByteArrayView> after) const
     {
-        const Entry* least = m_further ? m_further->next(after) : nullptr;
+        const Entry* least = nullptr;
+        if (m_further)
+            least = entryAt(after ? m_further->upper_bound(keyOf(*after)) : m_further->begin());
         for (size_t i = 0; i < m_count; ++i) {
             const QByteArrayView name = m_first[i]->name();
             if ((!after || ByBytes()(*after, name)) && (!least || ByBytes()(name, least->name())))
@@ -59,7 +62,7 @@ public:
         if (!m_further)
             m_further = std::make_unique<Tree>();
         m_furtherTags |= bitOf(tagOf(name));
-        return m_further->add(std::move(entry));
+        return *m_further->try_emplace(keyOf(name), std::move(entry)).first->second;
     }
 
     // Destroys the entry.
@@ -72,15 +75,20 @@ public:
             m_first[i].swap(m_first[m_count]);
             return m_first[m_count].reset();
         }
-        m_further->take(entry.name());
-        if (m_further->isEmpty()) {
+        m_further->erase(m_further->find(keyOf(entry.name())));
+        if (m_further->empty()) {
             m_further.reset();
             m_furtherTags = 0;
         }
     }
 
 private:
-    using Tree = NameTree<Entry>;
+    using Tree = absl::btree_map<std::string_view, std::unique_ptr<Entry>>; // a key points into its entry
+    static std::string_view keyOf(QByteArrayView name) { return {name.begin(), name.end()}; }
+    Entry* entryAt(typename Tree::iterator at) const
+    {
+        return at == m_further->end() ? nullptr : at->second.get();
+    }
     static quint8 tagOf(QByteArrayView name) { return static_cast<quint8>(checksumOf(name)); }
     static quint8 bitOf(quint8 tag) { return static_cast<quint8>(1U << tag % 8); }
 

@@ -5,27 +5,22 @@ namespace ringmaster {
 
 void SideChanges::add(Change change)
 {
-    NameTree<Record>& records = m_areas[change.area];
-    Record* const known = records.find(change.name);
-    if (known == nullptr) {
-        records.add(std::make_unique<Record>(Record{std::move(change)}));
-        ++m_size;
-    } else if (!change.next.present && known->change.replacedWeight == 0) {
+    // Moving the change leaves the bytes of its name in place.
+    const std::string_view name(change.name.cbegin(), change.name.cend());
+    const auto [at, isNew] = m_changes.try_emplace({change.area, name});
+    if (isNew) {
+        at->second = std::make_unique<Change>(std::move(change));
+    } else if (!change.next.present && at->second->replacedWeight == 0) {
         // A replayed change has no weight, and rightly so: a fold may have written it before the crash.
-        records.take(change.name);
-        --m_size;
+        m_changes.erase(at);
     } else {
-        known->change.next = std::move(change.next);
+        at->second->next = std::move(change.next);
     }
 }
 
 Change SideChanges::takeFirst()
 {
-    while (m_areas.begin()->second.isEmpty())
-        m_areas.erase(m_areas.begin());
-    NameTree<Record>& records = m_areas.begin()->second;
-    --m_size;
-    return std::move(records.take(records.next(std::nullopt)->name())->change);
+    return std::move(*m_changes.extract(m_changes.begin()).mapped());
 }
 
 } // namespace ringmaster

@@ -3,28 +3,25 @@
 // these records, so they are kept sorted.
 #pragma once
 
-#include "nodecore/io/sqlite/tables/name_tree.h"
+#include "nodecore/io/sqlite/tables/change.h"
 
-#include <map>
+#include <absl/container/btree_map.h>
+#include <memory>
+#include <string_view>
 
 namespace ringmaster {
 
 class SideChanges {
 public:
-    size_t size() const { return m_size; }
+    size_t size() const { return m_changes.size(); }
     // A record that is created and removed again leaves no change.
     void add(Change change);
     // In the order of area and name. There must be one.
     Change takeFirst();
 
 private:
-    struct Record {
-        Change change; // its replacedWeight is that of the oldest change
-        QByteArrayView name() const { return change.name; }
-    };
-
-    std::map<Area, NameTree<Record>> m_areas;
-    size_t m_size = 0;
+    // A key points into its change. The replacedWeight of a change is that of the record's oldest change.
+    absl::btree_map<std::pair<Area, std::string_view>, std::unique_ptr<Change>> m_changes;
 };
 
 } // namespace ringmaster
