@@ -35,7 +35,7 @@ Line answeredLine(const ClientTraceStep& step, const QString& coordinator, bool 
     const QString what = isRead ? holdsText(step) : u"stored"_s;
     if (step.node == coordinator)
         return {coordinator, {}, {}, u"%1 (%2)"_s.arg(what, asWhat(step))};
-    return {coordinator, u"←"_s, step.node, u"%1 (%2)"_s.arg(what, asWhat(step))};
+    return {coordinator, u"←"_s, step.node, u"%1 (%2) %3"_s.arg(what, asWhat(step), step.detail).trimmed()};
 }
 
 QString outcomeText(const ClientTraceStep& step, const ClientTrace& request)
@@ -61,6 +61,8 @@ Line lineOf(const ClientTraceStep& step, const ClientTrace& request, const QStri
         return step.event == TraceEvent::Asked
                    ? Line{coordinator, u"→"_s, step.node, u"asked to "_s + step.detail}
                    : Line{coordinator, u"←"_s, step.node, voteWord(step)};
+    if (step.event == TraceEvent::Asked && step.detail == u"digest")
+        return {coordinator, u"→"_s, step.node, u"asked to confirm a digest (%1)"_s.arg(asWhat(step))};
     if (step.event == TraceEvent::Asked)
         return {coordinator, u"→"_s, step.node,
                 u"asked to %1 (%2)"_s.arg(isRead ? u"read"_s : u"store"_s, asWhat(step))};

@@ -16,14 +16,29 @@ bool isOwnCopyEnough(const PeerDirectory& peers, const RequestOptions& given)
            options.quorum.value_or(peers.rings().replication().readQuorum) == 1;
 }
 
+// The trace begins only now, but has the read's true duration.
+QuorumReport traceLocalRead(const OperationPorts& ports, TraceBudget& budget, const Key& key,
+                            const LocalValue& value, const RequestOptions& options, Duration took)
+{
+    const TraceBudget::Request request = budget.begin(RequestTrace::Kind::Get, key, options);
+    const UsualCase usual =
+        usualCaseOf(ports, key, {.quorum = 1}, &Replication::readQuorum).value_or(UsualCase());
+    QuorumReport report = reportOfOwnAnswer(usual, ports.peers.self(), took);
+    report.trace = request.trace;
+    traceConfirmedRead(ports.traces,
+                       {request.trace, request.began, SiblingSet::dotsIn(value.set, TraceStep::maxDots)},
+                       report);
+    budget.end(request, report, {}, request.began + took);
+    return report;
+}
+
 } // namespace
 
 std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const RequestOptions& options)
 {
     Impl& impl = *m_impl;
     const MonoTime began = impl.m_ports.clock.now();
-    if (!isOwnCopyEnough(impl, options) || impl.m_traceBudget.wouldTrace(options, began) ||
-        !impl.m_largeReads.hasTurnTime() || refusalOfClients())
+    if (!isOwnCopyEnough(impl, options) || !impl.m_largeReads.hasTurnTime() || refusalOfClients())
         return {};
     const std::vector<Prefetcher::Object> objects = impl.m_replica.prefetch(keys);
     const auto isReachable = [&impl](NodeId node) { return impl.isReachable(node); };
@@ -58,7 +73,11 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
         impl.m_meter.count(RequestTrace::Kind::Get, now - began, std::nullopt, now);
         impl.m_hotSpots.count(keys[i], objects[i].slot, now);
         QuorumReport report;
-        report.trace = impl.m_traceBudget.skip(now);
+        if (impl.m_traceBudget.wouldTrace(options, now))
+            report = traceLocalRead(impl.m_coordinator.ports(), impl.m_traceBudget, keys[i], values[i],
+                                    options, now - began);
+        else
+            report.trace = impl.m_traceBudget.skip(now);
         impl.publish(
             RequestFinished{.key = keys[i], .ok = true, .took = now - began, .quorum = std::move(report)});
     }

@@ -4,7 +4,7 @@
 // The node announces its stop. A peer then treats the node as unreachable for new requests, and releases it
 // once no forwarded request waits for its answer. The announcement is repeated until then, so the peer needs
 // no bookkeeping. An announcement and a release hold only for their link. Reads and copies of writes need no
-// release, because any other replica can take the node's place. See also request/coordinator_stops.cpp.
+// release, because any other replica can take the node's place. See also request/forwarder.cpp.
 #pragma once
 
 #include "nodecore/base/env/clock.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/request/coordinator_choice.h"
 #include "nodecore/engine/request/running_operations.h"
 #include "nodecore/engine/version/metadata.h"
 
@@ -17,10 +17,11 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
     , m_ids(ids)
     , m_largeReads(largeReads)
     , m_largeWrites(largeWrites)
-    , m_batchedReads({m_ports, timers, ids}, hedgeDelay,
-                     [this](GetRequest request, OperationTime time, GetCallback done) {
-                         beginRead(std::move(request), time, std::move(done), {});
-                     })
+    , m_batchedReads(
+          {m_ports, timers, ids}, m_ranking, m_probes, hedgeDelay,
+          [this](GetRequest request, OperationTime time, GetCallback done, std::vector<NodeId> compared) {
+              beginRead(std::move(request), time, std::move(done), {}, std::move(compared));
+          })
     , m_batchedWrites({m_ports, timers, ids},
                       {.add =
                            [this](wire::RequestId id, WriteOperation operation) {
@@ -28,48 +29,26 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
                                track(m_writes, id, std::move(operation), deadline);
                            },
                        .feed = [this](wire::RequestId id, const auto& event) { feed(m_writes, id, event); }})
+    , m_forwarder({.node = m_ports,
+                   .timers = timers,
+                   .ids = ids,
+                   .largeWrites = largeWrites,
+                   .missed = m_missed,
+                   .ranking = m_ranking,
+                   .probes = m_probes,
+                   .coordinate = [this](PendingWrite&& write) { coordinate(std::move(write)); },
+                   .beginAnew = [this](PendingWrite&& write) { coordinateOrForward(std::move(write)); }})
+    , m_forwardService(m_ports, largeWrites, m_lateOverwrites,
+                       [this](PendingWrite&& write) { coordinate(std::move(write)); })
 {}
-
-std::optional<RequestFailure> Coordinator::validate(const RequestOptions& options,
-                                                    const char* quorumName) const
-{
-    // While N changes, allow the larger N: another node may know only one of the two.
-    const int n = std::max(m_ports.peers.ring().replicas(), m_ports.peers.rings().next().replicas());
-    const auto malformed = [](const QString& message) {
-        return RequestFailure{{ErrorCode::Malformed, message}, {}, false};
-    };
-    if (m_ports.peers.ring().isEmpty()) {
-        return RequestFailure{
-            {ErrorCode::Unavailable, QStringLiteral("This node has not joined a ring yet.")}, {}, false};
-    }
-    if (options.quorum && (*options.quorum < 1 || *options.quorum > n)) {
-        return malformed(QStringLiteral("%1=%2 is not a valid quorum: use 1 to %3, the number of replicas.")
-                             .arg(QLatin1String(quorumName))
-                             .arg(*options.quorum)
-                             .arg(n));
-    }
-    if (options.primaryQuorum && (*options.primaryQuorum < 0 || *options.primaryQuorum > n)) {
-        return malformed(QStringLiteral("p%1=%2 is not a valid quorum: use 0 to %3, the number of replicas.")
-                             .arg(QLatin1String(quorumName))
-                             .arg(*options.primaryQuorum)
-                             .arg(n));
-    }
-    return std::nullopt;
-}
-
-OperationTime Coordinator::timeLimitsOf(const RequestOptions& options) const
-{
-    const MonoTime now = m_ports.clock.now();
-    return {now,
-            now + std::clamp<Duration>(options.timeout, std::chrono::milliseconds(1), maxRequestTimeout)};
-}
 
 void Coordinator::get(GetRequest request, GetCallback done)
 {
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
-    const OperationTime limits = timeLimitsOf(request.options);
-    if (isUntraced(request.trace) && m_largeReads.isSmall(request.key, 0, limits.began) &&
-        !validate(request.options, "r") && m_batchedReads.tryBegin(request, limits, done))
+    const OperationTime limits = timeLimitsOf(request.options, m_ports.clock.now());
+    if (m_largeReads.isSmall(request.key, 0, limits.began) &&
+        !validateQuorums(m_ports.peers, request.options, "r") &&
+        m_batchedReads.tryBegin(request, limits, done))
         return;
     const MonoTime deadline = limits.deadline;
     const Key key = request.key;
@@ -86,15 +65,16 @@ void Coordinator::get(GetRequest request, GetCallback done)
 }
 
 void Coordinator::beginRead(GetRequest request, OperationTime time, GetCallback done,
-                            LargeRequests::Permit permit)
+                            LargeRequests::Permit permit, std::vector<NodeId> compared)
 {
-    if (std::optional<RequestFailure> refused = validate(request.options, "r"))
+    if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, request.options, "r"))
         return done(tl::make_unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
-    ReadOperation operation(id, m_ports, std::move(request), time, id.number(), std::move(done));
-    operation.start();
+    ReadOperation operation(id, m_ports, std::move(request), time, m_ranking, std::move(done));
+    operation.start(std::move(compared));
     if (operation.finished())
         return; // answered from this node's own copy, or failed
+    m_probes.probeOthers(operation.key());
     track(m_reads, id, std::move(operation), time.deadline, std::move(permit)).hedge =
         m_timers.startAt(time.began + hedgeDelay,
                          [this, id] { feed(m_reads, id, [](ReadOperation& running) { running.hedge(); }); });
@@ -111,60 +91,25 @@ void Coordinator::beginAnew(Running<ReadOperation> outdated)
 void Coordinator::put(PutRequest&& request, PutCallback done)
 {
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::writeQuorum);
-    const OperationTime time = timeLimitsOf(request.options);
-    if (tryForwardOverwrite(request, time, done))
+    const OperationTime time = timeLimitsOf(request.options, m_ports.clock.now());
+    PendingWrite write{std::move(request), time, std::move(done)};
+    if (tryForwardOverwrite(write))
         return;
-    if (isSmall(request, time))
-        return coordinateOrForward(std::move(request), time, std::move(done), {});
-    admitWrite(std::move(request), time, std::move(done),
-               [this, time](PutRequest admitted, PutCallback answer, LargeRequests::Permit permit) {
-                   coordinateOrForward(std::move(admitted), time, std::move(answer), std::move(permit));
-               });
+    admitWrite(m_largeWrites, time.began, std::move(write),
+               [this](PendingWrite&& admitted) { coordinateOrForward(std::move(admitted)); });
 }
 
-bool Coordinator::isSmall(const PutRequest& request, OperationTime time)
+void Coordinator::coordinateOrForward(PendingWrite&& write)
 {
-    return m_largeWrites.isSmall(request.key, bodyBytesOf(request), time.began);
-}
-
-void Coordinator::admitWrite(PutRequest&& request, OperationTime time, PutCallback done, BeginWrite begin)
-{
-    const Key key = request.key;
-    const qsizetype bodyBytes = bodyBytesOf(request);
-    m_largeWrites.admit(
-        key, bodyBytes, time.deadline,
-        [request = std::move(request), done = std::move(done),
-         begin = std::move(begin)](std::optional<LargeRequests::Permit> permit) mutable {
-            if (permit)
-                return begin(std::move(request), std::move(done), std::move(*permit));
-            const bool isNamed = !request.idempotencyId.isEmpty();
-            const Error why = tooManyLargeRequests(
-                isNamed ? QStringLiteral("This attempt wrote nothing, but an earlier attempt with the same "
-                                         "idempotency id may still become visible.")
-                        : QStringLiteral("Nothing was written."));
-            done(tl::make_unexpected(RequestFailure{why, {}, isNamed}));
-        });
-}
-
-void Coordinator::coordinateOrForward(PutRequest&& request, OperationTime time, PutCallback done,
-                                      LargeRequests::Permit permit)
-{
-    if (std::optional<RequestFailure> refused = validate(request.options, "w"))
-        return done(tl::make_unexpected(std::move(*refused)));
-    if (mustReadBeforeForwarding(request)) {
-        return readBeforeOverwrite(
-            std::move(request), time, std::move(done), std::move(permit),
-            [this, time](PutRequest read, PutCallback answer, LargeRequests::Permit held) {
-                forward(std::move(read), time, std::move(answer), std::move(held));
-            });
-    }
-    const bool isReplica =
-        m_ports.peers.ring().isPrimary(m_ports.peers.self(), m_ports.replica.slot(request.key));
-    if (isReplica && !isForFirstPrimary(request) && !isSkippedAsFull(m_ports.peers.self(), request) &&
-        m_ports.replica.canMint(request.key))
-        coordinate(std::move(request), time, std::move(done), std::move(permit));
+    if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, write.request.options, "w"))
+        write.fail(std::move(*refused));
+    else if (mustReadBeforeForwarding(write.request))
+        readBeforeOverwrite(std::move(write),
+                            [this](PendingWrite&& read) { m_forwarder.forward(std::move(read)); });
+    else if (isCoordinatedAtOnce(m_ports, write.request))
+        coordinate(std::move(write));
     else
-        forward(std::move(request), time, std::move(done), std::move(permit));
+        m_forwarder.forward(std::move(write));
 }
 
 namespace {
@@ -181,28 +126,32 @@ RequestFailure firstAttemptInProgress()
 
 } // namespace
 
-void Coordinator::coordinate(PutRequest&& request, OperationTime time, PutCallback done,
-                             LargeRequests::Permit permit)
+void Coordinator::coordinate(PendingWrite&& write)
 {
-    if (request.idempotencyId.isEmpty())
-        return checkAndWrite(std::move(request), time, std::move(done), std::move(permit));
-    const RememberedWrites::Name name{request.idempotencyId, request.key};
-    RememberedWrites::Lookup known = m_remembered.begin(request, m_ports.clock.now());
+    if (write.request.idempotencyId.isEmpty())
+        return checkAndWrite(std::move(write));
+    const RememberedWrites::Name name{write.request.idempotencyId, write.request.key};
+    RememberedWrites::Lookup known = m_remembered.begin(write.request, m_ports.clock.now());
     if (std::holds_alternative<RememberedWrites::InProgress>(known))
-        return done(tl::make_unexpected(firstAttemptInProgress()));
+        return write.fail(firstAttemptInProgress());
     if (std::holds_alternative<RememberedWrites::IdReused>(known))
-        return done(tl::make_unexpected(idempotencyIdReused()));
+        return write.fail(idempotencyIdReused());
     if (auto* answer = std::get_if<RememberedWrites::Acknowledged>(&known))
-        return done(std::move(answer->response));
-    PutCallback answered = [this, name, done = std::move(done)](const RequestResult<PutResponse>& result) {
+        return write.done(std::move(answer->response));
+    write.done = [this, name, done = std::move(write.done)](const RequestResult<PutResponse>& result) {
         m_remembered.answered(name, result, m_ports.clock.now());
         done(result);
     };
     if (auto* earlier = std::get_if<RememberedWrites::Minted>(&known))
-        beginWrite(std::move(request), time, std::move(answered), std::move(earlier->minted),
-                   std::move(permit));
+        beginWrite(std::move(write), std::move(earlier->minted));
     else
-        checkAndWrite(std::move(request), time, std::move(answered), std::move(permit));
+        checkAndWrite(std::move(write));
+}
+
+void Coordinator::writeIfAwaited(PendingWrite&& write)
+{
+    m_forwardService.proceedIfAwaited(
+        std::move(write), [this](PendingWrite&& awaited) { beginWrite(std::move(awaited), std::nullopt); });
 }
 
 namespace {
@@ -222,35 +171,34 @@ Edit editOf(const PutRequest& request)
 
 } // namespace
 
-void Coordinator::beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
-                             std::optional<Replica::Minted> earlier, LargeRequests::Permit permit)
+void Coordinator::beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier)
 {
-    if (!m_ports.peers.isOrdinary(request.key.bytes()))
-        return done(tl::make_unexpected(RequestFailure{keyChangesItsKind(), {}, earlier.has_value()}));
-    if (!earlier && !permit.isLarge() && isUntraced(request.trace)) {
-        if (const auto ticket = m_batchedWrites.tryBegin(request, time, done))
+    if (!m_ports.peers.isOrdinary(write.request.key.bytes()))
+        return write.fail({.error = keyChangesItsKind(), .quorum = {}, .mayExist = earlier.has_value()});
+    if (!earlier && !write.permit.isLarge()) {
+        if (const auto ticket = m_batchedWrites.tryBegin(write.request, write.time, write.done))
             return mintForBatch(*ticket);
     }
     const wire::RequestId id = m_ids.next();
-    WriteOperation operation(id, m_ports, std::move(request), time, std::move(done));
+    WriteOperation operation(id, m_ports, std::move(write.request), write.time, std::move(write.done));
     if (!operation.start(earlier ? RequestEffect::MayBeWritten : RequestEffect::NothingWritten))
         return;
     const WriteOperation& kept =
-        track(m_writes, id, std::move(operation), time.deadline, std::move(permit)).operation;
-    const PutRequest& write = kept.request();
-    const RememberedWrites::Name name{write.idempotencyId, write.key};
+        track(m_writes, id, std::move(operation), write.time.deadline, std::move(write.permit)).operation;
+    const PutRequest& request = kept.request();
+    const RememberedWrites::Name name{request.idempotencyId, request.key};
     const auto minted = [this, id, name](const Result<Replica::Minted>& result) {
         m_remembered.mintFinished(name, result, m_ports.clock.now());
         m_batchedWrites.flush();
         feed(m_writes, id, [&result](WriteOperation& running) { running.minted(result); });
     };
-    const HintOrigin origin{m_ports.peers.self(), write.trace.value};
+    const HintOrigin origin{m_ports.peers.self(), request.trace.value};
     if (earlier)
-        m_ports.replica.confirm(kept.hintOwner(), write.key, std::move(*earlier), origin, minted);
+        m_ports.replica.confirm(kept.hintOwner(), request.key, std::move(*earlier), origin, minted);
     else if (const std::optional<NodeId> owner = kept.hintOwner())
-        m_ports.replica.mintAsHint(*owner, write.key, editOf(write), origin, minted);
+        m_ports.replica.mintAsHint(*owner, request.key, editOf(request), origin, minted);
     else
-        m_ports.replica.mint(write.key, editOf(write), minted);
+        m_ports.replica.mint(request.key, editOf(request), minted);
 }
 
 void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
@@ -265,10 +213,26 @@ void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
 
 void Coordinator::handle(NodeId from, const wire::ReadReply& reply)
 {
+    m_ranking.answered(from, reply.to.id, m_ports.clock.now());
     if (m_placements.contains(reply.to.id))
         feedReadReply(m_placements, from, reply);
-    else
+    else if (!m_probes.isProbe(from, reply.to.id))
         feedReadReply(m_reads, from, reply);
+}
+
+void Coordinator::handle(NodeId from, const wire::ReadBatchReply& reply)
+{
+    m_ranking.answered(from, reply.to.id, m_ports.clock.now());
+    if (!m_probes.isProbe(from, reply.to.id))
+        m_batchedReads.handle(from, reply);
+}
+
+void Coordinator::handle(NodeId from, const wire::ForwardCheck& check)
+{
+    if (check.step == wire::ForwardCheck::Step::Ask)
+        m_forwarder.answerCheck(from, check.id);
+    else
+        m_lateOverwrites.answered(from, check);
 }
 
 void Coordinator::handle(NodeId from, const wire::WriteReply& reply)
@@ -315,14 +279,16 @@ std::optional<Key> Coordinator::keyOfRead(wire::RequestId id) const
 void Coordinator::linkLost(NodeId node)
 {
     m_missed.becameUnreachable(node);
-    m_batchedReads.beginAllAnew();
+    m_ranking.forget(node);
+    m_probes.forget(node);
+    m_batchedReads.linkLost(node);
     m_batchedWrites.linkLost(node);
     const auto tell = [node](auto& running) { running.linkLost(node); };
     feedAll(m_reads, tell);
     feedAll(m_writes, tell);
     feedAll(m_listings, tell);
     feedAll(m_placements, tell);
-    failForwardedTo(node);
+    m_forwarder.linkLost(node);
     m_lateOverwrites.linkLost(node);
 }
 

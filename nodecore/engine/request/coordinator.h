@@ -2,15 +2,13 @@
 // Coordinates client requests: runs one operation per request, and passes it replies, lost links and
 // deadlines.
 //
-// Any node coordinates a read. A write is coordinated by a replica, because the coordinator mints the dot (by
-// a fallback if no replica is reachable); other nodes forward it. A write is forwarded once, with its
-// deadline, and never resent, because a resent write could be applied twice. Only a write that was
-// refused unwritten during a change of the ring begins anew, in the new ring.
+// Any node coordinates a read. A write is coordinated by a replica; other nodes pass it to the Forwarder.
 //
 // A write with an idempotency id always goes to the first reachable primary, so that a retry through another
 // node reaches the coordinator that remembers the first attempt.
 //
-// Small requests that are not traced go in batches while all is well; see batches/usual_case.h.
+// Small requests go in batches while all is well; see batches/usual_case.h. Tracing a request never changes
+// its way.
 //
 // Single-threaded. Each callback is called exactly once, possibly before the call returns.
 #pragma once
@@ -18,6 +16,8 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/request/batches/batched_reads.h"
 #include "nodecore/engine/request/batches/batched_writes.h"
+#include "nodecore/engine/request/forward_service.h"
+#include "nodecore/engine/request/forwarder.h"
 #include "nodecore/engine/request/keys_operation.h"
 #include "nodecore/engine/request/large_requests.h"
 #include "nodecore/engine/request/late_overwrites.h"
@@ -28,6 +28,7 @@
 #include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/request/write_operation.h"
 
+#include <memory>
 #include <unordered_map>
 
 namespace ringmaster {
@@ -54,11 +55,14 @@ public:
 
     void handle(NodeId from, const wire::ReadReply& reply);
     void handle(NodeId from, const wire::WriteReply& reply);
-    void handle(NodeId from, const wire::ReadBatchReply& reply) { m_batchedReads.handle(from, reply); }
+    void handle(NodeId from, const wire::ReadBatchReply& reply);
     void handle(NodeId from, const wire::WriteBatchReply& reply) { m_batchedWrites.handle(from, reply); }
     void handle(NodeId from, const wire::KeysReply& reply);
-    void handle(NodeId from, wire::ForwardRequest request);
-    void handle(NodeId from, const wire::ForwardReply& reply);
+    void handle(NodeId from, wire::ForwardRequest request)
+    {
+        m_forwardService.handle(from, std::move(request));
+    }
+    void handle(NodeId from, const wire::ForwardReply& reply) { m_forwarder.handle(from, reply); }
     void handle(NodeId from, const wire::ForwardCheck& check);
     void handle(NodeId from, const wire::HintsReturned& returned);
     void linkLost(NodeId node);
@@ -74,28 +78,16 @@ public:
     std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
 
     // True if a write that was forwarded to the node waits for its answer.
-    bool hasForwardedTo(NodeId node) const;
+    bool hasForwardedTo(NodeId node) const { return m_forwarder.awaits(node); }
 
     // The key of a read or placement request in flight; nullopt if there is none with this id.
     std::optional<Key> keyOfRead(wire::RequestId id) const;
 
+    const OperationPorts& ports() const { return m_ports; }
     // Number of stale replicas that reads have repaired since the node started.
     quint64 readRepairs() const { return m_readRepairs; }
 
 private:
-    // A write that this node received and another node coordinates.
-    struct Forwarded {
-        NodeId to;
-        quint64 subject = 0;
-        Key key;
-        TraceId trace;
-        OperationTime time;
-        PutCallback done;
-        bool wantsSiblings = true;
-        std::optional<quint64> changingRings = {}; // their digest
-        std::optional<PutRequest> request = {};    // kept if it is small
-        std::vector<NodeId> damagedPrimaries = {}; // that have refused it before
-    };
     template <class Operation>
     struct Running {
         Operation operation;
@@ -126,65 +118,33 @@ private:
     template <class Operation, class Event>
     void feedAll(Table<Operation>& table, Event event);
 
-    [[nodiscard]] std::optional<RequestFailure> validate(const RequestOptions& options,
-                                                         const char* quorumName) const;
-    OperationTime timeLimitsOf(const RequestOptions& options) const;
-    void beginRead(GetRequest request, OperationTime time, GetCallback done, LargeRequests::Permit permit);
+    // compared: see ReadOperation::start().
+    void beginRead(GetRequest request, OperationTime time, GetCallback done, LargeRequests::Permit permit,
+                   std::vector<NodeId> compared = {});
     void beginPlacement(const std::vector<NodeId>& nodes, PlacementOperation::AskedAs askedAs, const Key& key,
                         Position position, PlacementCallback done);
     void beginListing(ListRequest page, OperationTime time, KeysCallback done);
     // Begins an outdated operation anew, in the rings as they are now and with the same deadline.
     void beginAnew(Running<ReadOperation> outdated);
     void beginAnew(Running<KeysOperation> outdated);
-    static qsizetype bodyBytesOf(const PutRequest& request)
-    {
-        return request.content ? request.content->size() : 0;
-    }
-    bool isSmall(const PutRequest& request, OperationTime time);
-    // Calls begin when the write's memory is available. That may take a while, so begin has to check
-    // everything that can have changed since: ring, membership, quorum.
-    using BeginWrite = std::function<void(PutRequest, PutCallback, LargeRequests::Permit)>;
-    void admitWrite(PutRequest&& request, OperationTime time, PutCallback done, BeginWrite begin);
-    void coordinateOrForward(PutRequest&& request, OperationTime time, PutCallback done,
-                             LargeRequests::Permit permit);
-    std::optional<RequestFailure> validateForwarded(const PutRequest& request) const;
-    // Coordinates the write here. A retry gets the first attempt's result, or completes the first attempt.
-    void coordinate(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
-    void checkAndWrite(PutRequest&& request, OperationTime time, PutCallback done,
-                       LargeRequests::Permit permit);
-    const std::vector<NodeId>& primariesOf(const Key& key) const;
-    bool mustReadBeforeMinting(const PutRequest& request);
-    bool mustReadBeforeForwarding(const PutRequest& request) const;
-    // Calls begin with the context of a read in the request, or with the request unchanged if the read fails.
-    void readBeforeOverwrite(PutRequest request, OperationTime time, PutCallback done,
-                             LargeRequests::Permit permit, BeginWrite begin);
-    void writeIfAwaited(PutRequest&& request, OperationTime time, PutCallback done,
-                        LargeRequests::Permit permit);
+
+    // The steps of a write, in their order.
+    bool tryForwardOverwrite(PendingWrite& write);
+    void coordinateOrForward(PendingWrite&& write);
+    // A retry gets the first attempt's result, or completes the first attempt.
+    void coordinate(PendingWrite&& write);
+    void checkAndWrite(PendingWrite&& write);
+    void writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present);
+    void writeIfAwaited(PendingWrite&& write);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
-    void beginWrite(PutRequest&& request, OperationTime time, PutCallback done,
-                    std::optional<Replica::Minted> earlier, LargeRequests::Permit permit);
+    void beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier);
     void mintForBatch(BatchedWrites::Ticket ticket);
-    bool isSkippedAsFull(NodeId node, const PutRequest& request) const;
-    // Returns why a primary does not coordinate the write even if it is reachable.
-    std::optional<QString> whyPassedOver(NodeId primary, const PutRequest& request) const;
-    void forward(PutRequest&& request, OperationTime time, PutCallback done, LargeRequests::Permit permit);
-    bool isDecidedByStoppingPrimary(const PutRequest& request) const;
-    void forwardAfterStop(PutRequest&& request, OperationTime time, PutCallback done,
-                          LargeRequests::Permit permit);
-    std::optional<NodeId> usualCoordinatorOf(const PutRequest& request) const;
-    // Both take over the request and the callback; or return false, and leave them as they are.
-    bool tryForwardOverwrite(PutRequest& request, OperationTime time, PutCallback& done);
-    bool tryForwardTo(NodeId node, PutRequest& request, OperationTime time, PutCallback& done);
-    void forwardToFirstAble(PutRequest&& request, OperationTime time, PutCallback done,
-                            LargeRequests::Permit permit, std::vector<NodeId> damagedPrimaries = {});
-    // Returns false, and changes nothing, if no other primary could coordinate the write.
-    bool tryForwardPastDamage(wire::RequestId id);
-    void awaitForwarded(wire::RequestId id, Forwarded write);
-    void expireForwarded();
-    void beginAnewInNextRing(wire::RequestId id, RequestResult<PutResponse> refusal);
-    void endForwarded(wire::RequestId id, RequestResult<PutResponse> result);
-    void failForwardedTo(NodeId node);
+
+    bool mustReadBeforeMinting(const PutRequest& request);
+    bool mustReadBeforeForwarding(const PutRequest& request) const;
+    // Calls next with the context of a read in the request, or with the request unchanged if the read fails.
+    void readBeforeOverwrite(PendingWrite&& write, WriteStep next);
 
     OperationPorts m_ports;
     Timers& m_timers;
@@ -192,6 +152,8 @@ private:
     wire::RequestIds& m_ids;
     LargeRequests& m_largeReads; // separate from writes: a slow disk must not delay reads
     LargeRequests& m_largeWrites;
+    ReplicaRanking m_ranking;
+    ReplicaProbes m_probes{m_ports, m_ids, m_ranking};
     BatchedReads m_batchedReads;
     BatchedWrites m_batchedWrites;
     quint64 m_readRepairs = 0;
@@ -202,8 +164,8 @@ private:
     LateOverwrites m_lateOverwrites{m_ports, m_timers};
     Table<KeysOperation> m_listings;
     Table<PlacementOperation> m_placements;
-    std::unordered_map<wire::RequestId, Forwarded> m_forwarded;
-    SharedDeadline m_forwardedDeadline{m_timers, [this] { expireForwarded(); }};
+    Forwarder m_forwarder;
+    ForwardService m_forwardService;
 };
 
 } // namespace ringmaster

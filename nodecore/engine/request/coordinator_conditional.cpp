@@ -44,49 +44,46 @@ RequestFailure notRead(RequestFailure failure)
 
 } // namespace
 
-void Coordinator::checkAndWrite(PutRequest&& request, OperationTime time, PutCallback done,
-                                LargeRequests::Permit permit)
+void Coordinator::checkAndWrite(PendingWrite&& write)
 {
-    if (mustReadBeforeMinting(request)) {
-        return readBeforeOverwrite(
-            std::move(request), time, std::move(done), std::move(permit),
-            [this, time](PutRequest read, PutCallback answer, LargeRequests::Permit held) {
-                writeIfAwaited(std::move(read), time, std::move(answer), std::move(held));
-            });
-    }
-    if (request.precondition == Precondition::None)
-        return writeIfAwaited(std::move(request), time, std::move(done), std::move(permit));
-    GetRequest read{request.key, {.sloppy = request.options.sloppy}};
-    if (isUntraced(request.trace))
-        read.trace = request.trace; // so it may go in a batch
-    read.options.timeout = time.deadline - m_ports.clock.now();
-    const auto held = std::make_shared<LargeRequests::Permit>(std::move(permit));
-    get(std::move(read), [this, request = std::move(request), time, done = std::move(done),
-                          held](const RequestResult<GetResponse>& present) mutable {
-        if (!present)
-            return done(tl::make_unexpected(notRead(present.error())));
-        if (!isMet(request.precondition, present->siblings, request.context, request.contextExpiry))
-            return done(tl::make_unexpected(preconditionFailed(request.precondition, *present)));
-        PutRequest write = request;
-        // Without a context of its own, the write replaces what was checked. An absent key may have
-        // tombstones.
-        if (request.precondition == Precondition::Absent || request.context.isEmpty())
-            write.context.merge(present->siblings.context());
-        // Values that were written here since the read meet this condition too, so they are replaced as well.
-        if (request.precondition == Precondition::Present && request.context.isEmpty())
-            write.replacesAll = true;
-        const auto written = [this, request = std::move(request), time, done = std::move(done),
-                              held](const RequestResult<PutResponse>& result) mutable {
-            if (result || result.error().error.code != ErrorCode::PreconditionFailed)
-                return done(result);
-            if (m_ports.clock.now() + retryDelay >= time.deadline)
-                return done(tl::make_unexpected(notDecided()));
-            m_timers.startAt(m_ports.clock.now() + retryDelay, [this, request, time, done, held] {
-                checkAndWrite(PutRequest(request), time, done, std::move(*held));
-            });
-        };
-        writeIfAwaited(std::move(write), time, written, {});
+    if (mustReadBeforeMinting(write.request))
+        return readBeforeOverwrite(std::move(write),
+                                   [this](PendingWrite&& read) { writeIfAwaited(std::move(read)); });
+    if (write.request.precondition == Precondition::None)
+        return writeIfAwaited(std::move(write));
+    GetRequest read{write.request.key, {.sloppy = write.request.options.sloppy}};
+    read.options.timeout = write.time.deadline - m_ports.clock.now();
+    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
+    get(std::move(read), [this, waiting](const RequestResult<GetResponse>& present) {
+        if (present)
+            writeIfMet(waiting, *present);
+        else
+            waiting->fail(notRead(present.error()));
     });
+}
+
+// The write keeps its permit through all attempts.
+void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present)
+{
+    const PutRequest& request = write->request;
+    if (!isMet(request.precondition, present.siblings, request.context, request.contextExpiry))
+        return write->fail(preconditionFailed(request.precondition, present));
+    PutRequest attempt = request;
+    // Without a context of its own, the write replaces what was checked. An absent key may have tombstones.
+    if (request.precondition == Precondition::Absent || request.context.isEmpty())
+        attempt.context.merge(present.siblings.context());
+    // Values that were written here since the read meet this condition too, so they are replaced as well.
+    if (request.precondition == Precondition::Present && request.context.isEmpty())
+        attempt.replacesAll = true;
+    const auto written = [this, write](const RequestResult<PutResponse>& result) {
+        if (result || result.error().error.code != ErrorCode::PreconditionFailed)
+            return write->done(result);
+        const MonoTime next = m_ports.clock.now() + retryDelay;
+        if (next >= write->time.deadline)
+            return write->fail(notDecided());
+        m_timers.startAt(next, [this, write] { checkAndWrite(std::move(*write)); });
+    };
+    writeIfAwaited({std::move(attempt), write->time, written});
 }
 
 } // namespace ringmaster

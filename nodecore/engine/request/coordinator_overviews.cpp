@@ -66,12 +66,12 @@ void Coordinator::keys(const ListRequest& request, KeysCallback done)
 {
     ListRequest bounded = request;
     bounded.limit = std::clamp(request.limit, 1, static_cast<int>(wire::maxKeysInPage));
-    beginListing(std::move(bounded), timeLimitsOf({}), std::move(done));
+    beginListing(std::move(bounded), timeLimitsOf({}, m_ports.clock.now()), std::move(done));
 }
 
 void Coordinator::beginListing(ListRequest page, OperationTime time, KeysCallback done)
 {
-    if (std::optional<RequestFailure> refused = validate({}, "r"))
+    if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, {}, "r"))
         return done(tl::make_unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
     KeysOperation operation(id, m_ports, m_store, std::move(page), time, std::move(done));

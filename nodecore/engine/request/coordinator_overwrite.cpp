@@ -28,9 +28,13 @@ int primariesToRead(const PeerDirectory& peers, const std::vector<NodeId>& prima
 
 } // namespace
 
-const std::vector<NodeId>& Coordinator::primariesOf(const Key& key) const
+// The answer to an overwrite holds little more than its value, so the size of the own copy does not matter.
+bool Coordinator::tryForwardOverwrite(PendingWrite& write)
 {
-    return m_ports.peers.ring().preferenceList(m_ports.replica.slot(key));
+    const PutRequest& request = write.request;
+    return request.replacesAll && request.precondition == Precondition::None && write.hasSmallBody() &&
+           !validateQuorums(m_ports.peers, request.options, "w") && !mustReadBeforeForwarding(request) &&
+           m_forwarder.tryForwardAtOnce(write);
 }
 
 bool Coordinator::mustReadBeforeMinting(const PutRequest& request)
@@ -38,37 +42,35 @@ bool Coordinator::mustReadBeforeMinting(const PutRequest& request)
     if (!isUnreadOverwrite(request))
         return false;
     m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
-    return m_missed.mayHaveMissedHere(m_ports.peers.self(), primariesOf(request.key));
+    return m_missed.mayHaveMissedHere(m_ports.peers.self(), primariesOf(m_ports, request.key));
 }
 
 bool Coordinator::mustReadBeforeForwarding(const PutRequest& request) const
 {
     if (!isUnreadOverwrite(request))
         return false;
-    const NodeId first = primariesOf(request.key).front();
+    const NodeId first = primariesOf(m_ports, request.key).front();
     return m_ports.peers.isReachable(first) && m_missed.mayHaveMissedAt(first, m_ports.clock.now());
 }
 
 // A failed read does not fail the write, which needs only W nodes. So the read gets half of the time.
-void Coordinator::readBeforeOverwrite(PutRequest request, OperationTime time, PutCallback done,
-                                      LargeRequests::Permit permit, BeginWrite begin)
+void Coordinator::readBeforeOverwrite(PendingWrite&& write, WriteStep next)
 {
-    const int quorum = primariesToRead(m_ports.peers, primariesOf(request.key));
+    const PutRequest& request = write.request;
+    const int quorum = primariesToRead(m_ports.peers, primariesOf(m_ports, request.key));
     GetRequest read{.key = request.key,
                     .options = {.quorum = quorum,
                                 .primaryQuorum = quorum,
                                 .sloppy = request.options.sloppy,
-                                .timeout = (time.deadline - m_ports.clock.now()) / 2},
-                    .trace = isUntraced(request.trace) ? request.trace : TraceId(), // lets it join a batch
+                                .timeout = (write.time.deadline - m_ports.clock.now()) / 2},
                     .asksAll = true};
-    const auto held = std::make_shared<LargeRequests::Permit>(std::move(permit));
-    get(std::move(read), [request = std::move(request), done = std::move(done), held,
-                          begin = std::move(begin)](const RequestResult<GetResponse>& present) mutable {
+    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
+    get(std::move(read), [waiting, next = std::move(next)](const RequestResult<GetResponse>& present) {
         // Nobody is shown the siblings, so their size does not matter.
         const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
         if (present)
-            request.context = readView(present->siblings, limits).context;
-        begin(std::move(request), std::move(done), std::move(*held));
+            waiting->request.context = readView(present->siblings, limits).context;
+        next(std::move(*waiting));
     });
 }
 

@@ -18,34 +18,32 @@ bool isSame(const QByteArray& a, const QByteArray& b)
 } // namespace
 
 ReadOperation::ReadOperation(wire::RequestId id, const OperationPorts& ports, GetRequest request,
-                             OperationTime time, quint64 rotation, GetCallback done)
+                             OperationTime time, ReplicaRanking& ranking, GetCallback done)
     : m_id(id)
     , m_ports(ports)
     , m_request(std::move(request))
     , m_time(time)
-    , m_rotation(rotation)
+    , m_ranking(ranking)
     , m_tally(answersNeeded(ports.peers.rings(), m_request.options, &Replication::readQuorum),
               primariesNeeded(ports.peers.rings(), m_request.options))
     , m_done(std::move(done))
 {}
 
-void ReadOperation::start()
+void ReadOperation::start(std::vector<NodeId> compared)
 {
+    m_compared = std::move(compared);
     m_ringDigest = m_ports.peers.rings().digest();
     const Slot slot = m_ports.replica.slot(m_request.key);
     std::vector<NodeId> order = replicasOf(m_ports.peers.rings(), slot);
     m_n = static_cast<int>(m_ports.peers.ring().preferenceList(slot).size());
     m_primaries = order;
 
-    // Reading this node's own copy sends no message, so it comes first. The others take turns.
-    const auto self = std::find(order.begin(), order.end(), m_ports.peers.self());
-    const bool isReplica = self != order.end();
-    if (isReplica)
-        std::iter_swap(order.begin(), self);
-    const auto others = order.begin() + (isReplica ? 1 : 0);
-    if (order.end() - others > 1)
-        std::rotate(others, others + static_cast<ptrdiff_t>(m_rotation % quint64(order.end() - others)),
-                    order.end());
+    // Reading this node's own copy sends no message, so it comes first.
+    const auto isSelf = [this](NodeId node) { return node == m_ports.peers.self(); };
+    const std::span others(std::partition(order.begin(), order.end(), isSelf), order.end());
+    m_ranking.sort(others, m_ports.clock.now());
+    if (!m_compared.empty())
+        std::ranges::stable_partition(others, [this](NodeId node) { return wasCompared(node); });
 
     addPrimaries(m_tally, order, slot, m_ports.peers);
     m_ports.traces.setNeeded(m_request.trace, m_tally.needed().most());
@@ -100,9 +98,12 @@ void ReadOperation::ask(NodeId node)
         addReply(node, m_ports.replica.readWithHints(m_request.key));
         return;
     }
-    note(TraceEvent::Asked, node);
+    if (!wasCompared(node))
+        note(TraceEvent::Asked, node);
     const wire::ReadRequest message{m_id, m_time.budget(m_ports.clock), m_request.key, !isPrimary(node)};
-    if (!sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message)))
+    if (sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message)))
+        m_ranking.asked(node, m_id, m_ports.clock.now());
+    else
         note(TraceEvent::Missing, node, QStringLiteral("could not be asked"));
 }
 
@@ -114,6 +115,11 @@ void ReadOperation::note(TraceEvent event, NodeId node, const QString& detail) c
 bool ReadOperation::isPrimary(NodeId node) const
 {
     return std::find(m_primaries.begin(), m_primaries.end(), node) != m_primaries.end();
+}
+
+bool ReadOperation::wasCompared(NodeId node) const
+{
+    return std::ranges::count(m_compared, node) > 0;
 }
 
 void ReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
@@ -129,9 +135,12 @@ void ReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
     if (!m_tally.markAnswered(from, m_time.since(m_ports.clock)))
         return;
     m_replies.push_back(std::move(*reply));
-    m_ports.note(
-        m_request.trace,
-        {TraceEvent::Answered, from, !isPrimary(from), {}, SiblingSet::dotsIn(*held, TraceStep::maxDots)});
+    m_ports.note(m_request.trace,
+                 {.event = TraceEvent::Answered,
+                  .node = from,
+                  .fallback = !isPrimary(from),
+                  .dots = SiblingSet::dotsIn(*held, TraceStep::maxDots),
+                  .detail = wasCompared(from) ? QStringLiteral("after a second request") : QString()});
 }
 
 bool ReadOperation::replied(NodeId from, const wire::ReadReply& reply)

@@ -14,16 +14,18 @@
 #pragma once
 
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/replica_ranking.h"
 
 namespace ringmaster {
 
 class ReadOperation {
 public:
-    // rotation: any number that differs between reads; selects which replicas to ask, to spread the load.
     ReadOperation(wire::RequestId id, const OperationPorts& ports, GetRequest request, OperationTime time,
-                  quint64 rotation, GetCallback done);
+                  ReplicaRanking& ranking, GetCallback done);
 
-    void start();
+    // compared: the peers that a batch has asked for this read in vain. They are asked first, so that a copy
+    // that differs is repaired. The trace has their questions already.
+    void start(std::vector<NodeId> compared = {});
     // Returns false and changes nothing if the operation does not wait for this reply from this node.
     [[nodiscard]] bool replied(NodeId from, const wire::ReadReply& reply);
     void linkLost(NodeId node);
@@ -78,18 +80,20 @@ private:
     void note(TraceEvent event, NodeId node, const QString& detail = {}) const;
     void traceUnreachablePrimaries() const;
     bool isPrimary(NodeId node) const;
+    bool wasCompared(NodeId node) const;
 
     wire::RequestId m_id;
     const OperationPorts& m_ports;
     GetRequest m_request;
     OperationTime m_time;
-    quint64 m_rotation;
+    ReplicaRanking& m_ranking;
     int m_n = 0;
     quint64 m_ringDigest = 0; // of the rings in which the read began
     QuorumTally m_tally;
     std::vector<Reply> m_replies;
     std::vector<NodeId> m_damaged; // primaries whose copy fails its checksum
     std::vector<NodeId> m_primaries;
+    std::vector<NodeId> m_compared;
     std::optional<WallTime> m_earliestClock; // in the replies of other nodes
     bool m_hadUnreachablePrimary = false;    // when the read began
     bool m_isStopped = false;                // failed or past the deadline: waits for no more replies

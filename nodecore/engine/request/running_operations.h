@@ -8,15 +8,6 @@
 
 namespace ringmaster {
 
-inline Error tooManyLargeRequests(const QString& whatWasDone)
-{
-    return {ErrorCode::Unavailable,
-            QStringLiteral(
-                "This node is already processing as many large values as its memory allows. %1 Try again "
-                "in a moment, or ask another node.")
-                .arg(whatWasDone)};
-}
-
 // All events go through here, so that an operation is erased as soon as it has finished.
 template <class Operation, class Event>
 bool Coordinator::feed(Table<Operation>& table, wire::RequestId id, Event event)

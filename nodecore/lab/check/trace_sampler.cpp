@@ -28,7 +28,9 @@ std::optional<int> memberIndex(const ClusterSnapshot& cluster, const QString& na
 bool isUsable(const ClientTrace& trace)
 {
     const auto isUnusual = [](const ClientTraceStep& step) {
-        return step.event == TraceEvent::Forwarded || isOfRound(step) || step.event == TraceEvent::Missing;
+        const bool tookTwoTrips = step.event == TraceEvent::Answered && !step.detail.isEmpty();
+        return tookTwoTrips || step.event == TraceEvent::Forwarded || isOfRound(step) ||
+               step.event == TraceEvent::Missing;
     };
     // A trace that was made afterwards has no times of sending, and only slow requests get one.
     return !isUntraced(TraceId{trace.id.toULongLong(nullptr, 16)}) &&

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/batches/batched_reads.h"
 
+#include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/version/checksum.h"
 
 #include <algorithm>
@@ -11,9 +12,6 @@ namespace {
 
 // After a batch has got no answer in time, reads need all of their time, so they go singly for this long.
 constexpr Duration pauseAfterSilence = std::chrono::seconds(5);
-// Peers take turns by time. One that gets several batches in a row needs less time for each, and one that
-// holds up the clients loses its turn meanwhile.
-constexpr Duration turnOfPeer = std::chrono::milliseconds(20);
 
 // Hides what has expired. Returns false if a value has: to hide one takes the clocks of all replicas.
 bool showNow(SiblingSet& set, const Clock& clock)
@@ -56,7 +54,12 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
         return false;
     GetResponse response{std::move(own->set), reportOfOwnAnswer(*usual, m_ports.node.peers.self(),
                                                                 time.since(m_ports.node.clock))};
+    std::optional<TracedRead> traced;
+    if (request.trace != TraceId() && !isUntraced(request.trace))
+        traced = TracedRead{request.trace, time.began, SiblingSet::dotsIn(own->bytes, TraceStep::maxDots)};
     if (usual->needed == 1) {
+        if (traced)
+            traceConfirmedRead(m_ports.node.traces, *traced, response.quorum);
         done(std::move(response));
         return true;
     }
@@ -67,14 +70,15 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
     batch.reads.push_back({.request = std::move(request),
                            .time = time,
                            .done = std::move(done),
-                           .response = std::move(response)});
+                           .response = std::move(response),
+                           .traced = std::move(traced)});
     return true;
 }
 
 // The batches that are not sent yet are the newest ones.
 BatchedReads::Batch& BatchedReads::openBatch(const UsualCase& usual, Purpose purpose, MonoTime now)
 {
-    for (auto each = m_batches.rbegin(); each != m_batches.rend() && each->second.asked == 0; ++each) {
+    for (auto each = m_batches.rbegin(); each != m_batches.rend() && each->second.asked.isEmpty(); ++each) {
         Batch& open = each->second;
         if (open.route == usual.route && open.purpose == purpose && open.peersNeeded == usual.needed - 1 &&
             open.reads.size() < wire::maxBatchItems)
@@ -91,21 +95,27 @@ void BatchedReads::send(wire::RequestId id)
 {
     Batch& batch = m_batches.at(id);
     auto& peers = batch.route.peers;
-    if (const MonoTime now = m_ports.node.clock.now(); now >= m_rotatesAt) {
-        ++m_rotation;
-        m_rotatesAt = now + turnOfPeer;
+    const MonoTime now = m_ports.node.clock.now();
+    m_ranking.sort(peers, now);
+    MonoTime hedgesAt = batch.reads.front().time.began + m_hedgeDelay;
+    if (batch.purpose == Purpose::Read) {
+        const Duration usual = m_ranking.usualTime(peers[batch.peersNeeded - 1]).value_or(Duration::zero());
+        if (now + usual >= batch.givesUpAt) // no time for a second round trip
+            return beginAnew(take(id));
+        // To begin anew would only ask the same peers again, so they get a tenth of the reads' time on top.
+        if (batch.peersNeeded == peers.size() && batch.route.away.empty())
+            hedgesAt = std::min(hedgesAt + usual + (batch.givesUpAt - now) / 5, batch.givesUpAt);
     }
-    std::rotate(peers.begin(), peers.begin() + m_rotation % peers.size(), peers.end());
     if (!ask(batch, batch.peersNeeded))
         return beginAnew(take(id));
-    batch.timer =
-        m_ports.timers.startAt(batch.reads.front().time.began + m_hedgeDelay, [this, id] { hedge(id); });
+    m_probes.probeOthers(batch.reads.front().request.key);
+    batch.timer = m_ports.timers.startAt(hedgesAt, [this, id] { hedge(id); });
 }
 
 void BatchedReads::hedge(wire::RequestId id)
 {
     Batch& batch = m_batches.at(id);
-    const bool hasAskedAll = batch.asked == batch.route.peers.size();
+    const bool hasAskedAll = batch.asked.size() == batch.route.peers.size();
     if (hasAskedAll && !batch.route.away.empty()) // or each later read would ask the same slow peers twice
         m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
     if (hasAskedAll || m_ports.node.clock.now() >= batch.givesUpAt || !ask(batch, batch.route.peers.size()))
@@ -119,9 +129,13 @@ void BatchedReads::hedge(wire::RequestId id)
 bool BatchedReads::ask(Batch& batch, qsizetype peers)
 {
     const QByteArray message = wire::encode(batch.message);
-    for (; batch.asked < peers; ++batch.asked) {
-        if (m_ports.node.transport.send(batch.route.peers[batch.asked], message) != SendResult::Queued)
+    const MonoTime now = m_ports.node.clock.now();
+    while (batch.asked.size() < peers) {
+        const NodeId peer = batch.route.peers[batch.asked.size()];
+        if (m_ports.node.transport.send(peer, message) != SendResult::Queued)
             return false;
+        batch.asked.append({peer, now});
+        m_ranking.asked(peer, batch.message.id, now);
     }
     return true;
 }
@@ -129,11 +143,13 @@ bool BatchedReads::ask(Batch& batch, qsizetype peers)
 void BatchedReads::handle(NodeId from, const wire::ReadBatchReply& reply)
 {
     const auto found = m_batches.find(reply.to.id);
-    if (found == m_batches.end())
+    if (found == m_batches.end()) {
+        m_lateDigests.handle(from, reply);
         return m_ports.ids.droppedAsUnknown(reply.to.id);
+    }
     Batch& waiting = found->second;
     const qsizetype peer = waiting.route.peers.indexOf(from);
-    if (peer < 0 || peer >= waiting.asked || waiting.answered.contains(from) ||
+    if (peer < 0 || peer >= waiting.asked.size() || waiting.answered.contains(from) ||
         !isAbout(reply.to, wire::subjectOf(waiting.message)) || reply.same.size() != waiting.reads.size())
         return m_ports.ids.droppedAsMismatched();
     if (waiting.route.ringDigest != m_ports.node.peers.rings().digest())
@@ -144,14 +160,33 @@ void BatchedReads::handle(NodeId from, const wire::ReadBatchReply& reply)
             read.response.quorum.answered.push_back({from, ReplicaRole::Primary, now - read.time.began});
     }
     waiting.answered.append(from);
-    if (waiting.answered.size() < waiting.peersNeeded)
-        return;
-    for (Batch batch = take(reply.to.id); Read & read : batch.reads) {
-        if (std::ssize(read.response.quorum.answered) > batch.peersNeeded &&
-            showNow(read.response.siblings, m_ports.node.clock))
-            read.done(std::move(read.response));
-        else
-            beginAnew(read, batch.purpose);
+    if (waiting.answered.size() == waiting.peersNeeded)
+        conclude(take(reply.to.id));
+}
+
+void BatchedReads::conclude(Batch batch)
+{
+    for (size_t index = 0; index < batch.reads.size(); ++index) {
+        Read& read = batch.reads[index];
+        if (std::ssize(read.response.quorum.answered) <= batch.peersNeeded ||
+            !showNow(read.response.siblings, m_ports.node.clock)) {
+            beginAnew(read, batch);
+            continue;
+        }
+        if (read.traced)
+            traceConfirmed(batch, index);
+        read.done(std::move(read.response));
+    }
+}
+
+void BatchedReads::traceConfirmed(const Batch& batch, size_t index)
+{
+    const Read& read = batch.reads[index];
+    traceConfirmedRead(m_ports.node.traces, *read.traced, read.response.quorum, batch.asked);
+    for (const DigestQuestion& question : batch.asked) {
+        if (!batch.answered.contains(question.peer))
+            m_lateDigests.await(
+                {.batch = batch.message.id, .peer = question.peer, .index = index, .read = *read.traced});
     }
 }
 
@@ -165,15 +200,24 @@ BatchedReads::Batch BatchedReads::take(wire::RequestId id)
 void BatchedReads::beginAnew(Batch batch)
 {
     for (Read& read : batch.reads)
-        beginAnew(read, batch.purpose);
+        beginAnew(read, batch);
 }
 
-void BatchedReads::beginAnew(Read& read, Purpose purpose)
+void BatchedReads::beginAnew(Read& read, const Batch& batch)
 {
-    if (purpose == Purpose::Compare)
-        read.done(tl::make_unexpected(RequestFailure()));
-    else
-        m_beginAnew(std::move(read.request), read.time, std::move(read.done));
+    if (batch.purpose == Purpose::Compare)
+        return read.done(tl::make_unexpected(RequestFailure()));
+    if (read.traced)
+        traceUnconfirmedRead(m_ports.node.traces, *read.traced, batch.asked);
+    const auto first = batch.route.peers.begin();
+    m_beginAnew(std::move(read.request), read.time, std::move(read.done),
+                std::vector(first, first + batch.asked.size()));
+}
+
+void BatchedReads::linkLost(NodeId node)
+{
+    m_lateDigests.linkLost(node);
+    beginAllAnew();
 }
 
 void BatchedReads::beginAllAnew()

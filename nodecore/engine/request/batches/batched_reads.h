@@ -2,13 +2,15 @@
 // Reads in the usual case, of a key whose own copy is sound and has no expired value.
 //
 // With R=1 the own copy is the answer. Otherwise the reads of one turn share a message with the digests of
-// the own copies, and R - 1 peers say which of them they hold too. The other primaries are asked if a peer is
-// slow. A read that is not confirmed begins anew as a ReadOperation.
+// the own copies, and the R - 1 fastest peers say which of them they hold too. The other primaries are asked
+// if a peer is slow. A read that is not confirmed begins anew as a ReadOperation.
 //
 // Single-threaded.
 #pragma once
 
+#include "nodecore/engine/request/batches/read_traces.h"
 #include "nodecore/engine/request/batches/usual_case.h"
+#include "nodecore/engine/request/replica_probes.h"
 
 #include <QSet>
 
@@ -18,10 +20,14 @@ namespace ringmaster {
 
 class BatchedReads {
 public:
-    using BeginAnew = std::function<void(GetRequest, OperationTime, GetCallback)>;
+    using BeginAnew =
+        std::function<void(GetRequest, OperationTime, GetCallback, std::vector<NodeId> compared)>;
 
-    BatchedReads(const BatchPorts& ports, Duration hedgeDelay, BeginAnew beginAnew)
+    BatchedReads(const BatchPorts& ports, ReplicaRanking& ranking, ReplicaProbes& probes, Duration hedgeDelay,
+                 BeginAnew beginAnew)
         : m_ports(ports)
+        , m_ranking(ranking)
+        , m_probes(probes)
         , m_hedgeDelay(hedgeDelay)
         , m_beginAnew(std::move(beginAnew))
     {}
@@ -32,7 +38,8 @@ public:
     // latest.
     [[nodiscard]] bool tryCompareAll(const Key& key, GetCallback& done);
     void handle(NodeId from, const wire::ReadBatchReply& reply);
-    // Call this when a link is lost or the ring has changed.
+    void linkLost(NodeId node);
+    // Call this when the ring has changed.
     void beginAllAnew();
     void addKeysTo(QSet<Key>& keys) const;
 
@@ -43,6 +50,7 @@ private:
         OperationTime time;
         GetCallback done;
         GetResponse response; // if the peers confirm it
+        std::optional<TracedRead> traced;
     };
     struct Batch {
         BatchRoute route;
@@ -50,7 +58,7 @@ private:
         qsizetype peersNeeded = 0;
         wire::ReadBatchRequest message;
         std::vector<Read> reads = {};
-        qsizetype asked = 0; // the first peers of the route
+        QVarLengthArray<DigestQuestion, 4> asked = {}; // the first peers of the route
         QVarLengthArray<NodeId, 4> answered = {};
         MonoTime givesUpAt = {}; // each read then has half of its time left
         TimerId timer = {};
@@ -61,17 +69,20 @@ private:
     void send(wire::RequestId id);
     void hedge(wire::RequestId id);
     bool ask(Batch& batch, qsizetype peers);
+    void conclude(Batch batch);
+    void traceConfirmed(const Batch& batch, size_t index);
     Batch take(wire::RequestId id);
     void beginAnew(Batch batch);
-    void beginAnew(Read& read, Purpose purpose);
+    void beginAnew(Read& read, const Batch& batch);
 
     BatchPorts m_ports;
+    ReplicaRanking& m_ranking;
+    ReplicaProbes& m_probes;
     const Duration m_hedgeDelay;
     const BeginAnew m_beginAnew;
     std::map<wire::RequestId, Batch> m_batches;
     MonoTime m_pausedUntil;
-    quint64 m_rotation = 0;
-    MonoTime m_rotatesAt;
+    LateDigests m_lateDigests{m_ports.node};
 };
 
 } // namespace ringmaster

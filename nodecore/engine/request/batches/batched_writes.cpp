@@ -18,9 +18,31 @@ std::optional<BatchedWrites::Ticket> BatchedWrites::tryBegin(PutRequest& request
     if (!usual || usual->needed < 2 || usual->hasFallbacks)
         return std::nullopt;
     m_mintingDeadline.watch(time.deadline);
-    return m_minting.insert(
+    const auto ticket = m_minting.insert(
         m_minting.end(),
         {.request = std::move(request), .time = time, .done = std::move(done), .usual = std::move(*usual)});
+    if (ticket->isTraced())
+        traceStart(*ticket);
+    return ticket;
+}
+
+void BatchedWrites::traceStart(const Write& write) const
+{
+    m_ports.node.traces.setNeeded(write.request.trace, write.usual.needed);
+    for (const NodeId node : write.usual.route.away)
+        m_ports.node.note(write.request.trace, {.event = TraceEvent::Missing,
+                                                .node = node,
+                                                .detail = describeMissing(MissingReason::Unreachable)});
+}
+
+void BatchedWrites::traceQuestions(const Batch& batch, MonoTime now) const
+{
+    for (const Write& write : batch.writes) {
+        for (const Share& share : batch.shares) {
+            if (write.isTraced() && write.goesTo(share.peer))
+                m_ports.node.traces.step(write.request.trace, now, {TraceEvent::Asked, share.peer});
+        }
+    }
 }
 
 void BatchedWrites::expireMinting()
@@ -54,6 +76,10 @@ void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
     const MonoTime now = m_ports.node.clock.now();
     write.minted = std::move(*minted);
     write.report = reportOfOwnAnswer(write.usual, m_ports.node.peers.self(), now - write.time.began);
+    if (write.isTraced())
+        m_ports.node.note(
+            write.request.trace,
+            {.event = TraceEvent::Minted, .node = m_ports.node.peers.self(), .dots = {write.minted->dot}});
     if (m_unsent.empty())
         m_ports.timers.startAt(now, [this] { flush(); });
     m_unsent.splice(m_unsent.end(), m_minting, ticket);
@@ -82,6 +108,7 @@ void BatchedWrites::flush()
     const std::vector<NodeId> unasked =
         sendShares(id, batch, OperationTime::budgetUntil(batch.lastDeadline, now));
     batch.timer = m_ports.timers.startAt(firstDeadline, [this, id] { handOverAll(id); });
+    traceQuestions(batch, now);
     keepHints(batch);
     for (const NodeId peer : unasked)
         handOverShare(batch, peer);
@@ -177,6 +204,8 @@ void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
 
 void BatchedWrites::acknowledge(Write& write, NodeId from, MonoTime now)
 {
+    if (write.isTraced())
+        m_ports.node.note(write.request.trace, {TraceEvent::Answered, from});
     if (!write.done)
         return;
     write.report.answered.push_back({from, ReplicaRole::Primary, now - write.time.began});

@@ -14,6 +14,7 @@
 
 #include "nodecore/engine/request/batches/shared_deadline.h"
 #include "nodecore/engine/request/batches/usual_case.h"
+#include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/request/write_operation.h"
 
 #include <QSet>
@@ -65,6 +66,7 @@ private:
         wire::RequestId operation = {}; // to which it was handed over
         qsizetype replyCount = 0;
 
+        bool isTraced() const { return !isUntraced(request.trace); }
         bool isHandedOver() const { return !operation.isNone(); }
         bool goesTo(NodeId peer) const { return usual.route.peers.contains(peer); }
     };
@@ -90,6 +92,8 @@ private:
     void expireMinting();
     void handOverMinting(Ticket ticket);
     [[nodiscard]] std::vector<NodeId> sendShares(wire::RequestId id, Batch& batch, wire::Budget budget);
+    void traceStart(const Write& write) const;
+    void traceQuestions(const Batch& batch, MonoTime now) const;
     void keepHints(Batch& batch) const;
     void acknowledge(Write& write, NodeId from, MonoTime now);
     void passOn(const Write& write, NodeId from, const std::optional<Error>& error);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Requests beyond the rate of traces go in batches, and fail as other requests do. In virtual time.
+// Usual requests go in batches, and fail as other requests do. In virtual time.
 #include "nodecore/engine/storage/hint_store.h"
 #include "tests/unit/engine/node/busy_cluster.h"
 
@@ -149,11 +149,11 @@ private Q_SLOTS:
             QVERIFY(cluster.put(0, nameOf(i), "w"));
     }
 
-    void writesOfOneKeyKeepTheirOrderWhetherTracedOrNot()
+    void writesOfOneKeyKeepTheirOrderWhetherBatchedOrNot()
     {
         BusyCluster cluster;
         for (int i = 0; i < 9; ++i)
-            cluster.beginPut({keyOf("k"), nameOf(i), {}, {.quorum = 3, .wantsTrace = i % 3 == 2}});
+            cluster.beginPut({keyOf("k"), nameOf(i), {}, {.quorum = i % 3 == 2 ? 1 : 3}});
         cluster.runFor(10ms);
         QCOMPARE(cluster.acknowledged(), 9);
         QCOMPARE(cluster.get(2, "k", {.quorum = 1})->siblings.siblingCount(), size_t{9});
@@ -403,7 +403,7 @@ private Q_SLOTS:
         QVERIFY2(ofOnePeer > 80 && ofOnePeer < 120, QByteArray::number(ofOnePeer));
         cluster.pause(2);
         const int slow = readsWhere([](const auto& answer) { return answer.after > 20ms; });
-        QVERIFY2(slow > 0 && slow < 30, QByteArray::number(slow));
+        QCOMPARE(slow, 1);
     }
 
     void aReadOfAllReplicasNeedsEachOfThem()

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A virtual cluster that traces no request, so all usual ones go in batches. It records its messages.
+// A virtual cluster that traces no request, as under load. It records its messages, except probes.
 #pragma once
 
 #include "tests/support/virtual_cluster.h"
@@ -25,6 +25,12 @@ inline VirtualClusterConfig withoutTraces(int nodes)
     return config;
 }
 
+inline bool isProbe(const wire::Message& message)
+{
+    const auto* read = std::get_if<wire::ReadBatchRequest>(&message);
+    return read && read->items.front().digest == 0;
+}
+
 class BusyCluster : public VirtualCluster {
 public:
     explicit BusyCluster(int nodes = 3)
@@ -33,7 +39,10 @@ public:
         QVERIFY(startAll());
         runFor(3s);
         network().watch([this](int, int to, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
-            m_seen.push_back(*wire::decode(message));
+            wire::Message decoded = *wire::decode(message);
+            if (isProbe(decoded))
+                return;
+            m_seen.push_back(std::move(decoded));
             if (const auto* share = std::get_if<wire::WriteBatchRequest>(&m_seen.back()))
                 lastShareTo[to] = *share;
         });

@@ -73,7 +73,7 @@ public:
     explicit Reading(std::set<NodeId> away, int primaryQuorum = 0)
         : m_replica(m_store, m_hints, m_clock, Partitioner::Md5)
         , m_operation(wire::RequestId::received(5, 1), m_ports, {key(), {.primaryQuorum = primaryQuorum}, {}},
-                      {m_clock.now(), m_clock.now() + 2s}, 0,
+                      {m_clock.now(), m_clock.now() + 2s}, m_ranking,
                       [this](RequestResult<GetResponse> result) { answer = std::move(result); })
     {
         peers.away = std::move(away);
@@ -107,6 +107,7 @@ private:
     Replica m_replica;
     TraceLog m_traces{0};
     OperationPorts m_ports{m_clock, sent, m_replica, m_hints, peers, m_traces};
+    ReplicaRanking m_ranking;
     ReadOperation m_operation;
 };
 

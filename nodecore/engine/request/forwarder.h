@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Brings a write that this node has received to its coordinator (coordinator_choice.h), and the result back.
+//
+// A write is forwarded once, with its deadline, and never resent, because a resent write could be applied
+// twice. Only a write that was refused unwritten goes to another node: during a change of the ring, or by a
+// primary whose disk is full or whose copy is damaged.
+//
+// Single-threaded.
+#pragma once
+
+#include "nodecore/engine/request/forwarded_writes.h"
+#include "nodecore/engine/request/missed_writes.h"
+#include "nodecore/engine/request/replica_probes.h"
+
+#include <vector>
+
+namespace ringmaster {
+
+class Forwarder {
+public:
+    // The references must outlive the forwarder.
+    struct Ports {
+        const OperationPorts& node;
+        Timers& timers;
+        wire::RequestIds& ids;
+        LargeRequests& largeWrites;
+        MissedWrites& missed;
+        const ReplicaRanking& ranking;
+        ReplicaProbes& probes;
+        WriteStep coordinate; // this node turns out to be the coordinator
+        WriteStep beginAnew;  // as if the write had just been admitted
+    };
+    explicit Forwarder(Ports ports)
+        : m_ports(std::move(ports))
+    {}
+
+    // REQUIRES: the write is admitted, and its quorums are valid.
+    void forward(PendingWrite&& write);
+    // Takes over a write without admitting it, if the first primary is another node and able; or returns
+    // false, and leaves the write as it is. REQUIRES: isForFirstPrimary(), and valid quorums.
+    [[nodiscard]] bool tryForwardAtOnce(PendingWrite& write);
+
+    void handle(NodeId from, const wire::ForwardReply& reply);
+    void answerCheck(NodeId from, wire::RequestId id) const { m_sent.answerCheck(from, id); }
+    void linkLost(NodeId node) { m_sent.linkLost(node); }
+    // True if a write that was forwarded to the node waits for its answer.
+    bool awaits(NodeId node) const { return m_sent.awaits(node); }
+
+private:
+    void forwardToFirstAble(PendingWrite&& write, const std::vector<NodeId>& damagedPrimaries = {});
+    void beginAnewIfRefusedAsFull(PendingWrite& write);
+    void beginAnewAfterStop(PendingWrite&& write);
+    void beginAnewInNextRing(ForwardedWrites::Sent&& sent, RequestResult<PutResponse> refusal);
+    // Returns false, and leaves the write as it is, if no other primary could coordinate it.
+    bool tryForwardPastDamage(ForwardedWrites::Sent& sent);
+    MonoTime now() const { return m_ports.node.clock.now(); }
+
+    const Ports m_ports;
+    ForwardedWrites m_sent{m_ports.node, m_ports.timers, m_ports.ids};
+};
+
+} // namespace ringmaster
