@@ -35,7 +35,7 @@ public:
     SimulatedWrite write(const std::vector<int>& replicas, int quorum)
     {
         const int entry = pick(m_layout.nodes);
-        const int coordinator = std::ranges::count(replicas, entry) > 0 ? entry : replicas.front();
+        const int coordinator = replicas[nearestFirst(entry, replicas).front()];
         const double clientTrip = drawFrom(m_samples.clientMs, m_random) / 2 + oneWay(entry, coordinator);
         const double minted = clientTrip + m_samples.writes.draw(coordinator, coordinator, m_random);
         SimulatedWrite result;
@@ -52,14 +52,11 @@ public:
         return result;
     }
 
-    // The coordinator asks only `quorum` replicas: itself if it is one, and the others in turns.
+    // The coordinator asks only `quorum` replicas: itself if it is one, and the fastest others.
     SimulatedRead read(const std::vector<int>& replicas, int quorum)
     {
         const int entry = pick(m_layout.nodes);
-        std::vector<size_t> order(replicas.size());
-        std::iota(order.begin(), order.end(), size_t{0});
-        std::ranges::shuffle(order, m_random);
-        std::partition(order.begin(), order.end(), [&](size_t index) { return replicas[index] == entry; });
+        std::vector<size_t> order = nearestFirst(entry, replicas);
         order.resize(size_t(quorum));
         const double clientTrip = drawFrom(m_samples.clientMs, m_random) / 2;
         SimulatedRead result;
@@ -72,6 +69,19 @@ public:
     }
 
 private:
+    // Returns indices into replicas. One drawn time stands for what the node has measured of a link.
+    std::vector<size_t> nearestFirst(int from, const std::vector<int>& replicas)
+    {
+        std::vector<double> times;
+        for (const int replica : replicas)
+            times.push_back(replica == from ? -1 : oneWay(from, replica));
+        std::vector<size_t> order(replicas.size());
+        std::iota(order.begin(), order.end(), size_t{0});
+        std::ranges::shuffle(order, m_random);
+        std::ranges::stable_sort(order, {}, [&times](size_t index) { return times[index]; });
+        return order;
+    }
+
     template <class T>
     const T& pick(const std::vector<T>& items)
     {

@@ -326,6 +326,7 @@ void CheckTest::largerQuorumsCostLatency()
     QCOMPARE(at(2).writeLatency().p50, 22);
     QCOMPARE(at(2).writeLatency().p99, 102);
     QCOMPARE(at(1).readLatency().p99, 0);
+    QCOMPARE(at(2).readLatency().p50, 20); // the near nodes ask each other
     QCOMPARE(at(3).readLatency().p50, 100);
     QCOMPARE(at(1).waitFor(0.999), 51);
 }
