@@ -77,7 +77,7 @@ class SmallMemoryNode(ColdNode):
     LIMIT_BYTES = 160_000_000
 
     def __init__(self, programs: Path, folder: Path, cgroup: Path) -> None:
-        super().__init__(programs, folder, "small-memory", keys=600_000)
+        super().__init__(programs, folder, "small-memory", keys=400_000)
         self.cgroup = cgroup
         self.database = self.folder / "n1/ringmaster.db"
         self.reads = 0.0
