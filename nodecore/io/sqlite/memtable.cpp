@@ -124,8 +124,11 @@ qsizetype Memtable::roomFor(const Entry& entry) const
 
 void Memtable::trim()
 {
-    // If every entry is used, the hand would go round the whole cache before it evicts one.
-    int chancesLeft = mostSecondChances;
+    // If every entry is used, the hand would go round the whole cache before it evicts one. But a fold adds
+    // many entries at once, and the hand must then get past the used ones.
+    constexpr qsizetype excessBytesPerChance = 32;
+    qsizetype chancesLeft =
+        std::max<qsizetype>(mostSecondChances, (m_cleanBytes - m_cacheBytes) / excessBytesPerChance);
     while (m_clean.first != nullptr && m_cleanBytes > roomFor(*m_clean.first)) {
         Entry& entry = *m_clean.first;
         if (const Entry* const next = entry.m_after) { // what the next eviction touches

@@ -87,7 +87,7 @@ public:
     void markFolded(quint64 seq);
 
     // Removes clean entries until the rest fits the cache. This invalidates pointers to clean entries.
-    // One call spares at most mostSecondChances used entries.
+    // One call spares at most mostSecondChances used entries, or more in proportion to a large excess.
     void trim();
     static constexpr int mostSecondChances = 1024;
     qsizetype cleanBytes() const { return m_cleanBytes; }

@@ -137,6 +137,27 @@ private Q_SLOTS:
             QCOMPARE(table.find(1, nameOf(i)) == nullptr, i == Memtable::mostSecondChances);
     }
 
+    void aFoldOfManyOverwritesSparesTheUsedEntries()
+    {
+        constexpr int count = 3 * Memtable::mostSecondChances;
+        const Value value = valueOf("v");
+        Memtable one(plenty);
+        one.addClean(1, "a", value);
+        Memtable table(count * one.cleanBytes());
+        for (int i = 0; i < count; ++i) {
+            const QByteArray name = QByteArray::number(i);
+            table.addClean(1, name, value);
+            QVERIFY(table.find(1, name) != nullptr);
+            table.replay(2, name, value, 1);
+            table.replay(2, name, value, 1);
+        }
+        table.markFolded(1);
+        table.trim();
+        QCOMPARE(table.cleanBytes(), count * one.cleanBytes());
+        for (int i = 0; i < count; ++i)
+            QVERIFY(table.find(1, QByteArray::number(i)) != nullptr);
+    }
+
     void aWriteIsNoUse()
     {
         Memtable table(plenty);
