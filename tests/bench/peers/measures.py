@@ -45,8 +45,10 @@ def pipelined(command: str) -> Load:
 
 def in_turns(last: str, overwrites: bool = False) -> Load:
     """Each round writes new keys, or else those of the first round again."""
-    return lambda server, number, seconds: resp.run_with_wait(
-        server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
+    def run(server: Any, number: int, seconds: int) -> load.Sample:
+        sample: load.Sample = resp.run_with_wait(server.resp_port(), seconds, "same" if overwrites else f"{number:04}", last)
+        return sample
+    return run
 
 
 # In the order of a round: the less time lies between two that are compared, the better.

@@ -18,17 +18,19 @@ import measures
 import page_cache
 import ratios
 import servers
+from cold_reads import ColdNode
 from measures import Measure
 
 Row = list[str]  # a title, and a cell for each build
 Results = dict[str, dict[str, load.Series]]  # by the name of the load, then of the server
+ColdLoads = dict[str, Callable[[ColdNode, int, int], load.Sample]]
 
 NO_FIGURE = "none: a round had errors or no answers"
-COLD_READS: dict[str, measures.Load] = {
+COLD_READS: ColdLoads = {
     "one reader": lambda node, _, seconds: node.read(seconds, 1),
     "readers": lambda node, _, seconds: node.read(seconds, cold_reads.CLIENTS),
     "cached key": lambda node, _, seconds: node.read_cached_key(seconds)}
-COLD_WRITES: dict[str, measures.Load] = {
+COLD_WRITES: ColdLoads = {
     "one writer": lambda node, _, seconds: node.overwrite(seconds, 1),
     "writers": lambda node, _, seconds: node.overwrite(seconds, cold_reads.CLIENTS)}
 
@@ -75,7 +77,7 @@ def etcd_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
         yield [f"{name} ÷ etcd's", *(ratio_cell(series[build], series["etcd"]) for build in rings)]
 
 
-def cold_rows(run: Run, nodes: Mapping[str, cold_reads.ColdNode], title: str) -> Iterator[Row]:
+def cold_rows(run: Run, nodes: Mapping[str, ColdNode], title: str) -> Iterator[Row]:
     def gains(many: str, one: str) -> list[str]:
         return [ratio_cell(results[many][build], results[one][build]) for build in nodes]
 
