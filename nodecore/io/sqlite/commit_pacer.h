@@ -1,50 +1,42 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides how long the writer lets a group grow.
+// Takes groups from the mailbox, and lets each grow for a moment.
 //
 // A commit costs as much processor time as dozens of its records. Clients that have shared a commit get their
-// answers together, and tend to write again together. So after a group of several objects the writer waits
-// until most of them have come, but only for a moment. A client that writes one key at a time never waits.
-//
-// Independent clients do not write together. At a moderate rate their small commits follow each other at
-// once, and take as much processor time as a full load. So where processors are scarce, the writer also
-// pauses after a group of several objects. The pause delays a lone client's short pipelines too.
+// answers together, and tend to write again together. So a group waits until it is as large as the last one,
+// but only for a short time, which counts from the start of the last commit. Neither a client that writes one
+// key at a time nor a slow disk ever waits.
 #pragma once
 
+#include "nodecore/io/sqlite/mailbox.h"
+
 #include <algorithm>
-#include <chrono>
 
 namespace ringmaster {
 
 class CommitPacer {
 public:
-    using Time = std::chrono::steady_clock::time_point;
-    // Wait until a group has this many objects, or until that time. Before pauseEnds, wait for enoughObjects.
-    struct Goal {
-        int objects = 0; // at most enoughObjects
-        Time until = {};
-        Time pauseEnds = {};
-    };
-
     static constexpr int enoughObjects = 24; // to wait for more would leave other nodes idle
-    // Without crowding the next commit is due this long, for each expected object, after the last one began.
-    static constexpr std::chrono::microseconds waitPerObject{170};
-    // Where threads queue for processors, as with many nodes on one machine, objects come more slowly and
-    // each commit delays other nodes. So the wait is multiplied by the crowding, up to this factor.
-    static constexpr double mostStretch = 3;
-    // A pause counts from the start of the last commit. It grows with the crowding, up to a crowding of 1.
-    static constexpr std::chrono::microseconds longestPause{3000};
-    // If clients are few, a pause blocks them all. So it lasts at most this long for each object of m_peak.
-    static constexpr std::chrono::microseconds pausePerObject{400};
+    // About the time in which an answered client writes again. More raises the latency of independent
+    // clients.
+    static constexpr std::chrono::microseconds longestWait{1500};
 
-    // crowding: see Crowding::at().
-    void commitBegins(int objects, Time now, double crowding = 0);
-    Goal goal() const { return m_goal; }
+    // Returns the goal for the group that follows a commit of this many objects.
+    static Mailbox::Goal goalAfter(int objects, std::chrono::steady_clock::time_point began)
+    {
+        return {.objects = objects > 1 ? std::min(objects, enoughObjects) : 0, .until = began + longestWait};
+    }
+
+    // Lets the next group grow, and then calls Mailbox::take().
+    Mailbox::Taken take(Mailbox& mailbox, std::optional<std::chrono::milliseconds> atMost)
+    {
+        mailbox.await(m_goal);
+        Mailbox::Taken taken = mailbox.take(atMost);
+        m_goal = goalAfter(taken.objects, std::chrono::steady_clock::now());
+        return taken;
+    }
 
 private:
-    Goal m_goal;
-    int m_unpaced = 0; // commits that follow without a wait, because a wait was in vain
-    int m_backOff = 0; // that number after the last such wait; it fades with each useful one
-    double m_peak = 0; // of the recent groups; it fades with each commit
+    Mailbox::Goal m_goal;
 };
 
 } // namespace ringmaster

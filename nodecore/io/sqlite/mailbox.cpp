@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/mailbox.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -19,7 +21,7 @@ bool Mailbox::enqueue(PendingBatch batch)
     const std::scoped_lock lock(m_mutex);
     const bool hadGroup = hasAwaitedGroup();
     if (m_queue.empty() || m_queue.back().bytes + batch.bytes > maxGroupBytes)
-        m_queue.emplace_back().batches.reserve(CommitPacer::enoughObjects);
+        m_queue.emplace_back();
     m_queue.back().bytes += batch.bytes;
     m_queue.back().objects += static_cast<int>(objects);
     m_queue.back().batches.push_back(std::move(batch));
@@ -32,22 +34,13 @@ bool Mailbox::hasAwaitedGroup() const
                                 m_queue.front().bytes >= worthwhileGroupBytes);
 }
 
-void Mailbox::await(CommitPacer::Goal goal)
+void Mailbox::await(Goal goal)
 {
-    // Wait for the later deadline first, which mostly saves a wake-up. If the pause ends last, the goal needs
-    // no wait, because goal.objects <= enoughObjects.
-    if (goal.until > goal.pauseEnds)
-        awaitObjects(goal.objects, goal.until);
-    awaitObjects(CommitPacer::enoughObjects, goal.pauseEnds);
-}
-
-void Mailbox::awaitObjects(int objects, CommitPacer::Time until)
-{
-    if (objects == 0 || until <= CommitPacer::Time::clock::now())
+    if (goal.objects == 0 || goal.until <= std::chrono::steady_clock::now())
         return;
     std::unique_lock lock(m_mutex);
-    m_awaitedObjects = objects;
-    m_changed.wait_until(lock, until, [this] { return m_stopping || hasAwaitedGroup(); });
+    m_awaitedObjects = goal.objects;
+    m_changed.wait_until(lock, goal.until, [this] { return m_stopping || hasAwaitedGroup(); });
     m_awaitedObjects = 0;
 }
 

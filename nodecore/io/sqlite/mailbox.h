@@ -8,7 +8,6 @@
 // Every function may be called from any thread.
 #pragma once
 
-#include "nodecore/io/sqlite/commit_pacer.h"
 #include "nodecore/io/sqlite/pending_batch.h"
 
 #include <chrono>
@@ -56,8 +55,12 @@ public:
         qsizetype bytes = 0;
         bool stopping = false; // true if nothing is left to take
     };
-    // Lets the next group grow.
-    void await(CommitPacer::Goal goal);
+    struct Goal {
+        int objects = 0;
+        std::chrono::steady_clock::time_point until = {};
+    };
+    // Waits until the next group has that many objects or many bytes, at most until that time.
+    void await(Goal goal);
     // Waits for batches; without atMost, as long as necessary.
     Taken take(std::optional<std::chrono::milliseconds> atMost);
     // Makes the group the next one again.
@@ -73,7 +76,6 @@ private:
         int objects = 0;
     };
 
-    void awaitObjects(int objects, CommitPacer::Time until);
     bool hasAwaitedGroup() const;
     bool isStalled() const { return m_openFailures > 0; }
 

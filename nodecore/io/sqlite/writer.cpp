@@ -38,7 +38,6 @@ void Writer::run()
     m_opened.set_value(opened);
     if (!opened)
         return closeConnection();
-    m_queue.emplace(m_mailbox);
     while (work(patience())) {
     }
     finish();
@@ -80,7 +79,8 @@ bool Writer::work(std::optional<milliseconds> patience)
         patience = milliseconds(0); // for a group that the committer has put back
     }
     if (!m_sheets->isDelegating()) {
-        Mailbox::Taken taken = m_queue ? m_queue->take(patience) : m_mailbox.take(patience);
+        Mailbox::Taken taken =
+            m_settings.hasThread ? m_pacer.take(m_mailbox, patience) : m_mailbox.take(patience);
         if (taken.stopping)
             return false;
         if (!taken.batches.empty()) {

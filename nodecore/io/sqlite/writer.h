@@ -145,7 +145,7 @@ private:
     std::optional<segments::Upkeep> m_upkeep;
     sheets::Recovery m_recovery; // until the database is open
     std::optional<sheets::Supervisor> m_sheets;
-    std::optional<PacedQueue> m_queue; // if the writer has a thread
+    CommitPacer m_pacer;
     std::chrono::steady_clock::time_point m_lastGroup;
     std::chrono::steady_clock::time_point m_lastCheckpoint;
     std::chrono::steady_clock::time_point m_noUpkeepBefore; // after a step that found the disk full

@@ -131,14 +131,14 @@ Committer::Report Committer::takeReport()
 void Committer::run()
 {
     createFile();
-    PacedQueue queue(m_mailbox);
+    CommitPacer pacer;
     std::chrono::steady_clock::time_point syncBy;
     while (awaitRunning()) {
         if (m_unsyncedSheets == 0) {
-            workOn(queue.take(std::nullopt));
+            workOn(pacer.take(m_mailbox, std::nullopt));
             syncBy = std::chrono::steady_clock::now() + longestUnsynced;
         } else if (std::chrono::steady_clock::now() < syncBy) {
-            workOn(queue.take(idleBeforeSync));
+            workOn(pacer.take(m_mailbox, idleBeforeSync));
         } else {
             workOn({}); // syncs
         }

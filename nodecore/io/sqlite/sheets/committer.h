@@ -9,8 +9,8 @@
 // All functions are for the writer's thread.
 #pragma once
 
+#include "nodecore/io/sqlite/commit_pacer.h"
 #include "nodecore/io/sqlite/folder/commit_mark.h"
-#include "nodecore/io/sqlite/paced_queue.h"
 #include "nodecore/io/sqlite/sheets/sheet_file.h"
 #include "nodecore/io/sqlite/sheets/sheet_options.h"
 
