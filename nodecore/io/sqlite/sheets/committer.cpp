@@ -166,7 +166,7 @@ Result<void> Committer::fillFile()
         if (!added)
             return added;
     }
-    return syncFolder(QFileInfo(m_settings.path).path());
+    return m_file->findPages().and_then([this] { return syncFolder(QFileInfo(m_settings.path).path()); });
 }
 
 bool Committer::awaitRunning()
