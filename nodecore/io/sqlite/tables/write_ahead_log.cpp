@@ -40,11 +40,42 @@ bool WriteAheadLog::isLong() const
 Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
 {
     m_length = {};
-    const QLatin1String mode(kind == Checkpoint::KeepsLogFile      ? "PASSIVE"
-                             : kind == Checkpoint::WaitsForReaders ? "FULL"
-                                                                   : "TRUNCATE");
-    const Result<QVariant> busy = m_connection.value(QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(mode));
-    return busy.map([](const QVariant& isBusy) { return isBusy.toInt() == 0; });
+    const QString timeout = QStringLiteral("PRAGMA busy_timeout");
+    return m_connection.value(timeout).and_then([&](const QVariant& usual) {
+        const Result<bool> isComplete = m_connection.execute(timeout + QStringLiteral("=1")).and_then([&] {
+            return outwaitReaders(kind);
+        });
+        const Result<void> restored = m_connection.execute(timeout + u'=' + usual.toString());
+        return isComplete && !restored ? tl::make_unexpected(restored.error()) : isComplete;
+    });
+}
+
+// SQLite waits for the lock of an old reader even after new readers have taken that lock over, and they may
+// never release it together. Each attempt looks at the locks anew, and waits for a millisecond.
+Result<bool> WriteAheadLog::outwaitReaders(Checkpoint kind)
+{
+    constexpr int mostAttempts = 1000;
+    Result<Attempt> last = attempt(kind);
+    for (int attempts = 1;
+         last && !last->isComplete && last->copiedPages != m_blockedAt && attempts < mostAttempts; ++attempts)
+        last = attempt(kind);
+    return last.map([this](Attempt ended) {
+        m_blockedAt = ended.isComplete ? std::nullopt : std::optional(ended.copiedPages);
+        return ended.isComplete;
+    });
+}
+
+Result<WriteAheadLog::Attempt> WriteAheadLog::attempt(Checkpoint kind)
+{
+    const QLatin1String mode(kind == Checkpoint::KeepsLogFile ? "RESTART" : "TRUNCATE");
+    Attempt found;
+    const auto take = [&found](const QSqlQuery& row) {
+        found = {.isComplete = row.value(0).toInt() == 0, .copiedPages = row.value(2).toLongLong()};
+        return Result<void>();
+    };
+    return m_connection.forEachRow(QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(mode), take).map([&] {
+        return found;
+    });
 }
 
 } // namespace ringmaster

@@ -21,7 +21,7 @@ public:
         qint64 atMost = 0;
     };
     enum class Sync { EachCommit, AtCheckpoints };
-    enum class Checkpoint { KeepsLogFile, WaitsForReaders, TruncatesLogFile };
+    enum class Checkpoint { KeepsLogFile, TruncatesLogFile };
 
     // checkpointBytes, reserveBytes: see SqliteStoreOptions. Both references must outlive this object.
     WriteAheadLog(Connection& connection, VolumeRoom& room, qint64 checkpointBytes, qint64 reserveBytes)
@@ -42,16 +42,27 @@ public:
     bool isSpaceTight() const;
     // True if a checkpoint must not be put off.
     bool isLong() const;
-    // Copies the log to the database file. Returns false if a reader has prevented a part of that.
+    // Copies the log to the database file, so that the next transaction writes it from its beginning. Waits
+    // about a second for the read transactions that use the log; new ones neither wait nor prolong the wait.
+    // Returns false if a reader has outlasted that. Later calls do not wait for the same reader again.
     [[nodiscard]] Result<bool> checkpoint(Checkpoint kind);
 
 private:
+    struct Attempt {
+        bool isComplete = false;
+        qint64 copiedPages = 0; // since the log's beginning
+    };
+
+    Result<Attempt> attempt(Checkpoint kind);
+    Result<bool> outwaitReaders(Checkpoint kind);
+
     Connection& m_connection;
     VolumeRoom& m_room;
     const qint64 m_checkpointBytes;
     const qint64 m_reserveBytes;
-    std::optional<Sync> m_sync; // nothing: unknown
-    Growth m_length;            // since the last checkpoint
+    std::optional<Sync> m_sync;        // nothing: unknown
+    Growth m_length;                   // since the last checkpoint
+    std::optional<qint64> m_blockedAt; // the copiedPages of the last checkpoint, if it was incomplete
 };
 
 } // namespace ringmaster

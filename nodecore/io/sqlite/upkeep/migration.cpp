@@ -86,7 +86,7 @@ Result<bool> raiseSchema(Connection& connection, Editor& editor, WriteAheadLog& 
             .and_then([&] { return tables.largeValues.createIfMissing(); })
             .and_then([&] { return connection.execute(u"PRAGMA user_version=%1"_s.arg(ourSchemaVersion)); });
     });
-    return raised.and_then([&] { return log.checkpoint(WriteAheadLog::Checkpoint::WaitsForReaders); });
+    return raised.and_then([&] { return log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile); });
 }
 
 Result<StepCost> stepMigration(Connection& connection, Editor& editor, qint64 bytes)

@@ -3,9 +3,31 @@
 #include "tests/unit/io/sqlite/stepped_store.h"
 
 #include <QFileInfo>
+#include <QScopeGuard>
+#include <QSemaphore>
+
+#include <latch>
+#include <thread>
 
 using namespace ringmaster;
 using namespace ringmaster::contract;
+
+namespace {
+
+// Holds one read transaction after the other, each for some milliseconds, as on a slow disk.
+void readSlowly(const QString& path, int milliseconds, std::latch& started, QSemaphore& stop)
+{
+    const auto reader = Connection::open(path, Connection::Access::ReadOnly).value();
+    started.count_down();
+    for (bool stops = false; !stops;) {
+        QVERIFY(reader->execute(QStringLiteral("BEGIN")));
+        QVERIFY(reader->value(QStringLiteral("SELECT max(seq) FROM journal")));
+        stops = stop.tryAcquire(1, milliseconds);
+        QVERIFY(reader->execute(QStringLiteral("COMMIT")));
+    }
+}
+
+} // namespace
 
 class CheckpointTest : public QObject {
     Q_OBJECT
@@ -45,6 +67,24 @@ private Q_SLOTS:
         commitUntilCheckpoint();
         commitUntilCheckpoint();
         QCOMPARE(commitUntilCheckpoint(), commitsBetweenCheckpoints);
+    }
+
+    void theLogStaysShortAlthoughSomeReaderIsAlwaysActive()
+    {
+        constexpr int readerCount = 16;
+        SteppedStore disk;
+        disk.options().checkpointBytes = qint64{256} << 10;
+        disk.rest(5);
+        std::latch started(readerCount);
+        QSemaphore stop;
+        std::vector<std::jthread> readers;
+        const auto stopping = qScopeGuard([&] { stop.release(readerCount); });
+        for (int i = 0; i < readerCount; ++i)
+            readers.emplace_back([&, i] { readSlowly(disk.databasePath(), 3 + i, started, stop); });
+        started.wait();
+        for (int i = 0; i < 150; ++i)
+            disk.fold(put(1, QByteArray::number(i), QByteArray(50'000, 'v')));
+        QCOMPARE_LT(QFileInfo(StorePaths(disk.directory()).log).size(), 8 * disk.options().checkpointBytes);
     }
 };
 
