@@ -155,7 +155,7 @@ private:
     qint64 m_databaseBytes = 0; // when the last fold began
     double m_rowsDue = 0;       // for m_fold to keep its pace; negative: ahead
     LoadGauge m_load;
-    bool m_mustShrink = false;   // the file still has pages that were released
+    bool m_mustShrink = false;   // the file still has pages or blocks that it does not need
     bool m_logLacksRoom = false; // background work has found no space since the last checkpoint
     bool m_wasIdle = false;      // the last wait ended without a group
     std::chrono::steady_clock::time_point m_noFoldBefore;   // after a fold that found the disk full

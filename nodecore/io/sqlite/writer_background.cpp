@@ -53,8 +53,10 @@ void Writer::reviewSheets()
     const auto now = m_settings.now();
     if (m_sheets->hasCommitter() && (now >= m_sheets->wantedUntil() || !hasAmpleRoom()))
         takeOver(m_sheets->retire(now));
-    if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop())
+    if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop()) {
         m_sheets->drop().or_else([this](const Error& error) { pauseOrFail(error); });
+        m_mustShrink = true; // frees the blocks that were reserved for the committer's backlog
+    }
 }
 
 // On a full disk, commits may still find space; otherwise they report the error.

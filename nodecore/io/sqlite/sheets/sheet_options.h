@@ -16,9 +16,11 @@ struct SheetOptions {
     // longer checkpoint, and costs memory and reserved space. A longer row goes to the main database.
     size_t mostBacklog = 1280;
     // The file is created when this much is written within loadWindow, and removed when that has not happened
-    // for keepFor.
+    // for keepAtFirst. If the load then returns within keepFor, the next file is kept that long instead,
+    // because creating a file writes all of it.
     qsizetype createAtBytes = qsizetype{1} << 20;
     static constexpr std::chrono::seconds loadWindow{10};
+    static constexpr std::chrono::seconds keepAtFirst = 2 * loadWindow;
     std::chrono::seconds keepFor{600};
     // If false, or if the store has no thread, the writer also commits to sheets. All disk calls then come in
     // a fixed order, for tests.

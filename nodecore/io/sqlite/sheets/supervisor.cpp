@@ -46,8 +46,11 @@ void Supervisor::addLoad(qsizetype bytes, Time now)
         m_bytesInWindow = 0;
     }
     m_bytesInWindow += bytes;
-    if (m_bytesInWindow >= m_settings.sheets.createAtBytes)
-        m_wantedUntil = now + m_settings.sheets.keepFor;
+    if (m_bytesInWindow < m_settings.sheets.createAtBytes)
+        return;
+    if (now >= m_wantedUntil)
+        m_hasLoadReturned = now < m_wantedUntil + m_settings.sheets.keepFor;
+    m_wantedUntil = now + (m_hasLoadReturned ? m_settings.sheets.keepFor : SheetOptions::keepAtFirst);
 }
 
 Result<void> Supervisor::delegate(quint64 nextSeq, Time now)

@@ -75,7 +75,8 @@ private:
     size_t m_foldedSheets = 0; // whose fold is not synced yet
     qsizetype m_bytesInWindow = 0;
     Time m_windowEnds;
-    Time m_wantedUntil;
+    Time m_wantedUntil = Time::min();
+    bool m_hasLoadReturned = false;
     Time m_noFileBefore;
 };
 

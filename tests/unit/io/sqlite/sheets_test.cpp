@@ -186,9 +186,22 @@ private Q_SLOTS:
         QVERIFY(!disk.hasSheetFile());
     }
 
-    void theFileGoesAfterALongRestAndWithTheClose()
+    void theFileOfARareLoadGoesSoon()
     {
         JournalStore disk;
+        for (int load = 0; load < 2; ++load) {
+            disk.createSheets();
+            disk.rest(20);
+            QVERIFY(!disk.hasSheetFile());
+            disk.rest(600);
+        }
+    }
+
+    void theFileOfAReturningLoadGoesAfterALongRestAndWithTheClose()
+    {
+        JournalStore disk;
+        disk.createSheets();
+        disk.rest(60);
         disk.createSheets();
         disk.commit(put(1, "k", "a"));
         disk.rest(590);
