@@ -101,30 +101,12 @@ std::function<qint64()> freeBytesWatcher(const QString& folder)
 Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer::Start start)
 {
     const StorePaths paths(options.directory);
-    Writer::Settings settings;
-    settings.path = paths.database;
-    settings.syncEachCommit = options.durability == Durability::Fsync;
-    settings.maxPages = options.maxPages;
-    settings.foldBytes = options.foldBytes;
-    settings.commitMark = m_commitMark.get();
-    settings.sheetPath = paths.sheets;
-    settings.sheets = options.sheets;
-    settings.sheets.hasThread &= options.hasThread;
-    settings.foldStep = options.foldStep;
-    settings.stepBytes = options.stepBytes;
-    settings.idleBeforeUpkeep = options.idleBeforeUpkeep;
-    settings.checkpointBytes = options.checkpointBytes;
-    settings.checkpointInterval = options.checkpointInterval;
-    settings.reserveBytes = options.reserveBytes;
-    settings.recoveryInterval = options.recoveryInterval;
-    settings.hasThread = options.hasThread;
-    settings.now = options.now ? options.now : [] { return std::chrono::steady_clock::now(); };
     std::function<qint64()> freeBytes = options.freeBytes;
     if (!freeBytes)
         freeBytes = freeBytesWatcher(paths.directory);
     m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4,
                                           *m_reserve);
-    m_writer = std::make_unique<Writer>(std::move(settings), std::move(start), m_mailbox, *m_room);
+    m_writer = std::make_unique<Writer>(options, std::move(start), m_mailbox, *m_room, *m_commitMark);
     if (options.allowsSegments)
         m_writer->allowSegments();
     Result<void> started = m_writer->start();

@@ -25,7 +25,7 @@ struct SqliteStoreOptions {
     // Maximum size of the cache of clean records. It grows only with use; see Memtable.
     qsizetype cacheBytes = qsizetype{64} << 20;
     // The journal is folded when it reaches this size, or up to three times as much
-    // (Writer::foldSize()). A larger value means fewer writes in total, but more memory, and a slower
+    // (FoldScheduler::foldSize()). A larger value means fewer writes in total, but more memory, and a slower
     // start after a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
     sheets::SheetOptions sheets;

@@ -5,15 +5,27 @@ namespace ringmaster {
 
 using std::chrono::milliseconds;
 
-Writer::Writer(Settings settings, Start start, Mailbox& mailbox, VolumeRoom& room)
-    : m_settings(std::move(settings))
+namespace {
+
+SqliteStoreOptions withDefaults(SqliteStoreOptions options)
+{
+    if (!options.now)
+        options.now = [] { return std::chrono::steady_clock::now(); };
+    options.sheets.hasThread &= options.hasThread;
+    return options;
+}
+
+} // namespace
+
+Writer::Writer(const SqliteStoreOptions& options, Start start, Mailbox& mailbox, VolumeRoom& volume,
+               CommitMark& commitMark)
+    : m_options(withDefaults(options))
+    , m_paths(options.directory)
     , m_mailbox(mailbox)
-    , m_room(room)
-    , m_manifest(std::move(start.manifest))
-    , m_recovery(std::move(start.sheets))
-    , m_slots(std::move(start.slots))
-    , m_buffer(std::move(start.journal))
-    , m_nextSeq(start.nextSeq)
+    , m_volume(volume)
+    , m_commitMark(commitMark)
+    , m_start(std::move(start))
+    , m_nextSeq(m_start.nextSeq)
 {}
 
 Writer::~Writer()
@@ -26,7 +38,7 @@ Writer::~Writer()
 
 Result<void> Writer::start()
 {
-    if (!m_settings.hasThread)
+    if (!m_options.hasThread)
         return open();
     m_thread = std::thread([this] { run(); });
     return m_opened.get_future().get();
@@ -48,7 +60,7 @@ void Writer::run()
 
 void Writer::waitUntilDone()
 {
-    if (m_settings.hasThread)
+    if (m_options.hasThread)
         return m_done.get_future().wait();
     while (work(milliseconds(0))) {
     }
@@ -57,17 +69,22 @@ void Writer::waitUntilDone()
 
 Result<void> Writer::open()
 {
-    Result<std::unique_ptr<Connection>> connection = openConnection();
-    if (!connection)
-        return tl::make_unexpected(connection.error());
-    m_connection = std::move(*connection);
-    if (Result<void> secured = m_sheets->secure(std::exchange(m_recovery, {})); !secured)
+    Result<Workspace> opened = Workspace::open(m_paths.database, m_options, *m_start.manifest, m_volume);
+    if (!opened)
+        return tl::make_unexpected(opened.error());
+    Workspace& workspace = m_workspace.emplace(std::move(*opened));
+    m_sheets.emplace(sheets::Committer::Settings{.path = m_paths.sheets,
+                                                 .sheets = m_options.sheets,
+                                                 .commitMark = &m_commitMark,
+                                                 .syncEachCommit = m_options.durability == Durability::Fsync},
+                     sheets::Supervisor::Database{*workspace.connection, *workspace.tables, workspace.log},
+                     m_mailbox);
+    if (Result<void> secured = m_sheets->secure(std::exchange(m_start.sheets, {})); !secured)
         return secured;
-    m_lastGroup = m_lastCheckpoint = m_settings.now();
-    m_load.assumeHeavy(m_lastGroup); // a node that starts has to catch up
-    reviewUpkeep();
-    m_databaseBytes = m_freePages->databaseBytes();
-    m_room.holdAtOpening(bytesToHold(0), *m_freePages); // before another process takes the space
+    m_lastGroup = m_lastCheckpoint = m_options.now();
+    m_folds.emplace(m_options, workspace, std::move(m_start.slots), std::move(m_start.journal));
+    m_merges.emplace(m_options, workspace).review(room());
+    m_volume.holdAtOpening(bytesToHold(0), *m_workspace->freePages); // before another process takes the space
     return {};
 }
 
@@ -80,7 +97,7 @@ bool Writer::work(std::optional<milliseconds> patience)
     }
     if (!m_sheets->isDelegating()) {
         Mailbox::Taken taken =
-            m_settings.hasThread ? m_pacer.take(m_mailbox, patience) : m_mailbox.take(patience);
+            m_options.hasThread ? m_pacer.take(m_mailbox, patience) : m_mailbox.take(patience);
         if (taken.stopping)
             return false;
         if (!taken.batches.empty()) {
@@ -90,7 +107,7 @@ bool Writer::work(std::optional<milliseconds> patience)
         }
     }
     if (isBusy)
-        m_lastGroup = m_settings.now(); // after the commit, because a slow one is no pause
+        m_lastGroup = m_options.now(); // after the commit, because a slow one is no pause
     workBetween(!isBusy);
     m_wasIdle = !isBusy;
     return true;
@@ -102,7 +119,7 @@ bool Writer::takeOver(sheets::Committer::Report report)
         remember(std::move(row));
     m_sheetsWritten += report.sheetsWritten;
     if (report.error)
-        m_sheets->retire(m_settings.now());
+        m_sheets->retire(m_options.now());
     // If only the sheets have found no space, the main database may still take the group.
     if (report.error && report.error->code != ErrorCode::ReadOnly)
         fail(*report.error);
@@ -114,58 +131,9 @@ bool Writer::takeOver(sheets::Committer::Report report)
 void Writer::closeConnection()
 {
     m_sheets.reset();
-    m_upkeep.reset();
-    m_editor.reset();
-    m_log.reset();
-    m_freePages.reset();
-    m_tables.reset();
-    m_connection.reset();
-}
-
-Result<std::unique_ptr<Connection>> Writer::openConnection()
-{
-    Result<std::unique_ptr<Connection>> opened =
-        Connection::open(m_settings.path, Connection::Access::ReadWrite);
-    if (!opened)
-        return opened;
-    QStringList statements{
-        // A fold passes each page once, so a larger cache would only be slower to search.
-        QStringLiteral("PRAGMA cache_size=-2048"),
-        // Debian's SQLite overwrites deleted data by default, so each deleted journal row would be written to
-        // the log again.
-        QStringLiteral("PRAGMA secure_delete=0"),
-        // Cutting the log also frees the blocks that it has reserved, so stay well above that size.
-        QStringLiteral("PRAGMA journal_size_limit=%1")
-            .arg(2 * m_settings.checkpointBytes + m_settings.reserveBytes),
-    };
-    if (m_settings.maxPages > 0)
-        statements.append(QStringLiteral("PRAGMA max_page_count=%1").arg(m_settings.maxPages));
-    // Check that the write lock is available.
-    statements << QStringLiteral("BEGIN IMMEDIATE") << QStringLiteral("ROLLBACK");
-    for (const QString& statement : std::as_const(statements)) {
-        if (Result<void> done = (*opened)->execute(statement); !done)
-            return tl::make_unexpected(done.error());
-    }
-    Result<std::unique_ptr<KeyedTables>> tables = KeyedTables::on(**opened);
-    if (!tables)
-        return tl::make_unexpected(tables.error());
-    Result<std::unique_ptr<FreePages>> freePages = FreePages::of(**opened, **tables, m_settings.foldBytes);
-    if (!freePages)
-        return tl::make_unexpected(freePages.error());
-    Result<std::unique_ptr<segments::Editor>> editor = segments::Editor::on(**opened, **tables, *m_manifest);
-    if (!editor)
-        return tl::make_unexpected(editor.error());
-    m_tables = std::move(*tables);
-    m_freePages = std::move(*freePages);
-    m_editor = std::move(*editor);
-    m_log.emplace(**opened, m_room, m_settings.checkpointBytes, m_settings.reserveBytes);
-    m_sheets.emplace(sheets::Committer::Settings{.path = m_settings.sheetPath,
-                                                 .sheets = m_settings.sheets,
-                                                 .commitMark = m_settings.commitMark,
-                                                 .syncEachCommit = m_settings.syncEachCommit},
-                     sheets::Supervisor::Database{**opened, *m_tables, *m_log}, m_mailbox);
-    m_upkeep.emplace(**opened, *m_editor, *m_log, m_settings.stepBytes);
-    return opened;
+    m_merges.reset();
+    m_folds.reset();
+    m_workspace.reset();
 }
 
 void Writer::commit(std::vector<PendingBatch> batches)
@@ -175,7 +143,7 @@ void Writer::commit(std::vector<PendingBatch> batches)
     if (!bytes.isEmpty()) {
         if (Result<void> room = checkRoom(storesValue, bytes.size()); !room)
             return fail(room.error(), std::move(batches));
-        const bool isSynced = needsSync || m_settings.syncEachCommit || m_sheets->hasMark();
+        const bool isSynced = needsSync || m_options.durability == Durability::Fsync || m_sheets->hasMark();
         Result<void> done = appendToJournal(bytes, isSynced);
         if (!done && done.error().code == ErrorCode::ReadOnly && m_state == State::Full) {
             // The log has used all its blocks. After a checkpoint it starts at its beginning again.
@@ -189,7 +157,7 @@ void Writer::commit(std::vector<PendingBatch> batches)
             return fail(done.error(), std::move(batches));
         seq = m_nextSeq;
         CommittedRow row = takeCommittedRow(batches, seq, bytes.size());
-        m_settings.commitMark->advance(row);
+        m_commitMark.advance(row);
         remember(std::move(row));
     }
     m_mailbox.post({WriterEvent::Kind::Committed, std::move(batches), seq, {}});
@@ -197,44 +165,35 @@ void Writer::commit(std::vector<PendingBatch> batches)
 
 Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 {
-    const Result<void> set =
-        m_log->setSync(isSynced ? WriteAheadLog::Sync::EachCommit : WriteAheadLog::Sync::AtCheckpoints);
-    return set ? m_tables->appendJournal(m_nextSeq, row) : set;
+    const Result<void> set = m_workspace->log.setSync(isSynced ? WriteAheadLog::Sync::EachCommit
+                                                               : WriteAheadLog::Sync::AtCheckpoints);
+    return set ? m_workspace->tables->appendJournal(m_nextSeq, row) : set;
 }
 
 // Until there is a boundary, a release that knows no sheets may open the store.
 void Writer::delegateCommits()
 {
-    if (m_editor->manifest().boundary && hasAmpleRoom())
-        m_sheets->delegate(m_nextSeq, m_settings.now()).or_else([this](const Error& error) {
+    if (m_workspace->editor->manifest().boundary && room() == Room::Ample)
+        m_sheets->delegate(m_nextSeq, m_options.now()).or_else([this](const Error& error) {
             pauseOrFail(error);
         });
 }
 
 void Writer::remember(CommittedRow row)
 {
-    const auto now = m_settings.now();
-    const qsizetype bytesBefore = m_buffer.bytes;
     m_nextSeq = row.seq + 1;
-    m_buffer.addRow(row.seq, row.bytes, row.sheets);
-    paceFold(m_buffer.bytes - bytesBefore, row.sheets);
-    for (const Change& change : row.changes)
-        m_buffer.prefetchFor(change);
-    for (Change& change : row.changes)
-        m_buffer.addChange(std::move(change));
-    m_bytesToFree += row.bytesToFree;
-    m_load.add(row.bytes, now);
-    m_sheets->addLoad(row.bytes, now);
-    m_upkeep->addLoad(row.bytes + row.bytesToFree);
-    if (const qint64 logged = row.bytes + 2 * m_freePages->pageBytes(); row.sheets == 0)
-        m_log->count({logged, logged});
+    m_sheets->addLoad(row.bytes, m_options.now());
+    m_merges->addLoad(row.bytes, row.bytesToFree);
+    if (const qint64 logged = row.bytes + 2 * m_workspace->freePages->pageBytes(); row.sheets == 0)
+        m_workspace->log.count({logged, logged});
+    m_folds->add(std::move(row));
 }
 
 void Writer::checkpointIfDue()
 {
-    const bool isShortOneDue = m_log->likelyBytes() >= m_settings.checkpointBytes / 4 &&
-                               m_settings.now() - m_lastCheckpoint >= m_settings.checkpointInterval;
-    if (m_state != State::Failed && (m_log->isLong() || (isShortOneDue && m_state == State::Ok)))
+    const bool isShortOneDue = m_workspace->log.likelyBytes() >= m_options.checkpointBytes / 4 &&
+                               m_options.now() - m_lastCheckpoint >= m_options.checkpointInterval;
+    if (m_state != State::Failed && (m_workspace->log.isLong() || (isShortOneDue && m_state == State::Ok)))
         checkpoint();
 }
 
@@ -248,12 +207,11 @@ void Writer::checkpoint()
 Result<void> Writer::tryCheckpoint()
 {
     // On a full disk, also return the log's reserve.
-    const bool isCut = m_state == State::Full && m_room.isLogWorthCutting();
-    const Result<bool> done = m_log->checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
-                                                      : WriteAheadLog::Checkpoint::KeepsLogFile);
-    m_logLacksRoom = false;
-    m_lastCheckpoint = m_settings.now(); // shared_volume_test takes the freed blocks during this call
-    m_room.holdAgain(bytesToHold(0), *m_freePages);
+    const bool isCut = m_state == State::Full && m_volume.isLogWorthCutting();
+    const Result<bool> done = m_workspace->log.checkpoint(isCut ? WriteAheadLog::Checkpoint::TruncatesLogFile
+                                                                : WriteAheadLog::Checkpoint::KeepsLogFile);
+    m_lastCheckpoint = m_options.now(); // shared_volume_test takes the freed blocks during this call
+    m_volume.holdAgain(bytesToHold(0), *m_workspace->freePages);
     return done.map([](bool) {});
 }
 
@@ -263,7 +221,7 @@ void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
     m_state = full ? State::Full : State::Failed;
     // The owner takes back all batches that have no result, so the committer must not have any. It can have
     // rows only if the failure is final, and then nothing is folded any more.
-    m_sheets->retire(m_settings.now());
+    m_sheets->retire(m_options.now());
     if (error.code == ErrorCode::Damaged)
         m_mailbox.post({WriterEvent::Kind::Damaged, {}, 0, error});
     // Report every error except a full disk as a failure of this node.
@@ -275,21 +233,17 @@ void Writer::finish()
 {
     if (m_state != State::Ok)
         return;
-    m_sheets->retire(m_settings.now()); // the committer has paused and reported
-    while (m_fold || !m_buffer.isEmpty()) {
-        if (!m_fold)
-            beginFold();
+    m_sheets->retire(m_options.now()); // the committer has paused and reported
+    for (m_folds->begin(); m_folds->isRunning(); m_folds->begin()) {
         Result<void> stepped = stepFold();
-        if (stepped && m_fold->isDone())
-            stepped = endFold();
-        if (stepped && m_log->isLong())
-            stepped = m_log->checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
+        if (stepped && m_workspace->log.isLong())
+            stepped = m_workspace->log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
     }
     if (Result<void> dropped = m_sheets->canDrop() ? m_sheets->drop() : Result<void>(); !dropped)
         return stopAfter(dropped.error());
-    const Result<bool> isComplete = m_log->checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
+    const Result<bool> isComplete = m_workspace->log.checkpoint(WriteAheadLog::Checkpoint::TruncatesLogFile);
     if (!isComplete)
         return stopAfter(isComplete.error());
     m_isAllSynced = *isComplete;

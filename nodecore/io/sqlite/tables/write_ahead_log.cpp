@@ -40,6 +40,7 @@ bool WriteAheadLog::isLong() const
 Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
 {
     m_length = {};
+    m_lacksRoom = false;
     const QString timeout = QStringLiteral("PRAGMA busy_timeout");
     return m_connection.value(timeout).and_then([&](const QVariant& usual) {
         const Result<bool> isComplete = m_connection.execute(timeout + QStringLiteral("=1")).and_then([&] {

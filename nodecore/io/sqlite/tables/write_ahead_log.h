@@ -40,6 +40,9 @@ public:
     qint64 likelyBytes() const { return m_length.likely; }
     // True if the volume has so little space that only the worst case may be relied on.
     bool isSpaceTight() const;
+    // A transaction has found no space. lacksRoom() is true until the next checkpoint.
+    void noteLackOfRoom() { m_lacksRoom = true; }
+    bool lacksRoom() const { return m_lacksRoom; }
     // True if a checkpoint must not be put off.
     bool isLong() const;
     // Copies the log to the database file, so that the next transaction writes it from its beginning. Waits
@@ -63,6 +66,7 @@ private:
     std::optional<Sync> m_sync;        // nothing: unknown
     Growth m_length;                   // since the last checkpoint
     std::optional<qint64> m_blockedAt; // the copiedPages of the last checkpoint, if it was incomplete
+    bool m_lacksRoom = false;
 };
 
 } // namespace ringmaster
