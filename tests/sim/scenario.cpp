@@ -373,7 +373,7 @@ void drawExpiry(Scenario& scenario)
 }
 
 // Uses its own random sequence, so that the rest of the scenario is unaffected.
-void drawBatches(Scenario& scenario)
+void drawTraceRate(Scenario& scenario)
 {
     if (scenario.seed % 3 != 2)
         return;
@@ -440,7 +440,7 @@ Scenario drawScenario(quint64 seed)
     drawConditions(scenario);
     drawReplacements(scenario);
     drawExpiry(scenario);
-    drawBatches(scenario);
+    drawTraceRate(scenario);
     drawRemovalsAtOnce(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
     scenario.operatorPlan = drawOperatorPlan(seed);

@@ -88,7 +88,7 @@ struct Scenario {
     // By node: how far its wall clock is wrong from the start. Empty: all are right.
     std::vector<std::chrono::milliseconds> clockErrors;
     quint64 changeLogBytes = 0;         // of each node; 0: no change log
-    std::optional<int> tracesPerSecond; // so few that requests go in batches; nothing: the default
+    std::optional<int> tracesPerSecond; // as few as under load; nothing: the default
     // What an operator does to the data folders of another cluster, after the rest has held.
     OperatorPlan operatorPlan;
 

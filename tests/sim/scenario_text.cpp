@@ -75,7 +75,7 @@ QString describeBounds(const Scenario& scenario)
     if (scenario.changeLogBytes > 0)
         parts << QStringLiteral("change logs of %1 bytes").arg(scenario.changeLogBytes);
     if (scenario.tracesPerSecond)
-        parts << QStringLiteral("batches beyond %1 requests a second").arg(*scenario.tracesPerSecond);
+        parts << QStringLiteral("%1 traces a second").arg(*scenario.tracesPerSecond);
     if (scenario.zones > 0)
         parts << QStringLiteral("%1 zones").arg(scenario.zones);
     if (scenario.rotInFlight > 0)

@@ -59,7 +59,7 @@ struct NodeConfig {
     ReapRules reap;
     Duration scrubWithin = std::chrono::hours(7 * 24); // see repair/scrubber.h; 0: only on request
     SwimRules swim;
-    // Requests beyond this rate are not traced step by step, and go in batches; see request/trace_budget.h.
+    // Requests beyond this rate are not traced step by step; see request/trace_budget.h.
     int tracesPerSecond = 500;
     // An operator declared the store to be the newest one. It is served even if it is outdated.
     bool trustsCopy = false;

@@ -29,7 +29,7 @@ class KeyService {
 public:
     virtual void get(GetRequest request, GetCallback done) = 0;
     // The short way for reads that this node's own copies answer. Returns the values of the first keys. It
-    // ends before a key that needs another node or a trace, has a hint, or holds anything but one small
+    // ends before a key that needs another node, has a hint, or holds anything but one small
     // value that has not expired; use get() for that key.
     virtual std::vector<LocalValue> getLocally(std::span<const Key>, const RequestOptions&) { return {}; }
     virtual void put(PutRequest request, PutCallback done) = 0; // also deletes

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Decides which requests are traced step by step: all up to a rate, a sample above that rate, and those whose
-// clients ask for it. The others may go in batches. If such a request fails or is slow, it gets a trace
-// afterwards, from its QuorumReport.
+// clients ask for it. If another request fails or is slow, it gets a trace afterwards, from its QuorumReport.
+// The decision never changes the way that a request takes.
 //
 // Not thread-safe.
 #pragma once
@@ -23,7 +23,7 @@ public:
     static constexpr Duration slowFrom = std::chrono::milliseconds(250);
     // After a pause, the traces of this much time may begin at once.
     static constexpr Duration burst = std::chrono::seconds(1);
-    // Above the rate, only this part of the rate is traced, because each traced write ends a batch.
+    // Above the rate, only this part of the rate is traced, so a trace stays in the log for longer.
     static constexpr int sampleDivisor = 10;
 
     struct Request {

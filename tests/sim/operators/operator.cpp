@@ -19,7 +19,7 @@ std::unique_ptr<VirtualCluster> clusterOf(const OperatorPlan& plan, quint64 seed
     config.node.reap = {.after = 200ms, .quiet = 200ms};
     config.node.foundsAfter = 2500ms;
     if (seed % 3 == 2)
-        config.node.tracesPerSecond = 0; // requests go in batches
+        config.node.tracesPerSecond = 0; // as under load
     config.clocksDiffer = true;
     auto cluster = std::make_unique<VirtualCluster>(std::move(config));
     if (!plan.isFinalized)
