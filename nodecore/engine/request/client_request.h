@@ -78,7 +78,6 @@ struct PutRequest {
     // With Precondition::Unchanged: the key has changed at this time. See ClientContext::expiry.
     std::optional<WallTime> contextExpiry = {};
     bool wantsOwnContext = false; // the answer will not show the siblings; see Edit
-    bool wantsSiblings = true;    // otherwise PutResponse::siblings may be empty
     // Only for strict keys. Adds this to the key's value, a decimal number, instead of writing `content`.
     std::optional<qint64> increment = {};
     // Both are left out until the cluster uses firstVersionWithContentTypes.

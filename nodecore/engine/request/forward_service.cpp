@@ -31,12 +31,11 @@ void ForwardService::handle(NodeId from, wire::ForwardRequest&& request)
 
 PutCallback ForwardService::replyingTo(NodeId from, const wire::ForwardRequest& request) const
 {
-    return [this, from, to = wire::replyTo(request), trace = request.trace, wantsSteps = request.wantsSteps,
-            wantsSet = request.wantsSet](RequestResult<PutResponse>&& result) {
+    return [this, from, to = wire::replyTo(request), trace = request.trace,
+            wantsSteps = request.wantsSteps](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
-        wire::ForwardReply reply =
-            wantsSet || !result ? forwardReply(to, result) : replyWithoutSet(to, *result);
+        wire::ForwardReply reply = forwardReply(to, result);
         if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
             reply.shownAt.reset();
         if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)

@@ -27,7 +27,6 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
 bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& message)
 {
     message.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
-    message.wantsSet = request.wantsSiblings || (terms.capabilities & ProtocolOffer::omitsUnwantedSets) == 0;
     if (terms.version < firstVersionWithContentTypes) {
         message.contentType.clear();
         message.endsAt.reset();

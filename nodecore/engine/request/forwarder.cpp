@@ -82,8 +82,7 @@ void Forwarder::handle(NodeId from, const wire::ForwardReply& reply)
     const PutRequest& request = sent->write.request;
     if (!reply.steps.empty())
         m_ports.node.traces.append(request.trace, sent->at, reply.steps);
-    RequestResult<PutResponse> result = reply.error || request.wantsSiblings ? putResultOf(request.key, reply)
-                                                                             : responseWithoutSiblings(reply);
+    RequestResult<PutResponse> result = putResultOf(request.key, reply);
     if (sent->isWhole && reply.error && !reply.mayExist) {
         if (reply.error->code == ErrorCode::Unavailable && sent->changingRings)
             return beginAnewInNextRing(std::move(*sent), std::move(result));

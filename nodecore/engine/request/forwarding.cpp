@@ -130,13 +130,6 @@ wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<Put
     return reply;
 }
 
-wire::ForwardReply replyWithoutSet(const wire::ReplyTo& to, const PutResponse& success)
-{
-    wire::ForwardReply reply = replyWith(to, success.quorum);
-    reply.dot = success.dot;
-    return reply;
-}
-
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply)
 {
     Result<SiblingSet> set = SiblingSet::decode(key, reply.set);
@@ -151,11 +144,6 @@ RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply&
     if (!set)
         return tl::make_unexpected(RequestFailure{set.error(), reportOf(reply), true});
     return PutResponse{reply.dot, std::move(*set), reportOf(reply)};
-}
-
-PutResponse responseWithoutSiblings(const wire::ForwardReply& success)
-{
-    return {success.dot, {}, reportOf(success)};
 }
 
 RequestFailure forwardUnanswered(const QString& coordinator, ErrorCode code, const QString& whatHappened)

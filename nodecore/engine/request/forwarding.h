@@ -17,9 +17,7 @@ inline bool isForFirstPrimary(const PutRequest& request)
 wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget);
 PutRequest putRequestOf(wire::ForwardRequest message);
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result);
-wire::ForwardReply replyWithoutSet(const wire::ReplyTo& to, const PutResponse& success);
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply);
-PutResponse responseWithoutSiblings(const wire::ForwardReply& success);
 
 // The coordinator did not answer the forwarded write. The write may exist.
 RequestFailure forwardUnanswered(const QString& coordinator, ErrorCode code, const QString& whatHappened);

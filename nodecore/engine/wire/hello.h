@@ -50,10 +50,10 @@ struct ProtocolOffer {
     static constexpr quint64 understandsBatches = 8;    // see ReadBatchRequest and WriteBatchRequest
     static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
     static constexpr quint64 understandsStops = 32;     // see StopNotice
-    static constexpr quint64 omitsUnwantedSets = 64;    // see ForwardRequest::wantsSet
-    static constexpr quint64 reportsClocks = 128;       // see VoteReply::clock
+    // 64 is taken: a released program offers it for replies without a set.
+    static constexpr quint64 reportsClocks = 128; // see VoteReply::clock
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops | omitsUnwantedSets | reportsClocks;
+                           confirmsForwards | understandsStops | reportsClocks;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

@@ -119,7 +119,6 @@ struct ForwardRequest {
     // See PutRequest. Both need firstVersionWithContentTypes.
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};
-    bool wantsSet = true; // in the reply to a success; false needs ProtocolOffer::omitsUnwantedSets
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||

@@ -109,14 +109,8 @@ quint64 checkOf(const ForwardRequest& m)
     rest.u8(m.quorum);
     rest.u8(m.primaryQuorum);
     rest.bytes(m.idempotencyId);
-    if (!m.wantsSet)
-        rest.u8(1);
     return checksumOf(m.content.value_or(QByteArray()), checksumOf(rest.result()));
 }
-
-// In the byte that says what the reply is to contain.
-constexpr quint8 withStepsFlag = 0x01;
-constexpr quint8 withoutSetFlag = 0x02;
 
 // In the byte of the precondition.
 constexpr quint8 replacesAllFlag = 0x80;
@@ -189,7 +183,7 @@ void write(ByteWriter& to, const ForwardRequest& m)
     to.u8(m.primaryQuorum);
     to.u8(m.sloppy ? 1 : 0);
     to.u64(m.trace.value);
-    to.u8((m.wantsSteps ? withStepsFlag : 0) | (m.wantsSet ? 0 : withoutSetFlag));
+    to.u8(m.wantsSteps ? 1 : 0);
     to.bytes(m.idempotencyId);
     to.u64(checkOf(m));
     if (!m.isEdit())
@@ -209,11 +203,9 @@ ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>)
     ForwardRequest m{readRequestId(from), readBudget(from),        readKey(from),
                      content(),           readVersionVector(from), from.u8(),
                      from.u8(),           readFlag(from),          TraceId{from.u64()}};
-    const quint8 wanted = from.u8();
-    m.wantsSteps = (wanted & withStepsFlag) != 0;
-    m.wantsSet = (wanted & withoutSetFlag) == 0;
+    m.wantsSteps = readFlag(from);
     m.idempotencyId = from.bytes(maxIdempotencyIdBytes);
-    if (wanted > (withStepsFlag | withoutSetFlag) || from.u64() != checkOf(m))
+    if (from.u64() != checkOf(m))
         from.fail();
     if (from.remaining() > 0)
         readEdit(from, m);

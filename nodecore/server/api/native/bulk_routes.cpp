@@ -108,8 +108,7 @@ private:
                     .content = std::move(entry.value),
                     .context = std::move(*context),
                     .options = m_terms.options,
-                    .ttl = entry.ttl,
-                    .wantsSiblings = false},
+                    .ttl = entry.ttl},
                    [self = shared_from_this(), i](const RequestResult<PutResponse>& written) {
                        if (written || written.error().mayExist)
                            self->m_results[i].outcome =

@@ -88,7 +88,6 @@ void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Cont
     request.precondition = precondition;
     request.replacesAll = true;
     request.ttl = ttl;
-    request.wantsSiblings = false;
     ports.keys.put(std::move(request), std::move(done));
 }
 

@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Forwarded writes: what comes back, and a coordinator that leaves the ring. In virtual time.
-#include "nodecore/engine/wire/hello.h"
+// Forwarded writes whose coordinator leaves the ring or is damaged. In virtual time.
 #include "tests/support/virtual_cluster.h"
 
 #include <QTest>
-
-#include <set>
 
 using namespace ringmaster;
 using namespace std::chrono_literals;
@@ -14,54 +11,6 @@ class ForwardingTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void valueComesBackOnlyIfItIsWanted_data()
-    {
-        QTest::addColumn<bool>("wantsSiblings");
-        QTest::addColumn<quint64>("withheld");
-        QTest::addColumn<int>("down");
-        QTest::addColumn<bool>("comesBack");
-        QTest::newRow("wanted") << true << quint64{0} << 0 << true;
-        QTest::newRow("unwanted") << false << quint64{0} << 0 << false;
-        QTest::newRow("unwanted, a node is down") << false << quint64{0} << 1 << false;
-        QTest::newRow("older program") << false << ProtocolOffer::omitsUnwantedSets << 0 << true;
-    }
-    void valueComesBackOnlyIfItIsWanted()
-    {
-        QFETCH(bool, wantsSiblings);
-        QFETCH(quint64, withheld);
-        QFETCH(int, down);
-        QFETCH(bool, comesBack);
-        VirtualCluster cluster({.nodes = 5});
-        cluster.network().withhold(withheld);
-        QVERIFY(cluster.startAll());
-        for (int node = 1; node <= down; ++node)
-            cluster.crash(node);
-        cluster.runFor(10ms);
-        std::set<bool> cameBack;
-        cluster.network().watch([&cameBack](int, int, VirtualNetwork::Fate, QByteArrayView bytes, MonoTime) {
-            const wire::Message message = *wire::decode(bytes);
-            if (const auto* reply = std::get_if<wire::ForwardReply>(&message))
-                cameBack.insert(reply->set.contains("the value"));
-        });
-        for (int i = 0; i < 30; ++i) {
-            const QByteArray key = QByteArray::number(i);
-            std::optional<RequestResult<PutResponse>> written;
-            cluster.node(0).put(
-                {.key = keyOf(key),
-                 .content = "the value",
-                 .context = {},
-                 .options = {},
-                 .replacesAll = true,
-                 .wantsSiblings = wantsSiblings},
-                [&written](RequestResult<PutResponse> result) { written = std::move(result); });
-            cluster.touched(0);
-            QVERIFY(cluster.runUntil([&written] { return written.has_value(); }) && *written);
-            QCOMPARE((*written)->dot, cluster.get(0, key)->siblings.siblings().front().dot);
-            QVERIFY(!wantsSiblings || (*written)->siblings.hasValue());
-        }
-        QCOMPARE(cameBack, std::set{comesBack});
-    }
-
     void noWriteFailsBecauseItsCoordinatorHasJustLeft()
     {
         VirtualCluster cluster({.nodes = 4});

@@ -256,8 +256,6 @@ void MessageTest::whatIsAtItsBoundsCanBeDecoded()
                        .content = "v",
                        .context = {},
                        .wantsOwnContext = true},
-        ForwardRequest{
-            .id = id(1), .budget = {1}, .key = longKey, .content = "v", .context = {}, .wantsSet = false},
         ReadReply{to(1), {}, someSet(), WallTime{-1}},
         ExpiryCheckReply{to(1), std::vector<quint8>(maxExpiryItems, 1)},
         ReadBatchRequest{id(1), std::vector(maxBatchItems, ReadBatchRequest::Item{longKey, ~quint64{0}})},

@@ -144,7 +144,6 @@ void CellUpdates::write(const RoundPtr& round)
                        .context = readView(round->read, whole).context,
                        .options = {},
                        .precondition = cell.dots.empty() ? Precondition::Absent : Precondition::Unchanged,
-                       .wantsSiblings = false,
                        .contentType = cell.contentType};
     if (keys.tokens().namesExpiry)
         request.contextExpiry = firstExpiry(round->read, request.context);
