@@ -95,20 +95,29 @@ void ChangePlanner::count(Made made, PlanCallback done)
     counting.moves = std::move(made.moves);
     counting.done = std::move(done);
     counting.patience = m_ports.timers.startAt(m_ports.clock.now() + patience, [this, id] { conclude(id); });
+    ++counting.awaited; // for this loop, because this node may count at once
     for (const NodeId source : counting.moves.sources()) {
         const wire::CountsRequest request{id, counting.moves.rangesOf(source)};
         if (source != m_self) {
             const bool isAsked = m_ports.transport.send(source, wire::encode(request)) == SendResult::Queued;
             counting.awaited += isAsked ? 1 : 0;
         } else {
-            const wire::CountsReply own = countHere(request);
-            counting.moves.counted(m_self, own.objects, own.bytesEach);
+            ++counting.awaited;
+            countHere(request, [this](const wire::CountsReply& own) { handle(m_self, own); });
         }
     }
+    --counting.awaited;
     concludeIfComplete(id);
 }
 
-wire::CountsReply ChangePlanner::countHere(const wire::CountsRequest& request) const
+void ChangePlanner::countHere(const wire::CountsRequest& request,
+                              std::function<void(const wire::CountsReply&)> done) const
+{
+    m_preloader.load([this, request](StoreReader& reader) { countIn(reader, request); },
+                     [this, request, done = std::move(done)] { done(countIn(m_ports.store, request)); });
+}
+
+wire::CountsReply ChangePlanner::countIn(StoreReader& reader, const wire::CountsRequest& request) const
 {
     wire::CountsReply reply{wire::replyTo(request), {}, 0};
     // Prefix sums make the cost of a range independent of its length.
@@ -125,7 +134,7 @@ wire::CountsReply ChangePlanner::countHere(const wire::CountsRequest& request) c
         if (objects == 0 || records >= recordsLookedAt || bytes >= quint64{bytesLookedAt})
             continue;
         const auto page =
-            m_ports.store.scan({range.first, std::nullopt}, range.last, recordsLookedAt, bytesLookedAt);
+            reader.scan({range.first, std::nullopt}, range.last, recordsLookedAt, bytesLookedAt);
         for (const ObjectRecord& record : page ? page->records : std::vector<ObjectRecord>()) {
             ++records;
             bytes += static_cast<quint64>(record.key.bytes().size() + record.bytes.size());
@@ -138,7 +147,9 @@ wire::CountsReply ChangePlanner::countHere(const wire::CountsRequest& request) c
 void ChangePlanner::handle(NodeId from, const wire::CountsRequest& request)
 {
     // If the reply is lost, the plan is concluded without it (`patience`).
-    (void)m_ports.transport.send(from, wire::encode(countHere(request)));
+    countHere(request, [this, from](const wire::CountsReply& reply) {
+        (void)m_ports.transport.send(from, wire::encode(reply));
+    });
 }
 
 void ChangePlanner::handle(NodeId from, const wire::CountsReply& reply)

@@ -9,6 +9,7 @@
 #include "nodecore/base/env/worker.h"
 #include "nodecore/engine/membership/rules/plan.h"
 #include "nodecore/engine/node/planned_moves.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/wire/message.h"
 
@@ -90,11 +91,14 @@ private:
     void made(wire::RequestId id, Result<Made> made);
     void giveUp(wire::RequestId id);
     void count(Made made, PlanCallback done);
-    wire::CountsReply countHere(const wire::CountsRequest& request) const;
+    wire::CountsReply countIn(StoreReader& reader, const wire::CountsRequest& request) const;
+    void countHere(const wire::CountsRequest& request,
+                   std::function<void(const wire::CountsReply&)> done) const;
     void concludeIfComplete(wire::RequestId id);
     void conclude(wire::RequestId id);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     NodeId m_self;
     std::map<wire::RequestId, Planning> m_planning;
     std::map<wire::RequestId, Counting> m_counting;

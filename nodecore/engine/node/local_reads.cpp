@@ -50,6 +50,8 @@ std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const Reques
         if (isReservedKey(name) || !impl.isOrdinary(name) || !ring().isPrimary(id(), slot))
             break;
         const Key& key = keys[values.size()];
+        if (!impl.m_gate.isOpen(key, KeyGate::Access::Read))
+            break;
         std::optional<QByteArray> held = impl.m_replica.unverifiedCopy(slot, key);
         if (held && held->size() >= LargeRequests::Limits().smallBelow) {
             impl.m_largeReads.addTurnTime(impl.m_ports.clock.now() - began);

@@ -113,6 +113,33 @@ RequestFailure unanswered(Error refusal)
     return {std::move(refusal), {}, false};
 }
 
+// Calls begin when the request's key is in memory, and takes the wait off its timeout.
+template <class Request, class Callback, class Begin>
+void passGate(KeyGate& gate, Request&& request, Callback&& done, Begin begin)
+{
+    constexpr bool isWrite = std::is_same_v<Request, PutRequest>;
+    constexpr auto access = isWrite ? KeyGate::Access::Write : KeyGate::Access::Read;
+    if (gate.isOpen(request.key, access))
+        return begin(std::forward<Request>(request), std::forward<Callback>(done));
+    const Key key = request.key;
+    const Duration timeout = std::min<Duration>(request.options.timeout, maxRequestTimeout);
+    gate.wait(
+        key, access, timeout,
+        [request = std::forward<Request>(request), done = std::forward<Callback>(done),
+         begin](Duration left) mutable {
+            request.options.timeout = left;
+            if (left > Duration::zero())
+                return begin(std::move(request), std::move(done));
+            RequestFailure late = unanswered(
+                {ErrorCode::DeadlinePassed,
+                 QStringLiteral("The deadline passed while this node waited for its disk. This request has "
+                                "written nothing. Try again, or ask another node.")});
+            if constexpr (isWrite)
+                late.mayExist = !request.idempotencyId.isEmpty(); // by an earlier attempt
+            done(tl::make_unexpected(std::move(late)));
+        });
+}
+
 } // namespace
 
 std::optional<QString> Node::refusedByMembers() const
@@ -141,11 +168,13 @@ std::optional<Error> Node::refusalOfClients() const
 void Node::get(GetRequest request, GetCallback done)
 {
     GetCallback metered = m_impl->metered(RequestTrace::Kind::Get, request, std::move(done));
-    if (std::optional<Error> refusal = refusalOfClients())
-        return metered(tl::make_unexpected(unanswered(std::move(*refusal))));
-    if (m_impl->refusedAsUnleased(metered))
-        return;
-    m_impl->get(std::move(request), std::move(metered));
+    passGate(m_impl->m_gate, std::move(request), std::move(metered),
+             [this](GetRequest&& read, GetCallback&& answer) {
+                 if (std::optional<Error> refusal = refusalOfClients())
+                     return answer(tl::make_unexpected(unanswered(std::move(*refusal))));
+                 if (!m_impl->refusedAsUnleased(answer))
+                     m_impl->get(std::move(read), std::move(answer));
+             });
 }
 
 void Node::put(PutRequest request, PutCallback done)
@@ -160,23 +189,26 @@ void Node::put(PutRequest request, PutCallback done)
         request.contentType.clear();
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback metered = m_impl->metered(kind, request, std::move(done));
-    if (std::optional<Error> refusal = refusalOfClients())
-        return metered(tl::make_unexpected(unanswered(std::move(*refusal))));
-    if (m_impl->refusedAsUnleased(metered))
-        return;
-    m_impl->putInTurn(std::move(request), std::move(metered));
+    passGate(m_impl->m_gate, std::move(request), std::move(metered),
+             [this](PutRequest&& write, PutCallback&& answer) {
+                 if (std::optional<Error> refusal = refusalOfClients())
+                     return answer(tl::make_unexpected(unanswered(std::move(*refusal))));
+                 if (!m_impl->refusedAsUnleased(answer))
+                     m_impl->putInTurn(std::move(write), std::move(answer));
+             });
 }
 
 void Node::placement(const Key& key, PlacementCallback done)
 {
-    m_impl->m_coordinator.placement(
-        key, positionOf(m_impl->m_config.partitioner, key),
-        [&clock = m_impl->m_ports.clock, done = std::move(done)](PlacementView view) {
-            view.at = clock.wallNow();
-            for (PlacementReplica& replica : view.preferenceList)
-                replica.set.hideExpired(view.at);
-            done(std::move(view));
-        });
+    const auto answer = [&clock = m_impl->m_ports.clock, done = std::move(done)](PlacementView view) {
+        view.at = clock.wallNow();
+        for (PlacementReplica& replica : view.preferenceList)
+            replica.set.hideExpired(view.at);
+        done(std::move(view));
+    };
+    loadOwnCopy(key, [this, key, answer] {
+        m_impl->m_coordinator.placement(key, positionOf(m_impl->m_config.partitioner, key), answer);
+    });
 }
 
 void Node::keys(const ListRequest& request, KeysCallback done)
@@ -211,11 +243,13 @@ std::optional<Error> Node::judge(const Hello& peer) const
 }
 void Node::linkUp(const Hello& peer)
 {
+    m_impl->m_inbox.flush(peer.node);
     m_impl->m_lateness.forget(peer.node);
     m_impl->m_membership.linkUp(peer);
 }
 void Node::linkDown(NodeId peer)
 {
+    m_impl->m_inbox.flush(peer);
     m_impl->m_membership.linkDown(peer);
 }
 void Node::refused(const QString& address, const Refusal& why)
@@ -233,10 +267,9 @@ void Node::measureLinks()
 
 bool Node::receive(NodeId from, QByteArrayView message)
 {
-    // Run overdue timers first: a node that was suspended must not answer as if its deadlines had not passed.
-    m_impl->m_timers.runDue(m_impl->m_ports.clock.now());
     std::optional<wire::Message> decoded = wire::decode(message);
-    return decoded && m_impl->m_membership.isAccepted(from) && m_impl->dispatch(from, std::move(*decoded));
+    return decoded && m_impl->m_membership.isAccepted(from) &&
+           m_impl->m_inbox.receive(from, std::move(*decoded), message.size());
 }
 
 void Node::receiveDatagram(const QString& fromAddress, QByteArrayView datagram)

@@ -125,8 +125,12 @@ public:
 
     // OwnCopyService
     [[nodiscard]] Result<SiblingSet> ownCopy(const Key& key) const override;
-    [[nodiscard]] Result<OwnObjectsPage> ownObjects(const ObjectCursor& from) const override;
-    [[nodiscard]] Result<PageOfConflicts> conflicts(const ObjectCursor& from, int limit) const override;
+    void loadOwnCopy(const Key& key, std::function<void()> then) const override;
+    void loadHistory(const Key& key, std::function<void()> then) const override;
+    void ownObjects(const ObjectCursor& from,
+                    std::function<void(Result<OwnObjectsPage>)> done) const override;
+    void conflicts(const ObjectCursor& from, int limit,
+                   std::function<void(Result<PageOfConflicts>)> done) const override;
     [[nodiscard]] Result<KeyHistory> history(const Key& key) const override;
     std::vector<quint64> density(int parts) const override;
 

@@ -67,6 +67,7 @@ StrictShare shareOf(const strict::StrictKeys* keys)
 {
     return {.addTo = [keys](const wire::KeysRequest& request,
                             wire::KeysReply& reply) { keys->addToListing(request, reply); },
+            .rehearse = std::bind_front(&strict::StrictKeys::rehearseListing, keys),
             .formerMembers = [keys] { return keys->formerMembers(); }};
 }
 
@@ -106,7 +107,8 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
                      m_skipped, m_dropper, pacing()},
                     [this](const AntiEntropy::CompletedRound& compared) { afterComparison(compared); })
     , m_handoff(
-          {ports.clock, m_timers, m_transport, m_hints, m_replica, *this, m_ids, m_bandwidth, pacing()},
+          {ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_bandwidth,
+           pacing()},
           [this](const std::vector<HintStore::Hint>& hints, std::function<void()> goOn) {
               m_actors.retireIfDotsWouldBeLost(hints, std::move(goOn));
           },
@@ -401,6 +403,10 @@ bool Node::Impl::refusedAsOverdue(NodeId from, const Request& request)
 
 bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
 {
+    // Run overdue timers first: a node that was suspended must not answer as if its deadlines had not passed.
+    m_timers.runDue(m_ports.clock.now());
+    if (!m_membership.isAccepted(from))
+        return false;
     m_membership.heard(from);
     const Member* sender = m_membership.table().find(from);
     if (sender && sender->state == MemberState::Removed && !isAcceptedFrom(*sender, message)) {

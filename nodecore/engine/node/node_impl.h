@@ -7,10 +7,12 @@
 #include "nodecore/engine/node/actor_succession.h"
 #include "nodecore/engine/node/early_requests.h"
 #include "nodecore/engine/node/give_back.h"
+#include "nodecore/engine/node/inbox.h"
 #include "nodecore/engine/node/inspection/hot_spots.h"
 #include "nodecore/engine/node/node.h"
 #include "nodecore/engine/node/object_listing.h"
 #include "nodecore/engine/node/request_meter.h"
+#include "nodecore/engine/node/request_reads.h"
 #include "nodecore/engine/node/stop_notices.h"
 #include "nodecore/engine/repair/anti_entropy.h"
 #include "nodecore/engine/repair/expirer.h"
@@ -162,6 +164,14 @@ public:
     RecordHealer m_healer;
     Scrubber m_scrubber;
     GiveBack m_giveBack;
+    Preloader m_preloader{m_ports.store};
+    RequestReads m_reads{.replica = m_replica,
+                         .hints = m_hints,
+                         .peers = *this,
+                         .antiEntropy = m_antiEntropy,
+                         .strictKeys = m_strict};
+    KeyGate m_gate{{m_ports.clock, m_timers, m_ports.store}, m_reads};
+    Inbox m_inbox{m_ports.store, {m_reads, std::bind_front(&Impl::dispatch, this)}};
     bool m_summariesAreSound = false; // TreeCheck has finished
     bool m_isStarting = true;         // startupBound has not passed since the start
     mutable bool m_hasServed = false; // isServing() has returned true, so the node awaits nobody any more
@@ -180,6 +190,7 @@ public:
 private:
     Membership::Events membershipEvents();
     strict::Ports strictPorts();
+    void beforeOverwrite(const Key& key);
     void warnOfOtherPrefixes();
     std::vector<bool> areInFlight(const std::vector<Key>& keys);
     // Counts and refuses a request whose deadline has passed.

@@ -50,18 +50,26 @@ Result<void> Node::acceptLoss()
 void Node::mergeSets(const std::vector<Replica::Received>& sets,
                      std::function<void(Result<Replica::Merged>)> done)
 {
-    if (!isServing())
-        return done(failure(ErrorCode::Conflict,
-                            QStringLiteral("%1 does not serve, so it takes no data.").arg(config().name)));
-    const auto isOrdinary = [this](const Replica::Received& one) {
-        return m_impl->isOrdinary(one.key.bytes());
+    const auto rehearse = [this, sets](StoreReader& reader) {
+        for (const Replica::Received& one : sets)
+            m_impl->m_replica.rehearseWrite(reader, one.key);
     };
-    if (!std::all_of(sets.begin(), sets.end(), isOrdinary))
-        return done(failure(ErrorCode::Conflict, QStringLiteral("Only a decision may write a strict key.")));
-    // The reaper must learn of every set that arrives, as in Impl::guardAgainst().
-    for (const Replica::Received& one : sets)
-        m_impl->m_reaper.received(one.key, one.set);
-    m_impl->m_replica.mergeAll(sets, std::move(done));
+    m_impl->m_preloader.load(rehearse, [this, sets, done = std::move(done)] {
+        if (!isServing())
+            return done(
+                failure(ErrorCode::Conflict,
+                        QStringLiteral("%1 does not serve, so it takes no data.").arg(config().name)));
+        const auto isOrdinary = [this](const Replica::Received& one) {
+            return m_impl->isOrdinary(one.key.bytes());
+        };
+        if (!std::all_of(sets.begin(), sets.end(), isOrdinary))
+            return done(
+                failure(ErrorCode::Conflict, QStringLiteral("Only a decision may write a strict key.")));
+        // The reaper must learn of every set that arrives, as in Impl::guardAgainst().
+        for (const Replica::Received& one : sets)
+            m_impl->m_reaper.received(one.key, one.set);
+        m_impl->m_replica.mergeAll(sets, done);
+    });
 }
 
 } // namespace ringmaster

@@ -29,8 +29,17 @@ void holdBackForwarded(KeyTurns& turns, const wire::ForwardRequest& write,
 
 } // namespace
 
+// An overwrite replaces what this node holds, so it must read the others first if it has overtaken a write.
+void Node::Impl::beforeOverwrite(const Key& key)
+{
+    if (m_inbox.holdsSetOf(key))
+        m_coordinator.missedWrites().suspectOwnCopies(m_ports.clock.now());
+}
+
 void Node::Impl::putInTurn(PutRequest&& request, PutCallback&& done)
 {
+    if (request.replacesAll)
+        beforeOverwrite(request.key);
     if (!m_turns.isInTheWay(self(), request.key, request.precondition))
         return put(std::move(request), std::move(done));
     m_turns.holdBack(request.key, request.content.value_or(QByteArray()).size(), request.options.timeout,
@@ -52,6 +61,8 @@ void Node::Impl::handleInTurn(NodeId from, wire::ForwardRequest&& request)
         return m_early.hold(std::move(request), [this, from](wire::ForwardRequest write) {
             handleInTurn(from, std::move(write));
         });
+    if (request.replacesAll)
+        beforeOverwrite(request.key);
     if (!m_turns.isInTheWay(from, request.key, request.precondition))
         return m_coordinator.handle(from, std::move(request));
     holdBackForwarded(m_turns, request, [this, from](wire::ForwardRequest write) {

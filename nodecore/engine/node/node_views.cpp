@@ -195,6 +195,7 @@ Inspector Node::inspector() const
     Impl& impl = *m_impl;
     return Inspector({.clock = impl.m_ports.clock,
                       .store = impl.m_ports.store,
+                      .preloader = impl.m_preloader,
                       .replica = impl.m_replica,
                       .hints = impl.m_hints,
                       .peers = impl,
@@ -212,16 +213,41 @@ Result<SiblingSet> Node::ownCopy(const Key& key) const
     return shownCopy(m_impl->m_replica, key);
 }
 
-Result<OwnObjectsPage> Node::ownObjects(const ObjectCursor& from) const
+void Node::loadOwnCopy(const Key& key, std::function<void()> then) const
 {
-    if (const std::optional<Error> refusal = refusalOfClients())
-        return tl::make_unexpected(*refusal);
-    return listOwnObjects({m_impl->m_ports.store, m_impl->m_replica, ring(), id()}, from);
+    m_impl->m_preloader.load(
+        [this, key](StoreReader& reader) { m_impl->m_replica.rehearseRead(reader, key); }, std::move(then));
 }
 
-Result<PageOfConflicts> Node::conflicts(const ObjectCursor& from, int limit) const
+void Node::loadHistory(const Key& key, std::function<void()> then) const
 {
-    return findConflicts(m_impl->m_ports.store, from, limit, m_impl->m_ports.clock.wallNow());
+    const auto rehearse = [this, key](StoreReader& reader) {
+        m_impl->m_replica.rehearseRead(reader, key);
+        VersionHistory::rehearseKey(reader, key);
+    };
+    m_impl->m_preloader.load(rehearse, std::move(then));
+}
+
+void Node::ownObjects(const ObjectCursor& from, std::function<void(Result<OwnObjectsPage>)> done) const
+{
+    m_impl->m_preloader.scan(scanForOwnObjects(from),
+                             [this, done = std::move(done)](const Result<ObjectPage>& page) {
+                                 if (const std::optional<Error> refusal = refusalOfClients())
+                                     return done(tl::make_unexpected(*refusal));
+                                 done(page.map([this](const ObjectPage& read) {
+                                     return listOwnObjects({m_impl->m_replica, ring(), id()}, read);
+                                 }));
+                             });
+}
+
+void Node::conflicts(const ObjectCursor& from, int limit,
+                     std::function<void(Result<PageOfConflicts>)> done) const
+{
+    m_impl->m_preloader.scan(
+        scanForConflicts(from), [this, limit, done = std::move(done)](const Result<ObjectPage>& page) {
+            const WallTime now = m_impl->m_ports.clock.wallNow();
+            done(page.map([&](const ObjectPage& read) { return findConflicts(read, limit, now); }));
+        });
 }
 
 Result<KeyHistory> Node::history(const Key& key) const

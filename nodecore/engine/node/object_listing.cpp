@@ -44,14 +44,17 @@ Result<SiblingSet> shownCopy(Replica& replica, const Key& key)
     return set;
 }
 
-Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit, WallTime now)
+PrefixScan scanForConflicts(const ObjectCursor& from)
 {
-    const Result<ObjectPage> page = store.scan(from, lastSlot, conflictRecordsAtOnce, conflictBytesAtOnce);
-    if (!page)
-        return tl::make_unexpected(page.error());
+    return {
+        .from = from, .last = lastSlot, .maxRecords = conflictRecordsAtOnce, .maxBytes = conflictBytesAtOnce};
+}
+
+PageOfConflicts findConflicts(const ObjectPage& page, int limit, WallTime now)
+{
     PageOfConflicts found;
-    found.next = page->next;
-    for (const ObjectRecord& record : page->records) {
+    found.next = page.next;
+    for (const ObjectRecord& record : page.records) {
         // Two dots are enough to detect a conflict; only then is the whole set read.
         if (SiblingSet::dotsIn(record.bytes, 2).size() < 2 || isReservedKey(record.key.bytes()) ||
             SiblingSet::verify(record.key, record.bytes) > Soundness::Incomplete)
@@ -61,7 +64,7 @@ Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, in
             continue;
         found.conflicts.push_back({record.key, siblings});
         if (found.conflicts.size() == static_cast<size_t>(limit)) {
-            if (&record != &page->records.back())
+            if (&record != &page.records.back())
                 found.next = ObjectCursor{record.slot, record.key};
             break;
         }
@@ -69,14 +72,16 @@ Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, in
     return found;
 }
 
-Result<OwnObjectsPage> listOwnObjects(const OwnObjects& own, const ObjectCursor& from)
+PrefixScan scanForOwnObjects(const ObjectCursor& from)
 {
-    const Result<ObjectPage> page = own.store.scan(from, lastSlot, ownRecordsAtOnce, ownBytesAtOnce);
-    if (!page)
-        return tl::make_unexpected(page.error());
+    return {.from = from, .last = lastSlot, .maxRecords = ownRecordsAtOnce, .maxBytes = ownBytesAtOnce};
+}
+
+OwnObjectsPage listOwnObjects(const OwnObjects& own, const ObjectPage& page)
+{
     OwnObjectsPage found;
-    found.next = page->next;
-    for (const ObjectRecord& record : page->records) {
+    found.next = page.next;
+    for (const ObjectRecord& record : page.records) {
         if (!record.live || isReservedKey(record.key.bytes()) || !own.ring.isPrimary(own.self, record.slot))
             continue;
         Result<SiblingSet> set = shownCopy(own.replica, record.key);

@@ -16,16 +16,16 @@ namespace ringmaster {
 std::optional<Slot> slotOfHeldUsers(Store& store, const Replica& replica);
 
 // Keys with more than one sibling that has not expired at `now`. limit: 1 and up.
-[[nodiscard]] Result<PageOfConflicts> findConflicts(Store& store, const ObjectCursor& from, int limit,
-                                                    WallTime now);
+PrefixScan scanForConflicts(const ObjectCursor& from);
+PageOfConflicts findConflicts(const ObjectPage& page, int limit, WallTime now);
 
 // Objects with a value whose primaries include self.
 struct OwnObjects {
-    Store& store;
-    Replica& replica; // of the same store
+    Replica& replica;
     const HashRing& ring;
     NodeId self;
 };
-[[nodiscard]] Result<OwnObjectsPage> listOwnObjects(const OwnObjects& own, const ObjectCursor& from);
+PrefixScan scanForOwnObjects(const ObjectCursor& from);
+OwnObjectsPage listOwnObjects(const OwnObjects& own, const ObjectPage& page);
 
 } // namespace ringmaster

@@ -54,13 +54,18 @@ protected:
 // refusalOfClients() says.
 class OwnCopyService {
 public:
+    // Calls `then` when ownCopy() or history() will not wait for the disk.
+    virtual void loadOwnCopy(const Key& key, std::function<void()> then) const = 0;
+    virtual void loadHistory(const Key& key, std::function<void()> then) const = 0;
     // Empty if this node is no replica of the key. Damaged or Unavailable if the copy cannot be shown.
     [[nodiscard]] virtual Result<SiblingSet> ownCopy(const Key& key) const = 0;
     // Lists objects with a value that this node is a replica of, in a bounded range. So a page may be empty
     // and not the last.
-    [[nodiscard]] virtual Result<OwnObjectsPage> ownObjects(const ObjectCursor& from) const = 0;
+    virtual void ownObjects(const ObjectCursor& from,
+                            std::function<void(Result<OwnObjectsPage>)> done) const = 0;
     // Lists keys with siblings in a bounded range of this node's objects.
-    [[nodiscard]] virtual Result<PageOfConflicts> conflicts(const ObjectCursor& from, int limit) const = 0;
+    virtual void conflicts(const ObjectCursor& from, int limit,
+                           std::function<void(Result<PageOfConflicts>)> done) const = 0;
     [[nodiscard]] virtual Result<KeyHistory> history(const Key& key) const = 0;
     // Returns the number of live keys in each of `parts` equal parts of the ring, clockwise from position 0.
     // parts: 1 to slotCount.

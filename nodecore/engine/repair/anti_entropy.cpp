@@ -161,6 +161,8 @@ bool AntiEntropy::isCurrent(wire::RequestId round) const
 
 void AntiEntropy::sendRequests()
 {
+    if (m_round->isLoading)
+        return;
     const wire::RequestId round = m_round->id;
     m_round->rate = m_ports.pacing.isQuiet() ? rateWhenIdle : rateBesideClients;
     m_round->rate.bytesPerRequest = m_ports.bandwidth.atMost(m_round->rate.bytesPerRequest);
@@ -173,6 +175,8 @@ void AntiEntropy::sendRequests()
             return;
         }
         m_bandwidthReadyAt.reset();
+        if (m_preloader.mustWaitFor([this](StoreReader& reader) { rehearseNextRequest(reader); }))
+            return loadAndSendNextRequest();
         sendNextRequest();
     }
     if (isCurrent(round) && m_round->pending() == 0)

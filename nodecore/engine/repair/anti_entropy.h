@@ -27,6 +27,7 @@
 #include "nodecore/engine/repair/skipped_keys.h"
 #include "nodecore/engine/repair/slot_listing.h"
 #include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/wire/message.h"
 
@@ -107,6 +108,7 @@ public:
     // Replies in this node's round.
     void handle(NodeId from, const wire::TreeReply& reply);
     void handle(NodeId from, const wire::SlotsReply& reply);
+    void rehearse(StoreReader& reader, const wire::SlotsReply& reply) const; // see Preloader
     void handle(NodeId from, const wire::SyncReply& reply);
 
     const Counters& counters() const { return m_counters; }
@@ -128,6 +130,8 @@ private:
     // left.
     void sendRequests();
     Duration timeToNextRequest();
+    void rehearseNextRequest(StoreReader& reader) const;
+    void loadAndSendNextRequest();
     void sendNextRequest();
     void requestTree();
     bool hasBeenEqual(Slot slot, quint64 theirHash) const;
@@ -159,6 +163,7 @@ private:
     void startReplyTimeout(Duration rest);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     std::function<void(const CompletedRound&)> m_roundCompleted;
     TransferMeter m_meter;
     AntiEntropyAnswers m_answers;

@@ -100,17 +100,26 @@ void AntiEntropyAnswers::answerTree(NodeId from, const wire::TreeRequest& reques
 void AntiEntropyAnswers::answer(NodeId from, const wire::SlotsRequest& request)
 {
     whenBandwidthAllows(from, [this, from, request] {
-        wire::SlotsReply reply = listSlots(m_ports.store, request, maxAnswerBytes(m_ports.bandwidth));
-        for (wire::SlotsReply::Item& item : reply.items) {
-            if (m_ports.replica.isHeldBack(item.key)) {
-                item.set.clear(); // the asking node will request the key on its own
-                item.hash = 0;    // and does not take the set from a SetCache
-            }
-        }
-        const size_t unlisted = request.slots.size() - reply.complete;
-        m_ports.meter.compared(from, reply.complete, request.slotsLeft + unlisted, m_ports.clock.now());
-        send(from, reply, objectsIn(reply.items));
+        m_preloader.load(
+            [this, request](StoreReader& reader) {
+                rehearseListSlots(reader, request, maxAnswerBytes(m_ports.bandwidth));
+            },
+            [this, from, request] { answerSlots(from, request); });
     });
+}
+
+void AntiEntropyAnswers::answerSlots(NodeId from, const wire::SlotsRequest& request)
+{
+    wire::SlotsReply reply = listSlots(m_ports.store, request, maxAnswerBytes(m_ports.bandwidth));
+    for (wire::SlotsReply::Item& item : reply.items) {
+        if (m_ports.replica.isHeldBack(item.key)) {
+            item.set.clear(); // the asking node will request the key on its own
+            item.hash = 0;    // and does not take the set from a SetCache
+        }
+    }
+    const size_t unlisted = request.slots.size() - reply.complete;
+    m_ports.meter.compared(from, reply.complete, request.slotsLeft + unlisted, m_ports.clock.now());
+    send(from, reply, objectsIn(reply.items));
 }
 
 void AntiEntropyAnswers::answer(NodeId from, const wire::SyncRequest& request)

@@ -9,6 +9,7 @@
 #include "nodecore/engine/repair/range_dropper.h"
 #include "nodecore/engine/repair/transfer_meter.h"
 #include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/wire/message.h"
 
@@ -55,6 +56,7 @@ private:
         Key key;
         quint64 hash = 0; // 0: the node holds nothing
     };
+    void answerSlots(NodeId from, const wire::SlotsRequest& request);
     void answerTree(NodeId from, const wire::TreeRequest& request, bool isReady);
     // Answers with the merged sets that the asking node does not have.
     void answerMerged(NodeId from, const wire::ReplyTo& to, const std::vector<Offered>& offered,
@@ -68,6 +70,7 @@ private:
 
     std::map<NodeId, int> m_waiting; // number of answers that wait for bandwidth
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
 };
 
 // Number and size of the items that carry a set.

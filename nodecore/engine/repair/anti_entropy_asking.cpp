@@ -11,6 +11,33 @@
 
 namespace ringmaster {
 
+void AntiEntropy::rehearseNextRequest(StoreReader& reader) const
+{
+    if (!m_round || m_round->isDescending())
+        return;
+    const Round& round = *m_round;
+    const size_t keys =
+        std::min({round.keys.size(), size_t{round.rate.itemsPerRequest}, round.keysPerRequest});
+    for (size_t i = 0; i < keys; ++i)
+        m_ports.replica.rehearseRead(reader, round.keys[i]);
+    if (keys == 0 && !round.slots.empty() && round.slots.front().after)
+        (void)reader.scan(round.slots.front(), round.slots.front().slot, 1, 1); // as holdsNothingAfter()
+}
+
+void AntiEntropy::loadAndSendNextRequest()
+{
+    m_round->isLoading = true;
+    m_preloader.load([this](StoreReader& reader) { rehearseNextRequest(reader); },
+                     [this, round = m_round->id] {
+                         if (!isCurrent(round))
+                             return;
+                         m_round->isLoading = false;
+                         sendNextRequest();
+                         if (isCurrent(round))
+                             sendRequests();
+                     });
+}
+
 void AntiEntropy::sendNextRequest()
 {
     if (m_round->isDescending())
@@ -136,6 +163,16 @@ std::map<Slot, std::optional<Key>> takeSlots(std::deque<ObjectCursor>& from, siz
     return taken;
 }
 
+// The peer may have listed only a few of the slots. To read the others now would be in vain.
+wire::SlotsRequest ownListingFor(wire::SlotsRequest request, const wire::SlotsReply& theirs)
+{
+    request.slots.resize(std::min<size_t>(request.slots.size(), theirs.complete + size_t{1}));
+    request.enoughItems = std::numeric_limits<quint16>::max();
+    for (wire::SlotsRequest::Item& slot : request.slots)
+        slot.wantsObjects = false;
+    return request;
+}
+
 } // namespace
 
 bool AntiEntropy::holdsNothingAfter(const ObjectCursor& place) const
@@ -182,6 +219,13 @@ void AntiEntropy::handle(NodeId from, const wire::SlotsRequest& request)
         m_answers.answer(from, request);
 }
 
+void AntiEntropy::rehearse(StoreReader& reader, const wire::SlotsReply& reply) const
+{
+    if (m_round && m_round->inFlight.contains(reply.to.id))
+        rehearseListSlots(reader, ownListingFor(m_round->inFlight.at(reply.to.id).listing, reply),
+                          m_round->rate.bytesPerRequest);
+}
+
 void AntiEntropy::handle(NodeId from, const wire::SlotsReply& reply)
 {
     const std::optional<Exchange> exchange = takeExchange(from, reply.to);
@@ -202,13 +246,8 @@ void AntiEntropy::compareSlots(const Exchange& exchange, const wire::SlotsReply&
 {
     Round& round = *m_round;
     const wire::SlotsRequest& request = exchange.listing;
-    // The peer may have listed only a few of the slots. To read the others now would be in vain.
-    wire::SlotsRequest own = request;
-    own.slots.resize(std::min<size_t>(own.slots.size(), theirs.complete + size_t{1}));
-    own.enoughItems = std::numeric_limits<quint16>::max();
-    for (wire::SlotsRequest::Item& slot : own.slots)
-        slot.wantsObjects = false;
-    const wire::SlotsReply ours = listSlots(m_ports.store, own, round.rate.bytesPerRequest);
+    const wire::SlotsReply ours =
+        listSlots(m_ports.store, ownListingFor(request, theirs), round.rate.bytesPerRequest);
     if (ours.error)
         return endRound(false);
     ListedUpTo reached = std::min(listedUpTo(request, ours), listedUpTo(request, theirs));

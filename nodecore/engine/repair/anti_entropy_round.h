@@ -53,7 +53,8 @@ struct AntiEntropy::Round {
     size_t keysPerRequest = SIZE_MAX;     // lowered if the peer's sets are large
     std::set<Slot> skipped = {};          // slots with keys that could not be merged
     std::map<wire::RequestId, Exchange> inFlight = {};
-    size_t merging = 0; // replies whose sets are being merged
+    size_t merging = 0;     // replies whose sets are being merged
+    bool isLoading = false; // what the next request reads
     // One node's copy of a key was damaged and could not be compared, so the round proves nothing.
     bool hasDamage = false;
 

@@ -44,7 +44,17 @@ void Expirer::wake()
 
 void Expirer::schedule(Duration delay)
 {
-    m_ports.timers.startAt(m_ports.clock.now() + delay, [this] { step(); });
+    m_ports.timers.startAt(m_ports.clock.now() + delay, [this] {
+        m_preloader.load([this](StoreReader& reader) { rehearseStep(reader); }, [this] { step(); });
+    });
+}
+
+void Expirer::rehearseStep(StoreReader& reader) const
+{
+    for (const Key& key : m_ports.replica.expiries().rehearseDueKeys(reader, m_place, dueKeysPerStep)) {
+        if (leads(key) && whyNoVote(key).isEmpty())
+            m_ports.replica.rehearseWrite(reader, key);
+    }
 }
 
 void Expirer::step()
@@ -79,7 +89,7 @@ size_t Expirer::collect(const ExpiryIndex::Page& page)
     qsizetype bytes = 0;
     for (; taken < page.keys.size() && values < dueValuesPerStep && bytes < bytesReadPerStep; ++taken) {
         const Key& key = page.keys[taken];
-        if (m_ports.peers.ring().isEmpty() || primariesOf(key).front() != m_ports.peers.self())
+        if (!leads(key))
             continue;
         if (const QString why = whyNoVote(key); !why.isEmpty()) {
             m_obstacle = why;
@@ -90,6 +100,11 @@ size_t Expirer::collect(const ExpiryIndex::Page& page)
             values += found->second.due.size();
     }
     return taken;
+}
+
+bool Expirer::leads(const Key& key) const
+{
+    return !m_ports.peers.ring().isEmpty() && primariesOf(key).front() == m_ports.peers.self();
 }
 
 const std::vector<NodeId>& Expirer::primariesOf(const Key& key) const

@@ -10,6 +10,7 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/base/env/transport.h"
 #include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/wire/message.h"
 
@@ -61,7 +62,9 @@ private:
 
     void wake();
     void schedule(Duration delay);
+    void rehearseStep(StoreReader& reader) const;
     void step();
+    bool leads(const Key& key) const;
     // Returns the number of keys of the page that this step takes care of.
     size_t collect(const ExpiryIndex::Page& page);
     // Returns the number of bytes that it has read.
@@ -78,6 +81,7 @@ private:
     void endPass();
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     Delete m_delete;
     bool m_isAwake = false; // a step is scheduled or under way
     QByteArray m_place;     // where the pass continues; empty: it ends with this step

@@ -58,14 +58,37 @@ Result<std::vector<HintStore::Hint>> HintedHandoff::nextHints(NodeId owner)
     return hints;
 }
 
+bool HintedHandoff::isAdopting(NodeId owner) const
+{
+    return m_ports.peers.rings().isOutside(owner) || owner == m_ports.peers.self();
+}
+
 void HintedHandoff::deliverTo(NodeId owner)
 {
-    if (m_deliveries.contains(owner))
+    const bool isPossible = isAdopting(owner) || m_ports.peers.isReachable(owner);
+    if (!isPossible || m_deliveries.contains(owner) || !m_loading.insert(owner).second)
         return;
-    if (m_ports.peers.rings().isOutside(owner) || owner == m_ports.peers.self())
-        return adoptHints(owner);
-    if (!m_ports.peers.isReachable(owner))
-        return;
+    const auto rehearse = [this, owner](StoreReader& reader) {
+        const auto isPostponed = [this](HintStore::HintNumber hint) { return m_postponed.contains(hint); };
+        for (const Key& key :
+             m_ports.hints.rehearseOldest(reader, owner, maxHintsPerMessage, maxHandoffBytes, isPostponed)) {
+            if (isAdopting(owner))
+                m_ports.replica.rehearseWrite(reader, key);
+            else
+                m_ports.replica.rehearseRead(reader, key); // BeforeDeletion looks at this node's own copy
+        }
+    };
+    m_preloader.load(rehearse, [this, owner] {
+        m_loading.erase(owner);
+        if (isAdopting(owner))
+            adoptHints(owner);
+        else if (m_ports.peers.isReachable(owner))
+            sendHints(owner);
+    });
+}
+
+void HintedHandoff::sendHints(NodeId owner)
+{
     Result<std::vector<HintStore::Hint>> hints = nextHints(owner);
     if (!hints || hints->empty())
         return; // an unreadable hint is kept; the store's health reports the read error

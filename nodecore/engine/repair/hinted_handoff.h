@@ -17,8 +17,11 @@
 #include "nodecore/engine/repair/pacing.h"
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/hint_store.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/wire/message.h"
+
+#include <set>
 
 namespace ringmaster {
 
@@ -28,6 +31,7 @@ public:
         const Clock& clock;
         Timers& timers;
         Transport& transport;
+        Store& store;
         HintStore& hints;
         Replica& replica;
         const PeerDirectory& peers;
@@ -70,6 +74,8 @@ private:
     };
     void scanOwners();
     Result<std::vector<HintStore::Hint>> nextHints(NodeId owner);
+    bool isAdopting(NodeId owner) const;
+    void sendHints(NodeId owner);
     void adoptHints(NodeId owner);
     // The first `complete` hints of the delivery are held durably, except the skipped ones, which could not
     // be merged.
@@ -78,8 +84,10 @@ private:
     void deleteHints(NodeId owner, const std::vector<HintStore::HintNumber>& numbers, Duration exchange);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     BeforeDeletion m_beforeDeletion;
     Delivered m_onDelivered;
+    std::set<NodeId> m_loading; // owners whose next hints are being preloaded
     std::map<NodeId, Delivery> m_deliveries;
     std::map<HintStore::HintNumber, MonoTime> m_postponed; // not to be retried before this time
     quint64 m_delivered = 0;

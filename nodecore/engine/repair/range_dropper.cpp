@@ -70,7 +70,7 @@ void RangeDropper::requestPass()
 {
     m_pass = m_pass == Pass::None ? Pass::Running : Pass::RunningAndRequested;
     if (m_pass == Pass::Running)
-        runStep({});
+        loadAndRunStep({});
 }
 
 RangeDropper::Step RangeDropper::planStep(const ObjectCursor& from) const
@@ -102,6 +102,26 @@ RangeDropper::Step RangeDropper::planStep(const ObjectCursor& from) const
             return {std::move(keys), page->next, hashTaken};
     }
     return {std::move(keys), std::nullopt};
+}
+
+void RangeDropper::loadAndRunStep(const ObjectCursor& from)
+{
+    const auto rehearse = [this, from](StoreReader& reader) {
+        const Budget budget = m_ports.pacing.isQuiet() ? stepWhenIdle : stepBesideClients;
+        int end = from.slot.value;
+        for (int slots = 0; slots < budget.slots && end < slotCount; ++slots)
+            end = m_ports.store.nextUsedSlot(end) + 1;
+        rehearseScans(
+            reader,
+            {.from = from,
+             .last = Slot{static_cast<quint16>(std::min(end, slotCount) - 1)},
+             .isScanned = [&](Slot slot) { return reader.slotSummary(slot).objects > 0 && mayDrop(slot); },
+             .maxRecords = budget.records,
+             .maxBytes = budget.bytes,
+             .rehearseRecord =
+                 [&](const ObjectRecord& each) { ExpiryIndex::rehearseKey(reader, each.key); }});
+    };
+    m_preloader.load(rehearse, [this, from] { runStep(from); });
 }
 
 // Checks and deletes without a break, so that no write can come in between.
@@ -139,7 +159,7 @@ void RangeDropper::continueAt(MonoTime due, const std::optional<ObjectCursor>& n
         return;
     // A timer that is overdue from its start would count as a stall of the process.
     m_ports.timers.startAt(std::max(due, m_ports.clock.now()),
-                           [this, from = next.value_or(ObjectCursor{})] { runStep(from); });
+                           [this, from = next.value_or(ObjectCursor{})] { loadAndRunStep(from); });
 }
 
 void RangeDropper::retireActor()

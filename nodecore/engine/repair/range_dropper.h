@@ -19,6 +19,7 @@
 #include "nodecore/engine/repair/pacing.h"
 #include "nodecore/engine/repair/shared_slots.h"
 #include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 
 #include <functional>
@@ -68,11 +69,13 @@ private:
 
     void requestPass();
     Step planStep(const ObjectCursor& from) const;
+    void loadAndRunStep(const ObjectCursor& from);
     void runStep(const ObjectCursor& from);
     void continueAt(MonoTime due, const std::optional<ObjectCursor>& next);
     void retireActor();
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     RetireActor m_retireActor;
     std::map<NodeId, Confirmed> m_confirmed; // by owner
     enum class Pass : quint8 { None, Running, RunningAndRequested } m_pass = Pass::None;

@@ -58,7 +58,10 @@ void Scrubber::begin(int slot)
 void Scrubber::continueAt(MonoTime when)
 {
     m_ports.timers.cancel(m_timer);
-    m_timer = m_ports.timers.startAt(when, [this] { nextStep(); });
+    m_preloader.cancel();
+    m_timer = m_ports.timers.startAt(when, [this] {
+        m_preloader.load([this](StoreReader& reader) { rehearseStep(reader); }, [this] { nextStep(); });
+    });
 }
 
 MonoTime Scrubber::dueTime(int slot) const
@@ -76,6 +79,30 @@ quint64 Scrubber::findings() const
 {
     const IntegrityLog::Counters& counters = m_ports.replica.integrity().counters();
     return counters.damagedRecords + counters.renewed;
+}
+
+void Scrubber::rehearseStep(StoreReader& reader) const
+{
+    if (m_hint)
+        return m_ports.hints.rehearseInspection(reader, *m_hint, scrubHintsPerStep);
+    const Budget budget;
+    const int first = m_cursor ? m_progress.slot : m_ports.store.nextUsedSlot(m_progress.slot);
+    const auto isDue = [this, now = m_ports.clock.now()](int slot) {
+        return slot < slotCount && dueTime(slot) <= now;
+    };
+    if (!m_cursor && !isDue(first))
+        return;
+    int last = first;
+    for (int scans = 1; scans < budget.scans && isDue(m_ports.store.nextUsedSlot(last + 1)); ++scans)
+        last = m_ports.store.nextUsedSlot(last + 1);
+    const auto page = reader.scanDisk(m_cursor.value_or(ObjectCursor{Slot{static_cast<quint16>(first)}, {}}),
+                                      Slot{static_cast<quint16>(last)}, budget.records, 2 * budget.bytes);
+    if (!page)
+        return;
+    for (const ObjectRecord& record : page->records) {
+        if (SiblingSet::hasExpiry(record.bytes))
+            ExpiryIndex::rehearseKey(reader, record.key);
+    }
 }
 
 void Scrubber::nextStep()

@@ -10,6 +10,7 @@
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/repair/pacing.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
@@ -56,6 +57,7 @@ private:
     void begin(int slot);
     void continueAt(MonoTime when);
     quint64 findings() const;
+    void rehearseStep(StoreReader& reader) const;
     void nextStep();
     bool readNextRecords(Budget& budget);
     void readHints();
@@ -65,6 +67,7 @@ private:
     void endPass();
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     Duration m_passDuration;
     Progress m_progress;
     MonoTime m_began{}; // when the pass began, or would have begun if it was continued

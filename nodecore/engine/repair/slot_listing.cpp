@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/repair/slot_listing.h"
 
+#include "nodecore/engine/storage/preloader.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -152,6 +154,24 @@ wire::SlotsReply listSlots(Store& store, const wire::SlotsRequest& request, qsiz
             break;
     }
     return listing.take(at - begin, at == request.slots.end() ? std::nullopt : std::optional(at->slot));
+}
+
+// The last scan of a listing may read a whole page more than the reply takes.
+void rehearseListSlots(StoreReader& reader, const wire::SlotsRequest& request, qsizetype maxBytes)
+{
+    using AskedSlot = wire::SlotsRequest::Item;
+    const Asked& asked = request.slots;
+    if (asked.empty())
+        return;
+    const bool wantsAllObjects = std::ranges::all_of(asked, &AskedSlot::wantsObjects);
+    rehearseScans(
+        reader,
+        {.from = {asked.front().slot, asked.front().after},
+         .last = asked.back().slot,
+         .isScanned =
+             [&asked](Slot slot) { return std::ranges::binary_search(asked, slot, {}, &AskedSlot::slot); },
+         .maxRecords = std::min<int>(request.enoughItems, maxItems) + listRecordsAtOnce,
+         .maxBytes = (wantsAllObjects ? std::min(maxBytes, maxBytesRead) : maxBytesRead) + listBytesAtOnce});
 }
 
 std::vector<Difference> differences(const std::vector<Item>& ours, const std::vector<Item>& theirs,

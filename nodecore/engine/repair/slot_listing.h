@@ -17,6 +17,8 @@ std::vector<ObjectCursor> slotsAfter(const wire::SlotsRequest& request, const Li
 // Lists the durable objects of the requested slots, up to about maxBytes of keys and requested sets, and no
 // more than can be read without blocking the node's thread. Contains at least one object, whatever its size.
 wire::SlotsReply listSlots(Store& store, const wire::SlotsRequest& request, qsizetype maxBytes);
+// Its rehearsal; see Preloader.
+void rehearseListSlots(StoreReader& reader, const wire::SlotsRequest& request, qsizetype maxBytes);
 
 // A key whose copies on two replicas differ.
 struct Difference {

@@ -40,23 +40,24 @@ void TreeCheck::start()
     m_passed();
 }
 
-Result<Slot> TreeCheck::recount(Counts& counts)
+Result<Slot> TreeCheck::readNextSlots(StoreReader& reader,
+                                      const std::function<void(const ObjectPage&)>& take) const
 {
     const ObjectCursor begin{Slot{static_cast<quint16>(m_nextSlot)}, std::nullopt};
-    Result<ObjectPage> page = m_ports.store.scan(begin, lastSlot, recordsPerStep, bytesPerStep);
+    Result<ObjectPage> page = reader.scan(begin, lastSlot, recordsPerStep, bytesPerStep);
     if (!page)
         return tl::make_unexpected(page.error());
-    count(counts, *page);
+    take(*page);
     if (!page->next)
         return lastSlot;
     // The page may end in the middle of a slot. Read on to the end of that slot.
     const Slot last = page->next->slot;
     std::optional<ObjectCursor> cursor = page->next;
     while (cursor) {
-        page = m_ports.store.scan(*cursor, last, recordsPerStep, bytesPerStep);
+        page = reader.scan(*cursor, last, recordsPerStep, bytesPerStep);
         if (!page)
             return tl::make_unexpected(page.error());
-        count(counts, *page);
+        take(*page);
         cursor = std::move(page->next);
     }
     return last;
@@ -85,20 +86,26 @@ bool TreeCheck::compare(const Counts& counts, Slot last)
     return true;
 }
 
+void TreeCheck::checkAfter(Duration pause)
+{
+    m_ports.timers.startAt(m_ports.clock.now() + pause, [this] {
+        m_preloader.load(
+            [this](StoreReader& reader) { (void)readNextSlots(reader, [](const ObjectPage&) {}); },
+            [this] { checkNextSlots(); });
+    });
+}
+
 void TreeCheck::checkNextSlots()
 {
     Counts counts;
-    const Result<Slot> last = recount(counts);
-    if (!last) {
-        m_ports.timers.startAt(m_ports.clock.now() + retry, [this] { checkNextSlots(); });
-        return;
-    }
+    const Result<Slot> last =
+        readNextSlots(m_ports.store, [&counts](const ObjectPage& page) { count(counts, page); });
+    if (!last)
+        return checkAfter(retry);
     if (!compare(counts, *last))
         return;
-    if (m_nextSlot < slotCount) {
-        m_ports.timers.startAt(m_ports.clock.now() + rest, [this] { checkNextSlots(); });
-        return;
-    }
+    if (m_nextSlot < slotCount)
+        return checkAfter(rest);
     m_hasPassed = true;
     m_passed();
 }

@@ -9,6 +9,7 @@
 
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/store.h"
 
 #include <functional>
@@ -38,13 +39,15 @@ private:
     };
     using Counts = std::map<Slot, Counted>;
     static void count(Counts& counts, const ObjectPage& page);
+    void checkAfter(Duration pause);
     void checkNextSlots();
     // Counts the objects of some thousand records, in whole slots from m_nextSlot on. Returns the last of
     // these slots.
-    Result<Slot> recount(Counts& counts);
+    Result<Slot> readNextSlots(StoreReader& reader, const std::function<void(const ObjectPage&)>& take) const;
     bool compare(const Counts& counts, Slot last);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     std::function<void()> m_passed;
     std::function<void(const QString&)> m_damaged;
     int m_nextSlot = 0;

@@ -13,7 +13,7 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
                          LargeRequests& largeReads, LargeRequests& largeWrites)
     : m_ports(ports)
     , m_timers(timers)
-    , m_store(store)
+    , m_ownListings(m_ports, store, [this](const wire::KeysReply& own) { handle(m_ports.peers.self(), own); })
     , m_ids(ids)
     , m_largeReads(largeReads)
     , m_largeWrites(largeWrites)

@@ -148,7 +148,7 @@ private:
 
     OperationPorts m_ports;
     Timers& m_timers;
-    Store& m_store;
+    OwnListings m_ownListings;
     wire::RequestIds& m_ids;
     LargeRequests& m_largeReads; // separate from writes: a slow disk must not delay reads
     LargeRequests& m_largeWrites;

@@ -74,7 +74,7 @@ void Coordinator::beginListing(ListRequest page, OperationTime time, KeysCallbac
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, {}, "r"))
         return done(tl::make_unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
-    KeysOperation operation(id, m_ports, m_store, std::move(page), time, std::move(done));
+    KeysOperation operation(id, m_ports, m_ownListings, std::move(page), time, std::move(done));
     operation.start();
     if (!operation.finished())
         track(m_listings, id, std::move(operation), time.deadline);

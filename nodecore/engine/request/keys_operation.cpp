@@ -7,10 +7,10 @@
 
 namespace ringmaster {
 
-KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, ListRequest page,
-                             OperationTime time, KeysCallback done)
+KeysOperation::KeysOperation(wire::RequestId id, const OperationPorts& ports, OwnListings& own,
+                             ListRequest page, OperationTime time, KeysCallback done)
     : m_ports(ports)
-    , m_store(store)
+    , m_own(own)
     , m_request{.id = id,
                 .budget = time.budget(ports.clock),
                 .ofHints = true,
@@ -30,7 +30,8 @@ void KeysOperation::start()
     m_ringDigest = m_ports.peers.rings().digest();
     const Slot endOfFirst = lastWithSameReplicas(m_ports.peers.rings(), m_request.slot);
     if (endOfFirst < m_last)
-        m_request.last = std::max(endOfFirst, lastSlotWithinBound(m_store, m_request).value_or(endOfFirst));
+        m_request.last =
+            std::max(endOfFirst, lastSlotWithinBound(m_own.store(), m_request).value_or(endOfFirst));
     askForHints();
     beginRange({m_request.slot, m_request.after});
     proceed();
@@ -50,11 +51,14 @@ void KeysOperation::askForHints()
 {
     const QByteArray message = wire::encode(m_request);
     for (const NodeId node : m_ports.nodesWithHints()) {
-        if (node == m_ports.peers.self())
-            addHintsReply(node, m_ports.listOwnKeys(m_store, m_request));
-        else if (m_ports.peers.isReachable(node) &&
-                 m_ports.transport.send(node, message) == SendResult::Queued)
+        if (node == m_ports.peers.self()) {
             m_awaitedHints.insert(node);
+            if (const std::optional<wire::KeysReply> reply = m_own.list(m_request))
+                addHintsReply(node, *reply);
+        } else if (m_ports.peers.isReachable(node) &&
+                   m_ports.transport.send(node, message) == SendResult::Queued) {
+            m_awaitedHints.insert(node);
+        }
     }
 }
 
@@ -76,7 +80,7 @@ void KeysOperation::beginRange(const ObjectCursor& from)
     request.last = std::min(m_request.last, lastWithSameReplicas(m_ports.peers.rings(), from.slot));
     request.limit = static_cast<quint16>(missingKeyCount());
     using enum RangeListing::WithoutQuorum;
-    m_ranges.emplace_back(m_ports, m_store, std::move(request), m_time, m_allowsGaps ? AskRemaining : Stop)
+    m_ranges.emplace_back(m_ports, m_own, std::move(request), m_time, m_allowsGaps ? AskRemaining : Stop)
         .start();
 }
 

@@ -31,7 +31,7 @@ public:
     static constexpr Duration fillTime = std::chrono::milliseconds(500);
     static constexpr size_t mostRangesAtOnce = 16;
 
-    KeysOperation(wire::RequestId id, const OperationPorts& ports, Store& store, ListRequest page,
+    KeysOperation(wire::RequestId id, const OperationPorts& ports, OwnListings& own, ListRequest page,
                   OperationTime time, KeysCallback done);
 
     void start();
@@ -66,7 +66,7 @@ private:
     size_t missingKeyCount() const;
 
     const OperationPorts& m_ports;
-    Store& m_store;
+    OwnListings& m_own;
     wire::KeysRequest m_request; // for the hints of all slots that the page may cover
     Slot m_last;                 // of the whole listing
     bool m_allowsGaps;

@@ -26,7 +26,7 @@ bool showsValue(const ObjectRecord& record, WallTime now)
 }
 
 // Returns a page that includes the objects with the request's prefix, and may include others.
-Result<ObjectPage> scanForListing(Store& store, const wire::KeysRequest& request)
+Result<ObjectPage> scanForListing(StoreReader& store, const wire::KeysRequest& request)
 {
     const ObjectCursor from{request.slot, request.after};
     const std::optional<Slot> end =
@@ -126,7 +126,20 @@ wire::KeysReply listKeys(Store& store, const Replica& replica, HintStore& hints,
     return reply;
 }
 
-std::optional<Slot> lastSlotWithinBound(const Store& store, const wire::KeysRequest& request)
+void rehearseListKeys(StoreReader& reader, const HintStore& hints, const wire::KeysRequest& request)
+{
+    if (request.last < request.slot)
+        return;
+    if (!request.ofHints)
+        return (void)scanForListing(reader, request);
+    hints.rehearseKeysIn(reader, {.from = {request.slot, request.after},
+                                  .last = request.last,
+                                  .prefix = request.prefix,
+                                  .maxRecords = maxHintsLookedAt,
+                                  .maxBytes = maxBytesLookedAt});
+}
+
+std::optional<Slot> lastSlotWithinBound(const StoreReader& store, const wire::KeysRequest& request)
 {
     const quint64 bound = request.prefix.isEmpty() ? maxObjectsLookedAt : maxNamesCompared;
     const int first = request.slot.value;

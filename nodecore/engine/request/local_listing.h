@@ -12,9 +12,11 @@ namespace ringmaster {
 // bounded number of them; the reply says where to continue.
 wire::KeysReply listKeys(Store& store, const Replica& replica, HintStore& hints,
                          const wire::KeysRequest& request);
+// Its rehearsal; see Preloader.
+void rehearseListKeys(StoreReader& reader, const HintStore& hints, const wire::KeysRequest& request);
 
 // Returns the last slot of the request up to which the store has no more objects than listKeys() looks at.
 // Returns nothing if the first slot alone has more.
-std::optional<Slot> lastSlotWithinBound(const Store& store, const wire::KeysRequest& request);
+std::optional<Slot> lastSlotWithinBound(const StoreReader& store, const wire::KeysRequest& request);
 
 } // namespace ringmaster

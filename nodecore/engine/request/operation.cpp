@@ -2,20 +2,12 @@
 #include "nodecore/engine/request/operation.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/request/local_listing.h"
 
 #include <QStringList>
 
 #include <algorithm>
 
 namespace ringmaster {
-
-wire::KeysReply OperationPorts::listOwnKeys(Store& store, const wire::KeysRequest& request) const
-{
-    wire::KeysReply reply = listKeys(store, replica, hints, request);
-    strict.addTo(request, reply);
-    return reply;
-}
 
 std::vector<NodeId> OperationPorts::nodesWithHints() const
 {

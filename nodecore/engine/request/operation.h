@@ -26,8 +26,6 @@ struct OperationPorts {
     StrictShare strict = {};
 
     void note(TraceId trace, TraceStep step) const { traces.step(trace, clock.now(), std::move(step)); }
-    // This node's own reply to a part of a listing.
-    wire::KeysReply listOwnKeys(Store& store, const wire::KeysRequest& request) const;
     // Returns the nodes whose hints a listing needs, each once.
     std::vector<NodeId> nodesWithHints() const;
 };

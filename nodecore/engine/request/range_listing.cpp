@@ -28,10 +28,10 @@ Slot lastWithSameReplicas(const RingView& rings, Slot first)
                     lastWithSameReplicasIn(rings.next(), first));
 }
 
-RangeListing::RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request,
+RangeListing::RangeListing(const OperationPorts& ports, OwnListings& own, wire::KeysRequest request,
                            OperationTime time, WithoutQuorum withoutQuorum)
     : m_ports(ports)
-    , m_store(store)
+    , m_own(own)
     , m_request(std::move(request))
     , m_time(time)
     , m_withoutQuorum(withoutQuorum)
@@ -71,10 +71,10 @@ void RangeListing::askForShortfall()
             return;
         m_tally.markAsked(*next);
         m_request.budget = m_time.budget(m_ports.clock);
-        if (*next == m_ports.peers.self())
-            addReply(*next, m_ports.listOwnKeys(m_store, m_request));
-        else
+        if (*next != m_ports.peers.self())
             sendOrMarkMissing(m_tally, m_ports.transport, *next, wire::encode(m_request));
+        else if (const std::optional<wire::KeysReply> reply = m_own.list(m_request))
+            addReply(*next, *reply);
     }
 }
 

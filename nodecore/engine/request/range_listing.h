@@ -7,6 +7,7 @@
 
 #include "nodecore/engine/request/found_keys.h"
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/own_listings.h"
 
 namespace ringmaster {
 
@@ -19,7 +20,7 @@ public:
     enum class WithoutQuorum { Stop, AskRemaining };
 
     // request: its slots must have the same replicas.
-    RangeListing(const OperationPorts& ports, Store& store, wire::KeysRequest request, OperationTime time,
+    RangeListing(const OperationPorts& ports, OwnListings& own, wire::KeysRequest request, OperationTime time,
                  WithoutQuorum withoutQuorum);
 
     void start();
@@ -45,7 +46,7 @@ private:
     int n() const;
 
     const OperationPorts& m_ports;
-    Store& m_store;
+    OwnListings& m_own;
     wire::KeysRequest m_request;
     OperationTime m_time;
     WithoutQuorum m_withoutQuorum;

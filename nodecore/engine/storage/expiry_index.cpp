@@ -51,9 +51,9 @@ WallTime dueIfStoredAt(WallTime now, const Sibling& version)
 
 } // namespace
 
-ExpiryIndex::Entry ExpiryIndex::entryOf(const Key& key) const
+ExpiryIndex::Entry ExpiryIndex::entryOf(StoreReader& reader, const Key& key)
 {
-    const Result<std::optional<QByteArray>> bytes = m_store.side(SideTable::Expiry, nameByKey(key));
+    const Result<std::optional<QByteArray>> bytes = reader.side(SideTable::Expiry, nameByKey(key));
     if (!bytes || !*bytes)
         return {};
     Entry entry;
@@ -90,7 +90,7 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
 
 void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& set)
 {
-    const Entry before = entryOf(key);
+    const Entry before = entryOf(m_store, key);
     const Entry after = entryFor(set, before);
     if (before.first && before.first != after.first)
         batch.remove(SideTable::Expiry, nameByTime(*before.first, key));
@@ -123,7 +123,7 @@ std::vector<Dot> ExpiryIndex::dueValuesOf(const Key& key) const
 {
     std::vector<Dot> dots;
     const WallTime now = m_clock.wallNow();
-    for (const auto& [dot, due] : entryOf(key).due) {
+    for (const auto& [dot, due] : entryOf(m_store, key).due) {
         if (due < now) // not at `due`: the clock counts whole milliseconds
             dots.push_back(dot);
     }
@@ -142,18 +142,28 @@ void ExpiryIndex::noteEmptyUpTo(const QByteArray& name)
     });
 }
 
+Result<SidePage> ExpiryIndex::entriesByTime(StoreReader& reader, const QByteArray& after, int most) const
+{
+    return reader.sidePage(SideTable::Expiry, std::max({after, m_emptyUpTo, QByteArray(1, byTime)}), most);
+}
+
 Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most)
 {
-    const Result<SidePage> found =
-        m_store.sidePage(SideTable::Expiry, std::max({after, m_emptyUpTo, QByteArray(1, byTime)}), most);
+    const Result<SidePage> found = entriesByTime(m_store, after, most);
     if (!found)
         return tl::make_unexpected(found.error());
     const QByteArray next = found->next.value_or(QByteArray());
     if (after <= m_emptyUpTo)
         noteEmptyUpTo(found->entries.empty() ? next : found->entries.front().name.left(timeNameBytes));
+    return duePartOf(*found);
+}
+
+ExpiryIndex::Page ExpiryIndex::duePartOf(const SidePage& found) const
+{
+    const QByteArray next = found.next.value_or(QByteArray());
     Page page;
     const WallTime now = m_clock.wallNow();
-    for (const SideEntry& entry : found->entries) {
+    for (const SideEntry& entry : found.entries) {
         const Result<Key> key = Key::fromBytes(entry.name.mid(timeNameBytes));
         if (!key)
             continue;
@@ -170,9 +180,20 @@ Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most
 
 void ExpiryIndex::removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const
 {
-    const std::optional<WallTime> first = entryOf(key).first;
+    const std::optional<WallTime> first = entryOf(m_store, key).first;
     if (!first || nameByTime(*first, key) != place)
         batch.remove(SideTable::Expiry, place);
+}
+
+void ExpiryIndex::rehearseKey(StoreReader& reader, const Key& key)
+{
+    if (const std::optional<WallTime> first = entryOf(reader, key).first)
+        (void)reader.side(SideTable::Expiry, nameByTime(*first, key));
+}
+
+std::vector<Key> ExpiryIndex::rehearseDueKeys(StoreReader& reader, const QByteArray& after, int most) const
+{
+    return duePartOf(entriesByTime(reader, after, most).value_or(SidePage())).keys;
 }
 
 } // namespace ringmaster

@@ -57,6 +57,10 @@ public:
     // Adds the removal of a place that dueKeys() has returned, if damage has left it behind.
     void removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const;
 
+    // Rehearsals; see Preloader. The second returns the keys that dueKeys() would.
+    static void rehearseKey(StoreReader& reader, const Key& key);
+    std::vector<Key> rehearseDueKeys(StoreReader& reader, const QByteArray& after, int most) const;
+
 private:
     struct Entry {
         std::optional<WallTime> first; // the time in the name of the key's second entry
@@ -64,7 +68,9 @@ private:
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 
-    Entry entryOf(const Key& key) const;
+    static Entry entryOf(StoreReader& reader, const Key& key);
+    Result<SidePage> entriesByTime(StoreReader& reader, const QByteArray& after, int most) const;
+    Page duePartOf(const SidePage& found) const;
     Entry entryFor(const SiblingSet& set, const Entry& before) const;
     void noteEmptyUpTo(const QByteArray& name);
 

@@ -39,6 +39,9 @@ public:
     {
         return m_under.scanPrefix(wanted);
     }
+    void preload(Preload request) override { m_under.preload(std::move(request)); }
+    bool isSlow() const override { return m_under.isSlow(); }
+    bool isLoaded(const Rehearsal& reads) override { return m_under.isLoaded(reads); }
     SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
     int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }
     void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override

@@ -453,4 +453,49 @@ void HintStore::forget(const std::vector<HintNumber>& numbers, std::function<voi
                   });
 }
 
+void HintStore::rehearseKey(StoreReader& reader, const Key& key) const
+{
+    for (const HintNumber number : m_byKey.value(key))
+        (void)reader.side(SideTable::Hints, nameOf(number));
+}
+
+void HintStore::rehearseKeysIn(StoreReader& reader, const PrefixScan& range) const
+{
+    qsizetype bytes = 0;
+    for (const Place& place : keysIn(range.from, range.last, size_t(range.maxRecords))) {
+        if (bytes >= range.maxBytes || !place.key.bytes().startsWith(range.prefix))
+            continue;
+        bytes += bytesFor(place.key);
+        rehearseKey(reader, place.key);
+    }
+}
+
+void HintStore::rehearseInspection(StoreReader& reader, HintNumber after, int most) const
+{
+    for (auto next = m_index.upper_bound(after); next != m_index.end() && most > 0; ++next, --most)
+        (void)reader.side(SideTable::Hints, nameOf(next->first));
+}
+
+std::vector<Key> HintStore::rehearseOldest(StoreReader& reader, NodeId owner, size_t most,
+                                           qsizetype mostBytes,
+                                           const std::function<bool(HintNumber)>& isLeftOut) const
+{
+    std::vector<Key> keys;
+    const auto ofOwner = m_byOwner.find(owner);
+    if (ofOwner == m_byOwner.end())
+        return keys;
+    quint64 bytes = 0;
+    for (const HintNumber number : ofOwner->second) {
+        // oldest() counts only the sets, so it may take more hints than their whole sizes suggest.
+        if (keys.size() >= most || std::cmp_greater_equal(bytes, 2 * mostBytes))
+            break;
+        if (const Entry& entry = m_index.at(number); !isLeftOut(number)) {
+            (void)reader.side(SideTable::Hints, nameOf(number));
+            bytes += entry.bytes;
+            keys.push_back(entry.key);
+        }
+    }
+    return keys;
+}
+
 } // namespace ringmaster

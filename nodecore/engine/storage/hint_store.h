@@ -112,6 +112,15 @@ public:
     // already gone. If the store refuses, all of them are kept.
     void forget(const std::vector<HintNumber>& numbers, std::function<void(Result<void>)> done);
 
+    // Rehearsals (see Preloader) of any use of the key's hints, of reading those of keysIn(), and of `most`
+    // calls of inspectNext().
+    void rehearseKey(StoreReader& reader, const Key& key) const;
+    void rehearseKeysIn(StoreReader& reader, const PrefixScan& range) const;
+    void rehearseInspection(StoreReader& reader, HintNumber after, int most) const;
+    // The same for oldest(). Returns the keys of these hints.
+    std::vector<Key> rehearseOldest(StoreReader& reader, NodeId owner, size_t most, qsizetype mostBytes,
+                                    const std::function<bool(HintNumber)>& isLeftOut) const;
+
     // All owners that have hints.
     const std::map<NodeId, Tally>& owed() const { return m_owed; }
     Tally total() const { return m_total; }

@@ -16,7 +16,7 @@ constexpr qsizetype entryNameBytes = prefixBytes + sizeof(quint64);
 
 } // namespace
 
-Result<HistoryIndex> HistoryIndex::of(Store& store, const Key& key)
+Result<HistoryIndex> HistoryIndex::of(StoreReader& store, const Key& key)
 {
     HistoryIndex index(QCryptographicHash::hash(key.bytes(), QCryptographicHash::Md5));
     const Result<std::optional<QByteArray>> stored = store.side(SideTable::History, index.m_prefix);
@@ -74,7 +74,7 @@ bool HistoryIndex::decode(QByteArrayView bytes)
 }
 
 // A write to a full history needs both entries anyway: it removes the first, and adds the second.
-bool HistoryIndex::matches(Store& store) const
+bool HistoryIndex::matches(StoreReader& store) const
 {
     if (m_items.empty())
         return false;
@@ -84,7 +84,7 @@ bool HistoryIndex::matches(Store& store) const
 }
 
 // One entry at a time, because the entries of the following keys may be large.
-Result<void> HistoryIndex::readEntries(Store& store)
+Result<void> HistoryIndex::readEntries(StoreReader& store)
 {
     m_items.clear();
     for (QByteArray name = m_prefix; std::ssize(m_items) < HistoryLimits::mostVersions;) {

@@ -15,7 +15,7 @@ struct HistoryLimits;
 
 class HistoryIndex {
 public:
-    [[nodiscard]] static Result<HistoryIndex> of(Store& store, const Key& key);
+    [[nodiscard]] static Result<HistoryIndex> of(StoreReader& store, const Key& key);
     // The name of the index that lists this entry of the table; for an index, its own.
     static QByteArray nameFor(const SideEntry& entry);
 
@@ -40,8 +40,8 @@ private:
     quint64 nextNumber() const { return m_items.empty() ? 0 : m_items.back().number + 1; }
     QByteArray encoded() const;
     [[nodiscard]] bool decode(QByteArrayView bytes);
-    bool matches(Store& store) const;
-    [[nodiscard]] Result<void> readEntries(Store& store);
+    bool matches(StoreReader& store) const;
+    [[nodiscard]] Result<void> readEntries(StoreReader& store);
     size_t countBeyond(const HistoryLimits& limits) const;
 
     QByteArray m_prefix;

@@ -2,6 +2,7 @@
 #include "nodecore/engine/storage/replica.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/storage/history_index.h"
 #include "nodecore/engine/storage/version_history.h"
 #include "nodecore/engine/version/seen.h"
 
@@ -55,6 +56,21 @@ Result<void> Replica::load()
         return failure(ErrorCode::Damaged,
                        QStringLiteral("The data folder's record of reaped keys cannot be read."));
     return {};
+}
+
+void Replica::rehearseRead(StoreReader& reader, const Key& key) const
+{
+    (void)reader.durableObject(slot(key), key);
+    m_hints.rehearseKey(reader, key);
+}
+
+void Replica::rehearseWrite(StoreReader& reader, const Key& key) const
+{
+    const Result<std::optional<QByteArray>> held = reader.latestObject(slot(key), key);
+    m_hints.rehearseKey(reader, key);
+    ExpiryIndex::rehearseKey(reader, key);
+    if (const bool isNew = held && !*held; m_history && !isNew)
+        (void)HistoryIndex::of(reader, key);
 }
 
 Result<Replica::HeldHashes> Replica::heldHashes(const Key& key)

@@ -120,6 +120,10 @@ public:
     // prefetcher: null, or that of the store.
     void setPrefetcher(const Prefetcher* prefetcher) { m_prefetcher = prefetcher; }
 
+    // Rehearsals (see Preloader) of any read, and of any change, of the key's copy and hints.
+    void rehearseRead(StoreReader& reader, const Key& key) const;
+    void rehearseWrite(StoreReader& reader, const Key& key) const;
+
     WallTime wallNow() const { return m_clock.wallNow(); }
 
     // Follows every change of this node's sets; hints are not in it.

@@ -3,7 +3,7 @@
 
 namespace ringmaster {
 
-Result<ObjectPage> Store::scanPrefix(const PrefixScan& wanted)
+Result<ObjectPage> StoreReader::scanPrefix(const PrefixScan& wanted)
 {
     Result<ObjectPage> page = scan(wanted.from, wanted.last, wanted.maxRecords, wanted.maxBytes);
     if (page) {
@@ -14,7 +14,7 @@ Result<ObjectPage> Store::scanPrefix(const PrefixScan& wanted)
     return page;
 }
 
-Result<SidePage> Store::sidePage(SideTable table, const QByteArray& after, int max)
+Result<SidePage> StoreReader::sidePage(SideTable table, const QByteArray& after, int max)
 {
     return sideScan(table, after, max).map([max](std::vector<SideEntry> entries) {
         const auto next = std::ssize(entries) < max ? std::nullopt : std::optional(entries.back().name);

@@ -17,6 +17,7 @@
 #include "nodecore/base/types.h"
 
 #include <functional>
+#include <memory>
 #include <optional>
 #include <vector>
 
@@ -113,7 +114,7 @@ struct ObjectPage {
 struct PrefixScan {
     ObjectCursor from;
     Slot last;
-    QByteArray prefix;
+    QByteArray prefix = {};
     // As in Store::scan(). A store need not count the objects that it skips, so the caller bounds the work
     // by the choice of `last`.
     int maxRecords = 0;
@@ -143,21 +144,15 @@ struct StoreHealth {
     QString damage = {};
 };
 
-class Store {
+// The reads of a Store. Each may wait for the disk, unless it was preloaded.
+class StoreReader {
 public:
-    // Runs when the batch is durable or has failed. After ReadOnly or TooLarge nothing of it is on the disk.
-    // After Internal (a failed sync) the content of the disk is unknown: the batch may be there when the
-    // store is opened again.
-    using WriteDone = std::function<void(Result<void>)>;
-
-    virtual ~Store() = default;
+    virtual ~StoreReader() = default;
 
     // Returns the durable object, nothing if there is none. Returns Damaged if its bytes cannot be read.
     [[nodiscard]] virtual Result<std::optional<QByteArray>> durableObject(Slot slot, const Key& key) = 0;
     // Returns the object as the latest batch has left it, durable or not. Only for read-modify-write.
     [[nodiscard]] virtual Result<std::optional<QByteArray>> latestObject(Slot slot, const Key& key) = 0;
-
-    virtual void write(WriteBatch batch, WriteDone done) = 0;
 
     // Returns durable objects from the cursor to the end of slot `last`, sorted by (slot, key), up to
     // maxRecords or maxBytes, but at least one if there is any. from.slot must not be greater than last.
@@ -178,11 +173,6 @@ public:
 
     // Covers the durable objects.
     virtual SlotSummary slotSummary(Slot slot) const = 0;
-    // Returns the number of the first slot from `from` on that contains objects; slotCount if there is none.
-    virtual int nextUsedSlot(int from) const = 0;
-    // Visits all slots that contain objects, ascending.
-    virtual void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const = 0;
-    virtual SlotSummary totals() const = 0; // sum of all slots; the hashes wrap around
 
     // Returns the latest entry. Side tables do not distinguish latest and durable entries.
     [[nodiscard]] virtual Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) = 0;
@@ -193,6 +183,41 @@ public:
     // Like sideScan(), for a table that loses many entries. A page also ends when the store has passed many
     // removed ones, so it may be empty without being the last. max: at least 1.
     [[nodiscard]] virtual Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
+};
+
+// Makes the reads that some work will make, and changes nothing. Its reader fails each read that needs the
+// disk. Go on after such a failure where possible, so that the store can load several records at once.
+using Rehearsal = std::function<void(StoreReader&)>;
+
+struct Preload {
+    Rehearsal reads; // may run any number of times
+    std::function<void()> then;
+    std::weak_ptr<const void> owner; // neither function runs after it has expired
+};
+
+class Store : public StoreReader {
+public:
+    // Runs when the batch is durable or has failed. After ReadOnly or TooLarge nothing of it is on the disk.
+    // After Internal (a failed sync) the content of the disk is unknown: the batch may be there when the
+    // store is opened again.
+    using WriteDone = std::function<void(Result<void>)>;
+
+    virtual void write(WriteBatch batch, WriteDone done) = 0;
+
+    // Loads what the reads need, without waiting, and runs `then`, perhaps at once. Preloads end in any
+    // order. They affect only speed: a store may load less, and any read returns the present state. See
+    // Preloader.
+    virtual void preload(Preload request) { request.then(); }
+    // True while reads of single records wait for the disk so long that they are worth preloading.
+    virtual bool isSlow() const { return false; }
+    // False if preload() would have to load something.
+    virtual bool isLoaded(const Rehearsal& /*reads*/) { return true; }
+
+    // Returns the number of the first slot from `from` on that contains objects; slotCount if there is none.
+    virtual int nextUsedSlot(int from) const = 0;
+    // Visits all slots that contain objects, ascending.
+    virtual void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const = 0;
+    virtual SlotSummary totals() const = 0; // sum of all slots; the hashes wrap around
 
     virtual StoreHealth health() const = 0;
 

@@ -118,11 +118,30 @@ Result<std::vector<PastVersion>> VersionHistory::of(const Key& key) const
     return versions;
 }
 
+void VersionHistory::rehearseKey(StoreReader& reader, const Key& key)
+{
+    if (const Result<HistoryIndex> index = HistoryIndex::of(reader, key)) {
+        for (const QByteArray& name : index->names())
+            (void)reader.side(SideTable::History, name);
+    }
+}
+
 void VersionHistory::start()
 {
     const auto first = m_store.sideScan(SideTable::History, {}, 1);
     if (isOn() || !first || !first->empty())
         removeSome({});
+}
+
+void VersionHistory::loadAndRemoveSome(const QByteArray& after)
+{
+    m_preloader.load(
+        [after](StoreReader& reader) {
+            const auto page = reader.sidePage(SideTable::History, after, entriesAStep);
+            if (page && !page->entries.empty()) // its index may lie before the page
+                (void)reader.side(SideTable::History, HistoryIndex::nameFor(page->entries.front()));
+        },
+        [this, after] { removeSome(after); });
 }
 
 void VersionHistory::removeSome(QByteArray after)
@@ -149,7 +168,7 @@ void VersionHistory::removeSome(QByteArray after)
     if (!next && !isOn())
         return;
     const Duration pause = next ? Duration(stepEvery) : Duration(passEvery);
-    m_timers.startAt(m_clock.now() + pause, [this, next] { removeSome(next.value_or(QByteArray())); });
+    m_timers.startAt(m_clock.now() + pause, [this, next] { loadAndRemoveSome(next.value_or(QByteArray())); });
 }
 
 } // namespace ringmaster

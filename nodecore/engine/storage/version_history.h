@@ -11,6 +11,7 @@
 
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/timers.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/version/sibling_set.h"
 
@@ -46,11 +47,15 @@ public:
 
     // The latest first. Damaged entries are left out.
     [[nodiscard]] Result<std::vector<PastVersion>> of(const Key& key) const;
+    // A rehearsal of of(); see Preloader.
+    static void rehearseKey(StoreReader& reader, const Key& key);
 
 private:
+    void loadAndRemoveSome(const QByteArray& after);
     void removeSome(QByteArray after);
 
     Store& m_store;
+    Preloader m_preloader{m_store};
     const Clock& m_clock;
     Timers& m_timers;
     HistoryLimits m_limits;

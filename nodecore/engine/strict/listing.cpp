@@ -73,6 +73,14 @@ void addStrictKeys(const Ports& ports, const Voter& voter, const wire::KeysReque
     }
 }
 
+void rehearseStrictKeys(StoreReader& reader, const Ports& ports, const Voter& voter,
+                        wire::KeysRequest request)
+{
+    if (std::exchange(request.ofHints, false) && mayListStrictKeys(ports, request.prefix) &&
+        mayMissMajority(ports, voter.electorate))
+        rehearseListKeys(reader, ports.hints, request);
+}
+
 std::vector<NodeId> membersOfEarlierRings(const Electorate& electorate)
 {
     const auto& terms = electorate.history().terms();

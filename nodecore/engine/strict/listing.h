@@ -15,6 +15,9 @@ namespace ringmaster::strict {
 // objects too.
 void addStrictKeys(const Ports& ports, const Voter& voter, const wire::KeysRequest& request,
                    wire::KeysReply& reply);
+// Its rehearsal; see Preloader.
+void rehearseStrictKeys(StoreReader& reader, const Ports& ports, const Voter& voter,
+                        wire::KeysRequest request);
 
 // Of the rings whose votes have not moved yet. A member may occur more than once.
 std::vector<NodeId> membersOfEarlierRings(const Electorate& electorate);

@@ -155,11 +155,20 @@ void PrefixChange::scan(const QByteArray& prefix, const ObjectCursor& from)
     int end = from.slot.value;
     for (quint64 records = 0; end < slotCount && records < recordsPerStep; end = store.nextUsedSlot(end + 1))
         records += store.slotSummary(Slot{static_cast<quint16>(end)}).objects;
-    const Result<ObjectPage> page = store.scanPrefix({.from = from,
-                                                      .last = Slot{static_cast<quint16>(end - 1)},
-                                                      .prefix = prefix,
-                                                      .maxRecords = recordsPerStep,
-                                                      .maxBytes = bytesPerStep});
+    const PrefixScan step{.from = from,
+                          .last = Slot{static_cast<quint16>(end - 1)},
+                          .prefix = prefix,
+                          .maxRecords = recordsPerStep,
+                          .maxBytes = bytesPerStep};
+    m_preloader.scan(step, [this, step, began = m_settings](const Result<ObjectPage>& page) {
+        if (began == m_settings)
+            scanned(step, page);
+    });
+}
+
+void PrefixChange::scanned(const PrefixScan& step, const Result<ObjectPage>& page)
+{
+    const int end = step.last.value + 1;
     const ClusterSettings& settings = m_ports.membership.settings();
     const auto isInTheWay = [&settings](const ObjectRecord& record) {
         return record.live && settings.changesKindOf(record.key.bytes()) &&
@@ -170,7 +179,7 @@ void PrefixChange::scan(const QByteArray& prefix, const ObjectCursor& from)
     if (!page->next && end == slotCount)
         return reach(PrefixStage::Clear);
     const ObjectCursor next = page->next.value_or(ObjectCursor{Slot{static_cast<quint16>(end)}, {}});
-    m_ports.after({}, [this, prefix, next, began = m_settings] {
+    m_ports.after({}, [this, prefix = step.prefix, next, began = m_settings] {
         if (began == m_settings)
             scan(prefix, next);
     });

@@ -12,6 +12,7 @@
 // does not take part, or is not clear within five minutes.
 #pragma once
 
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/strict/acceptor.h"
 
 #include <functional>
@@ -63,12 +64,14 @@ private:
     void becomeQuiet();
     void becomeClear();
     void scan(const QByteArray& prefix, const ObjectCursor& from);
+    void scanned(const PrefixScan& step, const Result<ObjectPage>& page);
     void reach(wire::PrefixStage stage);
     void endIfDecided();
     void end(std::optional<Error> failure);
     void answerIfOver();
 
     const Ports& m_ports;
+    Preloader m_preloader{m_ports.store};
     const Voter& m_voter;
     const VoterStates& m_states;
     Hooks m_hooks;

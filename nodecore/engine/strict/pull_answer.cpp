@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/pull_answer.h"
 
+#include "nodecore/engine/storage/preloader.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -9,6 +11,17 @@ namespace ringmaster::strict {
 namespace {
 
 constexpr qsizetype enoughPageBytes = qsizetype{1024} * 1024;
+
+bool isPulled(Slot slot, const SlotSummary& own, const wire::PullRequest& request)
+{
+    const auto held = std::ranges::lower_bound(request.held, slot, {}, &wire::PullRequest::HeldSlot::slot);
+    return own.objects > 0 && (held == request.held.end() || held->slot != slot || held->hash != own.hash);
+}
+
+bool isAskersSlot(const Voter& voter, NodeId asker, Slot slot)
+{
+    return voter.electorate.history().deciding().isPrimary(asker, slot);
+}
 
 class PullPage {
 public:
@@ -39,11 +52,7 @@ public:
         int number = store.nextUsedSlot(request.from.slot.value);
         for (; number <= request.last.value && !isFull(); number = store.nextUsedSlot(number + 1)) {
             const Slot slot{static_cast<quint16>(number)};
-            const auto held =
-                std::ranges::lower_bound(request.held, slot, {}, &wire::PullRequest::HeldSlot::slot);
-            const bool isSame = held != request.held.end() && held->slot == slot &&
-                                held->hash == store.slotSummary(slot).hash;
-            if (isSame || !m_voter.electorate.history().deciding().isPrimary(m_asker, slot))
+            if (!isPulled(slot, store.slotSummary(slot), request) || !isAskersSlot(m_voter, m_asker, slot))
                 continue;
             const Result<ObjectPage> page =
                 store.scan({slot, slot == request.from.slot ? request.from.after : std::nullopt}, slot,
@@ -108,6 +117,20 @@ std::optional<wire::PullReply> answerPull(const Ports& ports, const Voter& voter
     page.reply.isVoter = voter.electorate.isVoter() && page.isComplete();
     page.reply.highest = voter.promises.highest();
     return std::move(page.reply);
+}
+
+void rehearsePull(StoreReader& reader, const Voter& voter, NodeId asker, const wire::PullRequest& request)
+{
+    if (request.view == 0 || request.view != voter.electorate.view() || !request.from.hasVotes)
+        return;
+    const auto isScanned = [&](Slot slot) {
+        return isPulled(slot, reader.slotSummary(slot), request) && isAskersSlot(voter, asker, slot);
+    };
+    rehearseScans(reader, {.from = {request.from.slot, request.from.after},
+                           .last = request.last,
+                           .isScanned = isScanned,
+                           .maxRecords = wire::maxVoteItems,
+                           .maxBytes = 2 * enoughPageBytes});
 }
 
 } // namespace ringmaster::strict

@@ -12,5 +12,7 @@ namespace ringmaster::strict {
 // that the asker holds with the same hash. Returns nothing in another view, or if the store cannot be read.
 std::optional<wire::PullReply> answerPull(const Ports& ports, const Voter& voter, NodeId asker,
                                           const wire::PullRequest& request);
+// Its rehearsal; see Preloader.
+void rehearsePull(StoreReader& reader, const Voter& voter, NodeId asker, const wire::PullRequest& request);
 
 } // namespace ringmaster::strict

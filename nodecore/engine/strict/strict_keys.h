@@ -45,7 +45,11 @@ public:
 
     // For listings. A delete is acknowledged before it enters the replica, so `read` waits briefly for that.
     void afterLearning(std::function<void()> read) const { m_finisher.afterRecentVotes(std::move(read)); }
-    // Both: see StrictShare.
+    // These three: see StrictShare.
+    void rehearseListing(StoreReader& reader, const wire::KeysRequest& request) const
+    {
+        rehearseStrictKeys(reader, m_ports, m_voter, request);
+    }
     void addToListing(const wire::KeysRequest& request, wire::KeysReply& reply) const
     {
         addStrictKeys(m_ports, m_voter, request, reply);

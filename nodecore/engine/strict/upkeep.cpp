@@ -164,8 +164,13 @@ void Upkeep::handle(NodeId from, wire::VoterState state)
 
 void Upkeep::handle(NodeId from, const wire::PullRequest& request) const
 {
-    if (auto reply = m_hooks.areSummariesSound() ? answerPull(m_ports, m_voter, from, request) : std::nullopt)
-        m_ports.send(from, std::move(*reply));
+    m_preloader.load(
+        [this, from, request](StoreReader& reader) { rehearsePull(reader, m_voter, from, request); },
+        [this, from, request] {
+            if (auto reply =
+                    m_hooks.areSummariesSound() ? answerPull(m_ports, m_voter, from, request) : std::nullopt)
+                m_ports.send(from, std::move(*reply));
+        });
 }
 
 void Upkeep::linkLost(NodeId node)

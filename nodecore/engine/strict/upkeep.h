@@ -5,6 +5,7 @@
 // Sends nothing and starts no timer in a cluster that has never had a strict prefix.
 #pragma once
 
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/strict/prefix_change.h"
 #include "nodecore/engine/strict/pull.h"
 
@@ -52,6 +53,7 @@ private:
     VoterStates m_states;
     VoterStates m_announced; // to each member
     Pull m_pull;
+    Preloader m_preloader{m_ports.store};
     PrefixChange m_prefixChange;
     bool m_isWoken = false;
     quint64 m_ticks = 0;

@@ -23,7 +23,7 @@ TopicProducer::TopicProducer(const KafkaOptions& options, const RecordOrigin& or
 {
     recallCursor();
     m_timer.setSingleShot(true);
-    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { step(); });
+    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { loadAndStep(); });
     m_timer.start(stepInterval);
     m_subscription = m_ports.feed.subscribe([this] {
         if (!m_timer.isActive())
@@ -73,6 +73,20 @@ void TopicProducer::beginScan(FeedPosition resumeAt, const QString& why)
          QStringLiteral("sending the current state of every key to the topic {topic}, which will "
                         "lack superseded versions and reaped deletes. {why}"),
          {{"topic", m_read.topic}, {"why", why}}});
+}
+
+void TopicProducer::loadAndStep()
+{
+    if (std::exchange(m_isLoading, true))
+        return;
+    const auto rehearse = [this](StoreReader& reader) {
+        if (m_read.scan)
+            (void)reader.scan(*m_read.scan, lastSlot, changesPerPage, bytesPerPage);
+    };
+    m_preloader.load(rehearse, [this] {
+        m_isLoading = false;
+        step();
+    });
 }
 
 void TopicProducer::step()
@@ -141,6 +155,9 @@ TopicProducer::Backlog TopicProducer::readMore()
 {
     // Without room the read is empty, but it still reports a gap as soon as there is one.
     const bool hasRoom = m_changesInFlight < maxChangesInFlight && m_bytesInFlight < maxBytesInFlight;
+    if (hasRoom && !m_feedLoader.isReady(m_ports.feed, m_read.position, changesPerPage, bytesPerPage,
+                                         [this] { m_timer.start(0); }))
+        return Backlog::None;
     auto page = m_ports.feed.read(m_read.position, hasRoom ? changesPerPage : 0, bytesPerPage);
     if (!page) {
         const FeedGap& gap = page.error();

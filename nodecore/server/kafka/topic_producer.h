@@ -12,6 +12,8 @@
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/log.h"
 #include "nodecore/engine/storage/changelog/change_feed.h"
+#include "nodecore/engine/storage/changelog/feed_loader.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/server/kafka/kafka_stats.h"
 #include "nodecore/server/kafka/topic_cursor.h"
 #include "nodecore/server/kafka/topic_sender.h"
@@ -57,6 +59,7 @@ private:
 
     void recallCursor();
     void beginScan(FeedPosition resumeAt, const QString& why);
+    void loadAndStep();
     void step();
     void collectDeliveries();
     void reportOutage();
@@ -65,6 +68,9 @@ private:
     void send(std::vector<KeyedSet> changes, bool endsScan);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
+    FeedLoader m_feedLoader;
+    bool m_isLoading = false; // the next page of the scan
     TopicSender m_sender;
     TopicSender::Progress m_progress; // as of the last step
     TopicCursor m_read;

@@ -12,6 +12,11 @@ constexpr int recordsToList = 200;
 constexpr int recordsToSearch = 2000;
 constexpr qsizetype bytesToRead = 2 * 1024 * 1024;
 
+bool hasTombstone(const SlotSummary& slot)
+{
+    return slot.objects != slot.live;
+}
+
 bool isWithin(SlotRange range, Slot slot)
 {
     return static_cast<quint16>(slot.value - range.first.value) < range.slots();
@@ -98,21 +103,36 @@ HeldCopy Inspector::copyOf(const ObjectRecord& record) const
     return copy;
 }
 
-Result<PageOfCopies> Inspector::copies(const SharedRange& shared, const ObjectCursor& from) const
+void Inspector::copies(const SharedRange& shared, const ObjectCursor& from, Done<PageOfCopies> done) const
 {
-    const Result<ObjectPage> page = m_ports.store.scan(from, shared.range.last, recordsToList, bytesToRead);
-    if (!page)
-        return tl::make_unexpected(page.error());
-    PageOfCopies found{{}, page->next};
-    for (const ObjectRecord& record : page->records) {
-        if (isShared(shared, record.slot) && !isReservedKey(record.key.bytes()))
-            found.copies.push_back(copyOf(record));
-    }
-    return found;
+    const PrefixScan scan{
+        .from = from, .last = shared.range.last, .maxRecords = recordsToList, .maxBytes = bytesToRead};
+    m_ports.preloader.scan(scan, [*this, shared, done = std::move(done)](const Result<ObjectPage>& page) {
+        if (!page)
+            return done(tl::make_unexpected(page.error()));
+        PageOfCopies found{{}, page->next};
+        for (const ObjectRecord& record : page->records) {
+            if (isShared(shared, record.slot) && !isReservedKey(record.key.bytes()))
+                found.copies.push_back(copyOf(record));
+        }
+        done(std::move(found));
+    });
+}
+
+void Inspector::tombstones(const ObjectCursor& from, Done<PageOfCopies> done) const
+{
+    const auto rehearse = [from](StoreReader& reader) {
+        rehearseScans(reader,
+                      {.from = from,
+                       .isScanned = [&reader](Slot slot) { return hasTombstone(reader.slotSummary(slot)); },
+                       .maxRecords = recordsToList,
+                       .maxBytes = bytesToRead});
+    };
+    m_ports.preloader.load(rehearse, [*this, from, done = std::move(done)] { done(readTombstones(from)); });
 }
 
 // Reads only slots whose summary counts a tombstone.
-Result<PageOfCopies> Inspector::tombstones(const ObjectCursor& from) const
+Result<PageOfCopies> Inspector::readTombstones(const ObjectCursor& from) const
 {
     Store& store = m_ports.store;
     PageOfCopies found;
@@ -120,7 +140,7 @@ Result<PageOfCopies> Inspector::tombstones(const ObjectCursor& from) const
     qsizetype bytesLeft = bytesToRead;
     for (int number = from.slot.value; number < slotCount && !found.next; ++number) {
         const Slot slot{static_cast<quint16>(number)};
-        if (const SlotSummary held = store.slotSummary(slot); held.objects == held.live)
+        if (!hasTombstone(store.slotSummary(slot)))
             continue;
         const ObjectCursor cursor = slot == from.slot ? from : ObjectCursor{slot, std::nullopt};
         if (recordsLeft <= 0 || bytesLeft <= 0) {
@@ -141,17 +161,20 @@ Result<PageOfCopies> Inspector::tombstones(const ObjectCursor& from) const
     return found;
 }
 
-Result<PageOfLargest> Inspector::largest(const ObjectCursor& from) const
+void Inspector::largest(const ObjectCursor& from, Done<PageOfLargest> done) const
 {
-    const Result<ObjectPage> page = m_ports.store.scan(from, lastSlot, recordsToSearch, bytesToRead);
-    if (!page)
-        return tl::make_unexpected(page.error());
-    const auto storedBytes = [](const ObjectRecord& record) { return size_t(record.bytes.size()); };
-    const auto siblings = [](const ObjectRecord& record) {
-        return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
-    };
-    return PageOfLargest{largestBy(page->records, 0, storedBytes), largestBy(page->records, 1, siblings),
-                         page->next};
+    const PrefixScan scan{
+        .from = from, .last = lastSlot, .maxRecords = recordsToSearch, .maxBytes = bytesToRead};
+    m_ports.preloader.scan(scan, [done = std::move(done)](const Result<ObjectPage>& page) {
+        if (!page)
+            return done(tl::make_unexpected(page.error()));
+        const auto storedBytes = [](const ObjectRecord& record) { return size_t(record.bytes.size()); };
+        const auto siblings = [](const ObjectRecord& record) {
+            return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
+        };
+        done(PageOfLargest{largestBy(page->records, 0, storedBytes), largestBy(page->records, 1, siblings),
+                           page->next});
+    });
 }
 
 ReapState Inspector::reapState(const Key& key) const

@@ -19,6 +19,7 @@ namespace ringmaster {
 class Clock;
 class HintStore;
 class PeerDirectory;
+class Preloader;
 class Replica;
 class TombstoneReaper;
 
@@ -87,6 +88,7 @@ public:
     struct Ports {
         const Clock& clock;
         Store& store;
+        const Preloader& preloader;
         Replica& replica;
         HintStore& hints;
         const PeerDirectory& peers;
@@ -94,6 +96,10 @@ public:
         const HotSpotCounter& hotSpots;
         const bool& summariesAreSound; // see repair/tree_check.h
     };
+    // Runs when the disk has answered, perhaps at once; never after the end of the node.
+    template <class Page>
+    using Done = std::function<void(const Result<Page>&)>;
+
     explicit Inspector(Ports ports)
         : m_ports(ports)
     {}
@@ -102,10 +108,10 @@ public:
     TreePath treePath(const SharedRange& shared, Slot towards) const;
     // Lists from the cursor to the end of the range. REQUIRES: the range does not wrap around, and contains
     // the cursor.
-    [[nodiscard]] Result<PageOfCopies> copies(const SharedRange& shared, const ObjectCursor& from) const;
+    void copies(const SharedRange& shared, const ObjectCursor& from, Done<PageOfCopies> done) const;
     // Lists copies without a value.
-    [[nodiscard]] Result<PageOfCopies> tombstones(const ObjectCursor& from) const;
-    [[nodiscard]] Result<PageOfLargest> largest(const ObjectCursor& from) const;
+    void tombstones(const ObjectCursor& from, Done<PageOfCopies> done) const;
+    void largest(const ObjectCursor& from, Done<PageOfLargest> done) const;
     ReapState reapState(const Key& key) const;
     HotSpots hotSpots() const;
     bool isHeldBack(const Key& key) const; // see Replica::isHeldBack
@@ -118,8 +124,12 @@ public:
     // at most 1000, or about 1 MiB. Leaves none out: fails, and names the key, if a set cannot be shown.
     [[nodiscard]] Result<PageOfSets> sets(Holding holding, const SlotChoice& choice,
                                           const ObjectCursor& from) const;
+    // Calls `then` when that call of sets() will not wait for the disk.
+    void loadSets(Holding holding, const SlotChoice& choice, const ObjectCursor& from,
+                  std::function<void()> then) const;
 
 private:
+    Result<PageOfCopies> readTombstones(const ObjectCursor& from) const;
     bool isShared(const SharedRange& shared, Slot slot) const;
     HeldCopy copyOf(const ObjectRecord& record) const;
 

@@ -2,6 +2,7 @@
 // Inspector: what a backup reads of a node.
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/ring/peer_directory.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
 
 namespace ringmaster {
@@ -30,6 +31,11 @@ tl::unexpected<Error> unreadableSet(const Key& key, const Error& why)
 {
     return failure(why.code, QStringLiteral("The key %1 (percent-encoded) cannot be copied: %2.")
                                  .arg(QString::fromLatin1(key.bytes().toPercentEncoding()), why.message));
+}
+
+Holding holdingOf(Slot slot, const PeerDirectory& peers)
+{
+    return peers.rings().holds(peers.self(), slot) ? Holding::Owned : Holding::Unowned;
 }
 
 Result<void> addHints(PageUnderWay& to, HintStore& hints, const ObjectCursor& from)
@@ -106,12 +112,34 @@ Result<PageOfSets> Inspector::sets(Holding holding, const SlotChoice& choice, co
         Result<void> added;
         if (holding == Holding::Hints)
             added = addHints(found, m_ports.hints, cursor);
-        else if (m_ports.peers.rings().holds(m_ports.peers.self(), slot) == (holding == Holding::Owned))
+        else if (holdingOf(slot, m_ports.peers) == holding)
             added = addObjects(found, m_ports, cursor);
         if (!added)
             return tl::make_unexpected(added.error());
     }
     return std::move(found.page);
+}
+
+void Inspector::loadSets(Holding holding, const SlotChoice& choice, const ObjectCursor& from,
+                         std::function<void()> then) const
+{
+    const auto rehearse = [ports = m_ports, holding, choice, from](StoreReader& reader) {
+        const Slot last = slotOfSegment(segmentOf(from.slot), choice.size() - 1);
+        if (holding == Holding::Hints)
+            return ports.hints.rehearseKeysIn(
+                reader,
+                {.from = from, .last = last, .maxRecords = setsPerPage, .maxBytes = 2 * setBytesPerPage});
+        const auto isScanned = [&](Slot slot) {
+            return choice[indexInSegment(slot)] && reader.slotSummary(slot).objects > 0 &&
+                   holdingOf(slot, ports.peers) == holding;
+        };
+        rehearseScans(reader, {.from = from,
+                               .last = last,
+                               .isScanned = isScanned,
+                               .maxRecords = setsPerPage,
+                               .maxBytes = setBytesPerPage});
+    };
+    m_ports.preloader.load(rehearse, std::move(then));
 }
 
 } // namespace ringmaster

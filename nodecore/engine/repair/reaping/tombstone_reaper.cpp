@@ -37,11 +37,29 @@ void TombstoneReaper::start()
 void TombstoneReaper::scanAfter(Duration pause, int steps)
 {
     m_ports.timers.startAt(m_ports.clock.now() + pause, [this, steps] {
-        if (scanStep() && steps > 1)
-            return scanAfter(betweenSteps, steps - 1);
-        startNextCheck();
-        start();
+        m_preloader.load([this](StoreReader& reader) { rehearseScanStep(reader); },
+                         [this, steps] {
+                             if (scanStep() && steps > 1)
+                                 return scanAfter(betweenSteps, steps - 1);
+                             startNextCheck();
+                             start();
+                         });
     });
+}
+
+bool TombstoneReaper::isScanned(Slot slot) const
+{
+    const SlotSummary held = m_ports.store.slotSummary(slot);
+    return held.objects != held.live && leads(slot);
+}
+
+void TombstoneReaper::rehearseScanStep(StoreReader& reader) const
+{
+    if (const SlotSummary all = m_ports.store.totals(); all.objects != all.live)
+        rehearseScans(reader, {.from = m_next,
+                               .isScanned = [this](Slot slot) { return isScanned(slot); },
+                               .maxRecords = recordsPerStep,
+                               .maxBytes = bytesPerStep});
 }
 
 // Continues the scan of this node's store where the last call stopped. Returns true if more can be read now.
@@ -57,7 +75,7 @@ bool TombstoneReaper::scanStep()
     qsizetype bytesLeft = bytesPerStep;
     for (int at = store.nextUsedSlot(m_next.slot.value); at < slotCount; at = store.nextUsedSlot(at + 1)) {
         const Slot slot{static_cast<quint16>(at)};
-        if (const SlotSummary held = store.slotSummary(slot); held.objects == held.live || !leads(slot))
+        if (!isScanned(slot))
             continue;
         if (slot != m_next.slot)
             m_next = {slot, std::nullopt};
@@ -209,7 +227,15 @@ void TombstoneReaper::castOwnVote()
 {
     const NodeId self = m_ports.peers.self();
     const wire::ReapCheckRequest request = m_check->request;
-    vote(self, request, [this, self, id = request.id](const ReapVoter::Vote& own) { voted(self, id, own); });
+    const auto rehearse = [this, items = request.items](StoreReader& reader) {
+        for (const Item& item : items)
+            m_ports.replica.rehearseRead(reader, item.key);
+    };
+    m_preloader.load(rehearse, [this, self, request] {
+        if (m_check && m_check->request.id == request.id)
+            vote(self, request,
+                 [this, self, id = request.id](const ReapVoter::Vote& own) { voted(self, id, own); });
+    });
 }
 
 void TombstoneReaper::vote(NodeId asker, const wire::ReapCheckRequest& request,

@@ -11,6 +11,7 @@
 #include "nodecore/engine/repair/reaping/reap_progress.h"
 #include "nodecore/engine/repair/reaping/reap_rules.h"
 #include "nodecore/engine/repair/reaping/reap_voter.h"
+#include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/reap_rounds.h"
 
 #include <map>
@@ -85,7 +86,9 @@ private:
     };
 
     void scanAfter(Duration pause, int steps);
+    void rehearseScanStep(StoreReader& reader) const;
     bool scanStep();
+    bool isScanned(Slot slot) const;
     bool leads(Slot slot) const;
     void watchIfTombstone(const ObjectRecord& record);
     void endPass();
@@ -105,6 +108,7 @@ private:
     void removeLocally(const wire::ReapRequest& request);
 
     Ports m_ports;
+    Preloader m_preloader{m_ports.store};
     ReapRules m_rules;
     ReapVoter m_voter;
     std::map<Key, Watched> m_watched;

@@ -60,6 +60,12 @@ public:
     [[nodiscard]] virtual tl::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
                                                                qsizetype maxBytes) = 0;
 
+    // True if that read would wait for a slow disk. Call load() first then.
+    virtual bool mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes) = 0;
+    // Calls `loaded` once, perhaps at once, unless the subscription is destroyed before.
+    [[nodiscard]] virtual Subscription load(FeedPosition after, int maxChanges, qsizetype maxBytes,
+                                            std::function<void()> loaded) = 0;
+
     virtual FeedPosition oldest() const = 0; // before the oldest change that the log still has
     virtual FeedPosition newest() const = 0; // after the last durable change
     // Returns how much follows the position; the whole log if read() would report a gap. Reads one entry.

@@ -14,6 +14,7 @@
 #include "nodecore/engine/storage/changelog/log_lineage.h"
 #include "nodecore/engine/storage/changelog/log_records.h"
 #include "nodecore/engine/storage/forwarding_store.h"
+#include "nodecore/engine/storage/preloader.h"
 
 #include <deque>
 
@@ -35,6 +36,9 @@ public:
     // ChangeFeed. REQUIRES: isOn().
     [[nodiscard]] tl::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
                                                        qsizetype maxBytes) override;
+    bool mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes) override;
+    [[nodiscard]] Subscription load(FeedPosition after, int maxChanges, qsizetype maxBytes,
+                                    std::function<void()> loaded) override;
     FeedPosition oldest() const override { return m_lineage.positionAt(m_latest.oldest.number); }
     FeedPosition newest() const override { return m_lineage.positionAt(m_durable.end.number); }
     FeedBacklog backlog(FeedPosition after) override;
@@ -70,6 +74,7 @@ private:
     quint64 limitFor(const StoreHealth& health);
     bool exceeds(quint64 limit) const;
     void trim(WriteBatch& batch, quint64 limit, Removal most);
+    void loadOldest();
     void sweep(WriteBatch& batch, Removal most);
     void continueUpkeep();
 
@@ -77,6 +82,11 @@ private:
     std::optional<FeedGap> gapAfter(FeedPosition position) const;
     std::optional<ChangeEntry> entryAt(quint64 number);
     QByteArray currentSetOf(const ChangeEntry& entry);
+    // Estimates from the entries' average size how many of them a reader takes.
+    int entriesIn(int maxChanges, qsizetype maxBytes) const;
+    // Brings the entries into the store's cache.
+    void loadEntries(quint64 first, int maxChanges, qsizetype maxBytes, std::function<void()> then);
+    void touchEntries(StoreReader& reader, quint64 first, int count, qsizetype maxBytes) const;
 
     quint64 m_capacity;
     std::optional<quint64> m_limitWhileFull; // replaces the capacity while the disk is full
@@ -94,6 +104,8 @@ private:
     // The name after which the search for entries outside the bounds continues; nothing: there are none.
     std::optional<QByteArray> m_sweptUpTo = QByteArray();
     bool m_isUpkeepPending = false;
+    quint64 m_loadedUpTo = 0; // the entries below it were preloaded for trim()
+    Preloader m_preloader{under()};
 
     std::vector<Subscription::weak_type> m_listeners;
 };

@@ -70,6 +70,53 @@ tl::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChang
     return page;
 }
 
+int ChangeLog::entriesIn(int maxChanges, qsizetype maxBytes) const
+{
+    const quint64 average = m_latest.bytes() / (m_latest.end.number - m_latest.oldest.number + 1) + 1;
+    return static_cast<int>(std::min(quint64(maxChanges), 2 * quint64(maxBytes) / average + 1));
+}
+
+void ChangeLog::touchEntries(StoreReader& reader, quint64 first, int count, qsizetype maxBytes) const
+{
+    const quint64 end = std::min(first + quint64(count), m_durable.end.number);
+    qsizetype left = 2 * maxBytes; // a reader counts only keys and sets
+    for (quint64 number = std::max(first, m_latest.oldest.number); number < end && left > 0; ++number) {
+        const auto entry = reader.side(SideTable::Changes, ChangeEntry::nameOf(number));
+        left -= entry && *entry ? (*entry)->size() : 0;
+    }
+}
+
+// One scan reads far fewer pages than a look-up for each entry.
+void ChangeLog::loadEntries(quint64 first, int maxChanges, qsizetype maxBytes, std::function<void()> then)
+{
+    const QByteArray after = first == 0 ? QByteArray() : ChangeEntry::nameOf(first - 1);
+    const int count = entriesIn(maxChanges, maxBytes);
+    m_preloader.load(
+        [after, count](StoreReader& reader) { (void)reader.sideScan(SideTable::Changes, after, count); },
+        [this, first, count, maxBytes, then = std::move(then)] {
+            touchEntries(*this, first, count, maxBytes);
+            then();
+        });
+}
+
+bool ChangeLog::mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes)
+{
+    return !gapAfter(after) && m_preloader.mustWaitFor([&](StoreReader& reader) {
+        touchEntries(reader, after.number, entriesIn(maxChanges, maxBytes), maxBytes);
+    });
+}
+
+ChangeFeed::Subscription ChangeLog::load(FeedPosition after, int maxChanges, qsizetype maxBytes,
+                                         std::function<void()> loaded)
+{
+    auto subscription = std::make_shared<const std::function<void()>>(std::move(loaded));
+    loadEntries(after.number, maxChanges, maxBytes, [weak = Subscription::weak_type(subscription)] {
+        if (const Subscription listener = weak.lock())
+            (*listener)();
+    });
+    return subscription;
+}
+
 FeedBacklog ChangeLog::backlog(FeedPosition after)
 {
     LogMark from = m_latest.oldest;

@@ -43,6 +43,19 @@ void ChangeLog::trim(WriteBatch& batch, quint64 limit, Removal most)
         oldest = m_durable.end;
 }
 
+// Each write to a full log trims it, and cannot wait. So the next entries to go are loaded in advance.
+void ChangeLog::loadOldest()
+{
+    constexpr qsizetype bytesAhead = 512 * 1024;
+    const int ahead = entriesIn(1024, bytesAhead);
+    const quint64 first = std::max(m_loadedUpTo, m_latest.oldest.number);
+    if (m_latest.bytes() <= m_capacity / 8 * 7 || first > m_latest.oldest.number + quint64(ahead) ||
+        !isSlow())
+        return;
+    m_loadedUpTo = first + quint64(ahead);
+    loadEntries(first, ahead, 2 * bytesAhead, [] {});
+}
+
 // Scans one entry at a time, because a scan has no limit in bytes.
 void ChangeLog::sweep(WriteBatch& batch, Removal most)
 {
@@ -68,6 +81,7 @@ void ChangeLog::sweep(WriteBatch& batch, Removal most)
 void ChangeLog::continueUpkeep()
 {
     constexpr Removal step{.entries = 256, .bytes = 1024 * 1024};
+    loadOldest();
     if (m_isUpkeepPending)
         return;
     const bool mustTrim = exceeds(m_capacity);

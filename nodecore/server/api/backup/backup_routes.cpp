@@ -76,6 +76,15 @@ void describeSource(const BackupPorts& ports, ApiRequest&, const HttpReply& repl
         [ports, reply](const Result<void>& finished) { sendDescription(ports, finished, reply); });
 }
 
+std::optional<Error> whyNotAdmitted(const BackupPorts& ports, const QByteArray& stamp)
+{
+    if (std::optional<Error> why = whyNoSource(ports))
+        return why;
+    if (stamp != stampOf(ports))
+        return Error{ErrorCode::Conflict, QStringLiteral("The ring has changed. Read the segment again.")};
+    return std::nullopt;
+}
+
 // Returns the request's segment, if this node can be read now and sees the rings that the backup expects.
 Result<int> admittedSegment(const BackupPorts& ports, const ApiRequest& request)
 {
@@ -83,10 +92,8 @@ Result<int> admittedSegment(const BackupPorts& ports, const ApiRequest& request)
     if (!segment || !request.parameters.has(parameter::stamp))
         return failure(ErrorCode::Malformed,
                        QStringLiteral("Give the parameters \"segment\" and \"stamp\"."));
-    if (const std::optional<Error> why = whyNoSource(ports))
+    if (const std::optional<Error> why = whyNotAdmitted(ports, request.parameters.bytes(parameter::stamp)))
         return tl::make_unexpected(*why);
-    if (request.parameters.bytes(parameter::stamp) != stampOf(ports))
-        return failure(ErrorCode::Conflict, QStringLiteral("The ring has changed. Read the segment again."));
     return *segment;
 }
 
@@ -119,7 +126,13 @@ Result<SlotChoice> slotChoiceIn(const ApiRequest& request)
     return SlotChoice(digits.toStdString());
 }
 
-Result<PageOfSets> pageOfSets(const BackupPorts& ports, const ApiRequest& request)
+struct SetsRequest {
+    Holding holding;
+    SlotChoice choice;
+    ObjectCursor from;
+};
+
+Result<SetsRequest> setsRequestIn(const BackupPorts& ports, const ApiRequest& request)
 {
     const Result<int> segment = admittedSegment(ports, request);
     if (!segment)
@@ -136,19 +149,28 @@ Result<PageOfSets> pageOfSets(const BackupPorts& ports, const ApiRequest& reques
     if (segmentOf(from->slot) != *segment)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("The parameter \"cursor\" belongs to another segment."));
-    return slotChoiceIn(request).and_then(
-        [&](const SlotChoice& choice) { return ports.inspector.sets(*holding, choice, *from); });
+    return slotChoiceIn(request).map([&](const SlotChoice& choice) {
+        return SetsRequest{*holding, choice, *from};
+    });
 }
 
 void listSets(const BackupPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    const Result<PageOfSets> page = pageOfSets(ports, request);
-    if (!page)
-        return reply.fail(page.error());
-    ByteWriter bytes;
-    bytes.bytes(page->next ? encodeCursor(*page->next) : QByteArray());
-    writeRecords(bytes, page->records);
-    sendBinary(reply, bytes);
+    const Result<SetsRequest> asked = setsRequestIn(ports, request);
+    if (!asked)
+        return reply.fail(asked.error());
+    ports.inspector.loadSets(
+        asked->holding, asked->choice, asked->from, [ports, reply, asked, stamp = stampOf(ports)] {
+            if (const std::optional<Error> why = whyNotAdmitted(ports, stamp))
+                return reply.fail(*why);
+            const Result<PageOfSets> page = ports.inspector.sets(asked->holding, asked->choice, asked->from);
+            if (!page)
+                return reply.fail(page.error());
+            ByteWriter bytes;
+            bytes.bytes(page->next ? encodeCursor(*page->next) : QByteArray());
+            writeRecords(bytes, page->records);
+            sendBinary(reply, bytes);
+        });
 }
 
 } // namespace

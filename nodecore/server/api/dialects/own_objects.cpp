@@ -23,13 +23,14 @@ void takePage(const std::shared_ptr<const Walk>& walk, const ObjectCursor& from)
     // First of all: the node may have gone, together with its clients.
     if (!walk->reply.isAwaited())
         return;
-    const Result<OwnObjectsPage> page = walk->copies.ownObjects(from);
-    if (!page)
-        return walk->reply.fail(page.error());
-    walk->handle(page->objects, [walk, next = page->next] {
-        if (!next)
-            return walk->done();
-        QTimer::singleShot(0, [walk, from = *next] { takePage(walk, from); });
+    walk->copies.ownObjects(from, [walk](const Result<OwnObjectsPage>& page) {
+        if (!page)
+            return walk->reply.fail(page.error());
+        walk->handle(page->objects, [walk, next = page->next] {
+            if (!next)
+                return walk->done();
+            QTimer::singleShot(0, [walk, next] { takePage(walk, *next); });
+        });
     });
 }
 

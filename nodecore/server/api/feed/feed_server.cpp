@@ -196,6 +196,9 @@ quint64 FeedServer::sendPage(Reader& reader)
         std::exchange(reader.sink, nullptr)->refuse({*refusal});
         return 0;
     }
+    if (!reader.loader.isReady(*m_ports.feed, reader.position, reader.limit, pageBytes,
+                               [this] { serveWithin(0ms); }))
+        return 0;
     auto page = m_ports.feed->read(reader.position, reader.limit, pageBytes);
     if (!page) {
         std::exchange(reader.sink, nullptr)->refuse(refusalFor(page.error()));

@@ -6,6 +6,7 @@
 // are checked again before each page. On the node's thread.
 #pragma once
 
+#include "nodecore/engine/storage/changelog/feed_loader.h"
 #include "nodecore/server/api/feed/feed_sink.h"
 #include "nodecore/server/api/outside_stats.h"
 #include "nodecore/server/http/routing/route.h"
@@ -47,6 +48,7 @@ private:
         int limit = 0;
         ClientWatch client = {};
         std::unique_ptr<FeedSink> sink = {}; // null: the reader has ended
+        FeedLoader loader = {};
     };
     using Admission = tl::expected<Reader, HttpRefusal>;
 

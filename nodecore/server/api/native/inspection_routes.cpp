@@ -26,14 +26,18 @@ void sendInspected(const InspectionPorts& ports, const HttpReply& reply, const F
     reply.send({.body = json.take()});
 }
 
-// list: returns the page that begins at the request's cursor.
+// list: passes the page that begins at the request's cursor to its second argument.
 template <class List>
 void sendInspectedPage(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply, List list)
 {
-    const auto page = decodeCursor(request.parameters.bytes(parameter::cursor)).and_then(list);
-    if (!page)
-        return reply.fail(page.error());
-    sendInspected(ports, reply, *page);
+    const Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
+    if (!cursor)
+        return reply.fail(cursor.error());
+    list(*cursor, [ports, reply](const auto& page) {
+        if (!page)
+            return reply.fail(page.error());
+        sendInspected(ports, reply, *page);
+    });
 }
 
 Slot slotIn(const ApiRequest& request, QLatin1StringView name, Slot otherwise)
@@ -71,28 +75,31 @@ void listCopies(const InspectionPorts& ports, ApiRequest& request, const HttpRep
     const Result<SharedRange> shared = sharedRangeIn(request, ports.cluster);
     if (!shared)
         return reply.fail(shared.error());
-    sendInspectedPage(ports, request, reply, [&](const ObjectCursor& cursor) -> Result<PageOfCopies> {
-        const ObjectCursor from =
-            cursor.slot < shared->range.first ? ObjectCursor{shared->range.first, std::nullopt} : cursor;
-        if (from.slot > shared->range.last)
-            return failure(
-                ErrorCode::Malformed,
-                QStringLiteral("The parameter \"last\" must not lie before \"first\" or before the "
-                               "cursor. List a range that wraps around in two parts."));
-        return ports.inspector.copies(*shared, from);
-    });
+    sendInspectedPage(
+        ports, request, reply, [&](const ObjectCursor& cursor, const Inspector::Done<PageOfCopies>& done) {
+            const ObjectCursor from =
+                cursor.slot < shared->range.first ? ObjectCursor{shared->range.first, std::nullopt} : cursor;
+            if (from.slot > shared->range.last)
+                return done(failure(
+                    ErrorCode::Malformed,
+                    QStringLiteral("The parameter \"last\" must not lie before \"first\" or before the "
+                                   "cursor. List a range that wraps around in two parts.")));
+            ports.inspector.copies(*shared, from, done);
+        });
 }
 
 void listTombstones(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    sendInspectedPage(ports, request, reply,
-                      [&](const ObjectCursor& from) { return ports.inspector.tombstones(from); });
+    sendInspectedPage(ports, request, reply, [&](const ObjectCursor& from, const auto& done) {
+        ports.inspector.tombstones(from, done);
+    });
 }
 
 void listLargest(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    sendInspectedPage(ports, request, reply,
-                      [&](const ObjectCursor& from) { return ports.inspector.largest(from); });
+    sendInspectedPage(ports, request, reply, [&](const ObjectCursor& from, const auto& done) {
+        ports.inspector.largest(from, done);
+    });
 }
 
 void showReapState(const InspectionPorts& ports, ApiRequest& request, const HttpReply& reply)

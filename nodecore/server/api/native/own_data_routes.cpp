@@ -22,13 +22,8 @@ struct OwnDataPorts {
     const ClusterSight& cluster;
 };
 
-void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
+void sendConflicts(const HttpReply& reply, const Result<PageOfConflicts>& page)
 {
-    const Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
-    if (!cursor)
-        return reply.fail(cursor.error());
-    const Result<PageOfConflicts> page = ports.copies.conflicts(
-        *cursor, request.parameters.number(parameter::limit).value_or(defaultConflicts));
     if (!page)
         return reply.fail(page.error());
     JsonWriter json(1024);
@@ -45,6 +40,15 @@ void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpRep
     writeNextCursor(json, page->next);
     json.endObject();
     reply.send({.body = json.take()});
+}
+
+void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const Result<ObjectCursor> cursor = decodeCursor(request.parameters.bytes(parameter::cursor));
+    if (!cursor)
+        return reply.fail(cursor.error());
+    ports.copies.conflicts(*cursor, request.parameters.number(parameter::limit).value_or(defaultConflicts),
+                           std::bind_front(sendConflicts, reply));
 }
 
 // The members of the version's object; the caller ends it.
@@ -72,15 +76,15 @@ void beginVersion(JsonWriter& json, const Sibling& version)
     }
 }
 
-void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
+void sendHistory(const OwnDataPorts& ports, const Key& key, const HttpReply& reply)
 {
-    const Result<KeyHistory> history = ports.copies.history(request.key);
+    const Result<KeyHistory> history = ports.copies.history(key);
     if (!history)
         return reply.fail(history.error());
     JsonWriter json(1024);
     json.beginObject();
     json.textField(field::node, ports.cluster.config().name);
-    writeKey(json, request.key);
+    writeKey(json, key);
     json.integerField(field::keeps, ports.cluster.config().history.versions);
     json.booleanField(field::showsContentTypes, true);
     json.name(field::siblings);
@@ -100,6 +104,12 @@ void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply
     json.endArray();
     json.endObject();
     reply.send({.body = json.take()});
+}
+
+void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    ports.copies.loadHistory(request.key,
+                             [ports, key = request.key, reply] { sendHistory(ports, key, reply); });
 }
 
 void showDensity(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)

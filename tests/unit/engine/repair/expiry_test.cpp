@@ -15,6 +15,20 @@ namespace {
 const QByteArrayList nothing;
 constexpr std::chrono::milliseconds threeDays = 72h;
 
+// A store in memory answers both at once.
+size_t conflictsOn(const Node& node)
+{
+    size_t count = SIZE_MAX;
+    node.conflicts({}, 10, [&count](const Result<PageOfConflicts>& page) { count = page->conflicts.size(); });
+    return count;
+}
+size_t objectsOn(const Node& node)
+{
+    size_t count = SIZE_MAX;
+    node.ownObjects({}, [&count](const Result<OwnObjectsPage>& page) { count = page->objects.size(); });
+    return count;
+}
+
 // Four nodes. For the key "k" three of them are primaries.
 class Expiring : public VirtualCluster {
 public:
@@ -142,7 +156,7 @@ private Q_SLOTS:
         cluster.crash(cluster.primaries[2]); // so nothing is deleted
         QVERIFY(!cluster.write(cluster.outsider, "c", noTtl, Precondition::Absent));
         QCOMPARE(cluster.listed(leader), 1u);
-        QCOMPARE(cluster.node(leader).conflicts({}, 10)->conflicts.size(), 1u);
+        QCOMPARE(conflictsOn(cluster.node(leader)), 1u);
         cluster.runFor(20s);
         QCOMPARE(cluster.stored(leader), (QByteArrayList{"a", "b"}));
         QVERIFY(cluster.node(leader).stats().expiry.waitsFor.contains(u"cannot be reached"));
@@ -150,8 +164,8 @@ private Q_SLOTS:
         QCOMPARE(cluster.shown(cluster.outsider), nothing);
         QCOMPARE(cluster.listed(cluster.outsider), 0u);
         QVERIFY(!cluster.node(leader).ownCopy(keyOf("k"))->hasValue());
-        QVERIFY(cluster.node(leader).ownObjects({})->objects.empty());
-        QVERIFY(cluster.node(leader).conflicts({}, 10)->conflicts.empty());
+        QCOMPARE(objectsOn(cluster.node(leader)), 0u);
+        QCOMPARE(conflictsOn(cluster.node(leader)), 0u);
         QVERIFY(!cluster.write(cluster.outsider, "c", noTtl, Precondition::Present));
         QVERIFY(cluster.write(cluster.outsider, "c", noTtl, Precondition::Absent));
         QCOMPARE(cluster.stored(leader), QByteArrayList{"c"});
@@ -180,7 +194,7 @@ private Q_SLOTS:
         }
         QCOMPARE(cluster.stored(cluster.primaries[1]), (QByteArrayList{"(deleted)", "stays"}));
         QCOMPARE(cluster.shown(cluster.outsider), QByteArrayList{"stays"});
-        QVERIFY(cluster.node(cluster.primaries[0]).conflicts({}, 10)->conflicts.empty());
+        QCOMPARE(conflictsOn(cluster.node(cluster.primaries[0])), 0u);
     }
 
     void anExpiredValueWaitsForAnOlderValueOfItsActor()

@@ -86,10 +86,12 @@ void readOwnEntry(const DialectPorts& ports, ApiRequest& request, const HttpRepl
     const Result<Key> key = formKey(request.http);
     if (!key)
         return reply.fail(key.error());
-    const Result<SiblingSet> copy = ports.copies.ownCopy(*key);
-    if (!copy)
-        return reply.fail(copy.error());
-    answerEntry(reply, *key, *copy, EntrySource::OwnCopy);
+    ports.copies.loadOwnCopy(*key, [&copies = ports.copies, key, reply] {
+        const Result<SiblingSet> copy = copies.ownCopy(*key);
+        if (!copy)
+            return reply.fail(copy.error());
+        answerEntry(reply, *key, *copy, EntrySource::OwnCopy);
+    });
 }
 
 void replaceEntry(const DialectPorts& ports, const ApiRequest& request, const Key& key,

@@ -8,9 +8,9 @@ namespace ringmaster {
 
 namespace {
 
-class Rehearsal {
+class DrySearch {
 public:
-    Rehearsal(const PatternSearch& search, qint64 steps)
+    DrySearch(const PatternSearch& search, qint64 steps)
         : m_search(search)
         , m_stepsLeft(steps)
     {
@@ -166,7 +166,7 @@ private:
 
 bool endsWithin(qint64 steps, const PatternSearch& search)
 {
-    return Rehearsal(search, steps).ends();
+    return DrySearch(search, steps).ends();
 }
 
 } // namespace ringmaster
