@@ -60,6 +60,7 @@ enum class Mutant {
     ReadWithoutRound,
     TrustOwnClock,
     OverlookOpenVotes,
+    LateReadHidesWrite,
 };
 
 // Always false in the product, which has no way to choose a mutant. Programs with mutants link the product's

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/disk_reader.h"
 
+#include "nodecore/io/os/wait_watch.h"
 #include "nodecore/io/sqlite/segments/lookup.h"
 
 namespace ringmaster {
@@ -28,19 +29,56 @@ Result<Value> DiskReader::read(Area area, const QByteArray& name)
 Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, const QByteArray& name)
 {
     const segments::Place place{area, name};
-    const segments::Stripe* const stripe =
-        manifest.covers(place) ? manifest.stripes[segments::stripeOf(area)].get() : nullptr;
-    if (stripe ? !segments::mayHold(*stripe, place) : !m_names.mayContain(area, name)) {
+    if (!mayHold(manifest, place)) {
         ++m_counters.savedReads;
         return Value();
     }
-    ++m_counters.diskReads;
+    if (std::optional<Value> loaded = m_loaded.find(place))
+        return std::move(*loaded);
+    const WaitWatch watch;
     Result<Value> value =
-        stripe ? segments::find(m_blobs, *stripe, place, &m_searched) : m_rows->read(area, name);
+        manifest.covers(place)
+            ? segments::find(m_blobs, *manifest.stripes[segments::stripeOf(area)], place, &m_searched)
+            : m_rows->read(area, name);
     if (!value)
         return failure(ErrorCode::Damaged, value.error().message);
-    m_counters.vainReads += value->present ? 0 : 1;
+    count(*value, watch.waited());
     return value;
+}
+
+bool DiskReader::mayHold(const segments::Manifest& manifest, segments::Place place) const
+{
+    return manifest.covers(place)
+               ? segments::mayHold(*manifest.stripes[segments::stripeOf(place.area)], place)
+               : m_names.mayContain(place.area, place.name);
+}
+
+std::optional<Value> DiskReader::peek(Area area, const QByteArray& name) const
+{
+    return mayHold(*m_manifest->current(), {area, name}) ? m_loaded.find({area, name}) : Value();
+}
+
+DiskView DiskReader::viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots)
+{
+    return {.rows = *m_rows,
+            .blobs = m_blobs,
+            .manifest = manifest,
+            .cache = &m_scanned,
+            .isEmptySlot = [&slots](Area slot) { return slots[slot].objects == 0; },
+            .loaded = &m_loaded};
+}
+
+void DiskReader::count(const Value& value, DiskGauge::Wait waited)
+{
+    ++m_counters.diskReads;
+    m_counters.vainReads += value.present ? 0 : 1;
+    m_gauge.add(waited);
+}
+
+void DiskReader::countPreloaded(const Value& value, DiskGauge::Wait waited)
+{
+    ++m_counters.parallelReads;
+    count(value, waited);
 }
 
 void DiskReader::noteWritten(Area area, QByteArrayView name)

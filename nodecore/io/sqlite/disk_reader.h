@@ -3,6 +3,7 @@
 // memory answer for most records that do not exist. Used by the owner's thread.
 #pragma once
 
+#include "nodecore/io/sqlite/disk_gauge.h"
 #include "nodecore/io/sqlite/disk_scan.h"
 #include "nodecore/io/sqlite/segments/shared_manifest.h"
 #include "nodecore/io/sqlite/store_counters.h"
@@ -17,18 +18,21 @@ public:
 
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
-    // Returns the Result of attempt(DiskView), which may be called twice.
+    // Returns the Result of attempt(DiskView), which may be repeated.
     template <class Attempt>
     auto view(const std::vector<SlotSummary>& slots, Attempt attempt)
     {
         return m_manifest->read(slotCount - 1, [&](const segments::Manifest& manifest) {
-            return attempt(DiskView{.rows = *m_rows,
-                                    .blobs = m_blobs,
-                                    .manifest = manifest,
-                                    .cache = &m_scanned,
-                                    .slots = slots});
+            return attempt(viewOf(manifest, slots));
         });
     }
+    DiskView viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots);
+
+    // For Preloads. peek() returns what read() would, if that needs no disk.
+    std::optional<Value> peek(Area area, const QByteArray& name) const;
+    LoadedRanges& loaded() { return m_loaded; }
+    void countPreloaded(const Value& value, DiskGauge::Wait waited);
+    bool isSlow() const { return m_gauge.isSlow(); }
 
     // The filter of the keyed table; see StoredNames.
     void noteWritten(Area area, QByteArrayView name);
@@ -36,6 +40,7 @@ public:
     // Also shrinks SQLite's page cache once all objects are in segments.
     void restartFilter(const std::vector<SlotSummary>& slots);
     [[nodiscard]] bool fillFilter(const Memtable& memtable) { return m_names.fillSome(memtable, *m_rows); }
+    StoredNames& storedNames() { return m_names; }
 
     const std::shared_ptr<segments::SharedManifest>& manifest() const { return m_manifest; }
     // Only those of reads and filters.
@@ -48,6 +53,8 @@ private:
         , m_blobs(connection)
     {}
     Result<Value> readIn(const segments::Manifest& manifest, Area area, const QByteArray& name);
+    bool mayHold(const segments::Manifest& manifest, segments::Place place) const;
+    void count(const Value& value, DiskGauge::Wait waited);
     void shrinkPageCache();
 
     std::unique_ptr<KeyedReader> m_rows; // owns the connection
@@ -61,6 +68,8 @@ private:
     segments::BlockCache m_searched{16};
     StoredNames m_names;
     bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
+    LoadedRanges m_loaded;
+    DiskGauge m_gauge;
     StoreCounters m_counters;
 };
 

@@ -23,11 +23,50 @@ void DiskScan::begin(Area area, const QByteArray* after, Area last, const QByteA
         m_after = *after;
     m_last = last;
     m_prefix = prefix;
-    m_stripe = segments::stripeOf(area);
+}
+
+DiskRange DiskScan::rest() const
+{
+    return {.after = segments::Bound({m_first, m_after.value_or(QByteArray())}),
+            .last = m_last,
+            .prefix = m_prefix,
+            .isCheck = m_disk.cache == nullptr};
+}
+
+const Row* DiskScan::nextLoaded()
+{
+    while (m_disk.loaded != nullptr) {
+        while (!m_loadedRows.empty() && m_loadedRows.front().area <= m_last) {
+            const Row& row = m_loadedRows.front();
+            m_loadedRows = m_loadedRows.subspan(1);
+            if (row.name.startsWith(m_prefix))
+                return &row;
+        }
+        const DiskRange wanted = rest();
+        const LoadedRange* const loaded = m_first <= m_last ? m_disk.loaded->startOf(wanted) : nullptr;
+        if (loaded == nullptr)
+            break;
+        m_loadedRows = loaded->rowsAfter(wanted.after.place());
+        m_first = loaded->isComplete ? loaded->range.last + 1 : loaded->rows.back().area;
+        m_after = loaded->isComplete ? std::nullopt : std::optional(loaded->rows.back().name);
+    }
+    return nullptr;
 }
 
 Result<std::optional<Row>> DiskScan::next()
 {
+    if (!m_isOnDisk) {
+        if (const Row* const row = nextLoaded())
+            return *row;
+        if (m_first > m_last)
+            return std::optional<Row>();
+        if (m_disk.missed != nullptr) {
+            *m_disk.missed = rest();
+            return failure(ErrorCode::Unavailable, {});
+        }
+        m_isOnDisk = true;
+        m_stripe = segments::stripeOf(m_first);
+    }
     if (!m_isInRows) {
         Result<std::optional<Row>> row = nextInSegments();
         if (!row)
@@ -61,7 +100,7 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
             return m_disk.blobs.valueOf(entry).map([&entry](Value value) {
                 return std::optional(Row{entry.place.area, entry.place.name.toByteArray(), std::move(value)});
             });
-        } else if (++m_markers > markersBeforeLeaps && m_disk.slots[entry.place.area].objects == 0) {
+        } else if (++m_markers > markersBeforeLeaps && m_disk.isEmptySlot(entry.place.area)) {
             leapOverEmptySlots(entry.place.area);
         }
     }
@@ -71,7 +110,7 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
 // A dropped range consists of markers until it is merged, and may be as large as the store.
 void DiskScan::leapOverEmptySlots(Area from)
 {
-    while (isSlot(from) && m_disk.slots[from].objects == 0)
+    while (isSlot(from) && m_disk.isEmptySlot(from))
         ++from;
     m_cursor.reset();
     m_first = from;

@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scans the records on the disk in order: first those in segments, then the rows of the keyed table. Nothing
-// else may use the reader during a scan.
+// Scans the records on the disk in order: first those in segments, then the rows of the keyed table. It
+// begins with loaded ranges, as far as they reach. Nothing else may use the reader during a scan.
 #pragma once
 
+#include "nodecore/io/sqlite/loaded_ranges.h"
 #include "nodecore/io/sqlite/segments/cursor.h"
 #include "nodecore/io/sqlite/tables/keyed_reader.h"
 
 namespace ringmaster {
 
-// The disk as the owner's thread sees it within SharedManifest::read().
+// The disk as a thread sees it within SharedManifest::read().
 struct DiskView {
     KeyedReader& rows;
     segments::BlobTables& blobs;
     const segments::Manifest& manifest;
-    segments::BlockCache* cache;           // may be null
-    const std::vector<SlotSummary>& slots; // of the durable objects
+    segments::BlockCache* cache;           // null for a check of the disk
+    std::function<bool(Area)> isEmptySlot; // has no durable object
+    const LoadedRanges* loaded = nullptr;
+    // If it is set, a scan fails where it would read the disk, and stores here what it has not read.
+    std::optional<DiskRange>* missed = nullptr;
 };
 
 class DiskScan {
@@ -31,6 +35,8 @@ public:
     [[nodiscard]] Result<std::optional<Row>> next();
 
 private:
+    DiskRange rest() const;
+    const Row* nextLoaded();
     Result<std::optional<Row>> nextInSegments();
     void leapOverEmptySlots(Area from);
 
@@ -39,6 +45,8 @@ private:
     std::optional<QByteArray> m_after;
     Area m_last = 0;
     QByteArray m_prefix;
+    std::span<const Row> m_loadedRows; // they come before m_first and m_after
+    bool m_isOnDisk = false;
     size_t m_stripe = 0;
     std::optional<segments::MergingCursor> m_cursor; // in that stripe
     int m_markers = 0;                               // passed so far

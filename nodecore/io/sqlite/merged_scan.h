@@ -18,7 +18,7 @@ public:
     enum class Version { Durable, Latest, OnDisk };
 
     MergedScan(const DiskView& disk, const Memtable& memtable, Version version)
-        : m_disk(disk)
+        : m_disk(viewFor(version, disk))
         , m_memtable(memtable)
         , m_version(version)
     {}
@@ -31,6 +31,12 @@ public:
     [[nodiscard]] Result<SlotSummary> summaryWithout(Area slot, const QByteArray& key);
 
 private:
+    static DiskView viewFor(Version version, DiskView disk)
+    {
+        if (version == Version::OnDisk)
+            disk.cache = nullptr;
+        return disk;
+    }
     // See KeyedReader::beginScan. Call this once, before next().
     [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last,
                                      const QByteArray& prefix = {});

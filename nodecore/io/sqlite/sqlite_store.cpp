@@ -36,7 +36,7 @@ SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     , m_openMark(StorePaths(options.directory).open,
                  options.boot.isEmpty() ? QSysInfo::bootUniqueId() : options.boot)
     , m_durability(options.durability)
-    , m_logPath(StorePaths(options.directory).log)
+    , m_paths(options.directory)
     , m_hasThread(options.hasThread)
     , m_mailbox([this] { deliverSoon(); })
 {}
@@ -90,7 +90,25 @@ void SqliteStore::fillFilter()
     // Clients have three quarters of the time.
     const auto rest =
         std::chrono::duration_cast<std::chrono::milliseconds>(3 * (std::chrono::steady_clock::now() - began));
-    QTimer::singleShot(rest, &m_postbox, [this] { fillFilter(); });
+    QTimer::singleShot(rest, &m_postbox, [this] { fillFilterByReaders(); });
+}
+
+void SqliteStore::fillFilterByReaders()
+{
+    const auto next = m_preloads ? m_reader->storedNames().nextTableStep() : std::nullopt;
+    if (!next)
+        return fillFilter();
+    m_preloads->readers().run(ReaderPool::Kind::Bulk,
+                              [this, step = *next](SideReader& reader) mutable -> ReaderPool::Completion {
+                                  KeyedReader* const table = reader.keyedTable();
+                                  if (table == nullptr)
+                                      return [this] { fillFilter(); };
+                                  step.read(*table);
+                                  return [this, step = std::move(step)] {
+                                      if (m_reader->storedNames().finish(step))
+                                          fillFilterByReaders();
+                                  };
+                              });
 }
 
 Result<std::optional<QByteArray>> SqliteStore::durableObject(Slot slot, const Key& key)
@@ -111,6 +129,14 @@ Result<std::optional<QByteArray>> SqliteStore::latestObject(Slot slot, const Key
     std::optional<QByteArray> content = (*entry)->latest().content();
     m_memtable.trim();
     return content;
+}
+
+void SqliteStore::preload(Preload request)
+{
+    if (m_preloads)
+        m_preloads->add(std::move(request));
+    else
+        request.then();
 }
 
 int SqliteStore::nextUsedSlot(int from) const
@@ -311,7 +337,10 @@ void SqliteStore::handle(WriterEvent& event)
     }
     case WriterEvent::Kind::Folded:
         ++m_counters.folds;
-        m_memtable.markFolded(event.seq);
+        if (m_preloads)
+            m_preloads->foldEnded(event.seq);
+        else
+            m_memtable.markFolded(event.seq);
         m_memtable.trim();
         break;
     case WriterEvent::Kind::Full:
@@ -364,11 +393,8 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    return noted(m_reader->view(m_slots, [&](DiskView disk) {
-        if (version == MergedScan::Version::OnDisk)
-            disk.cache = nullptr;
-        return MergedScan(disk, m_memtable, version).page(wanted);
-    }));
+    return noted(m_reader->view(
+        m_slots, [&](const DiskView& disk) { return MergedScan(disk, m_memtable, version).page(wanted); }));
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -415,6 +441,7 @@ void SqliteStore::shutDown(bool runCallbacks)
 {
     if (!m_writer)
         return;
+    m_preloads.reset(); // its connections would hold up the last checkpoint
     m_mailbox.stop();
     m_writer->waitUntilDone();
     if (runCallbacks) {

@@ -4,7 +4,8 @@
 // A batch is in the memtable at once. The writer thread takes all accumulated batches, appends them to the
 // journal as one row, commits and syncs, and returns the result. Under load a second thread does that for it.
 // Callbacks run from the owner's event loop, never inside write(). In the background the writer moves the
-// journal into sorted segments. Reads use the memtable, or a read-only connection. See README.md.
+// journal into sorted segments. Reads use the memtable, or a read-only connection; reader threads
+// preload for them. See README.md.
 //
 // The owner's thread creates the store, calls it, runs its event loop, and destroys it. Callbacks may call
 // everything except close() and the destructor.
@@ -21,6 +22,7 @@
 #include "nodecore/io/sqlite/merged_scan.h"
 #include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/opening_report.h"
+#include "nodecore/io/sqlite/preloads.h"
 #include "nodecore/io/sqlite/writer.h"
 
 #include <QObject>
@@ -56,6 +58,8 @@ public:
     // full disk has space again. deliverNow() runs the callbacks.
     void workNow() { m_writer->step(); }
     void deliverNow() { deliver(); }
+    // Such a store preloads nothing, unless this is called, once.
+    void simulateReaders(ReaderPool::Later later) { startReaders(std::move(later)); }
     // Number of batches whose callbacks have not run yet.
     size_t pending() const { return m_undelivered; }
 
@@ -78,6 +82,9 @@ public:
     {
         return pageOf(MergedScan::Version::Durable, wanted);
     }
+    void preload(Preload request) override;
+    bool isSlow() const override { return m_preloads && m_preloads->isSlow(); }
+    bool isLoaded(const Rehearsal& reads) override { return !m_preloads || m_preloads->isLoaded(reads); }
     SlotSummary slotSummary(Slot slot) const override { return m_slots[slot.value]; }
     int nextUsedSlot(int from) const override;
     void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override;
@@ -105,6 +112,7 @@ private:
     Writer::Start initialise(LoadedStore loaded);
     Result<void> startWriter(const SqliteStoreOptions& options, Writer::Start start);
     Result<void> settleWitnesses(const StorePaths& paths, const Examination& found);
+    void startReaders(ReaderPool::Later later);
     Result<void> settleIdentity();
     Result<void> settleOpenMark(const OpenedDatabase& opened);
     void readAllBlocks(); // so that health() knows of damage
@@ -116,6 +124,7 @@ private:
     // Fills the filter of the keyed table anew, in steps that leave most of the time to clients.
     void restartFilter();
     void fillFilter();
+    void fillFilterByReaders();
     Result<ObjectPage> pageOf(MergedScan::Version version, const PrefixScan& wanted);
     Result<void> admit(PendingBatch& pending);
     void stage(PendingChange& change);
@@ -150,7 +159,7 @@ private:
     StoreIdentity m_identity;
     OpenMark m_openMark;
     Durability m_durability;
-    const QString m_logPath;
+    const StorePaths m_paths;
     std::unique_ptr<CommitMark> m_commitMark; // used by the writer
     // While the stored digest has these bytes, which may be outdated, m_openingDigest is the true one.
     QByteArray m_openingDigestEntry;
@@ -164,6 +173,7 @@ private:
     const bool m_hasThread;
     std::unique_ptr<VolumeRoom> m_room; // outlives all connections
     std::unique_ptr<DiskReader> m_reader;
+    std::unique_ptr<Preloads> m_preloads; // null without threads, and after close()
     Mailbox m_mailbox;
     std::unique_ptr<Writer> m_writer;
     QObject m_postbox; // lives on the owner's thread; last member, so that no call reaches destroyed ones

@@ -57,7 +57,15 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     store->restartFilter();
     if (QFileInfo(StorePaths(options.directory).database).size() <= options.checkUpToBytes)
         store->readAllBlocks();
+    if (options.hasThread)
+        store->startReaders(nullptr);
     return store;
+}
+
+void SqliteStore::startReaders(ReaderPool::Later later)
+{
+    m_preloads = std::make_unique<Preloads>(StoreContent{m_memtable, *m_reader, m_slots}, m_paths.database,
+                                            std::move(later));
 }
 
 Writer::Start SqliteStore::initialise(LoadedStore loaded)
@@ -175,7 +183,7 @@ void SqliteStore::closeDatabase()
     const bool isCheckpointed = m_writer->isAllSynced();
     if (isCheckpointed && m_hasSoundActor)
         m_openMark.clear(); // before SQLite removes its log, or a kill in between would look like a loss
-    const bool hadLog = QFile::exists(m_logPath);
+    const bool hadLog = QFile::exists(m_paths.log);
     // The last connection to close copies the log into the database file. After a failed sync nothing may be
     // written any more, so in that case the read-only connection must be closed last.
     if (m_writer->hasFailed())
@@ -186,7 +194,7 @@ void SqliteStore::closeDatabase()
     if (isCheckpointed)
         return;
     // SQLite removes its log only after it has copied and synced all of it.
-    const bool isAllSynced = hadLog && !QFile::exists(m_logPath);
+    const bool isAllSynced = hadLog && !QFile::exists(m_paths.log);
     if (isAllSynced && m_hasSoundActor)
         m_openMark.clear();
     else if (!isAllSynced && m_durability == Durability::Relaxed)

@@ -12,6 +12,7 @@ struct StoreCounters {
     quint64 folds = 0;         // complete ones
     quint64 diskReads = 0;     // of single records
     quint64 vainReads = 0;     // of these, found nothing
+    quint64 parallelReads = 0; // of these, made by reader threads
     quint64 savedReads = 0;    // the filter knew that there is nothing
     quint64 filterBytes = 0;   // memory of the filter
     quint64 sheetsWritten = 0; // see sheets/committer.h

@@ -25,6 +25,7 @@ void StoredNames::restart(std::span<const SlotSummary> slots)
     for (const SlotSummary& slot : slots)
         names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
     m_filter = NameFilter(names);
+    ++m_steps;
     m_state = State::ReadingMemtable;
     m_readUpTo = {slots.empty() ? firstSideArea - 1 : 0, {}};
 }
@@ -46,9 +47,21 @@ bool StoredNames::fillSome(const Memtable& memtable, KeyedReader& table)
 {
     if (m_state == State::ReadingMemtable)
         readMemtable(memtable);
-    if (m_state == State::ReadingTable)
-        readTable(table);
-    return m_state == State::ReadingMemtable || m_state == State::ReadingTable;
+    std::optional<TableStep> step = nextTableStep();
+    if (!step)
+        return m_state == State::ReadingMemtable;
+    step->read(table);
+    return finish(*step);
+}
+
+std::optional<StoredNames::TableStep> StoredNames::nextTableStep() const
+{
+    return m_state == State::ReadingTable ? std::optional(TableStep{m_steps, m_readUpTo}) : std::nullopt;
+}
+
+void StoredNames::TableStep::read(KeyedReader& table)
+{
+    names = table.namesAfter(after, namesAtOnce);
 }
 
 void StoredNames::readMemtable(const Memtable& memtable)
@@ -72,13 +85,16 @@ void StoredNames::readMemtable(const Memtable& memtable)
 
 // Names have no checksum, and going on from a damaged name would skip the sound names before it. So the next
 // step goes on only from a name that was seen to be in order with both of its neighbours.
-void StoredNames::readTable(KeyedReader& table)
+bool StoredNames::finish(const TableStep& step)
 {
-    const auto names = table.namesAfter(m_readUpTo, namesAtOnce);
+    if (step.number != m_steps)
+        return false;
+    ++m_steps;
+    const auto& names = step.names;
     if (!names || !std::ranges::is_sorted(*names, isNameBefore) ||
         (!names->empty() && !isNameBefore(m_readUpTo, names->front()))) {
         m_state = State::Damaged;
-        return;
+        return false;
     }
     for (const KeyedReader::Name& each : *names)
         m_filter.add(each.area, each.name);
@@ -88,6 +104,7 @@ void StoredNames::readTable(KeyedReader& table)
         m_state = State::Complete;
         m_namesWhenComplete = m_filter.names();
     }
+    return m_state == State::ReadingTable;
 }
 
 } // namespace ringmaster

@@ -25,6 +25,17 @@ public:
     void restart(std::span<const SlotSummary> slots);
     // Reads a thousand names. Returns true if it has to be called again.
     [[nodiscard]] bool fillSome(const Memtable& memtable, KeyedReader& table);
+    // A step of fillSome() that reads the table, in three parts, so that another thread can run the second.
+    struct TableStep {
+        quint64 number = 0;
+        KeyedReader::Name after;
+        Result<std::vector<KeyedReader::Name>> names = {};
+
+        void read(KeyedReader& table);
+    };
+    std::optional<TableStep> nextTableStep() const;
+    // Returns as fillSome(); false if another step or a restart has come between.
+    [[nodiscard]] bool finish(const TableStep& step);
     // True if restart() is due. objects: how many the store has now.
     bool isOutdated(quint64 objects) const;
 
@@ -42,11 +53,11 @@ private:
     enum class State { ReadingMemtable, ReadingTable, Complete, Damaged };
 
     void readMemtable(const Memtable& memtable);
-    void readTable(KeyedReader& table);
 
     NameFilter m_filter;
     State m_state = State::ReadingMemtable;
     KeyedReader::Name m_readUpTo; // in the memtable or in the table
+    quint64 m_steps = 0;          // in the table, and restarts
     size_t m_namesWhenComplete = 0;
 };
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The current manifest, which the writer's thread replaces while the owner's thread reads.
+// The current manifest, which the writer's thread replaces while other threads read.
 //
 // A merge may delete a block that a reader is about to read. Ids are not used twice while the store is open,
-// so such a read fails; it cannot return other records. It is then repeated while the writer is kept from
-// committing a manifest. A row that the migration has deleted would look absent instead, so objects in rows
-// are always read that way.
+// so such a read fails; it cannot return other records. It is then repeated, at last while the writer is kept
+// from committing a manifest. A row that the migration has deleted would look absent instead, so a read of
+// rows is also repeated if the manifest has changed meanwhile.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/manifest.h"
@@ -25,17 +25,22 @@ public:
         return m_current;
     }
 
-    // Returns the Result of attempt(manifest), which may be called twice. last: the last area that it reads.
+    // Returns the Result of attempt(manifest), which may be repeated. last: the last area that it reads.
     template <class Attempt>
     auto read(Area last, Attempt attempt) const
     {
-        if (const auto manifest = current();
-            !isSlot(last) || (manifest->boundary && last < manifest->boundary->place().area)) {
-            if (auto result = attempt(*manifest))
+        constexpr int attemptsBesideWriter = 3;
+        for (int attempts = 1;; ++attempts) {
+            const auto manifest = current();
+            auto result = attempt(*manifest);
+            if (result && (!isSlot(last) || (manifest->boundary && last < manifest->boundary->place().area)))
                 return result;
+            const std::scoped_lock lock(m_commitMutex);
+            if (current() == manifest)
+                return result;
+            if (attempts == attemptsBesideWriter)
+                return attempt(*current());
         }
-        const std::scoped_lock lock(m_commitMutex);
-        return attempt(*current());
     }
 
     // Makes `next` the current manifest if commit() succeeds.
