@@ -53,6 +53,7 @@ VirtualClusterConfig clusterFor(const Scenario& scenario)
     config.node.autoRemoveAfter = scenario.autoRemoveAfter;
     config.node.tracesPerSecond = scenario.tracesPerSecond.value_or(config.node.tracesPerSecond);
     config.clocksDiffer = true;
+    config.slowReads = scenario.slowReads;
     if (diskMaker())
         config.makeDisk = [seed = scenario.seed](int node) { return diskMaker()(seed, node); };
     return config;

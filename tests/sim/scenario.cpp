@@ -381,6 +381,16 @@ void drawTraceRate(Scenario& scenario)
     scenario.tracesPerSecond = random.chance(0.6) ? 0 : from(random, 1, 3);
 }
 
+void drawSlowReads(Scenario& scenario)
+{
+    if (!hasSlowReads(scenario.seed))
+        return;
+    SeededRandom random(scenario.seed ^ 0x7265616473ULL);
+    scenario.slowReads = {.misses = random.chance(0.5) ? 0.5 : 0.9,
+                          .usually = random.between(200us, 5ms),
+                          .atWorst = random.between(5ms, 150ms)};
+}
+
 } // namespace
 
 bool Scenario::has(FaultKind kind) const
@@ -442,6 +452,7 @@ Scenario drawScenario(quint64 seed)
     drawExpiry(scenario);
     drawTraceRate(scenario);
     drawRemovalsAtOnce(scenario);
+    drawSlowReads(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
     scenario.operatorPlan = drawOperatorPlan(seed);
     if (seed >= firstStrictSeed)

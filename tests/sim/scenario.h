@@ -9,7 +9,7 @@
 #include "tests/sim/operators/operator_plan.h"
 #include "tests/sim/removal.h"
 #include "tests/sim/ring_acts.h"
-#include "tests/support/virtual_network.h"
+#include "tests/support/virtual_cluster.h"
 
 namespace ringmaster::sim {
 
@@ -69,6 +69,7 @@ struct Scenario {
     HintLimits hints;
     std::vector<Duration> commitDelays;        // by node
     std::vector<std::vector<Slot>> tokenSlots; // by node; all different
+    SlowReads slowReads;
     ReapRules reap;
     Duration faultyFor{0};
     // After convergence the clients continue for this time without faults; then all nodes restart and must
@@ -107,6 +108,11 @@ inline constexpr quint64 firstSeedWithTtlOnly = 100'000'000;
 inline constexpr quint64 firstStrictSeed = 1'000'000'000;
 // Most values with a TTL get at most this one, and expire during the run. The others outlive it.
 inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
+
+constexpr bool hasSlowReads(quint64 seed)
+{
+    return seed % 7 >= 5;
+}
 
 Scenario drawScenario(quint64 seed);
 QString describe(const Scenario& scenario);

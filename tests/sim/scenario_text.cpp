@@ -50,6 +50,10 @@ QString describeBounds(const Scenario& scenario)
         parts << QStringLiteral("reaping after %1 + %2 ms")
                      .arg(inMs(scenario.reap.after))
                      .arg(inMs(scenario.reap.quiet));
+    if (scenario.slowReads.misses > 0)
+        parts << QStringLiteral("reads of the disk take up to %1 ms, some %2 ms")
+                     .arg(inMs(scenario.slowReads.usually))
+                     .arg(inMs(scenario.slowReads.atWorst));
     if (scenario.toYoungest > 0)
         parts << QStringLiteral("%1 of requests to the youngest node").arg(percent(scenario.toYoungest));
     if (scenario.keyTurn > 0ns)

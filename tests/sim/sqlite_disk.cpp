@@ -50,8 +50,9 @@ QString newRoot()
 
 class SqliteDisk::Impl {
 public:
-    Impl(quint64 seed, std::function<Duration()> now)
+    Impl(quint64 seed, std::function<Duration()> now, Memory memory)
         : m_now(std::move(now))
+        , m_memory(memory)
         , m_random(seed)
         , m_root(newRoot())
         , m_disk(m_root.toStdString(), {.seed = seed})
@@ -133,12 +134,12 @@ private:
         options.directory = m_root + QStringLiteral("/data");
         options.durability = durability;
         // Small limits cause frequent folds and checkpoints, and reads from the disk.
-        options.foldBytes = 16'000;
+        options.foldBytes = m_memory == Memory::Scarce ? 500 : 16'000;
         options.foldStep = 16;
         options.sheets = {.count = 24, .mostBacklog = 6, .createAtBytes = 2000};
         options.stepBytes = 2000;
         options.allowsSegments = m_random() % 2 == 0; // or it migrates after a restart
-        options.cacheBytes = 8'000;
+        options.cacheBytes = m_memory == Memory::Scarce ? 1'000 : 8'000;
         options.checkpointBytes = 256'000;
         options.hasThread = false;
         options.boot = QByteArray::number(m_boot);
@@ -216,6 +217,7 @@ private:
     }
 
     const std::function<Duration()> m_now;
+    const Memory m_memory;
     std::mt19937_64 m_random;
     const QString m_root;
     Disk m_disk;
@@ -234,8 +236,8 @@ struct Files final : VirtualDisk::Backup {
 
 } // namespace
 
-SqliteDisk::SqliteDisk(quint64 seed, std::function<Duration()> now)
-    : m_impl(std::make_unique<Impl>(seed, std::move(now)))
+SqliteDisk::SqliteDisk(quint64 seed, std::function<Duration()> now, Memory memory)
+    : m_impl(std::make_unique<Impl>(seed, std::move(now), memory))
 {}
 
 SqliteDisk::~SqliteDisk() = default;
@@ -259,6 +261,12 @@ void SqliteDisk::commitPending()
 {
     // Only once: writes made by callbacks wait for the next call.
     m_impl->commit();
+}
+
+bool SqliteDisk::delayReads(const ReaderPool::Later& later)
+{
+    m_impl->store().simulateReaders(later);
+    return true;
 }
 
 void SqliteDisk::crash(size_t survivors)

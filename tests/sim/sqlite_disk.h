@@ -17,13 +17,16 @@ namespace ringmaster {
 
 class SqliteDisk final : public VirtualDisk {
 public:
-    SqliteDisk(quint64 seed, std::function<Duration()> now);
+    // With Scarce memory a record is folded, and forgotten, within the time of one slow read.
+    enum class Memory { Small, Scarce };
+    SqliteDisk(quint64 seed, std::function<Duration()> now, Memory memory = Memory::Small);
     ~SqliteDisk() override;
 
     Store& store() override;
     std::vector<SideEntry> durableSide(SideTable table) override;
     size_t pending() const override;
     void commitPending() override;
+    bool delayReads(const ReaderPool::Later& later) override;
     // With survivors > 0 the crash happens during the commit of the pending batches: afterwards either all or
     // none are there.
     void crash(size_t survivors) override;

@@ -16,7 +16,8 @@ std::unique_ptr<VirtualDisk> diskOf(quint64 seed, int node)
         return std::make_unique<MemoryDisk>();
     // Advances with every call, and is the same in every run.
     return std::make_unique<SqliteDisk>(
-        seed, [asked = 0]() mutable { return Duration(std::chrono::milliseconds(10) * ++asked); });
+        seed, [asked = 0]() mutable { return Duration(std::chrono::milliseconds(10) * ++asked); },
+        hasSlowReads(seed) ? SqliteDisk::Memory::Scarce : SqliteDisk::Memory::Small);
 }
 
 [[maybe_unused]] const bool isSet = [] {

@@ -114,7 +114,8 @@ void VirtualCluster::start(int i)
         return;
     machine.disk->setRelaxed(machine.isRelaxed);
     machine.watched.reset();
-    Store& under = m_storeLayer ? m_storeLayer->open(i, machine.disk->store()) : machine.disk->store();
+    Store& onDisk = m_config.slowReads.misses > 0 ? withSlowReads(machine) : machine.disk->store();
+    Store& under = m_storeLayer ? m_storeLayer->open(i, onDisk) : onDisk;
     if (m_writeWatcher)
         machine.watched = std::make_unique<WatchedStore>(
             under, [this, i](const WriteBatch& batch) { m_writeWatcher(i, batch); });
@@ -208,6 +209,30 @@ void VirtualCluster::setCommitDelay(int i, Duration delay)
     machine.commitComing = false;
     if (machine.node && !machine.paused)
         commitLater(machine);
+}
+
+Store& VirtualCluster::withSlowReads(Machine& machine)
+{
+    const auto later = [this, &machine](std::function<void()> step) { readLater(machine, std::move(step)); };
+    if (machine.disk->delayReads(later))
+        return machine.disk->store();
+    const auto misses = [this] { return m_random.chance(m_config.slowReads.misses); };
+    machine.slowed = std::make_unique<SlowReadStore>(machine.disk->store(), misses, later);
+    return *machine.slowed;
+}
+
+void VirtualCluster::readLater(Machine& machine, std::function<void()> step)
+{
+    const Duration longest = m_random.chance(0.1) ? m_config.slowReads.atWorst : m_config.slowReads.usually;
+    m_queue.after(m_random.between(longest / 10, longest),
+                  [this, &machine, life = machine.life, step = std::move(step)] {
+                      if (machine.life != life)
+                          return;
+                      if (machine.paused)
+                          return readLater(machine, step);
+                      step();
+                      touched(machine.number);
+                  });
 }
 
 void VirtualCluster::commitLater(Machine& machine)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/engine/node/node.h"
+#include "tests/support/slow_read_store.h"
 #include "tests/support/virtual_disk.h"
 #include "tests/support/virtual_network.h"
 #include "tests/support/watched_store.h"
@@ -15,6 +16,13 @@
 
 namespace ringmaster {
 
+// Preloads take a random time each, so they end in any order.
+struct SlowReads {
+    double misses = 0;   // share of the preloads of a MemoryDisk that have to wait; 0: no disk has slow reads
+    Duration usually{0}; // the longest wait of nine in ten
+    Duration atWorst{0};
+};
+
 struct VirtualClusterConfig {
     int nodes = 3;
     quint64 seed = 1;
@@ -24,6 +32,7 @@ struct VirtualClusterConfig {
     bool clocksDiffer = false;
     // Creates the disk of a node; default: a MemoryDisk.
     std::function<std::unique_ptr<VirtualDisk>(int node)> makeDisk = {};
+    SlowReads slowReads = {};
 };
 
 class VirtualCluster {
@@ -65,6 +74,8 @@ public:
     NodeConfig& configOf(int i) { return m_machines[size_t(i)]->config; }
     // Sets the time between a write and its commit. A pending commit takes the new delay from now on.
     void setCommitDelay(int i, Duration delay);
+    // For the reads that begin from now on. REQUIRES: the nodes have started with slow reads.
+    void setSlowReads(const SlowReads& reads) { m_config.slowReads = reads; }
     bool isPaused(int i) const { return m_machines[size_t(i)]->paused; }
     Node& node(int i) { return *m_machines[size_t(i)]->node; }
     VirtualDisk& disk(int i) { return *m_machines[size_t(i)]->disk; }
@@ -112,6 +123,8 @@ private:
     struct Machine;
     void end(Machine& machine);
     void followVerdictLater(Machine& machine);
+    Store& withSlowReads(Machine& machine);
+    void readLater(Machine& machine, std::function<void()> step);
     void commitLater(Machine& machine);
     void wakeLater(Machine& machine);
 
@@ -138,6 +151,7 @@ private:
         VirtualClock clock;
         SeededRandom random;
         std::unique_ptr<VirtualDisk> disk;
+        std::unique_ptr<SlowReadStore> slowed;
         std::unique_ptr<WatchedStore> watched; // wraps the store if a WriteWatcher is set
         MonoTime startedAt;
         std::unique_ptr<Node> node;   // null while it is down

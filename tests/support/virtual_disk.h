@@ -34,6 +34,9 @@ public:
     // The number of batches that are neither committed nor failed.
     virtual size_t pending() const = 0;
     virtual void commitPending() = 0;
+    // Until the store is opened again, it gives each step of a preload to `later`. Returns false if the store
+    // loads nothing.
+    virtual bool delayReads(const std::function<void(std::function<void()>)>& /*later*/) { return false; }
     // Kills the process. Uncommitted batches are lost, except the oldest `survivors`. Clears earlier disk
     // faults.
     virtual void crash(size_t survivors) = 0;

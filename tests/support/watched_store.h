@@ -2,71 +2,26 @@
 // A store that passes each batch to a watcher before writing it.
 #pragma once
 
-#include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/storage/forwarding_store.h"
 
 namespace ringmaster {
 
-class WatchedStore final : public Store {
+class WatchedStore final : public ForwardingStore {
 public:
     using Watcher = std::function<void(const WriteBatch& batch)>;
     // under: the wrapped store; must outlive this object.
     WatchedStore(Store& under, Watcher watcher)
-        : m_under(under)
+        : ForwardingStore(under)
         , m_watcher(std::move(watcher))
     {}
 
     void write(WriteBatch batch, WriteDone done) override
     {
         m_watcher(batch);
-        m_under.write(std::move(batch), std::move(done));
+        ForwardingStore::write(std::move(batch), std::move(done));
     }
-
-    [[nodiscard]] Result<std::optional<QByteArray>> durableObject(Slot slot, const Key& key) override
-    {
-        return m_under.durableObject(slot, key);
-    }
-    [[nodiscard]] Result<std::optional<QByteArray>> latestObject(Slot slot, const Key& key) override
-    {
-        return m_under.latestObject(slot, key);
-    }
-    [[nodiscard]] Result<ObjectPage> scan(const ObjectCursor& from, Slot last, int maxRecords,
-                                          qsizetype maxBytes) override
-    {
-        return m_under.scan(from, last, maxRecords, maxBytes);
-    }
-    [[nodiscard]] Result<ObjectPage> scanDisk(const ObjectCursor& from, Slot last, int maxRecords,
-                                              qsizetype maxBytes) override
-    {
-        return m_under.scanDisk(from, last, maxRecords, maxBytes);
-    }
-    SlotSummary slotSummary(Slot slot) const override { return m_under.slotSummary(slot); }
-    int nextUsedSlot(int from) const override { return m_under.nextUsedSlot(from); }
-    void forEachSlot(const std::function<void(Slot, const SlotSummary&)>& visit) const override
-    {
-        m_under.forEachSlot(visit);
-    }
-    SlotSummary totals() const override { return m_under.totals(); }
-    [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override
-    {
-        return m_under.side(table, name);
-    }
-    [[nodiscard]] Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
-                                                          int max) override
-    {
-        return m_under.sideScan(table, after, max);
-    }
-    [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override
-    {
-        return m_under.sidePage(table, after, max);
-    }
-    StoreHealth health() const override { return m_under.health(); }
-    bool isContinuation() const override { return m_under.isContinuation(); }
-    bool holdsAllAcknowledged() const override { return m_under.holdsAllAcknowledged(); }
-    bool hasLostWrites() const override { return m_under.hasLostWrites(); }
-    bool wasStoppedCleanly() const override { return m_under.wasStoppedCleanly(); }
 
 private:
-    Store& m_under;
     Watcher m_watcher;
 };
 
