@@ -166,7 +166,7 @@ Result<void> Committer::fillFile()
         if (!added)
             return added;
     }
-    return m_file->findPages().and_then([this] { return syncFolder(QFileInfo(m_settings.path).path()); });
+    return syncFolder(QFileInfo(m_settings.path).path());
 }
 
 bool Committer::awaitRunning()

@@ -8,7 +8,6 @@ namespace ringmaster::sheets {
 namespace {
 
 constexpr qsizetype headBytes = 24;
-static_assert(sheetBytes == segments::sealBytes + headBytes + partBytes);
 
 } // namespace
 

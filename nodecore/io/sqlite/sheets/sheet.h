@@ -12,8 +12,7 @@ namespace ringmaster::sheets {
 
 using segments::RowId;
 
-inline constexpr qsizetype sheetBytes = 4056; // over 4 057 bytes would need a second page
-inline constexpr qsizetype partBytes = 4016;
+inline constexpr qsizetype partBytes = 4016; // a sheet of over 4 057 bytes would need a second page
 
 constexpr size_t sheetsFor(qsizetype rowBytes)
 {

@@ -17,6 +17,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr RowId headRow = 0;
+constexpr qint64 pageBytes = 4096;
 // Single pages mostly hold folded rows, and a gap shows if they do not. A larger area may hide the journal's
 // end.
 constexpr int mostUnreadable = 8;
@@ -37,13 +38,6 @@ segments::BlobTable sheetTableOn(Connection& connection)
 tl::unexpected<Error> cannotBeCreated(const QString& path)
 {
     return failure(ErrorCode::Unavailable, u"\"%1\" cannot be created."_s.arg(path));
-}
-
-tl::unexpected<Error> cannotBeWritten(const QFile& file, ErrorCode code, int error)
-{
-    return failure(code,
-                   u"Writing \"%1\" failed (%2). Acknowledged data is kept. Check the disk, then start the "
-                   "node again."_s.arg(file.fileName(), qt_error_string(error)));
 }
 
 tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
@@ -124,8 +118,8 @@ Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path, quint6
     Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
     if (!connection)
         return tl::make_unexpected(connection.error());
-    // The exclusive lock keeps other programs from moving the pages. SQLite passes each page once, so a cache
-    // is of no use.
+    // With an exclusive lock, SQLite neither locks for each write nor counts it in the file's first page.
+    // Each page is passed once in a round, so a cache is of no use.
     for (const QString& setting : {u"journal_mode=OFF"_s, u"synchronous=OFF"_s, u"locking_mode=EXCLUSIVE"_s,
                                    u"page_size=%1"_s.arg(pageBytes), u"cache_size=16"_s}) {
         if (Result<void> done = (*connection)->execute(u"PRAGMA "_s + setting); !done)
@@ -151,22 +145,6 @@ Result<void> SheetFile::addBlanks(size_t count)
     return done ? m_connection->execute(u"COMMIT"_s) : done;
 }
 
-// The seal of a blank sheet depends on its id, so only one page can match.
-Result<void> SheetFile::findPages()
-{
-    while (m_pages.size() < m_size) {
-        Page page{.position = m_file.pos()};
-        const QByteArray bytes = m_file.read(pageBytes);
-        if (bytes.size() != pageBytes)
-            return cannotBeCreated(m_file.fileName());
-        if (bytes.endsWith(encodeSheet(m_pages.size() + 1, {}, {}))) {
-            std::copy_n(bytes.begin(), page.header.size(), page.header.begin());
-            m_pages.push_back(page);
-        }
-    }
-    return {};
-}
-
 Result<void> SheetFile::write(quint64 seq, quint64 syncedSeq, QByteArrayView row)
 {
     Result<void> done;
@@ -174,33 +152,20 @@ Result<void> SheetFile::write(quint64 seq, quint64 syncedSeq, QByteArrayView row
         const SheetHead head{.seq = seq, .syncedSeq = syncedSeq, .rowBytes = row.size(), .offset = offset};
         const QByteArrayView part = row.sliced(offset, std::min(partBytes, row.size() - offset));
         m_lastWritten = m_lastWritten % m_size + 1;
-        done = overwrite(m_pages[m_lastWritten - 1], encodeSheet(m_lastWritten, head, part));
+        done = m_table.overwrite(m_lastWritten, encodeSheet(m_lastWritten, head, part));
     }
     return done;
 }
 
-// To change only a part of a page, the kernel too would have to read it.
-Result<void> SheetFile::overwrite(const Page& page, const QByteArray& sheet)
-{
-    const QByteArray bytes = QByteArray(page.header.data(), std::ssize(page.header)) + sheet;
-    for (qint64 done = 0; done < pageBytes;) {
-        const ssize_t written = ::pwrite(m_file.handle(), bytes.constData() + done,
-                                         static_cast<size_t>(pageBytes - done), page.position + done);
-        if (written > 0)
-            done += written;
-        else if (written == 0 || errno == ENOSPC)
-            return cannotBeWritten(m_file, ErrorCode::ReadOnly, ENOSPC);
-        else if (errno != EINTR)
-            return cannotBeWritten(m_file, ErrorCode::Internal, errno);
-    }
-    return {};
-}
-
+// SQLite syncs only as part of a write, but a relaxed store also syncs between writes.
 Result<void> SheetFile::sync()
 {
     if (::fdatasync(m_file.handle()) == 0)
         return {};
-    return cannotBeWritten(m_file, ErrorCode::Internal, errno);
+    const QString reason = qt_error_string(errno);
+    return failure(ErrorCode::Internal,
+                   u"Writing \"%1\" failed (%2). Acknowledged data is kept. Check the disk, then start the "
+                   "node again."_s.arg(m_file.fileName(), reason));
 }
 
 Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedSeq)

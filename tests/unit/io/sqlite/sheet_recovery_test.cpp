@@ -81,17 +81,6 @@ private Q_SLOTS:
         QVERIFY(!disk.store().holdsAllAcknowledged());
     }
 
-    void aCommitReplacesADamagedPage()
-    {
-        std::array<JournalStore, 2> disks;
-        disks[0].createSheets();
-        zeroPages(disks[0], blank(1), 1);
-        disks[0].commit(put(1, "k", "a"));
-        disks[0].copyTo(disks[1]);
-        QCOMPARE(disks[1].sqlOnSheets(u"PRAGMA integrity_check"_s).toString(), u"ok"_s);
-        QCOMPARE(durable(disks[1].store(), 1, "k"), Bytes("a"));
-    }
-
     void aDamagedWordIsCorrected()
     {
         JournalStore disk;
