@@ -82,6 +82,15 @@ Result<std::optional<Row>> DiskScan::next()
     return m_disk.rows.nextRow();
 }
 
+void DiskScan::pauseAfter(const Row& last)
+{
+    if (!std::exchange(m_isInRows, false))
+        return;
+    m_disk.rows.endScan();
+    m_first = last.area;
+    m_after = last.name;
+}
+
 Result<std::optional<Row>> DiskScan::nextInSegments()
 {
     while (m_stripe < segments::stripeCount && m_stripe <= segments::stripeOf(m_last)) {

@@ -33,6 +33,9 @@ public:
     void begin(Area area, const QByteArray* after, Area last, const QByteArray& prefix);
     // Returns nothing at the end.
     [[nodiscard]] Result<std::optional<Row>> next();
+    // Ends the read transaction of the keyed table, for which checkpoints wait. The next call of next()
+    // begins another one. last: the row that next() has just returned.
+    void pauseAfter(const Row& last);
 
 private:
     DiskRange rest() const;

@@ -29,7 +29,7 @@ public:
     static constexpr qsizetype maxBytesOfOne = 16 * 1024 * 1024;
     // A preload that a fold has set back keeps the entries of up to this many later folds in the memtable. Or
     // a long scan would never end beside many writes.
-    static constexpr int maxFoldsHeld = 4;
+    static constexpr int maxFoldsHeld = 2;
     // The first round loads this many records or ranges. Each further one may load twice as many, up to the
     // second number. So a rehearsal learns the sizes of values before much is read in vain.
     static constexpr size_t firstLoads = 32;

@@ -78,6 +78,8 @@ Result<void> SideReader::scan(const segments::Manifest& manifest, const RangeLoa
                    .isEmptySlot = isEmptySlot});
     const QByteArray after = start.name.toByteArray();
     disk.begin(start.area, &after, load.range.last, load.range.prefix);
+    constexpr qsizetype bytesPerTransaction = 32 * 1024;
+    qsizetype pausedAt = 0;
     // A page ends when MergedScan has the record after it, and has read the row after that.
     for (int rowsAhead = 2; rowsAhead > 0;) {
         rowsAhead -= loaded.rows.size() >= load.rows || loaded.bytes >= load.bytes ? 1 : 0;
@@ -94,6 +96,10 @@ Result<void> SideReader::scan(const segments::Manifest& manifest, const RangeLoa
         }
         loaded.bytes += (*row)->name.size() + (*row)->value.bytes.size();
         loaded.rows.push_back(std::move(**row));
+        if (loaded.bytes - pausedAt >= bytesPerTransaction) {
+            disk.pauseAfter(loaded.rows.back());
+            pausedAt = loaded.bytes;
+        }
     }
     return {};
 }

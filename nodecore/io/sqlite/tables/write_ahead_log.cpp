@@ -39,13 +39,15 @@ bool WriteAheadLog::isLong() const
 
 Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
 {
-    m_length = {};
+    const Growth length = std::exchange(m_length, {});
     m_lacksRoom = false;
     const QString timeout = QStringLiteral("PRAGMA busy_timeout");
     return m_connection.value(timeout).and_then([&](const QVariant& usual) {
         const Result<bool> isComplete = m_connection.execute(timeout + QStringLiteral("=1")).and_then([&] {
             return outwaitReaders(kind);
         });
+        if (isComplete && !*isComplete)
+            m_length.atMost = length.atMost; // the log still needs that room, and a full disk must try again
         const Result<void> restored = m_connection.execute(timeout + u'=' + usual.toString());
         return isComplete && !restored ? tl::make_unexpected(restored.error()) : isComplete;
     });

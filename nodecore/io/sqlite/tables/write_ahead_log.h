@@ -46,7 +46,7 @@ public:
     // True if a checkpoint must not be put off.
     bool isLong() const;
     // Copies the log to the database file, so that the next transaction writes it from its beginning. Waits
-    // about a second for the read transactions that use the log; new ones neither wait nor prolong the wait.
+    // about a second for the read transactions that use the log; no reader waits for it.
     // Returns false if a reader has outlasted that. Later calls do not wait for the same reader again.
     [[nodiscard]] Result<bool> checkpoint(Checkpoint kind);
 

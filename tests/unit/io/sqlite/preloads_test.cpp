@@ -262,6 +262,20 @@ private Q_SLOTS:
         }));
     }
 
+    void aLongScanOfRowsGoesOnAfterEachOfItsTransactions()
+    {
+        LateDisk disk;
+        disk.options().allowsSegments = false;
+        disk.delayReads();
+        disk.fold(many("k", 300, QByteArray(1000, 'v')));
+        size_t found = 0;
+        disk.preloader->scan(everything,
+                             [&](const Result<ObjectPage>& page) { found = page->records.size(); });
+        disk.finishLoads();
+        QCOMPARE(found, 300u);
+        QVERIFY(disk.store().isLoaded([](StoreReader& reader) { (void)reader.scanPrefix(everything); }));
+    }
+
     void aPreloadOfLargeValuesIsBounded()
     {
         LateDisk disk;
