@@ -120,10 +120,14 @@ void BatchedReads::hedge(wire::RequestId id)
         m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
     if (hasAskedAll || m_ports.node.clock.now() >= batch.givesUpAt || !ask(batch, batch.route.peers.size()))
         return beginAnew(take(id));
-    batch.timer = m_ports.timers.startAt(batch.givesUpAt, [this, id] {
-        m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
-        beginAnew(take(id));
-    });
+    // If all links have just become slow, the second request needs nearly all of the reads' time.
+    const MonoTime now = m_ports.node.clock.now();
+    const Duration usual = m_ranking.usualTime(batch.route.peers.back()).value_or(Duration::zero());
+    batch.timer = m_ports.timers.startAt(std::min(now + usual + (batch.givesUpAt - now) / 5, batch.givesUpAt),
+                                         [this, id] {
+                                             m_pausedUntil = m_ports.node.clock.now() + pauseAfterSilence;
+                                             beginAnew(take(id));
+                                         });
 }
 
 bool BatchedReads::ask(Batch& batch, qsizetype peers)

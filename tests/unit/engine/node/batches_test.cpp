@@ -508,6 +508,19 @@ private Q_SLOTS:
         QCOMPARE(tracedInASecond(400), 400);
     }
 
+    void aReadKeepsMostOfItsTimeWhenAllPeersBecomeSlow()
+    {
+        BusyCluster cluster;
+        cluster.pause(1);
+        cluster.pause(2);
+        cluster.node(0).get({keyOf("k"), {.timeout = 1s}}, [](const RequestResult<GetResponse>&) {});
+        cluster.touched(0);
+        cluster.runFor(200ms);
+        cluster.resume(1);
+        cluster.runFor(10ms);
+        QVERIFY(cluster.sent<wire::ReadRequest>() > 0); // it has begun anew long before half of its time
+    }
+
     void aSilentPeerDelaysAReadOnlyUntilTheHedge()
     {
         BusyCluster cluster;
