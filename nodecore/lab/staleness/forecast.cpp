@@ -61,7 +61,7 @@ public:
         const double clientTrip = drawFrom(m_samples.clientMs, m_random) / 2;
         SimulatedRead result;
         for (const size_t index : order) {
-            const double roundTrip = m_samples.reads.draw(entry, replicas[index], m_random);
+            const double roundTrip = m_samples.drawRead(entry, replicas[index], m_random);
             result.lookedAt.emplace_back(index, clientTrip + roundTrip / 2);
             result.answeredAt = std::max(result.answeredAt, 2 * clientTrip + roundTrip);
         }
@@ -87,7 +87,7 @@ private:
     {
         return items[m_random() % items.size()];
     }
-    double oneWay(int from, int to) { return from == to ? 0 : m_samples.reads.draw(from, to, m_random) / 2; }
+    double oneWay(int from, int to) { return from == to ? 0 : m_samples.drawRead(from, to, m_random) / 2; }
 
     const Samples& m_samples;
     const Layout& m_layout;

@@ -23,4 +23,14 @@ double LinkTimes::draw(int from, int to, std::mt19937_64& random) const
     return drawFrom(link != m_byLink.end() ? link->second : from == to ? m_local : m_remote, random);
 }
 
+double Samples::drawRead(int from, int to, std::mt19937_64& random) const
+{
+    if (from == to || reads.has(from, to))
+        return reads.draw(from, to, random);
+    if (reads.has(to, from) || !writes.has(from, to))
+        return reads.draw(to, from, random);
+    const double commit = writes.draw(to, to, random);
+    return std::max(0.0, writes.draw(from, to, random) - commit);
+}
+
 } // namespace ringmaster::staleness

@@ -13,6 +13,7 @@ namespace ringmaster::staleness {
 class LinkTimes {
 public:
     void add(int from, int to, double ms);
+    bool has(int from, int to) const { return m_byLink.contains({from, to}); }
     bool hasLocal() const { return !m_local.empty(); }
     bool hasRemote() const { return !m_remote.empty(); }
     // Returns a random time of the link. A link without times borrows from all other links of its kind, local
@@ -30,6 +31,10 @@ struct Samples {
     LinkTimes reads;              // from the coordinator's request until the replica's answer
     std::vector<double> clientMs; // round trips between a client and a node
     int traces = 0;               // from which the times were taken
+
+    // Reads avoid a far replica. Its link then borrows the times of the other direction, or those of its
+    // writes without the commit.
+    double drawRead(int from, int to, std::mt19937_64& random) const;
 };
 
 // Returns a random one of the times, or 0 if there is none.

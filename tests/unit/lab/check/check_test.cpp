@@ -103,6 +103,7 @@ private Q_SLOTS:
 
     void theForecastMatchesTheExactChance_data();
     void theForecastMatchesTheExactChance();
+    void aLinkThatReadsAvoidStaysFar();
     void largerQuorumsCostLatency();
     void thereIsNoForecastWithoutSamplesOrReplicas();
     void aTraceGivesOneTimeForEachReplica();
@@ -315,6 +316,18 @@ void CheckTest::theForecastMatchesTheExactChance()
     const double tolerance = chance == 1 ? 0 : 0.02; // four standard errors
     QVERIFY2(std::abs(forecast->freshChance(waitMs) - chance) <= tolerance,
              qPrintable(QString::number(forecast->freshChance(waitMs))));
+}
+
+void CheckTest::aLinkThatReadsAvoidStaysFar()
+{
+    staleness::Samples samples;
+    std::mt19937_64 random;
+    samples.reads.add(0, 1, 1);
+    samples.writes.add(0, 0, 2);
+    samples.writes.add(0, 2, 62);
+    QCOMPARE(samples.drawRead(0, 2, random), 60);
+    samples.reads.add(2, 0, 58);
+    QCOMPARE(samples.drawRead(0, 2, random), 58);
 }
 
 void CheckTest::largerQuorumsCostLatency()
