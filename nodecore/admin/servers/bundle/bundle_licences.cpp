@@ -74,6 +74,7 @@ QList<BundleFile> licencesOfBundle(const QList<BundleFile>& content, const std::
             licences.insert(name, {.name = u"licences/"_s + name, .source = source});
     };
     QString list = u"ringnode and ringctl are under the GNU General Public License, version 3 or later.\n"
+                   "They contain code of Abseil (Apache-2.0) and xxHash (BSD-2-clause).\n"
                    "These files are unchanged copies from the system that made the bundle:\n\n"_s;
     for (const auto& [name, source] : sources.asKeyValueRange()) {
         const QString package = packages.value(source);
@@ -81,6 +82,8 @@ QList<BundleFile> licencesOfBundle(const QList<BundleFile>& content, const std::
         if (const QString plain = package.section(u':', 0, 0); !plain.isEmpty())
             add(plain + u".txt"_s, u"/usr/share/doc/%1/copyright"_s.arg(plain));
     }
+    for (const QString& compiledIn : {u"libabsl-dev"_s, u"libxxhash0"_s})
+        add(compiledIn + u".txt"_s, u"/usr/share/doc/%1/copyright"_s.arg(compiledIn));
     // The copyright files refer to these.
     for (const QFileInfo& file : QDir(u"/usr/share/common-licenses"_s).entryInfoList(QDir::Files))
         add(u"common-licenses/"_s + file.fileName(), file.filePath());
