@@ -49,8 +49,7 @@ void ChangeLog::loadOldest()
     constexpr qsizetype bytesAhead = 512 * 1024;
     const int ahead = entriesIn(1024, bytesAhead);
     const quint64 first = std::max(m_loadedUpTo, m_latest.oldest.number);
-    if (m_latest.bytes() <= m_capacity / 8 * 7 || first > m_latest.oldest.number + quint64(ahead) ||
-        !isSlow())
+    if (m_latest.bytes() <= m_capacity / 8 * 7 || first > m_latest.oldest.number + quint64(ahead))
         return;
     m_loadedUpTo = first + quint64(ahead);
     loadEntries(first, ahead, 2 * bytesAhead, [] {});

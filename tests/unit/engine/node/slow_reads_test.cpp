@@ -27,14 +27,15 @@ void readSomething(StoreReader& reader)
     (void)reader.durableObject({}, keyOf("k"));
 }
 
-const std::map<char, wire::Message> messages{{'r', wire::ReadBatchRequest()},
-                                             {'w', wire::WriteBatchRequest()},
-                                             {'f', wire::ForwardRequest()},
-                                             {'k', wire::KeysRequest()},
-                                             {'v', wire::VoteRequest()},
-                                             {'s', wire::SyncRequest()},
-                                             {'e', wire::Echo()},
-                                             {'m', wire::Members()}};
+const std::map<char, wire::Message> messages{
+    {'r', wire::ReadBatchRequest()},
+    {'w', wire::WriteBatchRequest()},
+    {'f', wire::ForwardRequest{.id = {}, .budget = {}, .key = keyOf("k"), .content = {}, .context = {}}},
+    {'k', wire::KeysRequest()},
+    {'v', wire::VoteRequest()},
+    {'s', wire::SyncRequest()},
+    {'e', wire::Echo()},
+    {'m', wire::Members()}};
 
 struct Receiver : HeldDisk {
     // A capital letter is a message that must wait for the disk.
