@@ -35,9 +35,9 @@ Inbox::Inbox(Store& store, Handler handler)
 
 bool Inbox::mustLoad(const wire::Message& message) const
 {
-    const bool scans = std::holds_alternative<wire::KeysRequest>(message) ||
-                       std::holds_alternative<wire::SlotsReply>(message);
-    return (scans || m_store.isSlow()) &&
+    const bool readsMuch =
+        std::holds_alternative<wire::KeysRequest>(message) || laneOf(message) == Lane::Repair;
+    return (readsMuch || m_store.isSlow()) &&
            !m_store.isLoaded([&](StoreReader& reader) { m_handler.rehearse(reader, message); });
 }
 

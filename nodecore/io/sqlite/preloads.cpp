@@ -22,8 +22,10 @@ Preloads::Preloads(StoreContent store, const QString& databasePath, ReaderPool::
 RehearsalReader::Misses Preloads::missesOf(const Rehearsal& reads) const
 {
     RehearsalReader::Misses misses = RehearsalReader::missesOf(reads, m_store);
+    // The gauge may be out of date, and a long batch would find that out too late. So readers try a sample.
+    constexpr size_t sample = 4;
     if (!isSlow())
-        misses.records.clear();
+        misses.records.resize(misses.records.size() > firstLoads ? sample : 0);
     return misses;
 }
 
@@ -75,6 +77,9 @@ void Preloads::beginRound(Waiting waiter)
     if (waiter->request.owner.expired() || waiter->rounds == maxRounds || waiter->bytesLeft <= 0)
         return finish(waiter);
     RehearsalReader::Misses misses = missesOf(waiter->request.reads);
+    if (const auto first = waiter->asked.begin();
+        !isSlow() && first != waiter->asked.end() && std::get<Shape>(*first) == Shape::Record)
+        misses.records.clear(); // the sample was fast
     const size_t most = std::min(firstLoads << std::min(waiter->rounds, 8), mostLoads);
     const auto isTaken = [&](Shape shape, segments::Place place) {
         return waiter->loading < most &&

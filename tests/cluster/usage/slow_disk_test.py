@@ -84,6 +84,22 @@ class SlowDisk(Usage):
             self.preads.unlink()
         self.assertEqual(len((self.box.folder / "all.jsonl").read_text().splitlines()), KEYS)
 
+    def test_long_batches_that_are_the_first_to_meet_the_disk(self):
+        first, second, absent = self.fill("--change-log", "64M")
+        absent.stop()
+        wait_for("the stop is noticed", lambda: absent.name not in first.reaches())
+        side_by_side(lambda number: first.write(f"h{number}".encode(), b"v" * 900), range(400))
+        for node in first, second:
+            node.stop()
+            node.start(self.nodes)
+        wait_for("both serve", lambda: all(node.call("GET", "/health").status == 200 for node in (first, second)))
+        del self.box.environment["LD_PRELOAD"]  # an opening reads on the event loop
+        with self.beside_the_event_loops("the change log"):
+            self.assertGreater(len(second.api("changes?since=oldest")["changes"]), SOME)
+        with self.beside_the_event_loops("hints"):
+            absent.start(self.nodes)
+            wait_for("the hints are delivered", lambda: "No node keeps hints" in self.box.run("ringctl", "hints").stdout)
+
     def test_a_join(self):
         self.restart_cold(self.fill())
         nodes = [*self.nodes, self.node_with_redis("n4")]

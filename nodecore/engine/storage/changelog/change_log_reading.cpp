@@ -101,7 +101,7 @@ void ChangeLog::loadEntries(quint64 first, int maxChanges, qsizetype maxBytes, s
 
 bool ChangeLog::mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes)
 {
-    return !gapAfter(after) && m_preloader.mustWaitFor([&](StoreReader& reader) {
+    return !gapAfter(after) && !isLoaded([&](StoreReader& reader) {
         touchEntries(reader, after.number, entriesIn(maxChanges, maxBytes), maxBytes);
     });
 }
