@@ -46,7 +46,9 @@ set_target_properties(Lua::lua PROPERTIES IMPORTED_LOCATION "${RINGMASTER_LUA}"
 # The B-tree needs Abseil's many shared libraries only for the checks that it adds under a sanitizer.
 add_library(Abseil::btree INTERFACE IMPORTED)
 target_include_directories(Abseil::btree INTERFACE $<TARGET_PROPERTY:absl::btree,INTERFACE_INCLUDE_DIRECTORIES>)
-target_link_libraries(Abseil::btree INTERFACE $<$<BOOL:${RINGMASTER_SANITIZE}>:absl::btree>)
+if(RINGMASTER_SANITIZE)
+    target_link_libraries(Abseil::btree INTERFACE absl::btree)
+endif()
 
 # ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
 # -DRINGMASTER_<NAME>= leaves it out.
