@@ -150,11 +150,6 @@ std::vector<MutantCase> mutantsOfData()
          "the condition of a write is checked by its coordinator", false, hasConditions},
         {Mutant::CheckConditionsOnce, "CheckConditionsOnce",
          "the condition of a write holds when its dot is minted", false, hasConditions},
-        {Mutant::FilterForgetsKeys, "FilterForgetsKeys",
-         "the filter of the store knows every key that is on the disk", false, nullptr, true},
-        {Mutant::LateReadHidesWrite, "LateReadHidesWrite",
-         "a late read of the disk never hides a newer write", false,
-         [](const Scenario& scenario) { return hasSlowReads(scenario.seed); }, true},
         {Mutant::OrderByWallClock, "OrderByWallClock",
          "an expiry leaves concurrent values, even if the clocks call them older", true, hasTtls},
         {Mutant::ExpireOlderSiblings, "ExpireOlderSiblings",
@@ -172,6 +167,17 @@ std::vector<MutantCase> mutantsOfData()
         {Mutant::MergeOlderStore, "MergeOlderStore",
          "a store that has missed a round of reaping is not merged", true,
          operatorDoes<OperatorAct::SwapFolder>},
+    };
+}
+
+std::vector<MutantCase> mutantsOfStore()
+{
+    return {
+        {Mutant::FilterForgetsKeys, "FilterForgetsKeys",
+         "the filter of the store knows every key that is on the disk", false, nullptr, true},
+        {Mutant::LateReadHidesWrite, "LateReadHidesWrite",
+         "a late read of the disk never hides a newer write", false,
+         [](const Scenario& scenario) { return hasSlowReads(scenario.seed); }, true},
     };
 }
 
@@ -232,6 +238,7 @@ const std::vector<MutantCase>& mutantCases()
 {
     static const std::vector<MutantCase> cases = [] {
         std::vector<MutantCase> all = mutantsOfData();
+        std::ranges::copy(mutantsOfStore(), std::back_inserter(all));
         std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
         std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
         std::ranges::copy(mutantsOfStrictKeys(), std::back_inserter(all));

@@ -106,7 +106,8 @@ class SlowDisk(Usage):
         with self.beside_the_event_loops("a join"):
             nodes[-1].start(nodes)
             settle(nodes)
-            wait_for("the moved keys are dropped", lambda: sum(each["keys"] for each in nodes[0].api("members")["members"]) == 3 * KEYS)
+            wait_for("the moved keys are dropped",
+                     lambda: sum(each["keys"] for each in nodes[0].api("members")["members"]) == 3 * KEYS)
 
     def test_repair_after_a_split(self):
         first, second, apart = self.fill()

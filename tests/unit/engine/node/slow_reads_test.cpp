@@ -193,7 +193,7 @@ private Q_SLOTS:
 
     void aListingWaitsForItsCoordinatorsOwnShare()
     {
-        VirtualCluster cluster({.nodes = 1, .slowReads = briefReads});
+        VirtualCluster cluster({.slowReads = briefReads});
         QVERIFY(cluster.startAll() && cluster.put(0, "k", "v"));
         std::optional<RequestResult<PageOfKeys>> page;
         ListRequest request;

@@ -79,6 +79,7 @@ private Q_SLOTS:
         QSemaphore stop;
         std::vector<std::jthread> readers;
         const auto stopping = qScopeGuard([&] { stop.release(readerCount); });
+        readers.reserve(readerCount);
         for (int i = 0; i < readerCount; ++i)
             readers.emplace_back([&, i] { readSlowly(disk.databasePath(), 3 + i, started, stop); });
         started.wait();

@@ -25,6 +25,8 @@ public:
     }
     std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions& options) override
     {
+        if (!hasShortWay)
+            return {};
         std::vector<LocalValue> values = m_keys.getLocally(keys, options);
         shortReads += values.size();
         return values;
@@ -49,6 +51,7 @@ public:
     int mostReplicas() const override { return m_keys.mostReplicas(); }
 
     std::function<void()> beforePut;
+    bool hasShortWay = false; // it answers at once, so nothing would overlap
     size_t shortReads = 0;
     int pagesLeft = std::numeric_limits<int>::max(); // later pages of listings fail
 
@@ -173,7 +176,7 @@ void RespServerTest::theShortWayChangesNoReply()
     const QByteArray replies = client.ask(pipeline, "PONG\r\n");
     QVERIFY(replies.startsWith(bulk("a") + "$-1\r\n" + bulk("") + "-CONFLICT") &&
             replies.contains(bulk("b")));
-    QCOMPARE(node.keys().shortReads, size_t{0});
+    node.keys().hasShortWay = true;
     for (const QDeadlineTimer deadline(30'000); node.keys().shortReads < 30;) {
         QVERIFY(!deadline.hasExpired());
         QCOMPARE(client.ask(pipeline, "PONG\r\n"), replies);
