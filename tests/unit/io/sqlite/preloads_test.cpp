@@ -350,6 +350,27 @@ private Q_SLOTS:
         QCoreApplication::processEvents();
     }
 
+    void threadsTryTheDiskBeforeLongBatches()
+    {
+        SqliteHarness disk;
+        QVERIFY(disk.writeAndSettle(many("k", 1000, "v")));
+        disk.reopen();
+        const Preloader preloader(disk.store());
+        int answered = 0;
+        for (int first = 0; first < 1000; first += 50) {
+            const Rehearsal reads = [first](StoreReader& reader) {
+                for (quint16 slot = 0; slot < 50; ++slot)
+                    readOf(slot, "k" + QByteArray::number(first + slot))(reader);
+            };
+            preloader.load(reads, [&, first] {
+                ++answered;
+                QCOMPARE(durable(disk.store(), 0, "k" + QByteArray::number(first)), Bytes("v"));
+            });
+        }
+        QVERIFY(disk.waitFor([&answered] { return answered == 20; }));
+        QVERIFY(disk.store().counters().parallelReads >= 20);
+    }
+
     void theDiskIsSlowWhileItsWaitsOutweighTheHandOvers()
     {
         DiskGauge gauge;
