@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::minutes sshQuestionPause{1};
-// sshd reports a wrong password after two or three seconds.
-constexpr std::chrono::seconds sshSecretTrial{5};
+// ssh checks a passphrase itself, so no server counts a wrong one.
+constexpr std::chrono::seconds sshPassphraseTrial{5};
 
 // A server words some prompts itself, but ssh begins those with "(user@host)".
 bool asksForPassphrase(const QString& text)
@@ -34,6 +34,13 @@ bool hasLastingAnswer(const SshQuestion& question)
                                             QRegularExpression::CaseInsensitiveOption);
     return question.kind == SshQuestion::Kind::HostKey || asksForPassphrase(question.text) ||
            (question.text.contains(lasting) && !question.text.contains(passing));
+}
+
+// A busy server may take any time to refuse a password, so only the login ends that trial. The login has a
+// deadline of its own.
+QDeadlineTimer trialOfSecret(const QString& prompt)
+{
+    return asksForPassphrase(prompt) ? QDeadlineTimer(sshPassphraseTrial) : QDeadlineTimer::Forever;
 }
 
 // Prompts of one topic have one answer. Two servers at one address and different ports have equal prompts.
@@ -130,7 +137,7 @@ Result<QString> SshAnswers::askUser(std::unique_lock<std::mutex>& lock, SshDialo
     }
     const Answer answer{.text = isHostKey ? u"yes"_s : *text,
                         .serial = ++m_serials,
-                        .trial = isHostKey ? QDeadlineTimer() : QDeadlineTimer(sshSecretTrial)};
+                        .trial = isHostKey ? QDeadlineTimer() : trialOfSecret(question.text)};
     dialogue.given.insert(dialogue.lastTopic, answer.serial);
     if (hasLastingAnswer(question))
         m_answers.insert(dialogue.lastTopic, answer);
