@@ -4,6 +4,7 @@
 #include <QSqlError>
 
 #include <atomic>
+#include <mutex>
 
 namespace ringmaster {
 
@@ -30,6 +31,15 @@ QString uniqueName()
     return QStringLiteral("ringmaster-%1").arg(++last);
 }
 
+// Qt locks its list of connections too, but the thread sanitizer cannot follow that lock under contention.
+std::mutex connectionListMutex;
+
+QSqlDatabase addConnection(const QString& name)
+{
+    const std::scoped_lock lock(connectionListMutex);
+    return QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), name);
+}
+
 QString optionsFor(Connection::Access access)
 {
     const QString busy = QStringLiteral("QSQLITE_BUSY_TIMEOUT=5000");
@@ -48,13 +58,14 @@ tl::unexpected<Error> missingDriver()
 Connection::Connection(QString path, QString name)
     : m_path(std::move(path))
     , m_name(std::move(name))
-    , m_database(QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), m_name))
+    , m_database(addConnection(m_name))
 {}
 
 Connection::~Connection()
 {
     m_database.close();
     m_database = {};
+    const std::scoped_lock lock(connectionListMutex);
     QSqlDatabase::removeDatabase(m_name);
 }
 
