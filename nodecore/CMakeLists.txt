@@ -17,7 +17,7 @@ target_sources(ringmaster_base PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/build.cpp")
 
 # checksum.cpp includes a header that is a whole library, with macros of its own.
 ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto
-    HOT . membership node repair request storage strict+repair/reaping version/checksum.cpp)
+    HOT . index membership node repair request storage strict+repair/reaping version/checksum.cpp)
 
 ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)
 

@@ -61,6 +61,9 @@ enum class Mutant {
     TrustOwnClock,
     OverlookOpenVotes,
     LateReadHidesWrite,
+    AnswerFromIncompleteIndex,
+    RangeAsksOneRing,
+    SkipIndexOfTransfers,
 };
 
 // Always false in the product, which has no way to choose a mutant. Programs with mutants link the product's

@@ -94,6 +94,7 @@ Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object)
     snapshot.ringDigest = reader.textOr(field::ringDigest, 64, {});
     snapshot.refusedByMembers = reader.textOr(field::refusedByMembers, maxReasonLength, {});
     snapshot.strict = strictPrefixesIn(reader);
+    snapshot.indexed = indexedPrefixesIn(reader);
     if (!reader.has(field::members))
         reader.reject(field::members);
     reader.each(field::members, maxMembers,

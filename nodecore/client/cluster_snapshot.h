@@ -96,6 +96,7 @@ struct ClusterSnapshot {
     QString problem; // for people, if not connected
 
     StrictPrefixes strict = {};
+    QByteArrayList indexed = {}; // the prefixes that have an index, complete or not
 
     friend bool operator==(const ClusterSnapshot&, const ClusterSnapshot&) = default;
 };

@@ -13,6 +13,8 @@ inline constexpr QLatin1StringView value("/api/v1/kv/{key}");
 inline constexpr QLatin1StringView raw("/api/v1/raw/{key}");
 inline constexpr QLatin1StringView increment("/api/v1/incr/{key}");
 inline constexpr QLatin1StringView keys("/api/v1/keys");
+inline constexpr QLatin1StringView range("/api/v1/range");
+inline constexpr QLatin1StringView ttl("/api/v1/ttl/{key}");
 inline constexpr QLatin1StringView batch("/api/v1/batch");
 inline constexpr QLatin1StringView bulkContexts("/api/v1/bulk/contexts");
 inline constexpr QLatin1StringView bulkValues("/api/v1/bulk/values");
@@ -25,6 +27,7 @@ inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");
 inline constexpr QLatin1StringView strict("/api/v1/strict");
 inline constexpr QLatin1StringView strictSkip("/api/v1/strict/skip");
+inline constexpr QLatin1StringView indexes("/api/v1/indexes");
 
 // Changes of the ring
 inline constexpr QLatin1StringView plan("/api/v1/cluster/plan");

@@ -2,14 +2,15 @@
 #include "nodecore/protocol/strict_prefixes_json.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/protocol/words/range_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 
 namespace ringmaster {
 
-QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes)
+QJsonArray prefixesJson(const QByteArrayList& prefixes)
 {
     QJsonArray list;
-    for (const QByteArray& prefix : prefixes.all()) {
+    for (const QByteArray& prefix : prefixes) {
         QJsonObject entry;
         setBytesField(entry, strict_word::prefix, prefix);
         list.append(entry);
@@ -17,16 +18,36 @@ QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes)
     return list;
 }
 
-StrictPrefixes strictPrefixesIn(JsonReader& object)
+QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes)
+{
+    return prefixesJson(prefixes.all());
+}
+
+namespace {
+
+QByteArrayList prefixListIn(JsonReader& object, QLatin1StringView name, qsizetype most)
 {
     QByteArrayList prefixes;
-    object.each(strict_word::prefixes, StrictPrefixes::maxPrefixes, [&prefixes](JsonReader& entry) {
+    object.each(name, most, [&prefixes](JsonReader& entry) {
         if (const std::optional<QByteArray> prefix = entry.bytes(strict_word::prefix))
             prefixes.append(*prefix);
         else
             entry.reject(strict_word::prefix);
     });
-    const Result<StrictPrefixes> valid = StrictPrefixes::from(prefixes);
+    return prefixes;
+}
+
+} // namespace
+
+QByteArrayList indexedPrefixesIn(JsonReader& object)
+{
+    return prefixListIn(object, range_word::indexedPrefixes, wire::maxIndexDeclarations);
+}
+
+StrictPrefixes strictPrefixesIn(JsonReader& object)
+{
+    const Result<StrictPrefixes> valid =
+        StrictPrefixes::from(prefixListIn(object, strict_word::prefixes, StrictPrefixes::maxPrefixes));
     if (!valid)
         object.reject(strict_word::prefixes);
     return valid.value_or(StrictPrefixes());

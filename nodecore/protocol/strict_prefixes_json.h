@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The field "strict_prefixes", as answers and the manifests of backups have it.
+// The fields "strict_prefixes" and "indexed_prefixes", as answers and the manifests of backups have them.
 #pragma once
 
 #include "nodecore/engine/version/strict_prefixes.h"
@@ -9,9 +9,11 @@
 
 namespace ringmaster {
 
-// Returns the value of the field.
+// Return the value of a field.
+QJsonArray prefixesJson(const QByteArrayList& prefixes);
 QJsonArray strictPrefixesJson(const StrictPrefixes& prefixes);
-// Returns no prefixes if the object lacks the field. An invalid field makes the reader fail.
+// Return no prefixes if the object lacks the field. An invalid field makes the reader fail.
 StrictPrefixes strictPrefixesIn(JsonReader& object);
+QByteArrayList indexedPrefixesIn(JsonReader& object);
 
 } // namespace ringmaster

@@ -162,6 +162,9 @@ std::vector<wire::Message> messages()
         ReapRequest{reapItems},
         Echo{id(17), true},
         ForwardCheck{id(17), ForwardCheck::Step::Awaited, 1200},
+        NamesRequest{id(4), 9, {"a", "b"}, KeyOrder::Descending, 21},
+        NamesReply{to(4), {Key::placeholder()}, {}, {}, std::vector{SlotRange{Slot{1}, Slot{9}}}, 7},
+        IndexState{{{"a", 3, true}, {"b", 4, false}}, {"a"}, 40},
         StopNotice{StopNotice::Step::Release},
     };
 }

@@ -52,6 +52,7 @@ private:
         SlotSummary slotSummary(Slot slot) const override { return store.slotSummary(slot); }
         Result<std::optional<QByteArray>> side(SideTable, const QByteArray&) override { return miss(); }
         Result<std::vector<SideEntry>> sideScan(SideTable, const QByteArray&, int) override { return miss(); }
+        Result<SidePage> sideRange(const SideRange&) override { return miss(); }
 
         const Store& store;
         bool hasMissed = false;

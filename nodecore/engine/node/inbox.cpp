@@ -13,7 +13,8 @@ Inbox::Lane Inbox::laneOf(const wire::Message& message)
 {
     using namespace wire;
     const auto lane = []<class M>(const M&) {
-        if (isAnyOf<M, ReadRequest, ReadReply, ReadBatchRequest, ReadBatchReply, KeysRequest, KeysReply>)
+        if (isAnyOf<M, ReadRequest, ReadReply, ReadBatchRequest, ReadBatchReply, KeysRequest, KeysReply,
+                    NamesRequest, NamesReply, IndexState>)
             return Lane::Read;
         if (isAnyOf<M, WriteRequest, WriteReply, WriteBatchRequest, WriteBatchReply, ForwardRequest,
                     ForwardReply, ForwardCheck, VoteRequest, VoteReply, LeadRequest, LeadReply, wire::Turn>)

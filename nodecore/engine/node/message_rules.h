@@ -27,7 +27,7 @@ constexpr bool bringsNone =
             wire::CountsReply, wire::RingState, wire::ExpiryCheckRequest, wire::ExpiryCheckReply,
             wire::ReadBatchRequest, wire::ReadBatchReply, wire::WriteBatchReply, wire::PullRequest,
             wire::VoterState, wire::LeadRequest, wire::LeadReply, wire::Turn, wire::ForwardCheck,
-            wire::StopNotice>;
+            wire::StopNotice, wire::NamesRequest, wire::NamesReply, wire::IndexState>;
 
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.

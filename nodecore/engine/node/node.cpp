@@ -65,6 +65,8 @@ bool Node::Impl::refusedAsUnleased(const std::function<void(RequestResult<Respon
 
 Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
 {
+    if (const std::optional<Error> why = IndexCatalog::whyNotToFound(config.indexed))
+        return tl::make_unexpected(*why);
     Result<StartState> state = validateStart(config, ports.store, ports.log);
     if (!state)
         return tl::make_unexpected(state.error());
@@ -93,6 +95,9 @@ void Node::start()
     const Store& store = m_impl->m_ports.store;
     m_impl->m_strict.start(config().trustsCopy || (store.isContinuation() && store.holdsAllAcknowledged()));
     m_impl->m_membership.start();
+    if (config().doubtsIndex)
+        m_impl->m_indexes.builder().doubt();
+    m_impl->m_indexes.start(config().indexed);
     m_impl->m_treeCheck.start();
     m_impl->m_handoff.start();
     m_impl->m_reaper.start();
@@ -175,6 +180,11 @@ void Node::get(GetRequest request, GetCallback done)
                  if (!m_impl->refusedAsUnleased(answer))
                      m_impl->get(std::move(read), std::move(answer));
              });
+}
+
+void Node::Impl::loadAndGet(GetRequest request, GetCallback done)
+{
+    passGate(m_gate, std::move(request), std::move(done), std::bind_front(&Impl::get, this));
 }
 
 void Node::put(PutRequest request, PutCallback done)

@@ -46,6 +46,7 @@ class Node final : public KeyService,
                    public NodeHealth,
                    public RingChangeService,
                    public StrictService,
+                   public IndexService,
                    public RepairService {
 public:
     // Checks the configuration itself, and against what the store remembers. Returns Conflict, with what to
@@ -116,6 +117,7 @@ public:
     void put(PutRequest request, PutCallback done) override;
     void placement(const Key& key, PlacementCallback done) override;
     void keys(const ListRequest& request, KeysCallback done) override;
+    void range(RangeRequest request, RangeCallback done) override;
     const ClusterSecrets& secrets() const override;
     TokenIssuer tokens() const override;
     int mostReplicas() const override;
@@ -146,6 +148,7 @@ public:
     const HashRing& ring() const override;
     const RingView& rings() const override;
     const ClusterSettings& settings() const override;
+    QByteArrayList indexedPrefixes() const override;
     NodeId settingsChanger() const override;
     MembersView members() const override;
     std::vector<MemberReach> reach() const override;
@@ -180,6 +183,12 @@ public:
     void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override;
     void finishOpenVotes(std::function<void(Result<void>)> done) const override;
     void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override;
+
+    // IndexService
+    void addIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override;
+    void removeIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override;
+    std::vector<IndexView> indexes() const override;
+    quint64 mendedIndexRows() const override;
 
     // RepairService
     int repairNow(std::optional<Slot> slot) override;

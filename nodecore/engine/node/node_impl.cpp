@@ -85,7 +85,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
     , m_traces(ports.random.next() / 2) // far below firstUntracedId
     , m_hints(ports.store, m_config.hintLimits)
     , m_history(ports.store, ports.clock, m_timers, m_config.history)
-    , m_replica(ports.store, m_hints, ports.clock, m_config.partitioner)
+    , m_replica(m_indexedStore, m_hints, ports.clock, m_config.partitioner)
     , m_membership(membershipConfigOf(m_config, generation),
                    {ports.clock, m_timers, ports.random, ports.transport, ports.datagrams, ports.store,
                     ports.log, m_rounds},
@@ -136,7 +136,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
               askOthers(key, whom, std::move(heard));
           },
           [this](std::function<void()> goOn) { m_actors.retire(std::move(goOn)); })
-    , m_scrubber({ports.clock, m_timers, ports.store, m_replica, m_hints, pacing()}, m_config.scrubWithin)
+    , m_scrubber(scrubberPorts(), m_config.scrubWithin)
     , m_giveBack({ports.clock, m_timers, ports.store, m_hints},
                  {[this] {
                       const Member& own = m_membership.own();
@@ -215,6 +215,7 @@ Membership::Events Node::Impl::membershipEvents()
     };
     events.ringChanged = [this] {
         m_coordinator.ringChanged();
+        m_names.ringChanged();
         m_dropper.ringChanged();
         m_antiEntropy.ringChanged();
         publish(RingChanged{});
@@ -222,6 +223,7 @@ Membership::Events Node::Impl::membershipEvents()
     events.reachable = [this](NodeId node) {
         m_coordinator.missedWrites().becameReachable(node, m_ports.clock.now());
         m_coordinator.noticeDelay();
+        m_indexes.becameReachable(node);
         m_handoff.deliverTo(node);
         m_antiEntropy.compareSoon(node);
         if (!m_replica.integrity().damaged().empty())
@@ -235,6 +237,8 @@ Membership::Events Node::Impl::membershipEvents()
         m_reaper.linkLost(node);
         m_expirer.linkLost(node);
         m_strict.linkLost(node);
+        m_indexes.linkLost(node);
+        m_names.linkLost(node);
         m_turns.linkLost(node);
         m_stops.linkLost(node);
     };
@@ -434,6 +438,10 @@ bool Node::Impl::dispatch(NodeId from, wire::Message&& message)
             m_strict.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::ForwardRequest, wire::LeadRequest>)
             handleInTurn(from, std::forward<decltype(m)>(m));
+        else if constexpr (isAnyOf<M, wire::NamesRequest, wire::NamesReply>)
+            m_names.handle(from, std::forward<decltype(m)>(m));
+        else if constexpr (isAnyOf<M, wire::IndexState>)
+            m_indexes.handle(from, m);
         else if constexpr (isAnyOf<M, wire::Turn>)
             m_turns.handle(from, m);
         else if constexpr (isAnyOf<M, wire::StopNotice>)

@@ -2,6 +2,8 @@
 // The parts of a Node and how they are connected. Private to this room.
 #pragma once
 
+#include "nodecore/engine/index/cluster_indexes.h"
+#include "nodecore/engine/index/name_rounds.h"
 #include "nodecore/engine/membership/membership.h"
 #include "nodecore/engine/membership/records/own_quorums.h"
 #include "nodecore/engine/node/actor_succession.h"
@@ -89,6 +91,8 @@ public:
     void putInTurn(PutRequest&& request, PutCallback&& done);
     void handleInTurn(NodeId from, wire::ForwardRequest&& request);
     void handleInTurn(NodeId from, wire::LeadRequest&& request);
+    // Waits until the key is in memory, and calls get().
+    void loadAndGet(GetRequest request, GetCallback done);
     // Pass a request to the Coordinator or to StrictKeys.
     void get(GetRequest&& request, GetCallback&& done);
     void put(PutRequest&& request, PutCallback&& done);
@@ -131,6 +135,7 @@ public:
     TraceBudget m_traceBudget{m_traces, m_ports.clock, m_config.tracesPerSecond, m_ids.process()};
     HintStore m_hints;
     VersionHistory m_history;
+    IndexedStore m_indexedStore{m_ports.store}; // every object is written through it
     Replica m_replica;
     ReapRounds m_rounds{m_ports.store};
     Membership m_membership;
@@ -144,6 +149,9 @@ public:
     strict::StrictKeys m_strict{strictPorts(),
                                 {[this] { return membersThatMayHold(); },
                                  [this] { return m_summariesAreSound && !m_dropper.isOvertaken(); }}};
+    const IndexPorts m_indexPorts = indexPorts();
+    ClusterIndexes m_indexes{m_indexPorts};
+    NameRounds m_names{m_indexPorts, m_indexes.builder()};
     KeyTurns m_turns{{m_ports.clock, m_timers, m_ports.transport, *this}};
     EarlyRequests m_early{{m_ports.clock, m_timers, *this, m_replica}};
     StopNotices m_stops{{m_ports.clock, m_timers, m_transport, m_membership}, [this](NodeId peer) {
@@ -190,6 +198,8 @@ public:
 private:
     Membership::Events membershipEvents();
     strict::Ports strictPorts();
+    IndexPorts indexPorts();
+    Scrubber::Ports scrubberPorts();
     void beforeOverwrite(const Key& key);
     void warnOfOtherPrefixes();
     std::vector<bool> areInFlight(const std::vector<Key>& keys);

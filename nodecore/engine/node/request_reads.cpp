@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/request_reads.h"
 
+#include "nodecore/engine/index/indexed_store.h"
 #include "nodecore/engine/node/message_rules.h"
 #include "nodecore/engine/request/local_listing.h"
 
@@ -50,6 +51,8 @@ void RequestReads::operator()(StoreReader& reader, const wire::Message& message)
         } else if constexpr (isAnyOf<M, KeysRequest>) {
             rehearseListKeys(reader, hints, m);
             strictKeys.rehearseListing(reader, m);
+        } else if constexpr (isAnyOf<M, NamesRequest>) {
+            IndexedStore::rehearseNames(reader, m);
         } else if constexpr (isAnyOf<M, SlotsReply>) {
             antiEntropy.rehearse(reader, m);
         }

@@ -11,6 +11,7 @@
 #include "nodecore/engine/node/node_config.h"
 #include "nodecore/engine/node/node_view.h"
 #include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/request/range_request.h"
 #include "nodecore/engine/ring/availability.h"
 #include "nodecore/engine/ring/ring_view.h"
 #include "nodecore/engine/version/context_token.h"
@@ -35,6 +36,8 @@ public:
     virtual void put(PutRequest request, PutCallback done) = 0; // also deletes
     virtual void placement(const Key& key, PlacementCallback done) = 0;
     virtual void keys(const ListRequest& request, KeysCallback done) = 0;
+    // Fails with Conflict if no index covers the keys.
+    virtual void range(RangeRequest request, RangeCallback done) = 0;
     // Returns the secrets that seal context tokens. They are empty until this node has learned them from the
     // cluster; until then it answers no request for a key.
     virtual const ClusterSecrets& secrets() const = 0;
@@ -106,6 +109,7 @@ public:
     virtual const RingView& rings() const = 0;
     // Returns the cluster's N, R and W, and the values that they are being changed to.
     virtual const ClusterSettings& settings() const = 0;
+    virtual QByteArrayList indexedPrefixes() const { return {}; } // ascending; complete or not
     virtual NodeId settingsChanger() const = 0; // the member that makes this change and can cancel it
     virtual MembersView members() const = 0;
     // Returns the members that belong to the cluster, by name, as availabilityOf() and WhatIf take them.
@@ -189,6 +193,19 @@ public:
 
 protected:
     ~StrictService() = default;
+};
+
+class IndexService {
+public:
+    // Both call done when this node has stored the change. The members then follow; see indexes().
+    virtual void addIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) = 0;
+    virtual void removeIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) = 0;
+    virtual std::vector<IndexView> indexes() const = 0;
+    // Returns how many lost rows the scrubber has written again since the node started.
+    virtual quint64 mendedIndexRows() const = 0;
+
+protected:
+    ~IndexService() = default;
 };
 
 // Starts repair on request.

@@ -100,6 +100,7 @@ void Scrubber::rehearseStep(StoreReader& reader) const
     if (!page)
         return;
     for (const ObjectRecord& record : page->records) {
+        m_ports.rehearseIndex(reader, record);
         if (SiblingSet::hasExpiry(record.bytes))
             ExpiryIndex::rehearseKey(reader, record.key);
     }
@@ -142,6 +143,7 @@ bool Scrubber::readNextRecords(Budget& budget)
         return true;
     }
     for (const ObjectRecord& record : page->records) {
+        m_ports.inspectIndex(record);
         m_ports.replica.inspect(record);
         --budget.records;
         budget.bytes -= record.bytes.size();

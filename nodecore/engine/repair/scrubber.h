@@ -24,6 +24,10 @@ public:
         Replica& replica;
         HintStore& hints;
         Pacing pacing = {};
+        // Hash trees do not see the index by key, so only this pass finds a lost row.
+        std::function<void(const ObjectRecord&)> inspectIndex = [](const ObjectRecord&) {};
+        std::function<void(StoreReader&, const ObjectRecord&)> rehearseIndex = [](StoreReader&,
+                                                                                  const ObjectRecord&) {};
     };
     struct Progress {
         bool isRunning = false;

@@ -123,7 +123,8 @@ void KeysOperation::deadlineReached()
     if (m_takenCount == 0 && !m_allowsGaps)
         return fail(m_ranges.front().failureAtDeadline());
     if (!m_awaitedHints.empty() && !m_allowsGaps)
-        return fail(failureOfHints());
+        return fail(hintsUnheard({m_awaitedHints.begin(), m_awaitedHints.end()}, m_ranges.front().report(),
+                                 m_ports.peers));
     if (m_takenCount == 0)
         take(m_ranges.front());
     if (!m_awaitedHints.empty())
@@ -131,18 +132,6 @@ void KeysOperation::deadlineReached()
                           .last = m_ranges[m_takenCount - 1].last(),
                           .missing = {m_awaitedHints.begin(), m_awaitedHints.end()}});
     answer();
-}
-
-RequestFailure KeysOperation::failureOfHints() const
-{
-    QStringList names;
-    for (const NodeId node : m_awaitedHints)
-        names << m_ports.peers.nameOf(node);
-    const QString message = QStringLiteral("The deadline passed: %1 did not answer, and may have hints for "
-                                           "keys that no replica has yet. Try again in a moment.");
-    return {.error = {ErrorCode::DeadlinePassed, message.arg(names.join(u", "))},
-            .quorum = m_ranges.front().report(),
-            .mayExist = false};
 }
 
 void KeysOperation::take(RangeListing& range)

@@ -62,7 +62,6 @@ private:
     void proceed();
     void answer();
     void fail(RequestFailure failure);
-    RequestFailure failureOfHints() const;
     size_t missingKeyCount() const;
 
     const OperationPorts& m_ports;

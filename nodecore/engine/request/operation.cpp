@@ -19,10 +19,7 @@ std::vector<NodeId> OperationPorts::nodesWithHints() const
     return nodes;
 }
 
-namespace {
-
-// "2 of 3 replicas had to answer; 1 did (n1). n2 is unreachable."
-QString describe(const QuorumReport& report, const PeerDirectory& peers)
+QString describeQuorum(const QuorumReport& report, const PeerDirectory& peers)
 {
     QStringList names;
     for (const QuorumReport::Answer& answer : report.answered)
@@ -45,6 +42,8 @@ QString describe(const QuorumReport& report, const PeerDirectory& peers)
     return text;
 }
 
+namespace {
+
 QString describe(RequestEffect effect)
 {
     switch (effect) {
@@ -66,7 +65,7 @@ RequestFailure failed(ErrorCode code, const QString& what, const QuorumTally& ta
     failure.quorum = completedReport(tally, n, peers);
     failure.mayExist = effect == RequestEffect::MayBeWritten;
     failure.error.code = code;
-    failure.error.message = what + describe(failure.quorum, peers) + describe(effect);
+    failure.error.message = what + describeQuorum(failure.quorum, peers) + describe(effect);
     return failure;
 }
 
@@ -233,6 +232,19 @@ RequestFailure deadlinePassed(QuorumTally& tally, int n, const PeerDirectory& pe
     tally.markUnansweredMissing();
     return failed(ErrorCode::DeadlinePassed, QStringLiteral("The deadline passed: "), tally, n, peers,
                   effect);
+}
+
+RequestFailure hintsUnheard(const std::vector<NodeId>& silent, QuorumReport report,
+                            const PeerDirectory& peers)
+{
+    QStringList names;
+    for (const NodeId node : silent)
+        names << peers.nameOf(node);
+    const QString message = QStringLiteral("The deadline passed: %1 did not answer, and may have hints for "
+                                           "keys that no replica has yet. Try again in a moment.");
+    report.coordinator = peers.self();
+    return {.error = {ErrorCode::DeadlinePassed, message.arg(names.join(u", "))},
+            .quorum = std::move(report)};
 }
 
 bool sendOrMarkMissing(QuorumTally& tally, Transport& transport, NodeId to, const QByteArray& message)

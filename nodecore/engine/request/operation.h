@@ -47,6 +47,8 @@ bool isAbout(const wire::ReplyTo& reply, quint64 subject);
 
 // "is unreachable", "refused: the disk is full"
 QString describeMissing(MissingReason reason, const QString& detail = {});
+// "2 of 3 replicas had to answer; 1 did (n1). n2 is unreachable."
+QString describeQuorum(const QuorumReport& report, const PeerDirectory& peers);
 
 // The slot's preference list, followed by its new replicas while the ring changes.
 std::vector<NodeId> replicasOf(const RingView& rings, Slot slot);
@@ -82,6 +84,9 @@ RequestFailure mintFailed(const Error& why, const QuorumTally& tally, int n, con
 // The read found no value, but fewer primaries answered than it takes to say that the key is absent.
 RequestFailure absenceNotProven(const QuorumTally& tally, int n, const PeerDirectory& peers);
 RequestFailure deadlinePassed(QuorumTally& tally, int n, const PeerDirectory& peers, RequestEffect effect);
+// A listing has its quorum, but these nodes have not named their hints.
+RequestFailure hintsUnheard(const std::vector<NodeId>& silent, QuorumReport report,
+                            const PeerDirectory& peers);
 
 // Returns true if the message was queued. Otherwise marks the node as missing.
 bool sendOrMarkMissing(QuorumTally& tally, Transport& transport, NodeId to, const QByteArray& message);

@@ -62,6 +62,10 @@ public:
     {
         return m_under.sidePage(table, after, max);
     }
+    [[nodiscard]] Result<SidePage> sideRange(const SideRange& wanted) override
+    {
+        return m_under.sideRange(wanted);
+    }
     StoreHealth health() const override { return m_under.health(); }
     bool isContinuation() const override { return m_under.isContinuation(); }
     bool holdsAllAcknowledged() const override { return m_under.holdsAllAcknowledged(); }

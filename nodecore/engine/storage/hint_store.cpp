@@ -119,8 +119,8 @@ bool HintStore::holds(const Key& key) const
 qsizetype HintStore::bytesFor(const Key& key) const
 {
     quint64 bytes = 0;
-    if (const auto ofKey = m_byKey.constFind(key); ofKey != m_byKey.constEnd()) {
-        for (const HintNumber number : *ofKey)
+    if (const auto ofKey = m_byKey.find(key); ofKey != m_byKey.end()) {
+        for (const HintNumber number : ofKey->second)
             bytes += m_index.at(number).bytes;
     }
     return static_cast<qsizetype>(bytes);
@@ -190,7 +190,7 @@ void HintStore::erase(HintNumber number)
     std::vector<HintNumber>& ofKey = m_byKey[entry.key];
     ofKey.erase(std::remove(ofKey.begin(), ofKey.end(), number), ofKey.end());
     if (ofKey.empty())
-        m_byKey.remove(entry.key);
+        m_byKey.erase(entry.key);
     std::vector<HintNumber>& ofSlot = m_bySlot[entry.slot];
     ofSlot.erase(std::remove(ofSlot.begin(), ofSlot.end(), number), ofSlot.end());
     if (ofSlot.empty())
@@ -216,10 +216,10 @@ bool HintStore::isRefused(HintNumber number) const
 std::optional<HintStore::HintNumber> HintStore::newestOf(NodeId owner, const Key& key) const
 {
     std::optional<HintNumber> newest;
-    const auto ofKey = m_byKey.constFind(key);
-    if (ofKey == m_byKey.constEnd())
+    const auto ofKey = m_byKey.find(key);
+    if (ofKey == m_byKey.end())
         return newest;
-    for (const HintNumber number : *ofKey) {
+    for (const HintNumber number : ofKey->second) {
         if (m_index.at(number).owner == owner && (!newest || number > *newest) && !isRefused(number))
             newest = number;
     }
@@ -366,10 +366,10 @@ Result<HintStore::Hint> HintStore::mergedWithOlder(NodeId owner, const Key& key,
 Result<SiblingSet> HintStore::heldFor(const Key& key, bool durableOnly)
 {
     SiblingSet held;
-    const auto ofKey = m_byKey.constFind(key);
-    if (ofKey == m_byKey.constEnd())
+    const auto ofKey = m_byKey.find(key);
+    if (ofKey == m_byKey.end())
         return held;
-    for (const HintNumber number : *ofKey) {
+    for (const HintNumber number : ofKey->second) {
         if ((durableOnly && !m_index.at(number).durable) || isRefused(number))
             continue;
         const Result<Hint> hint = read(number);
@@ -455,7 +455,10 @@ void HintStore::forget(const std::vector<HintNumber>& numbers, std::function<voi
 
 void HintStore::rehearseKey(StoreReader& reader, const Key& key) const
 {
-    for (const HintNumber number : m_byKey.value(key))
+    const auto ofKey = m_byKey.find(key);
+    if (ofKey == m_byKey.end())
+        return;
+    for (const HintNumber number : ofKey->second)
         (void)reader.side(SideTable::Hints, nameOf(number));
 }
 

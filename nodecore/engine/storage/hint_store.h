@@ -91,6 +91,8 @@ public:
     // How much these two would have to read.
     qsizetype bytesFor(const Key& key) const;
     bool isEmpty() const { return m_index.empty(); }
+    // Durable or not.
+    const std::map<Key, std::vector<HintNumber>>& byKey() const { return m_byKey; }
     struct Place {
         Slot slot;
         Key key;
@@ -150,7 +152,7 @@ private:
     Store& m_store;
     HintLimits m_limits;
     std::map<HintNumber, Entry> m_index;
-    QHash<Key, std::vector<HintNumber>> m_byKey;
+    std::map<Key, std::vector<HintNumber>> m_byKey;
     std::map<Slot, std::vector<HintNumber>> m_bySlot;
     QHash<Key, int> m_leaving; // number of the key's hints whose deletion is not durable yet
     std::map<NodeId, std::set<HintNumber>> m_byOwner;

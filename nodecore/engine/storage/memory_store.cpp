@@ -272,6 +272,25 @@ Result<std::vector<SideEntry>> MemoryStore::sideScan(SideTable table, const QByt
     return found;
 }
 
+Result<SidePage> MemoryStore::sideRange(const SideRange& wanted)
+{
+    SidePage page;
+    if (wanted.names.isEmpty())
+        return page;
+    const auto& entries = m_latest.side;
+    const auto nextTable = static_cast<SideTable>(static_cast<quint8>(wanted.table) + 1);
+    auto first = entries.lower_bound({wanted.table, wanted.names.start});
+    auto end = wanted.names.end ? entries.lower_bound({wanted.table, *wanted.names.end})
+                                : entries.lower_bound({nextTable, {}});
+    while (first != end && !page.next) {
+        const auto& [place, bytes] = wanted.order == KeyOrder::Ascending ? *first++ : *--end;
+        page.entries.push_back({place.second, bytes});
+        if (std::ssize(page.entries) == wanted.max)
+            page.next = place.second;
+    }
+    return page;
+}
+
 std::vector<SideEntry> MemoryStore::durableSide(SideTable table) const
 {
     std::vector<SideEntry> found;

@@ -39,6 +39,7 @@ public:
     [[nodiscard]] Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override;
     [[nodiscard]] Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
                                                           int max) override;
+    [[nodiscard]] Result<SidePage> sideRange(const SideRange& wanted) override;
     StoreHealth health() const override { return m_health; }
     bool isContinuation() const override { return m_continuation; }
     bool holdsAllAcknowledged() const override { return m_holdsAll; }

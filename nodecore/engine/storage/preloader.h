@@ -4,7 +4,8 @@
 // must make all its checks then.
 //
 // Scans are always preloaded. Single records are preloaded only while the disk is slow, because a hand-over
-// to another thread costs more than a read from the system's page cache.
+// to another thread costs more than a read from the system's page cache. Before a long batch, a store may
+// load a few of them to see whether the disk has become slow.
 #pragma once
 
 #include "nodecore/engine/storage/store.h"

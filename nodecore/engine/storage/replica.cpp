@@ -464,6 +464,7 @@ void Replica::mergeAll(const std::vector<Received>& received, std::function<void
                        qsizetype mostBytes)
 {
     WriteBatch batch;
+    batch.skipsIndex = isMutant(Mutant::SkipIndexOfTransfers);
     m_healed.clear();
     Merged merged;
     qsizetype bytes = 0;

@@ -14,6 +14,7 @@
 #pragma once
 
 #include "nodecore/base/key.h"
+#include "nodecore/base/key_interval.h"
 #include "nodecore/base/types.h"
 
 #include <functional>
@@ -32,6 +33,7 @@ enum class SideTable : quint8 {
     Changes, // the most recent commits of objects, in order; see feed/
     Expiry,  // when the values with a TTL are due; see expiry_index.h
     Votes,   // accepted proposals for strict keys; see strict/vote_store.h
+    Index,   // keys in order; see index/README.md. Large, written without being read, and can be built anew
 };
 
 // The name in SideTable::Meta of the actor that mints on this store; see Store::isContinuation.
@@ -90,6 +92,7 @@ public:
     // The callback runs only after this batch and all earlier ones are synced, even in a relaxed store. A
     // synced batch may be empty.
     bool isSynced = false;
+    bool skipsIndex = false; // only for a mutant
 };
 
 struct SlotSummary {
@@ -129,6 +132,14 @@ struct SideEntry {
 struct SidePage {
     std::vector<SideEntry> entries;
     std::optional<QByteArray> next; // the `after` of the next page; nothing: the table ends here
+};
+
+struct SideRange {
+    SideTable table = SideTable::Meta;
+    KeyInterval names;
+    KeyOrder order = KeyOrder::Ascending;
+    int max = 1;
+    friend bool operator==(const SideRange&, const SideRange&) = default;
 };
 
 struct StoreHealth {
@@ -183,6 +194,9 @@ public:
     // Like sideScan(), for a table that loses many entries. A page also ends when the store has passed many
     // removed ones, so it may be empty without being the last. max: at least 1.
     [[nodiscard]] virtual Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
+    // Like sidePage(), within bounds and in either order, for small entries. It costs about as much as the
+    // read of a single record, so preload it only while the store is slow.
+    [[nodiscard]] virtual Result<SidePage> sideRange(const SideRange& wanted) = 0;
 };
 
 // Makes the reads that some work will make, and changes nothing. Its reader fails each read that needs the

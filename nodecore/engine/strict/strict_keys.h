@@ -74,6 +74,7 @@ public:
     // True while an earlier ring than the current one may hold votes.
     bool isMovingVotes() const;
     bool hasForwardedTo(NodeId node) const { return m_router.hasForwardedTo(node); }
+    const Voter& voter() const { return m_voter; }
     bool isVoter(NodeId member) const { return m_upkeep.isVoter(member); }
 
 private:

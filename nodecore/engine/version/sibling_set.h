@@ -71,6 +71,8 @@ public:
     size_t siblingCount() const;
     // True if at least one sibling is a value, so that the key exists for readers.
     bool hasValue() const;
+    // The same for an encoded set, expired or not. False for the previous format, and for a damaged head.
+    static bool hasValue(QByteArrayView bytes);
     // Actors ascending, newest first within an actor.
     std::vector<Sibling> siblings() const;
 

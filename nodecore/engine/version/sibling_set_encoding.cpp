@@ -297,6 +297,18 @@ bool SiblingSet::hasChecksums(QByteArrayView bytes)
     return bytes.startsWith(marker);
 }
 
+bool SiblingSet::hasValue(QByteArrayView bytes)
+{
+    const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;
+    if (!parts)
+        return false;
+    bool found = false;
+    ByteReader from(parts->head);
+    walkHead(
+        from, [](const codec::EntryHead&) {}, [&](const ValueHead& value) { found |= !value.tombstone; });
+    return found;
+}
+
 bool SiblingSet::hasExpiry(QByteArrayView bytes)
 {
     const std::optional<Parts> parts = bytes.startsWith(marker) ? partsOf(bytes) : std::nullopt;

@@ -26,7 +26,7 @@ namespace ringmaster {
 
 // The newest and the oldest version that this program supports. resources/manual/internals/formats.md
 // describes when to raise them.
-inline constexpr quint16 protocolVersion = 10;
+inline constexpr quint16 protocolVersion = 11;
 inline constexpr quint16 oldestProtocolVersion = 6;
 // Values get a TTL only in clusters that use this version or a later one.
 inline constexpr quint16 firstVersionWithTtl = 9;
@@ -39,6 +39,8 @@ inline constexpr quint16 firstVersionWithStrictKeys = 10;
 // From this version on, a write may name its content type and the end of its TTL.
 inline constexpr quint16 firstVersionWithContentTypes = 10;
 inline constexpr quint16 firstVersionWithTurns = 10;
+// An older program would change objects and leave their index as it was.
+inline constexpr quint16 firstVersionWithIndexes = 11;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

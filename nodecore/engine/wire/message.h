@@ -13,6 +13,7 @@
 #include "nodecore/engine/version/cluster_secrets.h"
 #include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/wire/index_messages.h"
 #include "nodecore/engine/wire/request_id.h"
 #include "nodecore/engine/wire/store_condition.h"
 #include "nodecore/engine/wire/strict_messages.h"
@@ -473,7 +474,7 @@ using Message =
                  ReapRequest, Echo, CountsRequest, CountsReply, RingState, ExpiryCheckRequest,
                  ExpiryCheckReply, ReadBatchRequest, ReadBatchReply, WriteBatchRequest, WriteBatchReply,
                  VoteRequest, VoteReply, PullRequest, PullReply, VoterState, LeadRequest, LeadReply, Turn,
-                 ForwardCheck, StopNotice>;
+                 ForwardCheck, StopNotice, NamesRequest, NamesReply, IndexState>;
 
 // Hashes of the subjects of requests: their keys, slots or ranges. Equal on both sides of a link.
 quint64 subjectOf(const Key& key); // for a request about one key

@@ -102,4 +102,12 @@ LeadReply read(ByteReader& from, std::in_place_type_t<LeadReply>);
 void write(ByteWriter& to, const Turn& m);
 Turn read(ByteReader& from, std::in_place_type_t<Turn>);
 
+// index_messages.cpp
+void write(ByteWriter& to, const NamesRequest& m);
+NamesRequest read(ByteReader& from, std::in_place_type_t<NamesRequest>);
+void write(ByteWriter& to, const NamesReply& m);
+NamesReply read(ByteReader& from, std::in_place_type_t<NamesReply>);
+void write(ByteWriter& to, const IndexState& m);
+IndexState read(ByteReader& from, std::in_place_type_t<IndexState>);
+
 } // namespace ringmaster::wire

@@ -26,6 +26,16 @@ Result<Value> DiskReader::read(Area area, const QByteArray& name)
                             [&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
 }
 
+Result<std::vector<Row>> DiskReader::read(const SideRange& range)
+{
+    if (const LoadedRange* const loaded = m_loaded.find(range))
+        return loaded->rows;
+    const WaitWatch watch;
+    Result<std::vector<Row>> rows = m_rows->read(range);
+    m_gauge.add(watch.waited());
+    return rows;
+}
+
 Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, const QByteArray& name)
 {
     const segments::Place place{area, name};
@@ -55,7 +65,8 @@ bool DiskReader::mayHold(const segments::Manifest& manifest, segments::Place pla
 
 std::optional<Value> DiskReader::peek(Area area, const QByteArray& name) const
 {
-    return mayHold(*m_manifest->current(), {area, name}) ? m_loaded.find({area, name}) : Value();
+    return mayHold(*m_manifest->current(), {area, name}) ? m_loaded.find(segments::Place{area, name})
+                                                         : Value();
 }
 
 DiskView DiskReader::viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots)

@@ -18,6 +18,7 @@ public:
 
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
+    [[nodiscard]] Result<std::vector<Row>> read(const SideRange& range);
     // Returns the Result of attempt(DiskView), which may be repeated.
     template <class Attempt>
     auto view(const std::vector<SlotSummary>& slots, Attempt attempt)

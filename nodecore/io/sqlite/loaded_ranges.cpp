@@ -36,7 +36,7 @@ const LoadedRange* LoadedRanges::startOf(const DiskRange& scan) const
     const segments::Place after = scan.after.place();
     for (const auto& [loaded, holder] : m_ranges) {
         const DiskRange& range = loaded.range;
-        if (after.area <= range.last && after >= range.after.place() &&
+        if (!range.side && after.area <= range.last && after >= range.after.place() &&
             (loaded.isComplete || after < placeOfRow(loaded.rows.back())) &&
             scan.prefix.startsWith(range.prefix) && (range.isCheck || !scan.isCheck))
             return &loaded;
@@ -44,11 +44,19 @@ const LoadedRange* LoadedRanges::startOf(const DiskRange& scan) const
     return nullptr;
 }
 
+const LoadedRange* LoadedRanges::find(const SideRange& range) const
+{
+    const auto found = std::ranges::find_if(
+        m_ranges, [&range](const Kept& kept) { return kept.loaded.range.side == range; });
+    return found != m_ranges.end() ? &found->loaded : nullptr;
+}
+
 std::optional<Value> LoadedRanges::find(segments::Place place) const
 {
     for (const auto& [loaded, holder] : m_ranges) {
         const DiskRange& range = loaded.range;
-        if (place.area > range.last || place <= range.after.place() || !place.name.startsWith(range.prefix))
+        if (range.side || place.area > range.last || place <= range.after.place() ||
+            !place.name.startsWith(range.prefix))
             continue;
         const auto row = std::ranges::lower_bound(loaded.rows, place, {}, placeOfRow);
         if (row != loaded.rows.end())

@@ -18,6 +18,8 @@ struct DiskRange {
     Area last = 0;
     QByteArray prefix = {}; // only the names that begin with it
     bool isCheck = false;   // of the disk itself, so no earlier copy may serve
+    // Instead: the rows of this range, in its order. Such a copy serves only an equal range.
+    std::optional<SideRange> side = {};
 };
 
 struct LoadedRange {
@@ -48,6 +50,7 @@ public:
 
     // Returns a range with which this scan can begin; null if there is none.
     const LoadedRange* startOf(const DiskRange& scan) const;
+    const LoadedRange* find(const SideRange& range) const;
     // Returns the record or its absence, if a range shows it.
     std::optional<Value> find(segments::Place place) const;
 

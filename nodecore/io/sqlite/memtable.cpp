@@ -61,6 +61,16 @@ Memtable::Entry& Memtable::addClean(Area area, const QByteArray& name, Value val
     return entry;
 }
 
+Memtable::Entry& Memtable::findOrAddUnread(Area area, const QByteArray& name)
+{
+    if (Entry* const known = m_areas[area].find(name))
+        return *known;
+    Entry& entry = add(area, name);
+    entry.m_isUnread = true;
+    entry.m_durable.present = true; // so that a fold never skips its removal
+    return entry;
+}
+
 void Memtable::stage(Entry& entry, const Value& next)
 {
     entry.m_latest = next;
@@ -82,6 +92,7 @@ void Memtable::commit(Entry& entry, Value next, quint64 seq, quint64 hash)
     moveTo(Entry::List::None, entry); // while it still has the size that its list has counted
     entry.m_goesFirst = !entry.m_durable.present || !next.present;
     entry.m_durable = std::move(next);
+    entry.m_isUnread = false;
     entry.m_hash = hash;
     entry.m_durableSeq = seq;
     entry.m_used = false; // a flood of writes must not displace the entries that are read
@@ -92,10 +103,18 @@ void Memtable::commit(Entry& entry, Value next, quint64 seq, quint64 hash)
 
 void Memtable::rollBack(Entry& entry)
 {
+    if (entry.m_isUnread && entry.isPending())
+        m_rolledBackUnread.push_back(&entry);
     entry.m_pending = 0;
     entry.m_latest = {};
     if (entry.m_list == Entry::List::None)
         moveTo(Entry::List::Clean, entry);
+}
+
+void Memtable::endRollBack()
+{
+    for (Entry* const entry : std::exchange(m_rolledBackUnread, {}))
+        evict(*entry);
 }
 
 void Memtable::replay(Area area, const QByteArray& name, const Value& value, quint64 seq)
@@ -108,7 +127,7 @@ void Memtable::markFolded(quint64 seq)
 {
     while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= seq) {
         Entry& entry = *m_unfolded.first;
-        if (entry.m_pending == 0 && !entry.m_durable.present) {
+        if (entry.m_pending == 0 && (!entry.m_durable.present || isWrittenBlindly(entry.m_area))) {
             evict(entry); // or every scan would have to pass it
             continue;
         }

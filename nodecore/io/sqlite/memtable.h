@@ -58,6 +58,7 @@ public:
         List m_list : 2 = List::None;
         bool m_used : 1 = false;      // since the clock's hand last passed
         bool m_goesFirst : 1 = false; // created or removed since the hand last passed
+        bool m_isUnread : 1 = false;  // m_durable is unknown
     };
 
     // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it,
@@ -69,9 +70,15 @@ public:
     // Returns the first entry after (area, after), or from the beginning of the area, up to the end of area
     // `last`; nullptr if there is none.
     const Entry* next(Area area, std::optional<QByteArrayView> after, Area last) const;
+    std::vector<const Entry*> within(const SideRange& range, size_t most) const
+    {
+        return m_areas[areaOf(range.table)].within(range.names, range.order, most);
+    }
 
     // Adds a record as the disk has it. There must be no entry for it yet.
     Entry& addClean(Area area, const QByteArray& name, Value value);
+    // Returns the record's entry without a read of the disk; see isWrittenBlindly(). Call stage() next.
+    Entry& findOrAddUnread(Area area, const QByteArray& name);
     // Makes `next` the latest version. It then waits for commit() or rollBack().
     void stage(Entry& entry, const Value& next);
     // The oldest waiting version, `next`, is durable in journal row seq. seq never decreases.
@@ -79,6 +86,8 @@ public:
     void commit(Entry& entry, Value next, quint64 seq, quint64 hash = 0);
     // Drops all waiting versions, which will never be durable.
     void rollBack(Entry& entry);
+    // Call this after the last rollBack(). Evicts the entries that do not know their durable version.
+    void endRollBack();
     // Adds a durable version from the journal, when the store is opened.
     void replay(Area area, const QByteArray& name, const Value& value, quint64 seq);
 
@@ -114,6 +123,7 @@ private:
     std::vector<NameIndex<Entry>> m_areas; // by area
     EntryList m_unfolded;                  // ascending by m_durableSeq
     EntryList m_clean;                     // in the order of the clock's hand
+    std::vector<Entry*> m_rolledBackUnread;
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;
     qsizetype m_cacheBytes;

@@ -12,6 +12,7 @@
 #include <algorithm>
 #include <array>
 #include <memory>
+#include <vector>
 
 namespace ringmaster {
 
@@ -49,6 +50,28 @@ public:
                 least = m_first[i].get();
         }
         return least;
+    }
+
+    // Returns the first `most` entries of the interval, which must not be empty.
+    std::vector<const Entry*> within(const KeyInterval& names, KeyOrder order, size_t most) const
+    {
+        std::vector<const Entry*> found;
+        if (m_further) {
+            auto first = m_further->lower_bound(keyOf(names.start));
+            auto end = names.end ? m_further->lower_bound(keyOf(*names.end)) : m_further->end();
+            while (first != end && found.size() < most)
+                found.push_back((order == KeyOrder::Ascending ? first++ : --end)->second.get());
+        }
+        for (size_t i = 0; i < m_count; ++i) {
+            const QByteArrayView name = m_first[i]->name();
+            const auto isEarlier = [&](const Entry* other) {
+                return comesBefore(order, other->name(), name);
+            };
+            if (names.contains(name))
+                found.insert(std::ranges::partition_point(found, isEarlier), m_first[i].get());
+        }
+        found.resize(std::min(found.size(), most));
+        return found;
     }
 
     // No other entry may have the name.

@@ -127,17 +127,19 @@ void Preloads::load(Waiting waiter, RangeLoad range)
         range.emptySlots.push_back(m_store.slots[slot].objects == 0);
     ++waiter->loading;
     waiter->holdsRanges = true;
-    m_readers.run(ReaderPool::Kind::Bulk, [this, waiter, owner = waiter->request.owner,
-                                           range = std::move(range)](SideReader& reader) {
-        const bool isWanted = waiter->bytesLeft > 0 && !owner.expired();
-        std::optional<LoadedRange> loaded = isWanted ? reader.read(range) : std::nullopt;
-        waiter->bytesLeft -= loaded ? loaded->bytes : 0;
-        return [this, waiter, loaded = std::move(loaded)]() mutable {
-            if (loaded && isCurrent(*waiter))
-                m_store.disk.loaded().add(&*waiter, std::move(*loaded));
-            loadEnded(waiter);
-        };
-    });
+    const bool isSingleRead = range.range.side && waiter->loading == 1;
+    m_readers.run(
+        isSingleRead ? ReaderPool::Kind::Urgent : ReaderPool::Kind::Bulk,
+        [this, waiter, owner = waiter->request.owner, range = std::move(range)](SideReader& reader) {
+            const bool isWanted = waiter->bytesLeft > 0 && !owner.expired();
+            std::optional<LoadedRange> loaded = isWanted ? reader.read(range) : std::nullopt;
+            waiter->bytesLeft -= loaded ? loaded->bytes : 0;
+            return [this, waiter, loaded = std::move(loaded)]() mutable {
+                if (loaded && isCurrent(*waiter))
+                    m_store.disk.loaded().add(&*waiter, std::move(*loaded));
+                loadEnded(waiter);
+            };
+        });
 }
 
 void Preloads::loadEnded(Waiting waiter)

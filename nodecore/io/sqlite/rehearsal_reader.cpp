@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/rehearsal_reader.h"
 
+#include "nodecore/io/sqlite/merged_range.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -93,6 +95,15 @@ Result<SidePage> RehearsalReader::sidePage(SideTable table, const QByteArray& af
 {
     return scanning(Version::Latest, max, sideBytesPerLoad,
                     [&](MergedScan& merged) { return merged.sidePage(table, after, max); });
+}
+
+Result<SidePage> RehearsalReader::sideRange(const SideRange& wanted)
+{
+    if (const LoadedRange* const loaded = m_store.disk.loaded().find(wanted))
+        return mergedRange(wanted, loaded->rows, m_store.memtable);
+    const segments::Place start{areaOf(wanted.table), wanted.names.start};
+    m_misses.ranges.push_back({.range = {.after = segments::Bound(start), .side = wanted}});
+    return failure(ErrorCode::Unavailable, {});
 }
 
 } // namespace ringmaster

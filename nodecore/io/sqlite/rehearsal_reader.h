@@ -37,6 +37,7 @@ public:
     Result<std::optional<QByteArray>> side(SideTable table, const QByteArray& name) override;
     Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after, int max) override;
     Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override;
+    Result<SidePage> sideRange(const SideRange& wanted) override;
 
 private:
     using Version = MergedScan::Version;

@@ -57,12 +57,25 @@ std::optional<LoadedRange> SideReader::read(const RangeLoad& load)
 {
     if (keyedTable() == nullptr)
         return std::nullopt;
+    if (load.range.side)
+        return readSide(load.range);
     LoadedRange loaded;
     (void)m_source.manifest->read(load.range.last, [&](const segments::Manifest& manifest) {
         loaded = {.range = load.range};
         return scan(manifest, load, loaded);
     });
     return loaded.isComplete || !loaded.rows.empty() ? std::optional(std::move(loaded)) : std::nullopt;
+}
+
+std::optional<LoadedRange> SideReader::readSide(const DiskRange& range)
+{
+    Result<std::vector<Row>> rows = m_rows->read(*range.side);
+    if (!rows)
+        return std::nullopt;
+    LoadedRange loaded{.range = range, .rows = *std::move(rows), .isComplete = true};
+    for (const Row& row : loaded.rows)
+        loaded.bytes += weightOf(row.name, row.value);
+    return loaded;
 }
 
 Result<void> SideReader::scan(const segments::Manifest& manifest, const RangeLoad& load, LoadedRange& loaded)

@@ -42,6 +42,7 @@ public:
     std::optional<LoadedRange> read(const RangeLoad& load);
 
 private:
+    std::optional<LoadedRange> readSide(const DiskRange& range);
     Result<void> scan(const segments::Manifest& manifest, const RangeLoad& load, LoadedRange& loaded);
 
     const Source& m_source;

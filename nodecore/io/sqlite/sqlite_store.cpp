@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/sqlite_store.h"
 
+#include "nodecore/io/sqlite/merged_range.h"
 #include "nodecore/io/sqlite/tables/own_entries.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
 
@@ -226,6 +227,8 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     }
     // First all steps that can fail, then those that change something.
     for (PendingChange& change : pending.changes) {
+        if (isWrittenBlindly(change.change.area))
+            continue;
         Result<Memtable::Entry*> entry = entryOf(change.change.area, change.change.name);
         if (!entry)
             return tl::make_unexpected(entry.error());
@@ -251,6 +254,8 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
 
 void SqliteStore::stage(PendingChange& change)
 {
+    if (change.entry == nullptr)
+        change.entry = &m_memtable.findOrAddUnread(change.change.area, change.change.name);
     change.previous = change.entry->latest();
     change.previousHash = change.entry->latestHash();
     if (change.change.next.present)
@@ -384,6 +389,7 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
         for (const PendingChange& pending : batch.changes)
             m_memtable.rollBack(*pending.entry);
     }
+    m_memtable.endRollBack();
     for (const PendingBatch& batch : batches) {
         --m_undelivered;
         if (batch.done)
@@ -407,6 +413,13 @@ Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after,
     return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Latest).sidePage(table, after, max);
     }));
+}
+
+Result<SidePage> SqliteStore::sideRange(const SideRange& wanted)
+{
+    return noted(m_reader->read(wanted)).map([&](std::vector<Row> rows) {
+        return mergedRange(wanted, std::move(rows), m_memtable);
+    });
 }
 
 Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)

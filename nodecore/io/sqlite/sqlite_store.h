@@ -93,6 +93,7 @@ public:
     [[nodiscard]] Result<std::vector<SideEntry>> sideScan(SideTable table, const QByteArray& after,
                                                           int max) override;
     [[nodiscard]] Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max) override;
+    [[nodiscard]] Result<SidePage> sideRange(const SideRange& wanted) override;
     // Returns all durable entries of a side table.
     [[nodiscard]] Result<std::vector<SideEntry>> durableSide(SideTable table);
     StoreHealth health() const override { return {m_health.state, m_health.reason, m_damage}; }

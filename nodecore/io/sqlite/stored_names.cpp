@@ -39,7 +39,7 @@ bool StoredNames::isOutdated(quint64 objects) const
 
 void StoredNames::add(Area area, QByteArrayView name)
 {
-    if (m_state != State::Damaged)
+    if (m_state != State::Damaged && !isWrittenBlindly(area))
         m_filter.add(area, name);
 }
 
@@ -78,7 +78,7 @@ void StoredNames::readMemtable(const Memtable& memtable)
         area = entry->area();
         name = entry->name();
         if (entry->isPending() || entry->durable().present)
-            m_filter.add(area, name);
+            add(area, name);
     }
     m_readUpTo = {area, name.toByteArray()};
 }
@@ -97,9 +97,11 @@ bool StoredNames::finish(const TableStep& step)
         return false;
     }
     for (const KeyedReader::Name& each : *names)
-        m_filter.add(each.area, each.name);
+        add(each.area, each.name);
     if (std::ssize(*names) == namesAtOnce) {
         m_readUpTo = (*names)[namesAtOnce - 2];
+        if (isWrittenBlindly(m_readUpTo.area))
+            m_readUpTo = {m_readUpTo.area + 1, {}};
     } else {
         m_state = State::Complete;
         m_namesWhenComplete = m_filter.names();

@@ -159,6 +159,19 @@ void ClientKeys::keys(const Listing& listing, KeysCallback done) const
     list(listing, std::move(done));
 }
 
+void ClientKeys::range(RangeRequest request, RangeCallback done) const
+{
+    if (request.keys.isEmpty())
+        return done(RangePage());
+    const QByteArray prefix = request.keys.commonPrefix();
+    if (isAudited())
+        done = withAudit(m_client, {"key", request.options.correlation, keyUse("range", prefix)},
+                         std::move(done));
+    if (std::optional<Error> why = refusalOf(prefix, UserRole::Reader))
+        return done(refusedRequest(*std::move(why)));
+    m_service->range(std::move(request), std::move(done));
+}
+
 // A cursor names the last key that the replicas have looked at, which may be another user's. Such a cursor is
 // moved back to the client's own last key, or to the beginning of its slot.
 void ClientKeys::list(const Listing& listing, KeysCallback done) const

@@ -39,6 +39,8 @@ public:
     void placement(const Key& key, std::function<void(const Result<PlacementView>&)> done) const;
     // The client must be allowed to read all keys with the prefix.
     void keys(const Listing& listing, KeysCallback done) const;
+    // The client must be allowed to read all keys of the interval.
+    void range(RangeRequest request, RangeCallback done) const;
     // Call this when the client begins to follow the changes of keys with the prefix; it is audited like a
     // listing. Returns what refusalOf() returns for a reader.
     std::optional<Error> beginWatch(const QByteArray& prefix) const;

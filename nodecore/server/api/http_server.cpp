@@ -37,6 +37,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, batchRoutes(node, node, node));
+    append(routes, rangeRoutes(node, node, node));
     append(routes, bulkRoutes(node));
     append(routes, feed.routes());
     append(routes, clusterRoutes(node));
@@ -49,6 +50,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, restoreRoutes(node, node));
     append(routes, changeRoutes(node, node));
     append(routes, strictRoutes(node, node, node));
+    append(routes, indexRoutes(node, node));
     append(routes, faultRoutes(options.faults, node));
     append(routes, logRoutes(options.log, node));
     if (options.access) {

@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
+#include "nodecore/protocol/words/range_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
@@ -176,16 +177,25 @@ void writeReplication(JsonWriter& json, const Replication& replication)
     json.integerField(field::writeQuorum, replication.writeQuorum);
 }
 
-void writeStrictPrefixes(JsonWriter& json, const StrictPrefixes& prefixes)
+namespace {
+
+void writePrefixList(JsonWriter& json, QLatin1StringView name, const QByteArrayList& prefixes)
 {
-    json.name(strict_word::prefixes);
+    json.name(name);
     json.beginArray();
-    for (const QByteArray& prefix : prefixes.all()) {
+    for (const QByteArray& prefix : prefixes) {
         json.beginObject();
         json.bytesField(strict_word::prefix, prefix);
         json.endObject();
     }
     json.endArray();
+}
+
+} // namespace
+
+void writeStrictPrefixes(JsonWriter& json, const StrictPrefixes& prefixes)
+{
+    writePrefixList(json, strict_word::prefixes, prefixes.all());
 }
 
 void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
@@ -201,6 +211,8 @@ void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
         writeStrictPrefixes(json, cluster.settings().strict);
         json.booleanField(strict_word::movingVotes, view.isMovingVotes);
     }
+    if (const QByteArrayList indexed = cluster.indexedPrefixes(); !indexed.isEmpty())
+        writePrefixList(json, range_word::indexedPrefixes, indexed);
     json.textField(field::partitioner, nameOf(config.partitioner));
     json.textField(field::ringDigest, view.ringDigest);
     if (const std::optional<QString> why = cluster.refusedByMembers())

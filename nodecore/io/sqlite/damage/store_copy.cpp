@@ -21,10 +21,11 @@ public:
 
     bool hasFailed() const { return !m_outcome; }
 
-    // Leaves out the store's own entries, and names that no store can have written.
+    // Leaves out the store's own entries, and names that no store can have written. Also leaves out the
+    // index, which may lack rows, and which the node builds anew.
     void add(Area area, const QByteArray& name, const Value& value)
     {
-        if (area == ownArea || area >= areaCount)
+        if (area == ownArea || area == areaOf(SideTable::Index) || area >= areaCount)
             return;
         if (!isSlot(area))
             m_batch.side.push_back({.table = sideTableOf(area), .name = name, .bytes = value.content()});

@@ -22,6 +22,12 @@ Result<std::unique_ptr<KeyedReader>> KeyedReader::on(std::unique_ptr<Connection>
     std::unique_ptr<KeyedReader> made(new KeyedReader(std::move(connection)));
     const std::pair<QSqlQuery*, QString> statements[] = {
         {&made->m_read, QStringLiteral("SELECT live, bytes FROM records WHERE area = ? AND name = ?")},
+        {&made->m_upwards,
+         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? AND name >= ? ORDER BY name")},
+        {&made->m_downwards,
+         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? AND name < ? ORDER BY name DESC")},
+        {&made->m_fromTop,
+         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? ORDER BY name DESC")},
         {&made->m_names,
          QStringLiteral(
              "SELECT area, name FROM records WHERE (area, name) > (?, ?) ORDER BY area, name LIMIT ?")},
@@ -56,6 +62,38 @@ Result<Value> KeyedReader::read(Area area, const QByteArray& name)
     if (error.isValid())
         return unreadable(m_connection->path(), error);
     return value;
+}
+
+// A damaged name may seem to lie beyond the range, and would hide the sound rows after it. So the row that
+// ends the range must be in order with the next one.
+Result<std::vector<Row>> KeyedReader::read(const SideRange& range)
+{
+    const bool isAscending = range.order == KeyOrder::Ascending;
+    QSqlQuery& query = isAscending ? m_upwards : range.names.end ? m_downwards : m_fromTop;
+    query.bindValue(0, areaOf(range.table));
+    if (&query != &m_fromTop)
+        query.bindValue(1, blob(isAscending ? range.names.start : *range.names.end));
+    std::vector<Row> rows;
+    std::optional<QByteArray> previous;
+    bool isSorted = true;
+    for (bool goesOn = query.exec(), hasEnded = false; goesOn && query.next();) {
+        const QByteArray name = query.value(0).toByteArray();
+        const bool isWithin = range.names.contains(name);
+        isSorted = !previous || (comesBefore(range.order, *previous, name) && !(hasEnded && isWithin));
+        if (isWithin)
+            rows.push_back({areaOf(range.table), name, {true, false, query.value(1).toByteArray()}});
+        goesOn = isSorted && !hasEnded && std::ssize(rows) < range.max;
+        hasEnded = !isWithin;
+        previous = name;
+    }
+    const QSqlError error = query.lastError();
+    query.finish();
+    if (error.isValid())
+        return unreadable(m_connection->path(), error);
+    if (!isSorted)
+        return failure(ErrorCode::Damaged,
+                       QStringLiteral("%1 has rows that are out of order.").arg(m_connection->path()));
+    return rows;
 }
 
 Result<std::vector<KeyedReader::Name>> KeyedReader::namesAfter(const Name& after, int most)

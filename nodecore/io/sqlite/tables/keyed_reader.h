@@ -17,6 +17,9 @@ public:
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
 
+    // Returns the first rows of the range, in its order. Returns Damaged if they are out of order.
+    [[nodiscard]] Result<std::vector<Row>> read(const SideRange& range);
+
     struct Name {
         Area area = 0;
         QByteArray name;
@@ -39,6 +42,9 @@ private:
     // Declared first, because the queries must be destroyed before it.
     std::unique_ptr<Connection> m_connection;
     QSqlQuery m_read;
+    QSqlQuery m_upwards;
+    QSqlQuery m_downwards;
+    QSqlQuery m_fromTop;
     QSqlQuery m_names;
     QSqlQuery m_scanFrom;
     QSqlQuery m_scanAfter;

@@ -24,6 +24,8 @@ using OutsideSource = std::function<OutsideStats()>;
 
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
+Routes rangeRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
+Routes indexRoutes(IndexService& indexes, const NodeNames& names);
 Routes bulkRoutes(KeyService& keys);
 Routes clusterRoutes(const ClusterSight& cluster);
 // /health, /metrics and the statistics. While isStopping is true, /health fails; the flag must outlive the
@@ -40,6 +42,9 @@ Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fau
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines
 // "/", the files of the web page, and the path of the event stream.
 Routes frontRoutes(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme);
+
+// Returns the parameter "prefix" of a change of the cluster. The empty prefix must be asked for.
+[[nodiscard]] Result<QByteArray> prefixIn(const ApiRequest& request);
 
 // Returns the URL of this node for hints to people, such as "https://db1:8101".
 QString urlOfNode(const NodeConfig& config, HostPolicy::Scheme scheme);

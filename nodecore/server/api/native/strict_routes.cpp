@@ -45,15 +45,6 @@ void changePrefixes(const StrictPorts& ports, const QByteArrayList& prefixes, co
     });
 }
 
-// The empty prefix must be asked for.
-Result<QByteArray> prefixIn(const ApiRequest& request)
-{
-    if (request.parameters.has(parameter::prefix))
-        return request.parameters.bytes(parameter::prefix);
-    return failure(ErrorCode::Malformed,
-                   u"The parameter \"prefix\" is missing. An empty one means all keys."_s);
-}
-
 void listPrefixes(const StrictPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     sendPrefixes(ports, reply);
@@ -107,6 +98,14 @@ void skipVersions(const StrictPorts& ports, ApiRequest& request, const HttpReply
 }
 
 } // namespace
+
+Result<QByteArray> prefixIn(const ApiRequest& request)
+{
+    if (request.parameters.has(parameter::prefix))
+        return request.parameters.bytes(parameter::prefix);
+    return failure(ErrorCode::Malformed,
+                   u"The parameter \"prefix\" is missing. An empty one means all keys."_s);
+}
 
 Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyService& keys)
 {

@@ -83,6 +83,10 @@ std::vector<std::pair<const char*, Message>> strictMessages()
             {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
             {"Turn", Turn{Turn::Step::Grant, key("k")}},
             {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::Awaited, 1200}},
+            {"NamesRequest", NamesRequest{id(4), 9, {"a", "b"}, KeyOrder::Descending, 21}},
+            {"NamesReply",
+             NamesReply{to(4), {key("a1")}, key("a0"), {}, std::vector{SlotRange{Slot{1}, Slot{9}}}, 7}},
+            {"IndexState", IndexState{{{"a", 3, true}, {"b", 4, false}}, {"a"}, 40}},
             {"StopNotice", StopNotice{StopNotice::Step::Release}}};
 }
 

@@ -68,6 +68,7 @@ public:
         return std::vector<LocalValue>(keys.size());
     }
     void placement(const Key&, PlacementCallback) override {}
+    void range(RangeRequest, RangeCallback) override {}
     void keys(const ListRequest&, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_real.secrets(); }
     int mostReplicas() const override { return 1; }

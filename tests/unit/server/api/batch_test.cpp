@@ -37,6 +37,7 @@ public:
         timeouts.push_back(request.options.timeout);
     }
     void placement(const Key&, PlacementCallback) override {}
+    void range(RangeRequest, RangeCallback) override {}
     void keys(const ListRequest&, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_secrets; }
     int mostReplicas() const override { return 3; }

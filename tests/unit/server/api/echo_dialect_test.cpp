@@ -23,6 +23,7 @@ public:
     }
     void put(PutRequest, PutCallback) override {}
     void placement(const Key&, PlacementCallback) override {}
+    void range(RangeRequest, RangeCallback) override {}
     void keys(const ListRequest&, KeysCallback) override {}
     const ClusterSecrets& secrets() const override { return m_secrets; }
     int mostReplicas() const override { return 3; }

@@ -40,6 +40,7 @@ public:
         });
     }
     void placement(const Key& key, PlacementCallback done) override { m_keys.placement(key, done); }
+    void range(RangeRequest request, RangeCallback done) override { m_keys.range(request, done); }
     void keys(const ListRequest& request, KeysCallback done) override
     {
         if (pagesLeft-- > 0)

@@ -24,6 +24,7 @@ public:
         done(tl::make_unexpected(m_failure));
     }
     void placement(const Key&, PlacementCallback) override {}
+    void range(RangeRequest, RangeCallback done) override { done(tl::make_unexpected(m_failure)); }
     void keys(const ListRequest&, KeysCallback done) override { done(tl::make_unexpected(m_failure)); }
     const ClusterSecrets& secrets() const override { return m_secrets; }
     int mostReplicas() const override { return 3; }

@@ -1,0 +1,157 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/index/indexed_store.h"
+
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/sibling_set.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr char indexRowTag = 'k';
+constexpr int rowsPerSweep = 512;
+
+QByteArray indexRowName(const QByteArray& key)
+{
+    return indexRowTag + key;
+}
+
+QByteArray indexRowCheck(const Key& key)
+{
+    ByteWriter check(sizeof(quint32));
+    check.u32(static_cast<quint32>(checksumOf(key.bytes())));
+    return check.take();
+}
+
+SideRange indexRows(const KeyInterval& keys, KeyOrder order, int max)
+{
+    return {.table = SideTable::Index,
+            .names = {indexRowName(keys.start),
+                      keys.end ? indexRowName(*keys.end) : QByteArray(1, indexRowTag + 1)},
+            .order = order,
+            .max = max};
+}
+
+// A damaged or incomplete copy proves no absence, so a range has to read its key.
+bool mayHaveValue(const Key& key, QByteArrayView set, bool isLive)
+{
+    return isLive || SiblingSet::verify(key, set) > Soundness::Unchecked;
+}
+
+} // namespace
+
+bool IndexedStore::covers(const Key& key) const
+{
+    return startsWithAny(key.bytes(), m_prefixes) && !isReservedKey(key.bytes());
+}
+
+// The writer has just read the object, so this needs no disk.
+bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
+{
+    if (change.replacesDamaged || m_leaving.contains(change.key))
+        return false;
+    const std::optional<QByteArray> before = latestObject(change.slot, change.key).value_or(std::nullopt);
+    return before && SiblingSet::hasValue(*before);
+}
+
+void IndexedStore::write(WriteBatch batch, WriteDone done)
+{
+    std::vector<Key> leaving;
+    for (const WriteBatch::ObjectChange& change : batch.objects) {
+        if (!covers(change.key) || batch.skipsIndex)
+            continue;
+        if (!change.bytes || !mayHaveValue(change.key, *change.bytes, change.live)) {
+            batch.remove(SideTable::Index, indexRowName(change.key.bytes()));
+            ++m_leaving[leaving.emplace_back(change.key)];
+        } else if (!keepsItsRow(change)) {
+            batch.put(SideTable::Index, indexRowName(change.key.bytes()), indexRowCheck(change.key));
+        }
+    }
+    if (leaving.empty())
+        return under().write(std::move(batch), std::move(done));
+    under().write(std::move(batch),
+                  [this, leaving = std::move(leaving), done = std::move(done)](const Result<void>& stored) {
+                      for (const Key& key : leaving) {
+                          if (const auto entry = m_leaving.find(key); --entry->second == 0)
+                              m_leaving.erase(entry);
+                      }
+                      done(stored);
+                  });
+}
+
+Result<Candidates> IndexedStore::names(const wire::NamesRequest& request)
+{
+    Result<SidePage> page = sideRange(indexRows(request.keys, request.order, request.limit));
+    if (!page)
+        return failure(ErrorCode::Unavailable, page.error().message); // the store mends its own damage
+    const auto damage = [] { return failure(ErrorCode::Damaged, u"its index is damaged"_s); };
+    Candidates found;
+    found.names.reserve(page->entries.size());
+    for (SideEntry& row : page->entries) {
+        Result<Key> key = Key::fromBytes(std::move(row.name.remove(0, 1)));
+        if (!key || row.bytes != indexRowCheck(*key))
+            return damage();
+        found.names.push_back(*std::move(key));
+    }
+    if (page->next) {
+        Result<Key> last = Key::fromBytes(page->next->sliced(1));
+        if (!last)
+            return damage();
+        found.upTo = *std::move(last);
+    }
+    found.merge(candidatesIn(m_leaving, request), request);
+    return found;
+}
+
+void IndexedStore::rehearseNames(StoreReader& reader, const wire::NamesRequest& request)
+{
+    (void)reader.sideRange(indexRows(request.keys, request.order, request.limit));
+}
+
+void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)
+{
+    const Key& key = durable.key;
+    if (!covers(key) || !mayHaveValue(key, durable.bytes, durable.live))
+        return;
+    // A pending removal counts unless the store has refused it already. If it fails later, so does the batch.
+    if (m_leaving.contains(key)) {
+        const std::optional<QByteArray> latest = latestObject(durable.slot, key).value_or(durable.bytes);
+        if (latest != durable.bytes && !(latest && mayHaveValue(key, *latest, SiblingSet::hasValue(*latest))))
+            return;
+    }
+    batch.put(SideTable::Index, indexRowName(key.bytes()), indexRowCheck(key));
+}
+
+bool IndexedStore::hasRow(StoreReader& reader, const Key& key)
+{
+    const Result<SidePage> page =
+        reader.sideRange(indexRows({key.bytes(), key.bytes() + '\0'}, KeyOrder::Ascending, 1));
+    return page && !page->entries.empty() && page->entries.front().bytes == indexRowCheck(key);
+}
+
+Result<std::optional<QByteArray>> IndexedStore::sweep(StoreReader& reader, WriteBatch& batch,
+                                                      const QByteArray& start) const
+{
+    const Result<SidePage> page = reader.sideRange(indexRows({start}, KeyOrder::Ascending, rowsPerSweep));
+    if (!page)
+        return tl::make_unexpected(page.error());
+    for (const SideEntry& row : page->entries) {
+        if (!startsWithAny(QByteArrayView(row.name).sliced(1), m_prefixes))
+            batch.remove(SideTable::Index, row.name);
+    }
+    if (!page->next)
+        return std::nullopt;
+    const QByteArray last = page->next->sliced(1);
+    const auto kept = std::ranges::find_if(
+        m_prefixes, [&last](const QByteArray& prefix) { return last.startsWith(prefix); });
+    return kept != m_prefixes.end() ? KeyInterval::withPrefix(*kept).end
+                                    : std::optional<QByteArray>(last + '\0');
+}
+
+} // namespace ringmaster

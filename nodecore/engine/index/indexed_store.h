@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A Store that wraps another one, and keeps a row in SideTable::Index for each object under some prefixes
+// that may have a value. A row changes in its object's batch, so the two agree after any crash.
+//
+// The rows of older objects are the IndexBuilder's job. Not thread-safe. The wrapped store must not run
+// callbacks after this object is destroyed.
+#pragma once
+
+#include "nodecore/engine/index/candidates.h"
+#include "nodecore/engine/storage/forwarding_store.h"
+
+#include <map>
+#include <optional>
+#include <utility>
+
+namespace ringmaster {
+
+class IndexedStore final : public ForwardingStore {
+public:
+    using ForwardingStore::ForwardingStore;
+
+    void setPrefixes(QByteArrayList prefixes) { m_prefixes = std::move(prefixes); }
+    void write(WriteBatch batch, WriteDone done) override;
+
+    // Covers the durable objects and the latest ones. Returns Damaged if a row is.
+    [[nodiscard]] Result<Candidates> names(const wire::NamesRequest& request);
+    static void rehearseNames(StoreReader& reader, const wire::NamesRequest& request);
+
+    // Adds the row of a durable object to the batch, if the object still needs one.
+    void addRow(WriteBatch& batch, const ObjectRecord& durable);
+    // Reads the disk, not a cache. False if the row is missing or wrong, or cannot be read.
+    static bool hasRow(StoreReader& reader, const Key& key);
+
+    // Adds to the batch the removal of some rows from `start` on that no prefix covers. Returns the next
+    // start, or nothing at the end.
+    [[nodiscard]] Result<std::optional<QByteArray>> sweep(StoreReader& reader, WriteBatch& batch,
+                                                          const QByteArray& start) const;
+
+private:
+    bool covers(const Key& key) const;
+    bool keepsItsRow(const WriteBatch::ObjectChange& change);
+
+    QByteArrayList m_prefixes;
+    // For each key, the removals of its row that are not durable yet. Reads still find such a key.
+    std::map<Key, int> m_leaving;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/index/name_rounds.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/engine/index/own_names.h"
+#include "nodecore/engine/request/admission.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr Duration nameRetryDelay = std::chrono::milliseconds(50);
+constexpr Duration nameRetryTime = std::chrono::milliseconds(500);
+
+NameQuorum majorityIn(const HashRing& ring, quint64 view)
+{
+    return {&ring, majorityOf(ring.preferenceList(Slot{0}).size()), view};
+}
+
+} // namespace
+
+// The result is valid until the rings or their history change.
+std::vector<NameQuorum> NameRounds::quorumsOf(const Question& question) const
+{
+    const RingView& rings = m_ports.peers.rings();
+    const QByteArrayList& strict = m_ports.membership.settings().strict.all();
+    std::vector<NameQuorum> quorums;
+    if (strict.isEmpty() || !startsWithAny(question.keys.commonPrefix(), strict)) {
+        const auto [now, next] =
+            answersNeeded(rings, withOwnQuorum(question.options, m_ports.peers, &Replication::readQuorum),
+                          &Replication::readQuorum);
+        quorums.push_back({&rings.next(), next});
+        if (rings.isChanging() && !isMutant(Mutant::RangeAsksOneRing))
+            quorums.push_back({&rings.current(), now});
+    }
+    const auto isMet = [&question](const QByteArray& prefix) {
+        return !question.keys.intersected(KeyInterval::withPrefix(prefix)).isEmpty();
+    };
+    if (std::ranges::any_of(strict, isMet)) {
+        const strict::Electorate& electorate = m_ports.voter.electorate;
+        for (const auto& [id, term] : electorate.history().terms())
+            quorums.push_back(majorityIn(term.ring, electorate.view()));
+        if (electorate.history().isEmpty())
+            quorums.push_back(majorityIn(rings.current(), 0)); // nobody counts before the first term
+    }
+    return quorums;
+}
+
+void NameRounds::ask(Question question)
+{
+    if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, question.options, "r"))
+        return question.done(tl::make_unexpected(*std::move(refused)));
+    const wire::NamesRequest request{.id = m_ports.ids.next(),
+                                     .rings = m_ports.peers.rings().digest(),
+                                     .keys = question.keys,
+                                     .order = question.order,
+                                     .limit = static_cast<quint16>(question.limit)};
+    const TimerId deadline = m_ports.timers.startAt(question.time.deadline,
+                                                    [this, id = request.id] { conclude(id, Wait::IsOver); });
+    askMembers(m_rounds.emplace(request.id, Round{std::move(question), request, deadline}).first->second);
+}
+
+void NameRounds::askMembers(Round& round)
+{
+    std::set<NodeId> members;
+    for (const NameQuorum& quorum : quorumsOf(round.question))
+        members.insert(quorum.ring->nodes().begin(), quorum.ring->nodes().end());
+    const bool isMember = members.erase(m_ports.peers.self()) > 0;
+    const QByteArray message = wire::encode(round.request);
+    for (const NodeId node : members) {
+        const bool hasLink = m_ports.peers.isReachable(node) && speaksOfIndexes(m_ports.requests, node);
+        const SendResult sent = hasLink ? m_ports.requests.send(node, message) : SendResult::NoLink;
+        if (sent == SendResult::Queued)
+            round.tally.markAsked(node);
+        else
+            round.tally.markMissing(node, sent == SendResult::NoLink ? MissingReason::Unreachable
+                                                                     : MissingReason::Overloaded);
+    }
+    if (!isMember)
+        return conclude(round.request.id, Wait::GoesOn);
+    round.tally.markAsked(m_ports.peers.self());
+    askSelf(round.request);
+}
+
+void NameRounds::askSelf(const wire::NamesRequest& request)
+{
+    const auto rehearse = [request](StoreReader& reader) { IndexedStore::rehearseNames(reader, request); };
+    const auto answer = [this, request] {
+        handle(m_ports.peers.self(), ownNames(m_ports, m_builder, request));
+    };
+    if (m_preloader.mustWaitFor(rehearse))
+        m_preloader.load(rehearse, answer);
+    else
+        answer();
+}
+
+void NameRounds::handle(NodeId from, const wire::NamesRequest& request)
+{
+    (void)m_ports.notices.send(from, wire::encode(ownNames(m_ports, m_builder, request)));
+}
+
+void NameRounds::handle(NodeId from, wire::NamesReply reply)
+{
+    const wire::RequestId id = reply.to.id;
+    const auto found = m_rounds.find(id);
+    if (found == m_rounds.end()) // most rounds end before their last reply
+        return m_ports.ids.isOwn(id) ? void() : m_ports.ids.droppedAsUnknown(id);
+    Round& round = found->second;
+    Candidates names{std::exchange(reply.names, {}), reply.upTo};
+    if (!round.tally.awaits(from) || reply.to != wire::replyTo(round.request) ||
+        !names.answers(round.request))
+        return m_ports.ids.droppedAsMismatched();
+    round.found.merge(std::move(names), round.request);
+    round.tally.markAnswered(from, std::move(reply), round.question.time.since(m_ports.clock));
+    conclude(id, Wait::GoesOn);
+}
+
+void NameRounds::linkLost(NodeId node)
+{
+    for (const wire::RequestId id : running()) {
+        if (const auto found = m_rounds.find(id);
+            found != m_rounds.end() && found->second.tally.awaits(node)) {
+            found->second.tally.markMissing(node, MissingReason::Unreachable);
+            conclude(id, Wait::GoesOn);
+        }
+    }
+}
+
+void NameRounds::ringChanged()
+{
+    for (const wire::RequestId id : running()) {
+        if (m_rounds.contains(id))
+            conclude(id, Wait::GoesOn);
+    }
+}
+
+void NameRounds::conclude(wire::RequestId id, Wait wait)
+{
+    const Round& round = m_rounds.at(id);
+    if (round.request.rings != m_ports.peers.rings().digest())
+        return ask(take(id).question);
+    const std::vector<NodeId> awaited = round.tally.awaited();
+    const bool canHearMore = wait == Wait::GoesOn && !awaited.empty();
+    for (const NameQuorum& quorum : quorumsOf(round.question)) {
+        const std::optional<SlotRange> gap = round.tally.gapIn(quorum);
+        if (gap && !canHearMore) {
+            Round failed = take(id);
+            retryOrFail(std::move(failed.question), failed.tally.reportOf(quorum, *gap), wait);
+        }
+        if (gap)
+            return;
+    }
+    const bool mayLackHints = round.tally.hasAbsentMember() && !awaited.empty();
+    if (mayLackHints && canHearMore)
+        return;
+    Round ended = take(id);
+    if (mayLackHints)
+        ended.question.done(tl::make_unexpected(hintsUnheard(awaited, {}, m_ports.peers)));
+    else
+        ended.question.done(std::move(ended.found));
+}
+
+void NameRounds::retryOrFail(Question question, QuorumReport report, Wait wait)
+{
+    const MonoTime next = m_ports.clock.now() + nameRetryDelay;
+    const auto unreachable =
+        std::ranges::count(report.missing, MissingReason::Unreachable, &QuorumReport::Missing::reason);
+    if (report.n - unreachable >= report.needed &&
+        next < std::min(question.time.deadline, question.time.began + nameRetryTime)) {
+        m_ports.timers.startAt(next, [this, question = std::move(question)] { ask(question); });
+        return;
+    }
+    report.coordinator = m_ports.peers.self();
+    const Error why{wait == Wait::IsOver ? ErrorCode::DeadlinePassed : ErrorCode::QuorumNotMet,
+                    u"A part of the range cannot be read: "_s + describeQuorum(report, m_ports.peers)};
+    question.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = std::move(report)}));
+}
+
+NameRounds::Round NameRounds::take(wire::RequestId id)
+{
+    Round round = std::move(m_rounds.extract(id).mapped());
+    m_ports.timers.cancel(round.deadline);
+    return round;
+}
+
+// Ending one round may begin and end others.
+std::vector<wire::RequestId> NameRounds::running() const
+{
+    std::vector<wire::RequestId> ids;
+    ids.reserve(m_rounds.size());
+    for (const auto& [id, round] : m_rounds)
+        ids.push_back(id);
+    return ids;
+}
+
+} // namespace ringmaster
