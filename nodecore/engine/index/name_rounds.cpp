@@ -61,7 +61,8 @@ void NameRounds::ask(Question question)
                                      .rings = m_ports.peers.rings().digest(),
                                      .keys = question.keys,
                                      .order = question.order,
-                                     .limit = static_cast<quint16>(question.limit)};
+                                     .limit = static_cast<quint16>(question.limit),
+                                     .budget = question.time.budget(m_ports.clock)};
     const TimerId deadline = m_ports.timers.startAt(question.time.deadline,
                                                     [this, id = request.id] { conclude(id, Wait::IsOver); });
     askMembers(m_rounds.emplace(request.id, Round{std::move(question), request, deadline}).first->second);

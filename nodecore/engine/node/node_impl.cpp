@@ -401,7 +401,9 @@ bool Node::Impl::refusedAsOverdue(NodeId from, const Request& request)
     if (overdue <= Duration{0})
         return false;
     ++m_overdueRequests;
-    m_service.refuseOverdue(from, request);
+    // Any reply with names would claim that this node has no further hints.
+    if constexpr (!std::is_same_v<Request, wire::NamesRequest>)
+        m_service.refuseOverdue(from, request);
     return true;
 }
 

@@ -54,6 +54,8 @@ void write(ByteWriter& to, const NamesRequest& m)
         to.bytes(*m.keys.end);
     to.u8(static_cast<quint8>(m.order));
     to.u16(m.limit);
+    to.u32(m.budget.ms);
+    to.u64(m.budget.sentAtMs);
 }
 
 NamesRequest read(ByteReader& from, std::in_place_type_t<NamesRequest>)
@@ -64,6 +66,7 @@ NamesRequest read(ByteReader& from, std::in_place_type_t<NamesRequest>)
         m.keys.end = from.bytes(Key::maxBytes + 1);
     m.order = readUpTo(from, KeyOrder::Descending);
     m.limit = from.u16();
+    m.budget = {from.u32(), from.u64()};
     if (m.keys.isEmpty() || m.limit == 0 || m.limit > maxNames)
         from.fail();
     return m;

@@ -6,6 +6,7 @@
 #include "nodecore/base/key.h"
 #include "nodecore/base/key_interval.h"
 #include "nodecore/engine/ring/hash_ring.h"
+#include "nodecore/engine/wire/budget.h"
 #include "nodecore/engine/wire/request_id.h"
 
 #include <optional>
@@ -24,6 +25,7 @@ struct NamesRequest {
     KeyInterval keys;  // not empty; a bound is at most one byte longer than a key
     KeyOrder order = KeyOrder::Ascending;
     quint16 limit = 1; // at most maxNames
+    Budget budget = {};
     friend bool operator==(const NamesRequest&, const NamesRequest&) = default;
 };
 struct NamesReply {

@@ -13,6 +13,7 @@
 #include "nodecore/engine/version/cluster_secrets.h"
 #include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/wire/budget.h"
 #include "nodecore/engine/wire/index_messages.h"
 #include "nodecore/engine/wire/request_id.h"
 #include "nodecore/engine/wire/store_condition.h"
@@ -51,15 +52,6 @@ inline constexpr quint64 maxExpiryItems = 1024;
 inline constexpr quint64 maxCountedRanges = 65'536;
 inline constexpr quint64 maxBatchItems = 256;
 inline constexpr quint64 maxHintsReturned = 4096;
-
-// The time that the sender still waits, in milliseconds, rounded up, counted from sentAtMs. That is a value
-// of the sender's monotonic clock and can only be compared with those of its other requests
-// (request/lateness.h). A receiver refuses overdue requests.
-struct Budget {
-    quint32 ms = 0;
-    quint64 sentAtMs = 0;
-    friend bool operator==(Budget, Budget) = default;
-};
 
 // "What do you hold for this key?"
 struct ReadRequest {

@@ -294,7 +294,7 @@ void LoadGenerator::Impl::checkTime()
 {
     const qint64 now = clock.nsecsElapsed();
     const bool isFillOver =
-        spec.order == KeyOrder::Fill && (result.writes.count() == keys.size() || !result.errors.isEmpty());
+        spec.order == KeyChoice::Fill && (result.writes.count() == keys.size() || !result.errors.isEmpty());
     if (!running || isFillOver || static_cast<double>(now) >= spec.seconds * 1e9) {
         stop();
         finishWhenAnswered();
