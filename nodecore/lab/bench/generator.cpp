@@ -293,8 +293,8 @@ void LoadGenerator::Impl::failed(Connection& connection, const QString& why)
 void LoadGenerator::Impl::checkTime()
 {
     const qint64 now = clock.nsecsElapsed();
-    const bool isFillOver =
-        spec.order == KeyChoice::Fill && (result.writes.count() == keys.size() || !result.errors.isEmpty());
+    const bool isFillOver = spec.order == KeyDistribution::Fill &&
+                            (result.writes.count() == keys.size() || !result.errors.isEmpty());
     if (!running || isFillOver || static_cast<double>(now) >= spec.seconds * 1e9) {
         stop();
         finishWhenAnswered();

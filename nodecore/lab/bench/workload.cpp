@@ -9,7 +9,7 @@ std::optional<LoadSpec> withYcsbMix(LoadSpec spec, const QString& name)
 {
     for (const auto& [letter, readRatio] : {std::pair{u'A', 0.5}, {u'B', 0.95}, {u'C', 1.0}, {u'F', 0.5}}) {
         if (name.toUpper() == QChar(letter)) {
-            spec.order = KeyChoice::Zipf;
+            spec.order = KeyDistribution::Zipf;
             spec.readRatio = readRatio;
             spec.readsBeforeWrite = letter == u'F';
             return spec;
@@ -20,7 +20,7 @@ std::optional<LoadSpec> withYcsbMix(LoadSpec spec, const QString& name)
 
 LoadSpec fillOf(LoadSpec spec)
 {
-    spec.order = KeyChoice::Fill;
+    spec.order = KeyDistribution::Fill;
     spec.readsBeforeWrite = false;
     spec.rate = 0;
     spec.seconds = std::numeric_limits<double>::infinity();
@@ -32,7 +32,7 @@ Workload::Workload(const LoadSpec& spec)
     , m_random(spec.seed)
     , m_isBeingWritten(static_cast<size_t>(spec.keys))
 {
-    if (spec.order == KeyChoice::Zipf)
+    if (spec.order == KeyDistribution::Zipf)
         m_ranks.emplace(spec.keys);
 }
 
@@ -44,7 +44,7 @@ double Workload::nextShare()
 
 std::optional<Workload::Request> Workload::next(int connection)
 {
-    if (m_spec.order == KeyChoice::Fill)
+    if (m_spec.order == KeyDistribution::Fill)
         return m_filled < m_spec.keys ? std::optional(Request{.key = m_filled++, .isWrite = true})
                                       : std::nullopt;
     const bool wantsWrite = nextShare() >= m_spec.readRatio;

@@ -12,7 +12,7 @@
 
 namespace ringmaster {
 
-enum class KeyChoice : quint8 {
+enum class KeyDistribution : quint8 {
     Uniform,
     Zipf,
     Fill, // writes each key once; the load ends after the last key or the first error
@@ -28,7 +28,7 @@ struct LoadSpec {
     int valueSize = 100;
     quint64 seed = 1;                        // equal seeds select equal requests, unless Zipf writes overlap
     QByteArray keyPrefix = "ringctl-bench-"; // must be unused
-    KeyChoice order = KeyChoice::Uniform;
+    KeyDistribution order = KeyDistribution::Uniform;
     bool readsBeforeWrite = false; // the read and the write count as one write
 };
 

@@ -45,7 +45,7 @@ private Q_SLOTS:
 
     void writesToAKeyNeverOverlap()
     {
-        Workload workload({.nodes = {}, .readRatio = 0, .keys = 3, .order = KeyChoice::Zipf});
+        Workload workload({.nodes = {}, .readRatio = 0, .keys = 3, .order = KeyDistribution::Zipf});
         QList<int> written;
         for (int connection = 0; connection < 64; ++connection) {
             if (const Workload::Request request = workload.next(connection).value(); request.isWrite)
