@@ -8,11 +8,22 @@ import https from "node:https";
 import { json } from "node:stream/consumers";
 import { setTimeout as sleep } from "node:timers/promises";
 
+export const temporary = [0, 503, 504]; // the statuses after which another attempt may succeed
+
 // status is 0 if no node has answered. mayExist: the write may have taken effect, or may still.
 export class RingError extends Error {
     constructor(status, answer, mayExist) {
         super(JSON.stringify({ ...answer, may_exist: mayExist }));
         Object.assign(this, { status, answer, mayExist });
+    }
+}
+
+// The first failure of a batch. results has the outcome of every entry.
+export class BatchError extends RingError {
+    constructor(results) {
+        const first = results.find((each) => each instanceof RingError);
+        super(first.status, first.answer, first.mayExist);
+        this.results = results;
     }
 }
 
@@ -26,6 +37,7 @@ export function bytesIn(answer, name) {
 // version      only of a strict key
 // ttlSeconds   the longest time that a value has left; undefined if one of them never expires
 // contentType  of the newest value that has one
+// contentTypes one for each of the values
 function stateIn({ siblings = [], context, version }) {
     const live = siblings.filter((each) => !each.deleted);
     const ttls = live.map((each) => each.ttl_s);
@@ -36,9 +48,37 @@ function stateIn({ siblings = [], context, version }) {
         version,
         ttlSeconds: ttls.length > 0 && ttls.every(Boolean) ? Math.max(...ttls) : undefined,
         contentType: typed.at(-1)?.content_type,
+        contentTypes: live.map((each) => each.content_type),
     };
 }
 
+const isSuccess = (status, answer) => status === 200 || (status === 404 && "context" in answer); // An absent key has one too.
+
+function failureOf(status, answer, earlier, { writes }) {
+    const mayExist = writes && Boolean(answer.may_exist || earlier?.mayExist);
+    if (earlier && !status) ({ status, answer } = earlier); // An answer says more than a dead node.
+    return new RingError(status, answer, mayExist);
+}
+
+function encodedEntry(entry) {
+    const encoded = entry.op === "get" ? {} : { idempotency_key: randomUUID() };
+    for (const [name, value] of Object.entries(entry)) {
+        if (value instanceof Uint8Array) encoded[`${name}_base64`] = Buffer.from(value).toString("base64");
+        else if (value !== undefined) encoded[name] = value;
+    }
+    return encoded;
+}
+
+function percentEncoded(value) {
+    return value instanceof Uint8Array ? Buffer.from(value).toString("hex").replace(/../g, "%$&") : encodeURIComponent(value);
+}
+
+// A second more than the node may take. The defaults are those of the node.
+function timeoutMs(path, { wait_ms = path === "changes" ? 30_000 : 0, timeout_ms = 0 }) {
+    return Number(wait_ms) + Math.max(timeout_ms, 5000) + 1000;
+}
+
+// Keys, prefixes and values are strings or Buffers.
 export class Client {
     #turn = 0;
     #ca = process.env.RINGCTL_CA && readFileSync(process.env.RINGCTL_CA);
@@ -85,41 +125,112 @@ export class Client {
         return BigInt((await this.#onKey("POST", "incr", key, { by })).values[0].toString());
     }
 
+    // The keys with start <= key < end in byte order, each as [key, what get() returns]. The prefix needs an index.
+    // options: start, end, reverse, limit
+    async *range(prefix = "", options = {}) {
+        for await (const page of this.#pages({ prefix, ...options }))
+            yield* page.items.map((item) => [bytesIn(item, "key"), stateIn(item)]);
+    }
+
+    async *keys(prefix = "", options = {}) {
+        for await (const page of this.#pages({ prefix, ...options, keys_only: true }))
+            yield* page.items.map((item) => bytesIn(item, "key"));
+    }
+
+    async count(prefix = "", options = {}) {
+        let count = 0;
+        for await (const page of this.#pages({ prefix, ...options, count_only: true })) count += page.count;
+        return count;
+    }
+
+    // Runs up to 1000 entries such as { op: "put", key: "a", value: "1" }, and repeats those that fail.
+    // A batch is no transaction: after a BatchError, the other entries have taken effect.
+    async batch(entries) {
+        const encoded = Array.from(entries, encodedEntry);
+        const results = [];
+        const pending = [...encoded.keys()];
+        for (let attempts = this.#attempts(); pending.length > 0; ) {
+            const { value: node, done } = await attempts.next();
+            if (done) break;
+            const sent = pending.splice(0);
+            const answers = await this.#askBatch(node, sent.map((at) => encoded[at]));
+            const advances = answers.some((answer) => answer.status === 200);
+            for (const at of sent) {
+                const { status, ...answer } = answers.shift();
+                const writes = encoded[at].op !== "get";
+                results[at] = isSuccess(status, answer) ? stateIn(answer) : failureOf(status, answer, results[at], { writes });
+                // 413: others have filled the answer
+                if (temporary.includes(status) || (status === 413 && !writes && advances)) pending.push(at);
+            }
+            if (advances) attempts = this.#attempts();
+        }
+        if (results.some((each) => each instanceof RingError)) throw new BatchError(results);
+        return results;
+    }
+
     // Tries the nodes in turn. All attempts of a write have one id, by which the cluster recognises a retry.
-    async request(method, path, { body, headers, ...parameters } = {}) {
-        const query = Object.entries(parameters)
-            .filter(([, value]) => value !== undefined)
-            .map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
-        const call = { method, path: `/api/v1/${path}?${query.join("&")}`, headers: { ...headers } };
-        if (method !== "GET") call.headers["Idempotency-Key"] = randomUUID();
+    // options: body, headers, an AbortSignal as signal, and the parameters of the route
+    async request(method, path, options = {}) {
+        const writes = method !== "GET";
+        const headers = { ...options.headers, ...(writes && { "Idempotency-Key": randomUUID() }) };
+        let failure;
+        for await (const node of this.#attempts()) {
+            const [status, answer] = await this.#ask(node, method, path, { ...options, headers });
+            if (isSuccess(status, answer)) return answer;
+            failure = failureOf(status, answer, failure, { writes });
+            if (!temporary.includes(status)) break;
+        }
+        throw failure;
+    }
+
+    // The node for each attempt, at least one, with growing pauses between them.
+    async *#attempts() {
         const deadline = performance.now() + this.patienceMs;
-        for (let pause = 10, mayExist = false, failure; ; pause = Math.min(2 * pause, 1000)) {
+        for (let pause = 10; ; pause = Math.min(2 * pause, 1000)) {
             const turn = this.#turn;
-            const [status, answer] = await this.#ask(this.nodes[turn], call, body);
-            if (status === 200 || (status === 404 && "context" in answer)) return answer; // An absent key has a context too.
-            mayExist ||= method !== "GET" && answer.may_exist === true;
-            if (status || !failure) failure = [status, answer]; // An answer says more than a dead node.
-            if (![0, 503, 504].includes(status) || performance.now() > deadline) throw new RingError(...failure, mayExist);
+            yield this.nodes[turn];
             this.#turn = (turn + 1) % this.nodes.length;
+            if (performance.now() >= deadline) return;
             await sleep(pause);
         }
     }
 
-    async #onKey(method, route, key, options) {
-        return stateIn(await this.request(method, `${route}/${encodeURIComponent(key)}`, options));
+    // A short or empty page need not be the last.
+    async *#pages({ limit, ...parameters }) {
+        for (let left = limit ?? Infinity, cursor = ""; left !== 0 && cursor !== null; ) {
+            const page = await this.request("GET", "range", { ...parameters, cursor, limit: Math.min(left, 1000) });
+            yield page;
+            [left, cursor] = [left - page.count, page.next_cursor];
+        }
     }
 
-    async #ask(node, call, body) {
+    async #askBatch(node, entries) {
+        const [status, answer] = await this.#ask(node, "POST", "batch", { body: JSON.stringify({ entries }) });
+        return status === 200 ? answer.results : entries.map(() => ({ ...answer, status }));
+    }
+
+    async #onKey(method, route, key, options) {
+        return stateIn(await this.request(method, `${route}/${percentEncoded(key)}`, options));
+    }
+
+    async #ask(node, method, path, { body, headers, signal, ...parameters }) {
+        const query = Object.entries(parameters)
+            .filter(([, value]) => value !== undefined)
+            .map(([name, value]) => `${name}=${percentEncoded(value)}`);
+        const call = { method, path: `/api/v1/${path}?${query.join("&")}`, headers };
         const url = new URL(node.includes("://") ? node : `http://${node}`);
         const isTls = url.protocol === "https:";
-        const signal = AbortSignal.timeout(6000); // A node gives up after 5 s.
         const request = (isTls ? https : http).request(url, { ...call, ca: this.#ca, signal });
         if (isTls && process.env.RINGCTL_TOKEN) request.setHeader("Authorization", `Bearer ${process.env.RINGCTL_TOKEN}`);
+        const timer = setTimeout(() => request.destroy(new Error("timed out")), timeoutMs(path, parameters));
         try {
             const answer = await new Promise((resolve, reject) => request.on("response", resolve).on("error", reject).end(body));
             return [answer.statusCode, await json(answer)];
         } catch (error) {
+            signal?.throwIfAborted();
             return [0, { message: `${node}: ${error.message}`, may_exist: error.code !== "ECONNREFUSED" }];
+        } finally {
+            clearTimeout(timer);
         }
     }
 }

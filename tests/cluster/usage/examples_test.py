@@ -1,11 +1,14 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The examples of both languages, side by side on a cluster in which a node is killed."""
 
+import fcntl
 import json
 import signal
+import sys
 import unittest
+from pathlib import Path
 
-from usage import ROOT, Usage, wait_for
+from usage import ROOT, Usage, settle, wait_for
 
 LANGUAGES = "py", "mjs"
 
@@ -24,6 +27,41 @@ class Examples(Usage):
 
     def lines(self, name):
         return (self.box.folder / name).read_text().split("\n")[:-1]
+
+    def check_clients(self, *names):
+        self.box.environment["PYTHONPATH"] = str(ROOT / "resources/examples")
+        runs = [self.box.spawn([program, Path(__file__).resolve().with_name(f"client_checks.{language}"), *names],
+                               self.box.folder / language) for program, language in zip([sys.executable, "node"], LANGUAGES)]
+        self.assertEqual([run.wait(180) for run in runs], [0, 0], "\n".join(self.lines("py") + self.lines("mjs")))
+
+    def index(self, nodes, *prefixes):
+        for prefix in prefixes:
+            wait_for("the index is accepted", lambda: nodes[0].api(f"indexes?prefix={prefix}", "PUT"))
+        wait_for("the indexes are complete", lambda: all(
+            [each["complete"] for each in node.api("indexes")["indexes"]] == [True] * len(prefixes) for node in nodes))
+
+    def write_and_follow(self, node, count, wanted):
+        """Adds new keys to `wanted`. Both followers must then have printed each wanted key once."""
+        def keys(language):
+            return sorted(line["key"] for line in map(json.loads, self.lines(language)) if "key" in line)
+
+        for _ in range(count):
+            wanted.append(f"a {len(wanted):03}")
+            node.write(wanted[-1].encode(), b"\xff")
+        wait_for("both have all", lambda: all(set(keys(language)) >= set(wanted) for language in LANGUAGES))
+        self.assertEqual(list(map(keys, LANGUAGES)), [wanted, wanted])
+
+    def hold_lock(self, language, key, ttl_s):
+        """The command and its child ignore SIGTERM, and lock the file `key` for as long as one of them lives."""
+        work = f"trap '' TERM; flock {key} sh -c 'echo works; while [ -e {key} ]; do sleep 0.2; done'; true"
+        log = self.box.folder / f"{key}.log"
+        holder = self.box.spawn([example("lock", language), "--ttl", ttl_s, key, "--", "sh", "-c", work], log)
+        self.await_text(log, "works")
+        return holder
+
+    def await_end_of_command(self, key):
+        with (self.box.folder / key).open() as file:
+            wait_for(f"the command under {key} has ended", lambda: fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB) is None)
 
     def test_carts_merge_and_fail_over_with_tls(self):
         self.box.use_tls()
@@ -75,25 +113,108 @@ class Examples(Usage):
         self.assertEqual((tokens, len(set(tokens))), (sorted(tokens), 6))
         for program in (example("lock", language) for language in LANGUAGES):
             self.assertIn("not strict", self.said(1, "other", "true", program=program))
-            self.assertIn("lease has ended", self.said(1, "--ttl", 1, "lock", "sleep", 1.2, program=program))
+            lose = self.box.programs / "ringctl", "delete", "lock"
+            self.assertIn("lease has ended", self.said(1, "--ttl", 900, "lock", *lose, program=program))
+            self.said(1, "lock", "./no-such-command", program=program)
+            self.assertEqual(nodes[1].read(b"lock")["version"], 0)
+            self.said(7, "lock", "--", "sh", "-c", "exit 7", program=program)
 
-    def test_followers_print_each_write_once(self):
-        nodes = self.cluster("--change-log", "8M", size=4)
+    def test_locks_are_renewed_and_their_commands_end_with_them(self):
+        node = self.serve("--strict", "", "--durability", "relaxed")
+        holders = {f"{fate}-{language}": self.hold_lock(language, f"{fate}-{language}", ttl_s=6)
+                   for fate in ("killed", "taken", "cut-off") for language in LANGUAGES}
+        for language in LANGUAGES:
+            holders.pop(f"killed-{language}").kill()
+            node.write(f"taken-{language}".encode(), b"another")
+        first = {key: node.read(key)["siblings"][0] for key in (b"cut-off-py", b"cut-off-mjs")}
+        wait_for("the first lease is used up", lambda: all(
+            node.read(key)["siblings"][0]["written_ms"] > lease["expires_ms"] - 1000 for key, lease in first.items()))
+        for language in LANGUAGES:
+            self.await_end_of_command(f"killed-{language}")
+            self.await_end_of_command(f"taken-{language}")
+            self.assertEqual(node.read(f"taken-{language}".encode())["siblings"][0]["value"], "another")
+            self.assertIsNone(holders[f"cut-off-{language}"].poll())
+        node.process.send_signal(signal.SIGSTOP)
+        for key, holder in holders.items():
+            self.await_end_of_command(key)
+            self.assertEqual(holder.wait(120), 1)
+            self.assertIn("the command was stopped", self.lines(f"{key}.log")[-1])
+
+    def test_followers_find_all_members_and_print_each_write_once(self):
+        nodes = self.cluster("--change-log", "8M", "--durability", "relaxed", size=4)
+        self.box.environment["RINGCTL_URL"] = nodes[0].url
         self.start_both("follow", "--since", "oldest", "--prefix", "a ")
-
-        def keys(language):
-            return sorted(line["key"] for line in map(json.loads, self.lines(language)) if "key" in line)
-
-        wanted = [f"a {number}" for number in range(10, 50)]
+        wanted = []
         nodes[1].write(b"other", b"v")
-        for key in wanted:
-            nodes[1].write(key.encode(), b"\xff")
-            if key == "a 30":
-                wait_for("both follow", lambda: all(map(keys, LANGUAGES)))
-                nodes[0].stop(signal.SIGKILL)
-                wait_for("the others notice", lambda: all("n1" not in node.reaches() for node in nodes[1:]))
-        wait_for("both have all", lambda: all(set(keys(language)) >= set(wanted) for language in LANGUAGES))
-        self.assertEqual(list(map(keys, LANGUAGES)), [wanted, wanted])
+        self.write_and_follow(nodes[1], 300, wanted)
+        nodes[0].stop(signal.SIGKILL)
+        wait_for("the others notice", lambda: all("n1" not in node.reaches() for node in nodes[1:]))
+        self.write_and_follow(nodes[1], 40, wanted)
+
+    def test_followers_read_a_member_that_joins_and_restarts(self):
+        first = self.serve("--change-log", "8M")
+        self.start_both("follow", "--since", "oldest")
+        second = self.node_with_redis("n2", "--replicas", 1, "--change-log", "8M")
+        wanted = []
+        for stage in "alone", "joined", "restarted":
+            if stage == "restarted":
+                second.stop(signal.SIGKILL)
+            if stage != "alone":
+                second.start([first])
+                settle([first, second])
+            self.write_and_follow(first, 20, wanted)
+
+    def test_ranges_and_batches_with_a_dead_node(self):
+        nodes = self.cluster("--durability", "relaxed")
+        self.index(nodes, "py/", "mjs/")
+        nodes[0].stop(signal.SIGKILL)
+        for number in range(11):
+            nodes[1].write(b"large%d" % number, b"x" * 1_000_000)
+        self.check_clients("batches", "ranges")
+
+    def test_watches_need_only_a_grant_survive_idle_polls_and_report_a_gap(self):
+        self.box.use_tls()
+        node = self.serve("--change-log", "1M", "--durability", "relaxed")
+        node.api("users/ann", "PUT", {"role": "none"})
+        for language in LANGUAGES:
+            node.api(f"users/ann/grants/{language}", "PUT", {"role": "writer"})
+            node.write(f"{language}/before".encode(), b"v")
+        self.box.environment["RINGCTL_TOKEN"] = node.api("tokens", "POST", {"user": "ann", "ttl_s": 900})["token"]
+        self.check_clients("write_filter", "idle_watch")
+        self.check_clients("slow_reader")
+
+    def test_chats_go_from_history_to_live_without_gap_or_repeat(self):
+        nodes = self.cluster("--change-log", "8M", "--durability", "relaxed")
+        self.index(nodes, "chat/")
+        said = []
+
+        def say():
+            said.append(str(len(said)))
+            nodes[1].write(b"chat/tea/%012d/id" % len(said), said[-1].encode())
+
+        for _ in range(30):
+            say()
+        nodes[0].stop(signal.SIGKILL)
+        self.start_both("chat", "tea")
+        wait_for("both show the history", lambda: all(self.lines(language) == said[10:] for language in LANGUAGES))
+        late = [f"late-{language}" for language in LANGUAGES]
+        for language, name in zip(LANGUAGES, late):
+            self.box.spawn([example("chat", language), "tea"], self.box.folder / name)
+        while not all(map(self.lines, late)):
+            self.assertLess(len(said), 100_000)
+            say()
+        nodes[0].start(nodes)
+        settle(nodes)
+        for language in LANGUAGES:
+            self.said(0, "teapot", "elsewhere", program=example("chat", language))
+            self.said(0, "tea", f"é\n{language}", program=example("chat", language))
+            said.append(f"é {language}")
+        newest = nodes[1].api("range?prefix=chat/tea/&reverse=true&limit=2")["items"]
+        self.assertEqual([item["siblings"][0]["value"] for item in newest], ["é\nmjs", "é\npy"])
+        for name in *LANGUAGES, *late:
+            wanted = said[int(self.lines(name)[0]):]
+            wait_for(f"{name} has all", lambda: set(self.lines(name)) >= set(wanted))
+            self.assertCountEqual(self.lines(name), wanted)
 
 
 if __name__ == "__main__":
