@@ -40,6 +40,7 @@ private Q_SLOTS:
     void keysThatAreThereCanBeLeftAsTheyAre();
     void whatIsExportedCanBeImported();
     void anExportThatFailsLeavesTheFile();
+    void aRangeNamesANodeOfAnEarlierRelease();
     void helpIsThereForEveryCommand();
     void aBenchLeavesNothing();
 };
@@ -301,6 +302,16 @@ void RingctlCommandsTest::anExportThatFailsLeavesTheFile()
     QCOMPARE(result.exitCode, 6);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("earlier"));
+}
+
+void RingctlCommandsTest::aRangeNamesANodeOfAnEarlierRelease()
+{
+    FakeStore store;
+    store.values.insert("a", "1");
+    const RingctlResult result = store.run(words("range a"));
+    QCOMPARE(result.exitCode, 1);
+    QVERIFY2(result.errors.contains("earlier release"), result.errors.constData());
+    QCOMPARE(store.run(words("export - --format tsv --prefix a")).output, QByteArray("a\t1\n"));
 }
 
 void RingctlCommandsTest::helpIsThereForEveryCommand()

@@ -28,18 +28,7 @@ QCommandLineOption contextOption()
 
 QJsonObject valueJson(const Key& key, const ClientValue& value, const std::optional<Timeline>& timeline)
 {
-    QJsonObject object;
-    setBytesField(object, u"key"_s, key.bytes());
-    QJsonArray siblings;
-    for (const ClientSibling& sibling : value.siblings)
-        siblings.append(siblingJson(sibling));
-    object.insert(u"siblings"_s, siblings);
-    object.insert(u"sibling_count"_s, value.siblingCount);
-    if (value.version)
-        object.insert(u"version"_s, static_cast<qint64>(*value.version));
-    if (value.siblingsLeft > 0)
-        object.insert(u"siblings_left"_s, value.siblingsLeft);
-    object.insert(u"context"_s, QString::fromLatin1(value.context));
+    QJsonObject object = keyJson(key, value);
     object.insert(u"quorum"_s, quorumJson(value.quorum));
     object.insert(u"took_ms"_s, value.tookMs);
     if (timeline)

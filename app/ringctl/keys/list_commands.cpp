@@ -1,18 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// keys, import, export: commands on many keys.
+// keys, range, import, export: commands on many keys.
 #include "app/ringctl/keys/export_command.h"
 #include "app/ringctl/keys/import_command.h"
 #include "app/ringctl/keys/import_options.h"
+#include "app/ringctl/keys/range_command.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
-#include "nodecore/client/client_json.h"
 #include "nodecore/client/listing/key_search.h"
 #include "nodecore/client/listing/sorted_keys.h"
-
-#include <QJsonDocument>
 
 #include <limits>
 
@@ -21,15 +19,6 @@ namespace ringmaster::ctl {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-void printListedKey(const QByteArray& key, const Invocation& in)
-{
-    if (!in.json)
-        return print(shown(key));
-    QJsonObject object;
-    setBytesField(object, u"key"_s, key);
-    printRaw(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
-}
 
 ExitCode reportGaps(const ListingGaps& gaps, const Invocation& in)
 {
@@ -54,7 +43,7 @@ ExitCode sortedKeys(const Invocation& in, qint64 most)
     if (search.state() == KeySearch::State::Failed)
         return fail(search.error(), in.json);
     for (int i = 0; i < qMin<qint64>(sorted.size(), most) && !outputFailed(); ++i)
-        printListedKey(sorted.at(i), in);
+        printKey(sorted.at(i), in.json);
     return reportGaps(search.gaps(), in);
 }
 
@@ -71,13 +60,13 @@ ExitCode keys(const Invocation& in)
     if (in.isSet(u"sort"_s) || in.isSet(u"match"_s) || in.isSet(u"contains"_s))
         return sortedKeys(in, left);
     NodeClient client(in.nodes);
-    KeyPages pages(client, in.value(u"prefix"_s).toUtf8(), AtGap::GoOn);
+    KeyPages pages(client, in.value(u"prefix"_s).toUtf8(), AtGap::GoOn, KeyPages::Order::Ring);
     while (left > 0 && !pages.atEnd() && !outputFailed()) {
         const auto page = pages.next(static_cast<int>(qMin<qint64>(left, KeyPages::maxPerPage)));
         if (!page)
             return fail(page.error(), in.json);
         for (const QByteArray& key : *page)
-            printListedKey(key, in);
+            printKey(key, in.json);
         left -= page->size();
     }
     return reportGaps(pages.gaps(), in);
@@ -104,6 +93,7 @@ QList<Command> listCommands()
           {u"sort"_s, u"Sort by key; prints nothing until all keys are found."_s},
           {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
+        rangeCommand(),
         {u"import"_s, u"FILE"_s, 1, u"Import keys and values from a file (- for standard input)."_s,
          u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried."_s,
          readingOptions() +

@@ -123,7 +123,7 @@ void WatchRun::printGap(const QString& node, const QString& message)
 
 void WatchRun::printLine(const QJsonObject& object)
 {
-    printRaw(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
+    printJsonLine(object);
     endLine();
 }
 

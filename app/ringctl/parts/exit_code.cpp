@@ -25,6 +25,7 @@ ClientError inOptions(ClientError error)
                                             {u"The parameter \"timeout_ms\""_s, u"--timeout"_s},
                                             {u"The parameter \"limit\""_s, u"--limit"_s},
                                             {u"The parameter \"prefix\""_s, u"--prefix"_s},
+                                            {u"The parameter \"cursor\""_s, u"--cursor"_s},
                                             {u"X-Ring-Context"_s, u"--context"_s}}) {
         if (!error.message.contains(parameter))
             continue;

@@ -10,7 +10,12 @@ class KeyPages {
 public:
     static constexpr int maxPerPage = 1000;
 
-    KeyPages(NodeClient& client, QByteArray prefix, AtGap atGap = AtGap::Fail);
+    enum class Order {
+        Any, // begins with an index, if there is one; see index_budget.h
+        Ring,
+    };
+
+    KeyPages(NodeClient& client, QByteArray prefix, AtGap atGap, Order order = Order::Any);
 
     bool atEnd() const { return m_atEnd; }
     const ListingGaps& gaps() const { return m_gaps; } // of the pages so far
@@ -18,8 +23,14 @@ public:
     ClientResult<QList<QByteArray>> next(int limit);
 
 private:
+    ClientResult<QList<QByteArray>> nextFromIndex(int limit);
+    ClientResult<QList<QByteArray>> nextFromRing(int limit);
+
     NodeClient& m_client;
     PageRequest m_request;
+    int m_indexBudget;
+    QString m_indexCursor;
+    QByteArray m_lastFromIndex; // the index has given all keys up to this one
     ListingGaps m_gaps;
     bool m_atEnd = false;
 };

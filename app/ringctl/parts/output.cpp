@@ -88,6 +88,20 @@ void printJson(const QJsonObject& object)
     writeOutput(QJsonDocument(object).toJson(QJsonDocument::Indented));
 }
 
+void printJsonLine(const QJsonObject& object)
+{
+    writeOutput(QJsonDocument(object).toJson(QJsonDocument::Compact) + '\n');
+}
+
+void printKey(const QByteArray& key, bool json)
+{
+    if (!json)
+        return print(shown(key));
+    QJsonObject object;
+    setBytesField(object, u"key"_s, key);
+    printJsonLine(object);
+}
+
 QString shown(const QByteArray& bytes)
 {
     if (!bytes.isValidUtf8())
@@ -241,6 +255,23 @@ QJsonObject siblingJson(const ClientSibling& sibling)
     for (const auto& [actor, counter] : sibling.clock)
         clock.insert(actor, static_cast<qint64>(counter));
     object.insert(u"clock"_s, clock);
+    return object;
+}
+
+QJsonObject keyJson(const Key& key, const ClientValue& value)
+{
+    QJsonObject object;
+    setBytesField(object, u"key"_s, key.bytes());
+    QJsonArray siblings;
+    for (const ClientSibling& sibling : value.siblings)
+        siblings.append(siblingJson(sibling));
+    object.insert(u"siblings"_s, siblings);
+    object.insert(u"sibling_count"_s, value.siblingCount);
+    if (value.version)
+        object.insert(u"version"_s, static_cast<qint64>(*value.version));
+    if (value.siblingsLeft > 0)
+        object.insert(u"siblings_left"_s, value.siblingsLeft);
+    object.insert(u"context"_s, QString::fromLatin1(value.context));
     return object;
 }
 

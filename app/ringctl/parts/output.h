@@ -15,6 +15,8 @@ void note(const QString& line);         // to stderr, with a line feed
 // Replaces the content of the terminal; text that does not fit is cut.
 void redraw(const QString& text);
 void printJson(const QJsonObject& object);
+void printJsonLine(const QJsonObject& object);
+void printKey(const QByteArray& key, bool json); // as one line of a listing
 
 // A key or value as one line that is safe on a terminal: control characters are escaped (\n, \t, \x1b); bytes
 // that are not UTF-8 become base64 with a remark.
@@ -44,5 +46,6 @@ QJsonObject quorumJson(const ClientQuorum& quorum);
 // Sets "content_type", unless the type is empty.
 void setContentTypeField(QJsonObject& object, const QByteArray& type);
 QJsonObject siblingJson(const ClientSibling& sibling);
+QJsonObject keyJson(const Key& key, const ClientValue& value); // with its siblings and context
 
 } // namespace ringmaster::ctl

@@ -5,6 +5,7 @@ import json
 import signal
 import unittest
 
+from indexed import add_index
 from usage import Usage, wait_for
 
 KEYS = {f"k/{number}" for number in range(200)}
@@ -16,6 +17,7 @@ class Outage(Usage):
 
     def test_listings_go_on_past_ranges_without_a_quorum(self):
         nodes = self.cluster(size=5)
+        add_index(nodes, "k/")
         for key in KEYS:
             nodes[0].write(key.encode(), b"v", query="?w=3")
         self.assertEqual(set(self.box.ctl("keys").split()), KEYS)
@@ -23,7 +25,7 @@ class Outage(Usage):
             node.stop(signal.SIGKILL)
         wait_for("all notice", lambda: all(node.reaches() == {"n1", "n2", "n3"} for node in nodes[:3]))
 
-        for options in [], ["--sort"], ["--prefix", "k/"], ["--contains", "v"]:
+        for options in [], ["--sort"], ["--prefix", "k/"], ["--match", "k/*"], ["--contains", "v"]:
             listed = self.ringctl("keys", *options)
             self.assertEqual((listed.returncode, sorted(listed.stdout.split())), (4, sorted(KEYS)), listed.stderr)
             self.assertRegex(listed.stderr, r"Keys may be missing in \d+ % of the ring.* without n4 and n5")
@@ -38,6 +40,7 @@ class Outage(Usage):
         self.assertEqual(sorted(nodes[0].call("GET", f"{first_gap}&partial=true").json["gaps"][0]["missing"]), ["n4", "n5"])
 
         self.said(4, "export", self.box.folder / "all.jsonl")
+        self.said(4, "export", self.box.folder / "all.jsonl", "--prefix", "k/")
         self.assertFalse((self.box.folder / "all.jsonl").exists())
         said = self.said(4, "delete", "--prefix", "k/", "--yes")
         self.assertIn(f"deleted {len(KEYS)} of", said)

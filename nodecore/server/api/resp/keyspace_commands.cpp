@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands about all keys.
 #include "nodecore/protocol/glob.h"
+#include "nodecore/protocol/index_budget.h"
 #include "nodecore/server/api/resp/key_commands.h"
 #include "nodecore/server/api/resp/shared.h"
 
 #include <QDeadlineTimer>
 
+#include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <memory>
 #include <optional>
 #include <utility>
@@ -138,8 +141,28 @@ public:
         , m_glob(pattern)
         , m_prefix(literalPrefixOf(pattern))
         , m_purpose(purpose)
+        , m_unlisted(KeyInterval::withPrefix(m_prefix))
+        , m_indexBudget(purpose == Purpose::List ? indexBudget(m_prefix) : 0)
     {}
 
+    void readIndexOrRing()
+    {
+        if (m_indexBudget <= 0)
+            return readFrom({});
+        m_indexBudget -= maxRangeItems;
+        m_call.ports.keys.range({.keys = m_unlisted, .detail = RangeRequest::Detail::Names},
+                                [self = shared_from_this()](const RequestResult<RangePage>& page) {
+                                    if (page)
+                                        self->list(*page);
+                                    else if (page.error().error.code ==
+                                             ErrorCode::Foreign) // one refusal in the audit log
+                                        self->fail(errorReply(page.error().error));
+                                    else
+                                        self->readFrom({});
+                                });
+    }
+
+private:
     void readFrom(const ObjectCursor& cursor)
     {
         m_call.ports.keys.keys(
@@ -154,7 +177,6 @@ public:
             });
     }
 
-private:
     // A node that holds the keys itself answers at once, so other work gets a turn between two pages.
     void readLater(const ObjectCursor& cursor)
     {
@@ -172,20 +194,48 @@ private:
                     ")\r\n");
     }
 
+    void list(const RangePage& page)
+    {
+        std::vector<Key> keys;
+        std::ranges::transform(page.items, std::back_inserter(keys), &RangeItem::key);
+        if (!addNames(keys))
+            return;
+        if (!page.next)
+            return sendNames();
+        m_unlisted = m_unlisted.after(page.next->bytes(), KeyOrder::Ascending);
+        QMetaObject::invokeMethod(
+            &m_call.shared->updates, [self = shared_from_this()] { self->readIndexOrRing(); },
+            Qt::QueuedConnection);
+    }
+
     void list(const PageOfKeys& page)
     {
+        if (!addNames(page.keys))
+            return;
+        if (!page.next)
+            return sendNames();
+        readLater(*page.next);
+    }
+
+    // Fails the command and returns false if the reply passes its limits.
+    bool addNames(const std::vector<Key>& keys)
+    {
         const qsizetype before = m_names.size();
-        for (const Key& key : page.keys) {
-            if (m_glob.matches(key.bytes())) {
+        for (const Key& key : keys) {
+            if (m_unlisted.contains(key.bytes()) && m_glob.matches(key.bytes())) {
                 m_names.string(key.bytes());
                 ++m_count;
             }
         }
-        if (m_names.size() > maxReplyOfCommand || m_deadline.hasExpired() ||
-            !m_call.mayHold(m_names.size() - before))
-            return m_call.done(errorReply(m_call, u"there are too many keys for KEYS: use SCAN"_s));
-        if (page.next)
-            return readLater(*page.next);
+        const bool fits = m_names.size() <= maxReplyOfCommand && !m_deadline.hasExpired() &&
+                          m_call.mayHold(m_names.size() - before);
+        if (!fits)
+            fail(errorReply(m_call, u"there are too many keys for KEYS: use SCAN"_s));
+        return fits;
+    }
+
+    void sendNames()
+    {
         RespWriter reply = m_call.writer();
         reply.array(m_count);
         m_call.done(reply.take() + m_names.take());
@@ -216,6 +266,8 @@ private:
     Glob m_glob;
     QByteArray m_prefix;
     Purpose m_purpose;
+    KeyInterval m_unlisted; // the keys with the prefix that an index has not passed
+    int m_indexBudget;
     QDeadlineTimer m_deadline{std::chrono::seconds(30)};
     RespWriter m_names{RespVersion::Two};
     qsizetype m_count = 0;
@@ -226,7 +278,7 @@ void answerKeys(RespCall call)
 {
     if (const Result<ScanRequest> scan = scanIn({"scan", "0", "MATCH", call.words[1]}); !scan)
         return call.done(errorReply(scan.error()));
-    std::make_shared<Sweep>(call, call.words[1], Sweep::Purpose::List)->readFrom({});
+    std::make_shared<Sweep>(call, call.words[1], Sweep::Purpose::List)->readIndexOrRing();
 }
 
 void answerFlush(RespCall call)
@@ -234,7 +286,7 @@ void answerFlush(RespCall call)
     const QByteArray mode = call.words.size() > 1 ? call.words[1].toUpper() : "SYNC";
     if (call.words.size() > 2 || (mode != "SYNC" && mode != "ASYNC"))
         return call.done(errorReply(call, u"syntax error"_s));
-    std::make_shared<Sweep>(call, "*", Sweep::Purpose::Delete)->readFrom({});
+    std::make_shared<Sweep>(call, "*", Sweep::Purpose::Delete)->readIndexOrRing();
 }
 
 } // namespace
