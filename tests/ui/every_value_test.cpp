@@ -61,6 +61,8 @@ const std::vector<Tool> windowTools{
 const std::vector<Tool> keyTools{
     {.name = "get",               .send = get},
     {.name = "keys",              .send = listKeys, .arrives = becomes::named},
+    {.name = "range",             .first = indexAllKeys, .send = readInRange},
+    {.name = "range --keys-only", .first = indexAllKeys, .send = listInRange, .arrives = becomes::named},
     {.name = "watch",             .send = follow(ringctlPath(), "watch --json --since oldest --prefix $KEY")},
     {.name = "incr",              .send = ctl("incr $KEY"), .arrives = becomes::incremented,
      .onlyWith = Strictness},

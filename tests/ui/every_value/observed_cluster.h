@@ -77,6 +77,14 @@ public:
         return stopped;
     }
 
+    void indexAllKeys() const
+    {
+        waitUntil("the index is complete", [this] {
+            const QJsonObject answer = ask(m_nodes.front(), "PUT", u"indexes?prefix="_s);
+            return answer[u"indexes"][0][u"complete"].toBool();
+        });
+    }
+
     // Of the oldest node.
     QString address(const QString& port) const { return m_nodes.front().process->listening(port); }
     QString url() const { return u"http://"_s + address(u"http"_s); }

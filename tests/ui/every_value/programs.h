@@ -67,11 +67,17 @@ inline void changeType(const Cell& cell)
 
 // Reading
 
-inline Outcome get(const Cell& cell)
+// command: prints the cell's key as JSON, or nothing.
+inline Outcome readBy(const char* command, const Cell& cell)
 {
-    const QByteArray printed = runCommand("get $KEY --json", cell).output;
+    const QByteArray printed = runCommand(command, cell).output;
     return {.said = QString::fromUtf8(printed),
             .shown = versionsIn(QJsonDocument::fromJson(printed)[u"siblings"].toArray())};
+}
+
+inline Outcome get(const Cell& cell)
+{
+    return readBy("get $KEY --json", cell);
 }
 
 inline Outcome listing(const Cell& cell, Outcome outcome)
@@ -83,6 +89,21 @@ inline Outcome listing(const Cell& cell, Outcome outcome)
 inline Outcome listKeys(const Cell& cell)
 {
     return listing(cell, outcomeOf(runCommand("keys --prefix $KEY", cell)));
+}
+
+inline void indexAllKeys(Bench& bench)
+{
+    bench.source.indexAllKeys();
+}
+
+inline Outcome readInRange(const Cell& cell)
+{
+    return readBy("range $KEY --json", cell);
+}
+
+inline Outcome listInRange(const Cell& cell)
+{
+    return listing(cell, outcomeOf(runCommand("range $KEY --keys-only", cell)));
 }
 
 // command: prints a line of JSON for each write, and never ends.

@@ -53,8 +53,8 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
                                              "PUT /api/v1/whoami");
     QCOMPARE(listed(Permission::ReadKeys),
              "GET /api/v1/changes, "
-             "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /api/v1/raw/{key}, "
-             "GET /node/read_key, "
+             "GET /api/v1/keys, GET /api/v1/kv/{key}, GET /api/v1/placement/{key}, GET /api/v1/range, "
+             "GET /api/v1/raw/{key}, GET /node/read_key, "
              "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
              "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
@@ -65,8 +65,9 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
     for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})
         QVERIFY2(found[Permission::Operate].contains(route), route);
     const QByteArrayList ofAdmins = found[Permission::Administer];
-    for (const char* route : {"GET /api/v1/faults", "POST /api/v1/faults", "POST /api/v1/restore",
-                              "POST /api/v1/restart", "POST /api/v1/cluster/finalize"})
+    for (const char* route :
+         {"GET /api/v1/faults", "POST /api/v1/faults", "POST /api/v1/restore", "POST /api/v1/restart",
+          "POST /api/v1/cluster/finalize", "PUT /api/v1/indexes", "DELETE /api/v1/indexes"})
         QVERIFY2(ofAdmins.contains(route), route);
 }
 
