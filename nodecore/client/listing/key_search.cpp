@@ -2,6 +2,7 @@
 #include "nodecore/client/listing/key_search.h"
 
 #include "nodecore/client/batch/key_batcher.h"
+#include "nodecore/client/listing/range_calls.h"
 #include "nodecore/protocol/glob.h"
 
 #include <algorithm>
@@ -17,6 +18,7 @@ constexpr int partsAtOnce = 4;
 constexpr int partsOfAllKeys = 2; // every page is full, so this thread is the limit
 constexpr int namesPerPage = 1000;
 constexpr int valuesPerPage = 250;
+constexpr int firstNamesInOrder = 100; // fill a screen, and come quickly
 
 bool hasValueWith(const ClientValue& value, const QByteArray& text)
 {
@@ -56,6 +58,11 @@ void KeySearch::divideRing(int parts)
     }
 }
 
+void KeySearch::beginWithIndex(KeyOrder order, int mostKeys)
+{
+    m_index = {.order = order, .keysLeft = mostKeys};
+}
+
 void KeySearch::run(const QList<QUrl>& nodes)
 {
     if (m_state == State::Running || m_state == State::Complete)
@@ -78,11 +85,10 @@ void KeySearch::run(const QList<QUrl>& nodes)
     QList<QUrl> order = nodes;
     for (Part& part : m_parts) {
         part.client = new NodeClient(order, m_calls);
-        if (part.next < part.end)
-            ask(part);
         if (!order.isEmpty())
             order.append(order.takeFirst());
     }
+    askIndexOrRing();
 }
 
 // The calls are deleted later, because one of their callbacks may be running. Until then each callback
@@ -104,6 +110,58 @@ double KeySearch::share() const
     return static_cast<double>(searched) / slotCount;
 }
 
+void KeySearch::askIndexOrRing()
+{
+    if (readsIndex())
+        return askIndex();
+    for (Part& part : m_parts) {
+        if (part.next < part.end)
+            ask(part);
+    }
+}
+
+void KeySearch::askIndex()
+{
+    const int fullPage = m_reader != nullptr ? valuesPerPage : namesPerPage;
+    const ClientRange range{
+        .prefix = m_prefix,
+        .order = m_index.order,
+        .detail = RangeRequest::Detail::Names,
+        .limit = std::min(m_index.keysLeft, m_index.cursor.isEmpty() ? firstNamesInOrder : fullPage),
+        .cursor = m_index.cursor};
+    const auto take = [this, calls = m_calls](const ClientResult<ClientRangePage>& page) {
+        if (calls != m_calls)
+            return;
+        if (!page) {
+            m_index.keysLeft = 0;
+            return askIndexOrRing();
+        }
+        QList<QByteArray> keys;
+        for (const ClientRangePage::Item& item : page->items)
+            keys.append(item.key.bytes());
+        match(std::move(keys), std::bind_front(&KeySearch::advanceInIndex, this, *page));
+    };
+    readRange(*m_parts.front().client, range, m_calls, take);
+}
+
+void KeySearch::advanceInIndex(const ClientRangePage& page, const QList<QByteArray>& matches)
+{
+    m_index.cursor = page.nextCursor;
+    // A page without keys has its price too: the nodes have read expired ones.
+    m_index.keysLeft -= std::max(static_cast<int>(page.items.size()), firstNamesInOrder);
+    if (page.nextCursor.isEmpty()) {
+        m_index = {.passed = KeyInterval()};
+        for (Part& part : m_parts)
+            part.next = part.end;
+    } else if (!page.items.isEmpty()) {
+        const QByteArray& last = page.items.last().key.bytes();
+        m_index.passed = m_index.order == KeyOrder::Ascending ? KeyInterval{.end = QByteArray(last + '\0')}
+                                                              : KeyInterval{.start = last};
+    }
+    askIndexOrRing();
+    report(matches);
+}
+
 void KeySearch::ask(Part& part)
 {
     PageRequest request{.prefix = m_prefix,
@@ -117,7 +175,9 @@ void KeySearch::ask(Part& part)
             return;
         if (listed) {
             m_gaps.add(listed->gaps);
-            return take(part, std::move(listed->page));
+            QList<QByteArray> keys = std::exchange(listed->page.keys, {});
+            return match(std::move(keys),
+                         std::bind_front(&KeySearch::advance, this, std::ref(part), listed->page));
         }
         if (listed.error().word != ErrorWord::Malformed || m_parts.size() == 1)
             return end(State::Failed, listed.error());
@@ -133,50 +193,56 @@ void KeySearch::continueWithoutParts()
     run(QList<QUrl>(m_nodes));
 }
 
-void KeySearch::take(Part& part, ClientKeysPage page)
+void KeySearch::match(QList<QByteArray> keys, const TakeMatches& take)
 {
-    if (m_glob)
-        page.keys.removeIf([this](const QByteArray& key) { return !m_glob->matches(key); });
-    if (m_reader != nullptr && !page.keys.isEmpty())
-        keepThoseWithText(part, page);
+    keys.removeIf([this](const QByteArray& key) {
+        return passed().contains(key) || (m_glob && !m_glob->matches(key));
+    });
+    if (m_reader != nullptr && !keys.isEmpty())
+        keepThoseWithText(keys, take);
     else
-        advance(part, page);
+        take(keys);
 }
 
-void KeySearch::keepThoseWithText(Part& part, const ClientKeysPage& page)
+void KeySearch::keepThoseWithText(const QList<QByteArray>& keys, const TakeMatches& take)
 {
     struct Reads {
-        ClientKeysPage matches;
+        TakeMatches take;
         qsizetype awaited = 0;
+        QList<QByteArray> matches = {};
     };
-    const auto reads = std::make_shared<Reads>(Reads{{{}, page.nextCursor, page.nextSlot}, page.keys.size()});
-    for (const QByteArray& bytes : page.keys) {
+    const auto reads = std::make_shared<Reads>(Reads{take, keys.size()});
+    for (const QByteArray& bytes : keys) {
         const Result<Key> key = Key::fromBytes(bytes);
         if (!key)
             return end(State::Failed, badAnswer({}, key.error().message));
-        m_reader->get(*key,
-                      [this, &part, reads, bytes, calls = m_calls](const ClientResult<ClientValue>& read) {
-                          if (calls != m_calls)
-                              return;
-                          if (!read && (m_atGap == AtGap::Fail || !lacksReplicas(read.error())))
-                              return end(State::Failed, read.error());
-                          if (!read)
-                              m_gaps.addUnreadKey();
-                          else if (hasValueWith(*read, m_query.text))
-                              reads->matches.keys.append(bytes);
-                          if (--reads->awaited == 0)
-                              advance(part, reads->matches);
-                      });
+        m_reader->get(*key, [this, reads, bytes, calls = m_calls](const ClientResult<ClientValue>& read) {
+            if (calls != m_calls)
+                return;
+            if (!read && (m_atGap == AtGap::Fail || !lacksReplicas(read.error())))
+                return end(State::Failed, read.error());
+            if (!read)
+                m_gaps.addUnreadKey();
+            else if (hasValueWith(*read, m_query.text))
+                reads->matches.append(bytes);
+            if (--reads->awaited == 0)
+                reads->take(reads->matches);
+        });
     }
 }
 
-void KeySearch::advance(Part& part, const ClientKeysPage& page)
+void KeySearch::advance(Part& part, const ClientKeysPage& page, const QList<QByteArray>& matches)
 {
     part.cursor = page.nextCursor;
     part.next = page.nextCursor.isEmpty() ? part.end : std::clamp(page.nextSlot, part.first, part.end - 1);
     if (part.next < part.end)
         ask(part);
-    Q_EMIT found(page.keys);
+    report(matches);
+}
+
+void KeySearch::report(const QList<QByteArray>& matches)
+{
+    Q_EMIT found(matches);
     if (std::ranges::all_of(m_parts, [](const Part& each) { return each.next == each.end; }))
         end(State::Complete);
 }

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds the keys of a cluster by prefix, by pattern, or by text in their values.
 //
-// Keys lie in hash order, so every search goes round the whole ring. It lists several parts of the ring at
+// Keys lie in hash order, so a search goes round the whole ring. It lists several parts of the ring at
 // once, each through another node; keys therefore arrive in no useful order. What GET /keys promises holds
 // for the search: a key that exists throughout is found. It may be found twice if a node of an earlier
 // release makes the search begin anew in one part. The nodes compare the prefix. This
 // class matches the pattern, and reads each remaining key if the query has a text.
+//
+// A search may begin with an index, which gives the keys of the prefix in order, at the price of one read for
+// each. The search then goes round the ring only for the keys that the index has not given.
 #pragma once
 
+#include "nodecore/base/key_interval.h"
 #include "nodecore/client/listing/page_request.h"
 
 #include <memory>
@@ -17,6 +21,7 @@ namespace ringmaster {
 
 class Glob;
 class KeyBatcher;
+struct ClientRangePage;
 
 // A key must meet all three; an empty field asks for nothing.
 struct KeyQuery {
@@ -34,13 +39,16 @@ public:
     enum class State {
         Paused, // also before the first run()
         Running,
-        Complete, // has gone round the ring; see gaps()
+        Complete, // see gaps()
         Failed,   // see error()
     };
 
     explicit KeySearch(KeyQuery query, AtGap atGap = AtGap::Fail, QObject* parent = nullptr);
     ~KeySearch() override;
 
+    // Takes up to `mostKeys` keys with prefix() from an index first. If the index fails, for whatever reason,
+    // the search goes on without it. REQUIRES: run() has not been called.
+    void beginWithIndex(KeyOrder order, int mostKeys);
     // Begins, or goes on after pause() or a failure. Emits nothing before it returns.
     void run(const QList<QUrl>& nodes);
     // Drops the requests under way. Emits nothing, and may be called from a slot of found().
@@ -51,6 +59,11 @@ public:
     const ClientError& error() const { return m_error; }
     const ListingGaps& gaps() const { return m_gaps; } // so far; empty with AtGap::Fail
     double share() const;                              // of the ring that has been searched, 0 to 1
+
+    const QByteArray& prefix() const { return m_prefix; } // of all keys that can match
+    bool readsIndex() const { return m_index.keysLeft > 0; }
+    // The search will find no further key in this interval, because the index has passed it.
+    const KeyInterval& passed() const { return m_index.passed; }
 
 Q_SIGNALS:
     // One more page has been searched; keys may be empty. A slot must not delete the search or call run().
@@ -68,18 +81,31 @@ private:
         NodeClient* client = nullptr; // a child of m_calls
     };
 
+    struct IndexWalk {
+        KeyOrder order = KeyOrder::Ascending;
+        int keysLeft = 0;
+        QString cursor = {};
+        KeyInterval passed = {.end = QByteArray()};
+    };
+    using TakeMatches = std::function<void(const QList<QByteArray>&)>;
+
     void divideRing(int parts);
+    void askIndexOrRing();
+    void askIndex();
+    void advanceInIndex(const ClientRangePage& page, const QList<QByteArray>& matches);
     void ask(Part& part);
     void continueWithoutParts();
-    void take(Part& part, ClientKeysPage page);
-    void keepThoseWithText(Part& part, const ClientKeysPage& page);
-    void advance(Part& part, const ClientKeysPage& page);
+    void match(QList<QByteArray> keys, const TakeMatches& take);
+    void keepThoseWithText(const QList<QByteArray>& keys, const TakeMatches& take);
+    void advance(Part& part, const ClientKeysPage& page, const QList<QByteArray>& matches);
+    void report(const QList<QByteArray>& matches);
     void end(State state, const ClientError& error = {});
 
     KeyQuery m_query;
     AtGap m_atGap;
     QByteArray m_prefix;          // that the nodes compare
     std::unique_ptr<Glob> m_glob; // null without a pattern
+    IndexWalk m_index;
     std::vector<Part> m_parts;
     QList<QUrl> m_nodes;
     QObject* m_calls = nullptr;     // a child; owns all requests. Null unless the state is Running

@@ -121,9 +121,7 @@ QList<SortedKeys::Group> SortedKeys::groupsBelow(const QByteArray& prefix, int m
         position = starts()[index] + static_cast<int>(deeper - begin);
         if (deeper == end || position >= range.end)
             continue;
-        const QByteArrayView key = chunk.keyOf(*deeper);
-        const auto* separator = std::find_if(key.begin() + prefix.size(), key.end(), isSeparator);
-        const QByteArray shared(key.data(), separator + 1 - key.begin());
+        const QByteArray shared = *groupOf(chunk.keyOf(*deeper), prefix);
         const Range members = rangeOf(shared);
         groups.append({shared, members.size()});
         position = members.end;
@@ -131,10 +129,19 @@ QList<SortedKeys::Group> SortedKeys::groupsBelow(const QByteArray& prefix, int m
     return groups;
 }
 
-SortedKeys SortedKeys::withPrefix(QByteArrayView prefix) const
+std::optional<QByteArray> SortedKeys::groupOf(QByteArrayView key, QByteArrayView prefix)
+{
+    if (key.size() < prefix.size() || key.first(prefix.size()) != prefix)
+        return std::nullopt;
+    const auto* separator = std::find_if(key.begin() + prefix.size(), key.end(), isSeparator);
+    if (separator == key.end())
+        return std::nullopt;
+    return QByteArray(key.data(), separator + 1 - key.begin());
+}
+
+SortedKeys SortedKeys::slice(Range range) const
 {
     SortedKeys part;
-    const Range range = rangeOf(prefix);
     for (int position = range.first; position < range.end;) {
         const size_t index = chunkAt(position);
         const int start = starts()[index];

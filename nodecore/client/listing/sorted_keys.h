@@ -41,7 +41,10 @@ public:
     Range rangeOf(QByteArrayView prefix) const;
     // Returns the first `most` groups one level below the prefix: "user:eu:" and "user:us:" for "user:".
     QList<Group> groupsBelow(const QByteArray& prefix, int most) const;
-    SortedKeys withPrefix(QByteArrayView prefix) const;
+    // Returns the prefix of the key's group one level below `prefix`; nothing if the key is in no such group.
+    static std::optional<QByteArray> groupOf(QByteArrayView key, QByteArrayView prefix);
+    SortedKeys slice(Range range) const;
+    SortedKeys withPrefix(QByteArrayView prefix) const { return slice(rangeOf(prefix)); }
 
     // Adds the key, or raises its stamp. Returns true if the key is new. REQUIRES: at most 65 535 bytes.
     bool insert(QByteArrayView key, Stamp stamp = 0);
