@@ -353,10 +353,10 @@ void AdminPagesTest::aPlanChangesTheReplication()
 void AdminPagesTest::aStrictPrefixIsAddedAndRemoved()
 {
     m_window->openPage(u"settings"_s);
-    type("strictPrefix", u"k"_s);
+    type("newPrefix", u"k"_s);
     click("addStrictPrefix");
-    WAIT_FOR(shown("strictOutcome").contains(u"Keys exist"_s));
-    type("strictPrefix", u"lock/"_s);
+    WAIT_FOR(shown("prefixOutcome").contains(u"Keys exist"_s));
+    type("newPrefix", u"lock/"_s);
     click("addStrictPrefix");
     WAIT_FOR(m_source->snapshot().strict.covers("lock/a") && part("removeStrictPrefix")->isEnabled());
     click("removeStrictPrefix");

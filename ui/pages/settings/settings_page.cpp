@@ -3,9 +3,9 @@
 
 #include "nodecore/client/key_history.h"
 #include "nodecore/protocol/route.h"
+#include "ui/pages/settings/prefixes_card.h"
 #include "ui/pages/settings/replication_card.h"
 #include "ui/pages/settings/services_card.h"
-#include "ui/pages/settings/strict_card.h"
 #include "ui/pages/settings/upgrade_card.h"
 #include "ui/theme/focus.h"
 
@@ -57,10 +57,10 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
     auto* replication = new ReplicationCard(context, this);
     auto* left = new QVBoxLayout;
     left->addWidget(replication);
-    left->addWidget(new StrictCard(context, this));
     left->addWidget(m_upgrade);
     left->addStretch(1);
     auto* right = new QVBoxLayout;
+    right->addWidget(new PrefixesCard(context, this));
     right->addWidget(makeFeatures());
     if (context.session.source().isLocal()) {
         m_services = new ServicesCard(context, this);
