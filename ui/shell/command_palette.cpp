@@ -2,6 +2,7 @@
 #include "ui/shell/command_palette.h"
 
 #include "nodecore/client/listing/page_request.h"
+#include "nodecore/client/listing/range_calls.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
 #include "ui/theme/row_painting.h"
@@ -115,7 +116,12 @@ CommandPalette::CommandPalette(QLineEdit* field, std::function<QList<PaletteEntr
     field->window()->installEventFilter(this);
     connect(field, &QLineEdit::textEdited, this, &CommandPalette::offer);
     connect(this, &QListWidget::clicked, this, [this](const QModelIndex& index) { take(index.row()); });
-    connect(&m_pause, &QTimer::timeout, this, [this] { askForKeys({}, mostKeyRequests); });
+    connect(&m_pause, &QTimer::timeout, this, [this] {
+        if (startsWithAny(m_field->text().toUtf8(), m_source.snapshot().indexed))
+            askIndex({}, mostKeyRequests);
+        else
+            askForKeys({}, mostKeyRequests);
+    });
 }
 
 void CommandPalette::open()
@@ -167,17 +173,44 @@ PaletteEntry CommandPalette::entryFor(const Key& key, const QString& about)
 }
 
 // The keys go to the end, so that no entry moves while the user chooses.
+void CommandPalette::appendKey(const Key& key)
+{
+    if (++m_keysFound <= mostKeys && key.bytes() != m_field->text().toUtf8())
+        append(entryFor(key, tr("key")));
+}
+
+void CommandPalette::askIndex(const QString& cursor, int requestsLeft)
+{
+    const auto show = [this, requestsLeft](const ClientResult<ClientRangePage>& page) {
+        if (!page) {
+            if (m_keysFound == 0) // a listing needs neither a complete index nor a quorum
+                askForKeys({}, mostKeyRequests);
+            return;
+        }
+        for (const ClientRangePage::Item& item : page->items)
+            appendKey(item.key);
+        place();
+        if (m_keysFound < mostKeys && requestsLeft > 1 && !page->nextCursor.isEmpty())
+            askIndex(page->nextCursor, requestsLeft - 1);
+    };
+    readRange(m_source.client(),
+              {.prefix = m_field->text().toUtf8(),
+               .detail = RangeRequest::Detail::Names,
+               .limit = mostKeys - m_keysFound,
+               .cursor = cursor},
+              m_asked.get(), show);
+}
+
 void CommandPalette::askForKeys(const QString& cursor, int requestsLeft)
 {
     const QByteArray prefix = m_field->text().toUtf8();
-    const auto show = [this, prefix, requestsLeft](const ClientResult<ListedPage>& listed) {
+    const auto show = [this, requestsLeft](const ClientResult<ListedPage>& listed) {
         if (!listed)
             return; // the page Keys says why
         const ClientKeysPage& page = listed->page;
-        for (const QByteArray& bytes : page.keys.mid(0, mostKeys - m_keysFound)) {
-            ++m_keysFound;
-            if (const Result<Key> key = Key::fromBytes(bytes); key && bytes != prefix)
-                append(entryFor(*key, tr("key")));
+        for (const QByteArray& bytes : page.keys) {
+            if (const Result<Key> key = Key::fromBytes(bytes))
+                appendKey(*key);
         }
         place();
         if (m_keysFound < mostKeys && requestsLeft > 1 && !page.nextCursor.isEmpty())

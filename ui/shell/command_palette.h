@@ -57,7 +57,9 @@ private:
     void offer();
     void append(const PaletteEntry& entry);
     PaletteEntry entryFor(const Key& key, const QString& about);
+    void askIndex(const QString& cursor, int requestsLeft);
     void askForKeys(const QString& cursor, int requestsLeft);
+    void appendKey(const Key& key);
     void place();
     bool takeKey(int key);
     void take(int row);

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/bench/window/many_keys.h"
 
+#include "nodecore/client/listing/range_calls.h"
 #include "tests/bench/window/measures.h"
 #include "tests/support/paths/paths.h"
+#include "tests/ui/waiting.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
@@ -45,6 +47,28 @@ private:
     double m_began = threadMilliseconds();
 };
 
+void indexAllKeys(NodeClient& client)
+{
+    until([&client] {
+        shareWhile(0.2);
+        const auto indexes = answerTo<QList<ClientIndex>>([&client](QObject* context, IndexesCallback done) {
+            addIndex(client, {}, context, std::move(done));
+        });
+        return indexes && std::ranges::all_of(*indexes, &ClientIndex::isComplete);
+    });
+}
+
+// True if the table begins with a screen of the least keys that importKeys() writes.
+bool showsLeastKeys(const QAbstractItemModel& rows)
+{
+    constexpr int screenRows = 30;
+    for (int row = 0; row < screenRows; ++row) {
+        if (rows.index(row, 0).data().toString() != u"cart:000%1"_s.arg(sampleKeys + 2 + 4 * row))
+            return false;
+    }
+    return true;
+}
+
 void importKeys(const QUrl& node)
 {
     const QByteArrayList prefixes{"user:eu:", "user:us:", "cart:", "order:"};
@@ -73,6 +97,9 @@ void measureListing(MainWindow& window)
     QElapsedTimer time;
     time.start();
     window.openPage(u"keys"_s);
+    until([table] { return showsLeastKeys(*table->model()); });
+    table->viewport()->repaint();
+    print("a million keys: first sorted rows", static_cast<double>(time.elapsed()), "ms", "100 ms");
     until([&] { return !table->model()->index(0, 1).data().toString().isEmpty(); });
     print("a million keys: first rows, with values", static_cast<double>(time.elapsed()), "ms", "200 ms");
     window.openPage(u"keys"_s, u"sample:"_s);
@@ -164,6 +191,7 @@ void measureKeys()
     const QString folder = qEnvironmentVariable("RINGMASTER_BENCH_CLUSTER", temporary.filePath(u"cluster"_s));
     withWindow(folder, [](MainWindow& window) {
         ClusterSource& source = window.session().source();
+        indexAllKeys(source.client());
         if (source.snapshot().members.first().keys < allKeys)
             importKeys(source.client().nodes().first());
         shareWhile(10); // the nodes' work after a start or an import

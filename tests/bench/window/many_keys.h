@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Keys page on three real nodes with a million keys, and with values of 1 MiB.
+// The Keys page on three real nodes with a million indexed keys, and with values of 1 MiB.
 #pragma once
 
 namespace ringmaster::bench {

@@ -3,6 +3,7 @@
 
 #include "nodecore/protocol/glob.h"
 #include "nodecore/protocol/words/field.h"
+#include "ui/pages/keys/listing_status.h"
 
 namespace ringmaster {
 
@@ -28,6 +29,8 @@ KeyCatalog::KeyCatalog(const NodeClient& client, QObject* parent)
             Q_EMIT shownKeysChanged();
         Q_EMIT allKeysChanged();
     });
+    connect(&m_scout, &GroupScout::found, this,
+            [this](const QList<QByteArray>& keys) { m_all.addEvenIfFull(keys, m_stamp); });
     connect(&m_all, &KeyListing::found, this, &KeyCatalog::stateChanged);
     connect(&m_all, &KeyListing::ended, this, [this] {
         Q_EMIT allKeysChanged();
@@ -42,16 +45,21 @@ QList<KeyListing*> KeyCatalog::listings()
 
 void KeyCatalog::setActive(bool isActive)
 {
-    if (std::exchange(m_isActive, isActive) != isActive)
-        schedule();
+    if (std::exchange(m_isActive, isActive) == isActive)
+        return;
+    m_scout.reset();
+    schedule();
 }
 
 void KeyCatalog::setQuery(const KeyQuery& query)
 {
+    const bool isKnown = hasAllWith(query.prefix);
     m_matches.reset();
     if (query != KeyQuery()) {
         SortedKeys known = query.isOnlyPrefix() ? m_all.keys().withPrefix(query.prefix) : SortedKeys();
         m_matches = std::make_unique<KeyListing>(query, std::move(known), ++m_stamp);
+        if (isKnown)
+            m_matches->showAllKeys();
         connectMatches();
     }
     Q_EMIT allKeysChanged();
@@ -74,8 +82,26 @@ void KeyCatalog::connectMatches()
     });
 }
 
+void KeyCatalog::setOrder(KeyOrder order)
+{
+    if (std::exchange(m_index.order, order) == order)
+        return;
+    for (KeyListing* listing : listings()) {
+        if (listing->showsOnlyFirstKeys())
+            listing->repeat(++m_stamp, KeyListing::Cause::User);
+    }
+    schedule();
+}
+
+void KeyCatalog::findGroups(const QByteArray& prefix)
+{
+    if (m_isActive && m_index.helpsWith(prefix) && !hasAllWith(prefix))
+        m_scout.explore(prefix, m_client.nodes());
+}
+
 void KeyCatalog::refresh()
 {
+    m_scout.reset();
     for (KeyListing* listing : listings())
         listing->repeat(++m_stamp, KeyListing::Cause::User);
     schedule();
@@ -97,6 +123,8 @@ void KeyCatalog::resume()
 
 void KeyCatalog::followCluster(const ClusterSnapshot& cluster)
 {
+    m_index.indexed = cluster.indexed;
+    m_index.storedKeys = estimatedKeys(cluster);
     qint64 copies = 0;
     QStringList reachable;
     for (const MemberSnapshot& member : cluster.members) {
@@ -104,7 +132,7 @@ void KeyCatalog::followCluster(const ClusterSnapshot& cluster)
         if (member.reachable && !member.isBeingFilled && cluster.connected)
             reachable.append(member.name);
     }
-    if (std::exchange(m_copies, copies) != copies && all().share() > 0)
+    if (std::exchange(m_copies, copies) != copies && all().hasBegun())
         noteChange();
     if (std::exchange(m_reachable, reachable) == reachable)
         return;
@@ -121,7 +149,7 @@ void KeyCatalog::followEvent(const QJsonObject& event)
     if (event.value(QLatin1StringView("type")).toString() != u"request" || (op != u"put" && op != u"delete"))
         return;
     const bool isListed = all().keys().positionOf(event.value(field::key).toString().toUtf8()).has_value();
-    if (isListed == (op == u"delete") && all().share() > 0)
+    if (isListed == (op == u"delete") && all().hasBegun())
         noteChange();
 }
 
@@ -166,7 +194,7 @@ void KeyCatalog::schedule()
     bool mayRun = m_isActive;
     for (KeyListing* listing : listings()) {
         if (mayRun)
-            listing->run(m_client.nodes());
+            listing->run(m_client.nodes(), m_index);
         else
             listing->suspend();
         mayRun = mayRun && listing->state() != KeyListing::State::Reading;
@@ -175,6 +203,7 @@ void KeyCatalog::schedule()
         if (m_isActive && isDue && !m_afterChange.isActive())
             m_afterChange.start();
     }
+    findGroups({});
     Q_EMIT stateChanged();
 }
 

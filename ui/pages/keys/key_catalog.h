@@ -7,6 +7,7 @@
 #pragma once
 
 #include "nodecore/client/cluster_snapshot.h"
+#include "ui/pages/keys/group_scout.h"
 #include "ui/pages/keys/key_listing.h"
 
 #include <QTimer>
@@ -23,6 +24,11 @@ public:
     void setActive(bool isActive);
     // Afterwards shown() has the keys that are known to match, until its search has found the others.
     void setQuery(const KeyQuery& query);
+    // Chooses the end at which an index begins a list.
+    void setOrder(KeyOrder order);
+    // Gives all() a key of each group below the prefix soon, if an index helps. Emits nothing before it
+    // returns.
+    void findGroups(const QByteArray& prefix);
     void refresh();
     void stop();
     void resume(); // after stop() or a failure
@@ -56,6 +62,8 @@ private:
     SortedKeys::Stamp m_stamp = 0; // the latest
     KeyListing m_all;
     std::unique_ptr<KeyListing> m_matches; // null while the query is empty
+    IndexUse m_index;
+    GroupScout m_scout;
     QTimer m_afterChange;
     bool m_isActive = false;
     qint64 m_copies = -1; // the sum of the members' counts of keys; -1 before the first facts

@@ -16,6 +16,7 @@ void KeyListing::repeat(SortedKeys::Stamp stamp, Cause cause)
 {
     if (m_state == State::Full) { // without an end, the search would never drop a deleted key
         m_keys = {};
+        m_rows = Rows::Undecided;
         Q_EMIT keysChanged();
     }
     m_search = std::make_unique<KeySearch>(m_query, AtGap::GoOn);
@@ -24,18 +25,50 @@ void KeyListing::repeat(SortedKeys::Stamp stamp, Cause cause)
     m_stamp = stamp;
     m_state = State::Waiting;
     m_cause = cause;
+    m_isPlanned = false;
     m_isOutdated = false;
     m_took = {};
     m_sincePage.start();
 }
 
-void KeyListing::run(const QList<QUrl>& nodes)
+void KeyListing::run(const QList<QUrl>& nodes, const IndexUse& index)
 {
     if (m_state != State::Waiting)
         return;
     m_state = State::Reading;
     m_sincePage.start();
+    if (!std::exchange(m_isPlanned, true))
+        plan(index);
     m_search->run(nodes);
+}
+
+void KeyListing::plan(const IndexUse& index)
+{
+    if (!index.helpsWith(m_search->prefix()))
+        return showAllKeys();
+    // The matches of a pattern or a text may be rare, so each is shown as soon as it is found.
+    if (m_rows == Rows::Undecided)
+        m_rows = m_query.isOnlyPrefix() ? Rows::First : Rows::All;
+    const bool mayBeShort = !m_search->prefix().isEmpty() && m_keys.size() <= index.mostKeys();
+    if (mayBeShort)
+        m_search->beginWithIndex(index.order, static_cast<int>(std::min<qint64>(index.mostKeys(), mostKeys)));
+    else if (showsOnlyFirstKeys())
+        m_search->beginWithIndex(index.order, IndexUse::firstRows);
+}
+
+SortedKeys KeyListing::rows() const
+{
+    if (!showsOnlyFirstKeys())
+        return m_keys;
+    const KeyInterval& passed = m_search->passed();
+    return m_keys.slice(
+        {m_keys.lowerBound(passed.start), passed.end ? m_keys.lowerBound(*passed.end) : m_keys.size()});
+}
+
+void KeyListing::showAllKeys()
+{
+    if (std::exchange(m_rows, Rows::All) == Rows::First)
+        Q_EMIT keysChanged();
 }
 
 void KeyListing::suspend()
@@ -50,6 +83,8 @@ void KeyListing::stop()
     suspend();
     if (m_state == State::Waiting)
         m_state = State::Stopped;
+    if (hasBegun())
+        showAllKeys();
 }
 
 void KeyListing::resume()
@@ -69,6 +104,13 @@ void KeyListing::add(const QList<QByteArray>& keys, SortedKeys::Stamp stamp)
         Q_EMIT keysChanged();
 }
 
+void KeyListing::addEvenIfFull(const QList<QByteArray>& keys, SortedKeys::Stamp stamp)
+{
+    for (const QByteArray& key : keys)
+        m_keys.insert(key, stamp);
+    Q_EMIT keysChanged();
+}
+
 void KeyListing::remove(const QByteArray& key)
 {
     if (m_keys.remove(key))
@@ -85,12 +127,17 @@ void KeyListing::take(const QList<QByteArray>& keys)
 {
     m_took += std::chrono::milliseconds(m_sincePage.restart());
     add(keys, m_stamp);
+    if (!readsIndex() && m_search->passed().isEmpty()) // the index has given nothing
+        showAllKeys();
+    else if (showsOnlyFirstKeys()) // keys that were known already may have become rows
+        Q_EMIT keysChanged();
     Q_EMIT found(keys);
     if (!isFull())
         return;
     m_search->pause();
     m_state = State::Full;
     m_hasAll = false;
+    showAllKeys();
     Q_EMIT ended();
 }
 
@@ -104,6 +151,7 @@ void KeyListing::conclude()
         m_hasAll = m_gaps.isEmpty();
         removeOlder({}, m_stamp);
     }
+    showAllKeys();
     Q_EMIT ended();
 }
 

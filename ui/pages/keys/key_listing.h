@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The keys that a query has found so far, sorted. The search can be repeated: the keys stay meanwhile, and
 // those that it has not found again are dropped at its end. GUI thread.
+//
+// If an index gives the first keys of a new list, only those are rows until the search ends. So no row
+// appears between two others.
 #pragma once
 
 #include "nodecore/client/listing/key_search.h"
 #include "nodecore/client/listing/sorted_keys.h"
+#include "ui/pages/keys/index_use.h"
 
 #include <QElapsedTimer>
 
@@ -20,7 +24,7 @@ public:
         Waiting, // for run()
         Reading,
         Stopped,  // by the user
-        Complete, // has gone round the ring; see gaps()
+        Complete, // see gaps()
         Full,     // there are more keys than are kept in memory
         Failed,   // see problem()
     };
@@ -34,19 +38,26 @@ public:
 
     // Prepares another search. stamp: larger than every stamp before.
     void repeat(SortedKeys::Stamp stamp, Cause cause);
-    void run(const QList<QUrl>& nodes); // if Waiting
-    void suspend();                     // from Reading to Waiting
-    void stop();                        // from Reading or Waiting to Stopped
-    void resume();                      // from Stopped or Failed to Waiting
+    void run(const QList<QUrl>& nodes, const IndexUse& index); // if Waiting
+    void suspend();                                            // from Reading to Waiting
+    void stop();                                               // from Reading or Waiting to Stopped
+    void resume();                                             // from Stopped or Failed to Waiting
 
     // Take knowledge from elsewhere. add() ignores keys for which there is no room.
     void add(const QList<QByteArray>& keys, SortedKeys::Stamp stamp);
+    void addEvenIfFull(const QList<QByteArray>& keys, SortedKeys::Stamp stamp);
     void remove(const QByteArray& key);
     void removeOlder(const QByteArray& prefix, SortedKeys::Stamp stamp);
     void markOutdated() { m_isOutdated = true; }
+    // From now on every key is a row.
+    void showAllKeys();
 
     const KeyQuery& query() const { return m_query; }
     const SortedKeys& keys() const { return m_keys; }
+    SortedKeys rows() const;
+    bool showsOnlyFirstKeys() const { return m_rows == Rows::First; }
+    bool readsIndex() const { return m_search->readsIndex(); }
+    bool hasBegun() const { return share() > 0 || !m_search->passed().isEmpty(); }
     SortedKeys::Stamp stamp() const { return m_stamp; }
     State state() const { return m_state; }
     Cause cause() const { return m_cause; }
@@ -61,11 +72,14 @@ public:
 
 Q_SIGNALS:
     void found(const QList<QByteArray>& keys); // one page; may be empty
-    void keysChanged();
-    void ended(); // the state is Complete, Full or Failed
+    void keysChanged();                        // or the rows
+    void ended();                              // the state is Complete, Full or Failed
 
 private:
+    enum class Rows { Undecided, First, All };
+
     bool isFull() const { return m_keys.size() >= mostKeys || m_keys.bytes() >= mostBytes; }
+    void plan(const IndexUse& index);
     void take(const QList<QByteArray>& keys);
     void conclude();
 
@@ -76,6 +90,8 @@ private:
     SortedKeys::Stamp m_stamp = 0;
     State m_state = State::Waiting;
     Cause m_cause = Cause::User;
+    Rows m_rows = Rows::Undecided;
+    bool m_isPlanned = false; // the present search
     bool m_hasAll = false;
     bool m_isOutdated = false;
     std::chrono::milliseconds m_took{0};

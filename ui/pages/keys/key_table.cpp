@@ -73,6 +73,12 @@ bool KeyTable::sortsByDetails() const
     return m_header->order().column > KeyTableModel::KeyColumn;
 }
 
+KeyOrder KeyTable::keyOrder() const
+{
+    const ColumnOrder reversed{KeyTableModel::KeyColumn, Qt::DescendingOrder};
+    return m_header->order() == reversed ? KeyOrder::Descending : KeyOrder::Ascending;
+}
+
 KeyRows KeyTable::arrange(const SortedKeys& keys)
 {
     if (sortsByDetails() && keys.size() > KeyDetails::mostSurveyed) {

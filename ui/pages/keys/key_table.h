@@ -2,6 +2,7 @@
 // The table of keys. Its scroll position and its selection stay with their keys while rows come and go.
 #pragma once
 
+#include "nodecore/base/key_interval.h"
 #include "ui/flows/bulk/chosen_keys.h"
 #include "ui/pages/keys/key_table_model.h"
 
@@ -31,6 +32,7 @@ public:
     bool holdsRows() const { return chosenCount() > mostChosenWhileChanging; }
     // True if the order needs the details of all keys, not only of those on the screen.
     bool sortsByDetails() const;
+    KeyOrder keyOrder() const; // Ascending while sortsByDetails()
     void setTextWhenEmpty(const QString& text);
     void setReplicas(int replicas);
 

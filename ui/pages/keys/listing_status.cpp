@@ -35,13 +35,28 @@ QString searchedShare(const KeyListing& listing)
     return ListingStatus::tr("%1 %").arg(static_cast<int>(listing.share() * 100));
 }
 
+QString progressOfSearch(const KeyListing& listing)
+{
+    if (listing.readsIndex())
+        return ListingStatus::tr("Reading the keys in order…");
+    const QString words = listing.showsOnlyFirstKeys()
+                              ? ListingStatus::tr("%1 searched. These keys are the first; the others follow.")
+                          : listing.hasAll()
+                              ? ListingStatus::tr("Listing again: %1")
+                              : ListingStatus::tr("%1 searched. More keys may appear between these.");
+    return words.arg(searchedShare(listing));
+}
+
+bool knowsItsKeyCount(const MemberSnapshot& member)
+{
+    return member.reachable && !member.isBeingFilled;
+}
+
 void describeRows(ListingStatus& status, const KeyListing& shown)
 {
     using State = KeyListing::State;
     if (showsProgress(shown)) {
-        status.note = shown.hasAll() ? ListingStatus::tr("Listing again: %1").arg(searchedShare(shown))
-                                     : ListingStatus::tr("%1 searched. More keys may appear between these.")
-                                           .arg(searchedShare(shown));
+        status.note = progressOfSearch(shown);
         status.whenEmpty = ListingStatus::tr("Searching…");
         status.share = shown.share();
         status.offer = ListingStatus::Offer::Stop;
@@ -99,7 +114,7 @@ ListingStatus statusOf(const KeyCatalog& catalog)
 
 void describeOrder(ListingStatus& status, const KeyCatalog& catalog, int unread)
 {
-    const int listed = catalog.shown().keys().size();
+    const int listed = catalog.shown().rows().size();
     QString words;
     if (unread > 0)
         words = ListingStatus::tr("Sorting: %1 of %2 keys read.")
@@ -123,17 +138,22 @@ QStringList listingArguments(const KeyQuery& query)
     return arguments;
 }
 
-QString estimatedKeyCount(const ClusterSnapshot& cluster)
+qint64 estimatedKeys(const ClusterSnapshot& cluster)
 {
     KeyEstimate estimate;
-    bool isCounted = false; // by a member that holds all keys
     for (const MemberSnapshot& member : cluster.members) {
-        if (!member.reachable || member.isBeingFilled)
-            continue;
-        estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
-        isCounted |= member.replicaSlots == slotCount;
+        if (knowsItsKeyCount(member))
+            estimate.add(static_cast<quint64>(member.keys), member.replicaSlots);
     }
-    const auto keys = static_cast<qint64>(estimate.keys());
+    return static_cast<qint64>(estimate.keys());
+}
+
+QString estimatedKeyCount(const ClusterSnapshot& cluster)
+{
+    const bool isCounted = std::ranges::any_of(cluster.members, [](const MemberSnapshot& member) {
+        return knowsItsKeyCount(member) && member.replicaSlots == slotCount;
+    });
+    const qint64 keys = estimatedKeys(cluster);
     const QString number = isCounted ? grouped(keys) : u'≈' + grouped(keys);
     return keys > 0 ? number : QString();
 }

@@ -30,7 +30,9 @@ ListingStatus statusOf(const KeyCatalog& catalog);
 // Adds what an order by the keys' details leaves out. unread: the listed keys whose details have not come
 // yet.
 void describeOrder(ListingStatus& status, const KeyCatalog& catalog, int unread);
-// "5 004" or "≈5 000", from the members' own counts; empty without keys.
+// From the members' own counts.
+qint64 estimatedKeys(const ClusterSnapshot& cluster);
+// "5 004" or "≈5 000"; empty without keys.
 QString estimatedKeyCount(const ClusterSnapshot& cluster);
 
 // The arguments with which ringctl lists the same keys.

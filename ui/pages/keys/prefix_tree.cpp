@@ -42,7 +42,7 @@ void drawBranchArrow(QPainter& painter, QPointF centre, bool isOpen, const QColo
 
 } // namespace
 
-PrefixTree::PrefixTree(const KeyCatalog& catalog, const Theme& theme, QWidget* parent)
+PrefixTree::PrefixTree(KeyCatalog& catalog, const Theme& theme, QWidget* parent)
     : QTreeWidget(parent)
     , m_catalog(catalog)
     , m_theme(theme)
@@ -127,6 +127,8 @@ void PrefixTree::fill(QTreeWidgetItem& item, int keys)
                                              : QTreeWidgetItem::DontShowIndicatorWhenChildless);
     if (hasBranches && (prefix.isEmpty() || (m_opensPath && wanted.startsWith(prefix))))
         item.setExpanded(true);
+    if (item.isExpanded())
+        m_catalog.findGroups(prefix);
     if (item.isExpanded() || !hasBranches)
         fillBranches(item);
 }

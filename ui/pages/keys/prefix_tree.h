@@ -20,7 +20,7 @@ public:
     static constexpr int mostBranches = 200; // below one prefix
 
     // Both must outlive the tree.
-    PrefixTree(const KeyCatalog& catalog, const Theme& theme, QWidget* parent);
+    PrefixTree(KeyCatalog& catalog, const Theme& theme, QWidget* parent);
 
     // Takes the catalog's present keys, and selects the prefix of its query.
     void follow();
@@ -41,7 +41,7 @@ private:
     void fill(QTreeWidgetItem& item, int keys);
     void fillBranches(QTreeWidgetItem& item);
 
-    const KeyCatalog& m_catalog;
+    KeyCatalog& m_catalog;
     const Theme& m_theme;
     StrictPrefixes m_strict;
     bool m_opensPath = false; // to the query's prefix, until that prefix has an item

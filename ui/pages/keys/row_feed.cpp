@@ -13,7 +13,7 @@ constexpr std::chrono::seconds refreshEvery{5};
 
 } // namespace
 
-RowFeed::RowFeed(const KeyCatalog& catalog, KeyDetails& details, KeyTable& table)
+RowFeed::RowFeed(KeyCatalog& catalog, KeyDetails& details, KeyTable& table)
     : QObject(&table)
     , m_catalog(catalog)
     , m_details(details)
@@ -23,7 +23,7 @@ RowFeed::RowFeed(const KeyCatalog& catalog, KeyDetails& details, KeyTable& table
     m_settled.setSingleShot(true);
     connect(&catalog, &KeyCatalog::shownKeysChanged, this, [this] {
         m_areRowsOutdated = true;
-        if (!m_rowsDue.isActive())
+        if (!m_rowsDue.isActive() || m_table.keyModel().rowCount() == 0)
             showRows();
     });
     connect(&catalog, &KeyCatalog::stateChanged, this, [this] {
@@ -61,9 +61,10 @@ void RowFeed::setActive(bool isActive)
 
 void RowFeed::reset()
 {
+    m_catalog.setOrder(m_table.keyOrder());
     m_areRowsOutdated = false;
     m_rowsDue.stop();
-    m_table.resetKeys(m_catalog.shown().keys());
+    m_table.resetKeys(m_catalog.shown().rows());
     survey();
     Q_EMIT changed();
 }
@@ -86,7 +87,7 @@ void RowFeed::showRows()
         return;
     if (!m_table.holdsRows()) {
         m_areRowsOutdated = false;
-        m_table.updateKeys(m_catalog.shown().keys());
+        m_table.updateKeys(m_catalog.shown().rows());
         survey();
         m_rowsDue.start(rowsChangeEvery);
     }
@@ -101,9 +102,8 @@ void RowFeed::showRowsSoon()
 
 void RowFeed::survey()
 {
-    const SortedKeys& keys = m_catalog.shown().keys();
-    const bool isNeeded = m_isActive && m_table.sortsByDetails() && keys.size() <= KeyDetails::mostSurveyed;
-    m_details.survey(isNeeded ? keys : SortedKeys());
+    const SortedKeys keys = m_isActive && m_table.sortsByDetails() ? m_catalog.shown().rows() : SortedKeys();
+    m_details.survey(keys.size() <= KeyDetails::mostSurveyed ? keys : SortedKeys());
 }
 
 } // namespace ringmaster

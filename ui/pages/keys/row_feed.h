@@ -16,7 +16,7 @@ class RowFeed : public QObject {
     Q_OBJECT
 public:
     // catalog and details must outlive the table, which owns the feed.
-    RowFeed(const KeyCatalog& catalog, KeyDetails& details, KeyTable& table);
+    RowFeed(KeyCatalog& catalog, KeyDetails& details, KeyTable& table);
 
     // An inactive feed asks for nothing. It is inactive at first.
     void setActive(bool isActive);
@@ -35,7 +35,7 @@ private:
     void showRowsSoon();
     void survey();
 
-    const KeyCatalog& m_catalog;
+    KeyCatalog& m_catalog;
     KeyDetails& m_details;
     KeyTable& m_table;
     QTimer m_rowsDue; // bounds how often the table changes
