@@ -11,6 +11,7 @@
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/client/listing/key_search.h"
 #include "nodecore/client/listing/sorted_keys.h"
+#include "nodecore/protocol/index_budget.h"
 
 #include <limits>
 
@@ -31,12 +32,21 @@ ExitCode sortedKeys(const Invocation& in, qint64 most)
                       .pattern = in.value(u"match"_s).toUtf8(),
                       .text = in.value(u"contains"_s).toUtf8()},
                      AtGap::GoOn);
+    search.beginWithIndex(KeyOrder::Ascending, search.query().isOnlyPrefix()
+                                                   ? indexBudget(search.prefix(), most)
+                                                   : indexBudget(search.prefix()));
     SortedKeys sorted;
-    QObject::connect(&search, &KeySearch::found, &search, [&sorted](const QList<QByteArray>& found) {
+    QEventLoop loop;
+    QObject::connect(&search, &KeySearch::found, &search, [&](const QList<QByteArray>& found) {
         for (const QByteArray& key : found)
             sorted.insert(key);
+        const bool hasFirstKeys = most > 0 && sorted.size() >= most &&
+                                  search.passed().contains(sorted.at(static_cast<int>(most - 1)));
+        if (hasFirstKeys) {
+            search.pause();
+            loop.quit();
+        }
     });
-    QEventLoop loop;
     QObject::connect(&search, &KeySearch::ended, &loop, &QEventLoop::quit);
     search.run(in.nodes);
     loop.exec();
@@ -90,7 +100,8 @@ QList<Command> listCommands()
          {prefix,
           {u"match"_s, u"Only keys that match PATTERN as a whole, with *, ? and [a-z]."_s, u"PATTERN"_s},
           {u"contains"_s, u"Only keys with a value that contains TEXT; reads each key."_s, u"TEXT"_s},
-          {u"sort"_s, u"Sort by key; prints nothing until all keys are found."_s},
+          {u"sort"_s,
+           u"Sort by key, with an index if there is one; prints nothing until all keys are found."_s},
           {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
         rangeCommand(),

@@ -26,6 +26,7 @@ class IndexedListings(Indexed):
         return [key.decode() for key in self.redis("KEYS", pattern)]
 
     def list_and_delete(self, prefix: str, keys: list[str]) -> None:
+        self.assertEqual(self.lines("keys", "--sort", "--prefix", prefix), keys)
         self.assertEqual(self.exported(prefix), keys)
         self.assertEqual(sorted(self.by_redis(f"{prefix}*7")), keys[7::10])
         self.assertIn(f"deleted {len(keys)} of {len(keys)} keys", self.said(0, "delete", "--prefix", prefix, "--yes"))
@@ -37,6 +38,14 @@ class IndexedListings(Indexed):
         self.assertEqual(self.by_redis("few/*"), FEW)
         self.list_and_delete("few/", FEW)
         self.assertEqual(answers(self.node, "keys"), 0)
+
+    def test_searches_and_the_first_sorted_keys_use_the_index(self) -> None:
+        searches = {"--sort --limit 3": FEW[:3], "--match few/*7": [FEW[7]], "--prefix few/ --contains v --limit 4": FEW[:4]}
+        self.assertEqual({line: self.lines("keys", *line.split()) for line in searches}, searches)
+        add_index([self.node], "")
+        before = answers(self.node, "keys")
+        self.assertEqual({line: self.lines("keys", *line.split()) for line in searches}, searches)
+        self.assertEqual(answers(self.node, "keys"), before)
 
     def test_a_prefix_without_an_index_is_listed_from_the_ring(self) -> None:
         add_index([self.node], "few/00001")
@@ -53,6 +62,7 @@ class IndexedListings(Indexed):
         add_index([self.node], "")
         keys = numbered("many/", INDEX_BUDGET + 50)
         self.load(keys)
+        self.assertEqual((self.lines("keys", "--sort", "--limit", 11), answers(self.node, "keys")), ([*FEW, keys[0]], 0))
         self.list_and_delete("many/", keys)
         self.assertGreater(answers(self.node, "keys"), 0)
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/bulk/list_job.h"
 
+#include "nodecore/protocol/index_budget.h"
+
 namespace ringmaster {
 
 namespace {
@@ -14,6 +16,7 @@ ListJob::ListJob(QList<QUrl> nodes, QByteArray prefix, QObject* parent)
     , m_nodes(std::move(nodes))
     , m_search({.prefix = std::move(prefix)})
 {
+    m_search.beginWithIndex(KeyOrder::Ascending, indexBudget(m_search.prefix()));
     connect(&m_search, &KeySearch::found, this, &ListJob::take);
     connect(&m_search, &KeySearch::ended, this, &ListJob::conclude);
 }
