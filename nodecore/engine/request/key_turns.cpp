@@ -49,6 +49,8 @@ void KeyTurns::end(const Key& key)
     if (const auto wish = m_wishes.extract(key)) {
         m_ports.timers.cancel(wish.mapped().timer);
         send(wish.mapped().leader, wire::Turn::Step::End, key);
+        if (wish.mapped().begin) // another caller still waits
+            after({}, std::move(wish.mapped().begin));
     }
 }
 

@@ -32,8 +32,8 @@ public:
         : m_ports(ports)
     {}
 
-    // Calls `begin` when it is this node's turn, or when waiting is of no use. Call end() before you ask
-    // again.
+    // Calls `begin` when it is this node's turn, or when waiting is of no use. Callers that overlap share one
+    // turn, until the first of them calls end().
     void ask(const Key& key, Slot slot, std::function<void()> begin);
     void end(const Key& key);
 

@@ -21,6 +21,11 @@ QByteArray encodedTermsOf(const PutRequest& write)
     terms.varint(write.replaces.size());
     for (const Dot& dot : write.replaces)
         add(dot.actor, dot.counter);
+    // The context of an overwrite comes from a read by a node, and differs from one attempt to the next.
+    if (write.replacesAll) {
+        terms.varint(0);
+        return terms.take();
+    }
     terms.varint(write.context.entries().size());
     for (const VersionVector::Entry& entry : write.context.entries())
         add(entry.actor, entry.counter);

@@ -220,7 +220,8 @@ Result<void> Replica::checkBounds(Slot at, const Key& key, const SiblingSet& set
         ErrorCode::Conflict,
         QStringLiteral("This key has %1 siblings of %2 bytes together, and this write would exceed the limit "
                        "for a key (%3 siblings, %4 bytes). Nothing was written. Read the key, merge its "
-                       "siblings, and write the result with the context of that read, which replaces them.")
+                       "siblings, and write the result with the context of that read, which replaces them. "
+                       "To discard them instead, write with overwrite=true.")
             .arg(held->set.siblingCount())
             .arg(bytes)
             .arg(maxSiblingsWritten)

@@ -36,6 +36,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
                       const bool& isStopping, FeedServer& feed, WebGui& gui)
 {
     Routes routes = keyRoutes(node, node, node);
+    append(routes, writeRoutes(node, node, node));
     append(routes, batchRoutes(node, node, node));
     append(routes, rangeRoutes(node, node, node));
     append(routes, bulkRoutes(node));

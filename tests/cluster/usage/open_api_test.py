@@ -71,6 +71,9 @@ class OpenApi(Usage):
         self.ask("DELETE kv/{key}?w=3")
         self.assertEqual(len(self.ask("GET raw/{key}", status=300)["siblings"]), 3)
         self.ask("POST upload/{key}", b"--a\r\n\r\nv\r\n--a--", 200, {"Content-Type": "multipart/form-data; boundary=a"}, key="f")
+        self.ask("GET kv/{key}?newest=true")
+        self.ask("PUT ttl/{key}?ttl_s=900", key="f")
+        self.ask("DELETE ttl/{key}", key="f")
         self.ask("POST incr/{key}?by=5", key="sum")
         self.ask("POST batch", {"entries": [{"op": "get", "key": "k"}, {"op": "get", "key": "none"},
                                             {"op": "put", "key": "b", "value": "v", "ttl_s": 9, "if_none_match": "*",

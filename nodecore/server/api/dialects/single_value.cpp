@@ -19,6 +19,11 @@ std::optional<Sibling> latestValue(const SiblingSet& siblings)
     return latest;
 }
 
+VersionVector contextOfAll(const SiblingSet& siblings)
+{
+    return readView(siblings, {.valueBytes = std::numeric_limits<qsizetype>::max()}).context;
+}
+
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done, Ttl ttl)
 {
@@ -34,11 +39,9 @@ void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, 
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {
         if (!seen)
             return done(tl::make_unexpected(seen.error()));
-        // Nobody is shown the siblings, so their size does not matter.
-        const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
         keys.put({.key = key,
                   .content = content,
-                  .context = readView(seen->siblings, limits).context,
+                  .context = contextOfAll(seen->siblings),
                   .options = options,
                   .ttl = ttl},
                  done);

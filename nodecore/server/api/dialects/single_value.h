@@ -11,6 +11,9 @@ namespace ringmaster {
 // as a delete stays, as in the native API.
 std::optional<Sibling> latestValue(const SiblingSet& siblings);
 
+// The context for a client that is not shown the siblings, so that their size does not matter.
+VersionVector contextOfAll(const SiblingSet& siblings);
+
 // Writes content in place of everything that a read at this node finds; nullopt deletes the key. The read and
 // the write may each take options.timeout.
 //

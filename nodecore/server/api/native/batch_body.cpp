@@ -5,6 +5,7 @@
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/request_words.h"
+#include "nodecore/protocol/words/verb_words.h"
 
 #include <QSet>
 
@@ -58,6 +59,7 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
         entry.ifMatch = utf8In(reader, field::ifMatch);
         entry.ifNoneMatch = utf8In(reader, field::ifNoneMatch);
         entry.idempotencyKey = utf8In(reader, field::idempotencyKey);
+        entry.overwrites = reader.flagOr(verb_word::overwrite, false);
     }
     if (const auto problem = reader.problem())
         return failure(ErrorCode::Malformed,

@@ -30,6 +30,7 @@ struct BatchEntry {
     std::optional<QByteArray> ifMatch = {};
     std::optional<QByteArray> ifNoneMatch = {};
     std::optional<QByteArray> idempotencyKey = {};
+    bool overwrites = false;
 };
 
 inline constexpr qsizetype maxBatchEntries = 1000;

@@ -3,6 +3,7 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/verb_words.h"
 #include "nodecore/server/api/native/batch_body.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/routes.h"
@@ -35,6 +36,7 @@ public:
         , m_results(m_requests.size())
         , m_time(from.timeout)
         , m_returnsSiblings(from.parameters.has(parameter::returned))
+        , m_readParts{.quorum = false, .onlyNewest = wantsNewest(from)}
     {
         m_clock.start();
     }
@@ -86,7 +88,7 @@ private:
                              } else {
                                  JsonWriter json(256);
                                  const int status =
-                                     result ? beginRead(json, *result, key, {.quorum = false}, self->m_ports)
+                                     result ? beginRead(json, *result, key, self->m_readParts, self->m_ports)
                                             : beginFailure(json, result.error(), nullptr, {}, self->m_ports);
                                  self->keep(i, json, status);
                              }
@@ -168,6 +170,7 @@ private:
     QElapsedTimer m_clock;
     Duration m_time; // for the whole batch
     bool m_returnsSiblings;
+    AnswerParts m_readParts;
 };
 
 // Returns the error of the first invalid entry.
@@ -189,8 +192,12 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
         PutRequest write{std::move(entry.key), std::move(content), {}, writing};
         write.contentType = std::move(entry.contentType);
         write.ttl = entry.ttl;
-        write.wantsOwnContext = true; // even with return=siblings: a full answer leaves them out
-        const WriteTerms terms{entry.context, entry.ifMatch, entry.ifNoneMatch, entry.idempotencyKey};
+        write.wantsOwnContext = !entry.overwrites; // even with return=siblings: a full answer leaves them out
+        const WriteTerms terms{.context = entry.context,
+                               .match = entry.ifMatch,
+                               .noneMatch = entry.ifNoneMatch,
+                               .idempotencyId = entry.idempotencyKey,
+                               .overwrites = entry.overwrites};
         if (const Result<void> valid = applyTerms(terms, secrets, write); !valid)
             return tl::make_unexpected(batchError(requests.size(), valid.error()));
         requests.emplace_back(std::move(write));
@@ -221,6 +228,7 @@ Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames
     parameters.push_back(flagParameter(parameter::sloppy));
     parameters.push_back(deadlineParameter(parameter::timeoutMs, maxRequestTimeout));
     parameters.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
+    parameters.push_back(flagParameter(verb_word::newest));
     // Each entry is judged by itself, so a reader may send a batch of reads.
     return {{HttpMethod::Post, route::batch.data(), Permission::ReadKeys,
              handledBy(runBatch, KeyPorts{keys, traces, names}), parameters}};

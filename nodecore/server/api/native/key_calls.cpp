@@ -4,6 +4,8 @@
 #include "nodecore/engine/version/context_token.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/verb_words.h"
+#include "nodecore/server/api/dialects/single_value.h"
 #include "nodecore/server/api/node_json.h"
 
 #include <algorithm>
@@ -17,6 +19,20 @@ std::vector<ParameterRule> quorumParameters(const QuorumNames& names, const KeyS
 {
     const auto most = [&keys] { return keys.mostReplicas(); };
     return {numberParameter(names.quorum, 1, most), numberParameter(names.primaryQuorum, 0, most)};
+}
+
+std::vector<ParameterRule> requestParameters(const QuorumNames& names, const KeyService& keys)
+{
+    std::vector<ParameterRule> rules = quorumParameters(names, keys);
+    rules.push_back(flagParameter(parameter::sloppy));
+    rules.push_back(deadlineParameter(parameter::timeoutMs, maxRequestTimeout));
+    rules.push_back(flagParameter(parameter::trace));
+    return rules;
+}
+
+bool wantsNewest(const ApiRequest& request)
+{
+    return request.parameters.flag(verb_word::newest).value_or(false);
 }
 
 RequestOptions optionsOf(const ApiRequest& request, const QuorumNames& names)
@@ -72,9 +88,14 @@ Result<void> applyTerms(const WriteTerms& terms, const ClusterSecrets& secrets, 
         if (!context)
             return tl::make_unexpected(context.error());
         to.context = std::move(context->seen);
-        if (to.precondition == Precondition::Unchanged)
+        if (to.precondition == Precondition::Unchanged || terms.isContextCondition)
             to.contextExpiry = context->expiry;
     }
+    to.replacesAll = terms.overwrites;
+    if (terms.overwrites &&
+        (terms.noneMatch || to.precondition == Precondition::Unchanged || !to.context.isEmpty()))
+        return malformed("An overwrite replaces whatever the key holds, so it takes no context, and no "
+                         "condition but If-Match: *.");
     if (!terms.idempotencyId)
         return {};
     if (!isIdempotencyId(*terms.idempotencyId))
@@ -128,10 +149,16 @@ void writeQuorumParts(JsonWriter& json, const QuorumReport& quorum, AnswerParts 
 
 } // namespace
 
+ReadView viewOfRead(const SiblingSet& found, AnswerParts with)
+{
+    const std::optional<Sibling> newest = with.onlyNewest ? latestValue(found) : std::nullopt;
+    return newest ? ReadView{.siblings = {*newest}, .context = contextOfAll(found)} : readView(found);
+}
+
 int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, AnswerParts with,
               const KeyPorts& ports)
 {
-    const ShownSet shown{key, response.siblings, ports.keys.tokens(), readView(response.siblings)};
+    const ShownSet shown{key, response.siblings, ports.keys.tokens(), viewOfRead(response.siblings, with)};
     const bool isAbsent = !response.siblings.hasValue();
     if (isAbsent) {
         beginError(json, ErrorWord::Absent, QStringLiteral("Nothing is stored under this key."));
@@ -140,6 +167,8 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
         json.beginObject();
         writeKey(json, key);
         writeValues(json, shown);
+        if (with.onlyNewest)
+            json.countField(field::siblingCount, response.siblings.siblingCount());
     }
     writeVersionIfStrict(json, response.siblings, key, ports);
     writeContext(json, shown);

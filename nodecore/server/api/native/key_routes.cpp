@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Routes for keys and values.
-#include "nodecore/base/decimal.h"
+// Routes that read and list keys.
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
@@ -8,15 +7,13 @@
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/request_words.h"
+#include "nodecore/protocol/words/verb_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/raw_answer.h"
 #include "nodecore/server/api/native/routes.h"
-#include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
-#include "nodecore/server/http/content_fields.h"
-#include "nodecore/server/http/form_file.h"
 
 #include <algorithm>
 
@@ -37,22 +34,12 @@ HttpAnswer readAnswer(const RequestResult<GetResponse>& result, const Key& key, 
     return {.status = status, .body = json.take()};
 }
 
-HttpAnswer writtenAnswer(const RequestResult<PutResponse>& result, const Key& key, const VersionVector& sent,
-                         AnswerParts with, const KeyPorts& ports)
-{
-    JsonWriter json(1024);
-    const int status = result ? beginWritten(json, *result, key, sent, with, ports)
-                              : beginFailure(json, result.error(), &key, with, ports);
-    json.endObject();
-    return {.status = status, .body = json.take()};
-}
-
 void getValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
     const RequestOptions options = optionsOf(request, ofReads);
-    const AnswerParts with{.trace = options.wantsTrace};
+    const AnswerParts with{.trace = options.wantsTrace, .onlyNewest = wantsNewest(request)};
     ports.keys.get({request.key, options},
                    [reply, ports, key = request.key, with](const RequestResult<GetResponse>& result) {
                        if (reply.isAwaited())
@@ -65,113 +52,20 @@ void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
     const QByteArray noneMatch = request.http.field("If-None-Match").value_or(QByteArrayView()).toByteArray();
-    ports.keys.get({request.key, optionsOf(request, ofReads)}, [reply, ports, key = request.key, noneMatch](
-                                                                   const RequestResult<GetResponse>& result) {
-        if (!reply.isAwaited())
-            return;
-        const auto view = readView(result ? result->siblings : SiblingSet());
-        if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 &&
-            std::cmp_equal(result->siblings.siblingCount(), view.siblings.size()))
-            return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
-                           ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
-        HttpAnswer answer = readAnswer(result, key, {}, ports);
-        answer.status = answer.status == 200 ? 300 : answer.status;
-        reply.send(std::move(answer));
-    });
-}
-
-// Returns Malformed if a header field is repeated.
-Result<WriteTerms> termsIn(const HttpRequest& request)
-{
-    WriteTerms terms;
-    const std::pair<std::optional<QByteArrayView>*, const char*> fields[] = {
-        {&terms.context, "X-Ring-Context"},
-        {&terms.match, "If-Match"},
-        {&terms.noneMatch, "If-None-Match"},
-        {&terms.idempotencyId, "Idempotency-Key"}};
-    for (const auto& [to, name] : fields) {
-        const auto given = request.onlyField(name);
-        if (!given)
-            return tl::make_unexpected(given.error());
-        *to = *given;
-    }
-    return terms;
-}
-
-// The default deletes.
-struct WriteContent {
-    SiblingSet::Content content = {};
-    ContentLabel label = {};
-    std::optional<qint64> increment = {};
-};
-
-void write(const KeyPorts& ports, ApiRequest& request, WriteContent given, const HttpReply& reply)
-{
-    if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
-        return reply.fail(*refused);
-    const Result<WriteTerms> terms = termsIn(request.http);
-    if (!terms)
-        return reply.fail(terms.error());
-    Result<QByteArray> type = storedTypeOf(given.label);
-    if (!type)
-        return reply.fail(type.error());
-    PutRequest write{request.key, std::move(given.content), {}, optionsOf(request, ofWrites)};
-    write.increment = given.increment;
-    write.contentType = *std::move(type);
-    write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
-    if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
-        return reply.fail(valid.error());
-
-    const AnswerParts with{.siblings = write.increment || request.parameters.has(parameter::returned),
-                           .trace = write.options.wantsTrace};
-    write.wantsOwnContext = !with.siblings;
-    PutCallback done = [reply, ports, key = request.key, sent = write.context,
-                        with](const RequestResult<PutResponse>& result) {
-        if (reply.isAwaited())
-            reply.send(writtenAnswer(result, key, sent, with, ports));
-    };
-    ports.keys.put(std::move(write), std::move(done));
-}
-
-void putValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
-{
-    const HttpRequest& http = request.http;
-    ContentLabel label{.type = http.field("Content-Type").value_or(QByteArrayView()).toByteArray(),
-                       .coding = contentCodingOf(http)};
-    write(ports, request, {.content = http.body, .label = std::move(label)}, reply);
-}
-
-void uploadFile(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
-{
-    const Result<FormFile> file = formFileIn(request.http);
-    if (!file)
-        return reply.fail(file.error());
-    write(ports, request, {.content = file->bytes, .label = {.type = file->contentType}}, reply);
-}
-
-void deleteValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
-{
-    write(ports, request, {}, reply);
-}
-
-void incrementValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
-{
-    const std::optional<qint64> by =
-        request.parameters.has(parameter::by) ? exactDecimal(request.parameters.bytes(parameter::by)) : 1;
-    if (!by || !request.http.body.isEmpty())
-        return reply.fail(Error{ErrorCode::Malformed,
-                                QStringLiteral("An increment has no body, and its parameter \"by\" is a "
-                                               "whole number of 64 bits. Nothing was written.")});
-    write(ports, request, {.content = QByteArray(), .increment = by}, reply);
-}
-
-std::vector<ParameterRule> requestParameters(const QuorumNames& names, const KeyService& keys)
-{
-    std::vector<ParameterRule> rules = quorumParameters(names, keys);
-    rules.push_back(flagParameter(parameter::sloppy));
-    rules.push_back(deadlineParameter(parameter::timeoutMs, maxRequestTimeout));
-    rules.push_back(flagParameter(parameter::trace));
-    return rules;
+    const AnswerParts with{.onlyNewest = wantsNewest(request)};
+    ports.keys.get(
+        {request.key, optionsOf(request, ofReads)},
+        [reply, ports, key = request.key, noneMatch, with](const RequestResult<GetResponse>& result) {
+            if (!reply.isAwaited())
+                return;
+            const auto view = viewOfRead(result ? result->siblings : SiblingSet(), with);
+            if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 && view.left == 0)
+                return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
+                               ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
+            HttpAnswer answer = readAnswer(result, key, with, ports);
+            answer.status = answer.status == 200 ? 300 : answer.status;
+            reply.send(std::move(answer));
+        });
 }
 
 void writeGaps(JsonWriter& json, const std::vector<ListingGap>& gaps, const NodeNames& names)
@@ -347,27 +241,10 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
     const KeyPorts ports{keys, traces, names};
     std::vector<ParameterRule> ofRead = requestParameters(ofReads, keys);
     ofRead.push_back(flagParameter(parameter::stale));
-    std::vector<ParameterRule> ofWrite = requestParameters(ofWrites, keys);
-    ofWrite.push_back(wordParameter(parameter::returned, QLatin1StringView("siblings")));
-    std::vector<ParameterRule> ofPut = ofWrite;
-    ofPut.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
-    std::vector<ParameterRule> ofIncrement = ofPut;
-    ofIncrement.push_back(bytesParameter(parameter::by));
-    constexpr const char* value = route::value.data();
+    ofRead.push_back(flagParameter(verb_word::newest));
     return {
-        {HttpMethod::Get, value, Permission::ReadKeys, handledBy(getValue, ports), ofRead},
-        {.method = HttpMethod::Put,
-         .path = value,
-         .permission = Permission::WriteKeys,
-         .handler = handledBy(putValue, ports),
-         .parameters = ofPut,
-         .takesCodedBody = true},
-        {HttpMethod::Delete, value, Permission::WriteKeys, handledBy(deleteValue, ports), ofWrite},
+        {HttpMethod::Get, route::value.data(), Permission::ReadKeys, handledBy(getValue, ports), ofRead},
         {HttpMethod::Get, route::raw.data(), Permission::ReadKeys, handledBy(getRaw, ports), ofRead},
-        {HttpMethod::Post, route::increment.data(), Permission::WriteKeys, handledBy(incrementValue, ports),
-         ofIncrement},
-        {HttpMethod::Post, "/api/v1/upload/{key}", Permission::WriteKeys, handledBy(uploadFile, ports),
-         ofPut},
         {HttpMethod::Get,
          route::placement.data(),
          Permission::ReadKeys,

@@ -4,6 +4,7 @@
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/range_words.h"
+#include "nodecore/protocol/words/verb_words.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/secret_refusal.h"
@@ -68,15 +69,15 @@ Result<RangeRequest> rangeRequestIn(const ApiRequest& request)
                         .options = optionsOf(request, ofReads)});
 }
 
-void beginRangePage(JsonWriter& json, RangePage page, const RangeRequest& range, const KeyPorts& ports)
+void beginRangePage(JsonWriter& json, RangePage page, const RangeRequest& range, AnswerParts with,
+                    const KeyPorts& ports)
 {
     json.beginObject();
     json.name(range_word::items);
     json.beginArray();
     for (RangeItem& item : page.items) {
         if (range.detail == RangeRequest::Detail::Values) {
-            beginRead(json, {.siblings = std::move(item.siblings), .quorum = {}}, item.key, {.quorum = false},
-                      ports);
+            beginRead(json, {.siblings = std::move(item.siblings), .quorum = {}}, item.key, with, ports);
         } else {
             json.beginObject();
             json.bytesField(field::key, item.key.bytes());
@@ -99,13 +100,14 @@ void getRange(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
     const Result<RangeRequest> range = rangeRequestIn(request);
     if (!range)
         return reply.fail(range.error());
-    ports.keys.range(*range, [reply, ports, range = *range](RequestResult<RangePage> page) {
+    const AnswerParts with{.quorum = false, .onlyNewest = wantsNewest(request)};
+    ports.keys.range(*range, [reply, ports, with, range = *range](RequestResult<RangePage> page) {
         if (!reply.isAwaited())
             return;
         JsonWriter json(16 * 1024);
         int status = 200;
         if (page)
-            beginRangePage(json, *std::move(page), range, ports);
+            beginRangePage(json, *std::move(page), range, with, ports);
         else
             status = beginFailure(json, page.error(), nullptr, {}, ports);
         json.endObject();
@@ -125,6 +127,7 @@ Routes rangeRoutes(KeyService& keys, const TraceService& traces, const NodeNames
               bytesParameter(range_word::end), flagParameter(range_word::reverse),
               numberParameter(parameter::limit, 1, maxRangeItems), bytesParameter(parameter::cursor),
               flagParameter(range_word::keysOnly), flagParameter(range_word::countOnly),
+              flagParameter(verb_word::newest),
               numberParameter(parameter::r, 1, [&keys] { return keys.mostReplicas(); }),
               deadlineParameter(parameter::timeoutMs, maxRequestTimeout)}}};
 }

@@ -23,6 +23,7 @@ using Routes = std::vector<Route>;
 using OutsideSource = std::function<OutsideStats()>;
 
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
+Routes writeRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes rangeRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes indexRoutes(IndexService& indexes, const NodeNames& names);

@@ -16,7 +16,7 @@ struct RespShared {
 
     RespShared(qsizetype maxValueBytes, std::function<void(const QString&)> warn)
         : notices(std::move(warn))
-        , updates(maxValueBytes, notices)
+        , updates(maxValueBytes, &notices)
     {}
 
     RespNotices notices;

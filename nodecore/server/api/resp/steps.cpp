@@ -93,8 +93,8 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
         *replies = watch && (cell.isChanged || watch->dots != cell.dots) ? StepReplies()
                                                                          : applySteps(cell, steps, version);
     };
-    update.done = [replies, done = std::move(done)](const Result<void>& result) {
-        done(result.and_then([&] { return *replies; }));
+    update.done = [replies, done = std::move(done)](const RequestResult<PutResponse>& result) {
+        done(result ? *replies : tl::make_unexpected(result.error().error));
     };
     call.shared->updates.run(std::move(update));
 }

@@ -51,6 +51,19 @@ private Q_SLOTS:
             QVERIFY(ending == "crashed" ? isWritten.has_value() : isWritten == true);
         }
     }
+
+    void endingATurnDoesNotForgetAnotherCaller()
+    {
+        VirtualCluster cluster({});
+        QVERIFY(cluster.startAll());
+        int begun = 0;
+        for (int caller = 0; caller < 2; ++caller)
+            cluster.node(0).askForTurn(keyOf("k"), [&begun] { ++begun; });
+        cluster.node(0).endTurn(keyOf("k"));
+        cluster.touched(0);
+        cluster.runFor(50ms);
+        QCOMPARE(begun, 2);
+    }
 };
 
 QTEST_GUILESS_MAIN(KeyTurnsTest)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/remembered_writes.h"
+#include "nodecore/engine/request/write_terms.h"
 
 #include <QtTest>
 
@@ -85,6 +86,15 @@ private Q_SLOTS:
             change(other);
             QVERIFY(std::holds_alternative<RememberedWrites::IdReused>(writes.begin(other, at(1s))));
         }
+    }
+
+    void retryOfAnOverwriteMayHaveReadTheKey()
+    {
+        PutRequest first = writeOf(named("id"), QByteArray("v"));
+        first.replacesAll = true;
+        PutRequest retry = first;
+        retry.context.raise(ActorId{1}, 1);
+        QCOMPARE(encodedTermsOf(retry), encodedTermsOf(first));
     }
 
     void retryMayRequireAnUnchangedKey()

@@ -58,9 +58,11 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "GET /route, GET /rpc, GET /storage/, GET /storage/{base64}, GET /v1/{key}, POST /api/v1/batch, "
              "POST /api/v1/bulk/contexts, POST /storage, POST /storage/");
     QCOMPARE(listed(Permission::WriteKeys),
-             "DELETE /api/v1/kv/{key}, DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
+             "DELETE /api/v1/kv/{key}, DELETE /api/v1/ttl/{key}, "
+             "DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
              "POST /api/v1/incr/{key}, POST /api/v1/upload/{key}, POST /node/write_key, POST /route, "
-             "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /storage, PUT /storage/, PUT /v1/{key}");
+             "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /api/v1/ttl/{key}, "
+             "PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
     for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})
         QVERIFY2(found[Permission::Operate].contains(route), route);

@@ -16,6 +16,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings, qsizetype maxBytes)
 {
     Cell cell;
     cell.key = std::move(key);
+    cell.read = siblings;
     cell.maxBytes = maxBytes;
     cell.nowMs = siblings.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}).msSinceEpoch;
     const std::optional<Sibling> latest = latestValue(siblings);

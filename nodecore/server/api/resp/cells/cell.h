@@ -30,6 +30,7 @@ struct Cell {
     Value value;
     std::optional<Expiry> expiry;
     QByteArray contentType;
+    SiblingSet read;
     std::vector<Dot> dots;    // of the values that were read
     bool takesNewest = false; // of several values; otherwise they are an error
     bool isChanged = false;

@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/cells/cell_updates.h"
 
-#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/dialects/single_value.h"
 
 #include <QElapsedTimer>
 #include <QPointer>
 
 #include <algorithm>
-#include <limits>
 #include <utility>
 
 namespace ringmaster {
@@ -21,9 +20,34 @@ constexpr int scriptThreads = 2;
 // A round leaves further updates to the next one after this time.
 constexpr qint64 roundMs = 10;
 
+// The audit log names the client of each write, so audited clients share none.
+bool sharesWrite(const CellUpdate& update)
+{
+    return !update.options && !update.keys.isAudited();
+}
+
+RequestOptions writeOptionsOf(const CellUpdate& update)
+{
+    RequestOptions options = update.options.value_or(RequestOptions());
+    if (update.options)
+        options.timeout = std::chrono::milliseconds(std::max<qint64>(update.deadline.remainingTime(), 1));
+    return options;
+}
+
+RequestOptions readOptionsOf(const CellUpdate& update)
+{
+    const RequestOptions write = writeOptionsOf(update);
+    return {.sloppy = write.sloppy, .timeout = write.timeout, .correlation = write.correlation};
+}
+
+void refuseUpdate(const CellUpdate& update, const Error& why)
+{
+    update.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+}
+
 } // namespace
 
-CellUpdates::CellUpdates(qsizetype maxValueBytes, RespNotices& notices)
+CellUpdates::CellUpdates(qsizetype maxValueBytes, RespNotices* notices)
     : m_maxValueBytes(maxValueBytes)
     , m_notices(notices)
 {
@@ -44,38 +68,39 @@ void CellUpdates::run(CellUpdate update)
         return read(std::make_shared<Round>(Round{key, {std::move(update)}}));
     // Another client may make the shared write.
     if (const std::optional<Error> refusal = update.keys.refusalOf(key->bytes(), UserRole::Writer))
-        return update.done(tl::make_unexpected(*refusal));
+        return refuseUpdate(update, *refusal);
     const bool isRunning = m_waiting.contains(*key);
     m_waiting[*key].push_back(std::move(update));
     if (!isRunning)
         beginNext(*key);
 }
 
-// The audit log names the client of each write, so audited clients share none.
 void CellUpdates::beginNext(const Key& key)
 {
     std::deque<CellUpdate>& waiting = m_waiting[key];
     const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = true});
-    const size_t most = waiting.front().keys.isAudited() ? 1 : updatesPerRound;
-    for (; !waiting.empty() && round->updates.size() < most; waiting.pop_front())
+    do {
         round->updates.push_back(std::move(waiting.front()));
+        waiting.pop_front();
+    } while (!waiting.empty() && round->updates.size() < updatesPerRound &&
+             sharesWrite(round->updates.front()) && sharesWrite(waiting.front()));
     read(round);
 }
 
 void CellUpdates::read(const RoundPtr& round)
 {
-    round->updates.front().keys.get({round->key.value_or(Key::placeholder()), {}},
-                                    [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
-                                        if (self && found)
-                                            self->compute(round, found->siblings);
-                                        else if (self)
-                                            self->fail(round, found.error().error);
-                                    });
+    const CellUpdate& first = round->updates.front();
+    first.keys.get({round->key.value_or(Key::placeholder()), readOptionsOf(first)},
+                   [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
+                       if (self && found)
+                           self->compute(round, found->siblings);
+                       else if (self)
+                           self->fail(round, found.error());
+                   });
 }
 
 void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
 {
-    round->read = siblings;
     const std::optional<Key> key = round->key;
     round->cell = Cell::of(key ? key->bytes() : QByteArray(), siblings, m_maxValueBytes);
     round->results.clear();
@@ -134,19 +159,18 @@ void CellUpdates::write(const RoundPtr& round)
         m_waiting[*key].push_front(std::move(round->updates.back()));
     const Cell& cell = round->cell;
     const ClientKeys& keys = round->updates.front().keys;
-    if (cell.needsAgreement && !keys.isStrict(*key))
-        m_notices.noteOrdinaryLock(cell.key);
+    if (m_notices && cell.needsAgreement && !keys.isStrict(*key))
+        m_notices->noteOrdinaryLock(cell.key);
     if (!cell.isChanged)
         return finish(round);
-    const ReadLimits whole{.valueBytes = std::numeric_limits<qsizetype>::max()};
     PutRequest request{.key = *key,
                        .content = cell.value,
-                       .context = readView(round->read, whole).context,
-                       .options = {},
+                       .context = contextOfAll(cell.read),
+                       .options = writeOptionsOf(round->updates.front()),
                        .precondition = cell.dots.empty() ? Precondition::Absent : Precondition::Unchanged,
                        .contentType = cell.contentType};
     if (keys.tokens().namesExpiry)
-        request.contextExpiry = firstExpiry(round->read, request.context);
+        request.contextExpiry = firstExpiry(cell.read, request.context);
     if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
         request.ttl = Ttl(expiry->atMs - cell.nowMs);
         if (!expiry->isRelative)
@@ -156,11 +180,11 @@ void CellUpdates::write(const RoundPtr& round)
         if (!self)
             return;
         if (written)
-            return self->finish(round);
+            return self->finish(round, written);
         if (const std::optional<SiblingSet> present = written.error().present)
             self->repeat(round, *present);
         else
-            self->fail(round, written.error().error);
+            self->fail(round, written.error());
     });
 }
 
@@ -176,13 +200,13 @@ void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
         this, [this, round, present] { compute(round, present); }, Qt::QueuedConnection);
 }
 
-void CellUpdates::fail(const RoundPtr& round, const Error& why)
+void CellUpdates::fail(const RoundPtr& round, const RequestFailure& why)
 {
-    round->results.assign(round->updates.size(), tl::make_unexpected(why));
-    finish(round);
+    round->results.assign(round->updates.size(), Result<void>());
+    finish(round, tl::make_unexpected(why));
 }
 
-void CellUpdates::finish(const RoundPtr& round)
+void CellUpdates::finish(const RoundPtr& round, const RequestResult<PutResponse>& written)
 {
     if (const std::optional<Key> key = round->key; key && round->isQueued) {
         if (round->hasTurn)
@@ -193,8 +217,12 @@ void CellUpdates::finish(const RoundPtr& round)
             QMetaObject::invokeMethod(
                 this, [this, next = *key] { beginNext(next); }, Qt::QueuedConnection);
     }
-    for (size_t i = 0; i < round->updates.size(); ++i)
-        round->updates[i].done(std::move(round->results[i]));
+    for (size_t i = 0; i < round->updates.size(); ++i) {
+        if (round->results[i])
+            round->updates[i].done(written);
+        else
+            refuseUpdate(round->updates[i], round->results[i].error());
+    }
 }
 
 } // namespace ringmaster

@@ -30,13 +30,15 @@ struct CellUpdate {
     quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
     std::function<void(Cell&)> function; // only its last run counts
-    std::function<void(Result<void>)> done;
+    // The response is empty if the cell has not changed.
+    std::function<void(const RequestResult<PutResponse>&)> done;
     QDeadlineTimer deadline{defaultRequestTimeout};
+    std::optional<RequestOptions> options = {}; // of the write, which no other update then shares
 };
 
 class CellUpdates : public QObject {
 public:
-    CellUpdates(qsizetype maxValueBytes, RespNotices& notices);
+    CellUpdates(qsizetype maxValueBytes, RespNotices* notices); // may be null
     ~CellUpdates() override;
 
     // Calls the update's `done` once, unless this object is destroyed first.
@@ -48,7 +50,6 @@ private:
         std::vector<CellUpdate> updates;
         bool isQueued = false; // the key's other writes wait for it
         bool hasTurn = false;
-        SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};
     };
@@ -61,11 +62,11 @@ private:
     void applyOnThread(quint64 connection);
     void write(const RoundPtr& round);
     void repeat(const RoundPtr& round, const SiblingSet& present);
-    void fail(const RoundPtr& round, const Error& why);
-    void finish(const RoundPtr& round);
+    void fail(const RoundPtr& round, const RequestFailure& why);
+    void finish(const RoundPtr& round, const RequestResult<PutResponse>& written = {});
 
     qsizetype m_maxValueBytes;
-    RespNotices& m_notices;
+    RespNotices* m_notices;
     QHash<Key, std::deque<CellUpdate>> m_waiting; // has an entry for each key with a running write
     // Each connection uses one thread at a time, for the first of its rounds.
     QHash<quint64, std::deque<RoundPtr>> m_longRounds;

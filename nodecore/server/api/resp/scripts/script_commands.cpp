@@ -58,9 +58,9 @@ void loadScript(const RespCall& call)
                               .function = [problem, source](Cell&) { *problem = compileError(source); },
                               .done =
                                   [problem, source, shared = call.shared, reply = call.writer(),
-                                   done = call.done](const Result<void>& result) mutable {
+                                   done = call.done](const RequestResult<PutResponse>& result) mutable {
                                       if (!result)
-                                          return done(errorReply(result.error()));
+                                          return done(errorReply(result.error().error));
                                       if (problem->isEmpty()) {
                                           cacheScript(source, *shared);
                                           reply.string(sha1Hex(source));
