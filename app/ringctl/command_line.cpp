@@ -170,7 +170,7 @@ ExitCode run(const Command& command, const QStringList& arguments)
     parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
     parser.addOptions(optionsOf(command));
     const bool parsed = parser.parse(QStringList{u"ringctl"_s} + arguments);
-    const bool json = arguments.contains(u"--json"_s);
+    const bool json = arguments.mid(0, arguments.indexOf(u"--"_s)).contains(u"--json"_s);
     const QString seeHelp = u" See \"ringctl %1 --help\"."_s.arg(command.name);
     if (!parsed)
         return usage(problemOf(parser, command) + seeHelp, json);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/strict_commands.h"
 
+#include "app/ringctl/lock/lock_command.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
@@ -171,7 +172,8 @@ QList<Command> strictCommands()
                u"TIME"_s},
               timeoutOption(),
               keyBase64Option()},
-         .run = increment}};
+         .run = increment},
+        lockCommand()};
 }
 
 } // namespace ringmaster::ctl

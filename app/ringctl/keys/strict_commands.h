@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// strict add, list and remove, and incr.
+// strict add, list and remove, incr and lock.
 #pragma once
 
 #include "app/ringctl/parts/command.h"

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/child_process.h"
 
+#include "nodecore/io/os/exec_strings.h"
+
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QScopeGuard>
@@ -13,7 +15,6 @@
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
-#include <vector>
 
 namespace ringmaster {
 
@@ -23,24 +24,6 @@ constexpr std::chrono::milliseconds childGraceTime{500};
 constexpr int childExitPollMs = 1;
 constexpr int signalExitBase = 128;
 constexpr qsizetype longestChildOutput = qsizetype{1024} * 1024;
-
-// A list of strings as exec() takes it.
-class ExecStrings {
-public:
-    explicit ExecStrings(const QStringList& strings)
-    {
-        for (const QString& string : strings)
-            m_bytes.append(QFile::encodeName(string));
-        for (QByteArray& bytes : m_bytes)
-            m_pointers.push_back(bytes.data());
-        m_pointers.push_back(nullptr);
-    }
-    char* const* pointers() const { return m_pointers.data(); }
-
-private:
-    QByteArrayList m_bytes;
-    std::vector<char*> m_pointers;
-};
 
 // Returns 0 or an error number.
 int spawnInSession(const ChildCommand& command, const std::array<int, 3>& streams, int& pid)
