@@ -133,6 +133,9 @@ void KeySearch::askIndex()
         if (calls != m_calls)
             return;
         if (!page) {
+            // Do not wait twice for silent nodes, and do not spend more attempts on a wrong password.
+            if (page.error().status == 0 || page.error().word == ErrorWord::Unauthenticated)
+                return end(State::Failed, page.error());
             m_index.keysLeft = 0;
             return askIndexOrRing();
         }

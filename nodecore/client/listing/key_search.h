@@ -46,8 +46,8 @@ public:
     explicit KeySearch(KeyQuery query, AtGap atGap = AtGap::Fail, QObject* parent = nullptr);
     ~KeySearch() override;
 
-    // Takes up to `mostKeys` keys with prefix() from an index first. If the index fails, for whatever reason,
-    // the search goes on without it. REQUIRES: run() has not been called.
+    // Takes up to `mostKeys` keys with prefix() from an index first; see indexBudget(). If a node refuses the
+    // range, the search goes on without the index. REQUIRES: run() has not been called.
     void beginWithIndex(KeyOrder order, int mostKeys);
     // Begins, or goes on after pause() or a failure. Emits nothing before it returns.
     void run(const QList<QUrl>& nodes);

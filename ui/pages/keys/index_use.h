@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// When the Keys page reads an index. A key from an index costs a quorum read. A search round the ring costs
-// far less for each key, but passes all keys of the cluster. A plain value.
+// When the Keys page reads an index, and how far. A plain value.
 #pragma once
 
 #include "nodecore/base/key_interval.h"
+#include "nodecore/protocol/index_budget.h"
 
 #include <algorithm>
 
@@ -22,8 +22,12 @@ struct IndexUse {
     {
         return storedKeys > firstRows && startsWithAny(prefix, indexed);
     }
-    // A prefix with more keys is left to the search round the ring.
-    qint64 mostKeys() const { return std::max<qint64>(firstRows, storedKeys / storedKeysPerRead); }
+    // Less than indexBudget() where the cluster has so few keys that the search round the ring is quicker.
+    int budgetFor(const QByteArray& prefix) const
+    {
+        const qint64 worthReading = std::max<qint64>(firstRows, storedKeys / storedKeysPerRead);
+        return static_cast<int>(std::min<qint64>(indexBudget(prefix), worthReading));
+    }
 };
 
 } // namespace ringmaster

@@ -49,9 +49,8 @@ void KeyListing::plan(const IndexUse& index)
     // The matches of a pattern or a text may be rare, so each is shown as soon as it is found.
     if (m_rows == Rows::Undecided)
         m_rows = m_query.isOnlyPrefix() ? Rows::First : Rows::All;
-    const bool mayBeShort = !m_search->prefix().isEmpty() && m_keys.size() <= index.mostKeys();
-    if (mayBeShort)
-        m_search->beginWithIndex(index.order, static_cast<int>(std::min<qint64>(index.mostKeys(), mostKeys)));
+    if (const int budget = index.budgetFor(m_search->prefix()); budget > 0 && m_keys.size() <= budget)
+        m_search->beginWithIndex(index.order, budget);
     else if (showsOnlyFirstKeys())
         m_search->beginWithIndex(index.order, IndexUse::firstRows);
 }
