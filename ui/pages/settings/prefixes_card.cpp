@@ -222,6 +222,7 @@ void PrefixesCard::changeIndex(const QByteArray& prefix, Change change)
 void PrefixesCard::beginChange()
 {
     m_isChanging = true;
+    m_prefix->setFocus(); // Disabling the pressed button would pass the focus to the next control.
     m_outcome->setText(tr("Asking the members…"));
     m_outcome->show();
     showPrefixes();
