@@ -242,9 +242,12 @@ ExitCode finalizeUpgrade(const Invocation& in)
     if (!obstacle.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
     // Without --yes a lone node stays open. That is no error, because scripts rely on exit code 0 here.
-    if (!isUpgrading(*versions) && !(isLoneAndOpen(*versions) && in.isSet(u"yes"_s))) {
-        QString message = u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
-            versions->inUse);
+    if (isLoneAndOpen(*versions) ? !in.isSet(u"yes"_s) : !isUpgrading(*versions)) {
+        QString message =
+            isUpgrading(*versions)
+                ? u"The cluster still uses peer protocol %1."_s.arg(versions->inUse)
+                : u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
+                      versions->inUse);
         if (isLoneAndOpen(*versions))
             message +=
                 u" Its only node can still go back to the older ringnode. With --yes it gives that up for good, and moves its keys into a faster layout."_s;

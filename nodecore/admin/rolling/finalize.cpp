@@ -24,7 +24,7 @@ bool isUpgrading(const ClusterVersions& versions)
 
 bool isLoneAndOpen(const ClusterVersions& versions)
 {
-    return versions.members.size() == 1 && !isUpgrading(versions) && !versions.isFinalized();
+    return versions.members.size() == 1 && versions.members.first().oldestProtocol < versions.inUse;
 }
 
 } // namespace ringmaster

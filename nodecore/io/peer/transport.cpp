@@ -67,6 +67,7 @@ public:
     void attach(PeerHandler& handler);
 
     PeerTransportOptions options;
+    std::optional<quint16> assumedVersion;
     QString host;
     QList<QString> addresses;
     QList<QString> seeds;
@@ -177,7 +178,12 @@ void PeerTransport::setOffer(const ProtocolOffer& offer)
 std::optional<quint16> PeerTransport::versionInUse() const
 {
     const ProtocolOffer& offer = m_impl->options.speaks;
-    return offer.namesVersionInUse() ? offer.oldest : offer.newest;
+    return offer.namesVersionInUse() ? offer.oldest : m_impl->assumedVersion.value_or(offer.newest);
+}
+
+void PeerTransport::assumeVersionInUse(quint16 version)
+{
+    m_impl->assumedVersion = version;
 }
 
 int PeerTransport::linkCount() const

@@ -74,6 +74,8 @@ public:
     // Replaces PeerTransportOptions::speaks. Links stay up and get new terms; a link without a common version
     // is closed.
     void setOffer(const ProtocolOffer& offer);
+    // Sets what versionInUse() returns while the offer names none. The default is the offer's newest version.
+    void assumeVersionInUse(quint16 version);
 
     int linkCount() const;
     // Bytes of all links that wait to be written.

@@ -85,7 +85,7 @@ private:
     Result<void> listenToPeers();
     Result<void> openChangeLog();
     Result<void> controlAccess();
-    Result<void> serveUpgrades();
+    void serveUpgrades(VersionInUse inUse);
     Result<void> serveAvro();
     Result<void> serveRedis();
     void startDiscovery();
@@ -217,7 +217,11 @@ Result<void> NodeHost::Impl::open()
 
     if (const auto opened = openChangeLog(); !opened)
         return opened;
+    const Result<VersionInUse> inUse = recallVersionInUse(store, options.peers.speaks);
+    if (!inUse)
+        return tl::make_unexpected(inUse.error());
     NodeConfig config = options.node;
+    config.doubtsIndex = !inUse->locksOutBefore(firstVersionWithIndexes);
     config.httpAddress = options.advertisedHttp.isEmpty() ? announced(*httpAddress) : options.advertisedHttp;
     config.peerAddress = options.advertisedPeer.isEmpty() ? announced(*peerAddress) : options.advertisedPeer;
     config.awaitsFounding = options.discovery.has_value();
@@ -246,8 +250,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
     http = std::make_unique<HttpServer>(*node, httpOptions);
-    if (const auto served = serveUpgrades(); !served)
-        return served;
+    serveUpgrades(*inUse);
     merge = std::make_unique<SetAsideMerge>(*node, log);
     http->add(storeRoutes({.node = *node, .merge = *merge, .dataFolder = options.dataFolder}));
     auto listening = http->listen(httpAddress->toString());
@@ -269,23 +272,19 @@ Result<void> NodeHost::Impl::controlAccess()
         .map([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
 }
 
-Result<void> NodeHost::Impl::serveUpgrades()
+void NodeHost::Impl::serveUpgrades(VersionInUse inUse)
 {
-    const Result<VersionInUse> inUse = recallVersionInUse(store, options.peers.speaks);
-    if (!inUse)
-        return tl::make_unexpected(inUse.error());
     const ClusterProtocolPorts used{
         .cluster = *node,
         .transport = transport,
         .store = store,
         .log = log,
         .settled = [this](quint16 version) { Q_EMIT host->protocolSettled(version); }};
-    protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, *inUse);
+    protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, inUse);
     http->add(upgradeRoutes({.protocol = *protocol,
                              .names = *node,
                              .process = node->hello().process,
                              .restart = options.restart}));
-    return {};
 }
 
 Result<void> NodeHost::Impl::serveAvro()

@@ -35,6 +35,7 @@ ProtocolOffer ClusterProtocol::shownOffer() const
 void ClusterProtocol::start()
 {
     m_ports.transport.setOffer(offer());
+    m_ports.transport.assumeVersionInUse(m_latest.version);
     if (m_latest.isSettled)
         m_ports.settled(m_latest.version);
     // A program that does not know the way back may have settled the version, and left that entry.
@@ -62,7 +63,8 @@ void ClusterProtocol::followPeers()
 // A node with addresses of others may have lost its disk. It must not finalize their cluster.
 void ClusterProtocol::followPrefixes()
 {
-    if (!m_latest.isSettled && hasStrictPrefixes() && m_ports.cluster.config().join.isEmpty() &&
+    const bool hasPrefixes = hasStrictPrefixes() || !m_ports.cluster.indexedPrefixes().isEmpty();
+    if (!m_latest.isSettled && hasPrefixes && m_ports.cluster.config().join.isEmpty() &&
         m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()})
         record({m_latest.version, true}, [](const Result<void>&) {});
 }

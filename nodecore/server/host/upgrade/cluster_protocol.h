@@ -36,8 +36,8 @@ public:
     void linkDown(NodeId peer) { m_offers.erase(peer); }
     // Applies the peers' offers again. Call this when the node has begun to serve.
     void followPeers();
-    // No older program can open a folder with a strict prefix, so a prefix finalizes a single node. Call this
-    // when the cluster's settings have changed.
+    // A strict or indexed prefix settles a single node on its present version, because older programs know
+    // neither. Call this when the prefixes may have changed.
     void followPrefixes();
 
     quint16 inUse() const { return m_durable.version; }

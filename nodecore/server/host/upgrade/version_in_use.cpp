@@ -15,6 +15,9 @@ namespace {
 
 // In SideTable::Meta: the version (u16), and whether it is settled (u8).
 constexpr QByteArrayView versionEntryName = "protocol in use";
+// In SideTable::Meta until the version is settled: the version (u16), which older programs must not see.
+constexpr QByteArrayView unsettledEntryName = "unsettled protocol";
+constexpr quint16 lastVersionWithoutUnsettledEntry = 10;
 constexpr quint16 lastUnrecordedVersion = 7;
 constexpr quint16 lastUnsettledVersion = 9;
 
@@ -34,6 +37,17 @@ bool isFromProgramWithoutStrictKeys(Store& store)
     return standing && !*standing;
 }
 
+VersionInUse recallUnsettledVersion(Store& store, quint16 newest, bool keepsWayBack)
+{
+    const QByteArray entry = store.side(SideTable::Meta, unsettledEntryName.toByteArray())
+                                 .value_or(std::nullopt)
+                                 .value_or(QByteArray());
+    ByteReader from(entry);
+    const quint16 recorded = from.u16();
+    const quint16 version = from.finished() && !keepsWayBack ? recorded : lastVersionWithoutUnsettledEntry;
+    return {std::min(version, newest), false, keepsWayBack};
+}
+
 } // namespace
 
 Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& program)
@@ -48,8 +62,9 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
         return VersionInUse{program.newest, false};
     const Result<VersionInUse> inUse = decodeVersionInUse(**entry);
     if (inUse && !inUse->isSettled)
-        return VersionInUse{program.newest, false,
-                            strict::keepsWayBack(store) || (*actor && isFromProgramWithoutStrictKeys(store))};
+        return recallUnsettledVersion(store, program.newest,
+                                      strict::keepsWayBack(store) ||
+                                          (*actor && isFromProgramWithoutStrictKeys(store)));
     if (!inUse || inUse->version <= program.newest)
         return inUse;
     return failure(ErrorCode::Newer,
@@ -65,6 +80,13 @@ void rememberVersionInUse(WriteBatch& batch, VersionInUse inUse)
     to.u16(inUse.isSettled ? inUse.version : std::min(inUse.version, lastUnsettledVersion));
     to.u8(inUse.isSettled ? 1 : 0);
     batch.put(SideTable::Meta, versionEntryName.toByteArray(), to.take());
+    if (inUse.isSettled) {
+        batch.remove(SideTable::Meta, unsettledEntryName.toByteArray());
+    } else {
+        ByteWriter unsettled;
+        unsettled.u16(inUse.version);
+        batch.put(SideTable::Meta, unsettledEntryName.toByteArray(), unsettled.take());
+    }
     if (inUse.keepsWayBack)
         batch.put(SideTable::Meta, strict::wayBackEntryName.toByteArray(), QByteArray(1, 0));
     else
@@ -80,7 +102,8 @@ VersionInUse afterMeeting(VersionInUse own, OwnRole role, const ProtocolOffer& p
     const bool areBothNew = role == OwnRole::Newcomer && peer.knowsVersionInUse();
     if (own.isSettled || areBothNew)
         return own;
-    return {std::min(own.version, peer.newest), true};
+    const quint16 limit = own.keepsWayBack ? quint16{firstVersionWithStrictKeys - 1} : peer.newest;
+    return {std::min({own.version, peer.newest, limit}), true};
 }
 
 Result<quint16> versionToFinalize(const std::vector<MemberProtocol>& members)

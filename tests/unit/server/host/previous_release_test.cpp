@@ -111,6 +111,27 @@ private Q_SLOTS:
         QCOMPARE(ByteReader(entry).u16(), previousProtocol);
         QCOMPARE(recallVersionInUse(store, {}).value_or(VersionInUse{}).version, protocolVersion);
     }
+
+    void aSingleNodeKeepsItsProtocolWhenANewcomerJoins()
+    {
+        MemoryStore store(MemoryStore::Commit::AtOnce);
+        const auto put = [&store](const QByteArray& name, const QByteArray& value) {
+            WriteBatch batch;
+            batch.put(SideTable::Meta, name, value);
+            store.write(std::move(batch), [](const Result<void>&) {});
+        };
+        const auto afterJoin = [&store] {
+            return afterMeeting(recallVersionInUse(store, {}).value_or(VersionInUse{}), OwnRole::Member, {});
+        };
+        ByteWriter unsettled;
+        unsettled.u16(previousProtocol);
+        unsettled.u8(0);
+        put("protocol in use", unsettled.take());
+        put("actor", "12345678");
+        QCOMPARE(afterJoin(), (VersionInUse{previousProtocol, true}));
+        put("store standing", "written since protocol 10");
+        QCOMPARE(afterJoin(), (VersionInUse{10, true}));
+    }
 };
 
 QTEST_GUILESS_MAIN(PreviousReleaseTest)
