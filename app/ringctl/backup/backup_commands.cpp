@@ -119,7 +119,8 @@ QList<Command> backupCommands()
          .summary = u"Add a backup of the running cluster to a folder."_s,
          .help =
              u"The backup has every write that was acknowledged before it began, with all siblings, the "
-             "strict prefixes and the users. It reads all members; if some cannot be read, it warns, and if "
+             "strict and indexed prefixes and the users. It reads all members; if some cannot be read, it "
+             "warns, and if "
              "W or more cannot, it "
              "fails "
              "(exit code 4). Backups in one folder share unchanged data, and only changed slots are copied. "

@@ -50,6 +50,8 @@ QString backupText(const Manifest& manifest)
     text += u", %1."_s.arg(backupSizeText(manifest.bytes()));
     if (manifest.strict && !manifest.strict->isEmpty())
         text += u" Strict prefixes: %1."_s.arg(shown(manifest.strict->describe().toUtf8()));
+    if (!manifest.indexed.isEmpty())
+        text += u" %1 are indexed."_s.arg(shown(keysUnderText(manifest.indexed).toUtf8()));
     if (!manifest.missing.isEmpty())
         text += u" Made without %1."_s.arg(shown(manifest.missing.join(u", "_s).toUtf8()));
     return text;
@@ -70,6 +72,19 @@ QJsonObject strictGapJson(const StrictGap& gap, RestoreMode mode)
     return {{u"added"_s, listOf(RestoredKind::Strict)},
             {u"ordinary"_s, listOf(RestoredKind::Ordinary)},
             {u"refused"_s, listOf(RestoredKind::Refused)}};
+}
+
+QJsonObject indexGapJson(const IndexGap& gap, RestoreMode mode)
+{
+    return {{u"added"_s, prefixesJson(gap.added(mode))}, {u"left_out"_s, prefixesJson(gap.leftOut(mode))}};
+}
+
+void reportIndexGap(const Invocation& in, const IndexGap& gap, RestoreMode mode)
+{
+    if (const QString addition = gap.additionText(mode); !in.json && !addition.isEmpty())
+        print(shown(addition.toUtf8()));
+    for (const QString& warning : gap.warnings(mode))
+        note(u"ringctl: warning: "_s + shown(warning.toUtf8()));
 }
 
 ExitCode backupExitCodeFor(const Error& error)

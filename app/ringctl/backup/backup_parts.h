@@ -32,6 +32,9 @@ QString backupSizeText(qint64 bytes);
 void warnOfLostStrictness(const QStringList& warnings);
 // The missing prefixes, by what the restore does with them.
 QJsonObject strictGapJson(const StrictGap& gap, RestoreMode mode);
+QJsonObject indexGapJson(const IndexGap& gap, RestoreMode mode);
+// Warns of the indexes that are left out. Without --json, also names the added ones.
+void reportIndexGap(const Invocation& in, const IndexGap& gap, RestoreMode mode);
 // Like fail(), but QuorumNotMet has its exit code.
 ExitCode failBackup(const Error& error, bool json);
 ExitCode backupExitCodeFor(const Error& error);

@@ -59,6 +59,7 @@ void printPreviewJson(const Manifest& manifest, const RestorePreview& preview, c
                {u"dry_run"_s, true},
                {u"effects"_s, all},
                {u"missing_prefixes"_s, strictGapJson(preview.strict, options.mode)},
+               {u"missing_indexes"_s, indexGapJson(preview.indexes, options.mode)},
                {u"missing"_s, QJsonArray::fromStringList(preview.missing)}});
 }
 
@@ -96,6 +97,7 @@ ExitCode reportPreview(const Invocation& in, const VerifiedBackup& backup, const
     if (!preview)
         return failBackup(preview.error(), in.json);
     warnOfLostStrictness(preview->strict.warnings(options.mode));
+    reportIndexGap(in, preview->indexes, options.mode);
     if (in.json)
         printPreviewJson(backup.manifest(), *preview, options);
     else

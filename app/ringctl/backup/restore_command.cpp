@@ -102,6 +102,7 @@ void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary, c
         json.insert(outcome.word, report.count(outcome.value));
     json.insert("expired"_L1, report.expired);
     json.insert("missing_prefixes"_L1, strictGapJson(report.strict, report.mode));
+    json.insert("missing_indexes"_L1, indexGapJson(report.indexes, report.mode));
     if (report.stoppedBy)
         json.insert("message"_L1, report.stoppedBy->message);
     printJson(json);
@@ -151,6 +152,7 @@ ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, co
         printRestoreJson(backup.manifest(), summary, users);
     else
         printRestoreText(summary, users, progress.seconds());
+    reportIndexGap(in, summary.report.indexes, options.mode);
     QStringList warnings = summary.report.strict.warnings(options.mode);
     warnings.removeIf([&warned](const QString& warning) { return warned.contains(warning); });
     warnOfLostStrictness(warnings);
@@ -218,6 +220,7 @@ Command restoreCommand()
             "stay, and the report counts them. Restored values are new versions, with the time of the "
             "restore. "
             "Strict prefixes that the cluster lacks are added first; if that fails, their keys are refused. "
+            "Indexes are added too; if that fails, the restore warns. "
             "All replicas of a key must be up. A restore can be interrupted and repeated."_s,
         .options = {backupNumberOption(),
                     {u"undelete"_s, u"Also restore keys that were deleted since the backup, or lost."_s},

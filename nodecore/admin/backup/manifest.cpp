@@ -3,6 +3,7 @@
 
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
+#include "nodecore/protocol/words/range_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 
 #include <QCryptographicHash>
@@ -69,7 +70,8 @@ Result<Manifest> manifestFrom(const QJsonObject& json)
                       .began = time("began"_L1),
                       .ended = time("ended"_L1),
                       .segments = {},
-                      .strictVersion = from.integerOr("strict_version"_L1, 0)};
+                      .strictVersion = from.integerOr("strict_version"_L1, 0),
+                      .indexed = indexedPrefixesIn(from)};
     if (from.has(strict_word::prefixes))
         manifest.strict = strictPrefixesIn(from);
     from.each("segments"_L1, segmentCount,
@@ -132,6 +134,8 @@ QJsonObject Manifest::summary() const
         json.insert("strict_version"_L1, strictVersion);
     if (strict)
         json.insert(strict_word::prefixes, strictPrefixesJson(*strict));
+    if (!indexed.isEmpty())
+        json.insert(range_word::indexedPrefixes, prefixesJson(indexed));
     return json;
 }
 

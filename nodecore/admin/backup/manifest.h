@@ -38,6 +38,7 @@ struct Manifest {
     qint64 strictVersion = 0; // the highest number when the backup began; 0 without strict keys
     // Nothing if an earlier version of this program has made the backup.
     std::optional<StrictPrefixes> strict = {};
+    QByteArrayList indexed = {}; // prefixes
 
     BackupCounts counts() const;
     qint64 bytes() const; // of its data files, some of which other backups may share

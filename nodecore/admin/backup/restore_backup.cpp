@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/restore_backup.h"
 
+#include "nodecore/admin/backup/index_restore.h"
 #include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
@@ -254,7 +255,12 @@ RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const
     if (!gap)
         return {.keys = {}, .firstRefused = {}, .stoppedBy = gap.error()};
     addMissingPrefixes(port, target, options, *gap);
-    return RestoreRun(port, target, backup, RestoredKeys::OfClients, options, std::move(*gap)).run();
+    // Before the keys, so that a new cluster indexes them as they arrive.
+    IndexGap indexes = restoreIndexes(port, target, backup.manifest(), options);
+    RestoreReport report =
+        RestoreRun(port, target, backup, RestoredKeys::OfClients, options, std::move(*gap)).run();
+    report.indexes = std::move(indexes);
+    return report;
 }
 
 RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/backup/backup_folder.h"
+#include "nodecore/admin/backup/index_gap.h"
 #include "nodecore/admin/backup/source_survey.h"
 #include "nodecore/admin/backup/strict_gap.h"
 #include "nodecore/engine/storage/restore/restore_plan.h"
@@ -34,6 +35,7 @@ struct RestoreReport {
     std::optional<Error> stoppedBy;
     RestoreMode mode = RestoreMode::Merge;
     StrictGap strict = {};
+    IndexGap indexes = {};
 
     bool isComplete() const
     {
@@ -64,7 +66,7 @@ private:
     Manifest m_manifest;
 };
 
-// Restores the strict prefixes and the keys of clients, and no reserved key.
+// Restores the strict prefixes, the indexes and the keys of clients, and no reserved key.
 RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                             const RestoreOptions& options);
 // Replaces the cluster's users, grants and tokens by those of the backup, if it has any. Call this last,

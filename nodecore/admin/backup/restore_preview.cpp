@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/restore_preview.h"
 
+#include "nodecore/admin/backup/index_restore.h"
 #include "nodecore/admin/backup/segment_reader.h"
 #include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/base/reserved_keys.h"
@@ -81,6 +82,7 @@ public:
         if (!gap)
             return tl::make_unexpected(gap.error());
         m_preview.strict = std::move(*gap);
+        m_preview.indexes = findIndexGap(m_port, m_target, m_backup.manifest(), m_options);
         Result<void> compared = compareAll();
         // An obstacle also changes the effects on the keys that were compared before it was found.
         if (compared && m_hasFoundObstacle)

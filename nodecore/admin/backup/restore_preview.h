@@ -35,6 +35,7 @@ struct RestorePreview {
     bool isForeign = false;                       // the backup is of another cluster
     QStringList missing; // members that cannot be read; a restore stops at their keys
     StrictGap strict = {};
+    IndexGap indexes = {};
 
     RestoreEffects effectsOf(const RestoreOptions& options) const;
 };

@@ -14,13 +14,13 @@ QString quotedNames(const QByteArrayList& names)
     return u"\"%1\""_s.arg(QString::fromUtf8(names.join("\", \"")));
 }
 
+} // namespace
+
 QString keysUnderText(const QByteArrayList& prefixes)
 {
     return prefixes.contains(QByteArray()) ? u"All keys"_s
                                            : u"The keys that begin with "_s + quotedNames(prefixes);
 }
-
-} // namespace
 
 RestoredKind StrictGap::kindOf(const Prefix& prefix, RestoreMode mode) const
 {

@@ -44,4 +44,7 @@ struct StrictGap {
     QStringList warnings(RestoreMode mode) const;
 };
 
+// The subject of a sentence: "All keys", or "The keys that begin with" and the prefixes.
+QString keysUnderText(const QByteArrayList& prefixes);
+
 } // namespace ringmaster

@@ -104,6 +104,7 @@ private:
         m_manifest.ring = m_survey->ring;
         m_manifest.strictVersion = m_survey->strictVersion;
         m_manifest.strict = members.strict;
+        m_manifest.indexed = members.indexed;
         for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
             const Result<Manifest> earlier = m_folder.manifest(*number);
             if (!earlier && earlier.error().code == ErrorCode::Newer)

@@ -146,9 +146,10 @@ QList<TextRow> BackupTexts::rows(const RestoreEffects& effects)
     return all;
 }
 
-QStringList BackupTexts::strictness(const StrictGap& gap, RestoreMode mode)
+QStringList BackupTexts::missingPrefixes(const StrictGap& strict, const IndexGap& indexes, RestoreMode mode)
 {
-    QStringList sentences = gap.warnings(mode) << gap.additionText(mode);
+    QStringList sentences = strict.warnings(mode) + indexes.warnings(mode);
+    sentences << strict.additionText(mode) << indexes.additionText(mode);
     sentences.removeAll(QString());
     for (QString& sentence : sentences)
         sentence = visibleText(sentence);
@@ -165,7 +166,7 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
             tr("It is a backup of another cluster, so keys that were deleted here get its values too."));
     if (!options.prefix.isEmpty())
         parts.append(tr("Only keys that begin with %1 are concerned.").arg(visibleBytes(options.prefix)));
-    parts += strictness(preview.strict, options.mode);
+    parts += missingPrefixes(preview.strict, preview.indexes, options.mode);
     for (const auto& [effect, sample] : effects) {
         if (effect > RestoreEffect::LeftDeleted)
             continue;
@@ -208,7 +209,7 @@ BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancel
         parts.append(tr("The users are those of the backup."));
     if (summary.users == UsersOutcome::Failed)
         parts.append(tr("The users were not restored."));
-    parts += strictness(report.strict, report.mode);
+    parts += missingPrefixes(report.strict, report.indexes, report.mode);
     add(report.refused, tr("The cluster refused %1."));
     for (const auto& [key, why] : report.firstRefused)
         parts.append(visibleBytes(key) + u": "_s + why);

@@ -30,8 +30,9 @@ public:
     static qint64 changedKeys(const RestoreEffects& effects);
     // A row for each effect; the id is the effect's number.
     static QList<TextRow> rows(const RestoreEffects& effects);
-    // Sentences about the keys that are strict in the backup, but not in the cluster; warnings first.
-    static QStringList strictness(const StrictGap& gap, RestoreMode mode);
+    // Sentences about the prefixes that are strict or indexed in the backup, but not in the cluster; warnings
+    // first.
+    static QStringList missingPrefixes(const StrictGap& strict, const IndexGap& indexes, RestoreMode mode);
     static Danger question(const ListedBackup& backup, const RestoreOptions& options,
                            const RestorePreview& preview);
     static BackupOutcome restored(const RestoreSummary& summary, bool isCancelled);

@@ -198,8 +198,9 @@ void RestoreCard::refresh()
                                            "each choice would change. It writes nothing."));
     QString caveat =
         m_preview && m_preview->isForeign ? tr("This is a backup of another cluster.") : QString();
-    if (m_preview && !m_preview->strict.warnings(options().mode).isEmpty())
-        caveat = BackupTexts::strictness(m_preview->strict, options().mode).first();
+    const RestoreMode mode = options().mode;
+    if (m_preview && !(m_preview->strict.warnings(mode) + m_preview->indexes.warnings(mode)).isEmpty())
+        caveat = BackupTexts::missingPrefixes(m_preview->strict, m_preview->indexes, mode).first();
     if (m_preview && !m_preview->missing.isEmpty())
         caveat = tr("A restore needs every replica, but cannot read %1.")
                      .arg(visibleText(listed(m_preview->missing, tr("and"))));
@@ -219,6 +220,7 @@ void RestoreCard::showActs()
         whyNotRestore = tr("A restore would stop halfway. Preview again when all nodes answer.");
     else if (whyNotRestore.isEmpty() && !chosen.includesUsers &&
              m_preview->strict.prefixesOf(RestoredKind::Strict, chosen.mode).isEmpty() &&
+             m_preview->indexes.added(chosen.mode).isEmpty() &&
              BackupTexts::changedKeys(m_preview->effectsOf(chosen)) == 0)
         whyNotRestore = tr("This choice would change nothing.");
     setAllowed(m_compare, m_whyNot, isReady);
