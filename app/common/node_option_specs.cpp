@@ -43,6 +43,10 @@ const QList<OptionSpec>& clusterSpecs()
         {QStringLiteral("strict"), QStringLiteral("PREFIXES"),
          QStringLiteral("found the cluster with these strict prefixes, separated by commas; '' makes all "
                         "keys strict. Later use \"ringctl strict\"")},
+        {QStringLiteral("index"), QStringLiteral("PREFIXES"),
+         QStringLiteral(
+             "keep the keys with these prefixes in order, for ranges; separated by commas. '' means "
+             "all keys; a variable must contain the two quotes. Later use \"ringctl index\"")},
         {QStringLiteral("keep-settings"),
          {},
          QStringLiteral("use --replicas, --read-quorum and --write-quorum only to found a cluster; an "

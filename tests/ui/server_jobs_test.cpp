@@ -68,6 +68,12 @@ private Q_SLOTS:
             u"cluster configure --set history=2h --unset redis"_s);
     }
 
+    void anEmptySettingStaysAsItIs()
+    {
+        const NodeSettings present = settingsOfArguments({u"--index="_s, u"--strict="_s});
+        QCOMPARE(commandFor(JobKind::Configure, textsOf({}, present), present), u"cluster configure"_s);
+    }
+
     void eachJobThatMayAskForForceCanBeForced()
     {
         const JobTexts texts{{JobField::Settings, u"history=1"_s},

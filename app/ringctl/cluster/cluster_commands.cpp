@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // cluster start, on this machine or on servers.
 #include "app/common/interrupt.h"
-#include "app/common/strict_option.h"
+#include "app/common/prefix_options.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/local_processes.h"
 #include "app/ringctl/parts/command.h"
@@ -51,6 +51,27 @@ void printHints(const LocalCluster& cluster, bool detached)
         print(u"Press Ctrl-C to stop the nodes."_s);
 }
 
+Result<QStringList> prefixArguments(const Invocation& in)
+{
+    QStringList arguments;
+    for (const QString& option : {u"strict"_s, u"index"_s}) {
+        if (!in.isSet(option))
+            continue;
+        const bool isIndex = option == u"index";
+        const QString text = in.options->values(option).join(u',');
+        const Result<QByteArrayList> prefixes =
+            isIndex
+                ? cli::indexedPrefixesIn(text)
+                : cli::strictPrefixesIn(text).map([](const StrictPrefixes& strict) { return strict.all(); });
+        if (!prefixes)
+            return tl::make_unexpected(prefixes.error());
+        for (const QString& warning : cli::warningOnSpaces(*prefixes, isIndex ? u"indexed"_s : option))
+            note(u"ringctl: warning: %1."_s.arg(warning));
+        arguments << u"--%1=%2"_s.arg(option, text);
+    }
+    return arguments;
+}
+
 // The options that every node gets.
 Result<QStringList> nodeArguments(const Invocation& in)
 {
@@ -86,15 +107,10 @@ Result<QStringList> nodeArguments(const Invocation& in)
             return tl::make_unexpected(size.error());
         arguments << u"--change-log"_s << *size;
     }
-    if (in.isSet(u"strict"_s)) {
-        const QString prefixes = in.options->values(u"strict"_s).join(u',');
-        const Result<StrictPrefixes> valid = cli::strictPrefixesIn(prefixes);
-        if (!valid)
-            return tl::make_unexpected(valid.error());
-        if (const QString spaces = cli::warningOnSpaces(*valid); !spaces.isEmpty())
-            note(u"ringctl: warning: %1."_s.arg(spaces));
-        arguments << u"--strict="_s + prefixes;
-    }
+    const Result<QStringList> prefixes = prefixArguments(in);
+    if (!prefixes)
+        return prefixes;
+    arguments << *prefixes;
     if (in.isSet(u"redis-multi"_s) &&
         !QStringList{u"one-key"_s, u"key-by-key"_s}.contains(in.value(u"redis-multi"_s)))
         return failure(ErrorCode::Malformed,
@@ -353,6 +369,9 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
         {u"write-quorum"_s, u"W: replicas that must store a write (default: a majority of N)."_s, u"W"_s},
         {u"strict"_s, u"Make the keys with this prefix strict; '' means all keys. May be repeated."_s,
          u"PREFIX"_s},
+        {u"index"_s,
+         u"Keep the keys with this prefix in order, for ranges; '' means all keys. May be repeated."_s,
+         u"PREFIX"_s},
         {u"history"_s,
          u"Superseded versions of each key that the nodes keep, for \"ringctl history\" (default 0)."_s,
          u"VERSIONS"_s},
@@ -401,7 +420,7 @@ QList<Command> clusterCommands()
          .run = start,
          .optionalCount = 1,
          .asksNodes = false,
-         .repeatable = {u"strict"_s, u"set"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
+         .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
 }
 
 } // namespace ringmaster::ctl

@@ -3,7 +3,7 @@
 
 #include "app/common/nearest_word.h"
 #include "app/common/node_option_specs.h"
-#include "app/common/strict_option.h"
+#include "app/common/prefix_options.h"
 #include "app/common/value_reader.h"
 #include "app/ringnode/options/kafka_option_reader.h"
 #include "app/ringnode/options/node_access_options.h"
@@ -172,6 +172,12 @@ void readPlacement(ValueReader& from, NodeOptions& to)
         else
             from.fail(strict, prefixes.error().message);
     }
+    if (const QString index = QStringLiteral("index"); from.has(index)) {
+        if (const Result<QByteArrayList> prefixes = indexedPrefixesIn(from.text(index)))
+            node.indexed = *prefixes;
+        else
+            from.fail(index, prefixes.error().message);
+    }
     node.keepsSettings = from.flag(QStringLiteral("keep-settings"));
     const QList<Partitioner> partitioners{Partitioner::Md5, Partitioner::Md5Mod10000};
     QStringList names;
@@ -318,7 +324,8 @@ OptionValues readEnvironment(const QMap<QString, QString>& environment, QStringL
         warnings.append(
             QStringLiteral("the variable %1 is set, but ringnode has no such option").arg(variable));
     for (const QString& name : values.keys()) {
-        if (values[name].text.trimmed().isEmpty())
+        const bool indexesAllKeys = name == u"index" && environment.value(values[name].where) == u"''";
+        if (values[name].text.trimmed().isEmpty() && !indexesAllKeys)
             warnings.append(QStringLiteral("the variable %1 is empty, and counts as not set")
                                 .arg(values.take(name).where));
     }
@@ -407,8 +414,9 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readAccessOptions(reader, command.options);
     if (const QString audit = QStringLiteral("audit-log"); reader.has(audit) && reader.text(audit).isEmpty())
         command.warnings.append(reader.where(audit) + QStringLiteral(" is empty, so nothing is audited"));
-    if (const QString spaces = warningOnSpaces(command.options.host.node.strict); !spaces.isEmpty())
-        command.warnings.append(spaces);
+    const NodeConfig& node = command.options.host.node;
+    command.warnings << warningOnSpaces(node.strict.all(), u"strict")
+                     << warningOnSpaces(node.indexed, u"indexed");
     command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
         return tl::make_unexpected(*reader.error());

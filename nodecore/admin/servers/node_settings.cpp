@@ -30,6 +30,7 @@ QString objectionToSetting(const QString& name, JobKind kind)
         {u"read-quorum"_s, u"Change it with \"ringctl cluster set\"."_s},
         {u"write-quorum"_s, u"Change it with \"ringctl cluster set\"."_s},
         {u"strict"_s, u"Change it with \"ringctl strict\"."_s},
+        {u"index"_s, u"Change it with \"ringctl index\"."_s},
         {u"partitioner"_s, u"It cannot change."_s}};
     if (!optionName.match(name).hasMatch())
         return u"\"%1\" is not the name of an option, such as cache-mb."_s.arg(name.left(80));

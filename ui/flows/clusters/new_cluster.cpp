@@ -85,10 +85,12 @@ int freeBasePort(const QList<KnownCluster>& known, int nodes)
 }
 
 // The history is for the causality graphs. With few tokens, single ranges can be seen on the ring.
+// The index of all keys is for sorted tables.
 QStringList nodeArgumentsForWindow()
 {
     return {QStringLiteral("--history"), QStringLiteral("16"),           QStringLiteral("--tokens"),
-            QStringLiteral("8"),         QStringLiteral("--change-log"), changeLogSize};
+            QStringLiteral("8"),         QStringLiteral("--change-log"), changeLogSize,
+            QStringLiteral("--index=")};
 }
 
 Result<void> createCluster(const NewCluster& wanted)

@@ -65,10 +65,10 @@ QString readBasePort(const QString& text, JobRequest& request)
     return {};
 }
 
-// Takes "name=value", "name value" and "name", each also with dashes before it.
+// Takes "name=value", "name value" and "name", each also with dashes before it. "name=" is an empty value.
 QString readSettings(const QString& text, const NodeSettings& present, JobRequest& request)
 {
-    static const QRegularExpression line(u"^-{0,2}([a-z][a-z0-9-]*)(?:(?:\\s*=\\s*|\\s+)(.+))?$"_s);
+    static const QRegularExpression line(u"^-{0,2}([a-z][a-z0-9-]*)(?:(?:\\s*=\\s*|\\s+)(.*))?$"_s);
     NodeSettings wanted;
     for (const QString& typed : text.split(u'\n')) {
         if (typed.trimmed().isEmpty())
@@ -76,11 +76,13 @@ QString readSettings(const QString& text, const NodeSettings& present, JobReques
         const QRegularExpressionMatch match = line.match(typed.trimmed());
         if (!match.hasMatch())
             return JobFieldSpec::tr("\"%1\" is no option. Write name=value.").arg(typed.trimmed());
-        wanted.insert(match.captured(1), match.captured(2).isEmpty() ? u"true"_s : match.captured(2));
+        wanted.insert(match.captured(1), match.hasCaptured(2) ? match.captured(2) : u"true"_s);
     }
     request.unset = present.keys();
     request.unset.removeIf([&](const QString& name) { return wanted.contains(name); });
-    wanted.removeIf([&](NodeSettings::iterator each) { return present.value(each.key()) == each.value(); });
+    wanted.removeIf([&](NodeSettings::iterator each) {
+        return present.contains(each.key()) && present.value(each.key()) == each.value();
+    });
     request.settings = wanted;
     return {};
 }

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 ServersForm::ServersForm(const Theme& theme, QWidget* parent)
     : QFrame(parent)
     , m_theme(theme)
-    , m_fields(new JobForm({.kind = JobKind::Create}, {}, this))
+    , m_fields(new JobForm({.kind = JobKind::Create, .settings = {{u"index"_s, u""_s}}}, {}, this))
 {
     setProperty("card", u"panel"_s);
     QLabel* words =
