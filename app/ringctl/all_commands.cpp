@@ -2,6 +2,7 @@
 #include "app/ringctl/all_commands.h"
 
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/servers/job_commands.h"
 #include "app/ringctl/servers/process_commands.h"
@@ -28,6 +29,7 @@ const QList<Group>& groups()
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
         {u"Strict keys: locks, counters and unique names"_s, strictCommands()},
         {u"Following changes"_s, watchCommands()},
+        {u"Indexes, for keys in order"_s, indexCommands()},
         {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
                                          recordCommands() + repairCommands() + scrubCommands() +
                                          benchCommands()},

@@ -204,6 +204,14 @@ class Node:
         return self.api(f"kv/{quoted(key)}{query}", "DELETE" if value is None else "PUT", value,
                         {"X-Ring-Context": context} if context else {})
 
+    def range(self, prefix: bytes = b"") -> list[Json]:
+        """Returns the items of all pages."""
+        path = f"range?limit=1000&prefix={quoted(prefix)}"
+        pages = [self.api(path)]
+        while cursor := pages[-1]["next_cursor"]:
+            pages.append(self.api(f"{path}&cursor={cursor}"))
+        return [item for page in pages for item in page["items"]]
+
     def reaches(self) -> set[str]:
         return {each["name"] for each in self.api("members")["members"] if each["reachable"] and each["state"] == "READY"}
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Upgrades three nodes of a release to this tree's programs, one by one and under load. Goes back, goes forward again, and
-finalizes. After each stage every node's own disk must hold every acknowledged write. Exit code 1: it does not."""
+"""Upgrades three nodes of a release to this tree's programs, one by one and under load. Goes back, goes forward again,
+finalizes, and adds an index. After each stage every node's own disk must hold every acknowledged write.
+Exit code 1: it does not."""
 
 import argparse
 import http.client
@@ -19,6 +20,7 @@ from release_programs import ROOT, add_release_arguments, build, build_release
 
 CLIENTS = 3
 FIRST_PROTOCOL_WITH_SEGMENTS = 10
+FIRST_PROTOCOL_WITH_INDEXES = 11
 WRITES_PER_STEP = 100  # acknowledged while a node is down, and again after its return
 MOST_KEYS = 2000  # of one client
 
@@ -140,6 +142,21 @@ class Upgrade:
         wait_for("all nodes have migrated their stores",
                  lambda: all(b"moved 100 % of" in node.log.read_bytes() for node in self.nodes))
 
+    def expect_no_index(self, programs: Path) -> None:
+        self.sandbox.programs = programs.resolve()
+        done = self.sandbox.run("ringctl", "index", "add", "", "--url", self.nodes[0].url)
+        if done.returncode != 6 or "cluster finalize" not in done.stderr:
+            raise Failure(f"index add before finalize: exit code {done.returncode}\n{done.stdout}{done.stderr}")
+
+    def check_ranges(self) -> None:
+        expected = {key: each for client in self.clients for key, each in client.keys.items()}
+        for node in self.nodes:
+            items = node.range()
+            listed = {item["key"].encode(): item["siblings"] for item in items}
+            wrong = [key for key in expected | listed if not expected.get(key, Expectation()).allows(listed.get(key, []))]
+            if wrong or [item["key"].encode() for item in items] != sorted(listed):
+                raise Failure(f"the range of {node.name} is wrong in {wrong[:10] or 'its order'}")
+
     def check(self) -> None:
         if violations := [each for client in self.clients for each in client.violations]:
             raise Failure("\n".join([f"{len(violations)} reads were wrong:", *violations[:10]]))
@@ -157,6 +174,24 @@ class Upgrade:
                         raise Refused(f"it holds {siblings}; expected {expected}")
                     return True
                 wait_for(f"{node.name} holds {key!r}", is_right, max(deadline - time.monotonic(), 1))
+
+
+def check_single_node(old: Path, new: Path) -> None:
+    """Neither --index nor a newcomer of this tree ends the way back of a node that has never had a peer."""
+    with Sandbox(old) as sandbox:
+        nodes = [Node(sandbox, name, ["--replicas", 1]) for name in ("n1", "n2")]
+        for step, (programs, size) in enumerate(((old, 1), (new, 1), (old, 1), (new, 2), (old, 2))):
+            for node in nodes[:size]:
+                node.program = programs / "ringnode"
+                node.options[2:] = ["--index", ""] if programs == new else []
+                node.start(nodes[:1])
+            settle(nodes[:size])
+            nodes[0].write(b"%d" % step, b"kept")
+            if not all(nodes[0].read(b"%d" % earlier)["siblings"] for earlier in range(step)):
+                raise Failure(f"the single node has lost a key in step {step}")
+            for node in nodes[:size]:
+                node.stop()
+    print("a single node has gone back, also after a second one had joined", flush=True)
 
 
 def main() -> None:
@@ -178,14 +213,22 @@ def main() -> None:
         for title, programs in (("upgraded", new), ("gone back", old), ("upgraded again", new)):
             with upgrade.stage(title):
                 upgrade.replace_programs(programs)
+                if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
+                    upgrade.expect_no_index(new)
             if upgrade.protocols() != before:
                 raise Failure(f"the protocols in use went from {before} to {upgrade.protocols()} without finalize")
         with upgrade.stage("finalized"):
             upgrade.finalize(new)
             if before[0] < FIRST_PROTOCOL_WITH_SEGMENTS:
                 upgrade.await_segments()
+        with upgrade.stage("indexed"):
+            sandbox.ctl("index", "add", "", "--url", upgrade.nodes[0].url)
+        upgrade.check_ranges()
         with upgrade.stage("restarted"):
             upgrade.replace_programs(new)
+        upgrade.check_ranges()
+    if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
+        check_single_node(old.resolve(), new.resolve())
     print("passed")
 
 

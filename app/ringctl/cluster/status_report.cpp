@@ -2,10 +2,12 @@
 #include "app/ringctl/cluster/status_report.h"
 
 #include "app/ringctl/cluster/version_report.h"
+#include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/change_report.h"
+#include "nodecore/protocol/words/range_words.h"
 #include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
@@ -96,6 +98,8 @@ QString StatusReport::text(bool showDeparted) const
                             rows, {3, 4, 5})};
     if (!snapshot.strict.isEmpty())
         parts.append(strictPrefixesLine(snapshot.strict));
+    if (!snapshot.indexed.isEmpty())
+        parts.append(indexedPrefixesLine(snapshot.indexed));
     if (hidden > 0)
         parts.append(
             u"not listed: %1 in state LEFT or REMOVED (use --all)"_s.arg(counted(hidden, u"member"_s)));
@@ -152,6 +156,7 @@ QJsonObject StatusReport::json() const
                        {reach_word::unlistableSlots, availability.unlistableSlots},
                        {u"stood_in_slots"_s, availability.stoodInSlots},
                        {u"summary"_s, availability.sentence},
+                       {range_word::indexedPrefixes, prefixesJson(snapshot.indexed)},
                        {u"sides"_s, network.sidesJson()}};
     if (availability.strictSlots) {
         object.insert(strict_word::prefixes, strictPrefixesJson(snapshot.strict));
@@ -173,6 +178,7 @@ QString StatusReport::fingerprint() const
 {
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
                       integrations.fingerprint(), network.fingerprint()};
+    parts += indexedPrefixesLine(snapshot.indexed);
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     for (const MemberSnapshot& member : snapshot.members)

@@ -46,9 +46,8 @@ ExitCode setStrict(const Invocation& in, bool isStrict)
 {
     const QByteArray prefix = in.arguments.first().toUtf8();
     warnOfWildcard(in.arguments.first());
-    if (isStrict && (prefix.contains(',') || prefix.contains(' ')))
-        note(u"This is one prefix with a %1 in it. Add several prefixes one by one."_s.arg(
-            prefix.contains(',') ? u"comma"_s : u"space"_s));
+    if (isStrict)
+        warnOfPrefixList(in.arguments.first());
     NodeClient client(in.nodes);
     const auto changed = await<QJsonObject>(
         [&](QObject* context, auto done) { client.setStrict(prefix, isStrict, context, done); });

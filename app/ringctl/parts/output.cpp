@@ -161,6 +161,13 @@ void warnOfWildcard(const QString& prefix)
                 .arg(prefix));
 }
 
+void warnOfPrefixList(const QString& prefix)
+{
+    if (prefix.contains(u',') || prefix.contains(u' '))
+        note(u"This is one prefix with a %1 in it. Add several prefixes one by one."_s.arg(
+            prefix.contains(u',') ? u"comma"_s : u"space"_s));
+}
+
 QString counted(qint64 count, const QString& noun)
 {
     return u"%1 %2%3"_s.arg(count).arg(noun, count == 1 ? QString() : u"s"_s);

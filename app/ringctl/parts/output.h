@@ -31,6 +31,8 @@ QString table(const QStringList& head, const QList<QStringList>& rows, const QLi
 
 // Says on stderr that a * in a prefix is no wildcard, if it has one.
 void warnOfWildcard(const QString& prefix);
+// Says on stderr that a comma or a space in a prefix separates nothing, if it has one.
+void warnOfPrefixList(const QString& prefix);
 
 // "1 key", "2 keys".
 QString counted(qint64 count, const QString& noun);
