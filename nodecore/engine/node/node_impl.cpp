@@ -108,7 +108,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
                     [this](const AntiEntropy::CompletedRound& compared) { afterComparison(compared); })
     , m_handoff(
           {ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_bandwidth,
-           pacing()},
+           pacing(), [this] { return m_membership.own().state == MemberState::Left; }},
           [this](const std::vector<HintStore::Hint>& hints, std::function<void()> goOn) {
               m_actors.retireIfDotsWouldBeLost(hints, std::move(goOn));
           },

@@ -60,7 +60,7 @@ Result<std::vector<HintStore::Hint>> HintedHandoff::nextHints(NodeId owner)
 
 bool HintedHandoff::isAdopting(NodeId owner) const
 {
-    return m_ports.peers.rings().isOutside(owner) || owner == m_ports.peers.self();
+    return m_ports.peers.rings().isOutside(owner) || owner == m_ports.peers.self() || m_ports.hasLeft();
 }
 
 void HintedHandoff::deliverTo(NodeId owner)

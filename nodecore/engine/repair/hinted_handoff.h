@@ -7,7 +7,8 @@
 // key would have too many siblings, is retried later; the others continue.
 //
 // If the owner has left the ring, or is this node, this node merges the hint into its own replica. From there
-// anti-entropy copies it to the current owners, like any unowned slot.
+// anti-entropy copies it to the current owners, like any unowned slot. A node that is LEFT does the same with
+// the hints of a restored folder: no member accepts them, so they stay with the folder's other data.
 #pragma once
 
 #include "nodecore/base/env/clock.h"
@@ -38,6 +39,7 @@ public:
         wire::RequestIds& ids;
         BandwidthLimit& bandwidth;
         Pacing pacing = {};
+        std::function<bool()> hasLeft = [] { return false; }; // this node
     };
     // How long to wait for the owner's reply before the hints are sent again.
     static constexpr Duration replyTimeout = std::chrono::seconds(5);

@@ -17,6 +17,7 @@ private Q_SLOTS:
     void ownerIsRemovedAndItsNameJoinsAnew();
     void ownerLeftTheRingBeforeTheHintWasDelivered();
     void keeperLeavesTheRing();
+    void keeperHasLeftAndGetsItsOldDiskBack();
     void hintForTheKeeperItself();
 };
 
@@ -141,6 +142,28 @@ void HintOwnersTest::keeperLeavesTheRing()
     QVERIFY(
         shop.cluster.runUntil([&] { return shop.cluster.node(keeper).state() == MemberState::Left; }, 120s));
     QVERIFY(shop.isTidy());
+}
+
+void HintOwnersTest::keeperHasLeftAndGetsItsOldDiskBack()
+{
+    Shop shop;
+    QVERIFY(shop.open());
+    VirtualCluster& cluster = shop.cluster;
+    constexpr int keeper = 3;
+    const auto withHints = cluster.disk(keeper).backup();
+    cluster.start(Shop::owner);
+    QVERIFY(shop.isTidy());
+    QVERIFY(cluster.node(keeper).leave());
+    cluster.touched(keeper);
+    QVERIFY(cluster.runUntil([&] { return stateOf(cluster, Shop::owner, keeper) == MemberState::Left; }));
+
+    cluster.runFor(1s);
+    cluster.restoreStore(keeper, *withHints, VirtualDisk::Restored::RolledBack);
+    QVERIFY(!cluster.disk(keeper).durableSide(SideTable::Hints).empty());
+    cluster.start(keeper);
+    QVERIFY(cluster.runUntil([&] { return cluster.disk(keeper).durableSide(SideTable::Hints).empty(); }));
+    QCOMPARE(cluster.node(keeper).state(), MemberState::Left);
+    QVERIFY(shop.isComplete());
 }
 
 // Only a peer with an error sends such a hint. It would keep its node from leaving the ring.
