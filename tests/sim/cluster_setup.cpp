@@ -52,6 +52,8 @@ VirtualClusterConfig clusterFor(const Scenario& scenario)
     config.node.removedMayReturn = scenario.removedMayReturn;
     config.node.autoRemoveAfter = scenario.autoRemoveAfter;
     config.node.tracesPerSecond = scenario.tracesPerSecond.value_or(config.node.tracesPerSecond);
+    if (scenario.indexes)
+        config.node.indexed = scenario.indexes->founding;
     config.clocksDiffer = true;
     config.slowReads = scenario.slowReads;
     if (diskMaker())

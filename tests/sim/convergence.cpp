@@ -154,6 +154,16 @@ std::optional<QString> keyApart(VirtualCluster& cluster, const Key& key, std::op
 
 } // namespace
 
+std::vector<int> servingNodes(VirtualCluster& cluster)
+{
+    std::vector<int> nodes;
+    for (int node = 0; node < cluster.size(); ++node) {
+        if (cluster.isUp(node) && cluster.node(node).isServing())
+            nodes.push_back(node);
+    }
+    return nodes;
+}
+
 std::optional<QString> findDivergence(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
                                       std::optional<int> spared, std::optional<int> putBack)
 {

@@ -7,6 +7,8 @@
 
 namespace ringmaster::sim {
 
+std::vector<int> servingNodes(VirtualCluster& cluster);
+
 // Describes the first difference that is left. Returns nothing if all nodes serve the same ring and reach
 // each other, all primaries of each key hold the same bytes, their slot hashes agree, and no hints are left.
 // spared: a node that is down on purpose; the others may keep hints for it. putBack: a node whose disk was

@@ -54,7 +54,7 @@ public:
         end(id, std::move(seen), std::move(answered));
         return id;
     }
-    OpId list(const std::vector<QByteArray>& keys, bool isFinal = false)
+    OpId list(const std::vector<QByteArray>& keys, bool isFinal = false, std::optional<PageClaim> page = {})
     {
         Operation operation;
         operation.kind = OpKind::List;
@@ -64,6 +64,7 @@ public:
         Operation answer;
         answer.outcome = Outcome::Acknowledged;
         answer.listed = keys;
+        answer.page = std::move(page);
         m_history.end(id, std::move(answer));
         return id;
     }

@@ -45,6 +45,10 @@ bool changesTheRingInPieces(const Scenario& scenario)
 {
     return changesTheRing(scenario) && (scenario.transferBytesPerSecond > 0 || scenario.keys >= 100);
 }
+bool movesOnlyCopies(const Scenario& scenario)
+{
+    return changesTheRing(scenario) && scenario.replicas == 1 && scenario.isStrict();
+}
 bool standsIn(const Scenario& scenario)
 {
     return scenario.sloppy || scenario.own.otherSloppiness > 0;
@@ -225,6 +229,28 @@ std::vector<MutantCase> mutantsOfStrictKeys()
     return cases;
 }
 
+// Each begins with a seed in which a range lacks a key.
+std::vector<MutantCase> mutantsOfRanges()
+{
+    return {{.mutant = Mutant::AnswerFromIncompleteIndex,
+             .name = "AnswerFromIncompleteIndex",
+             .breaks = "only a complete index proves that a key is absent",
+             .isQuick = true,
+             .firstSeed = firstRangeSeed + 14},
+            {.mutant = Mutant::RangeAsksOneRing,
+             .name = "RangeAsksOneRing",
+             .breaks = "during a change of the ring, a range needs a quorum in both rings",
+             .isQuick = true,
+             .needs = changesTheRing,
+             .firstSeed = firstRangeSeed + 15},
+            {.mutant = Mutant::SkipIndexOfTransfers,
+             .name = "SkipIndexOfTransfers",
+             .breaks = "a key that arrives by repair or handoff enters the index",
+             .isQuick = true,
+             .needs = movesOnlyCopies,
+             .firstSeed = firstRangeSeed + 493}};
+}
+
 std::vector<MutantCase> mutantsOfBatches()
 {
     return {{Mutant::AckBatchBeforeCommit, "AckBatchBeforeCommit",
@@ -242,6 +268,7 @@ const std::vector<MutantCase>& mutantCases()
         std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
         std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
         std::ranges::copy(mutantsOfStrictKeys(), std::back_inserter(all));
+        std::ranges::copy(mutantsOfRanges(), std::back_inserter(all));
         return all;
     }();
     return cases;

@@ -3,6 +3,7 @@
 
 #include "tests/sim/fault_schedule.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/strict/strict_clients.h"
 #include "tests/sim/strict/strict_run.h"
 
 #include <algorithm>
@@ -86,6 +87,15 @@ void drawManyKeys(Scenario& scenario, SeededRandom& random)
     scenario.keyTurn = 0ns;
     scenario.thinkTime = random.between(2ms, 8ms);
     scenario.faultyFor = random.between(2s, 5s);
+}
+
+// A range shows a fault only by a key that primaries have acknowledged, and that nobody has touched since.
+void fitToRanges(Scenario& scenario, SeededRandom& random)
+{
+    if (random.chance(0.7))
+        scenario.keys = std::max(scenario.keys, from(random, 11, 40));
+    if (random.chance(0.5))
+        scenario.sloppy = false;
 }
 
 void drawNetwork(Scenario& scenario, SeededRandom& random)
@@ -347,7 +357,7 @@ void drawRemovalsAtOnce(Scenario& scenario)
 void drawExpiry(Scenario& scenario)
 {
     const quint64 digit = scenario.seed % 10;
-    if (digit != 0 && digit != 9 && scenario.seed < firstSeedWithTtlOnly)
+    if (digit != 0 && digit != 9 && scenario.seed % firstRangeSeed < firstSeedWithTtlOnly)
         return;
     SeededRandom random(scenario.seed ^ 0x657870697279ULL);
     scenario.own.ttl = 0.1 * from(random, 2, 9);
@@ -399,6 +409,11 @@ bool Scenario::has(FaultKind kind) const
                        [kind](const Fault& fault) { return fault.kind == kind; });
 }
 
+bool Scenario::changesReplicas() const
+{
+    return std::ranges::count(ringActs, RingActKind::Set, &RingAct::kind) > 0;
+}
+
 bool Scenario::losesStore() const
 {
     return std::any_of(faults.begin(), faults.end(), [](const Fault& fault) { return fault.losesStore(); });
@@ -419,6 +434,8 @@ Scenario drawScenario(quint64 seed)
     drawBounds(scenario, random);
     if (random.chance(0.06))
         drawManyKeys(scenario, random);
+    if (seed >= firstRangeSeed)
+        fitToRanges(scenario, random);
     scenario.calmFor = random.chance(0.3) ? random.between(1s, 8s) : 0ms;
     // With N=1 a fallback mints dots itself and then hands them over, so a lost disk can lose them.
     const bool isAlone = scenario.replicas == 1 && scenario.sloppy;
@@ -454,8 +471,12 @@ Scenario drawScenario(quint64 seed)
     drawRemovalsAtOnce(scenario);
     drawSlowReads(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
-    scenario.operatorPlan = drawOperatorPlan(seed);
-    if (seed >= firstStrictSeed)
+    if (seed >= firstRangeSeed)
+        scenario.indexes = drawIndexPlan(
+            seed, hasStrictKeys(seed) ? strictPrefix.toByteArray() : QByteArray("k"), scenario.faultyFor);
+    else
+        scenario.operatorPlan = drawOperatorPlan(seed);
+    if (hasStrictKeys(seed))
         fitToStrictKeys(scenario);
     return scenario;
 }

@@ -7,6 +7,7 @@
 #include "nodecore/engine/version/read_view.h"
 #include "tests/sim/fault.h"
 #include "tests/sim/operators/operator_plan.h"
+#include "tests/sim/ranges/index_plan.h"
 #include "tests/sim/removal.h"
 #include "tests/sim/ring_acts.h"
 #include "tests/support/virtual_cluster.h"
@@ -92,7 +93,9 @@ struct Scenario {
     std::optional<int> tracesPerSecond; // as few as under load; nothing: the default
     // What an operator does to the data folders of another cluster, after the rest has held.
     OperatorPlan operatorPlan;
+    std::optional<IndexPlan> indexes; // with a plan, clients also read ranges
 
+    bool changesReplicas() const;
     bool losesStore() const;
     bool has(FaultKind kind) const;
     bool replaces() const { return removal && removal->replacementStarts.has_value(); }
@@ -106,8 +109,16 @@ struct Scenario {
 inline constexpr quint64 firstSeedWithTtlOnly = 100'000'000;
 // From this seed on, the clients use strict keys.
 inline constexpr quint64 firstStrictSeed = 1'000'000'000;
+// From these seeds on, the two kinds of runs come again, with indexes and ranges.
+inline constexpr quint64 firstRangeSeed = 2 * firstStrictSeed;
+inline constexpr quint64 firstStrictRangeSeed = firstRangeSeed + firstStrictSeed;
 // Most values with a TTL get at most this one, and expire during the run. The others outlive it.
 inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
+
+constexpr bool hasStrictKeys(quint64 seed)
+{
+    return seed >= (seed < firstRangeSeed ? firstStrictSeed : firstStrictRangeSeed);
+}
 
 constexpr bool hasSlowReads(quint64 seed)
 {

@@ -119,6 +119,11 @@ QString describe(const Scenario& scenario)
         text += QStringLiteral("\n  at %1 ms %2").arg(inMs(fault.begins)).arg(describe(fault));
     for (const RingAct& act : scenario.ringActs)
         text += QStringLiteral("\n  at %1 ms %2").arg(inMs(act.when)).arg(describe(act));
+    const IndexPlan indexes = scenario.indexes.value_or(IndexPlan());
+    for (const QByteArray& prefix : indexes.founding)
+        text += QStringLiteral("\n  founded with the index \"%1\"").arg(QString::fromUtf8(prefix));
+    for (const IndexAct& act : indexes.acts)
+        text += QStringLiteral("\n  at %1 ms %2").arg(inMs(act.when)).arg(describe(act));
     if (scenario.removal)
         text += QStringLiteral("\n  ") + describe(*scenario.removal);
     if (scenario.otherRemoval)

@@ -6,6 +6,7 @@
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/feed/log_readers.h"
 #include "tests/sim/operators/operator_run.h"
+#include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
 #include "tests/sim/store_checker.h"
@@ -13,6 +14,7 @@
 #include "tests/sim/workload.h"
 
 #include <algorithm>
+#include <functional>
 #include <set>
 
 namespace ringmaster::sim {
@@ -32,9 +34,8 @@ bool allClocksMayJump(const Scenario& scenario)
         if (fault.kind == FaultKind::ClockJump && fault.jump > 0ms)
             nodes.insert(fault.node);
     }
-    const bool changesN = std::ranges::any_of(
-        scenario.ringActs, [](const RingAct& act) { return act.kind == RingActKind::Set; });
-    return std::ssize(nodes) >= (changesN ? std::min(scenario.replicas, 2) : scenario.replicas);
+    return std::ssize(nodes) >=
+           (scenario.changesReplicas() ? std::min(scenario.replicas, 2) : scenario.replicas);
 }
 
 class Simulation {
@@ -52,6 +53,7 @@ private:
     void lookAtRings();
     void secondAct();
     void readAll();
+    void auditRanges();
     void checkMessages();
     void allowForRemovals();
     void object(int rule, const QString& what);
@@ -67,6 +69,8 @@ private:
     SeededRandom m_rot;
     History m_history;
     Workload m_workload;
+    RangeClients m_ranges{m_cluster, m_scenario, m_trace,
+                          std::bind_front(&Workload::recordPage, &m_workload)};
     FaultInjector m_injector;
     RingActor m_ringActor;
     RemovalActor m_removalActor;
@@ -167,6 +171,7 @@ bool Simulation::mustStayDown(int node) const
 void Simulation::comeTogether(std::optional<int> spared)
 {
     m_workload.stop();
+    m_ranges.stop();
     const MonoTime healed = m_cluster.queue().now();
     const Duration bound = spared ? sparingBound : healingBound;
     const std::optional<int> putBack = m_promises.loss ? std::optional(m_promises.loss->node) : std::nullopt;
@@ -192,6 +197,7 @@ void Simulation::serveWithoutTheSpared()
     m_workload.probe();
     if (!m_cluster.runUntil([this] { return m_workload.isIdle(); }))
         object(11, QStringLiteral("a request was never answered"));
+    auditRanges();
     m_ringActor.holdStops(false);
     for (const Violation& violation : checkProbes(m_history))
         object(violation.rule, QStringLiteral("%1 is down. ").arg(nodeName(*m_spared)) + violation.what);
@@ -284,6 +290,7 @@ RunResult Simulation::run()
     if (RunRecorder* recorder = m_trace.recorder())
         recorder->clientsBegin();
     m_workload.begin();
+    m_ranges.begin();
     m_injector.begin();
     m_ringActor.begin();
     m_removalActor.begin();
@@ -312,6 +319,7 @@ RunResult Simulation::run()
     if (const auto missing = anyMissingReplicas(m_cluster))
         object(3, *missing);
     readAll();
+    auditRanges();
     m_logReaders.readToEnd();
     checkMessages();
     allowForRemovals();
@@ -319,6 +327,7 @@ RunResult Simulation::run()
         object(5, QStringLiteral("a context token issued by the cluster is refused by ") +
                       *m_workload.refusedToken());
     std::vector<Violation> found = checkHistory(m_history, m_promises);
+    found.insert(found.end(), m_ranges.violations().begin(), m_ranges.violations().end());
     found.insert(found.end(), m_result.violations.begin(), m_result.violations.end());
     m_result.violations = std::move(found);
     return finish();
@@ -346,6 +355,17 @@ void Simulation::readAll()
         if (read.isFinal && !read.answered())
             object(3, QStringLiteral("not readable after everything healed: ") + describe(read));
     }
+}
+
+void Simulation::auditRanges()
+{
+    if (!m_scenario.indexes || !m_result.violations.empty())
+        return;
+    std::optional<QString> fault = auditIndexes(m_cluster, m_ranges, m_scenario.indexes->stem);
+    if (!fault && !m_spared) // with hints about, two sloppy reads may differ
+        fault = compareRangesWithReads(m_cluster, m_ranges, m_workload.keys());
+    if (fault)
+        object(m_spared ? 11 : 3, *fault);
 }
 
 // Rule 10.
@@ -377,7 +397,7 @@ quint64 Simulation::fingerprint()
 
 RunResult simulate(const Scenario& scenario, Trace& trace)
 {
-    if (scenario.seed >= firstStrictSeed)
+    if (hasStrictKeys(scenario.seed))
         return runStrictKeys(scenario, trace);
     RunResult result = Simulation(scenario, trace).run();
     if (result.violations.empty() && !scenario.operatorPlan.acts.empty())

@@ -27,7 +27,7 @@ private Q_SLOTS:
 
 void SimulationTest::aSeedReplaysIdenticallyWithAndWithoutItsLog()
 {
-    for (const quint64 seed : {1, 2, 3}) {
+    for (const quint64 seed : {1ULL, 2ULL, 3ULL, firstRangeSeed, firstStrictRangeSeed}) {
         const Scenario scenario = drawScenario(seed);
         Trace silent;
         const RunResult first = simulate(scenario, silent);

@@ -151,6 +151,13 @@ struct Details {
             .arg(shortId(m.ring), shortId(m.view), QLatin1String(m.hasPulled ? ", has pulled" : ""),
                  QLatin1String(m.isVoter ? "" : ", no voter"));
     }
+    QString operator()(const wire::NamesReply& m) const
+    {
+        QStringList names;
+        for (const Key& key : m.names)
+            names << text(key.bytes());
+        return QStringLiteral("#%1 {%2}%3").arg(m.to.id.toString(), names.join(u' '), textOf(m.error));
+    }
     QString operator()(const wire::RingState& m) const
     {
         const QString caughtUp = m.caughtUp == m.change ? QStringLiteral(", caught up") : QString();

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "tests/sim/judges.h"
+#include "tests/sim/ranges/page_call.h"
 #include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_cluster.h"
@@ -30,6 +31,8 @@ public:
     void readEverything();
     // For rule 11: reads and writes one key through every running node, with the default options.
     void probe();
+    // A PageJudge: puts the page and its items into the history.
+    RangeCallback recordPage(const PageCall& call);
     // The number of running requests that the node received.
     int underWayAt(int node) const;
 

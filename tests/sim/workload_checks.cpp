@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Workload: probes, final reads, listings and placement requests.
+// Workload: probes, final reads, listings, pages and placement requests.
 #include "tests/sim/recorded_answer.h"
 #include "tests/sim/workload.h"
 
@@ -92,6 +92,30 @@ void Workload::listOn(OpId id, const ObjectCursor& from, std::vector<QByteArray>
     };
     m_cluster.node(node).keys({from, {}, limit}, done);
     m_cluster.touched(node);
+}
+
+RangeCallback Workload::recordPage(const PageCall& call)
+{
+    Operation operation;
+    operation.kind = OpKind::List;
+    operation.client = rangeClient;
+    operation.node = call.node;
+    operation.quorum = call.request.options.quorum.value_or(m_scenario.readQuorum);
+    const OpId id = began(std::move(operation));
+    m_underWay[id] = nullptr;
+    return [this, id, request = call.request](const RequestResult<RangePage>& page) {
+        if (!page)
+            return void(ended(id, failureOf(page.error())));
+        Operation answer;
+        answer.outcome = Outcome::Acknowledged;
+        answer.page = {coveredBy(request, *page), page->count};
+        for (const RangeItem& item : page->items)
+            answer.listed.push_back(item.key.bytes());
+        if (!ended(id, std::move(answer)) || request.detail != RangeRequest::Detail::Values)
+            return;
+        for (const RangeItem& item : page->items)
+            m_history.addItem(id, item.key.bytes(), answerOf(item.siblings));
+    };
 }
 
 // Recorded as a read without guarantees: it may only show values that were written.

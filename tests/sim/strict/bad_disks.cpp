@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/strict/bad_disks.h"
 
+#include "tests/sim/convergence.h"
 #include "tests/sim/strict/strict_clients.h"
 
 #include <algorithm>
@@ -15,16 +16,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
-
-std::vector<int> servingNodes(VirtualCluster& cluster)
-{
-    std::vector<int> nodes;
-    for (int node = 0; node < cluster.size(); ++node) {
-        if (cluster.isUp(node) && cluster.node(node).isServing())
-            nodes.push_back(node);
-    }
-    return nodes;
-}
 
 // Each round that prepares raises it.
 quint64 highestBallot(VirtualCluster& cluster, const std::vector<int>& nodes)

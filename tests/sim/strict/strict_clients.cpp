@@ -174,12 +174,7 @@ void StrictClients::answered(Client& client, const RequestResult<PutResponse>& r
         call.end = RegisterCall::End::Unknown;
     } else if (shown) {
         call.end = result ? RegisterCall::End::Ok : RegisterCall::End::Refused;
-        if (shown->siblingCount() > 1)
-            object(16, u"an answer has siblings"_s);
-        for (const Sibling& version : shown->siblings()) {
-            call.value = version.tombstone ? RegisterCall::Value() : version.value;
-            call.version = version.dot.counter;
-        }
+        noteAnswer(call, *shown);
         client.seen[client.key] = call.value ? call.version : 0;
     }
     if (m_trace.isOn())
@@ -189,6 +184,35 @@ void StrictClients::answered(Client& client, const RequestResult<PutResponse>& r
     const bool repeats = client.isInDoubt && !shown && !client.request->idempotencyId.isEmpty() &&
                          ++client.attempts < mostAttempts;
     later(client, repeats ? &StrictClients::sendAnywhere : &StrictClients::next);
+}
+
+void StrictClients::noteAnswer(RegisterCall& call, const SiblingSet& shown)
+{
+    if (shown.siblingCount() > 1)
+        object(16, u"an answer has siblings"_s);
+    for (const Sibling& version : shown.siblings()) {
+        call.value = version.tombstone ? RegisterCall::Value() : version.value;
+        call.version = version.dot.counter;
+    }
+}
+
+void StrictClients::recordPage(const KeyInterval& covered, const RangePage& page, quint64 called)
+{
+    if (!namesItsKeys(page))
+        return;
+    for (size_t key = 0; key < m_keys.size(); ++key) {
+        if (!covered.contains(m_keys[key]))
+            continue;
+        RegisterCall read{.client = rangeClient,
+                          .called = qint64(called),
+                          .returned = qint64(m_cluster.queue().eventsRun()),
+                          .end = RegisterCall::End::Ok};
+        if (const RangeItem* item = itemOf(page, m_keys[key])) {
+            noteAnswer(read, item->siblings);
+            read.isNameOnly = !read.value;
+        }
+        m_calls[key].push_back(std::move(read));
+    }
 }
 
 void StrictClients::probe()

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/lab/check/history/linearizability.h"
+#include "tests/sim/ranges/page_call.h"
 #include "tests/sim/scenario.h"
 
 #include <chrono>
@@ -32,6 +33,8 @@ public:
     int underWayAt(int node) const;
     // Reads and writes each key through a serving node, and runs the cluster meanwhile. All must succeed.
     void probe();
+    // Records a page that has just arrived as a read of each key that it covers. called: the request's event.
+    void recordPage(const KeyInterval& covered, const RangePage& page, quint64 called);
 
     const std::vector<QByteArray>& keys() const { return m_keys; }
     int callCount() const { return m_callCount; }
@@ -58,6 +61,7 @@ private:
     void sendAnywhere(Client& client);
     void send(Client& client, int node, Duration timeout);
     void answered(Client& client, const RequestResult<PutResponse>& result);
+    void noteAnswer(RegisterCall& call, const SiblingSet& shown);
     void object(int rule, const QString& what);
     RegisterCall& callOf(const Client& client) { return m_calls[client.key][client.call]; }
 

@@ -82,6 +82,15 @@ std::optional<quint64> StrictLedger::sharedRings() const
     return std::ranges::all_of(nodes, agrees) ? std::optional(digest) : std::nullopt;
 }
 
+std::vector<QByteArray> StrictLedger::keys() const
+{
+    std::vector<QByteArray> all;
+    all.reserve(size_t(m_written));
+    for (int i = 0; i < m_written; ++i)
+        all.push_back(ledgerPrefix() + QByteArray::number(i));
+    return all;
+}
+
 void StrictLedger::writeDuring(Duration time, int writes)
 {
     for (int i = 0; i < writes; ++i)

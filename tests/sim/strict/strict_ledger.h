@@ -23,6 +23,8 @@ public:
     // Takes a listing and a backup, and runs the cluster meanwhile. Returns why one of them has failed.
     std::optional<QString> audit();
 
+    // Also those whose write has failed.
+    std::vector<QByteArray> keys() const;
     const QByteArrayList& acknowledged() const { return m_acknowledged; }
     // The keys may be deleted from now on.
     void forget() { m_acknowledged.clear(); }

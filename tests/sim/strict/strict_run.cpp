@@ -5,6 +5,7 @@
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/operators/operator_run.h"
+#include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/strict/bad_disks.h"
 #include "tests/sim/strict/strict_clients.h"
@@ -48,10 +49,14 @@ private:
     void runWithFaults();
     bool await(const std::function<std::optional<QString>()>& obstacle);
     std::optional<QString> divergence();
+    std::vector<QByteArray> allKeys() const;
+    RangeCallback judgePage(const PageCall& call);
+    void auditRanges();
     void probe();
     void restartAll();
     void tryBadDisks();
     bool mustStayDown(int node) const;
+    void object(int rule, const QString& what);
 
     const Scenario& m_scenario;
     Trace& m_trace;
@@ -59,6 +64,7 @@ private:
     SeededRandom m_random{m_scenario.seed};
     StrictClients m_clients{m_cluster, m_scenario, m_trace};
     StrictLedger m_ledger{m_cluster, m_scenario, m_trace};
+    RangeClients m_ranges{m_cluster, m_scenario, m_trace, std::bind_front(&StrictRun::judgePage, this)};
     const std::function<void(int)> m_crashed = [this](int node) { m_clients.nodeCrashed(node); };
     FaultInjector m_injector{m_cluster,
                              m_scenario,
@@ -81,6 +87,11 @@ bool StrictRun::mustStayDown(int node) const
 {
     return node == m_spared || m_ringActor.isRetired(node) || m_removal.mustStayDown(node) ||
            m_otherRemoval.mustStayDown(node);
+}
+
+void StrictRun::object(int rule, const QString& what)
+{
+    m_violations.push_back({rule, what, {m_cluster.queue().now(), m_cluster.queue().eventsRun(), 0}});
 }
 
 void StrictRun::watch()
@@ -111,7 +122,7 @@ std::optional<QString> StrictRun::divergence()
 {
     if (m_lost)
         acceptReportedLosses(m_cluster);
-    if (!m_clients.isIdle())
+    if (!m_clients.isIdle() || !m_ranges.isIdle())
         return u"a request is not answered"_s;
     if (std::optional<QString> apart = findDivergence(m_cluster, m_clients.keys(), m_spared, m_lost))
         return apart;
@@ -145,6 +156,7 @@ void StrictRun::runWithFaults()
         recorder->clientsBegin();
     m_clients.begin();
     m_ledger.writeDuring(m_scenario.faultyFor, 20);
+    m_ranges.begin();
     m_injector.begin();
     m_ringActor.begin();
     m_removal.begin();
@@ -161,6 +173,44 @@ void StrictRun::runWithFaults()
     m_isHealed = true;
     m_cluster.runFor(1s); // the clients go on while the nodes return
     m_clients.stop();
+    m_ranges.stop();
+}
+
+std::vector<QByteArray> StrictRun::allKeys() const
+{
+    std::vector<QByteArray> keys = m_ledger.keys();
+    keys.insert(keys.end(), m_clients.keys().begin(), m_clients.keys().end());
+    return keys;
+}
+
+RangeCallback StrictRun::judgePage(const PageCall& call)
+{
+    return [this, call, called = m_cluster.queue().eventsRun(),
+            owed = m_ledger.acknowledged()](const RequestResult<RangePage>& page) {
+        if (!page)
+            return;
+        const KeyInterval covered = coveredBy(call.request, *page);
+        m_clients.recordPage(covered, *page, called);
+        const auto isLeftOut = [&](const QByteArray& key) {
+            return covered.contains(key) && !itemOf(*page, key);
+        };
+        const qsizetype unnamed = page->count - std::ssize(page->items);
+        if (std::ranges::count_if(owed, isLeftOut) > unnamed)
+            object(8, u"a key of the ledger is missing in the range "_s + describe(call, page));
+        if (std::ranges::count_if(allKeys(), isLeftOut) < unnamed)
+            object(8, u"more keys than were written are in the range "_s + describe(call, page));
+    };
+}
+
+void StrictRun::auditRanges()
+{
+    if (!m_scenario.indexes || !m_violations.empty() || !await([this] { return divergence(); }))
+        return;
+    std::optional<QString> fault = auditIndexes(m_cluster, m_ranges, m_scenario.indexes->stem);
+    if (!fault)
+        fault = compareRangesWithReads(m_cluster, m_ranges, allKeys());
+    if (fault)
+        object(m_spared ? 11 : 3, *fault);
 }
 
 void StrictRun::probe()
@@ -192,7 +242,7 @@ void StrictRun::tryBadDisks()
                                                ? writeOnSlowDisks(m_cluster, m_scenario, m_random)
                                                : emptyFullDisks(m_cluster, m_scenario, m_ledger, m_random);
     if (failure)
-        m_violations.push_back({11, *failure, {m_cluster.queue().now(), m_cluster.queue().eventsRun(), 0}});
+        object(11, *failure);
 }
 
 RunResult StrictRun::run()
@@ -201,6 +251,7 @@ RunResult StrictRun::run()
     watch();
     if (form())
         runWithFaults();
+    auditRanges();
     probe();
     if (const std::optional<int> spared = std::exchange(m_spared, std::nullopt))
         m_cluster.start(*spared);
@@ -211,10 +262,12 @@ RunResult StrictRun::run()
             restartAll(); // then only the stored promises keep the numbers rising
         probe();
     }
+    auditRanges();
     tryBadDisks();
     std::vector<Violation> found = m_clients.violations();
     found.insert(found.end(), m_ledger.violations().begin(), m_ledger.violations().end());
     found.insert(found.end(), m_violations.begin(), m_violations.end());
+    found.insert(found.end(), m_ranges.violations().begin(), m_ranges.violations().end());
     if (RunRecorder* recorder = m_trace.recorder())
         recorder->object(found, m_noHistory);
     return {.violations = std::move(found),
@@ -266,8 +319,7 @@ void fitToStrictKeys(Scenario& scenario)
     if (random.chance(0.6))
         scenario.own.ttl = 0;
     // Ordinary runs change the ring mostly with fewer replicas, where a majority is all of them.
-    const bool changesN = std::ranges::count(scenario.ringActs, RingActKind::Set, &RingAct::kind) > 0;
-    if (scenario.replicas < 3 && !changesN && random.chance(0.6)) {
+    if (scenario.replicas < 3 && !scenario.changesReplicas() && random.chance(0.6)) {
         scenario.replicas = 3;
         scenario.readQuorum = scenario.writeQuorum = 2;
     }

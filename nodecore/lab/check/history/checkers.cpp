@@ -10,6 +10,11 @@ namespace ringmaster::history {
 
 namespace {
 
+bool hasExpiredBefore(const Operation& write, const Operation& answer)
+{
+    return write.ttl > Duration{0} && write.answered() && answer.began.time - write.ended.time >= write.ttl;
+}
+
 class HistoryChecker {
 public:
     HistoryChecker(const History& history, const Promises& promises)
@@ -43,6 +48,8 @@ private:
     void checkShowsWrite(const Operation& write);
     void checkCopies(const Operation& write);
     void checkListing(const Operation& listing);
+    void checkPage(const Operation& page, const std::set<QByteArray>& listed);
+    const Operation* proofOfKey(const Operation& listing, const Operations& ofKey) const;
 
     const History& m_history;
     const Promises& m_promises;
@@ -106,9 +113,7 @@ void HistoryChecker::checkExpiry(const Operation& answer)
         const bool isJudged = write.ttl == Duration{0} || !m_promises.clocksDiffer;
         if (isJudged && seen.isHidden && !mayBeDue(write, answer.ended.time))
             object(13, answer, QStringLiteral("hidden, although it has not expired: ") + describe(write));
-        const bool isOver =
-            write.ttl > Duration{0} && write.answered() && answer.began.time - write.ended.time >= write.ttl;
-        if (isJudged && !seen.isHidden && isOver && answer.quorum > 0)
+        if (isJudged && !seen.isHidden && hasExpiredBefore(write, answer) && answer.quorum > 0)
             object(13, answer, QStringLiteral("shown, although it has expired: ") + describe(write));
     }
 }
@@ -213,17 +218,50 @@ void HistoryChecker::checkListing(const Operation& listing)
         if (!wasWritten)
             object(8, listing, QStringLiteral("%1 is listed but was never written").arg(name));
     }
+    if (listing.page)
+        return checkPage(listing, listed);
     for (const auto& [key, ofKey] : m_byKey) {
-        if (key.isEmpty() || listed.count(key) > 0)
-            continue;
-        const OpSet deleted = m_visibility.supersededByDeletes(listing, ofKey);
-        const auto missing = std::find_if(ofKey.begin(), ofKey.end(), [&](const Operation* write) {
-            return write->kind == OpKind::Write && mustBeVisible(*write, listing) &&
-                   !deleted.contains(write->id);
-        });
-        if (missing != ofKey.end())
-            object(8, listing, QStringLiteral("a key is not listed: ") + describe(**missing));
+        if (const Operation* missing = listed.contains(key) ? nullptr : proofOfKey(listing, ofKey))
+            object(8, listing, QStringLiteral("a key is not listed: ") + describe(*missing));
     }
+}
+
+// Returns a write because of which the listing must have the key, or null.
+const Operation* HistoryChecker::proofOfKey(const Operation& listing, const Operations& ofKey) const
+{
+    const OpSet deleted = m_visibility.supersededByDeletes(listing, ofKey);
+    const auto proof = std::ranges::find_if(ofKey, [&](const Operation* write) {
+        return write->kind == OpKind::Write && mustBeVisible(*write, listing) && !deleted.contains(write->id);
+    });
+    return proof == ofKey.end() ? nullptr : *proof;
+}
+
+// Rule 8. A range reads sloppily, so it may show a deleted value, but no expired one.
+void HistoryChecker::checkPage(const Operation& page, const std::set<QByteArray>& listed)
+{
+    const auto mayBeShown = [&](const Operation* write) {
+        return write->kind == OpKind::Write && write->mayBeThere() && write->began.step < page.ended.step &&
+               (m_promises.clocksDiffer || !hasExpiredBefore(*write, page));
+    };
+    const auto& [covered, count] = *page.page;
+    const qsizetype unnamed = count - std::ssize(page.listed);
+    qsizetype certain = 0; // of the keys that are not listed
+    qsizetype possible = 0;
+    for (auto each = m_byKey.lower_bound(covered.start);
+         each != m_byKey.end() && covered.contains(each->first); ++each) {
+        const auto& [key, ofKey] = *each;
+        const bool mayExist = std::ranges::any_of(ofKey, mayBeShown);
+        if (listed.contains(key) && !mayExist)
+            object(8, page,
+                   QStringLiteral("a range has %1, which can have no value").arg(QString::fromUtf8(key)));
+        if (listed.contains(key) || !mayExist)
+            continue;
+        ++possible;
+        if (const Operation* proof = proofOfKey(page, ofKey); proof && ++certain > unnamed)
+            object(8, page, QStringLiteral("a range lacks a key: ") + describe(*proof));
+    }
+    if (unnamed > possible)
+        object(8, page, QStringLiteral("a range counts %1 of at most %2 keys").arg(unnamed).arg(possible));
 }
 
 void HistoryChecker::checkRead(const Operation& read, const Operations& ofKey)

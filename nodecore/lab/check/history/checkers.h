@@ -5,11 +5,13 @@
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
+//      All members have the same indexes, with one row for each live object.
 //   4. A read sees a write, if no store was lost and their primaries must overlap. So does "absent".
 //   5. The contexts that a client gets never go backwards.
 //   6. The answer to a write contains that write.
 //   7. When a write is acknowledged, it has W durable copies.
 //   8. A listing has each key once: all that existed throughout, and none that was never written.
+//      So has a page of a range for its stretch, in order, and its items obey the rules for reads.
 //   9. A store drops a value only if all owners or their successors hold it, a tombstone only if unneeded.
 //  10. Messages, hints and queues stay within their bounds.
 //  11. If only nodes that the quorums can spare are down, requests succeed within a bounded time.

@@ -123,6 +123,21 @@ void History::end(OpId id, Operation answer)
     operation.holders = std::move(answer.holders);
     operation.copies = answer.copies;
     operation.listed = std::move(answer.listed);
+    operation.page = std::move(answer.page);
+}
+
+OpId History::addItem(OpId page, const QByteArray& key, Operation answer)
+{
+    Operation read;
+    read.client = at(page).client;
+    read.node = at(page).node;
+    read.key = key;
+    read.quorum = at(page).quorum;
+    const OpId id = begin(std::move(read));
+    m_operations.back().began = at(page).began;
+    answer.ended = at(page).ended;
+    end(id, std::move(answer));
+    return id;
 }
 
 bool History::wasTold(const QByteArray& key, Label dot) const

@@ -5,6 +5,7 @@
 // test.
 #pragma once
 
+#include "nodecore/base/key_interval.h"
 #include "nodecore/base/types.h"
 #include "nodecore/lab/check/history/op_set.h"
 
@@ -32,7 +33,7 @@ enum class OpKind {
     Read,
     Write,
     Delete,
-    List, // all keys, page after page
+    List, // all keys, page after page; or one page of a range
 };
 
 enum class Outcome {
@@ -76,6 +77,12 @@ struct Condition {
     int primaries = 0; // primaries of each ring that must answer it
 };
 
+// What an answered page of a range claims: so many keys of this stretch exist. A count lists none of them.
+struct PageClaim {
+    KeyInterval covered;
+    int count = 0;
+};
+
 struct Operation {
     OpId id = 0;
     int client = 0;
@@ -104,6 +111,7 @@ struct Operation {
     std::vector<Holder> holders;    // for a refused write: of its coordinator's read; unknown for a List
     std::optional<int> copies;      // for an acknowledged write: the number of durable copies at that time
     std::vector<QByteArray> listed; // for a List, in the order received
+    std::optional<PageClaim> page;
 
     bool isWriting() const { return kind == OpKind::Write || kind == OpKind::Delete; }
     bool answered() const { return outcome == Outcome::Acknowledged; }
@@ -120,8 +128,10 @@ public:
     // Sets the operation's id and step.
     OpId begin(Operation operation);
     // Copies the result from `answer`: outcome, error, isRefused, answer, got, dot, holders, copies, listed,
-    // ended.
+    // page, ended.
     void end(OpId id, Operation answer);
+    // Adds an item of an answered page as a sloppy read of its key that took as long as the page.
+    OpId addItem(OpId page, const QByteArray& key, Operation answer);
 
     const Operation& at(OpId id) const { return m_operations[size_t(id)]; }
     const std::vector<Operation>& operations() const { return m_operations; }

@@ -55,6 +55,8 @@ std::optional<ModelState> afterWrite(const ModelState& state, const RegisterCall
 // Returns the state after a call that has returned; nothing if the state does not explain its answer.
 std::optional<ModelState> afterAnswer(const ModelState& state, const RegisterCall& call)
 {
+    if (call.isNameOnly)
+        return state.value ? std::optional(state) : std::nullopt;
     const bool writes = call.kind != CallKind::Read && call.end == CallEnd::Ok;
     std::optional<ModelState> next = writes ? afterWrite(state, call) : state;
     if (!next || next->value != call.value)
@@ -262,6 +264,8 @@ QString describe(const RegisterCall& call)
         text += *call.ifVersion == 0 ? u" if absent"_s : u" if at version %1"_s.arg(*call.ifVersion);
     if (call.end == CallEnd::Unknown || call.end == CallEnd::Failed)
         return text + (call.end == CallEnd::Failed ? u": failed"_s : u": unknown"_s);
+    if (call.isNameOnly)
+        return text + u": some value"_s;
     return text + (call.end == CallEnd::Refused ? u": refused, "_s : u": "_s) + textOf(call.value) +
            u" at version %1"_s.arg(call.version);
 }

@@ -34,8 +34,9 @@ struct RegisterCall {
     qint64 called = 0; // in any unit; equal times are concurrent
     qint64 returned = 0;
     End end = End::Unknown;
-    Value value = {};    // after the call, if it is Ok or Refused
-    quint64 version = 0; // the same; 0 if it has found no value
+    Value value = {};        // after the call, if it is Ok or Refused
+    quint64 version = 0;     // the same; 0 if it has found no value
+    bool isNameOnly = false; // a read has found a value, and shows neither it nor its version
 };
 
 QString describe(const RegisterCall& call);
