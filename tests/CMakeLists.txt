@@ -41,6 +41,7 @@ set(door LABELS unit door)
 # These two replace functions of the C library for their whole program.
 ringmaster_suites(torture    ${door} FILES unit/io/sqlite/torture_test.cpp)
 ringmaster_suites(set_aside  ${door} FILES unit/io/sqlite/set_aside_test.cpp)
+ringmaster_suites(index      ${door} FILES unit/engine/index/*_test.cpp unit/io/sqlite/side_range_test.cpp)
 ringmaster_suites(sqlite     ${door} FILES unit/io/sqlite/*_test.cpp)
 ringmaster_suites(io         ${door} FILES unit/io/*_test.cpp unit/engine/wire/*_test.cpp unit/engine/version/*_test.cpp)
 ringmaster_suites(api_a_to_e ${door} FILES unit/server/api/[a-e]*_test.cpp)

@@ -21,6 +21,7 @@ using Clock = std::chrono::steady_clock;
 enum class Mode {
     Fresh,  // puts new keys
     Random, // reads keys of generation 0, linearizably
+    Page,   // the same for 20 keys in a row. The range ends with them, or etcd would count all later keys
     Swap,   // creates the keys, then puts each again if its version is unchanged
 };
 
@@ -104,6 +105,10 @@ private:
         case Mode::Random:
             return call("/etcdserverpb.KV/Range",
                         field(1, keyOf(0, QRandomGenerator::global()->bounded(m_options.keys))));
+        case Mode::Page: {
+            const int first = QRandomGenerator::global()->bounded(m_options.keys);
+            return call("/etcdserverpb.KV/Range", field(1, keyOf(0, first)) + field(2, keyOf(0, first + 20)));
+        }
         case Mode::Swap:
             const QByteArray key = keyOf(0, number);
             const QByteArray hasVersion = field(3, key) + field(4, generation);
@@ -136,10 +141,10 @@ int main(int argc, char** argv)
 {
     const QCoreApplication application(argc, argv);
     const std::map<std::string_view, Mode> modes{
-        {"fresh", Mode::Fresh}, {"random", Mode::Random}, {"swap", Mode::Swap}};
+        {"fresh", Mode::Fresh}, {"random", Mode::Random}, {"page", Mode::Page}, {"swap", Mode::Swap}};
     const auto numberAt = [argv](int index) { return QByteArray(argv[index]).toInt(); };
     if (argc != 8 || !modes.contains(argv[2]) || numberAt(4) < 1 || numberAt(5) < 1) {
-        std::fputs("Usage: etcd_load PORT fresh|random|swap TAG KEYS CLIENTS SECONDS VALUE\n", stderr);
+        std::fputs("Usage: etcd_load PORT fresh|random|page|swap TAG KEYS CLIENTS SECONDS VALUE\n", stderr);
         return 2;
     }
     Load load({.port = QByteArray(argv[1]).toUShort(),

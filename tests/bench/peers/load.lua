@@ -4,7 +4,7 @@
 --   TEMPLATE  is a whole HTTP request with one marker, {key} or {key64} (the key in base64);
 --   SEED      differs between runs, or each would find the keys of the one before in the cache;
 --   TAG       six characters; a key is TAG, three digits of a generation, six digits of a number;
---   MODE      random: any of the KEYS keys of generation 0;
+--   MODE      random: any of the first KEYS keys, of which a generation has a million;
 --             fresh: each key once, in scattered order, then the next generation;
 --             swap: creates KEYS keys, then writes each again if it is unchanged; TEMPLATE has If-None-Match;
 --             fill: as fresh, and says "filled" when generation 0 is all there. wrk itself cannot end
@@ -97,6 +97,10 @@ function request()
         return swap
     end
     local number = mode == "random" and math.random(0, keys - 1) or freshNumber()
+    if mode == "random" and keys > 1000000 then
+        startGeneration(math.floor(number / 1000000))
+        number = number % 1000000
+    end
     return start .. triples[math.floor(number / 1000)] .. triples[number % 1000] .. tail
 end
 

@@ -45,7 +45,7 @@ class Series(list):
 
 
 def tag_for(mode: str) -> str:
-    return FILLED if mode == "random" else next(UNUSED_TAGS)
+    return FILLED if mode in ("random", "page") else next(UNUSED_TAGS)
 
 
 def filled_key(number: int) -> str:

@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the table of resources/manual/reference/performance.md: few and many clients, a slow disk, a far replica."""
+"""Prints the table of resources/manual/reference/performance.md: few and many clients, a slow disk, a far replica, ranges."""
 
 import argparse
 import contextlib
 import dataclasses
+import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -11,11 +12,13 @@ from typing import Any
 import cold_reads
 import etcd_grpc
 import far_replica
+import growth
 import harness
 import load
 import machine
 import measures
 import page_cache
+import ranges
 import ratios
 import servers
 from cold_reads import ColdNode
@@ -46,6 +49,12 @@ class Run:
         return {build: stack.enter_context(servers.running(make(programs, self.folder / build)))
                 for build, programs in self.builds.items()}
 
+    def filled(self, stack: contextlib.ExitStack, keys: int, index: str | None = ranges.ALL_KEYS, size: int = 3) -> Any:
+        """Without an index, the nodes are of the earlier build."""
+        programs = self.options.before if index is None else self.options.bin
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=self.folder)))
+        return stack.enter_context(servers.running(ranges.FilledRing(programs, folder, keys, index, size)))
+
     def measure(self, loads: Mapping[str, Mapping[str, measures.Load]], running: Mapping[str, Any]) -> Results:
         """loads: by their name, then by that of the server."""
         chosen = [Measure(f"{name}, {server}", f"{name}, {server}", server, run)
@@ -54,11 +63,11 @@ class Run:
         return {name: {server: series[f"{name}, {server}"] for server in runs} for name, runs in loads.items()}
 
 
-def ratio_cell(ours: load.Series, theirs: load.Series) -> str:
+def ratio_cell(ours: load.Series, theirs: load.Series, field: str = "per_second") -> str:
     if not (ours.counts() and theirs.counts()):
         return NO_FIGURE
-    ratio = ratios.ratio_of(ours.values("per_second"), theirs.values("per_second"))
-    return f"{ratio.text()}; {ours.median():,.0f} ÷ {theirs.median():,.0f}".replace(",", " ")
+    ratio = ratios.ratio_of(ours.values(field), theirs.values(field))
+    return f"{ratio.text()}; {ours.median(field):,.0f} ÷ {theirs.median(field):,.0f}".replace(",", " ")
 
 
 def etcd_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
@@ -112,8 +121,41 @@ def far_replica_rows(run: Run, _stack: contextlib.ExitStack) -> Iterator[Row]:
            *(f"{far_replica.measure_percent(programs, run.folder / build):.0f} %" for build, programs in run.builds.items())]
 
 
+def range_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    rings = {"three": run.filled(stack, measures.KEYS), "twelve": run.filled(stack, measures.KEYS, size=12)}
+    etcd = stack.enter_context(servers.running(servers.Etcd(run.folder / "ranges")))
+    etcd_grpc.fill(etcd, measures.KEYS)
+    loads = {"etcd": ranges.read_pages_of_etcd, **dict.fromkeys(rings, ranges.read_pages)}
+    pages = run.measure({"pages": loads}, {**rings, "etcd": etcd})["pages"]
+    yield ["pages of 20 items ÷ etcd's", ratio_cell(pages["three"], pages["etcd"])]
+    yield ["processor µs of a page, on twelve nodes ÷ on three", ratio_cell(pages["twelve"], pages["three"], "cpu_us")]
+
+
+def range_growth_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    rings = {"few": run.filled(stack, 30_000), "many": run.filled(stack, 3_000_000)}
+    pages = run.measure({"pages": dict.fromkeys(rings, ranges.read_pages)}, rings)["pages"]
+    yield ["processor µs of a page, among 3 M keys ÷ among 30 000", ratio_cell(pages["many"], pages["few"], "cpu_us")]
+
+
+def index_write_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    indexes = {"under": ranges.ALL_KEYS, "outside": ranges.OTHER_KEYS} | ({"before": None} if run.options.before else {})
+    rings = {name: run.filled(stack, 1_000_000, index) for name, index in indexes.items()}
+    puts = run.measure({"PUT": dict.fromkeys(rings, ranges.put_between)}, rings)["PUT"]
+    yield ["PUT of new keys among 1 M, under an index ÷ outside", ratio_cell(puts["under"], puts["outside"])]
+    yield ["the same: processor µs, with the folds after the load", ratio_cell(puts["under"], puts["outside"], "cpu_us")]
+    if run.options.before:
+        yield ["the same PUT outside an index ÷ before", ratio_cell(puts["outside"], puts["before"])]
+
+
+def index_memory_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    node = run.filled(stack, 10_000_000, size=1)
+    pages = run.measure({"pages": {"node": ranges.read_pages}}, {"node": node})["pages"]["node"]
+    yield ["peak memory of a node with 10 M indexed keys", f"{growth.peak_mb(node):.0f} MB" if pages.counts() else NO_FIGURE]
+
+
 PARTS: dict[str, Callable[[Run, contextlib.ExitStack], Iterator[Row]]] = {
-    "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows}
+    "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows,
+    "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows}
 
 
 def main(options: argparse.Namespace, folder: Path) -> None:
@@ -133,5 +175,5 @@ def main(options: argparse.Namespace, folder: Path) -> None:
 if __name__ == "__main__":
     parser = harness.argument_parser(__doc__, seconds=1)
     parser.add_argument("--only", nargs="+", choices=PARTS, default=["etcd", "far-replica", "slow-disk"], metavar="PART",
-                        help=f"some of: {' '.join(PARTS)} (default: all but small-memory, which needs root)")
+                        help=f"some of: {' '.join(PARTS)} (default: the first three; small-memory needs root)")
     harness.run_in_folder(main, parser.parse_args())

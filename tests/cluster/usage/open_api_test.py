@@ -48,7 +48,7 @@ class OpenApi(Usage):
         self.nodes = self.cluster("--strict", "s", "--change-log", "8M", "--history", 4)
         self.node, self.asked = self.nodes[0], set()
         self.document = self.node.call("GET", "/openapi.json").json
-        for tour in self.use_keys, self.use_accounts, self.inspect, self.operate, self.change_the_ring:
+        for tour in self.use_keys, self.use_ranges, self.use_accounts, self.inspect, self.operate, self.change_the_ring:
             tour()
         operations = {(path, method): each for path, methods in self.document["paths"].items()
                       for method, each in methods.items()}
@@ -81,6 +81,15 @@ class OpenApi(Usage):
         for what in "contexts", "values":
             self.ask(f"POST bulk/{what}", b"\1\0\1\1c\0\0\0")
         self.ask("GET changes?since=0000000000000001-5", status=410)
+
+    def use_ranges(self):
+        self.ask("GET range", status=409)
+        self.ask("PUT indexes?prefix=")
+        self.ask("PUT indexes?prefix=%FE")
+        wait_for("the indexes are complete", lambda: all(each["complete"] for each in self.ask("GET indexes")["indexes"]))
+        for query in "reverse=true", "keys_only=true&limit=1", "count_only=true":
+            self.assertGreater(self.ask(f"GET range?{query}")["count"], 0)
+        self.ask("DELETE indexes?prefix=%FE")
 
     def use_accounts(self):
         self.ask("PUT users/{name}", {"role": "reader", "password": "password"})

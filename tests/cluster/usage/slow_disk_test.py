@@ -84,6 +84,18 @@ class SlowDisk(Usage):
             self.preads.unlink()
         self.assertEqual(len((self.box.folder / "all.jsonl").read_text().splitlines()), KEYS)
 
+    def test_an_index(self):
+        node = self.fill()[0]
+        self.restart_cold(self.nodes)
+        with self.beside_the_event_loops("building an index"):
+            node.api("indexes?prefix=", "PUT")
+            wait_for("the index is complete", lambda: node.api("indexes")["indexes"][0]["complete"])
+        self.preads.unlink()
+        self.restart_cold(self.nodes)
+        with self.beside_the_event_loops("ranges"):
+            for number in range(10, 40):
+                self.assertTrue(node.api(f"range?prefix=k{number}&limit=5&reverse={number % 2}")["items"])
+
     def test_long_batches_that_are_the_first_to_meet_the_disk(self):
         first, second, absent = self.fill("--change-log", "64M")
         absent.stop()

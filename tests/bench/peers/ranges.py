@@ -1,0 +1,54 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Nodes with an index, and the loads that measure it."""
+
+import json
+from pathlib import Path
+
+import big
+import load
+import measures
+import servers
+
+ITEMS = 20
+ALL_KEYS = ""
+OTHER_KEYS = "other/"
+
+
+class FilledRing(servers.Ring):
+    """Starts with so many keys. index: the prefix to index first, or None."""
+
+    def __init__(self, programs: Path, folder: Path, keys: int, index: str | None, size: int = 3) -> None:
+        super().__init__(programs, folder, options=["--replicas", str(min(size, 3))], size=size)
+        self.programs, self.keys, self.index = programs, keys, index
+
+    def start(self) -> None:
+        super().start()
+        big.ringctl(self.programs, self, "cluster", "finalize", "--yes")
+        if self.index is not None:
+            big.ringctl(self.programs, self, "index", "add", self.index)
+        file = self.folder / "keys.tsv"
+        with file.open("w") as to:
+            to.writelines(f"{load.filled_key(number)}\t{servers.VALUE}\n" for number in range(self.keys))
+        big.ringctl(self.programs, self, "import", str(file), "--format", "tsv")
+        file.unlink()
+        servers.wait_until_idle(self, most_seconds=60)
+
+
+def read_pages(ring: FilledRing, _round: int, seconds: int) -> load.Sample:
+    """Each page begins at a random key."""
+    target = f"/api/v1/range?limit={ITEMS}&start={{key}}"
+    if json.loads(ring.ask(ring.http[0], target.format(key=load.filled_key(ring.keys // 2))) or "{}").get("count") != ITEMS:
+        raise servers.ServerFailed("a page is not full")
+    sample: load.Sample = load.run(ring.url(), servers.http_request("GET", target, ring.http[0]), "random", load.FILLED,
+                                   ring.keys - ITEMS, seconds)
+    return sample
+
+
+def put_between(ring: FilledRing, round_number: int, seconds: int) -> load.Sample:
+    """The new keys are scattered among the old ones, which is the worst case for an index."""
+    request = ring.put().replace("{key}", f"{{key}}-{round_number}")
+    sample: load.Sample = load.run(ring.url(), request, "fresh", load.FILLED, min(ring.keys, 1_000_000), seconds)
+    return sample
+
+
+read_pages_of_etcd = measures.over_grpc("page")

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Ranges and indexes in a virtual cluster. The simulator adds random faults.
+#include "nodecore/engine/index/range_operation.h"
+#include "tests/support/virtual_cluster.h"
+
+#include <QTest>
+
+#include <optional>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+struct IndexedCluster : VirtualCluster {
+    explicit IndexedCluster(int nodes, const QByteArrayList& indexed = {""})
+        : VirtualCluster({.nodes = nodes})
+    {
+        configOf(0).indexed = indexed;
+        configOf(0).replicas = std::min(nodes, 3);
+        QVERIFY(startAll());
+        runFor(1s);
+    }
+
+    QByteArrayList fill(const QByteArray& prefix, int count, const QByteArray& value = "v")
+    {
+        QByteArrayList keys;
+        for (int i = 0; i < count; ++i)
+            put(0, keys.emplace_back(prefix + QByteArray::number(10'000 + i)), value).value();
+        return keys;
+    }
+    void erase(const QByteArray& key)
+    {
+        put(0, key, std::nullopt, get(0, key).value().siblings.context()).value();
+    }
+
+    RequestResult<RangePage> page(const RangeRequest& request)
+    {
+        std::optional<RequestResult<RangePage>> answer;
+        node(0).range(request, [&answer](RequestResult<RangePage> found) { answer = std::move(found); });
+        touched(0);
+        (void)runUntil([&answer] { return answer.has_value(); });
+        return answer.value();
+    }
+    // Follows the cursors. The message of an error is the last entry.
+    QByteArrayList keysOf(RangeRequest request = {})
+    {
+        for (QByteArrayList keys;;) {
+            const RequestResult<RangePage> found = page(request);
+            if (!found)
+                return keys << found.error().error.message.toUtf8();
+            for (const RangeItem& item : found->items)
+                keys << item.key.bytes();
+            if (!found->next)
+                return keys;
+            request.keys = request.keys.after(found->next->bytes(), request.order);
+        }
+    }
+
+    void change(decltype(&Node::addIndex) how, const QByteArray& prefix)
+    {
+        (node(0).*how)(prefix, [](const Result<void>& stored) { QVERIFY(stored); });
+        touched(0);
+    }
+    int percent() { return node(0).indexes().at(0).members.at(0).percent; }
+    qsizetype rows(int i) { return std::ssize(store(i).durableSide(SideTable::Index)) - 1; } // less the state
+};
+
+} // namespace
+
+class RangesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aPageKnowsWhetherItIsTheLast()
+    {
+        IndexedCluster cluster(5);
+        const QByteArrayList keys = cluster.fill("k", 40);
+        QVERIFY(!cluster.page({.keys = {}, .limit = 40}).value().next);
+        const RangePage last = cluster.page({.keys = {}, .order = KeyOrder::Descending, .limit = 39}).value();
+        QCOMPARE(last.items.front().key.bytes(), keys.last());
+        QCOMPARE(last.next.value().bytes(), keys[1]);
+    }
+
+    void deletedKeysLeaveNoRows()
+    {
+        IndexedCluster cluster(3);
+        QByteArrayList keys = cluster.fill("k", 50);
+        while (keys.size() > 2)
+            cluster.erase(keys.takeFirst());
+        QCOMPARE(cluster.keysOf(), keys);
+        QCOMPARE(cluster.rows(0), 2);
+    }
+
+    void aSmallPagePassesManyHintsOfDeletes()
+    {
+        IndexedCluster cluster(3);
+        QByteArrayList keys = cluster.fill("k", 400);
+        cluster.crash(2);
+        while (keys.size() > 1)
+            cluster.erase(keys.takeFirst());
+        QCOMPARE(cluster.page({.keys = {}, .limit = 1}).value().items.at(0).key.bytes(), keys.first());
+    }
+
+    void aPageIsBoundedInBytes()
+    {
+        IndexedCluster cluster(3);
+        const QByteArrayList keys = cluster.fill("k", 20, QByteArray(1'000'000, 'v'));
+        QCOMPARE(cluster.page({}).value().count, RangeOperation::maxBytes / 1'000'000);
+        QCOMPARE(cluster.keysOf(), keys);
+    }
+
+    void aRangeNeedsTheQuorumOfEverySlot()
+    {
+        IndexedCluster cluster(5);
+        cluster.crash(4);
+        const QByteArrayList keys = cluster.fill("k", 30);
+        QCOMPARE(cluster.keysOf(), keys);
+        cluster.crash(3);
+        QVERIFY(cluster.keysOf().at(0).contains("n4 is unreachable"));
+        QCOMPARE(cluster.keysOf({.keys = {}, .options = {.quorum = 1}}), keys);
+    }
+
+    void aDeleteThatIsNotDurableHidesNothing()
+    {
+        IndexedCluster cluster(1);
+        const QByteArrayList keys = cluster.fill("k", 1);
+        cluster.setCommitDelay(0, 3s);
+        cluster.node(0).put({keyOf(keys[0]), std::nullopt, cluster.get(0, keys[0])->siblings.context(), {}},
+                            [](const auto&) {});
+        cluster.touched(0);
+        cluster.runFor(10ms);
+        QVERIFY(cluster.store(0).pending() > 0);
+        QCOMPARE(cluster.keysOf(), keys);
+    }
+
+    void buildingContinuesAfterAKill()
+    {
+        IndexedCluster cluster(1, {});
+        const QByteArrayList keys = cluster.fill("k", 2500);
+        cluster.change(&Node::addIndex, "");
+        QVERIFY(cluster.runUntil([&cluster] { return cluster.percent() > 0; }));
+        const int reached = cluster.percent();
+        cluster.crash(0);
+        cluster.start(0);
+        QVERIFY(reached < 100);
+        QCOMPARE(cluster.percent(), reached);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.keysOf(), keys);
+    }
+
+    void aFullDiskPausesTheBuildingAndTakesDeletes()
+    {
+        IndexedCluster cluster(1, {"a"});
+        const QByteArrayList keys = cluster.fill("b", 5);
+        const QByteArray doomed = cluster.fill("a", 1).first();
+        cluster.store(0).becomeReadOnly(QStringLiteral("full"));
+        cluster.change(&Node::addIndex, "");
+        cluster.erase(doomed);
+        QCOMPARE(cluster.rows(0), 0);
+        QVERIFY(cluster.keysOf().at(0).contains("being built"));
+        QCOMPARE(cluster.node(0).indexes().at(0).members.at(0).stage, IndexView::Stage::DiskFull);
+        cluster.store(0).recover();
+        cluster.runFor(2s);
+        QCOMPARE(cluster.keysOf(), keys);
+    }
+
+    void aMemberThatWasAwayFollowsTheChanges()
+    {
+        IndexedCluster cluster(3);
+        cluster.fill("a", 10);
+        const QByteArrayList keys = cluster.fill("b", 600);
+        cluster.fill("c", 10);
+        cluster.stop(2);
+        cluster.change(&Node::addIndex, "b");
+        cluster.change(&Node::removeIndex, "");
+        QCOMPARE(cluster.keysOf({.keys = KeyInterval::withPrefix("b")}), keys);
+        cluster.start(2);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.rows(2), keys.size());
+        QCOMPARE(cluster.page({}).error().error.code, ErrorCode::Conflict);
+    }
+
+    void anIndexThatAnOlderProgramMayHaveMissedIsBuiltAnew()
+    {
+        IndexedCluster cluster(1);
+        const QByteArrayList keys = cluster.fill("k", 3);
+        cluster.stop(0);
+        WriteBatch loss;
+        loss.remove(SideTable::Index, 'k' + keys[1]);
+        cluster.store(0).write(loss, [](const auto&) {});
+        cluster.store(0).commitPending();
+        cluster.configOf(0).doubtsIndex = true;
+        cluster.start(0);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.keysOf(), keys);
+    }
+};
+
+QTEST_GUILESS_MAIN(RangesTest)
+#include "ranges_test.moc"
