@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/index/candidates.h"
 
+#include "nodecore/engine/request/found_keys.h"
+
 #include <algorithm>
 #include <functional>
 #include <iterator>
@@ -30,8 +32,12 @@ void Candidates::merge(Candidates other, const wire::NamesRequest& request)
     names.erase(std::unique(names.begin(), names.end()), names.end());
     if (upTo)
         names.erase(std::ranges::upper_bound(names, *upTo, isBefore), names.end());
-    if (names.size() > request.limit) {
-        names.erase(names.begin() + request.limit, names.end());
+    auto end = names.begin();
+    for (qsizetype bytes = 0;
+         end != names.end() && end - names.begin() < request.limit && bytes < enoughListedBytes; ++end)
+        bytes += end->bytes().size();
+    if (end != names.end()) {
+        names.erase(end, names.end());
         upTo = names.back();
     }
 }

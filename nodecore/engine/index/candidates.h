@@ -15,7 +15,8 @@ struct Candidates {
     std::optional<Key> upTo =
         {}; // no source has further names up to this key; nothing: in the whole interval
 
-    // Forms the union, which ends where the shorter list does, and at the request's limit.
+    // Forms the union, which ends where the shorter list does, and at the request's limit or
+    // enoughListedBytes.
     void merge(Candidates other, const wire::NamesRequest& request);
     // False if the names are out of order or out of bounds.
     bool answers(const wire::NamesRequest& request) const;

@@ -80,6 +80,7 @@ void ClusterIndexes::handle(NodeId from, const wire::IndexState& state)
 void ClusterIndexes::commit(const IndexCatalog& next, Store::WriteDone done)
 {
     m_catalog = next;
+    m_isUnstored = false;
     refresh();
     ByteWriter entry;
     wire::writeDeclarations(entry, m_catalog.declarations());
@@ -87,10 +88,11 @@ void ClusterIndexes::commit(const IndexCatalog& next, Store::WriteDone done)
     batch.put(SideTable::Meta, catalogEntryName.toByteArray(), withChecksum(catalogEntryName, entry));
     batch.isSynced = true;
     m_ports.store.write(std::move(batch), [this, done = std::move(done)](const Result<void>& stored) {
-        if (!stored)
-            m_ports.timers.startAt(m_ports.clock.now() + indexRefreshInterval,
-                                   [this] { commit(m_catalog, [](const Result<void>&) {}); });
-        done(stored);
+        m_isUnstored = !stored;
+        done(stored.map_error([](const Error& why) {
+            return Error{why.code,
+                         u"The change takes effect, but this node has not stored it yet. "_s + why.message};
+        }));
     });
 }
 
@@ -99,7 +101,12 @@ void ClusterIndexes::refresh()
     if (m_catalog.declarations().empty())
         return;
     m_ports.timers.cancel(m_refresh);
-    m_refresh = m_ports.timers.startAt(m_ports.clock.now() + indexRefreshInterval, [this] { refresh(); });
+    m_refresh = m_ports.timers.startAt(m_ports.clock.now() + indexRefreshInterval, [this] {
+        if (m_isUnstored)
+            commit(m_catalog, [](const Result<void>&) {});
+        else
+            refresh();
+    });
     if (const QByteArrayList now = isSupported() ? m_catalog.prefixes() : QByteArrayList();
         std::exchange(m_prefixes, now) != now)
         m_ports.prefixesChanged();

@@ -44,6 +44,7 @@ private:
     const IndexPorts& m_ports;
     IndexBuilder m_builder{m_ports, [this] { announceNews(); }};
     IndexCatalog m_catalog;
+    bool m_isUnstored = false; // the store has refused the catalog
     QByteArrayList m_prefixes;
     wire::IndexState m_announced;
     std::map<NodeId, wire::IndexState> m_states; // the latest of each reachable peer

@@ -164,11 +164,11 @@ void IndexBuilder::inspect(const ObjectRecord& record)
         return;
     WriteBatch batch;
     m_ports.store.addRow(batch, record);
-    if (batch.side.empty() || IndexedStore::hasRow(m_ports.store, record.key))
+    if (batch.side.empty() || !IndexedStore::lacksRow(m_ports.store, record.key))
         return;
     m_ports.store.write(std::move(batch), [this, key = record.key](const Result<void>& stored) {
         if (!stored)
-            return doubt();
+            return; // the next pass finds it again
         ++m_mendedRows;
         m_ports.log.write({Severity::Warning,
                            "index-row-mended",
@@ -179,8 +179,10 @@ void IndexBuilder::inspect(const ObjectRecord& record)
 
 void IndexBuilder::rehearseInspection(StoreReader& reader, const ObjectRecord& record) const
 {
-    if (m_ports.store.isSlow() && record.live && startsWithAny(record.key.bytes(), complete()))
-        IndexedStore::hasRow(reader, record.key);
+    // A sample shows the store whether the pages of the index have become slow to read.
+    const bool isSample = checksumOf(record.key.bytes()) % 32 == 0;
+    if ((isSample || m_ports.store.isSlow()) && record.live && startsWithAny(record.key.bytes(), complete()))
+        IndexedStore::lacksRow(reader, record.key);
 }
 
 } // namespace ringmaster

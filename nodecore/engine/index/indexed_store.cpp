@@ -38,10 +38,10 @@ SideRange indexRows(const KeyInterval& keys, KeyOrder order, int max)
             .max = max};
 }
 
-// A damaged or incomplete copy proves no absence, so a range has to read its key.
-bool mayHaveValue(const Key& key, QByteArrayView set, bool isLive)
+// A damaged or incomplete copy proves no absence, so a range has to read its key. The old format counts too.
+bool mayHaveValue(const Key& key, QByteArrayView set)
 {
-    return isLive || SiblingSet::verify(key, set) > Soundness::Unchecked;
+    return SiblingSet::hasValue(set) || SiblingSet::verify(key, set) != Soundness::Sound;
 }
 
 } // namespace
@@ -60,13 +60,21 @@ bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
     return before && SiblingSet::hasValue(*before);
 }
 
+// A tombstone has lost its row already.
+bool IndexedStore::isReaping(const WriteBatch::ObjectChange& change)
+{
+    const auto before =
+        change.bytes ? std::nullopt : latestObject(change.slot, change.key).value_or(std::nullopt);
+    return before && !mayHaveValue(change.key, *before);
+}
+
 void IndexedStore::write(WriteBatch batch, WriteDone done)
 {
     std::vector<Key> leaving;
     for (const WriteBatch::ObjectChange& change : batch.objects) {
-        if (!covers(change.key) || batch.skipsIndex)
+        if (!covers(change.key) || isReaping(change) || batch.skipsIndex)
             continue;
-        if (!change.bytes || !mayHaveValue(change.key, *change.bytes, change.live)) {
+        if (!change.bytes || !(change.live || mayHaveValue(change.key, *change.bytes))) {
             batch.remove(SideTable::Index, indexRowName(change.key.bytes()));
             ++m_leaving[leaving.emplace_back(change.key)];
         } else if (!keepsItsRow(change)) {
@@ -117,22 +125,22 @@ void IndexedStore::rehearseNames(StoreReader& reader, const wire::NamesRequest& 
 void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)
 {
     const Key& key = durable.key;
-    if (!covers(key) || !mayHaveValue(key, durable.bytes, durable.live))
+    if (!covers(key) || !mayHaveValue(key, durable.bytes))
         return;
     // A pending removal counts unless the store has refused it already. If it fails later, so does the batch.
     if (m_leaving.contains(key)) {
         const std::optional<QByteArray> latest = latestObject(durable.slot, key).value_or(durable.bytes);
-        if (latest != durable.bytes && !(latest && mayHaveValue(key, *latest, SiblingSet::hasValue(*latest))))
+        if (latest != durable.bytes && !(latest && mayHaveValue(key, *latest)))
             return;
     }
     batch.put(SideTable::Index, indexRowName(key.bytes()), indexRowCheck(key));
 }
 
-bool IndexedStore::hasRow(StoreReader& reader, const Key& key)
+bool IndexedStore::lacksRow(StoreReader& reader, const Key& key)
 {
     const Result<SidePage> page =
         reader.sideRange(indexRows({key.bytes(), key.bytes() + '\0'}, KeyOrder::Ascending, 1));
-    return page && !page->entries.empty() && page->entries.front().bytes == indexRowCheck(key);
+    return page && (page->entries.empty() || page->entries.front().bytes != indexRowCheck(key));
 }
 
 Result<std::optional<QByteArray>> IndexedStore::sweep(StoreReader& reader, WriteBatch& batch,

@@ -28,8 +28,8 @@ public:
 
     // Adds the row of a durable object to the batch, if the object still needs one.
     void addRow(WriteBatch& batch, const ObjectRecord& durable);
-    // Reads the disk, not a cache. False if the row is missing or wrong, or cannot be read.
-    static bool hasRow(StoreReader& reader, const Key& key);
+    // True if the row is missing or wrong; false if the store cannot read it.
+    static bool lacksRow(StoreReader& reader, const Key& key);
 
     // Adds to the batch the removal of some rows from `start` on that no prefix covers. Returns the next
     // start, or nothing at the end.
@@ -39,6 +39,7 @@ public:
 private:
     bool covers(const Key& key) const;
     bool keepsItsRow(const WriteBatch::ObjectChange& change);
+    bool isReaping(const WriteBatch::ObjectChange& change);
 
     QByteArrayList m_prefixes;
     // For each key, the removals of its row that are not durable yet. Reads still find such a key.

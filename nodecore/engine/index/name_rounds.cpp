@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <iterator>
 #include <set>
 #include <utility>
 
@@ -147,8 +148,10 @@ void NameRounds::conclude(wire::RequestId id, Wait wait)
     const Round& round = m_rounds.at(id);
     if (round.request.rings != m_ports.peers.rings().digest())
         return ask(take(id).question);
-    const std::vector<NodeId> awaited = round.tally.awaited();
-    const bool canHearMore = wait == Wait::GoesOn && !awaited.empty();
+    std::vector<NodeId> unheard = round.tally.missing(MissingReason::NoAnswer);
+    const bool canHearMore = wait == Wait::GoesOn && !unheard.empty();
+    if (canHearMore && round.tally.awaits(m_ports.peers.self()))
+        return; // a read always asks this node's own copy
     for (const NameQuorum& quorum : quorumsOf(round.question)) {
         const std::optional<SlotRange> gap = round.tally.gapIn(quorum);
         if (gap && !canHearMore) {
@@ -158,12 +161,13 @@ void NameRounds::conclude(wire::RequestId id, Wait wait)
         if (gap)
             return;
     }
-    const bool mayLackHints = round.tally.hasAbsentMember() && !awaited.empty();
+    std::ranges::copy(round.tally.missing(MissingReason::Overloaded), std::back_inserter(unheard));
+    const bool mayLackHints = !unheard.empty() && !round.tally.missing(MissingReason::Unreachable).empty();
     if (mayLackHints && canHearMore)
         return;
     Round ended = take(id);
     if (mayLackHints)
-        ended.question.done(tl::make_unexpected(hintsUnheard(awaited, {}, m_ports.peers)));
+        ended.question.done(tl::make_unexpected(hintsUnheard(unheard, {}, m_ports.peers)));
     else
         ended.question.done(std::move(ended.found));
 }

@@ -21,20 +21,14 @@ bool NameTally::awaits(NodeId node) const
     return found != m_members.end() && found->second.missing == MissingReason::NoAnswer;
 }
 
-std::vector<NodeId> NameTally::awaited() const
+std::vector<NodeId> NameTally::missing(MissingReason reason) const
 {
     std::vector<NodeId> nodes;
     for (const auto& [node, member] : m_members) {
-        if (member.missing == MissingReason::NoAnswer)
+        if (member.missing == reason)
             nodes.push_back(node);
     }
     return nodes;
-}
-
-bool NameTally::hasAbsentMember() const
-{
-    return std::ranges::any_of(
-        m_members, [](const auto& entry) { return entry.second.missing == MissingReason::Unreachable; });
 }
 
 bool NameTally::counts(NodeId node, const NameQuorum& quorum, SlotRange slots) const

@@ -27,8 +27,8 @@ public:
     void markAnswered(NodeId node, wire::NamesReply reply, Duration after);
 
     bool awaits(NodeId node) const;
-    std::vector<NodeId> awaited() const;
-    bool hasAbsentMember() const;
+    // NoAnswer: the members that are awaited.
+    std::vector<NodeId> missing(MissingReason reason) const;
 
     // Returns the first slots that lack the quorum; nothing if it is met.
     std::optional<SlotRange> gapIn(const NameQuorum& quorum) const;

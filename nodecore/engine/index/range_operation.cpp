@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The first wave is small, because nothing is known yet about the size of the values.
+// Waves begin small and at most double, because only a read tells the size of a value.
 constexpr qsizetype firstWaveReads = 32;
 constexpr qsizetype mostWaveReads = wire::maxBatchItems;
 
@@ -95,7 +95,10 @@ void RangeOperation::askForNames()
 
 void RangeOperation::beginWave()
 {
-    const qsizetype fitting = m_largestRead == 0 ? firstWaveReads : (maxBytes - m_bytes) / m_largestRead + 1;
+    const qsizetype fitting = m_largestRead == 0
+                                  ? firstWaveReads
+                                  : std::min((maxBytes - m_bytes) / m_largestRead + 1,
+                                             std::max<qsizetype>(firstWaveReads, 2 * std::ssize(m_wave)));
     const auto reads = static_cast<size_t>(
         std::min<qsizetype>({std::ssize(m_candidates.names), namesWanted(), fitting, mostWaveReads}));
     m_wave.assign(reads, {});

@@ -33,6 +33,7 @@ public:
     std::optional<Value> peek(Area area, const QByteArray& name) const;
     LoadedRanges& loaded() { return m_loaded; }
     void countPreloaded(const Value& value, DiskGauge::Wait waited);
+    void countWait(DiskGauge::Wait waited) { m_gauge.add(waited); }
     bool isSlow() const { return m_gauge.isSlow(); }
 
     // The filter of the keyed table; see StoredNames.

@@ -132,9 +132,12 @@ void Preloads::load(Waiting waiter, RangeLoad range)
         isSingleRead ? ReaderPool::Kind::Urgent : ReaderPool::Kind::Bulk,
         [this, waiter, owner = waiter->request.owner, range = std::move(range)](SideReader& reader) {
             const bool isWanted = waiter->bytesLeft > 0 && !owner.expired();
+            const WaitWatch watch;
             std::optional<LoadedRange> loaded = isWanted ? reader.read(range) : std::nullopt;
             waiter->bytesLeft -= loaded ? loaded->bytes : 0;
-            return [this, waiter, loaded = std::move(loaded)]() mutable {
+            return [this, waiter, loaded = std::move(loaded), waited = watch.waited()]() mutable {
+                if (loaded && loaded->range.side)
+                    m_store.disk.countWait(waited);
                 if (loaded && isCurrent(*waiter))
                     m_store.disk.loaded().add(&*waiter, std::move(*loaded));
                 loadEnded(waiter);

@@ -77,7 +77,8 @@ void copyStripe(segments::BlobTables& blobs, const segments::Stripe& stripe, Rec
     }
 }
 
-// After an unreadable page, the scan goes on with the next area. Returns true if it has met none.
+// After an unreadable page, the scan goes on with the next area. Returns true if it has met none, except in
+// the index.
 bool copyKeyedTable(Connection& source, const segments::Manifest& manifest, RecordSink& sink)
 {
     bool isWhole = true;
@@ -95,7 +96,7 @@ bool copyKeyedTable(Connection& source, const segments::Manifest& manifest, Reco
         });
         if (read)
             break;
-        isWhole = false;
+        isWhole &= area == areaOf(SideTable::Index);
     }
     return isWhole;
 }

@@ -29,11 +29,11 @@ void FoldScheduler::add(CommittedRow row)
 {
     const qsizetype bytesBefore = m_buffer.bytes;
     m_buffer.addRow(row.seq, row.bytes, row.sheets);
-    pace(m_buffer.bytes - bytesBefore, row.sheets);
     for (const Change& change : row.changes)
         m_buffer.prefetchFor(change);
     for (Change& change : row.changes)
         m_buffer.addChange(std::move(change));
+    pace(m_buffer.bytes - bytesBefore, row.sheets);
     m_bytesToFree += row.bytesToFree;
 }
 
