@@ -176,11 +176,12 @@ class Upgrade:
                 wait_for(f"{node.name} holds {key!r}", is_right, max(deadline - time.monotonic(), 1))
 
 
-def check_single_node(old: Path, new: Path) -> None:
+def check_single_node(old: Path, new: Path, protocol: int) -> None:
     """Neither --index nor a newcomer of this tree ends the way back of a node that has never had a peer."""
     with Sandbox(old) as sandbox:
         nodes = [Node(sandbox, name, ["--replicas", 1]) for name in ("n1", "n2")]
-        for step, (programs, size) in enumerate(((old, 1), (new, 1), (old, 1), (new, 2), (old, 2))):
+        after_join = [(old, 2)] if protocol >= 10 else []  # a join settles on protocol 10 or later
+        for step, (programs, size) in enumerate([(old, 1), (new, 1), (old, 1), (new, 2), *after_join]):
             for node in nodes[:size]:
                 node.program = programs / "ringnode"
                 node.options[2:] = ["--index", ""] if programs == new else []
@@ -191,7 +192,7 @@ def check_single_node(old: Path, new: Path) -> None:
                 raise Failure(f"the single node has lost a key in step {step}")
             for node in nodes[:size]:
                 node.stop()
-    print("a single node has gone back, also after a second one had joined", flush=True)
+    print("a single node has gone back", flush=True)
 
 
 def main() -> None:
@@ -228,7 +229,7 @@ def main() -> None:
             upgrade.replace_programs(new)
         upgrade.check_ranges()
     if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-        check_single_node(old.resolve(), new.resolve())
+        check_single_node(old.resolve(), new.resolve(), before[0])
     print("passed")
 
 

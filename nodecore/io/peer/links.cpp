@@ -161,8 +161,12 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
         return dropBroken(link, *why);
     link.peer = std::move(*hello);
     const auto terms = commonTerms(m_options.speaks, link.peer.offer);
-    if (!terms)
+    if (!terms) {
+        // A founder that has lost its disk may have settled on a later version than the members who claim it.
+        if (link.peer.store)
+            m_handler.greeted(link.peer);
         return refuse(link, noCommonVersion(m_self, link.peer));
+    }
     link.terms = *terms;
     const ProtocolOffer readable = m_options.speaks.readableBy(link.peer.offer);
     if (!link.wasDialled()) {

@@ -102,8 +102,7 @@ VersionInUse afterMeeting(VersionInUse own, OwnRole role, const ProtocolOffer& p
     const bool areBothNew = role == OwnRole::Newcomer && peer.knowsVersionInUse();
     if (own.isSettled || areBothNew)
         return own;
-    const quint16 limit = own.keepsWayBack ? quint16{firstVersionWithStrictKeys - 1} : peer.newest;
-    return {std::min({own.version, peer.newest, limit}), true};
+    return {std::min(own.version, peer.newest), true};
 }
 
 Result<quint16> versionToFinalize(const std::vector<MemberProtocol>& members)

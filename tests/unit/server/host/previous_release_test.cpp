@@ -128,7 +128,7 @@ private Q_SLOTS:
         unsettled.u8(0);
         put("protocol in use", unsettled.take());
         put("actor", "12345678");
-        QCOMPARE(afterJoin(), (VersionInUse{previousProtocol, true}));
+        QCOMPARE(afterJoin(), (VersionInUse{10, true})); // it may have stored content types
         put("store standing", "written since protocol 10");
         QCOMPARE(afterJoin(), (VersionInUse{10, true}));
     }
