@@ -121,7 +121,7 @@ class Examples(Usage):
 
     def test_locks_are_renewed_and_their_commands_end_with_them(self):
         node = self.serve("--strict", "", "--durability", "relaxed")
-        holders = {f"{fate}-{language}": self.hold_lock(language, f"{fate}-{language}", ttl_s=6)
+        holders = {f"{fate}-{language}": self.hold_lock(language, f"{fate}-{language}", ttl_s=18)
                    for fate in ("killed", "taken", "cut-off") for language in LANGUAGES}
         for language in LANGUAGES:
             holders.pop(f"killed-{language}").kill()

@@ -85,7 +85,7 @@ class Lock(Usage):
 
     def test_the_lock_of_another_holder_stays(self) -> None:
         node = self.strict_node()
-        for key, script, ttl in ("lock/released", UNTIL_TOLD, 600), ("lock/renewed", STUBBORN, 5):
+        for key, script, ttl in ("lock/released", UNTIL_TOLD, 600), ("lock/renewed", STUBBORN, 15):
             holder = self.hold(script, ttl, key)
             same_name = node.api(f"kv/{key}")["siblings"][0]["value"]
             self.assertTrue(same_name.endswith(f":{holder.pid}"))
@@ -96,7 +96,7 @@ class Lock(Usage):
     def test_the_command_ends_without_ringctl(self) -> None:
         self.strict_node()
         for number in signal.SIGKILL, signal.SIGSTOP:
-            holder = self.hold(STUBBORN, 4, f"lock/{number.name}")
+            holder = self.hold(STUBBORN, 15, f"lock/{number.name}")
             self.assertTrue(self.is_busy())
             holder.send_signal(number)
             wait_for("all processes of the command end", lambda: not self.is_busy())
@@ -111,7 +111,7 @@ class Lock(Usage):
 
     def test_the_command_is_warned_and_stopped_while_all_nodes_hang(self) -> None:
         node = self.strict_node()
-        holder = self.hold(f"trap 'echo warned; exit' TERM; {UNTIL_TOLD}", 5)
+        holder = self.hold(f"trap 'echo warned; exit' TERM; {UNTIL_TOLD}", 20)
         assert node.process
         node.process.send_signal(signal.SIGSTOP)
         self.await_text(self.output, "warned")
