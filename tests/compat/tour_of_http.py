@@ -162,7 +162,7 @@ def changes_of_the_ring(ask: Probe, nodes: list[Node], standby: Node) -> None:
     ask_standby("POST /api/v1/cluster/join", {"slots": [100]})
     ask_standby("GET /api/v1/cluster/progress")
     ask_standby("GET /api/v1/members")
-    ask_standby("POST /api/v1/cluster/cancel")
+    wait_for("the join is cancelled", lambda: ask_standby("POST /api/v1/cluster/cancel").status == 200)
     nodes[2].api("faults", "POST", {"clear": True})
     settle(nodes)
 
