@@ -3,6 +3,7 @@
 
 import itertools
 import json
+import shutil
 import signal
 import threading
 import unittest
@@ -125,6 +126,21 @@ class Founding(Usage):
         self.box.ctl("cluster", "start", "--dir", "./c", "--nodes", 2, "--base-port", 0, "--index", "", "--detach")
         self.assertIn("all keys are indexed", self.box.run("ringctl", "status", "--dir", "./c").stdout)
         self.assertIn("ringctl index", self.said(2, "cluster", "configure", "--dir", "./c", "--set", "index=a", "--yes"))
+
+    def test_members_of_protocol_10_claim_a_wiped_founder_that_has_settled(self) -> None:
+        founder, *others = nodes = self.cluster("--offer-protocol", 10)
+        founder.write(b"old", b"v", query="?w=3")
+        for node in nodes:
+            node.stop()
+        shutil.rmtree(founder.data)
+        founder.options = ["--index", ""]
+        found([founder])
+        await_complete(founder)
+        for node in others:
+            node.start(nodes)
+        settle(nodes)
+        self.assertEqual(founder.read(b"old")["siblings"][0]["value"], "v")
+        wait_for("the index waits for a finalize", lambda: not prefixes(founder))
 
     def test_a_single_node_of_protocol_10_can_go_back_until_it_is_finalized(self) -> None:
         older = ["--offer-protocol", "10"]
