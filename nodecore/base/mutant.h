@@ -64,6 +64,11 @@ enum class Mutant {
     AnswerFromIncompleteIndex,
     RangeAsksOneRing,
     SkipIndexOfTransfers,
+    JoinKeepsOwnSubtotal,
+    JoinForgetsRemovals,
+    DeleteForgetsState,
+    RemoveWithoutRead,
+    MergeSkipsStates,
 };
 
 // Always false in the product, which has no way to choose a mutant. Programs with mutants link the product's

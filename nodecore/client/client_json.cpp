@@ -4,6 +4,7 @@
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/words/crdt_words.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QJsonDocument>
@@ -120,6 +121,8 @@ ClientValue commonValueFrom(JsonReader& reader)
     value.siblingCount = reader.smallIntegerOr(field::siblingCount, static_cast<int>(value.siblings.size()));
     value.context = reader.textOr(field::context, 64 * 1024, {}).toLatin1();
     value.version = reader.integer(field::version, 0, maxStrictVersion);
+    value.sum = reader.integer(crdt_word::sum, std::numeric_limits<qint64>::min(),
+                               std::numeric_limits<qint64>::max());
     value.siblingsLeft = reader.smallIntegerOr(field::siblingsLeft, 0);
     value.hidesContentTypes = !value.siblings.isEmpty() && !reader.flagOr(field::showsContentTypes, false);
     return value;

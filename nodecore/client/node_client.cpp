@@ -3,11 +3,14 @@
 
 #include "nodecore/client/batch/batch_json.h"
 #include "nodecore/client/call_options.h"
+#include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/crdt_words.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/verb_words.h"
 
 #include <QElapsedTimer>
 #include <QJsonDocument>
@@ -399,6 +402,22 @@ void NodeClient::increment(const Key& key, qint64 by, std::chrono::seconds ttl, 
     NodeRequest request = writeRequest("POST", key, {}, {}, options);
     request.target = route::filled(route::increment, pathSegment(key.bytes())) +
                      "?by=" + QByteArray::number(by) + queryOf(options, true, ttl).replace('?', '&');
+    m_impl->callFor<ClientValue>(std::move(request), answerTimeout(options), context, std::move(done),
+                                 parseAbout(key, writtenFrom));
+}
+
+void NodeClient::update(const Key& key, const crdt::Update& update, std::chrono::seconds ttl,
+                        const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
+{
+    NodeRequest request = writeRequest("POST", key, {}, {}, options);
+    request.target = route::filled(crdt_word::routeOf(update.type), pathSegment(key.bytes())) + '?' +
+                     verb_word::keepTtl.data() +
+                     (update.scope == crdt::Update::Scope::Items ? "=true" : "=false") +
+                     queryOf(options, true, ttl).replace('?', '&');
+    if (update.type == crdt::Type::Counter)
+        request.target += "&by=" + QByteArray::number(update.changes.at(0).item.number.value_or(0));
+    else
+        request.body = crdt::toJson(update);
     m_impl->callFor<ClientValue>(std::move(request), answerTimeout(options), context, std::move(done),
                                  parseAbout(key, writtenFrom));
 }

@@ -15,6 +15,7 @@
 #include "nodecore/client/node_inspection.h"
 #include "nodecore/client/ring_change.h"
 #include "nodecore/client/whole_value.h"
+#include "nodecore/engine/version/crdt/value.h"
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/protocol/words/error_word.h"
 
@@ -65,6 +66,7 @@ struct ClientSibling {
     std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
     QByteArray contentType = {}; // empty: none, or see ClientValue::hidesContentTypes
 
+    std::optional<crdt::Type> crdtType() const { return crdt::typeOfContent(contentType); }
     WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
 };
 
@@ -82,6 +84,7 @@ struct ClientValue {
     std::optional<quint64> version = {};
     // A node of an earlier release has answered, so a sibling may have a content type that is not shown.
     bool hidesContentTypes = false;
+    std::optional<qint64> sum = {}; // after an update with one increment: its result
 
     bool isStrict() const { return version.has_value(); }
 };
@@ -178,6 +181,9 @@ public:
     // Adds to a strict key. The answer has the sum as its value. ttl: applies if this creates the key.
     void increment(const Key& key, qint64 by, std::chrono::seconds ttl, const ClientOptions& options,
                    QObject* context, ClientCallback<ClientValue> done);
+    // Changes a counter, a set or a map. A counter takes one increment. Use put() for Scope::Whole.
+    void update(const Key& key, const crdt::Update& update, std::chrono::seconds ttl,
+                const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done);
     // Adds or removes a strict prefix. Answers when all members use the result.
     void setStrict(const QByteArray& prefix, bool isStrict, QObject* context,
                    ClientCallback<QJsonObject> done);

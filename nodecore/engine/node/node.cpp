@@ -6,6 +6,7 @@
 #include "nodecore/engine/node/node_impl.h"
 #include "nodecore/engine/node/request_bounds.h"
 #include "nodecore/engine/node/start_state.h"
+#include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -195,7 +196,10 @@ void Node::put(PutRequest request, PutCallback done)
         if (std::optional<Error> refusal = whyNoTtl(m_impl->m_transport.versionInUse()))
             return done(tl::make_unexpected(unanswered(std::move(*refusal))));
     }
-    if (m_impl->m_transport.versionInUse().value_or(protocolVersion) < firstVersionWithContentTypes)
+    const quint16 inUse = m_impl->m_transport.versionInUse().value_or(protocolVersion);
+    if (const Result<void> admitted = admitUpdate(request, m_impl->m_config.maxValueBytes, inUse); !admitted)
+        return done(tl::make_unexpected(unanswered(admitted.error())));
+    if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback metered = m_impl->metered(kind, request, std::move(done));

@@ -44,7 +44,7 @@ void Node::Impl::put(PutRequest&& request, PutCallback&& done)
     if (!request.increment)
         return m_coordinator.put(std::move(request), std::move(done));
     const QString why =
-        u"Only a strict key counts exactly, and this key is not strict. Nothing was written. Declare a prefix for counters with \"ringctl strict add PREFIX\"."_s;
+        u"Only a strict key counts exactly, and this key is not strict. Nothing was written. Declare a prefix for counters with \"ringctl strict add PREFIX\", or use a counter that merges itself: \"ringctl counter add KEY N\"."_s;
     done(tl::make_unexpected(RequestFailure{.error = {ErrorCode::Conflict, why}, .quorum = {}}));
 }
 

@@ -87,6 +87,9 @@ struct PutRequest {
     // Set by the node that receives the request, after a primary with a full disk has refused the write: that
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
+    bool isUpdate = false; // the content is an encoded crdt::Update; see update_request.h
+    // Set by the coordinator, from a read: the counters, sets and maps that had expired by then are gone.
+    std::optional<WallTime> shownAt = {};
 };
 
 struct PutResponse {

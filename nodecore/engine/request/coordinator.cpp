@@ -166,7 +166,9 @@ Edit editOf(const PutRequest& request)
             .metadata = withContentType(metadata, request.contentType),
             .replacesAll = request.replacesAll,
             .wantsOwnContext = request.wantsOwnContext,
-            .endsAt = request.endsAt};
+            .endsAt = request.endsAt,
+            .isUpdate = request.isUpdate,
+            .shownAt = request.shownAt};
 }
 
 } // namespace

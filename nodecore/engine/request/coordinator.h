@@ -135,6 +135,7 @@ private:
     void coordinate(PendingWrite&& write);
     void checkAndWrite(PendingWrite&& write);
     void writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present);
+    void catchUpAndWrite(PendingWrite&& write);
     void writeIfAwaited(PendingWrite&& write);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
@@ -143,6 +144,7 @@ private:
 
     bool mustReadBeforeMinting(const PutRequest& request);
     bool mustReadBeforeForwarding(const PutRequest& request) const;
+    GetRequest readBefore(const PendingWrite& write) const;
     // Calls next with the context of a read in the request, or with the request unchanged if the read fails.
     void readBeforeOverwrite(PendingWrite&& write, WriteStep next);
 

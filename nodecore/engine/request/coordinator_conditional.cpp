@@ -48,9 +48,9 @@ void Coordinator::checkAndWrite(PendingWrite&& write)
 {
     if (mustReadBeforeMinting(write.request))
         return readBeforeOverwrite(std::move(write),
-                                   [this](PendingWrite&& read) { writeIfAwaited(std::move(read)); });
+                                   [this](PendingWrite&& read) { catchUpAndWrite(std::move(read)); });
     if (write.request.precondition == Precondition::None)
-        return writeIfAwaited(std::move(write));
+        return catchUpAndWrite(std::move(write));
     GetRequest read{write.request.key, {.sloppy = write.request.options.sloppy}};
     read.options.timeout = write.time.deadline - m_ports.clock.now();
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
@@ -83,7 +83,7 @@ void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const G
             return write->fail(notDecided());
         m_timers.startAt(next, [this, write] { checkAndWrite(std::move(*write)); });
     };
-    writeIfAwaited({std::move(attempt), write->time, written});
+    catchUpAndWrite({std::move(attempt), write->time, written});
 }
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: overwrites whose coordinator may have missed writes. The key is read first, and the overwrite
-// carries the context of that read. See missed_writes.h.
+// carries the context of that read. See missed_writes.h, and catch_up.h for counters, sets and maps.
+#include "nodecore/engine/request/catch_up.h"
 #include "nodecore/engine/request/coordinator.h"
 #include "nodecore/engine/version/read_view.h"
 
@@ -54,16 +55,42 @@ bool Coordinator::mustReadBeforeForwarding(const PutRequest& request) const
 }
 
 // A failed read does not fail the write, which needs only W nodes. So the read gets half of the time.
-void Coordinator::readBeforeOverwrite(PendingWrite&& write, WriteStep next)
+GetRequest Coordinator::readBefore(const PendingWrite& write) const
 {
     const PutRequest& request = write.request;
     const int quorum = primariesToRead(m_ports.peers, primariesOf(m_ports, request.key));
-    GetRequest read{.key = request.key,
-                    .options = {.quorum = quorum,
-                                .primaryQuorum = quorum,
-                                .sloppy = request.options.sloppy,
-                                .timeout = (write.time.deadline - m_ports.clock.now()) / 2},
-                    .asksAll = true};
+    return {.key = request.key,
+            .options = {.quorum = quorum,
+                        .primaryQuorum = quorum,
+                        .sloppy = request.options.sloppy,
+                        .timeout = (write.time.deadline - m_ports.clock.now()) / 2},
+            .asksAll = true};
+}
+
+void Coordinator::catchUpAndWrite(PendingWrite&& write)
+{
+    const CatchUp need = catchUpFor(m_ports, write.request);
+    if (need == CatchUp::Needless)
+        return writeIfAwaited(std::move(write));
+    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
+    const auto proceed = [this, waiting, need](const Result<void>& caughtUp) {
+        if (caughtUp || need == CatchUp::Wanted)
+            writeIfAwaited(std::move(*waiting));
+        else
+            waiting->fail(notCaughtUp(caughtUp.error()));
+    };
+    get(readBefore(*waiting), [this, waiting, proceed](const RequestResult<GetResponse>& read) {
+        waiting->request.shownAt = read ? read->siblings.shownAt() : m_ports.clock.wallNow();
+        if (read)
+            catchUpWith(m_ports, waiting->request.key, read->siblings, proceed);
+        else
+            proceed(tl::make_unexpected(read.error().error));
+    });
+}
+
+void Coordinator::readBeforeOverwrite(PendingWrite&& write, WriteStep next)
+{
+    GetRequest read = readBefore(write);
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
     get(std::move(read), [waiting, next = std::move(next)](const RequestResult<GetResponse>& present) {
         // Nobody is shown the siblings, so their size does not matter.

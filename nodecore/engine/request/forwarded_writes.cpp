@@ -20,6 +20,7 @@ bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
 {
     return (~terms.capabilities & capabilitiesFor(request)) == 0 &&
            (request.ttl == noTtl || terms.version >= firstVersionWithTtl) &&
+           (!request.isUpdate || terms.version >= firstVersionWithCrdts) &&
            (!request.contextExpiry || terms.version >= firstVersionWithExactContexts);
 }
 

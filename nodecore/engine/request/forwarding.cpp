@@ -83,7 +83,8 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .contextExpiry = request.contextExpiry,
             .wantsOwnContext = request.wantsOwnContext,
             .contentType = request.contentType,
-            .endsAt = request.endsAt};
+            .endsAt = request.endsAt,
+            .isUpdate = request.isUpdate};
 }
 
 PutRequest putRequestOf(wire::ForwardRequest message)
@@ -109,7 +110,8 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .contextExpiry = message.contextExpiry,
             .wantsOwnContext = message.wantsOwnContext,
             .contentType = std::move(message.contentType),
-            .endsAt = message.endsAt};
+            .endsAt = message.endsAt,
+            .isUpdate = message.isUpdate};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

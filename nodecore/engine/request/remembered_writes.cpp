@@ -22,8 +22,8 @@ qsizetype bytesOf(const SiblingSet& set)
 {
     constexpr qsizetype overhead = 64;
     qsizetype bytes = 0;
-    for (const Sibling& sibling : set.siblings())
-        bytes += overhead + sibling.value.size();
+    for (const Sibling& sibling : set.allSiblings())
+        bytes += overhead + sibling.value.size() + sibling.metadata.size();
     return bytes;
 }
 

@@ -14,7 +14,7 @@ QByteArray encodedTermsOf(const PutRequest& write)
     };
     const bool mayBeAdded = write.precondition == Precondition::Unchanged;
     terms.u8(static_cast<quint8>(mayBeAdded ? Precondition::None : write.precondition));
-    terms.u8(write.content ? 1 : 0);
+    terms.u8((write.content ? 1 : 0) + (write.isUpdate ? 1 : 0));
     terms.u8(write.replacesAll ? 1 : 0);
     terms.varint(static_cast<quint64>(write.ttl.count()));
     terms.bytes(write.contentType);

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/marks.h"
 
 #include <QtEndian>
 
@@ -86,13 +87,16 @@ std::optional<QByteArray> soundPartOf(const Key& key, const QByteArray& set)
     if (!held || !SiblingSet::hasChecksums(set))
         return std::nullopt;
     SiblingSet sound;
-    for (const Sibling& sibling : held->siblings()) {
+    for (const Sibling& sibling : held->allSiblings()) {
         SiblingSet ofActor;
         ofActor.adoptEntry(sibling.dot.actor, *held);
         if (!ofActor.hasDamagedVersion())
             sound.adoptEntry(sibling.dot.actor, *held);
     }
-    return sound.isEmpty() ? std::nullopt : std::optional(sound.encoded());
+    if (sound.isEmpty())
+        return std::nullopt;
+    sound.adoptEntry(crdt::markActor, *held);
+    return sound.encoded();
 }
 
 } // namespace

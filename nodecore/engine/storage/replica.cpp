@@ -4,6 +4,8 @@
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/history_index.h"
 #include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/crdt/writing.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/seen.h"
 
 #include <QSet>
@@ -162,7 +164,9 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     const IntegrityLog::Damaged* record = m_integrity.find(key);
     const bool isBeyondRepair = record && record->isBeyondRepair;
     const bool replacesUnread = edit.replacesAll && !isBeyondRepair && !coversDamage(edit.context, held.set);
-    if (replacesUnread || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
+    const bool hasStates = crdt::concerns(edit, held.set);
+    const bool losesState = hasStates && !isBeyondRepair && held.set.hasDamagedVersion();
+    if (replacesUnread || losesState || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
         return damaged();
     if (edit.replacesAll)
         edit.context.merge(held.set.context());
@@ -178,10 +182,21 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
     if (edit.endsAt)
         edit.metadata =
             withTtl(edit.metadata, ttlEndingAt(edit.endsAt, ttlIn(edit.metadata), minted.written));
-    SpareActors::Minter minter{m_actor, m_counterFloor};
-    if (edit.wantsOwnContext && m_spares)
-        minter = m_spares->take(held.set, edit.context, minted.written).value_or(minter);
-    minted.dot = apply(std::move(edit), held.set, key, minter.actor, minted.written, minter.counterFloor);
+    const auto minterFor = [&, takesSpare =
+                                   edit.wantsOwnContext || edit.isUpdate](const VersionVector& context) {
+        const SpareActors::Minter own{m_actor, m_counterFloor};
+        return takesSpare && m_spares ? m_spares->take(held.set, context, minted.written).value_or(own) : own;
+    };
+    if (hasStates) {
+        const auto written = crdt::write(std::move(edit), held.set, key, minterFor, minted.written);
+        if (!written)
+            return tl::make_unexpected(written.error());
+        minted.dot = written->dot;
+        minted.written = written->at;
+    } else {
+        const auto [actor, floor] = minterFor(edit.context);
+        minted.dot = apply(std::move(edit), held.set, key, actor, minted.written, floor);
+    }
     if (held.set.hasDamagedVersion())
         return damaged();
     if (held.set.isIncomplete())
@@ -196,8 +211,9 @@ namespace {
 qsizetype valueBytes(const SiblingSet& set)
 {
     qsizetype bytes = 0;
-    for (const Sibling& sibling : set.siblings())
-        bytes += sibling.value.size();
+    for (const Sibling& sibling : set.allSiblings())
+        bytes += sibling.value.size() +
+                 metadataField(sibling.metadata, metadata_tag::crdtRemains).value_or(QByteArrayView()).size();
     return bytes;
 }
 
@@ -205,7 +221,7 @@ qsizetype valueBytes(const SiblingSet& set)
 
 Result<void> Replica::checkBounds(Slot at, const Key& key, const SiblingSet& set, qsizetype encodedBytes)
 {
-    const size_t siblings = set.siblingCount();
+    const size_t siblings = set.versionCount();
     const bool isWithin = siblings <= maxSiblingsWritten && encodedBytes <= maxSiblingBytesWritten;
     if (siblings <= 1 || isWithin)
         return {};
@@ -213,7 +229,7 @@ Result<void> Replica::checkBounds(Slot at, const Key& key, const SiblingSet& set
     if (!held)
         return tl::make_unexpected(held.error());
     const qsizetype bytes = valueBytes(held->set);
-    if (siblings <= std::max(maxSiblingsWritten, held->set.siblingCount()) &&
+    if (siblings <= std::max(maxSiblingsWritten, held->set.versionCount()) &&
         valueBytes(set) <= std::max(maxSiblingBytesWritten, bytes))
         return {}; // within the limits, or not larger than before
     return failure(
@@ -222,7 +238,7 @@ Result<void> Replica::checkBounds(Slot at, const Key& key, const SiblingSet& set
                        "for a key (%3 siblings, %4 bytes). Nothing was written. Read the key, merge its "
                        "siblings, and write the result with the context of that read, which replaces them. "
                        "To discard them instead, write with overwrite=true.")
-            .arg(held->set.siblingCount())
+            .arg(held->set.versionCount())
             .arg(bytes)
             .arg(maxSiblingsWritten)
             .arg(maxSiblingBytesWritten));
@@ -265,7 +281,7 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(tl::make_unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
         return done(tl::make_unexpected(known.error()));
-    const std::vector<Sibling> versionsBefore = m_history ? held->set.siblings() : std::vector<Sibling>();
+    const std::vector<Sibling> versionsBefore = m_history ? held->set.allSiblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
     QByteArray before = m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
     Result<Minted> minted = mintOnto(key, *held, edit);
@@ -359,7 +375,7 @@ namespace {
 qsizetype sizeOf(const SiblingSet& set)
 {
     qsizetype bytes = 0;
-    for (const Sibling& sibling : set.siblings())
+    for (const Sibling& sibling : set.allSiblings())
         bytes += sibling.value.size();
     return bytes;
 }
@@ -383,7 +399,7 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QBy
 Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, const DecodedSet& incoming,
                                     Held& held)
 {
-    const std::vector<Sibling> versionsBefore = m_history ? held.set.siblings() : std::vector<Sibling>();
+    const std::vector<Sibling> versionsBefore = m_history ? held.set.allSiblings() : std::vector<Sibling>();
     const size_t before = held.set.siblingCount();
     bool changed = held.hasOtherBytes;
     const ActorId actor = m_actor;

@@ -79,7 +79,7 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
     if (!isOn() || !hasRoom)
         return 0;
     std::vector<Sibling> superseded;
-    const std::vector<Sibling> present = after.siblings();
+    const std::vector<Sibling> present = after.allSiblings();
     std::copy_if(before.begin(), before.end(), std::back_inserter(superseded), [&](const Sibling& version) {
         return version.value.size() <= m_limits.bytes && checksumOf(key, version) == version.checksum &&
                std::none_of(present.begin(), present.end(),

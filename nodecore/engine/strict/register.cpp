@@ -6,6 +6,7 @@
 #include "nodecore/engine/request/operation.h"
 #include "nodecore/engine/request/write_terms.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/wire/fields.h"
 
@@ -35,6 +36,17 @@ bool isReceiptFor(const wire::Receipt& receipt, const PutRequest& write)
 {
     return receipt.fingerprint == fingerprintOf(write) &&
            (receipt.terms == 0 || receipt.terms == hashOfTerms(write));
+}
+
+// All that a receipt tells of the value after an update: the result of the first increment.
+crdt::Update outcomeOf(const PutRequest& write, const wire::Receipt& receipt)
+{
+    using Verb = crdt::Change::Verb;
+    crdt::Update update = crdt::Update::decode(write.content.value_or(QByteArray())).value_or(crdt::Update());
+    if (const auto first = std::ranges::find(update.changes, Verb::Increment, &crdt::Change::verb);
+        first != update.changes.end())
+        update.changes = {{Verb::Put, {.name = first->item.name, .number = receipt.sum}}};
+    return update;
 }
 
 tl::unexpected<RequestFailure> refusal(Error why, std::optional<SiblingSet> present = {})
@@ -77,6 +89,7 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
         state.m_written = sibling.written;
         state.m_ttl = ttlIn(sibling.metadata);
         state.m_contentType = contentTypeIn(sibling.metadata);
+        state.m_label = crdt::labelIn(sibling.metadata);
         state.m_hasExpired = hasExpiredMark(sibling.metadata);
         ByteReader lineage(metadataField(sibling.metadata, metadata_tag::lineage).value_or(QByteArrayView()));
         state.m_proposers = wire::readList<Proposed>(lineage, 9, maxProposers, [](ByteReader& in) {
@@ -93,7 +106,13 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
 
 QByteArray Register::valueMetadata() const
 {
-    return withContentType(withTtl({}, m_ttl), m_contentType);
+    const QByteArray ttl = withTtl({}, m_ttl);
+    return m_label ? crdt::withLabel(ttl, *m_label) : withContentType(ttl, m_contentType);
+}
+
+VersionVector Register::marked(const VersionVector& context) const
+{
+    return m_label ? crdt::withMark(context, crdt::Mark::Seen) : context;
 }
 
 QByteArray Register::encoded() const
@@ -107,7 +126,7 @@ QByteArray Register::encoded() const
     for (const wire::Receipt& receipt : m_receipts)
         lineage.u32(receipt.terms);
     SiblingSet set;
-    set.write(m_key, m_replaced, m_value, strictActor, m_written, m_version - 1,
+    set.write(m_key, marked(m_replaced), m_value, strictActor, m_written, m_version - 1,
               withMetadataField(m_hasExpired ? withExpiredMark({}) : valueMetadata(), metadata_tag::lineage,
                                 lineage.result()));
     return set.encoded();
@@ -119,6 +138,7 @@ bool Register::expire(const Clocks& clocks)
     if (!end || !clocks.isOver(m_version, *end))
         return false;
     m_value.reset();
+    m_label.reset();
     m_written = clocks.own();
     m_ttl = noTtl;
     m_hasExpired = true;
@@ -139,8 +159,8 @@ SiblingSet Register::shown(const Clocks& clocks) const
 PutResponse Register::response(const Clocks& clocks) const
 {
     PutResponse response;
-    response.dot =
-        response.siblings.write(m_key, {}, m_value, strictActor, m_written, m_version - 1, valueMetadata());
+    response.dot = response.siblings.write(m_key, marked({}), m_value, strictActor, m_written, m_version - 1,
+                                           valueMetadata());
     response.siblings.hideExpired(clocks.reached());
     return response;
 }
@@ -159,6 +179,10 @@ bool Register::meetsConditionsOf(const PutRequest& write) const
 
 Result<qint64> Register::sumWith(qint64 increment) const
 {
+    if (m_label)
+        return failure(ErrorCode::Conflict,
+                       u"The key holds a %1, not a plain number. Nothing was written."_s.arg(
+                           crdt::nameOf(m_label->type)));
     const std::optional<qint64> number = m_value ? exactDecimal(*m_value) : 0;
     if (!number)
         return failure(ErrorCode::Conflict, u"The key's value is not a whole number. Nothing was written."_s);
@@ -168,16 +192,65 @@ Result<qint64> Register::sumWith(qint64 increment) const
     return sum;
 }
 
+Result<void> Register::change(const PutRequest& write, wire::Receipt& receipt, const Clocks& clocks)
+{
+    if (write.isUpdate)
+        return crdt::Update::decode(write.content.value_or(QByteArray()))
+            .and_then([&](const crdt::Update& wanted) { return update(write, wanted, receipt, clocks); });
+    const Result<qint64> sum = write.increment ? sumWith(*write.increment) : 0;
+    if (!sum)
+        return tl::make_unexpected(sum.error());
+    receipt.sum = *sum;
+    assign(write, receipt, clocks);
+    return {};
+}
+
+// Nothing is concurrent with a strict write, so a removed value leaves no remains.
+Result<void> Register::update(const PutRequest& write, const crdt::Update& update, wire::Receipt& receipt,
+                              const Clocks& clocks)
+{
+    const bool continues = m_value && update.scope != crdt::Update::Scope::Whole;
+    std::optional<crdt::State> state = continues ? crdt::State::decode(*m_value) : crdt::State();
+    if (!state || (continues && !m_label))
+        return tl::make_unexpected(crdt::wrongType(std::nullopt, update.type));
+    Result<QByteArray> next = crdt::updated(*state, update, {strictActor, receipt.version});
+    if (!next)
+        return tl::make_unexpected(next.error());
+    if (const auto first =
+            std::ranges::find(update.changes, crdt::Change::Verb::Increment, &crdt::Change::verb);
+        first != update.changes.end())
+        receipt.sum = state->item(update.type, first->item.name).value_or(crdt::Item()).number.value_or(0);
+    if (state->types().empty()) {
+        assign({.key = m_key, .content = {}, .context = {}, .options = {}}, receipt, clocks);
+        return {};
+    }
+    if (continues && update.scope == crdt::Update::Scope::Items)
+        keepExpiry(clocks);
+    else
+        beginTtl(write, clocks);
+    m_value = *std::move(next);
+    m_label = {update.type};
+    m_version = receipt.version;
+    m_hasExpired = false;
+    return {};
+}
+
+void Register::beginTtl(const PutRequest& write, const Clocks& clocks)
+{
+    m_written = write.ttl == noTtl ? clocks.own() : clocks.notPassed();
+    // Of two clocks that differ, either may be right. The earlier one leaves more of the TTL.
+    m_ttl = ttlEndingAt(write.endsAt, write.ttl, clocks.disagree() ? clocks.reached() : m_written);
+}
+
 void Register::assign(const PutRequest& write, const wire::Receipt& receipt, const Clocks& clocks)
 {
     if (write.increment && m_value) {
         keepExpiry(clocks);
     } else {
-        m_written = write.ttl == noTtl ? clocks.own() : clocks.notPassed();
-        // Of two clocks that differ, either may be right. The earlier one leaves more of the TTL.
-        m_ttl = ttlEndingAt(write.endsAt, write.ttl, clocks.disagree() ? clocks.reached() : m_written);
+        beginTtl(write, clocks);
         m_contentType = write.contentType;
     }
+    m_label.reset();
     m_value = write.increment ? QByteArray::number(receipt.sum) : write.content;
     m_version = receipt.version;
     m_hasExpired = write.isExpiry;
@@ -202,7 +275,12 @@ RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire:
     if (receipt.version == m_version && !m_hasExpired)
         return response(clocks);
     Register then(m_key);
-    then.assign(write, receipt, clocks);
+    if (write.isUpdate) {
+        wire::Receipt ignored = receipt;
+        (void)then.update(write, outcomeOf(write, receipt), ignored, clocks);
+    } else {
+        then.assign(write, receipt, clocks);
+    }
     return then.response(clocks);
 }
 
@@ -223,13 +301,8 @@ RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 vers
     }
     if (!meetsConditionsOf(write))
         return refusal({ErrorCode::PreconditionFailed, describeFailed(write.precondition)}, shown(clocks));
-    if (write.increment) {
-        const Result<qint64> sum = sumWith(*write.increment);
-        if (!sum)
-            return refusal(sum.error());
-        receipt.sum = *sum;
-    }
-    assign(write, receipt, clocks);
+    if (const Result<void> changed = change(write, receipt, clocks); !changed)
+        return refusal(changed.error());
     if (isNamed)
         m_receipts.push_back(receipt);
     if (m_receipts.size() > maxReceipts)

@@ -7,6 +7,7 @@
 
 #include "nodecore/engine/request/client_request.h"
 #include "nodecore/engine/strict/clocks.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <optional>
@@ -64,9 +65,15 @@ private:
 
     bool meetsConditionsOf(const PutRequest& write) const;
     Result<qint64> sumWith(qint64 increment) const;
+    // Each sets the receipt's sum, and changes nothing if it fails.
+    Result<void> change(const PutRequest& write, wire::Receipt& receipt, const Clocks& clocks);
+    Result<void> update(const PutRequest& write, const crdt::Update& update, wire::Receipt& receipt,
+                        const Clocks& clocks);
     void assign(const PutRequest& write, const wire::Receipt& receipt, const Clocks& clocks);
+    void beginTtl(const PutRequest& write, const Clocks& clocks);
     void keepExpiry(const Clocks& clocks);
     QByteArray valueMetadata() const;
+    VersionVector marked(const VersionVector& context) const;
     PutResponse response(const Clocks& clocks) const;
     RequestResult<PutResponse> repeat(const PutRequest& write, const wire::Receipt& receipt,
                                       const Clocks& clocks) const;
@@ -77,6 +84,7 @@ private:
     WallTime m_written;
     Ttl m_ttl = noTtl;
     QByteArray m_contentType;
+    std::optional<crdt::Label> m_label; // if the value is a state
     bool m_hasExpired = false;
     VersionVector m_replaced;          // tombstones from the time before the key was strict
     std::vector<Proposed> m_proposers; // oldest first, each node once

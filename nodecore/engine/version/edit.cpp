@@ -42,7 +42,7 @@ Dot apply(Edit edit, SiblingSet& siblings, const Key& key, ActorId actor, WallTi
 {
     VersionVector seen = edit.context;
     if (!edit.replaces.empty()) {
-        const std::vector<Sibling> before = siblings.siblings();
+        const std::vector<Sibling> before = siblings.allSiblings();
         const auto isReplaced = [&](const Sibling& sibling) {
             return std::find(edit.replaces.begin(), edit.replaces.end(), sibling.dot) != edit.replaces.end();
         };

@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/expiry.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
@@ -92,6 +93,13 @@ void coverEarlierWrites(ExpiryDelete& plan, const std::vector<Sibling>& siblings
 
 ExpiryDelete planExpiry(const std::vector<Sibling>& siblings, const std::function<bool(Dot)>& isDue)
 {
+    const auto isOriginDue = [&](const Sibling& version) {
+        const std::optional<crdt::Label> label = crdt::labelIn(version.metadata);
+        return !label || std::ranges::all_of(siblings, [&](const Sibling& other) {
+            return crdt::labelIn(other.metadata) != label ||
+                   (ttlIn(other.metadata) != noTtl && isDue(other.dot));
+        });
+    };
     ExpiryDelete plan;
     std::optional<ActorId> blocked; // the actor of the last value that stays
     for (auto version = siblings.rbegin(); version != siblings.rend(); ++version) {
@@ -101,7 +109,7 @@ ExpiryDelete planExpiry(const std::vector<Sibling>& siblings, const std::functio
         if (version->tombstone) {
             if (hasExpiredMark(version->metadata))
                 plan.context.raise(dot.actor, dot.counter);
-        } else if (ttlIn(version->metadata) != noTtl && isDue(dot)) {
+        } else if (ttlIn(version->metadata) != noTtl && isDue(dot) && isOriginDue(*version)) {
             plan.values.push_back(dot);
             plan.context.raise(dot.actor, dot.counter);
             if (isMutant(Mutant::OrderByWallClock))

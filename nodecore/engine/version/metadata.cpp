@@ -62,6 +62,18 @@ QByteArray withMetadataField(QByteArrayView block, quint64 tag, QByteArrayView b
     return to.take();
 }
 
+QByteArray withoutMetadataField(QByteArrayView block, quint64 tag)
+{
+    ByteWriter to(block.size());
+    walkFields(block, [&](quint64 each, QByteArrayView content) {
+        if (each == tag)
+            return;
+        to.varint(each);
+        to.bytes(content);
+    });
+    return to.take();
+}
+
 bool isMetadata(QByteArrayView bytes)
 {
     return walkFields(bytes, [](quint64, QByteArrayView) {});

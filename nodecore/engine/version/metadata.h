@@ -22,6 +22,8 @@ inline constexpr quint64 ttl = 2;         // how long the value lives; see expir
 inline constexpr quint64 expired = 3;     // the tombstone replaces expired values; see expiry.h
 inline constexpr quint64 lineage = 4;     // the latest writes of a strict key; see strict/register.h
 inline constexpr quint64 contentType = 5; // of the value, as its writer has named it
+inline constexpr quint64 crdtLabel = 6;   // the value is a state; see crdt/marks.h
+inline constexpr quint64 crdtRemains = 7; // the states that a tombstone or a plain value has replaced
 } // namespace metadata_tag
 
 // Returns the bytes of the field, which point into the block; nothing if there is no such field.
@@ -29,6 +31,7 @@ std::optional<QByteArrayView> metadataField(QByteArrayView block, quint64 tag);
 
 // Returns the block with this field added or replaced.
 QByteArray withMetadataField(QByteArrayView block, quint64 tag, QByteArrayView bytes);
+QByteArray withoutMetadataField(QByteArrayView block, quint64 tag);
 
 // Returns true if the bytes are a valid block. They may come from anybody.
 bool isMetadata(QByteArrayView bytes);

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/read_view.h"
 
+#include "nodecore/engine/version/crdt/marks.h"
+#include "nodecore/engine/version/metadata.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -72,37 +75,62 @@ ReadView partOf(const std::vector<Sibling>& siblings, const VersionVector& seen,
     return part;
 }
 
+// For a context that covers only a part of the set.
+VersionVector withoutStates(VersionVector context, const SiblingSet& set)
+{
+    if (!set.hasStates())
+        return context;
+    return crdt::withMark(context.trimmed(mostContextEntries - 1, {}), crdt::Mark::Unseen);
+}
+
 } // namespace
 
 ReadView readView(const SiblingSet& set, const ReadLimits& limits)
 {
     std::vector<Sibling> siblings = set.siblings();
     VersionVector seen = set.context();
-    if (!isWithin(siblings, limits))
-        return partOf(siblings, seen, limits);
-    if (seen.entries().size() > limits.contextEntries) {
+    if (!isWithin(siblings, limits)) {
+        ReadView part = partOf(siblings, seen, limits);
+        part.context = withoutStates(std::move(part.context), set);
+        return part;
+    }
+    // A member of a set may have the dot of any actor.
+    const size_t most = set.hasStates() ? mostContextEntries - 1 : limits.contextEntries;
+    if (seen.entries().size() > most) {
         std::vector<ActorId> needed;
         for (const Sibling& sibling : set.allSiblings()) {
             if (needed.empty() || needed.back() != sibling.dot.actor)
                 needed.push_back(sibling.dot.actor);
         }
-        seen = seen.trimmed(limits.contextEntries, needed);
+        seen = seen.trimmed(most, needed);
+        seen.raise(crdt::markActor, set.counterOf(crdt::markActor));
     }
     return {std::move(siblings), 0, std::move(seen)};
 }
 
 VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t maxEntries)
 {
-    return set.clockOf(sibling).trimmed(maxEntries, {sibling.dot.actor});
+    VersionVector clock = set.clockOf(sibling);
+    const std::optional<crdt::Type> type = crdt::typeOfContent(contentTypeIn(sibling.metadata));
+    if (!type || !set.hasStates())
+        return withoutStates(clock.trimmed(maxEntries, {sibling.dot.actor}), set);
+    for (const Sibling& version : set.allSiblings()) {
+        const std::optional<crdt::Label> label = crdt::labelIn(version.metadata);
+        if (label && label->type != type) // a vector cannot tell the dots of two types apart
+            return withoutStates({}, set);
+        if (label)
+            clock.raise(version.dot.actor, version.dot.counter, version.written);
+    }
+    return crdt::withMark(clock.trimmed(mostContextEntries - 1, {}), crdt::Mark::Seen);
 }
 
 VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent)
 {
-    if (set.siblingCount() <= 1) {
+    if ((set.hasStates() ? set.versionCount() : set.siblingCount()) <= 1) {
         VersionVector seen = set.context();
         return seen.entries().size() <= ReadLimits().contextEntries ? std::move(seen) : readView(set).context;
     }
-    const std::vector<Sibling> siblings = set.siblings();
+    const std::vector<Sibling> siblings = set.hasStates() ? set.allSiblings() : set.siblings();
     // The last sibling of an actor is its oldest.
     const auto oldest = std::find_if(siblings.rbegin(), siblings.rend(), [written](const Sibling& sibling) {
         return sibling.dot.actor == written.actor;
@@ -114,10 +142,10 @@ VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const Versio
         // Covers no sibling, but shows that the next write continues a chain; see spare_actors.cpp.
         if (sent.entries().empty() && oldest->dot.counter > 1)
             known.raise(written.actor, oldest->dot.counter - 1);
-        return known;
+        return withoutStates(std::move(known), set);
     }
     known.raise(written.actor, written.counter, oldest->written);
-    return known.trimmed(maxContextEntries, {written.actor});
+    return withoutStates(known.trimmed(maxContextEntries, {written.actor}), set);
 }
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/seen.h"
 
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/metadata.h"
 
 namespace ringmaster {
@@ -14,7 +15,7 @@ constexpr qsizetype leastBytesOfEntry = 9; // an actor and a counter
 
 VersionVector seenBy(const Edit& edit)
 {
-    VersionVector seen = edit.context;
+    VersionVector seen = crdt::withMark(edit.context, crdt::Mark::None);
     for (const Dot& dot : edit.replaces)
         seen.raise(dot.actor, dot.counter);
     return seen;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/sibling_set.h"
 
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -35,6 +36,19 @@ bool SiblingSet::Stored::precedes(const Stored& other) const
            std::tie(other.written, other.tombstone, other.value, other.metadata);
 }
 
+bool SiblingSet::hasStates() const
+{
+    return m_entries.size() > 1 && find(crdt::markActor) != nullptr;
+}
+
+size_t SiblingSet::versionCount() const
+{
+    size_t count = 0;
+    for (const Entry& entry : m_entries)
+        count += entry.values.size();
+    return count;
+}
+
 size_t SiblingSet::siblingCount() const
 {
     size_t count = 0;
@@ -42,6 +56,8 @@ size_t SiblingSet::siblingCount() const
         for (const Stored& stored : entry.values)
             count += isHidden(stored) ? 0 : 1;
     }
+    if (count > 1 && hasStates())
+        return crdt::soleTypeOf(*this) ? 1 : siblings().size();
     return count;
 }
 
@@ -86,13 +102,15 @@ std::vector<Sibling> SiblingSet::siblings() const
     std::vector<Sibling> shown = allSiblings();
     if (m_shownAt)
         std::erase_if(shown, [this](const Sibling& sibling) { return isHiddenAt(*m_shownAt, sibling); });
+    if (hasStates())
+        return crdt::joinedSiblings(*this, std::move(shown));
     return shown;
 }
 
 std::vector<Sibling> SiblingSet::allSiblings() const
 {
     std::vector<Sibling> all;
-    all.reserve(siblingCount());
+    all.reserve(versionCount());
     for (const Entry& entry : m_entries) {
         Dot dot{entry.actor, entry.counter};
         for (const Stored& stored : entry.values) {
@@ -167,6 +185,8 @@ VersionVector SiblingSet::clockOf(const Sibling& sibling) const
 {
     VersionVector clock;
     for (const Entry& entry : m_entries) {
+        if (entry.actor == crdt::markActor)
+            continue;
         // Only the time of the newest dot of an entry is known.
         const WallTime minted = entry.values.empty() ? entry.minted : WallTime{};
         clock.raise(entry.actor, withoutValueUpTo(entry), minted);

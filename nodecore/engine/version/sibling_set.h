@@ -55,7 +55,7 @@ public:
     // Limits of decode(). Writes must be refused well below them (see README.md), because a larger set could
     // be written but not read again.
     static constexpr qsizetype maxValueBytes = 64 * 1024 * 1024;
-    static constexpr qsizetype maxMetadataBytes = 64 * 1024;
+    static constexpr qsizetype maxMetadataBytes = maxValueBytes;
     static constexpr quint64 maxSiblings = 10'000;
     static constexpr quint64 maxActors = 100'000;
     // Real counters stay far below both limits. A forged context can raise a counter only to the first one,
@@ -73,8 +73,11 @@ public:
     bool hasValue() const;
     // The same for an encoded set, expired or not. False for the previous format, and for a damaged head.
     static bool hasValue(QByteArrayView bytes);
-    // Actors ascending, newest first within an actor.
+    // Actors ascending, newest first within an actor. The versions of a counter, a set or a map are one
+    // sibling, with their joined value as JSON; see crdt/reading.h.
     std::vector<Sibling> siblings() const;
+    // True if the key has had a counter, a set or a map since it was last reaped.
+    bool hasStates() const;
 
     // Turns the set into what a client is shown at `now` (expiry.h): siblingCount(), hasValue() and
     // siblings() then leave out expired values and expiry tombstones. The context still covers them. The
@@ -83,8 +86,9 @@ public:
     // The time given to hideExpired(); nothing if the set has nothing that could be hidden. A strict key
     // always has it, because its time is that of a majority, which no single node's clock can replace.
     std::optional<WallTime> shownAt() const { return m_shownAt; }
-    // Like siblings(), including the hidden ones.
+    // The versions as they are stored: nothing is hidden or joined.
     std::vector<Sibling> allSiblings() const;
+    size_t versionCount() const;
     bool hidesValue() const;
     // True if a version has a TTL or is an expiry tombstone.
     bool hasExpiry() const;

@@ -22,6 +22,7 @@
 // Varints have their shortest form, so each set has exactly one encoding in each format.
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/sibling_set_codec.h"
@@ -378,7 +379,8 @@ std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
         return std::nullopt;
     Body body(key, parts->body);
     body.take(last);
-    if (!body.isSound || !isMetadata(body.metadata) || hasExpiredMark(body.metadata))
+    if (!body.isSound || !isMetadata(body.metadata) || hasExpiredMark(body.metadata) ||
+        crdt::labelIn(body.metadata))
         return std::nullopt;
     return SoleValue{last.dot, body.bytes, parts->entries > 1, expiryOf(last.written, body.metadata)};
 }

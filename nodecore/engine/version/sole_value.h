@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the usual sibling set straight from its bytes: one version, which is a value.
+// Reads the usual sibling set straight from its bytes: one version, which is a plain value.
 #pragma once
 
 #include "nodecore/base/key.h"

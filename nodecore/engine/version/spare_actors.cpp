@@ -49,7 +49,8 @@ std::optional<SpareActors::Minter> SpareActors::take(const SiblingSet& set, cons
         return std::nullopt; // the usual case
     SiblingSet shown = set;
     shown.hideExpired(now);
-    const std::set<ActorId> surviving = survivingActors(shown.siblings(), context);
+    const std::set<ActorId> surviving =
+        survivingActors(set.hasStates() ? set.allSiblings() : shown.siblings(), context);
     if (!surviving.contains(m_nodeActor))
         return std::nullopt;
     const ActorId top{m_first + mostActorsInSet - 1};

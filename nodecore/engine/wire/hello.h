@@ -41,6 +41,8 @@ inline constexpr quint16 firstVersionWithContentTypes = 10;
 inline constexpr quint16 firstVersionWithTurns = 10;
 // An older program would change objects and leave their index as it was.
 inline constexpr quint16 firstVersionWithIndexes = 11;
+// An older program would show the states of counters, sets and maps as plain values.
+inline constexpr quint16 firstVersionWithCrdts = 11;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

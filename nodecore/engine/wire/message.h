@@ -112,6 +112,7 @@ struct ForwardRequest {
     // See PutRequest. Both need firstVersionWithContentTypes.
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};
+    bool isUpdate = false; // see PutRequest; needs firstVersionWithCrdts
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||

@@ -98,14 +98,23 @@ WriteReply read(ByteReader& from, std::in_place_type_t<WriteReply>)
 
 namespace {
 
+enum class ForwardedBody : quint8 { None, Value, Update };
+
+ForwardedBody bodyOf(const ForwardRequest& m)
+{
+    if (!m.content)
+        return ForwardedBody::None;
+    return m.isUpdate ? ForwardedBody::Update : ForwardedBody::Value;
+}
+
 // A checksum for the parts of a write that have none yet: future versions and their context.
 quint64 checkOf(const ForwardRequest& m)
 {
     ByteWriter rest;
     writeKey(rest, m.key);
     writeVersionVector(rest, m.context);
-    for (const bool flag : {m.content.has_value(), m.sloppy})
-        rest.u8(flag ? 1 : 0);
+    rest.u8(static_cast<quint8>(bodyOf(m)));
+    rest.u8(m.sloppy ? 1 : 0);
     rest.u8(m.quorum);
     rest.u8(m.primaryQuorum);
     rest.bytes(m.idempotencyId);
@@ -175,7 +184,7 @@ void write(ByteWriter& to, const ForwardRequest& m)
     writeRequestId(to, m.id);
     write(to, m.budget);
     writeKey(to, m.key);
-    to.u8(m.content ? 1 : 0);
+    to.u8(static_cast<quint8>(bodyOf(m)));
     if (m.content)
         to.bytes(*m.content);
     writeVersionVector(to, m.context);
@@ -195,17 +204,20 @@ void write(ByteWriter& to, const ForwardRequest& m)
 
 ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>)
 {
-    const auto content = [&from]() -> SiblingSet::Content {
-        if (!readFlag(from))
+    ForwardedBody body = ForwardedBody::None;
+    const auto content = [&]() -> SiblingSet::Content {
+        body = ForwardedBody{from.u8()};
+        if (body == ForwardedBody::None)
             return std::nullopt;
         return from.bytes(maxSetBytes);
     };
     ForwardRequest m{readRequestId(from), readBudget(from),        readKey(from),
                      content(),           readVersionVector(from), from.u8(),
                      from.u8(),           readFlag(from),          TraceId{from.u64()}};
+    m.isUpdate = body == ForwardedBody::Update;
     m.wantsSteps = readFlag(from);
     m.idempotencyId = from.bytes(maxIdempotencyIdBytes);
-    if (from.u64() != checkOf(m))
+    if (from.u64() != checkOf(m) || body != bodyOf(m))
         from.fail();
     if (from.remaining() > 0)
         readEdit(from, m);

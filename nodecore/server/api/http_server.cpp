@@ -37,6 +37,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
 {
     Routes routes = keyRoutes(node, node, node);
     append(routes, writeRoutes(node, node, node));
+    append(routes, updateRoutes(node, node, node));
     append(routes, batchRoutes(node, node, node));
     append(routes, rangeRoutes(node, node, node));
     append(routes, bulkRoutes(node));

@@ -48,7 +48,7 @@ std::vector<KeySize> largestBy(const std::vector<ObjectRecord>& records, size_t 
         if (!set)
             continue;
         quint64 bytes = 0;
-        for (const Sibling& sibling : set->siblings())
+        for (const Sibling& sibling : set->allSiblings())
             bytes += static_cast<quint64>(sibling.value.size());
         sizes.push_back({record->key, bytes, set->siblingCount()});
     }

@@ -24,6 +24,7 @@ using OutsideSource = std::function<OutsideStats()>;
 
 Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes writeRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
+Routes updateRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes batchRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes rangeRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names);
 Routes indexRoutes(IndexService& indexes, const NodeNames& names);

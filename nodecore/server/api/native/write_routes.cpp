@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that write one key.
-#include "nodecore/base/decimal.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/verb_words.h"
@@ -8,6 +7,7 @@
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/native/stored_type.h"
 #include "nodecore/server/api/native/ttl_writes.h"
+#include "nodecore/server/api/native/write_fields.h"
 #include "nodecore/server/api/secret_refusal.h"
 #include "nodecore/server/http/content_fields.h"
 #include "nodecore/server/http/form_file.h"
@@ -35,25 +35,6 @@ HttpAnswer writtenAnswer(const RequestResult<PutResponse>& result, const Key& ke
                               : beginFailure(json, result.error(), &key, with, ports);
     json.endObject();
     return {.status = status, .body = json.take()};
-}
-
-// Returns Malformed if a header field is repeated.
-Result<WriteTerms> termsIn(const ApiRequest& request)
-{
-    WriteTerms terms;
-    terms.overwrites = request.parameters.flag(verb_word::overwrite).value_or(false);
-    const std::pair<std::optional<QByteArrayView>*, const char*> fields[] = {
-        {&terms.context, "X-Ring-Context"},
-        {&terms.match, "If-Match"},
-        {&terms.noneMatch, "If-None-Match"},
-        {&terms.idempotencyId, "Idempotency-Key"}};
-    for (const auto& [to, name] : fields) {
-        const auto given = request.http.onlyField(name);
-        if (!given)
-            return tl::make_unexpected(given.error());
-        *to = *given;
-    }
-    return terms;
 }
 
 // The default deletes.
@@ -121,13 +102,10 @@ void deleteValue(const WritePorts& ports, ApiRequest& request, const HttpReply& 
 
 void incrementValue(const WritePorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    const std::optional<qint64> by =
-        request.parameters.has(parameter::by) ? exactDecimal(request.parameters.bytes(parameter::by)) : 1;
-    if (!by || !request.http.body.isEmpty())
-        return reply.fail(Error{ErrorCode::Malformed,
-                                QStringLiteral("An increment has no body, and its parameter \"by\" is a "
-                                               "whole number of 64 bits. Nothing was written.")});
-    write(ports, request, {.content = QByteArray(), .increment = by}, reply);
+    const Result<qint64> by = incrementIn(request);
+    if (!by)
+        return reply.fail(by.error());
+    write(ports, request, {.content = QByteArray(), .increment = *by}, reply);
 }
 
 void changeTtl(const WritePorts& ports, ApiRequest& request, const HttpReply& reply)

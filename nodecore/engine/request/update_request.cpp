@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/update_request.h"
+
+#include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/wire/hello.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void setUpdate(PutRequest& write, const crdt::Update& update)
+{
+    write.content = update.encoded();
+    write.contentType.clear();
+    write.isUpdate = true;
+    write.replacesAll |= update.scope != crdt::Update::Scope::Whole;
+}
+
+Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 versionInUse)
+{
+    const std::optional<crdt::Type> assigned = crdt::typeOfContent(write.contentType);
+    if (!write.content || (!write.isUpdate && !assigned))
+        return {};
+    if (versionInUse < firstVersionWithCrdts)
+        return failure(
+            ErrorCode::Conflict,
+            u"Counters, sets and maps need a finalized cluster. Nothing was written. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s);
+    Result<crdt::Update> update =
+        assigned ? crdt::valueFromJson(*assigned, *write.content).map(crdt::Update::assigning)
+                 : crdt::Update::decode(*write.content);
+    if (!update)
+        return tl::make_unexpected(update.error());
+    update->maxValueBytes = maxValueBytes;
+    setUpdate(write, *update);
+    return {};
+}
+
+} // namespace ringmaster

@@ -1,0 +1,56 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// All that one version knows about a key's counter, set and map: entries with dots, and a vector of the dots
+// that it has seen. An entry that was seen and is missing has been removed, so removals need no tombstones.
+//
+// Source: Bieniusa et al., "An optimized conflict-free replicated set" (2012).
+//
+// A plain value. Equal states have equal encodings. Copies share their bytes.
+#pragma once
+
+#include "nodecore/engine/version/crdt/entry.h"
+
+#include <vector>
+
+namespace ringmaster::crdt {
+
+class State {
+public:
+    // The bytes may come from anybody. Returns nothing if they are no state.
+    static std::optional<State> decode(const QByteArray& bytes);
+    QByteArray encoded() const;
+
+    // Commutative, associative and idempotent.
+    void join(State other);
+
+    // Applies the changes under this dot; ignores the scope and the limit. Returns Conflict, and changes
+    // nothing, if an increment overflows or meets bytes that are no number.
+    // REQUIRES: the state has seen every earlier update by the dot's actor.
+    [[nodiscard]] Result<void> apply(const Update& update, Dot dot);
+    // Removes what the vector covers. Returns false if it covers only a part of a subtotal, which then stays.
+    [[nodiscard]] bool remove(const VersionVector& seen);
+    void clear() { (void)remove(m_seen); }
+
+    // True if it has seen no update.
+    bool isNew() const { return m_seen.isEmpty(); }
+    // The types that have items: several only if they were created concurrently.
+    std::vector<Type> types() const;
+    Value value(Type type) const;
+    std::optional<Item> item(Type type, QByteArrayView name) const;
+    size_t itemCount(Type type) const;
+
+private:
+    using Entries = std::vector<Entry>;
+
+    std::string_view keep(QByteArray bytes);
+    Entry joined(Entry mine, const Entry& theirs);
+    bool removeFrom(Entries& entries, const VersionVector& seen);
+    // item: the entries of the change's name. fresh: has the type and the dot of the update.
+    Result<void> change(Entries& item, const Change& change, Entry fresh);
+    Result<void> increment(Entries& item, qint64 by, Entry fresh);
+
+    VersionVector m_seen;
+    Entries m_entries;               // ascending by identity
+    std::vector<QByteArray> m_bytes; // to which the entries refer
+};
+
+} // namespace ringmaster::crdt

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/version/crdt/writing.h"
+
+#include "nodecore/base/mutant.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+#include <vector>
+
+namespace ringmaster::crdt {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+tl::unexpected<Error> unseenChanges(QStringView what)
+{
+    return failure(
+        ErrorCode::Conflict,
+        u"%1 Nothing was written. Read the key and send the context of that read, or replace whatever it holds with overwrite=true."_s
+            .arg(what));
+}
+
+// What an edit makes of the versions that a replica holds.
+struct Base {
+    State state;                    // the join of all, without what the edit removes
+    VersionVector replaced;         // the context of the new version
+    std::optional<Sibling> longest; // of the states that the edit does not remove
+    bool keepsPlainValue = false;
+};
+
+// Lets the new version replace all that the set holds, except the values that must stay beside it. So it
+// never replaces a state that it has not joined.
+void sortOut(Base& base, const Edit& edit, const std::vector<Sibling>& staying, const SiblingSet& set)
+{
+    const bool replacesStates = edit.isUpdate || base.state.types().empty();
+    std::map<ActorId, quint64> oldestKept;
+    for (const Sibling& version : staying) {
+        const bool isState = labelIn(version.metadata).has_value();
+        const bool isPlain = !isState && !version.tombstone;
+        base.keepsPlainValue |= isPlain;
+        if (isState && (!base.longest || outlives(version, *base.longest)))
+            base.longest = version;
+        if (isPlain || (isState && !replacesStates))
+            oldestKept[version.dot.actor] = version.dot.counter;
+    }
+    for (const VersionVector::Entry& held : set.context().entries())
+        base.replaced.raise(held.actor,
+                            oldestKept.contains(held.actor) ? oldestKept[held.actor] - 1 : held.counter);
+}
+
+// seen: the edit removes the values that this covers.
+Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSet& set, const Key& key)
+{
+    const bool hasSeenStates = markOf(seen) == Mark::Seen;
+    const bool removesStates = hasSeenStates || hasExpiredMark(edit.metadata);
+    const std::vector<Sibling> all = set.allSiblings();
+    Base base;
+    std::vector<Sibling> staying;
+    for (const Sibling& version : all) {
+        if (set.hasDamagedVersion() && checksumOf(key, version) != version.checksum)
+            continue;
+        const bool isState = labelIn(version.metadata).has_value();
+        const bool goes = (seen.covers(version.dot) && (!isState || removesStates)) ||
+                          std::ranges::count(edit.replaces, version.dot) > 0 ||
+                          hasExpired(version, all, edit.shownAt);
+        State state = stateIn(version);
+        if (isState && state.isNew() && !goes)
+            return failure(ErrorCode::Newer,
+                           u"This program cannot read the key's value. Nothing was written."_s);
+        if (isState && goes)
+            state.clear();
+        base.state.join(std::move(state));
+        if (!goes)
+            staying.push_back(version);
+    }
+    if (hasSeenStates && !base.state.remove(seen))
+        return unseenChanges(u"A counter has changed since the key was read.");
+    sortOut(base, edit, staying, set);
+    return base;
+}
+
+Result<void> checkAgainst(const Base& base, const Update& update)
+{
+    if (update.scope != Update::Scope::Whole) {
+        if (base.keepsPlainValue && base.state.types().empty())
+            return tl::make_unexpected(wrongType(std::nullopt, update.type));
+        return {};
+    }
+    const auto replacesUnseen = [&](const Change& change) {
+        const std::optional<Item> held = base.state.item(update.type, change.item.name);
+        return held && held != change.item;
+    };
+    if (std::ranges::any_of(update.changes, replacesUnseen))
+        return unseenChanges(u"The %1 has a value that this write has not seen."_s.arg(nameOf(update.type)));
+    return {};
+}
+
+// Returns a time for the new version, and gives the edit the TTL that ends when the old version's does.
+WallTime keepExpiry(Edit& edit, const Sibling& old, WallTime now)
+{
+    edit.metadata = withoutMetadataField(edit.metadata, metadata_tag::ttl);
+    const std::optional<WallTime> end = expiryOf(old);
+    if (!end)
+        return now;
+    const Ttl left = timeLeft(old, std::min(now, edit.shownAt.value_or(now)));
+    edit.metadata = withTtl(edit.metadata, left);
+    return WallTime{end->msSinceEpoch - left.count()};
+}
+
+void addRemains(Edit& edit, const QByteArray& state)
+{
+    if (!isMutant(Mutant::DeleteForgetsState))
+        edit.metadata = withMetadataField(edit.metadata, metadata_tag::crdtRemains, state);
+}
+
+// Turns an edit with an update into the edit that stores the result.
+Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& written)
+{
+    if (Result<void> allowed = checkAgainst(base, update); !allowed)
+        return allowed;
+    Label label{update.type,
+                static_cast<quint32>(checksumOf({}, written.dot.actor.value + written.dot.counter))};
+    if (base.longest && !base.state.types().empty()) {
+        label.origin = labelIn(base.longest->metadata).value_or(label).origin;
+        if (update.scope == Update::Scope::Items)
+            written.at = keepExpiry(edit, *base.longest, written.at);
+    }
+    Result<QByteArray> state = updated(base.state, update, written.dot);
+    if (!state)
+        return tl::make_unexpected(state.error());
+    if (base.state.types().empty()) {
+        edit.content.reset();
+        edit.metadata = withoutMetadataField(edit.metadata, metadata_tag::ttl);
+        addRemains(edit, *state);
+    } else {
+        edit.content = *std::move(state);
+        edit.metadata = withLabel(edit.metadata, label);
+    }
+    edit.context = withMark(edit.context, Mark::Seen);
+    return {};
+}
+
+} // namespace
+
+bool concerns(const Edit& edit, const SiblingSet& set)
+{
+    return edit.isUpdate || set.hasStates() || markOf(edit.context) != Mark::None;
+}
+
+Result<QByteArray> updated(State& state, const Update& update, Dot dot)
+{
+    for (const Type held : state.types()) {
+        if (held != update.type)
+            return tl::make_unexpected(wrongType(held, update.type));
+    }
+    if (const Result<void> applied = state.apply(update, dot); !applied)
+        return tl::make_unexpected(applied.error());
+    QByteArray encoded = state.encoded();
+    const auto isRemoval = [](const Change& change) { return change.verb == Change::Verb::Remove; };
+    if (std::ranges::all_of(update.changes, isRemoval))
+        return encoded;
+    if (std::cmp_greater(encoded.size(), maxItems) && state.itemCount(update.type) > maxItems)
+        return tl::make_unexpected(tooManyItems());
+    // The JSON has to fit too, so that an export can be imported. It takes at most seven times the bytes.
+    qsizetype bytes = encoded.size();
+    if (bytes <= update.maxValueBytes && 7 * bytes > update.maxValueBytes)
+        bytes = toJson(state.value(update.type)).size();
+    if (bytes > update.maxValueBytes)
+        return failure(ErrorCode::TooLarge,
+                       u"The %1 would have %2 bytes; this cluster takes up to %3. Nothing was written."_s
+                           .arg(nameOf(update.type))
+                           .arg(bytes)
+                           .arg(update.maxValueBytes));
+    return encoded;
+}
+
+Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMinter& choose, WallTime now)
+{
+    const Result<Update> update =
+        edit.isUpdate ? Update::decode(edit.content.value_or(QByteArray())) : Update();
+    if (!update)
+        return tl::make_unexpected(update.error());
+    const bool replaces = !edit.isUpdate || update->scope == Update::Scope::Whole;
+    const VersionVector seen = replaces ? edit.context : VersionVector();
+    const bool isBehind = markOf(seen) == Mark::Seen && !edit.replacesAll && !set.context().descends(seen);
+    if (isBehind && set.hasValue())
+        return unseenChanges(u"The context has versions that no reachable replica holds.");
+    Result<Base> base = baseOf(edit, seen, set, key);
+    if (!base)
+        return tl::make_unexpected(base.error());
+    edit.context = base->replaced;
+    const auto [actor, floor] = choose(edit.context);
+    Written written{.dot = {}, .at = now};
+    if (edit.isUpdate) {
+        SiblingSet trial = set; // the state needs the dot before the version exists
+        written.dot = apply({.content = {}, .context = edit.context, .replaces = edit.replaces}, trial, key,
+                            actor, now, floor);
+        if (const Result<void> resolved = resolve(edit, *update, *base, written); !resolved)
+            return tl::make_unexpected(resolved.error());
+    } else if (!base->state.isNew()) {
+        addRemains(edit, base->state.encoded());
+    }
+    written.dot = apply(std::move(edit), set, key, actor, written.at, floor);
+    return written;
+}
+
+} // namespace ringmaster::crdt
