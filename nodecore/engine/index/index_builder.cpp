@@ -160,11 +160,12 @@ void IndexBuilder::rest(Duration time)
 
 void IndexBuilder::inspect(const ObjectRecord& record)
 {
-    if (!startsWithAny(record.key.bytes(), complete()))
+    // The repair of a damaged object writes its row.
+    if (!startsWithAny(record.key.bytes(), complete()) || m_ports.replica.integrity().find(record.key))
         return;
     WriteBatch batch;
     m_ports.store.addRow(batch, record);
-    if (batch.side.empty() || !IndexedStore::lacksRow(m_ports.store, record.key))
+    if (batch.side.empty() || !IndexedStore::lacksRow(m_ports.store, record.key, *batch.side.front().bytes))
         return;
     m_ports.store.write(std::move(batch), [this, key = record.key](const Result<void>& stored) {
         if (!stored)
@@ -182,7 +183,7 @@ void IndexBuilder::rehearseInspection(StoreReader& reader, const ObjectRecord& r
     // A sample shows the store whether the pages of the index have become slow to read.
     const bool isSample = checksumOf(record.key.bytes()) % 32 == 0;
     if ((isSample || m_ports.store.isSlow()) && record.live && startsWithAny(record.key.bytes(), complete()))
-        IndexedStore::lacksRow(reader, record.key);
+        IndexedStore::lacksRow(reader, record.key, {});
 }
 
 } // namespace ringmaster

@@ -22,6 +22,7 @@ struct IndexPorts {
     Transport& notices;
     IndexedStore& store;
     Log& log;
+    const Replica& replica;
     const HintStore& hints;
     const PeerDirectory& peers;
     const Membership& membership;

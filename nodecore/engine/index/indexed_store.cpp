@@ -22,11 +22,19 @@ QByteArray indexRowName(const QByteArray& key)
     return indexRowTag + key;
 }
 
-QByteArray indexRowCheck(const Key& key)
+quint32 indexRowCheck(const Key& key)
 {
-    ByteWriter check(sizeof(quint32));
-    check.u32(static_cast<quint32>(checksumOf(key.bytes())));
-    return check.take();
+    return static_cast<quint32>(checksumOf(key.bytes()));
+}
+
+// The copy has its own checksums.
+QByteArray indexRow(const Key& key, QByteArrayView set)
+{
+    const QByteArrayView copy = set.size() <= wire::maxCopyBytes ? set : QByteArrayView();
+    ByteWriter row(qsizetype{sizeof(quint32)} + copy.size());
+    row.u32(indexRowCheck(key));
+    row.raw(copy);
+    return row.take();
 }
 
 SideRange indexRows(const KeyInterval& keys, KeyOrder order, int max)
@@ -54,10 +62,11 @@ bool IndexedStore::covers(const Key& key) const
 // The writer has just read the object, so this needs no disk.
 bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
 {
-    if (change.replacesDamaged || m_leaving.contains(change.key))
+    if (change.bytes->size() <= wire::maxCopyBytes || change.replacesDamaged ||
+        m_leaving.contains(change.key))
         return false;
     const std::optional<QByteArray> before = latestObject(change.slot, change.key).value_or(std::nullopt);
-    return before && SiblingSet::hasValue(*before);
+    return before && before->size() > wire::maxCopyBytes && SiblingSet::hasValue(*before);
 }
 
 // A tombstone has lost its row already.
@@ -71,40 +80,51 @@ bool IndexedStore::isReaping(const WriteBatch::ObjectChange& change)
 void IndexedStore::write(WriteBatch batch, WriteDone done)
 {
     std::vector<Key> leaving;
+    std::vector<quint32> pending;
     for (const WriteBatch::ObjectChange& change : batch.objects) {
         if (!covers(change.key) || isReaping(change) || batch.skipsIndex)
             continue;
+        ++pendingFor(pending.emplace_back(indexRowCheck(change.key)));
         if (!change.bytes || !(change.live || mayHaveValue(change.key, *change.bytes))) {
             batch.remove(SideTable::Index, indexRowName(change.key.bytes()));
             ++m_leaving[leaving.emplace_back(change.key)];
         } else if (!keepsItsRow(change)) {
-            batch.put(SideTable::Index, indexRowName(change.key.bytes()), indexRowCheck(change.key));
+            batch.put(SideTable::Index, indexRowName(change.key.bytes()),
+                      indexRow(change.key, *change.bytes));
         }
     }
-    if (leaving.empty())
+    if (pending.empty())
         return under().write(std::move(batch), std::move(done));
-    under().write(std::move(batch),
-                  [this, leaving = std::move(leaving), done = std::move(done)](const Result<void>& stored) {
-                      for (const Key& key : leaving) {
-                          if (const auto entry = m_leaving.find(key); --entry->second == 0)
-                              m_leaving.erase(entry);
-                      }
-                      done(stored);
-                  });
+    under().write(std::move(batch), [this, pending = std::move(pending), leaving = std::move(leaving),
+                                     done = std::move(done)](const Result<void>& stored) {
+        for (const quint32 check : pending)
+            --pendingFor(check);
+        for (const Key& key : leaving) {
+            if (const auto entry = m_leaving.find(key); --entry->second == 0)
+                m_leaving.erase(entry);
+        }
+        if (done)
+            done(stored);
+    });
 }
 
-Result<Candidates> IndexedStore::names(const wire::NamesRequest& request)
+Result<IndexedStore::Rows> IndexedStore::names(const wire::NamesRequest& request)
 {
     Result<SidePage> page = sideRange(indexRows(request.keys, request.order, request.limit));
     if (!page)
         return failure(ErrorCode::Unavailable, page.error().message); // the store mends its own damage
     const auto damage = [] { return failure(ErrorCode::Damaged, u"its index is damaged"_s); };
-    Candidates found;
+    Rows rows;
+    Candidates& found = rows.found;
     found.names.reserve(page->entries.size());
     for (SideEntry& row : page->entries) {
         Result<Key> key = Key::fromBytes(std::move(row.name.remove(0, 1)));
-        if (!key || row.bytes != indexRowCheck(*key))
+        const quint32 check = ByteReader(row.bytes).u32();
+        if (!key || check != indexRowCheck(*key) ||
+            row.bytes.remove(0, sizeof(check)).size() > wire::maxCopyBytes)
             return damage();
+        if (!row.bytes.isEmpty() && pendingFor(check) == 0)
+            rows.copies.insert(*key, std::move(row.bytes));
         found.names.push_back(*std::move(key));
     }
     if (page->next) {
@@ -114,7 +134,7 @@ Result<Candidates> IndexedStore::names(const wire::NamesRequest& request)
         found.upTo = *std::move(last);
     }
     found.merge(candidatesIn(m_leaving, request), request);
-    return found;
+    return rows;
 }
 
 void IndexedStore::rehearseNames(StoreReader& reader, const wire::NamesRequest& request)
@@ -127,20 +147,20 @@ void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)
     const Key& key = durable.key;
     if (!covers(key) || !mayHaveValue(key, durable.bytes))
         return;
-    // A pending removal counts unless the store has refused it already. If it fails later, so does the batch.
-    if (m_leaving.contains(key)) {
-        const std::optional<QByteArray> latest = latestObject(durable.slot, key).value_or(durable.bytes);
-        if (latest != durable.bytes && !(latest && mayHaveValue(key, *latest)))
-            return;
-    }
-    batch.put(SideTable::Index, indexRowName(key.bytes()), indexRowCheck(key));
+    // A pending write counts unless the store has refused it already. If it fails later, so does the batch.
+    // An object that cannot be read gets a row without a copy.
+    const std::optional<QByteArray> latest = pendingFor(indexRowCheck(key)) > 0
+                                                 ? latestObject(durable.slot, key).value_or(QByteArray())
+                                                 : durable.bytes;
+    if (latest && mayHaveValue(key, *latest))
+        batch.put(SideTable::Index, indexRowName(key.bytes()), indexRow(key, *latest));
 }
 
-bool IndexedStore::lacksRow(StoreReader& reader, const Key& key)
+bool IndexedStore::lacksRow(StoreReader& reader, const Key& key, QByteArrayView row)
 {
     const Result<SidePage> page =
         reader.sideRange(indexRows({key.bytes(), key.bytes() + '\0'}, KeyOrder::Ascending, 1));
-    return page && (page->entries.empty() || page->entries.front().bytes != indexRowCheck(key));
+    return page && (page->entries.empty() || page->entries.front().bytes != row);
 }
 
 Result<std::optional<QByteArray>> IndexedStore::sweep(StoreReader& reader, WriteBatch& batch,

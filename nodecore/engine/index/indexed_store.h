@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A Store that wraps another one, and keeps a row in SideTable::Index for each object under some prefixes
 // that may have a value. A row changes in its object's batch, so the two agree after any crash.
+// It also holds a copy of a small object, so that a range finds its values side by side on the disk.
 //
 // The rows of older objects are the IndexBuilder's job. Not thread-safe. The wrapped store must not run
 // callbacks after this object is destroyed.
@@ -9,6 +10,9 @@
 #include "nodecore/engine/index/candidates.h"
 #include "nodecore/engine/storage/forwarding_store.h"
 
+#include <QHash>
+
+#include <array>
 #include <map>
 #include <optional>
 #include <utility>
@@ -22,14 +26,18 @@ public:
     void setPrefixes(QByteArrayList prefixes) { m_prefixes = std::move(prefixes); }
     void write(WriteBatch batch, WriteDone done) override;
 
+    struct Rows {
+        Candidates found;
+        QHash<Key, QByteArray> copies; // only of durable objects; not verified
+    };
     // Covers the durable objects and the latest ones. Returns Damaged if a row is.
-    [[nodiscard]] Result<Candidates> names(const wire::NamesRequest& request);
+    [[nodiscard]] Result<Rows> names(const wire::NamesRequest& request);
     static void rehearseNames(StoreReader& reader, const wire::NamesRequest& request);
 
     // Adds the row of a durable object to the batch, if the object still needs one.
     void addRow(WriteBatch& batch, const ObjectRecord& durable);
-    // True if the row is missing or wrong; false if the store cannot read it.
-    static bool lacksRow(StoreReader& reader, const Key& key);
+    // True if the row is missing or is not this one; false if the store cannot read it.
+    static bool lacksRow(StoreReader& reader, const Key& key, QByteArrayView row);
 
     // Adds to the batch the removal of some rows from `start` on that no prefix covers. Returns the next
     // start, or nothing at the end.
@@ -39,11 +47,14 @@ public:
 private:
     bool covers(const Key& key) const;
     bool keepsItsRow(const WriteBatch::ObjectChange& change);
+    int& pendingFor(quint32 check) { return m_pending.at(check % m_pending.size()); }
     bool isReaping(const WriteBatch::ObjectChange& change);
 
     QByteArrayList m_prefixes;
     // For each key, the removals of its row that are not durable yet. Reads still find such a key.
     std::map<Key, int> m_leaving;
+    // The writes that are not durable yet, by a hash of their key. A collision costs one read.
+    std::array<int, 16'384> m_pending = {};
 };
 
 } // namespace ringmaster

@@ -115,11 +115,12 @@ void NameRounds::handle(NodeId from, wire::NamesReply reply)
     if (found == m_rounds.end()) // most rounds end before their last reply
         return m_ports.ids.isOwn(id) ? void() : m_ports.ids.droppedAsUnknown(id);
     Round& round = found->second;
-    Candidates names{std::exchange(reply.names, {}), reply.upTo};
+    Candidates names{reply.names, reply.upTo};
     if (!round.tally.awaits(from) || reply.to != wire::replyTo(round.request) ||
         !names.answers(round.request))
         return m_ports.ids.droppedAsMismatched();
-    round.found.merge(std::move(names), round.request);
+    round.answer.copies.add(from, reply);
+    round.answer.found.merge(std::move(names), round.request);
     round.tally.markAnswered(from, std::move(reply), round.question.time.since(m_ports.clock));
     conclude(id, Wait::GoesOn);
 }
@@ -166,10 +167,11 @@ void NameRounds::conclude(wire::RequestId id, Wait wait)
     if (mayLackHints && canHearMore)
         return;
     Round ended = take(id);
+    ended.answer.copies.keepAgreed(m_ports, ended.question.options);
     if (mayLackHints)
         ended.question.done(tl::make_unexpected(hintsUnheard(unheard, {}, m_ports.peers)));
     else
-        ended.question.done(std::move(ended.found));
+        ended.question.done(std::move(ended.answer));
 }
 
 void NameRounds::retryOrFail(Question question, QuorumReport report, Wait wait)

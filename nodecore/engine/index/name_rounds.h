@@ -8,6 +8,7 @@
 
 #include "nodecore/engine/index/index_builder.h"
 #include "nodecore/engine/index/name_tally.h"
+#include "nodecore/engine/index/row_copies.h"
 #include "nodecore/engine/request/operation.h"
 
 #include <functional>
@@ -18,13 +19,17 @@ namespace ringmaster {
 
 class NameRounds {
 public:
+    struct Answer {
+        Candidates found = {};
+        RowCopies copies = {};
+    };
     struct Question {
         KeyInterval keys; // not empty
         KeyOrder order = KeyOrder::Ascending;
         int limit = 1; // at most wire::maxNames
         RequestOptions options;
         OperationTime time;
-        std::function<void(RequestResult<Candidates>)> done; // called once, perhaps before ask() returns
+        std::function<void(RequestResult<Answer>)> done; // called once, perhaps before ask() returns
     };
 
     NameRounds(const IndexPorts& ports, IndexBuilder& builder)
@@ -45,7 +50,7 @@ private:
         wire::NamesRequest request;
         TimerId deadline;
         NameTally tally = {};
-        Candidates found = {};
+        Answer answer = {};
     };
     enum class Wait : quint8 { GoesOn, IsOver };
 

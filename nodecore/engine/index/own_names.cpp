@@ -29,13 +29,13 @@ std::vector<SlotRange> slotsProvenBy(const IndexPorts& ports)
     return proven;
 }
 
-Result<Candidates> indexedNames(const IndexPorts& ports, IndexBuilder& builder,
-                                const wire::NamesRequest& request)
+Result<IndexedStore::Rows> indexedNames(const IndexPorts& ports, IndexBuilder& builder,
+                                        const wire::NamesRequest& request)
 {
     if (!startsWithAny(request.keys.commonPrefix(), builder.complete()) &&
         !isMutant(Mutant::AnswerFromIncompleteIndex))
         return failure(ErrorCode::Unavailable, u"its index is being built (%1 %)"_s.arg(builder.percent()));
-    Result<Candidates> found = ports.store.names(request);
+    Result<IndexedStore::Rows> found = ports.store.names(request);
     if (!found && found.error().code == ErrorCode::Damaged) {
         builder.doubt();
         ports.log.write(
@@ -54,10 +54,16 @@ wire::NamesReply ownNames(const IndexPorts& ports, IndexBuilder& builder, const 
     // A vote for a delete counts too: it may have replaced the vote for a chosen value, and never be chosen.
     if (!isMutant(Mutant::OverlookOpenVotes))
         found.merge(candidatesIn(ports.voter.votes.votes(), request), request);
-    if (Result<Candidates> indexed = indexedNames(ports, builder, request))
-        found.merge(*std::move(indexed), request);
-    else
+    if (Result<IndexedStore::Rows> indexed = indexedNames(ports, builder, request)) {
+        found.merge(std::move(indexed->found), request);
+        reply.copies.reserve(found.names.size());
+        for (const Key& key : found.names) {
+            const bool isWhole = !ports.hints.holds(key) && !ports.replica.isHeldBack(key);
+            reply.copies.push_back(isWhole ? indexed->copies.value(key) : QByteArray());
+        }
+    } else {
         reply.error = indexed.error();
+    }
     reply.names = std::move(found.names);
     reply.upTo = std::move(found.upTo);
     if (request.rings != ports.peers.rings().digest() || ports.peers.isUnfilled(ports.peers.self()))

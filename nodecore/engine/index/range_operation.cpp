@@ -77,10 +77,11 @@ void RangeOperation::askForNames()
 {
     const int limit =
         std::min(namesWanted() + 1, wire::maxNames); // one more shows whether the page is the last
-    const auto take = [this, self = shared_from_this(), limit](RequestResult<Candidates> found) {
+    const auto take = [this, self = shared_from_this(), limit](RequestResult<NameRounds::Answer> found) {
         if (!found)
             return fail(std::move(found.error()));
-        m_candidates = *std::move(found);
+        m_candidates = std::move(found->found);
+        m_copies = std::move(found->copies);
         std::erase_if(m_candidates.names, [](const Key& key) { return isReservedKey(key.bytes()); });
         m_misses += m_candidates.upTo ? limit - static_cast<int>(m_candidates.names.size()) : 0;
         beginWave();
@@ -105,8 +106,13 @@ void RangeOperation::beginWave()
     m_runningReads = 1; // a read may end at once
     const Duration left =
         std::max<Duration>(m_time.deadline - m_ports.clock.now(), std::chrono::milliseconds(1));
+    const WallTime now = m_ports.clock.wallNow();
     for (size_t place = 0; place < m_wave.size(); ++place) {
         const Key& key = m_candidates.names[place];
+        if (std::optional<SiblingSet> copy = m_copies.valueOf(key, now)) {
+            addRead(place, GetResponse{*std::move(copy), {}});
+            continue;
+        }
         const std::optional<int> quorum =
             m_ports.peers.isOrdinary(key.bytes()) ? m_request.options.quorum : std::nullopt;
         ++m_runningReads;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Fills one page of a range: gets candidates from NameRounds, and reads them in waves, side by side. The
-// reads decide which keys exist, and repair stale replicas as usual.
+// reads decide which keys exist, and repair stale replicas as usual. RowCopies spares most of them.
 //
 // A page ends at its limit, at maxBytes, or after fillTime. It also ends before a key that cannot be read,
 // and fails if it has no key by then.
@@ -50,7 +50,8 @@ private:
     const RangeCallback m_done;
     RangePage m_page;        // `next` is the last key that was decided
     Candidates m_candidates; // those after it
-    int m_misses = 0;        // how many names were asked for in vain
+    RowCopies m_copies;
+    int m_misses = 0; // how many names were asked for in vain
     // The reads of the first candidates. Those that do not fit into the page are dropped from its end.
     std::vector<Read> m_wave;
     size_t m_runningReads = 0;

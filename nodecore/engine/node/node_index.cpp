@@ -18,6 +18,7 @@ IndexPorts Node::Impl::indexPorts()
             .notices = m_ports.transport,
             .store = m_indexedStore,
             .log = m_ports.log,
+            .replica = m_replica,
             .hints = m_hints,
             .peers = *this,
             .membership = m_membership,

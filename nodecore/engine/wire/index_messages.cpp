@@ -86,6 +86,7 @@ void write(ByteWriter& to, const NamesReply& m)
         });
     }
     to.u64(m.view);
+    writeList(to, m.copies, [&to](const QByteArray& set) { to.bytes(set); });
 }
 
 NamesReply read(ByteReader& from, std::in_place_type_t<NamesReply>)
@@ -99,6 +100,8 @@ NamesReply read(ByteReader& from, std::in_place_type_t<NamesReply>)
             return SlotRange{Slot{one.u16()}, Slot{one.u16()}};
         });
     m.view = from.u64();
+    m.copies = readList<QByteArray>(from, 1, m.names.size(),
+                                    [](ByteReader& one) { return one.bytes(maxCopyBytes); });
     return m;
 }
 

@@ -15,6 +15,7 @@
 namespace ringmaster::wire {
 
 inline constexpr int maxNames = 1024;
+inline constexpr qsizetype maxCopyBytes = 512; // of a sibling set in a row of the index
 inline constexpr qsizetype maxIndexPrefixBytes = 255;
 inline constexpr size_t maxIndexDeclarations = 256;
 
@@ -38,6 +39,8 @@ struct NamesReply {
     // make the sender a replica.
     std::optional<std::vector<SlotRange>> provenSlots = {};
     quint64 view = 0; // in which the sender votes on strict keys; 0: in none
+    // For the names, in their order: the set that the sender would give to a read, or no bytes.
+    std::vector<QByteArray> copies = {};
     friend bool operator==(const NamesReply&, const NamesReply&) = default;
 };
 quint64 subjectOf(const NamesRequest& request);

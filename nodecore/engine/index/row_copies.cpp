@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/index/row_copies.h"
+
+#include "nodecore/engine/request/admission.h"
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+namespace ringmaster {
+
+void RowCopies::add(NodeId from, const wire::NamesReply& reply)
+{
+    for (size_t at = 0; at < reply.names.size(); ++at) {
+        const QByteArray set = at < reply.copies.size() ? reply.copies[at] : QByteArray();
+        Copy& copy = m_copies[reply.names[at]];
+        copy.set = copy.holders.isEmpty() || copy.set == set ? set : QByteArray();
+        copy.holders.append(from);
+    }
+}
+
+void RowCopies::keepAgreed(const IndexPorts& ports, const RequestOptions& options)
+{
+    const RingView& rings = ports.peers.rings();
+    if (rings.isChanging())
+        return m_copies.clear();
+    const int needed = answersNeeded(rings, withOwnQuorum(options, ports.peers, &Replication::readQuorum),
+                                     &Replication::readQuorum)
+                           .most();
+    const auto isAgreed = [&](const Key& key, const Copy& copy) {
+        const std::vector<NodeId>& primaries = rings.current().preferenceList(ports.replica.slot(key));
+        const auto holds = [&copy](NodeId node) { return copy.holders.contains(node); };
+        const NodeId self = ports.peers.self(); // a read always asks this node's own copy
+        return ports.peers.isOrdinary(key.bytes()) && std::ranges::count_if(primaries, holds) >= needed &&
+               (holds(self) || std::ranges::count(primaries, self) == 0);
+    };
+    for (auto copy = m_copies.begin(); copy != m_copies.end(); ++copy) {
+        if (!copy->set.isEmpty() && !isAgreed(copy.key(), *copy))
+            copy->set.clear();
+    }
+}
+
+std::optional<SiblingSet> RowCopies::valueOf(const Key& key, WallTime now) const
+{
+    const auto copy = m_copies.find(key);
+    if (copy == m_copies.end() || !SiblingSet::hasChecksums(copy->set))
+        return std::nullopt;
+    SiblingSet set = SiblingSet::decode(key, copy->set).value_or(SiblingSet());
+    set.hideExpired(now);
+    // Hiding a value takes the clocks of all replicas.
+    return set.hasValue() && !set.hidesValue() ? std::optional(std::move(set)) : std::nullopt;
+}
+
+} // namespace ringmaster
