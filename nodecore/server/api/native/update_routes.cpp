@@ -88,9 +88,9 @@ void updateValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& re
 }
 
 template <crdt::Type type>
-Route updateRoute(const KeyPorts& ports)
+Route updateRoute(const KeyService& keys, const KeyPorts& ports)
 {
-    std::vector<ParameterRule> rules = requestParameters(ofWrites, ports.keys);
+    std::vector<ParameterRule> rules = requestParameters(ofWrites, keys);
     rules.push_back(wordParameter(parameter::returned, "siblings"_L1));
     rules.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
     rules.push_back(flagParameter(verb_word::keepTtl));
@@ -108,8 +108,8 @@ Route updateRoute(const KeyPorts& ports)
 Routes updateRoutes(KeyService& keys, const TraceService& traces, const NodeNames& names)
 {
     const KeyPorts ports{keys, traces, names};
-    return {updateRoute<crdt::Type::Counter>(ports), updateRoute<crdt::Type::Set>(ports),
-            updateRoute<crdt::Type::Map>(ports)};
+    return {updateRoute<crdt::Type::Counter>(keys, ports), updateRoute<crdt::Type::Set>(keys, ports),
+            updateRoute<crdt::Type::Map>(keys, ports)};
 }
 
 } // namespace ringmaster
