@@ -44,8 +44,10 @@ class OnOrdinaryKeys(Usage):
             lock.reacquire()
             self.assertLessEqual(two.ttl("lock"), 100)
         self.assertTrue(two.lock("lock").acquire(blocking=False))
-        with self.assertRaisesRegex(redis.ResponseError, "no hashes"):
-            one.hset("h", "f", "v")
+        self.assertEqual(one.pipeline().hset("h", mapping={"f": "v"}).expire("h", 600).execute(), [1, True])
+        self.assertEqual((dict(two.hscan_iter("h")), one.sadd("tags", "a"), two.smembers("tags")), ({b"f": b"v"}, 1, {b"a"}))
+        with self.assertRaisesRegex(redis.ResponseError, "no lists"):
+            one.lpush("l", "v")
 
     def test_django_redis(self):
         cache = CacheHandler({"default": {"BACKEND": "django_redis.cache.RedisCache", "LOCATION": self.urls[0]}})["default"]

@@ -22,8 +22,12 @@ class Resp:
             return None
         if line[0] == "$":
             return self.stream.read(int(line[1:]) + 2)[:-2]
-        if line[0] in "*%" and line != "*-1":
-            return [self.reply() for _ in range(int(line[1:]) * (2 if line[0] == "%" else 1))]
+        if line[0] == "%":
+            return dict((self.reply(), self.reply()) for _ in range(int(line[1:])))
+        if line[0] == "~":
+            return {self.reply() for _ in range(int(line[1:]))}
+        if line[0] == "*" and line != "*-1":
+            return [self.reply() for _ in range(int(line[1:]))]
         return int(line[1:]) if line[0] == ":" else line
 
     def pipeline(self, commands):

@@ -73,8 +73,9 @@ RequestResult<void> TtlWrite::applyTo(Cell& cell) const
                            .present = cell.read});
     if (verb == TtlVerb::Keep) {
         cell.value = request.content;
+        cell.items.reset();
         cell.contentType = request.contentType;
-    } else if (!cell.value) {
+    } else if (!cell.exists()) {
         return ttlRefusal(ErrorCode::Absent, u"The key has no value."_s);
     } else if (verb == TtlVerb::Set && cell.read.siblingCount() > 1) {
         return ttlRefusal(

@@ -77,8 +77,9 @@ std::span<const RespCommandSpec> respCommands()
     static const std::vector<RespCommandSpec> all = [] {
         std::vector<RespCommandSpec> commands = respStringCommands();
         for (const std::vector<RespCommandSpec>& more :
-             {respCounterCommands(), respExpiryCommands(), respKeyspaceCommands(), respTransactionCommands(),
-              respScriptCommands(), respRingCommands(), respServerCommands()})
+             {respCounterCommands(), respExpiryCommands(), respItemCommands(), respRandomCommands(),
+              respKeyspaceCommands(), respTransactionCommands(), respScriptCommands(), respRingCommands(),
+              respServerCommands()})
             commands.insert(commands.end(), more.begin(), more.end());
         std::sort(commands.begin(), commands.end(),
                   [](const RespCommandSpec& a, const RespCommandSpec& b) { return a.name < b.name; });

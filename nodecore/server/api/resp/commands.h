@@ -123,6 +123,8 @@ std::vector<QByteArray> keysOf(const RespCommandSpec& command, const std::vector
 std::vector<RespCommandSpec> respStringCommands();
 std::vector<RespCommandSpec> respCounterCommands();
 std::vector<RespCommandSpec> respExpiryCommands();
+std::vector<RespCommandSpec> respItemCommands();
+std::vector<RespCommandSpec> respRandomCommands();
 std::vector<RespCommandSpec> respKeyspaceCommands();
 std::vector<RespCommandSpec> respTransactionCommands();
 std::vector<RespCommandSpec> respScriptCommands();

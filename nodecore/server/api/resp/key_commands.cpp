@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/key_commands.h"
 
-#include "nodecore/server/api/dialects/single_value.h"
 #include "nodecore/server/api/resp/cells/set_options.h"
 #include "nodecore/server/api/resp/shared.h"
 #include "nodecore/server/api/resp/steps.h"
@@ -47,31 +46,47 @@ template <class T>
 using RespResult = tl::expected<T, RespError>;
 using Value = std::optional<QByteArray>;
 
-// Returns the value that a client without contexts sees.
-RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy)
+enum class Want {
+    String,       // another type is an error
+    StringOrNull, // another type counts as absent
+    Type,         // the name of the value's type
+};
+
+// Returns what a client without contexts sees.
+RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy, Want want)
 {
-    std::vector<Sibling> all = siblings.siblings();
-    if (all.size() == 1 && !all.front().tombstone)
-        return std::move(all.front().value);
-    const auto values =
-        std::count_if(all.begin(), all.end(), [](const Sibling& each) { return !each.tombstone; });
-    if (values > 1 && policy == RespSiblings::Refuse)
-        return tl::make_unexpected(RespError{QByteArrayLiteral("CONFLICT"),
-                                             QStringLiteral("%1 versions; use RING.GET").arg(values)});
-    const std::optional<Sibling> latest = latestValue(siblings);
-    return latest ? Value(latest->value) : std::nullopt;
+    if (want != Want::Type && !siblings.hasStates()) {
+        if (std::vector<Sibling> all = siblings.siblings(); all.size() == 1 && !all.front().tombstone)
+            return std::move(all.front().value);
+    }
+    const std::optional<ShownValue> shown = shownValueOf(siblings);
+    if (!shown)
+        return Value();
+    if (shown->valueCount > 1 && policy == RespSiblings::Refuse)
+        return tl::make_unexpected(
+            RespError{QByteArrayLiteral("CONFLICT"),
+                      QStringLiteral("%1 versions; use RING.GET").arg(shown->valueCount)});
+    const RespType type = respTypeOf(shown->type);
+    if (want == Want::Type)
+        return respNameOf(type).toByteArray();
+    if (type == RespType::String)
+        return Cell::of({}, siblings, 0).value;
+    if (want == Want::StringOrNull)
+        return Value();
+    return tl::make_unexpected(
+        RespError{QByteArrayLiteral("WRONGTYPE"), QString::fromLatin1(wrongTypeMessage)});
 }
 
 // done: takes a RespResult<Value>.
 template <class Done>
-void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings policy, Done done)
+void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings policy, Want want, Done done)
 {
     const Result<Key> key = Key::fromBytes(name);
     if (!key)
         return done(tl::make_unexpected(respErrorOf(key.error())));
     ports.keys.get({*key, {}},
-                   [policy, done = std::move(done)](const RequestResult<GetResponse>& result) mutable {
-                       done(result ? valueIn(result->siblings, policy)
+                   [policy, want, done = std::move(done)](const RequestResult<GetResponse>& result) mutable {
+                       done(result ? valueIn(result->siblings, policy, want)
                                    : tl::make_unexpected(respErrorOf(result.error().error)));
                    });
 }
@@ -111,8 +126,6 @@ struct Reads {
     qsizetype bytes = 0; // of the values
 };
 
-enum class Want { Values, Existence };
-
 void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t i, const QByteArray& name,
              RespSiblings policy, Want want, std::function<void()> finished)
 {
@@ -127,9 +140,7 @@ void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t
         reads->values[i] = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
         return finished();
     }
-    readValue(ports, name, policy, [reads, i, want, finished = std::move(finished)](RespResult<Value> value) {
-        if (want == Want::Existence && value && *value)
-            **value = QByteArray();
+    readValue(ports, name, policy, want, [reads, i, finished = std::move(finished)](RespResult<Value> value) {
         if (value && *value && !reads->allowance.goesOn((*value)->size()))
             value = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
         if (value && *value)
@@ -222,7 +233,7 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
 
 void answerGet(RespCall call)
 {
-    readValue(call.ports, call.words[1], call.session.siblings,
+    readValue(call.ports, call.words[1], call.session.siblings, Want::String,
               [reply = call.writer(), done = std::move(call.done)](const RespResult<Value>& value) mutable {
                   value ? reply.stringOrNull(*value) : writeError(reply, value.error());
                   done(reply.take());
@@ -233,7 +244,7 @@ void answerGet(RespCall call)
 void answerMget(RespCall call)
 {
     const RespSiblings policy = call.session.siblings;
-    readAll(std::move(call), policy, Want::Values, [](Reads& reads) {
+    readAll(std::move(call), policy, Want::StringOrNull, [](Reads& reads) {
         reads.reply.array(static_cast<qsizetype>(reads.values.size()));
         for (const RespResult<Value>& value : reads.values)
             value ? reads.reply.stringOrNull(*value) : writeError(reads.reply, value.error());
@@ -242,7 +253,7 @@ void answerMget(RespCall call)
 
 void answerExists(RespCall call)
 {
-    readAll(std::move(call), RespSiblings::Newest, Want::Existence, [](Reads& reads) {
+    readAll(std::move(call), RespSiblings::Newest, Want::Type, [](Reads& reads) {
         const auto failed = std::find_if(reads.values.begin(), reads.values.end(),
                                          [](const RespResult<Value>& value) { return !value.has_value(); });
         if (failed != reads.values.end())

@@ -3,6 +3,8 @@
 #include "nodecore/protocol/glob.h"
 #include "nodecore/protocol/index_budget.h"
 #include "nodecore/server/api/resp/key_commands.h"
+#include "nodecore/server/api/resp/key_scan.h"
+#include "nodecore/server/api/resp/scan_options.h"
 #include "nodecore/server/api/resp/shared.h"
 
 #include <QDeadlineTimer>
@@ -20,111 +22,6 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int leastScanned = 100;
-
-struct ScanRequest {
-    Slot from;
-    QByteArray pattern = "*";
-    int count = leastScanned;
-    bool wantsStrings = true; // the only type that keys have here
-};
-
-Result<ScanRequest> scanIn(const std::vector<QByteArray>& words)
-{
-    ScanRequest scan;
-    bool isNumber = false;
-    const uint slot = words[1].toUInt(&isNumber);
-    if (!isNumber || slot >= static_cast<uint>(slotCount))
-        return failure(ErrorCode::Malformed, QStringLiteral("invalid cursor"));
-    scan.from = Slot{static_cast<quint16>(slot)};
-    for (size_t i = 2; i < words.size(); i += 2) {
-        if (i + 1 == words.size())
-            return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
-        const QByteArray option = words[i].toUpper();
-        const QByteArray& value = words[i + 1];
-        const qint64 count = value.toLongLong(&isNumber);
-        if (option == "MATCH")
-            scan.pattern = value;
-        else if (option == "TYPE")
-            scan.wantsStrings = value.toLower() == "string";
-        else if (option == "COUNT" && !isNumber)
-            return failure(ErrorCode::Malformed, QStringLiteral("value is not an integer or out of range"));
-        else if (option == "COUNT" && count > 0)
-            scan.count = static_cast<int>(std::clamp<qint64>(count, leastScanned, wire::maxKeysInPage));
-        else
-            return failure(ErrorCode::Malformed, QStringLiteral("syntax error"));
-    }
-    if (scan.pattern.size() > Glob::maxBytes)
-        return failure(ErrorCode::Malformed,
-                       QStringLiteral("the pattern is longer than %1 bytes").arg(Glob::maxBytes));
-    return scan;
-}
-
-// A cursor is a slot, because clients expect a number. So a reply always holds all keys of its slots.
-struct Scan : std::enable_shared_from_this<Scan> {
-    RespPorts ports;
-    ScanRequest request;
-    RespWriter reply;
-    RespDone done;
-    std::vector<Key> keys;
-
-    Scan(RespCall call, ScanRequest scan)
-        : ports(call.ports)
-        , request(std::move(scan))
-        , reply(call.writer())
-        , done(std::move(call.done))
-    {}
-
-    void readFrom(const ObjectCursor& cursor)
-    {
-        ports.keys.keys(
-            {ports.node.config().partitioner, cursor, literalPrefixOf(request.pattern), request.count},
-            [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
-    }
-
-    void take(const RequestResult<PageOfKeys>& page)
-    {
-        if (!page) {
-            writeError(reply, respErrorOf(page.error().error));
-            return done(reply.take());
-        }
-        keys.insert(keys.end(), page->keys.begin(), page->keys.end());
-        if (!page->next)
-            return finish(0);
-        const Slot next = page->next->slot;
-        if (page->next->after && next == request.from)
-            return readFrom(*page->next);
-        const Partitioner partitioner = ports.node.config().partitioner;
-        while (!keys.empty() && slotOf(partitioner, keys.back()) == next)
-            keys.pop_back(); // the next reply begins with this slot
-        finish(next.value);
-    }
-
-    void finish(int next)
-    {
-        const Glob glob(request.pattern);
-        std::erase_if(keys, [&glob](const Key& key) { return !glob.matches(key.bytes()); });
-        reply.array(2);
-        reply.string(QByteArray::number(next));
-        reply.array(static_cast<qsizetype>(keys.size()));
-        for (const Key& key : keys)
-            reply.string(key.bytes());
-        done(reply.take());
-    }
-};
-
-void answerScan(RespCall call)
-{
-    const Result<ScanRequest> request = scanIn(call.words);
-    if (!request)
-        return call.done(errorReply(call, request.error().message));
-    const auto scan = std::make_shared<Scan>(std::move(call), *request);
-    if (request->wantsStrings)
-        scan->readFrom({request->from, std::nullopt});
-    else
-        scan->finish(0);
-}
 
 // KEYS and FLUSHDB: lists all pages, and handles each before it asks for the next.
 class Sweep : public std::enable_shared_from_this<Sweep> {
@@ -276,7 +173,7 @@ private:
 
 void answerKeys(RespCall call)
 {
-    if (const Result<ScanRequest> scan = scanIn({"scan", "0", "MATCH", call.words[1]}); !scan)
+    if (const Result<ScanOptions> scan = scanOptionsIn(RespWords{"MATCH", call.words[1]}); !scan)
         return call.done(errorReply(scan.error()));
     std::make_shared<Sweep>(call, call.words[1], Sweep::Purpose::List)->readIndexOrRing();
 }

@@ -34,6 +34,7 @@ public:
     // The elements follow, for a map each key before its value.
     void array(qsizetype elements);
     void map(qsizetype pairs);
+    void set(qsizetype members) { counted(m_version == RespVersion::Three ? '~' : '*', members); }
 
     RespVersion version() const { return m_version; }
     qsizetype size() const { return m_out.size(); }

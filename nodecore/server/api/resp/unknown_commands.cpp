@@ -13,12 +13,12 @@ QString whyUnknown(const QByteArray& name)
         QByteArrayView commands; // each between spaces
     };
     static constexpr Family families[] = {
-        {"hashes", " hdel hexists hexpire hget hgetall hincrby hincrbyfloat hkeys hlen hmget hmset "
-                   "hrandfield hscan hset hsetnx hstrlen hvals "},
+        {"TTLs of fields",
+         " hexpire hexpireat hexpiretime hpersist hpexpire hpexpireat hpexpiretime hpttl httl "},
         {"lists", " blmove blmpop blpop brpop brpoplpush lindex linsert llen lmove lmpop lpop lpos lpush "
                   "lpushx lrange lrem lset ltrim rpop rpoplpush rpush rpushx "},
-        {"sets", " sadd scard sdiff sdiffstore sinter sintercard sinterstore sismember smembers smismember "
-                 "smove spop srandmember srem sscan sunion sunionstore "},
+        {"commands on several sets: it is atomic on one key. Read each set with SMEMBERS",
+         " sdiff sdiffstore sinter sintercard sinterstore smove sunion sunionstore "},
         {"sorted sets",
          " bzmpop bzpopmax bzpopmin zadd zcard zcount zdiff zdiffstore zincrby zinter zintercard zinterstore "
          "zlexcount zmpop zmscore zpopmax zpopmin zrandmember zrange zrangebylex zrangebyscore zrangestore "
@@ -33,8 +33,7 @@ QString whyUnknown(const QByteArray& name)
     const QString unknown = u"unknown command '%1'; "_s.arg(QString::fromUtf8(shown));
     for (const Family& family : families) {
         if (family.commands.contains(QByteArray(' ' + shown.toLower() + ' ')))
-            return unknown +
-                   u"Ringmaster stores only strings, and has no %1"_s.arg(QLatin1StringView(family.what));
+            return unknown + u"Ringmaster has no %1"_s.arg(QLatin1StringView(family.what));
     }
     return unknown + u"COMMAND lists those of this node"_s;
 }

@@ -208,9 +208,9 @@ void RespServerTest::commandsAnswerAsInRedis_data()
     row("wrong ttl", "SET k v EX 0\r\nSETEX k soon v\r\nSET k v PX\r\nSET k v EX 5 KEEPTTL\r\nEXISTS k\r\n",
         "-ERR invalid expire time in 'set' command\r\n-ERR value is not an integer or out of range\r\n"
         "-ERR syntax error\r\n-ERR syntax error\r\n:0\r\n");
-    row("wrong", "GET\r\nHSET k f v\r\nSET k v WHAT\r\nSHUTDOWN\r\nMSET a 1 b\r\nSELECT 1\r\n",
+    row("wrong", "GET\r\nLPUSH k v\r\nSET k v WHAT\r\nSHUTDOWN\r\nMSET a 1 b\r\nSELECT 1\r\n",
         "-ERR wrong number of arguments for 'get' command\r\n"
-        "-ERR unknown command 'HSET'; Ringmaster stores only strings, and has no hashes\r\n"
+        "-ERR unknown command 'LPUSH'; Ringmaster has no lists\r\n"
         "-ERR syntax error\r\n"
         "-ERR unknown command 'SHUTDOWN'; COMMAND lists those of this node\r\n"
         "-ERR wrong number of arguments for 'mset' command\r\n"

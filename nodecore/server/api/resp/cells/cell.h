@@ -5,6 +5,8 @@
 #pragma once
 
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/server/api/resp/cells/cell_items.h"
+#include "nodecore/server/api/resp/cells/shown_value.h"
 #include "nodecore/server/api/resp/reply_writer.h"
 
 #include <optional>
@@ -26,24 +28,43 @@ struct Cell {
 
     QByteArray key; // empty: the function has no key
     qint64 nowMs = 0;
-    qsizetype maxBytes = 0; // of a value
-    Value value;
+    qsizetype maxBytes = 0;         // of a value
+    Value value;                    // of a string
+    std::optional<CellItems> items; // of a hash or a set; a counter has both
     std::optional<Expiry> expiry;
     QByteArray contentType;
     SiblingSet read;
-    std::vector<Dot> dots;    // of the values that were read
+    std::vector<Dot> dots; // of the versions that make up the values that were read
+    size_t valueCount = 0;
     bool takesNewest = false; // of several values; otherwise they are an error
     bool isChanged = false;
+    bool isExpiryChanged = false;
     bool needsAgreement = false; // it was used as a lock or a counter
 
-    // Keeps the expiry and the content type. Writes an error, and returns false, if the value is too large.
+    bool exists() const { return value || items; }
+    RespType type() const { return items ? respTypeOf(items->type()) : RespType::String; }
+
+    // Makes the key a plain string. Keeps the expiry and the content type. Writes an error, and returns
+    // false, if the value is too large.
     [[nodiscard]] bool assign(QByteArray bytes, RespWriter& to);
     [[nodiscard]] bool fits(qint64 bytes, RespWriter& to) const;
     // A time that has passed removes the value.
     void expire(std::optional<Expiry> at);
     void remove();
-    // Writes an error, and returns true, if the key has several values.
+
+    Value item(const QByteArray& name) const { return items ? items->find(name) : std::nullopt; }
+    std::vector<CellItems::Item> allItems() const;
+    // Call this before a command adds the words after its key to `items`, which then exist. Writes an error,
+    // and returns false, if the words certainly do not fit. The write checks the exact size.
+    [[nodiscard]] bool beginAdding(crdt::Type kind, const RespWords& words, RespWriter& to);
+    // Returns true if the item has existed. Removing the last one removes the key.
+    bool removeItem(const QByteArray& name);
+
+    // These write an error if they return true.
     bool refusesSiblings(RespWriter& to) const;
+    bool refusesType(RespType wanted, RespWriter& to) const;
+    // For a reply that can repeat an item, and so be far larger than the value.
+    bool refusesReply(qsizetype bytes, RespWriter& to) const;
 };
 
 using CellFunction = void (*)(Cell& cell, const RespWords& words, RespWriter& to);

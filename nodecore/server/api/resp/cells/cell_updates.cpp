@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/cells/cell_updates.h"
 
-#include "nodecore/server/api/dialects/single_value.h"
+#include "nodecore/server/api/resp/cells/cell_write.h"
 
 #include <QElapsedTimer>
 #include <QPointer>
@@ -23,7 +23,7 @@ constexpr qint64 roundMs = 10;
 // The audit log names the client of each write, so audited clients share none.
 bool sharesWrite(const CellUpdate& update)
 {
-    return !update.options && !update.keys.isAudited();
+    return !update.options && !update.writesAlone && !update.keys.isAudited();
 }
 
 RequestOptions writeOptionsOf(const CellUpdate& update)
@@ -38,6 +38,12 @@ RequestOptions readOptionsOf(const CellUpdate& update)
 {
     const RequestOptions write = writeOptionsOf(update);
     return {.sloppy = write.sloppy, .timeout = write.timeout, .correlation = write.correlation};
+}
+
+// True if one update of a shared write may have caused the failure, such as by making a set too large.
+bool isAboutContent(const RequestFailure& why)
+{
+    return !why.mayExist && (why.error.code == ErrorCode::TooLarge || why.error.code == ErrorCode::Conflict);
 }
 
 void refuseUpdate(const CellUpdate& update, const Error& why)
@@ -155,27 +161,15 @@ void CellUpdates::write(const RoundPtr& round)
     const std::optional<Key> key = round->key;
     if (!key)
         return finish(round);
-    for (; round->updates.size() > round->results.size(); round->updates.pop_back())
-        m_waiting[*key].push_front(std::move(round->updates.back()));
+    putBack(*round, round->results.size());
     const Cell& cell = round->cell;
     const ClientKeys& keys = round->updates.front().keys;
     if (m_notices && cell.needsAgreement && !keys.isStrict(*key))
         m_notices->noteOrdinaryLock(cell.key);
     if (!cell.isChanged)
         return finish(round);
-    PutRequest request{.key = *key,
-                       .content = cell.value,
-                       .context = contextOfAll(cell.read),
-                       .options = writeOptionsOf(round->updates.front()),
-                       .precondition = cell.dots.empty() ? Precondition::Absent : Precondition::Unchanged,
-                       .contentType = cell.contentType};
-    if (keys.tokens().namesExpiry)
-        request.contextExpiry = firstExpiry(cell.read, request.context);
-    if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
-        request.ttl = Ttl(expiry->atMs - cell.nowMs);
-        if (!expiry->isRelative)
-            request.endsAt = WallTime{expiry->atMs};
-    }
+    PutRequest request = writeOfCell(*key, cell, keys.tokens());
+    request.options = writeOptionsOf(round->updates.front());
     keys.put(std::move(request), [self = QPointer(this), round](const RequestResult<PutResponse>& written) {
         if (!self)
             return;
@@ -183,6 +177,8 @@ void CellUpdates::write(const RoundPtr& round)
             return self->finish(round, written);
         if (const std::optional<SiblingSet> present = written.error().present)
             self->repeat(round, *present);
+        else if (round->updates.size() > 1 && isAboutContent(written.error()))
+            self->separate(round);
         else
             self->fail(round, written.error());
     });
@@ -198,6 +194,20 @@ void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
         });
     QMetaObject::invokeMethod(
         this, [this, round, present] { compute(round, present); }, Qt::QueuedConnection);
+}
+
+void CellUpdates::separate(const RoundPtr& round)
+{
+    for (CellUpdate& update : round->updates)
+        update.writesAlone = true;
+    putBack(*round, 1);
+    read(round);
+}
+
+void CellUpdates::putBack(Round& round, size_t kept)
+{
+    for (; round.updates.size() > kept; round.updates.pop_back())
+        m_waiting[*round.key].push_front(std::move(round.updates.back()));
 }
 
 void CellUpdates::fail(const RoundPtr& round, const RequestFailure& why)

@@ -34,6 +34,7 @@ struct CellUpdate {
     std::function<void(const RequestResult<PutResponse>&)> done;
     QDeadlineTimer deadline{defaultRequestTimeout};
     std::optional<RequestOptions> options = {}; // of the write, which no other update then shares
+    bool writesAlone = false;                   // set after a shared write was refused
 };
 
 class CellUpdates : public QObject {
@@ -62,6 +63,9 @@ private:
     void applyOnThread(quint64 connection);
     void write(const RoundPtr& round);
     void repeat(const RoundPtr& round, const SiblingSet& present);
+    void separate(const RoundPtr& round);
+    // Leaves the updates after the first `kept` to the next rounds.
+    void putBack(Round& round, size_t kept);
     void fail(const RoundPtr& round, const RequestFailure& why);
     void finish(const RoundPtr& round, const RequestResult<PutResponse>& written = {});
 

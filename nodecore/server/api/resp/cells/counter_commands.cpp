@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The INCR family.
+// The INCR family, for strings and for the fields of a hash.
+#include "nodecore/base/decimal.h"
 #include "nodecore/server/api/resp/commands.h"
 
 #include <QtNumeric>
@@ -14,23 +15,53 @@ namespace ringmaster {
 
 namespace {
 
+std::optional<qint64> checkedSum(qint64 number, qint64 by, RespWriter& to)
+{
+    qint64 sum = 0;
+    if (!qAddOverflow(number, by, &sum))
+        return sum;
+    to.error("ERR increment or decrement would overflow");
+    return std::nullopt;
+}
+
 template <int Sign>
 void applyIncrement(Cell& cell, const RespWords& words, RespWriter& to)
 {
-    cell.needsAgreement = true;
+    cell.needsAgreement |= !cell.items;
     const std::optional<qint64> by = words.size() > 2 ? integerIn(words[2], to) : 1;
     if (!by)
         return;
     if (Sign < 0 && *by == std::numeric_limits<qint64>::min())
         return to.error("ERR decrement would overflow");
-    const std::optional<qint64> number = cell.value ? integerIn(*cell.value, to) : 0;
-    if (!number)
+    if (cell.refusesType(RespType::String, to))
         return;
-    qint64 sum = 0;
-    if (qAddOverflow(*number, Sign * *by, &sum))
-        to.error("ERR increment or decrement would overflow");
-    else if (cell.assign(QByteArray::number(sum), to))
-        to.number(sum);
+    const std::optional<qint64> number = cell.value ? integerIn(*cell.value, to) : 0;
+    const std::optional<qint64> sum = number ? checkedSum(*number, Sign * *by, to) : std::nullopt;
+    if (!sum)
+        return;
+    if (cell.items) { // a counter stays one
+        cell.items->increment({}, Sign * *by);
+        cell.value = cell.item({});
+        cell.isChanged = true;
+    } else if (!cell.assign(QByteArray::number(*sum), to)) {
+        return;
+    }
+    to.number(*sum);
+}
+
+void applyHincrby(Cell& cell, const RespWords& words, RespWriter& to)
+{
+    const std::optional<qint64> by = integerIn(words[3], to);
+    if (!by || cell.refusesType(RespType::Hash, to))
+        return;
+    const std::optional<qint64> number = exactDecimal(cell.item(words[2]).value_or("0"));
+    if (!number)
+        return to.error("ERR hash value is not an integer");
+    const std::optional<qint64> sum = checkedSum(*number, *by, to);
+    if (!sum || !cell.beginAdding(crdt::Type::Map, words, to))
+        return;
+    cell.items->increment(words[2], *by);
+    to.number(*sum);
 }
 
 constexpr int longestFloat = 5 * 1024;
@@ -56,11 +87,14 @@ QByteArray floatText(long double number)
     while (text.endsWith('0'))
         text.chop(1);
     text.chop(text.endsWith('.') ? 1 : 0);
+    text.squeeze(); // a script can keep one for each field
     return text == "-0" ? "0" : text;
 }
 
 void applyIncrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
 {
+    if (cell.refusesType(RespType::String, to))
+        return;
     cell.needsAgreement = true;
     const std::optional<long double> number = floatIn(cell.value.value_or("0"));
     const std::optional<long double> by = floatIn(words[2]);
@@ -72,14 +106,35 @@ void applyIncrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
         to.stringOrNull(cell.value);
 }
 
+// Only whole numbers merge, so the sum replaces the field.
+void applyHincrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
+{
+    const std::optional<long double> by = floatIn(words[3]);
+    if (!by || !std::isfinite(*by))
+        return to.error(by ? "ERR value is NaN or Infinity" : "ERR value is not a valid float");
+    if (cell.refusesType(RespType::Hash, to))
+        return;
+    cell.needsAgreement = true;
+    const std::optional<long double> number = floatIn(cell.item(words[2]).value_or("0"));
+    if (!number)
+        return to.error("ERR hash value is not a float");
+    if (!std::isfinite(*number + *by))
+        return to.error("ERR increment would produce NaN or Infinity");
+    if (!cell.beginAdding(crdt::Type::Map, words, to))
+        return;
+    cell.items->put(words[2], floatText(*number + *by));
+    to.stringOrNull(cell.item(words[2]));
+}
+
 } // namespace
 
 std::vector<RespCommandSpec> respCounterCommands()
 {
     return {
-        cellWriter("incr", 2, applyIncrement<1>),       cellWriter("incrby", 3, applyIncrement<1>),
-        cellWriter("decr", 2, applyIncrement<-1>),      cellWriter("decrby", 3, applyIncrement<-1>),
-        cellWriter("incrbyfloat", 3, applyIncrbyfloat),
+        cellWriter("incr", 2, applyIncrement<1>),         cellWriter("incrby", 3, applyIncrement<1>),
+        cellWriter("decr", 2, applyIncrement<-1>),        cellWriter("decrby", 3, applyIncrement<-1>),
+        cellWriter("incrbyfloat", 3, applyIncrbyfloat),   cellWriter("hincrby", 4, applyHincrby),
+        cellWriter("hincrbyfloat", 4, applyHincrbyfloat),
     };
 }
 

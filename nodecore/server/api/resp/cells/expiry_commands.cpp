@@ -48,7 +48,7 @@ void applyExpire(Cell& cell, const RespWords& words, RespWriter& to)
     if (!expiry)
         return;
     const qint64 present = cell.expiry ? cell.expiry->atMs : std::numeric_limits<qint64>::max();
-    const bool applies = cell.value && !conditions->contains(cell.expiry ? "NX" : "XX") &&
+    const bool applies = cell.exists() && !conditions->contains(cell.expiry ? "NX" : "XX") &&
                          (expiry->atMs > present || !conditions->contains("GT")) &&
                          (expiry->atMs < present || !conditions->contains("LT"));
     if (applies)
@@ -69,7 +69,7 @@ void applyTtl(Cell& cell, const RespWords&, RespWriter& to)
     constexpr int noKey = -2;
     constexpr int noExpiry = -1;
     if (!cell.expiry)
-        to.number(cell.value ? noExpiry : noKey);
+        to.number(cell.exists() ? noExpiry : noKey);
     else
         to.number((cell.expiry->atMs + (Start == Since::Now ? UnitMs - 1 - cell.nowMs : UnitMs / 2)) /
                   UnitMs);

@@ -14,12 +14,14 @@ namespace {
 
 void applyGet(Cell& cell, const RespWords&, RespWriter& to)
 {
-    to.stringOrNull(cell.value);
+    if (!cell.refusesType(RespType::String, to))
+        to.stringOrNull(cell.value);
 }
 
 void applyStrlen(Cell& cell, const RespWords&, RespWriter& to)
 {
-    to.number(cell.value ? cell.value->size() : 0);
+    if (!cell.refusesType(RespType::String, to))
+        to.number(cell.value ? cell.value->size() : 0);
 }
 
 void applySet(Cell& cell, const RespWords& words, RespWriter& to)
@@ -31,11 +33,12 @@ void applySet(Cell& cell, const RespWords& words, RespWriter& to)
                             ? std::nullopt
                             : expiryIn(words, options->timeAt, options->timeKind, cell.nowMs, to);
     if ((options->timeAt != 0 && !expiry) ||
-        ((options->returnsOld || options->keepsTtl) && cell.refusesSiblings(to)))
+        ((options->returnsOld || options->keepsTtl) && cell.refusesSiblings(to)) ||
+        (options->returnsOld && cell.refusesType(RespType::String, to)))
         return;
     const Cell::Value old = cell.value;
     cell.needsAgreement |= options->precondition == Precondition::Absent;
-    if (options->precondition == (old ? Precondition::Absent : Precondition::Present))
+    if (options->precondition == (cell.exists() ? Precondition::Absent : Precondition::Present))
         return to.stringOrNull(options->returnsOld ? old : std::nullopt);
     if (!cell.assign(words[options->valueAt], to))
         return;
@@ -48,7 +51,7 @@ void applySet(Cell& cell, const RespWords& words, RespWriter& to)
 void applySetnx(Cell& cell, const RespWords& words, RespWriter& to)
 {
     cell.needsAgreement = true;
-    if (cell.value)
+    if (cell.exists())
         to.number(0);
     else if (cell.assign(words[2], to))
         to.number(1);
@@ -61,6 +64,8 @@ void applyGetset(Cell& cell, const RespWords& words, RespWriter& to)
 
 void applyGetdel(Cell& cell, const RespWords&, RespWriter& to)
 {
+    if (cell.refusesType(RespType::String, to))
+        return;
     to.stringOrNull(cell.value);
     cell.remove();
 }
@@ -68,7 +73,7 @@ void applyGetdel(Cell& cell, const RespWords&, RespWriter& to)
 void applyGetex(Cell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<SetOptions> options = setOptionsIn(words, to);
-    if (!options)
+    if (!options || cell.refusesType(RespType::String, to))
         return;
     const bool hasTime = cell.value && options->timeAt != 0;
     const auto expiry =
@@ -82,7 +87,8 @@ void applyGetex(Cell& cell, const RespWords& words, RespWriter& to)
 
 void applyAppend(Cell& cell, const RespWords& words, RespWriter& to)
 {
-    if (cell.assign(cell.value.value_or(QByteArray()) + words[2], to))
+    if (!cell.refusesType(RespType::String, to) &&
+        cell.assign(cell.value.value_or(QByteArray()) + words[2], to))
         applyStrlen(cell, words, to);
 }
 
@@ -90,7 +96,7 @@ void applyGetrange(Cell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<qint64> first = integerIn(words[2], to);
     const std::optional<qint64> last = first ? integerIn(words[3], to) : std::nullopt;
-    if (!first || !last)
+    if (!first || !last || cell.refusesType(RespType::String, to))
         return;
     const QByteArray value = cell.value.value_or(QByteArray());
     const auto placeOf = [size = value.size()](qint64 index) {
@@ -110,6 +116,8 @@ void applySetrange(Cell& cell, const RespWords& words, RespWriter& to)
         return;
     if (*offset < 0)
         return to.error("ERR offset is out of range");
+    if (cell.refusesType(RespType::String, to))
+        return;
     if (part.isEmpty())
         return applyStrlen(cell, words, to);
     if (cell.fits(*offset, to) && cell.assign(cell.value.value_or(QByteArray())
@@ -121,20 +129,20 @@ void applySetrange(Cell& cell, const RespWords& words, RespWriter& to)
 
 void applyType(Cell& cell, const RespWords&, RespWriter& to)
 {
-    to.status(cell.value ? "string" : "none");
+    to.status(cell.exists() ? respNameOf(cell.type()) : "none");
 }
 
 // In the next four, all keys are that of the cell.
 
 void applyDel(Cell& cell, const RespWords&, RespWriter& to)
 {
-    to.number(cell.value ? 1 : 0);
+    to.number(cell.exists() ? 1 : 0);
     cell.remove();
 }
 
 void applyExists(Cell& cell, const RespWords& words, RespWriter& to)
 {
-    to.number(cell.value ? std::ssize(words) - 1 : 0);
+    to.number(cell.exists() ? std::ssize(words) - 1 : 0);
 }
 
 void applyMget(Cell& cell, const RespWords& words, RespWriter& to)

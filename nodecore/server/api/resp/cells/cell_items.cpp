@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/cells/cell_items.h"
+
+#include <QtNumeric>
+
+#include <algorithm>
+#include <utility>
+
+namespace ringmaster {
+
+namespace {
+
+QByteArray bytesOfItem(const crdt::Item& item)
+{
+    return item.number ? QByteArray::number(*item.number) : item.bytes;
+}
+
+} // namespace
+
+CellItems::CellItems(crdt::Type type, crdt::State read)
+    : m_type(type)
+    , m_read(std::make_shared<const crdt::State>(std::move(read)))
+    , m_size(static_cast<qsizetype>(m_read->itemCount(type)))
+{}
+
+std::optional<QByteArray> CellItems::find(const QByteArray& name) const
+{
+    if (const auto changed = m_changed.find(name); changed != m_changed.end())
+        return changed->bytes;
+    const std::optional<crdt::Item> item = m_read->item(m_type, name);
+    return item ? std::optional(bytesOfItem(*item)) : std::nullopt;
+}
+
+std::vector<CellItems::Item> CellItems::all() const
+{
+    std::vector<Item> items;
+    items.reserve(static_cast<size_t>(m_size));
+    for (const crdt::Item& item : m_read->value(m_type).items) {
+        if (!m_changed.contains(item.name))
+            items.push_back({item.name, bytesOfItem(item)});
+    }
+    const auto unchanged = std::ssize(items);
+    for (auto changed = m_changed.begin(); changed != m_changed.end(); ++changed) {
+        if (changed->bytes)
+            items.push_back({changed.key(), *changed->bytes});
+    }
+    std::ranges::inplace_merge(items, items.begin() + unchanged, {}, &Item::name);
+    return items;
+}
+
+std::vector<crdt::Change>& CellItems::show(const QByteArray& name, const std::optional<QByteArray>& bytes)
+{
+    const auto sizeWith = [&name](const std::optional<QByteArray>& content) {
+        return content ? name.size() + content->size() : 0;
+    };
+    m_size += (bytes ? 1 : 0) - (find(name) ? 1 : 0);
+    Changed& changed = m_changed[name];
+    m_changedBytes += sizeWith(bytes) - sizeWith(changed.bytes);
+    changed.bytes = bytes;
+    return changed.changes;
+}
+
+bool CellItems::put(const QByteArray& name, const QByteArray& bytes)
+{
+    const qsizetype before = m_size;
+    show(name, bytes) = {crdt::Change{crdt::Change::Verb::Put, {name, bytes}}};
+    return m_size > before;
+}
+
+bool CellItems::remove(const QByteArray& name)
+{
+    if (!find(name))
+        return false;
+    show(name, std::nullopt) = {crdt::Change{crdt::Change::Verb::Remove, {name}}};
+    if (!m_read->item(m_type, name))
+        m_changed.remove(name);
+    return true;
+}
+
+void CellItems::increment(const QByteArray& name, qint64 by)
+{
+    constexpr auto verb = crdt::Change::Verb::Increment;
+    std::vector<crdt::Change>& made =
+        show(name, QByteArray::number(find(name).value_or("0").toLongLong() + by));
+    qint64 both = 0;
+    if (!made.empty() && made.back().verb == verb && !qAddOverflow(*made.back().item.number, by, &both))
+        made.back().item.number = both;
+    else
+        made.push_back({verb, {.name = name, .number = by}});
+}
+
+std::vector<crdt::Change> CellItems::changes() const
+{
+    std::vector<crdt::Change> made;
+    for (const Changed& changed : m_changed)
+        made.insert(made.end(), changed.changes.begin(), changed.changes.end());
+    return made;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The items of a counter, a set or a map as they were read, and what commands have done to them since. Only
+// those changes are written, so they merge with concurrent ones.
+//
+// A plain value. Copies share what was read.
+#pragma once
+
+#include "nodecore/engine/version/crdt/state.h"
+
+#include <QMap>
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+namespace ringmaster {
+
+class CellItems {
+public:
+    // A number is decimal text. A member of a set has no bytes, and the item of a counter no name.
+    struct Item {
+        QByteArray name;
+        QByteArray bytes;
+    };
+
+    explicit CellItems(crdt::Type type, crdt::State read = {});
+
+    crdt::Type type() const { return m_type; }
+    // True if the items continue no stored value.
+    bool isNew() const { return m_read->isNew(); }
+    qsizetype size() const { return m_size; }
+    std::optional<QByteArray> find(const QByteArray& name) const;
+    // Ascending by name.
+    std::vector<Item> all() const;
+
+    // These two return true if they have changed the size.
+    bool put(const QByteArray& name, const QByteArray& bytes);
+    bool remove(const QByteArray& name);
+    // REQUIRES: the item is absent or a whole number, and the sum fits into 64 bits.
+    void increment(const QByteArray& name, qint64 by);
+
+    std::vector<crdt::Change> changes() const;
+    // The size of the changed items that exist. The stored value will be larger.
+    qsizetype changedBytes() const { return m_changedBytes; }
+
+private:
+    struct Changed {
+        std::optional<QByteArray> bytes; // nothing: removed
+        std::vector<crdt::Change> changes;
+    };
+
+    // Gives the item these bytes, and returns its changes.
+    std::vector<crdt::Change>& show(const QByteArray& name, const std::optional<QByteArray>& bytes);
+
+    crdt::Type m_type;
+    std::shared_ptr<const crdt::State> m_read;
+    qsizetype m_size;
+    QMap<QByteArray, Changed> m_changed;
+    qsizetype m_changedBytes = 0;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/cells/cell_write.h"
+
+#include "nodecore/engine/request/update_request.h"
+#include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/server/api/dialects/single_value.h"
+
+#include <optional>
+#include <vector>
+
+namespace ringmaster {
+
+namespace {
+
+void requireUnchanged(PutRequest& write, const SiblingSet& read)
+{
+    write.precondition = read.hasValue() ? Precondition::Unchanged : Precondition::Absent;
+    // The general way gives the same, but builds the JSON of a set or a map twice.
+    if (crdt::soleTypeOf(read) && read.context().entries().size() < mostContextEntries) {
+        write.context = read.context();
+        write.contextExpiry = expiryOf(shownValueOf(read)->version);
+    } else {
+        write.context = contextOfAll(read);
+        write.contextExpiry = firstExpiry(read, write.context);
+    }
+}
+
+crdt::Update::Scope scopeOfItems(const Cell& cell)
+{
+    using enum crdt::Update::Scope;
+    if (cell.items->isNew() && (cell.read.hasValue() || cell.read.hidesValue()))
+        return Whole;
+    return cell.isExpiryChanged ? ItemsAndTtl : Items;
+}
+
+std::vector<Dot> valuesOfOtherTypes(const SiblingSet& read, crdt::Type type)
+{
+    std::vector<Dot> others;
+    for (const Sibling& version : read.allSiblings()) {
+        const std::optional<crdt::Label> label = crdt::labelIn(version.metadata);
+        if (!version.tombstone && (!label || label->type != type))
+            others.push_back(version.dot);
+    }
+    return others;
+}
+
+} // namespace
+
+PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& tokens)
+{
+    PutRequest write{
+        .key = key, .content = cell.value, .context = {}, .options = {}, .contentType = cell.contentType};
+    requireUnchanged(write, cell.read);
+    if (!tokens.namesExpiry)
+        write.contextExpiry.reset();
+    if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
+        write.ttl = Ttl(expiry->atMs - cell.nowMs);
+        if (!expiry->isRelative)
+            write.endsAt = WallTime{expiry->atMs};
+    }
+    if (const std::optional<CellItems>& items = cell.items) {
+        setUpdate(write, {.type = items->type(), .changes = items->changes(), .scope = scopeOfItems(cell)});
+        if (cell.valueCount > 1 && !items->isNew()) // the client has chosen the newest value
+            write.replaces = valuesOfOtherTypes(cell.read, items->type());
+    }
+    return write;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,14 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Turns a changed cell into a write. Pure.
+#pragma once
+
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/version/context_token.h"
+#include "nodecore/server/api/resp/cells/cell.h"
+
+namespace ringmaster {
+
+// The write has the condition that the key is as it was read, and default options.
+PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& tokens);
+
+} // namespace ringmaster
