@@ -34,9 +34,9 @@ INCR k|DECR k|INCRBY k value|DECRBY k value|INCRBYFLOAT k value|EXPIRE k s|EXPIR
 EXPIREAT k at when|PEXPIREAT k atms|TTL k|PTTL k|EXPIRETIME k|PEXPIRETIME k|DEL k k|UNLINK k|EXISTS k k|TOUCH k|MGET k k
 MSET k value|PING|PING value|ECHO value|GET|INCR k k""".replace("\n", "|").split("|")
 ON_HASHES = """HSET k name value|HSET k name value name value|HSET k name value name|HMSET k name value|HMSET k name value name
-HSETNX k name value|HGET k name|HMGET k name name|HGETALL k|HDEL k name|HDEL k name name name|HEXISTS k name|HKEYS k|HVALS k|HLEN k
-HSTRLEN k name|HINCRBY k name value|HINCRBY k name index|HINCRBYFLOAT k name value|HRANDFIELD k all|HRANDFIELD k all WITHVALUES
-HRANDFIELD k all WHAT|HSCAN k cursor|HSCAN k 0 filter""".replace("\n", "|").split("|")
+HSETNX k name value|HGET k name|HMGET k name name|HGETALL k|HDEL k name|HDEL k name name name|HEXISTS k name|HKEYS k|HVALS k
+HLEN k|HSTRLEN k name|HINCRBY k name value|HINCRBY k name index|HINCRBYFLOAT k name value|HRANDFIELD k all
+HRANDFIELD k all WITHVALUES|HRANDFIELD k all WHAT|HSCAN k cursor|HSCAN k 0 filter""".replace("\n", "|").split("|")
 ON_SETS = """SADD k name|SADD k name name name|SREM k name|SREM k name name name|SMEMBERS k|SISMEMBER k name|SCARD k|SPOP k all
 SMISMEMBER k name name|SPOP k -1|SPOP k all 1|SRANDMEMBER k all|SRANDMEMBER k all 1|SSCAN k cursor COUNT 99
 SSCAN k 0 COUNT 99 filter""".replace("\n", "|").split("|")

@@ -97,7 +97,8 @@ class MergingValues(Usage):
             replies = [other.reply() for other in others]
             self.assertIn("Nothing was written", replies.pop(4))
             self.assertCountEqual(replies, range(1, 8))
-            self.assertIn("Nothing was written", client("EVAL", "for i = 1, 1e9 do redis.call('hset', KEYS[1], i, i) end", 1, key))
+            endless = "for i = 1, 1e9 do redis.call('hset', KEYS[1], i, i) end"
+            self.assertIn("Nothing was written", client("EVAL", endless, 1, key))
             self.assertEqual(client("HKEYS", key), [b"large", b"n"])
 
     def test_draws_are_random_and_replies_bounded(self) -> None:
