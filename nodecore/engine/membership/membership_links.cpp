@@ -265,12 +265,21 @@ bool Membership::handle(NodeId from, const wire::Members& members)
         sendStateSoon();
     });
     if (m_tables.take(from, *theirs)) {
+        m_introductions.validateReturnedMembers();
         m_records.store();
         tableChanged();
     }
     if (sender)
         m_cluster.tookTable(*sender);
-    tableCameFrom(from);
+    const Member* ownRecord = theirs->find(self());
+    if (ownRecord && m_records.confirmOwn(*ownRecord)) {
+        for (const NodeId peer : m_introductions.linkedPeers()) {
+            if (isAccepted(peer))
+                m_tables.send(peer);
+        }
+    }
+    if (!ownRecord || !m_records.hasOutdatedTokens(*ownRecord))
+        tableCameFrom(from);
     m_joining.takeTokens();
     return true;
 }

@@ -20,6 +20,7 @@ WriteBatch successorOf(const Remembered& old, Random& random)
         }
         standing.isClusterIdOpen = old.standing.isClusterIdOpen;
         standing.lostSlots = old.standing.lostSlots;
+        standing.lineage = old.standing.lineage;
         rememberIdentity(batch, *old.identity, ActorId{random.next()});
         rememberMembers(batch, members);
         rememberSecrets(batch, old.secrets);

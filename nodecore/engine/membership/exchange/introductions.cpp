@@ -145,12 +145,25 @@ void Introductions::linked(const Hello& peer)
     m_refusals.accepted(peer.peerAddress);
     if (validateStore(peer))
         m_unfit.insert(peer.node);
+    if (const Member* known = m_records.table().find(peer.node); known && known->state == MemberState::Left)
+        m_linkedAsLeft.insert(peer.node);
+}
+
+void Introductions::validateReturnedMembers()
+{
+    for (const NodeId peer : std::exchange(m_linkedAsLeft, {})) {
+        if (m_records.table().find(peer)->state == MemberState::Left)
+            m_linkedAsLeft.insert(peer);
+        else if (m_stores.validate(m_linkedAs.at(peer)))
+            m_unfit.insert(peer);
+    }
 }
 
 void Introductions::unlinked(NodeId peer)
 {
     m_linkedAs.erase(peer);
     m_unfit.erase(peer);
+    m_linkedAsLeft.erase(peer);
     m_doubted.erase(peer);
 }
 

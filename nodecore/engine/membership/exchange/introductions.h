@@ -43,6 +43,9 @@ public:
     // of rounds so seldom that each new link would close all others. Such a node stores no sets, so it
     // accepts the peer until the peer's next report decides.
     void doubtLinks();
+    // The store of a member that has left may have missed rounds. Call this after a peer's table was taken:
+    // it validates the store again if such a member claims a place on the ring.
+    void validateReturnedMembers();
     const std::set<NodeId>& doubted() const { return m_doubted; }
     void reported(NodeId peer, const wire::RingState::OwnStore& store);
     // Returns false if nothing may pass over the link with this peer, which then has to be closed.
@@ -72,6 +75,7 @@ private:
     std::map<NodeId, Hello> m_linkedAs; // with the votedRound that the peer has reported last
     std::set<NodeId> m_unfit;           // linked peers
     std::set<NodeId> m_doubted;         // linked peers
+    std::set<NodeId> m_linkedAsLeft;    // linked peers
     QStringList m_outdatedAddresses;    // of members
     PeerRefusals m_refusals;
     bool m_isReportedRefused = false;

@@ -60,7 +60,7 @@ void TableExchange::send(NodeId to) const
     const ClusterSettings& settings = m_records.settings();
     // If the link accepts nothing now, the peer gets the table when the next card shows different digests.
     (void)m_ports.transport.send(
-        to, wire::encode(wire::Members{m_records.table().encodedRecords(), m_secrets.known().all(),
+        to, wire::encode(wire::Members{m_records.recordsForPeers(), m_secrets.known().all(),
                                        settings.isKnown() ? settings.encoded() : QByteArray()}));
 }
 

@@ -21,6 +21,8 @@ MemberRecords::MemberRecords(const MembershipConfig& config, MembershipPorts por
 {
     judgeStoreAtStart(!found.identity);
     m_self.now.raiseVersion();
+    m_standing.lineage.start(m_table.find(id()), self());
+    m_ownForPeers = m_standing.lineage.placedBy();
     // Until start() has stored the record, the members get the previous one. They would otherwise know a
     // start that the store does not, if the node is killed now.
     if (m_table.find(id()) == nullptr)
@@ -83,6 +85,15 @@ MemberTable MemberRecords::tableAsWritten() const
     return table;
 }
 
+std::vector<QByteArray> MemberRecords::recordsForPeers() const
+{
+    if (!m_ownForPeers || own().state == MemberState::Removed)
+        return m_table.encodedRecords();
+    MemberTable table = m_table;
+    table.restore(*m_ownForPeers);
+    return table.encodedRecords();
+}
+
 QStringList MemberRecords::addressesOfOthers() const
 {
     QStringList addresses;
@@ -104,6 +115,9 @@ bool MemberRecords::isFirstOfItsCluster() const
 
 void MemberRecords::changeOwn(Member record, const std::vector<Member>& others)
 {
+    // Members act on this change, so a forgotten record that arrives later must not undo it.
+    if (record.tokens != self().tokens || (m_isOwnConfirmed && !hasSamePlace(record, self())))
+        m_standing.lineage.supersede(self());
     m_self.now = std::move(record);
     storeOwn(others);
 }
@@ -111,6 +125,7 @@ void MemberRecords::changeOwn(Member record, const std::vector<Member>& others)
 void MemberRecords::storeOwn(const std::vector<Member>& others)
 {
     m_self.now.raiseVersion();
+    m_standing.lineage.wrote(self());
     m_isStoringOwn = true;
     for (const Member& other : others)
         m_changingOthers[other.id] = other;
@@ -135,6 +150,10 @@ void MemberRecords::storeOwn(const std::vector<Member>& others)
                                        [this, others] { storeOwn(others); });
             return;
         }
+        if (m_isOwnConfirmed && hasSamePlace(record, self()))
+            m_ownForPeers.reset();
+        else if (m_ownForPeers && !hasSamePlace(record, *m_ownForPeers))
+            m_ownForPeers = record;
         bool changed = take(record);
         for (const Member& other : others)
             changed = take(other) || changed;
@@ -169,14 +188,33 @@ void MemberRecords::changeActor(ActorId actor, std::function<void()> done,
 
 void MemberRecords::takeOwn(const Member& ownRecord)
 {
-    if (m_isStarted && m_self.isSupersededBy(ownRecord))
+    if (m_isStarted && m_self.isSupersededBy(ownRecord, m_standing.lineage))
         reclaim(ownRecord);
 }
 
-// The node is the same member as before and gets its tokens back.
+bool MemberRecords::confirmOwn(const Member& ownRecord)
+{
+    if (!m_isStarted && m_self.isSupersededBy(ownRecord, m_standing.lineage))
+        return false;
+    m_isOwnConfirmed = true;
+    if (!m_ownForPeers || !hasSamePlace(own(), self()))
+        return false;
+    return std::exchange(m_ownForPeers, std::nullopt) != own();
+}
+
+bool MemberRecords::hasOutdatedTokens(const Member& ownRecord) const
+{
+    if (!m_ownForPeers || own().tokens.empty() || ownRecord.state == MemberState::Removed)
+        return false;
+    const Member& latest = m_standing.lineage.lacks(ownRecord) ? ownRecord : self();
+    return latest.tokens != own().tokens;
+}
+
+// The node is the same member as before and returns to the place that it had last.
 void MemberRecords::reclaim(const Member& olderSelf)
 {
     m_self.now.version = std::max(self().version, olderSelf.version);
+    m_standing.lineage.supersede(olderSelf);
     if (self().tokens.empty() && !olderSelf.tokens.empty())
         diskWasLost();
     // The folder is older than the node's departure, and tombstones may have been reaped without it since.
@@ -188,7 +226,8 @@ void MemberRecords::reclaim(const Member& olderSelf)
              QStringLiteral("this node has left the cluster, and its data folder is older than that. The "
                             "members already have its data, and accept nothing from this folder. To join "
                             "again, start the node with an empty folder")});
-    if (!olderSelf.tokens.empty() || olderSelf.state == MemberState::Removed || isBackFromLeft) {
+    const bool concernsRing = !olderSelf.tokens.empty() || !self().tokens.empty();
+    if (concernsRing || olderSelf.state == MemberState::Removed || isBackFromLeft) {
         m_self.copyStateFrom(olderSelf);
         warnOfAnotherZone();
     }

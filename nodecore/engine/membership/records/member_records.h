@@ -43,6 +43,10 @@ public:
     // Returns the peer addresses of members that have neither left nor been removed.
     QStringList addressesOfOthers() const;
     bool isFirstOfItsCluster() const;
+    // Returns the encoded records that peers get. Until confirmOwn(), this node's record is the one with
+    // which it took its place: in a restored store, a later version could replace the record of a later
+    // place.
+    std::vector<QByteArray> recordsForPeers() const;
 
     // ---- this node's own record ----
 
@@ -95,8 +99,15 @@ public:
     // Undoes a void removal of this member. This node's own record changes only if it is not REMOVED yet.
     void restore(const Member& member);
     // ownRecord: this node's record as another member has it.
-    OwnRecord::Forgotten forgotten(const Member& ownRecord) { return m_self.forgotten(ownRecord); }
+    OwnRecord::Forgotten forgotten(const Member& ownRecord)
+    {
+        return m_self.forgotten(ownRecord, m_standing.lineage);
+    }
     void takeOwn(const Member& ownRecord);
+    // Call this after a peer's table was taken. Returns true if recordsForPeers() has changed.
+    bool confirmOwn(const Member& ownRecord);
+    // Returns true if table() still has tokens from a restored store that this node has given up since.
+    bool hasOutdatedTokens(const Member& ownRecord) const;
     void store();
 
 private:
@@ -115,6 +126,8 @@ private:
     OwnRecord m_self;
     ActorHistory m_actors;
     StoreStanding m_standing;
+    std::optional<Member> m_ownForPeers; // nothing: peers get own()
+    bool m_isOwnConfirmed = false;
     bool m_isStarted = false;
     bool m_isStoringOwn = false;
     std::map<NodeId, Member> m_changingOthers;    // being written

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/engine/membership/records/membership_config.h"
+#include "nodecore/engine/membership/records/record_lineage.h"
 
 namespace ringmaster {
 
@@ -18,7 +19,7 @@ public:
 
     // Returns true if the members know a later state of this node than it does: it has lost its disk, or they
     // have removed it.
-    bool isSupersededBy(const Member& heldByOthers) const;
+    bool isSupersededBy(const Member& heldByOthers, const RecordLineage& lineage) const;
     // What the members' record of this node shows that its store does not contain.
     enum class Forgotten {
         Nothing,
@@ -26,7 +27,7 @@ public:
         Start,   // a later start: the store is a backup or a snapshot, or another store ran meanwhile
     };
     // Returns Nothing for a record that is no later than one that this function has seen before.
-    Forgotten forgotten(const Member& heldByOthers);
+    Forgotten forgotten(const Member& heldByOthers, const RecordLineage& lineage);
     // Copies tokens, state and removal from a record that other members have.
     void copyStateFrom(const Member& heldByOthers);
     // True if the node was removed and had nothing left to give back before this start.

@@ -18,6 +18,7 @@ QByteArray StoreStanding::encoded() const
     to.u8(isClaimed ? 1 : 0);
     to.text(claimantAddress);
     to.u64(process);
+    lineage.encode(to);
     return to.take();
 }
 
@@ -32,6 +33,8 @@ Result<StoreStanding> StoreStanding::decode(QByteArrayView bytes)
                            .isClaimed = wire::readFlag(from),
                            .claimantAddress = from.text(Member::maxAddressBytes),
                            .process = from.u64()};
+    if (!from.failed() && !from.finished())
+        standing.lineage = RecordLineage::decode(from);
     if (from.failed() || standing.whyUnfilled == StoreCondition::Complete ||
         standing.whyUnfilled > StoreCondition::Emptied)
         return failure(ErrorCode::Damaged, QStringLiteral("The standing of the data folder cannot be read."));

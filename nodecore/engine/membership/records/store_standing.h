@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/engine/membership/records/record_lineage.h"
 #include "nodecore/engine/wire/store_condition.h"
 
 #include <QByteArray>
@@ -30,6 +31,7 @@ struct StoreStanding {
     // does not know standings has served the store since, and the store is neither outdated nor claimed any
     // more.
     quint64 process = 0;
+    RecordLineage lineage = {};
 
     friend bool operator==(const StoreStanding&, const StoreStanding&) = default;
 

@@ -157,8 +157,7 @@ void HintOwnersTest::keeperHasLeftAndGetsItsOldDiskBack()
     cluster.touched(keeper);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, Shop::owner, keeper) == MemberState::Left; }));
 
-    cluster.runFor(1s);
-    cluster.restoreStore(keeper, *withHints, VirtualDisk::Restored::RolledBack);
+    cluster.restoreStore(keeper, *withHints, VirtualDisk::Restored::Copied);
     QVERIFY(!cluster.disk(keeper).durableSide(SideTable::Hints).empty());
     cluster.start(keeper);
     QVERIFY(cluster.runUntil([&] { return cluster.disk(keeper).durableSide(SideTable::Hints).empty(); }));
