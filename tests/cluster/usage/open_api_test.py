@@ -48,7 +48,8 @@ class OpenApi(Usage):
         self.nodes = self.cluster("--strict", "s", "--change-log", "8M", "--history", 4)
         self.node, self.asked = self.nodes[0], set()
         self.document = self.node.call("GET", "/openapi.json").json
-        for tour in self.use_keys, self.use_ranges, self.use_accounts, self.inspect, self.operate, self.change_the_ring:
+        for tour in (self.use_keys, self.use_merging_values, self.use_ranges, self.use_accounts, self.inspect, self.operate,
+                     self.change_the_ring):
             tour()
         operations = {(path, method): each for path, methods in self.document["paths"].items()
                       for method, each in methods.items()}
@@ -81,6 +82,16 @@ class OpenApi(Usage):
         for what in "contexts", "values":
             self.ask(f"POST bulk/{what}", b"\1\0\1\1c\0\0\0")
         self.ask("GET changes?since=0000000000000001-5", status=410)
+
+    def use_merging_values(self):
+        binary = {"base64": "/w=="}
+        for prefix in "m", "s":
+            self.assertEqual(self.ask("POST counter/{key}?by=-2&ttl_s=900&keep_ttl=true", key=f"{prefix}1")["sum"], -2)
+            self.ask("POST set/{key}?return=siblings", {"add": ["a", binary], "remove": ["b"]}, key=f"{prefix}2")
+            self.ask("POST map/{key}", {"set": {"a": "x", "b": binary, "c": 1}, "add": [[binary, 2]], "remove": ["d"]},
+                     key=f"{prefix}3")
+        self.ask("POST counter/{key}", status=409, key="s2")
+        self.ask("POST set/{key}", {"add": ["a"]}, 412, {"If-Match": "*"}, key="none")
 
     def use_ranges(self):
         self.ask("GET range", status=409)

@@ -60,7 +60,8 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
     QCOMPARE(listed(Permission::WriteKeys),
              "DELETE /api/v1/kv/{key}, DELETE /api/v1/ttl/{key}, "
              "DELETE /rpc, DELETE /v1/{key}, POST /api/v1/bulk/values, "
-             "POST /api/v1/incr/{key}, POST /api/v1/upload/{key}, POST /node/write_key, POST /route, "
+             "POST /api/v1/counter/{key}, POST /api/v1/incr/{key}, POST /api/v1/map/{key}, "
+             "POST /api/v1/set/{key}, POST /api/v1/upload/{key}, POST /node/write_key, POST /route, "
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /api/v1/ttl/{key}, "
              "PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
