@@ -8,6 +8,7 @@ import { Client } from "./ring_client.mjs";
 import { watch } from "./ring_watch.mjs";
 
 const historyLength = 20;
+const noIndex = "The chat needs one index for all its rooms. Make it with: ringctl index add chat/";
 
 // A key is chat/ROOM/NUMBER/ID. The number puts a reply after its question, whatever the clocks say.
 async function say(client, room, text) {
@@ -35,5 +36,10 @@ async function listen(client, room) {
 
 const [, room, ...words] = commandLine("chat.mjs ROOM [TEXT...]", {}, 1, Infinity);
 if (room.includes("/")) throw new Error("The name of a room cannot have a slash.");
-if (words.length > 0) await say(new Client(), `chat/${room}/`, words.join(" "));
-else await listen(new Client(), `chat/${room}/`);
+try {
+    if (words.length > 0) await say(new Client(), `chat/${room}/`, words.join(" "));
+    else await listen(new Client(), `chat/${room}/`);
+} catch (error) {
+    const message = error.answer?.message ?? error.message;
+    throw new Error(message.includes("index add") ? noIndex : message, { cause: error });
+}

@@ -12,6 +12,7 @@ from ring_client import Client, RingError
 from ring_watch import watch
 
 HISTORY = 20
+NO_INDEX = "The chat needs one index for all its rooms. Make it with: ringctl index add chat/"
 
 
 def say(client: Client, room: str, text: str) -> None:
@@ -55,6 +56,7 @@ if __name__ == "__main__":
     try:
         main()
     except RingError as error:
-        sys.exit(str(error))
+        message = error.answer.get("message", str(error))
+        sys.exit(NO_INDEX if "index add" in message else message)
     except KeyboardInterrupt:
         sys.exit(130)

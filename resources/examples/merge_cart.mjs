@@ -1,30 +1,16 @@
 #!/usr/bin/env node
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A shopping cart that merges siblings.
-// Each addition has its own id. A removal names the ids that it has seen, so no merge brings them back.
+// A shopping cart as a set. It takes changes on both sides of a split, and no removed item returns.
 
-import { randomUUID } from "node:crypto";
 import { commandLine } from "./command_line.mjs";
 import { Client } from "./ring_client.mjs";
-
-function merged(carts) {
-    const removed = new Set(carts.flatMap((cart) => cart.removed));
-    const added = carts.flatMap((cart) => Object.entries(cart.added)).filter(([id]) => !removed.has(id));
-    return { added: Object.fromEntries(added), removed: [...removed] };
-}
-
-const cartIn = (values) => merged(values.map((value) => JSON.parse(value)));
 
 const items = { type: "string", multiple: true, default: [] };
 const [{ add, remove }, key] = commandLine("merge_cart.mjs KEY [--add ITEM]... [--remove ITEM]...", { add: items, remove: items }, 1);
 
-function change(values) {
-    const cart = cartIn(values);
-    const added = Object.fromEntries(add.map((item) => [randomUUID(), item]));
-    const removed = Object.keys(cart.added).filter((id) => remove.includes(cart.added[id]));
-    return JSON.stringify(merged([cart, { added, removed }]));
-}
-
 const client = new Client();
-const values = add.length + remove.length > 0 ? [await client.update(key, change)] : (await client.get(key)).values;
-console.log([...new Set(Object.values(cartIn(values).added))].sort().join(", "));
+if (add.length + remove.length > 0) await client.updateSet(key, { add, remove });
+const cart = await client.get(key);
+if (cart.contentTypes.some((each) => each !== "application/vnd.ringmaster.set+json"))
+    throw new Error("The key holds a value that is no set.");
+console.log(cart.values.flatMap((value) => JSON.parse(value)).join(", "));

@@ -55,7 +55,8 @@ function stateIn({ siblings = [], context, version }) {
 const isSuccess = (status, answer) => status === 200 || (status === 404 && "context" in answer); // An absent key has one too.
 
 function failureOf(status, answer, earlier, { writes }) {
-    const mayExist = writes && Boolean(answer.may_exist || earlier?.mayExist);
+    const isFromProxy = status >= 500 && !answer.error;
+    const mayExist = writes && Boolean(answer.may_exist || isFromProxy || earlier?.mayExist);
     if (earlier && !status) ({ status, answer } = earlier); // An answer says more than a dead node.
     return new RingError(status, answer, mayExist);
 }
@@ -72,6 +73,23 @@ function encodedEntry(entry) {
 function percentEncoded(value) {
     return value instanceof Uint8Array ? Buffer.from(value).toString("hex").replace(/../g, "%$&") : encodeURIComponent(value);
 }
+
+function encodedItem(item) {
+    if (item instanceof Uint8Array) return { base64: Buffer.from(item).toString("base64") };
+    return Array.isArray(item) ? item.map(encodedItem) : item;
+}
+
+function jsonOf(parts) {
+    const given = Object.entries(parts).filter(([, items]) => items.length > 0);
+    return JSON.stringify(Object.fromEntries(given.map(encodedItem)));
+}
+
+const listed = (names = []) => (typeof names === "string" || names instanceof Uint8Array ? [names] : [...names]);
+const pairsOf = (fields = {}) => (Symbol.iterator in fields ? [...fields] : Object.entries(fields));
+
+// Only the coordinator remembers the id of such an increment, and another node may coordinate the retry.
+const mayCountTwice = (path, body = "") =>
+    path.startsWith("counter/") || (path.startsWith("map/") && Buffer.from(body).includes('"add"'));
 
 // A second more than the node may take. The defaults are those of the node.
 function timeoutMs(path, { wait_ms = path === "changes" ? 30_000 : 0, timeout_ms = 0 }) {
@@ -99,7 +117,9 @@ export class Client {
         return this.#onKey("PUT", "kv", key, { body: Buffer.from(value), headers, ttl_s: ttlSeconds });
     }
 
+    // With null, deletes whatever the key holds. A busy counter needs that: it outdates each context.
     delete(key, context) {
+        if (context === null) return this.#onKey("DELETE", "kv", key, { overwrite: true });
         return this.#onKey("DELETE", "kv", key, { headers: { "X-Ring-Context": context } });
     }
 
@@ -123,6 +143,24 @@ export class Client {
     // Only for strict keys. Returns a BigInt.
     async increment(key, by = 1) {
         return BigInt((await this.#onKey("POST", "incr", key, { by })).values[0].toString());
+    }
+
+    // Returns the sum that the coordinator knows, as a BigInt. After a RingError with mayExist, a second call may count twice.
+    async addToCounter(key, by = 1, { ttlSeconds } = {}) {
+        // JSON.parse would round the field "sum".
+        const { values, contentTypes } = await this.#onKey("POST", "counter", key, { by, ttl_s: ttlSeconds, return: "siblings" });
+        return BigInt(values[contentTypes.indexOf("application/vnd.ringmaster.counter+json")].toString());
+    }
+
+    // Removes, then adds. get() returns a counter, a set or a map as one value of JSON.
+    async updateSet(key, { add, remove, ttlSeconds }) {
+        await this.#onKey("POST", "set", key, { body: jsonOf({ remove: listed(remove), add: listed(add) }), ttl_s: ttlSeconds });
+    }
+
+    // Removes, then sets, then adds. set and add are objects or Maps. With add, a second call may count twice, as for a counter.
+    async updateMap(key, { set, add, remove, ttlSeconds }) {
+        const body = jsonOf({ remove: listed(remove), set: pairsOf(set), add: pairsOf(add) });
+        await this.#onKey("POST", "map", key, { body, ttl_s: ttlSeconds });
     }
 
     // The keys with start <= key < end in byte order, each as [key, what get() returns]. The prefix needs an index.
@@ -179,6 +217,10 @@ export class Client {
             if (isSuccess(status, answer)) return answer;
             failure = failureOf(status, answer, failure, { writes });
             if (!temporary.includes(status)) break;
+            if (failure.mayExist && mayCountTwice(path, options.body)) {
+                this.#turn = (this.nodes.indexOf(node) + 1) % this.nodes.length; // for the next call
+                break;
+            }
         }
         throw failure;
     }

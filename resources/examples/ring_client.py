@@ -10,7 +10,7 @@ import ssl
 import time
 import urllib.parse
 import uuid
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import dataclass, field
 from typing import Any
@@ -64,7 +64,8 @@ def _is_success(status: int, answer: dict[str, Any]) -> bool:
 
 
 def _failure(status: int, answer: dict[str, Any], earlier: RingError | None, *, writes: bool) -> RingError:
-    may_exist = writes and bool(answer.get("may_exist") or (earlier and earlier.may_exist))
+    is_from_proxy = status >= 500 and "error" not in answer
+    may_exist = writes and bool(answer.get("may_exist") or is_from_proxy or (earlier and earlier.may_exist))
     if earlier and not status:  # An answer says more than a dead node.
         status, answer = earlier.status, earlier.answer
     return RingError(status, answer, may_exist)
@@ -78,6 +79,24 @@ def _encoded_entry(entry: dict[str, Any]) -> dict[str, Any]:
         elif value is not None:
             encoded[name] = value
     return encoded
+
+
+def _json_of(parts: dict[str, list[Any]]) -> bytes:
+    return json.dumps({name: items for name, items in parts.items() if items}, ensure_ascii=False,
+                      default=lambda binary: {"base64": base64.b64encode(binary).decode()}).encode()
+
+
+def _listed(names: Key | Iterable[Key]) -> list[Key]:
+    return [names] if isinstance(names, (str, bytes)) else list(names)
+
+
+def _path(route: str, key: Key) -> str:
+    return f"{route}/{urllib.parse.quote(key, safe='')}"
+
+
+def _may_count_twice(path: str, body: bytes | None) -> bool:
+    """Only the coordinator remembers the id of such an increment, and another node may coordinate the retry."""
+    return path.startswith("counter/") or (path.startswith("map/") and b'"add"' in (body or b""))
 
 
 def _timeout_s(path: str, parameters: dict[str, Any]) -> float:
@@ -106,7 +125,10 @@ class Client:
             headers["Content-Type"] = content_type
         return self._on_key("PUT", "kv", key, value, headers, ttl_s=ttl_s)
 
-    def delete(self, key: Key, context: str) -> State:
+    def delete(self, key: Key, context: str | None) -> State:
+        """With None, deletes whatever the key holds. A busy counter needs that: it outdates each context."""
+        if context is None:
+            return self._on_key("DELETE", "kv", key, overwrite=True)
         return self._on_key("DELETE", "kv", key, None, {"X-Ring-Context": context})
 
     def update(self, key: Key, merge: Callable[[list[bytes]], bytes]) -> bytes:
@@ -128,6 +150,21 @@ class Client:
     def increment(self, key: Key, by: int = 1) -> int:
         """Only for strict keys."""
         return int(self._on_key("POST", "incr", key, by=by).values[0])
+
+    def add_to_counter(self, key: Key, by: int = 1, *, ttl_s: int | None = None) -> int:
+        """Returns the sum that the coordinator knows. After a RingError with may_exist, a second call may count twice."""
+        return int(self.request("POST", _path("counter", key), by=by, ttl_s=ttl_s)["sum"])
+
+    def update_set(self, key: Key, *, add: Key | Iterable[Key] = (), remove: Key | Iterable[Key] = (),
+                   ttl_s: int | None = None) -> None:
+        """Removes, then adds. get() returns a counter, a set or a map as one value of JSON."""
+        self.request("POST", _path("set", key), _json_of({"remove": _listed(remove), "add": _listed(add)}), ttl_s=ttl_s)
+
+    def update_map(self, key: Key, *, set: Mapping[Key, str | bytes | int] = {}, add: Mapping[Key, int] = {},
+                   remove: Key | Iterable[Key] = (), ttl_s: int | None = None) -> None:
+        """Removes, then sets, then adds. With add, a second call may count twice, as for a counter."""
+        body = _json_of({"remove": _listed(remove), "set": list(set.items()), "add": list(add.items())})
+        self.request("POST", _path("map", key), body, ttl_s=ttl_s)
 
     def range(self, prefix: Key = "", *, start: Key = "", end: Key = "", reverse: bool = False,
               limit: int | None = None) -> Iterator[tuple[bytes, State]]:
@@ -183,6 +220,9 @@ class Client:
             failure = _failure(status, answer, failure, writes=method != "GET")
             if status not in TEMPORARY:
                 break
+            if failure.may_exist and _may_count_twice(path, body):
+                self._turn = (self.nodes.index(node) + 1) % len(self.nodes)  # for the next call
+                break
         assert failure
         raise failure
 
@@ -212,8 +252,7 @@ class Client:
 
     def _on_key(self, method: str, route: str, key: Key, body: bytes | None = None, headers: dict[str, str] | None = None,
                 **parameters: object) -> State:
-        answer = self.request(method, f"{route}/{urllib.parse.quote(key, safe='')}", body, headers, **parameters)
-        return state_in(answer)
+        return state_in(self.request(method, _path(route, key), body, headers, **parameters))
 
     def _ask(self, node: str, method: str, path: str, parameters: dict[str, Any], body: bytes | None,
              headers: dict[str, str]) -> tuple[int, Any]:

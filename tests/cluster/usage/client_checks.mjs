@@ -2,6 +2,8 @@
 // Checks of the JavaScript client, which examples_test.py runs by name. client_checks.py has the same ones.
 
 import { deepEqual as equal, ok, rejects } from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
 import { Client } from "../../../resources/examples/ring_client.mjs";
 import { WriteFilter, watch } from "../../../resources/examples/ring_watch.mjs";
 
@@ -48,6 +50,50 @@ const checks = {
         await rejects(getAll(["a", "a"]), /same key/);
         const large = await getAll(numbers(11).map((number) => `large${number}`)); // more than one answer holds
         equal(large.map((state) => state.values[0].length), Array(11).fill(1_000_000));
+    },
+
+    async own_merges() {
+        const add = (key, word) => client.update(key, (values) => [...new Set(values.join("") + word)].sort().join(""));
+        for (const [key, value] of [["mjs/u", "a"], ["mjs/u", "b"], ["s/mjs", ""]])
+            await client.put(key, value, "", { ttlSeconds: 3600, contentType: "a/b" });
+        await client.delete("mjs/u", "");
+        await add("mjs/u", "c");
+        await Promise.all(["a", "b", "c"].map((word) => add("s/mjs", word)));
+        for (const read of [await client.get("mjs/u"), await client.get("s/mjs")])
+            equal([read.values, read.contentType, read.ttlSeconds > 3000], [[bytes("abc")], "a/b", true]);
+    },
+
+    async merging_values() {
+        await client.addToCounter("mjs/n", 2n ** 62n, { ttlSeconds: 3600 });
+        equal(await client.addToCounter("mjs/n", -1), 2n ** 62n - 1n);
+        ok((await client.get("mjs/n")).ttlSeconds > 3000);
+        await rejects(client.updateSet("mjs/n", { add: "a" }), /not a set/);
+        await client.delete("mjs/n", null);
+        equal(await client.addToCounter("mjs/n"), 1n);
+        await client.updateSet("mjs/s", { add: ["é", "tea", bytes("\xff")] });
+        await client.updateSet("mjs/s", { remove: "tea" });
+        equal(JSON.parse((await client.get("mjs/s")).values[0]), ["é", { base64: "/w==" }]);
+        await client.updateMap("mjs/m", { set: new Map([["a", "x"], [bytes("\xff"), bytes("")], ["n", 1]]) });
+        await client.updateMap("mjs/m", { add: { n: 2 }, remove: [bytes("\xff")] });
+        equal(JSON.parse((await client.get("mjs/m")).values[0]), { a: "x", n: 3 });
+    },
+
+    async lost_answers() {
+        let answer;
+        let done = 0n;
+        const server = createServer((request, response) => request.resume().on("end", () => response.writeHead(503).end(answer)));
+        await once(server.listen(0, "127.0.0.1"), "listening");
+        const fresh = () => new Client([`127.0.0.1:${server.address().port}`, ...client.nodes], 60_000);
+        for (answer of ["", "{}", '{"error": "quorum_not_met", "may_exist": true}']) {
+            const unlucky = fresh();
+            await rejects(unlucky.addToCounter("mjs/once"), { mayExist: true });
+            equal(await unlucky.addToCounter("mjs/once"), ++done);
+            await rejects(fresh().updateMap("mjs/fields", { add: { n: 1 } }), { mayExist: true });
+            await fresh().updateMap("mjs/fields", { set: { a: "x" } });
+        }
+        answer = '{"error": "unavailable"}';
+        equal([await fresh().addToCounter("mjs/once"), (await client.get("mjs/fields")).values], [4n, [bytes('{"a":"x"}')]]);
+        server.close();
     },
 
     async idle_watch() {

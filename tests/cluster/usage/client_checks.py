@@ -1,10 +1,12 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Checks of the Python client, which examples_test.py runs by name. client_checks.mjs has the same ones."""
 
+import json
 import sys
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from itertools import islice
 
 from ring_client import BatchError, Client, RingError
@@ -45,6 +47,53 @@ def batches():
     check.assertRaisesRegex(RingError, "same key", client.batch, [{"op": "get", "key": "a"}] * 2)
     large = client.batch({"op": "get", "key": f"large{number}"} for number in range(11))  # more than one answer holds
     equal([len(state.values[0]) for state in large], [1_000_000] * 11)
+
+
+def own_merges():
+    def add(key, word):
+        client.update(key, lambda values: b" ".join(sorted({word, *b" ".join(values).split()})))
+
+    for key, value in ("py/u", b"a"), ("py/u", b"b"), ("s/py", b""):
+        client.put(key, value, ttl_s=3600, content_type="a/b")
+    client.delete("py/u", "")
+    add("py/u", b"c")
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(add, ["s/py"] * 3, [b"a", b"b", b"c"]))
+    for read in map(client.get, ["py/u", "s/py"]):
+        equal((read.values, read.content_type, read.ttl_s > 3000), ([b"a b c"], "a/b", True))
+
+
+def merging_values():
+    equal([client.add_to_counter("py/n", by, ttl_s=3600) for by in (2**62, -1)], [2**62, 2**62 - 1])
+    check.assertGreater(client.get("py/n").ttl_s, 3000)
+    check.assertRaisesRegex(RingError, "not a set", client.update_set, "py/n", add="a")
+    client.delete("py/n", None)
+    equal(client.add_to_counter("py/n"), 1)
+    client.update_set("py/s", add=["é", "tea", b"\xff"])
+    client.update_set("py/s", remove="tea")
+    equal(json.loads(client.get("py/s").values[0]), ["é", {"base64": "/w=="}])
+    client.update_map("py/m", set={"a": "x", b"\xff": b"", "n": 1})
+    client.update_map("py/m", add={"n": 2}, remove=[b"\xff"])
+    equal(json.loads(client.get("py/m").values[0]), {"a": "x", "n": 3})
+
+
+def lost_answers():
+    class Failing(BaseHTTPRequestHandler):
+        def do_POST(self):
+            self.rfile.read(int(self.headers["Content-Length"]))
+            self.wfile.write(b"HTTP/1.0 503 \r\n\r\n" + answer)
+
+    server = HTTPServer(("127.0.0.1", 0), Failing)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    nodes = [f"127.0.0.1:{server.server_port}", *client.nodes]
+    for done, answer in enumerate([b"", b"{}", b'{"error": "quorum_not_met", "may_exist": true}']):
+        unlucky = Client(nodes, 60)
+        check.assertRaisesRegex(RingError, '"may_exist":true', unlucky.add_to_counter, "py/once")
+        equal(unlucky.add_to_counter("py/once"), done + 1)
+        check.assertRaisesRegex(RingError, '"may_exist":true', Client(nodes, 60).update_map, "py/fields", add={"n": 1})
+        Client(nodes, 60).update_map("py/fields", set={"a": "x"})
+    answer = b'{"error": "unavailable"}'
+    equal((Client(nodes, 60).add_to_counter("py/once"), client.get("py/fields").values), (4, [b'{"a":"x"}']))
 
 
 def idle_watch():

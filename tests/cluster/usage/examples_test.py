@@ -63,7 +63,7 @@ class Examples(Usage):
         with (self.box.folder / key).open() as file:
             wait_for(f"the command under {key} has ended", lambda: fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB) is None)
 
-    def test_carts_merge_and_fail_over_with_tls(self):
+    def test_carts_fail_over_with_tls(self):
         self.box.use_tls()
         nodes = self.cluster()
         nodes[0].api("users/ann", "PUT", {"role": "writer"})
@@ -74,23 +74,25 @@ class Examples(Usage):
             return self.said(0, "cart/a b+?", *words, program=example("merge_cart", language), RINGCTL_TOKEN=token).strip()
 
         self.assertEqual(cart("py", "--add", "milk", "--add", "bread"), "bread, milk")
-        old = nodes[1].read(b"cart/a b+?")["siblings"][0]["value"]
         nodes[0].stop(signal.SIGKILL)
         self.assertEqual(cart("mjs", "--remove", "milk", "--add", "tea"), "bread, tea")
         for language, item, wanted in ("mjs", "jam", "bread, jam, tea"), ("py", "oil", "bread, jam, oil, tea"):
-            nodes[1].write(b"cart/a b+?", old.encode())
             self.assertEqual(cart(language, "--add", item), wanted)
             self.assertEqual(len(nodes[2].read(b"cart/a b+?")["siblings"]), 1)
 
-    def test_carts_on_a_strict_key_lose_no_addition_and_keep_the_facts(self):
+    def test_carts_on_a_strict_key_lose_no_addition_and_keep_their_expiry(self):
         nodes = self.cluster("--strict", "")
-        self.said(0, "put", "cart", '{"added": {}, "removed": []}', "--ttl", "1h", "--content-type", "application/json")
+        self.said(0, "set", "add", "cart", "milk", "--ttl", "1h")
         shoppers = [self.box.spawn([example("merge_cart", language), "cart", "--add", f"{language}{number}"],
                                    self.box.folder / language) for number in range(4) for language in LANGUAGES]
         self.assertEqual([shopper.wait(120) for shopper in shoppers], [0] * 8)
         cart, = nodes[0].read(b"cart")["siblings"]
-        self.assertEqual((len(json.loads(cart["value"])["added"]), cart["content_type"]), (8, "application/json"))
+        self.assertEqual(len(json.loads(cart["value"])), 9)
         self.assertAlmostEqual(cart["ttl_s"], 3600, delta=300)
+
+    def test_updates_merge_and_no_increment_is_repeated(self):
+        self.serve("--strict", "s/", "--durability", "relaxed")
+        self.check_clients("own_merges", "merging_values", "lost_answers")
 
     def test_counters_give_each_number_once(self):
         nodes = self.cluster("--strict", "")
@@ -185,6 +187,8 @@ class Examples(Usage):
 
     def test_chats_go_from_history_to_live_without_gap_or_repeat(self):
         nodes = self.cluster("--change-log", "8M", "--durability", "relaxed")
+        for language in LANGUAGES:
+            self.assertRegex(self.said(1, "tea", "hi", program=example("chat", language)), "^The chat .* index add chat/$")
         self.index(nodes, "chat/")
         said = []
 
