@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/base/json_document.h"
+#include "nodecore/engine/index/index_catalog.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QDeadlineTimer>
@@ -139,6 +140,8 @@ ExitCode runIndexAdd(const Invocation& in)
     const Result<int> timeout = in.intValue(u"timeout"_s, 1, 86400);
     if (!timeout)
         return fail(timeout.error(), in.json);
+    if (const auto invalid = IndexCatalog::whyNotToFound({in.arguments.first().toUtf8()}))
+        return fail(ExitCode::Usage, u"usage"_s, invalid->message, in.json);
     if (const auto present = indexesOfCluster(in); !present)
         return fail(present.error(), in.json);
     warnOfWildcard(in.arguments.first());

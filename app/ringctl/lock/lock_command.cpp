@@ -60,8 +60,12 @@ ClientResult<void> waitForLock(Lease& lease, QDeadlineTimer end)
                 why.body.value(field::siblings)[0][field::value].toString(u"another client"_s);
             why.message = u"The lock is held by %1."_s.arg(preview(holder.toUtf8(), 100));
         }
-        if (end.hasExpired() || !(isBusy || HedgedCalls::isTransient(why)))
+        if (!isBusy && !HedgedCalls::isTransient(why))
             return taken;
+        if (end.hasExpired()) {
+            why.message += u" Gave up because of --wait; the command was not run."_s;
+            return taken;
+        }
         if (isFirst)
             note(u"ringctl: %1 Waiting."_s.arg(why.message));
         pauseFor(std::chrono::milliseconds(QRandomGenerator::global()->bounded(50, 250)));

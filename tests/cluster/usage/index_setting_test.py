@@ -54,7 +54,7 @@ class Commands(Usage):
         self.assertEqual(json.loads(self.box.ctl("index", "add", "a/", "--json")), index)
         self.assertEqual(json.loads(self.box.ctl("index", "list", "--json")), {"indexes": [index]})
         self.assertEqual(json.loads(self.box.ctl("status", "--json"))["indexed_prefixes"], [{"prefix": "a/"}])
-        self.assertIn("bytes each", self.said(1, "index", "add", "x" * 300))
+        self.assertIn("bytes each", self.said(2, "index", "add", "x" * 256))
         self.said(0, "index", "add", "")
         self.assertIn("stay indexed", self.said(0, "index", "remove", "a/"))
         self.said(3, "index", "remove", "a/")

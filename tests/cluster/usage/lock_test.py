@@ -45,7 +45,7 @@ class Lock(Usage):
         node = self.strict_node()
         node.write(b"lock/a", b"alice")
         for code, arguments, text in ((6, "jobs/a", "ringctl strict add 'jobs/'"), (6, "lock/a --wait 0", "held by alice"),
-                                      (6, "lock/a --wait 1s", "held by alice"), (2, "lock/b --wait soon", "--wait"),
+                                      (6, "lock/a --wait 1s", "alice. Gave up"), (2, "lock/b --wait soon", "--wait"),
                                       (2, "lock/b --ttl 0", "--ttl")):
             self.assertIn(text, self.said(code, "lock", *arguments.split(), "--", "touch", "ran"))
         self.said(2, "lock", "lock/b")
