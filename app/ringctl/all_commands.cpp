@@ -4,6 +4,7 @@
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
+#include "app/ringctl/keys/update_commands.h"
 #include "app/ringctl/servers/job_commands.h"
 #include "app/ringctl/servers/process_commands.h"
 #include "nodecore/base/build.h"
@@ -27,6 +28,7 @@ const QList<Group>& groups()
         {u"Jobs on a cluster that ringctl or the window has started"_s, jobCommands()},
         {u"Keys and values"_s,
          keyCommands() + listCommands() + conflictCommands() + historyCommands() + resolveCommands()},
+        {u"Counters, sets and maps that merge themselves"_s, updateCommands()},
         {u"Strict keys: locks, counters and unique names"_s, strictCommands()},
         {u"Following changes"_s, watchCommands()},
         {u"Indexes, for keys in order"_s, indexCommands()},

@@ -164,12 +164,37 @@ QString mistakenSubcommand(const Command& command, const QStringList& arguments)
         command.name, word, subcommands.join(u", "_s));
 }
 
+// Qt takes "-5" for an option. For a command with data after its KEY, returns the words with all arguments
+// behind "--", negative numbers among them.
+QStringList withNumbersAsArguments(const Command& command, const QStringList& words)
+{
+    if (!command.arguments.startsWith(u"KEY "))
+        return words;
+    QStringList withValue;
+    for (const QCommandLineOption& option : optionsOf(command)) {
+        if (!option.valueName().isEmpty())
+            withValue += option.names();
+    }
+    QStringList options;
+    QStringList arguments{u"--"_s};
+    bool isValue = false;
+    for (qsizetype at = 0; at < words.size(); ++at) {
+        const QString& word = words.at(at);
+        if (!isValue && word == u"--")
+            return options + arguments + words.mid(at + 1);
+        const bool isOption = !isValue && word.size() > 1 && word.front() == u'-' && !word.at(1).isDigit();
+        (isOption || isValue ? options : arguments).append(word);
+        isValue = isOption && withValue.contains(word.mid(word.startsWith(u"--") ? 2 : 1));
+    }
+    return isValue ? options : options + arguments; // the parser reports the missing value
+}
+
 ExitCode run(const Command& command, const QStringList& arguments)
 {
     QCommandLineParser parser;
     parser.setSingleDashWordOptionMode(QCommandLineParser::ParseAsLongOptions);
     parser.addOptions(optionsOf(command));
-    const bool parsed = parser.parse(QStringList{u"ringctl"_s} + arguments);
+    const bool parsed = parser.parse(QStringList{u"ringctl"_s} + withNumbersAsArguments(command, arguments));
     const bool json = arguments.mid(0, arguments.indexOf(u"--"_s)).contains(u"--json"_s);
     const QString seeHelp = u" See \"ringctl %1 --help\"."_s.arg(command.name);
     if (!parsed)

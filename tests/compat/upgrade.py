@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Upgrades three nodes of a release to this tree's programs, one by one and under load. Goes back, goes forward again,
-finalizes, and adds an index. After each stage every node's own disk must hold every acknowledged write.
-Exit code 1: it does not."""
+finalizes, and adds a counter, a set, a map and an index. After each stage every node's own disk must hold every
+acknowledged write. Exit code 1: it does not."""
 
 import argparse
 import http.client
@@ -21,6 +21,8 @@ from release_programs import ROOT, add_release_arguments, build, build_release
 CLIENTS = 3
 FIRST_PROTOCOL_WITH_SEGMENTS = 10
 FIRST_PROTOCOL_WITH_INDEXES = 11
+FIRST_PROTOCOL_WITH_MERGING_VALUES = 11
+UPDATES = {"counter add merging/c 5": "5", "set add merging/s a": '["a"]', "map add merging/m n 2": '{"n":2}'}
 WRITES_PER_STEP = 100  # acknowledged while a node is down, and again after its return
 MOST_KEYS = 2000  # of one client
 
@@ -142,14 +144,15 @@ class Upgrade:
         wait_for("all nodes have migrated their stores",
                  lambda: all(b"moved 100 % of" in node.log.read_bytes() for node in self.nodes))
 
-    def expect_no_index(self, programs: Path) -> None:
+    def expect_refusal(self, programs: Path, *command: str) -> None:
         self.sandbox.programs = programs.resolve()
-        done = self.sandbox.run("ringctl", "index", "add", "", "--url", self.nodes[0].url)
+        done = self.sandbox.run("ringctl", *command, "--url", self.nodes[0].url)
         if done.returncode != 6 or "cluster finalize" not in done.stderr:
-            raise Failure(f"index add before finalize: exit code {done.returncode}\n{done.stdout}{done.stderr}")
+            raise Failure(f"{' '.join(command)} before finalize: exit code {done.returncode}\n{done.stdout}{done.stderr}")
 
     def check_ranges(self) -> None:
         expected = {key: each for client in self.clients for key, each in client.keys.items()}
+        expected |= {command.split()[2].encode(): Expectation(value) for command, value in UPDATES.items()}
         for node in self.nodes:
             items = node.range()
             listed = {item["key"].encode(): item["siblings"] for item in items}
@@ -215,13 +218,18 @@ def main() -> None:
             with upgrade.stage(title):
                 upgrade.replace_programs(programs)
                 if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-                    upgrade.expect_no_index(new)
+                    upgrade.expect_refusal(new, "index", "add", "")
+                if before[0] < FIRST_PROTOCOL_WITH_MERGING_VALUES:
+                    for command in UPDATES:
+                        upgrade.expect_refusal(new, *command.split())
             if upgrade.protocols() != before:
                 raise Failure(f"the protocols in use went from {before} to {upgrade.protocols()} without finalize")
         with upgrade.stage("finalized"):
             upgrade.finalize(new)
             if before[0] < FIRST_PROTOCOL_WITH_SEGMENTS:
                 upgrade.await_segments()
+            for node, command in zip(upgrade.nodes, UPDATES):
+                sandbox.ctl(*command.split(), "--url", node.url)
         with upgrade.stage("indexed"):
             sandbox.ctl("index", "add", "", "--url", upgrade.nodes[0].url)
         upgrade.check_ranges()

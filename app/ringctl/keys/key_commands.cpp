@@ -7,8 +7,10 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/client/call_options.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/overwrite.h"
 #include "nodecore/protocol/route.h"
 
 #include <unistd.h>
@@ -40,8 +42,10 @@ constexpr qsizetype maxOnTerminal = 4096;
 
 void noteTypeAndExpiry(const ClientSibling& value)
 {
-    // curl sends this type with any value.
-    if (!value.contentType.isEmpty() && value.contentType != "application/x-www-form-urlencoded")
+    constexpr auto defaultOfCurl = "application/x-www-form-urlencoded";
+    if (const auto type = value.crdtType())
+        note(u"(a %1)"_s.arg(crdt::nameOf(*type)));
+    else if (!value.contentType.isEmpty() && value.contentType != defaultOfCurl)
         note(u"(content type %1)"_s.arg(QString::fromLatin1(value.contentType)));
     if (value.ttl.count() > 0)
         note(u"(expires in %1)"_s.arg(ttlText(value.ttl)));
@@ -122,13 +126,29 @@ ExitCode failWithTrace(const Invocation& in, const ClientError& error)
     return code;
 }
 
+// Of siblings the node chooses, because the first answer may lack some of them.
+ClientResult<ClientValue> readNewest(NodeClient& client, const KeyCall& call)
+{
+    ClientResult<ClientValue> all = read(client, call);
+    if (!all || all->siblings.size() + all->siblingsLeft <= 1)
+        return all;
+    const QByteArray target = route::filled(route::value, pathSegment(call.key.bytes())) + "?newest=true" +
+                              queryOf(call.options, false).replace('?', '&');
+    const auto newest = await<QJsonObject>(
+        [&](QObject* context, auto done) { client.json(QString::fromLatin1(target), context, done); });
+    return parsedAnswer(newest, readFrom).map([&all](ClientValue value) {
+        value.tookMs = all->tookMs;
+        return value;
+    });
+}
+
 ExitCode get(const Invocation& in)
 {
     const auto call = keyCallFrom(in);
     if (!call)
         return fail(call.error(), in.json);
     NodeClient client(in.nodes);
-    const auto value = read(client, *call);
+    const auto value = in.isSet(u"newest"_s) ? readNewest(client, *call) : read(client, *call);
     if (!value)
         return failWithTrace(in, value.error());
     const auto timeline = timelineFor(in, value->quorum, value->trace);
@@ -149,9 +169,7 @@ ClientResult<QByteArray> contextFor(const Invocation& in, NodeClient& client, co
         return in.value(u"context"_s).toLatin1();
     if (!readFirst)
         return QByteArray();
-    return read(client, KeyCall{call.key, {}}).map([](const ClientValue& value) {
-        return value.version ? QByteArray() : value.context; // a strict key would take it as a condition
-    });
+    return read(client, KeyCall{call.key, {}}).map(unconditionalContext);
 }
 
 // An empty context is no condition, so a script that has failed to take a lock would release it.
@@ -190,9 +208,9 @@ Result<WholeValue> valueOfOptions(const Invocation& in)
     const auto type = contentTypeGiven(in);
     if (!type)
         return tl::make_unexpected(type.error());
-    const auto ttl = in.isSet(u"ttl"_s) ? parseTtl(in.value(u"ttl"_s)) : std::chrono::seconds(0);
+    const auto ttl = ttlGiven(in);
     if (!ttl)
-        return failure(ErrorCode::Malformed, u"--ttl: "_s + ttl.error().message);
+        return tl::make_unexpected(ttl.error());
     return WholeValue{.contentType = type->value_or(QByteArray()), .ttl = *ttl};
 }
 
@@ -200,7 +218,7 @@ Result<WholeValue> valueOfOptions(const Invocation& in)
 void warnIfTypeIsDropped(NodeClient& client, const Key& key, const WholeValue& sent,
                          const ClientValue& written)
 {
-    if (sent.contentType.isEmpty())
+    if (sent.contentType.isEmpty() || crdt::typeOfContent(sent.contentType))
         return;
     const ClientResult<ClientValue> stored =
         written.hidesContentTypes ? read(client, {key, {.needsContentTypes = true}}) : written;
@@ -337,13 +355,14 @@ QList<Command> keyCommands()
          u"Read a key."_s,
          u"Control characters are escaped, and values that are not UTF-8 are shown in base64. On a terminal, "
          "a value over 4 KiB is shortened. Use --raw for the exact bytes. A content type and a TTL go to "
-         "standard error. Exit code 3 if the key does not "
-         "exist."_s,
+         "standard error. A counter, a set or a map is printed as JSON. Exit code 3 if the key does not exist."_s,
          {quorumOption(u"R"_s),
           timeoutOption(),
           keyBase64Option(),
           traceOption(),
           {u"stale"_s, u"Ask only one replica, also for a strict key. The value may be outdated."_s},
+          {u"newest"_s,
+           u"Of siblings, show only the value with the latest timestamp. The context covers all."_s},
           {u"raw"_s, u"Print only the bytes of the value."_s},
           {u"context-only"_s, u"Print only the context, for a later put or delete."_s}},
          get},
@@ -367,7 +386,8 @@ QList<Command> keyCommands()
          u"[KEY]"_s,
          0,
          u"Delete a key, or all keys with a prefix."_s,
-         u"Reads the key and deletes exactly the siblings it has read; a concurrent write survives. With "
+         u"Reads the key and deletes exactly the siblings it has read; a concurrent write survives. A "
+         u"counter or a map is deleted with the updates that arrive meanwhile. With "
          "--context '' the delete covers nothing: its tombstone becomes a sibling.\nWith --prefix, ringctl "
          "counts the keys, asks for confirmation, and deletes each key in the same way. After Ctrl-C, run "
          "the command again to delete the remaining keys."_s,

@@ -36,6 +36,7 @@ struct ShownConflict {
 struct Decision {
     std::optional<ValueChange> change; // see rewrite(); nothing: the key is deleted
     QString what;                      // for the report
+    std::optional<crdt::Type> takenType = {};
 };
 
 tl::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
@@ -50,12 +51,14 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
 {
     for (qsizetype i = 0; i < siblings.size(); ++i) {
         const ClientSibling& sibling = siblings.at(i);
-        if (which != QString::number(i + 1) && which != sibling.dot)
+        const std::optional<crdt::Type> type = sibling.crdtType();
+        if (which != QString::number(i + 1) && which != sibling.dot &&
+            !(type && which == crdt::nameOf(*type)))
             continue;
         const QString what = u"took sibling %1 (%2)"_s.arg(i + 1).arg(sibling.dot);
         if (sibling.deleted)
             return Decision{std::nullopt, what};
-        return Decision{ValueChange::to(sibling.whole()), what};
+        return Decision{ValueChange::to(sibling.whole()), what, type};
     }
     return noSuchSibling(which, siblings.size());
 }
@@ -164,6 +167,34 @@ void printTypeAndExpiry(const WholeValue& value, const QList<ClientSibling>& rep
         print(u"The value does not expire."_s);
 }
 
+// Returns the plain values beside a counter, set or map that is taken as it is, and otherwise none. Deleting
+// only these works while updates go on, and adds no member again.
+QList<ClientSibling> strayValues(const ShownConflict& conflict, const Decision& decision)
+{
+    QList<ClientSibling> plain = conflict.seen.siblings;
+    const qsizetype merging =
+        plain.removeIf([](const ClientSibling& each) { return each.crdtType().has_value(); });
+    return decision.takenType && !conflict.givenType && merging == 1 ? plain : QList<ClientSibling>();
+}
+
+ClientResult<ClientValue> removeBeside(crdt::Type kept, NodeClient& client, const KeyCall& call,
+                                       const QList<ClientSibling>& siblings)
+{
+    // A version cannot be replaced while an older one of its actor stays, so the kept value gets a new dot
+    // first.
+    crdt::Update unchanged{kept};
+    if (kept == crdt::Type::Counter)
+        unchanged.changes.push_back({crdt::Change::Verb::Increment, {.number = 0}});
+    auto last = await<ClientValue>([&](QObject* context, auto done) {
+        client.update(call.key, unchanged, {}, call.options, context, done);
+    });
+    for (auto each = siblings.begin(); last && each != siblings.end(); ++each)
+        last = await<ClientValue>([&](QObject* context, auto done) {
+            client.remove(call.key, each->context, call.options, context, done);
+        });
+    return last;
+}
+
 ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict& conflict, Decision decision)
 {
     const KeyCall& call = conflict.call;
@@ -173,22 +204,27 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict&
     options.returnSiblings = false;
     if (decision.change)
         decision.change = finalChange(conflict, *decision.change);
-    const auto written = await<ClientValue>([&](QObject* context, auto done) {
+    const auto replaceAll = [&](QObject* context, auto done) {
         if (decision.change)
             rewrite(client, call.key, seen, *decision.change, options, context, done);
         else
             client.remove(call.key, seen.context, options, context, done);
-    });
+    };
+    const QList<ClientSibling> stray = strayValues(conflict, decision);
+    const QList<ClientSibling>& replaced = stray.isEmpty() ? seen.siblings : stray;
+    const auto written = stray.isEmpty()
+                             ? await<ClientValue>(replaceAll)
+                             : removeBeside(*decision.takenType, client, {call.key, options}, stray);
     if (!written)
         return fail(written.error(), in.json);
     if (decision.change)
         warnOfLostTypes(conflict, *decision.change);
     if (in.json) {
-        printJson(resolvedJson(call.key, seen.siblings, &*written));
+        printJson(resolvedJson(call.key, replaced, &*written));
         return ExitCode::Ok;
     }
     QStringList dots;
-    for (const ClientSibling& sibling : seen.siblings)
+    for (const ClientSibling& sibling : replaced)
         dots.append(sibling.dot);
     print(u"%1: %2 (%3)"_s.arg(shown(call.key.bytes()), decision.what, quorumText(written->quorum)));
     print(u"replaced: %1"_s.arg(dots.join(u", "_s)));
@@ -288,7 +324,7 @@ QList<Command> resolveCommands()
          "gets the latest content type, and the longest TTL of the siblings, or none if one of them has none."
          "\nWith --rule, it shows what the rule makes of many keys, asks for confirmation, and leaves alone each key that has changed meanwhile. union unites JSON objects or arrays, unless the siblings disagree on a member. newest trusts the nodes' clocks. node:NAME keeps the newest sibling that this node wrote."_s,
          {{u"take"_s,
-           u"Keep the sibling with this number or dot. Use the dot in scripts: numbers can change."_s,
+           u"Keep the sibling with this number or dot. Use the dot in scripts: numbers can change. Each update changes the dot of a counter, set or map, so give the word counter, set or map."_s,
            u"N|DOT"_s},
           {u"value"_s, u"Write this merged value, or with - the standard input."_s, u"TEXT"_s},
           {u"file"_s, u"Write the content of a file, or with - the standard input."_s, u"F"_s},

@@ -5,10 +5,8 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/decimal.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/client/client_ttl.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/protocol/words/strict_words.h"
 
@@ -104,12 +102,11 @@ ExitCode increment(const Invocation& in)
     if (!by)
         return fail(ExitCode::Usage, u"usage"_s, u"--by needs a whole number of 64 bits, such as 5 or -1."_s,
                     in.json);
-    const auto ttl = in.isSet(u"ttl"_s) ? parseTtl(in.value(u"ttl"_s)) : std::chrono::seconds(0);
-    if (!ttl)
-        return fail(ExitCode::Usage, u"usage"_s, u"--ttl: "_s + ttl.error().message, in.json);
-    call->options.idempotencyId = in.isSet(u"id"_s) ? in.value(u"id"_s).toUtf8() : newWriteName();
-    if (call->options.idempotencyId.isEmpty())
-        return fail(ExitCode::Usage, u"usage"_s, u"--id must not be empty."_s, in.json);
+    const auto ttl = ttlGiven(in);
+    const auto id = givenOrNewId(in);
+    if (!ttl || !id)
+        return fail(ExitCode::Usage, u"usage"_s, (ttl ? id.error() : ttl.error()).message, in.json);
+    call->options.idempotencyId = *id;
     const ClientResult<ClientValue> sum = incrementOnce(in.nodes, *call, *by, *ttl);
     if (!sum)
         return fail(sum.error(), in.json);
@@ -161,7 +158,7 @@ QList<Command> strictCommands()
          .argumentCount = 1,
          .summary = u"Add to a strict key exactly once, and print the sum."_s,
          .help =
-             u"An absent key counts as 0. Exit code 6 if the key is not strict, or its value is no whole number."_s,
+             u"An absent key counts as 0. Exit code 6 if the key is not strict, or its value is no whole number. \"ringctl counter add\" counts on any key, also in a split."_s,
          .options =
              {{u"by"_s, u"The number to add (default 1); may be negative."_s, u"N"_s, u"1"_s},
               {u"id"_s,

@@ -18,6 +18,9 @@ constexpr auto refusedOption = "option_refused"_L1;
 
 ClientError inOptions(ClientError error)
 {
+    if (error.word == ErrorWord::Conflict)
+        error.message.replace(u"with overwrite=true"_s,
+                              u"with \"ringctl put --replace\" or \"ringctl delete\""_s);
     if (error.word != ErrorWord::Malformed)
         return error;
     for (const auto& [parameter, option] : {std::pair{u"The parameter \"r\""_s, u"--quorum"_s},

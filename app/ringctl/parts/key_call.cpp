@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/client/client_ttl.h"
 
 #include <QDateTime>
@@ -64,6 +65,20 @@ QCommandLineOption contentTypeOption(const QString& description)
     return {u"content-type"_s, description, u"TYPE"_s};
 }
 
+Result<std::chrono::seconds> ttlGiven(const Invocation& in)
+{
+    const auto ttl = in.isSet(u"ttl"_s) ? parseTtl(in.value(u"ttl"_s)) : std::chrono::seconds(0);
+    return ttl ? ttl : failure(ErrorCode::Malformed, u"--ttl: "_s + ttl.error().message);
+}
+
+Result<QByteArray> givenOrNewId(const Invocation& in)
+{
+    const QByteArray id = in.isSet(u"id"_s) ? in.value(u"id"_s).toUtf8() : newWriteName();
+    if (id.isEmpty())
+        return failure(ErrorCode::Malformed, u"--id must not be empty."_s);
+    return id;
+}
+
 Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in)
 {
     if (!in.isSet(u"content-type"_s))
@@ -80,14 +95,17 @@ void warnOfHiddenType()
          "new value has none. --content-type sets one."_s);
 }
 
-Result<QByteArray> keyBytesFrom(const Invocation& in, const QString& typed)
+Result<QByteArray> bytesOfBase64(const QString& typed)
 {
-    if (!in.isSet(u"key-base64"_s))
-        return typed.toUtf8();
     auto decoded = QByteArray::fromBase64Encoding(typed.toUtf8(), QByteArray::AbortOnBase64DecodingErrors);
     if (!decoded)
         return failure(ErrorCode::Malformed, u"\"%1\" is not base64."_s.arg(typed));
     return *decoded;
+}
+
+Result<QByteArray> keyBytesFrom(const Invocation& in, const QString& typed)
+{
+    return in.isSet(u"key-base64"_s) ? bytesOfBase64(typed) : typed.toUtf8();
 }
 
 Result<Key> keyFrom(const Invocation& in)

@@ -18,12 +18,17 @@ struct KeyCall {
     Key key;
     ClientOptions options;
 };
+[[nodiscard]] Result<QByteArray> bytesOfBase64(const QString& typed);
 // Returns the UTF-8 of `typed`, or with --key-base64 the bytes that it encodes.
 [[nodiscard]] Result<QByteArray> keyBytesFrom(const Invocation& in, const QString& typed);
 // The same for the command's first argument.
 [[nodiscard]] Result<Key> keyFrom(const Invocation& in);
 [[nodiscard]] Result<KeyCall> keyCallFrom(const Invocation& in);
 
+// Returns the value of --ttl; 0 if the option is not set.
+[[nodiscard]] Result<std::chrono::seconds> ttlGiven(const Invocation& in);
+// Returns the idempotency id of --id, or a random one.
+[[nodiscard]] Result<QByteArray> givenOrNewId(const Invocation& in);
 // Returns the value of --content-type; nothing if the option is not set.
 [[nodiscard]] Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in);
 // Warns that a value is written without the content type that it may have had.
