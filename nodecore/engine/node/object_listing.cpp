@@ -14,8 +14,6 @@ constexpr qsizetype ownBytesAtOnce = 1024 * 1024;
 
 size_t siblingsShown(const ObjectRecord& record, WallTime now)
 {
-    if (!SiblingSet::hasExpiry(record.bytes))
-        return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
     SiblingSet set = SiblingSet::decodeForRepair(record.key, record.bytes).value_or(SiblingSet());
     set.hideExpired(now);
     return set.siblingCount();
