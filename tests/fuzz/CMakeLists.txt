@@ -2,7 +2,7 @@
 # corpus/<name>/ as a test; and, with RINGMASTER_FUZZERS=ON and clang, as <name>_fuzzer, which looks for more.
 set(fuzzers peer_frame http_request context_token sibling_set client_json record_format http_answer
     fault_body swim_datagram change_body rails_call form_call json_call avro_call resp_command batch_body
-    tls_door sealed_datagram proxy_template registry_answer topic_record closed_doors)
+    tls_door sealed_datagram proxy_template registry_answer topic_record closed_doors crdt)
 
 if(TARGET Avro::C)
     add_executable(fuzz_make_corpus make_corpus.cpp)

@@ -17,6 +17,7 @@ import harness
 import load
 import machine
 import measures
+import merging
 import page_cache
 import ranges
 import ratios
@@ -153,9 +154,35 @@ def index_memory_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     yield ["peak memory of a node with 10 M indexed keys", f"{growth.peak_mb(node):.0f} MB" if pages.counts() else NO_FIGURE]
 
 
+def merging_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    ring = run.filled(stack, 1, ranges.OTHER_KEYS)
+    results = run.measure({name: {"ring": each} for name, each in merging.loads(ring).items()}, {"ring": ring})
+    for title, ours, plain in (("increments of many counters ÷ overwrites of plain keys", "increments", "small overwrites"),
+                               ("adds to sets of 1 000 members ÷ overwrites of that size", "adds", "large overwrites")):
+        yield [title, ratio_cell(results[ours]["ring"], results[plain]["ring"])]
+
+
+def churn_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    new, old = merging.sizes_around_churn(run.filled(stack, 1, ranges.OTHER_KEYS))
+    yield ["bytes of a set of 10 after 100 000 adds and removes ÷ of a new one", f"{old / new:.2f} ×; {old} ÷ {new}"]
+
+
+def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
+    if not run.options.before:
+        raise servers.ServerFailed("the part before needs --before")
+    rings = run.start(stack, servers.Ring)
+    for ring in rings.values():
+        load.fill(ring.url(), ring.put(), load.FILLED, measures.KEYS)
+    loads = {"GET": measures.over_http(lambda ring: str(ring.get(2)), "random"), "PUT": measures.over_http(servers.Ring.put, "fresh")}
+    for name, each in loads.items():
+        series = run.measure({name: dict.fromkeys(rings, each)}, rings)[name]
+        yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
+
+
 PARTS: dict[str, Callable[[Run, contextlib.ExitStack], Iterator[Row]]] = {
     "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows,
-    "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows}
+    "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows,
+    "merging": merging_rows, "churn": churn_rows, "before": before_rows}
 
 
 def main(options: argparse.Namespace, folder: Path) -> None:

@@ -82,6 +82,21 @@ private Q_SLOTS:
         QCOMPARE(last.next.value().bytes(), keys[1]);
     }
 
+    void aRangeShowsOnlyTheLatestDurableValue()
+    {
+        IndexedCluster cluster(1);
+        const auto shown = [&cluster] { return valuesOf(cluster.page({}).value().items.at(0).siblings); };
+        VersionVector seen;
+        for (const QByteArray& value :
+             QByteArrayList{"a", "b", QByteArray(600, 'c'), QByteArray(600, 'd'), "e"}) {
+            seen = cluster.put(0, "k", value, seen).value().siblings.context();
+            QCOMPARE(shown(), {value});
+        }
+        cluster.setCommitDelay(0, 10s);
+        QVERIFY(!cluster.put(0, "k", "pending", seen, {.timeout = 10ms}));
+        QCOMPARE(shown(), {"e"});
+    }
+
     void deletedKeysLeaveNoRows()
     {
         IndexedCluster cluster(3);

@@ -72,22 +72,23 @@ VersionVector someContext()
 std::vector<std::pair<const char*, Message>> strictMessages()
 {
     const PullRequest::Cursor cursor{true, Slot{7}, key("a")};
-    return {{"VoteRequest",
-             VoteRequest{{{id(1), key("k"), Phase::Accept, 9, {300, 302}, 301, someSet(), {1, 2}}}}},
-            {"VoteReply",
-             VoteReply{302, {{id(1), key("k"), Verdict::Outbid, 301, true, someSet(), {{1, 2, 3, -4}}}}}},
-            {"PullRequest", PullRequest{id(2), 9, cursor, lastSlot, {{Slot{8}, 5}}}},
-            {"PullReply", PullReply{id(2), true, 302, {{key("k"), 301, true, someSet()}}, cursor}},
-            {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
-            {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
-            {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
-            {"Turn", Turn{Turn::Step::Grant, key("k")}},
-            {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::Awaited, 1200}},
-            {"NamesRequest", NamesRequest{id(4), 9, {"a", "b"}, KeyOrder::Descending, 21}},
-            {"NamesReply",
-             NamesReply{to(4), {key("a1")}, key("a0"), {}, std::vector{SlotRange{Slot{1}, Slot{9}}}, 7}},
-            {"IndexState", IndexState{{{"a", 3, true}, {"b", 4, false}}, {"a"}, 40}},
-            {"StopNotice", StopNotice{StopNotice::Step::Release}}};
+    return {
+        {"VoteRequest",
+         VoteRequest{{{id(1), key("k"), Phase::Accept, 9, {300, 302}, 301, someSet(), {1, 2}}}}},
+        {"VoteReply",
+         VoteReply{302, {{id(1), key("k"), Verdict::Outbid, 301, true, someSet(), {{1, 2, 3, -4}}}}}},
+        {"PullRequest", PullRequest{id(2), 9, cursor, lastSlot, {{Slot{8}, 5}}}},
+        {"PullReply", PullReply{id(2), true, 302, {{key("k"), 301, true, someSet()}}, cursor}},
+        {"VoterState", VoterState{1, 2, true, false, true, 3, PrefixStage::Clear, "history"}},
+        {"LeadRequest", LeadRequest{false, -5, true, {id(3), {1}, key("k"), "v", someContext()}}},
+        {"LeadReply", LeadReply{{to(3), {}, false, {}, someSet(), 3, 2, NodeId{1}, {}}}},
+        {"Turn", Turn{Turn::Step::Grant, key("k")}},
+        {"ForwardCheck", ForwardCheck{RequestId::received(7, 9), ForwardCheck::Step::Awaited, 1200}},
+        {"NamesRequest", NamesRequest{id(4), 9, {"a", "b"}, KeyOrder::Descending, 21}},
+        {"NamesReply",
+         NamesReply{to(4), {key("a1")}, key("a0"), {}, std::vector{SlotRange{Slot{1}, Slot{9}}}, 7, {"set"}}},
+        {"IndexState", IndexState{{{"a", 3, true}, {"b", 4, false}}, {"a"}, 40}},
+        {"StopNotice", StopNotice{StopNotice::Step::Release}}};
 }
 
 std::vector<std::pair<const char*, Message>> ordinaryMessages()

@@ -1,0 +1,234 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Counters, sets and maps against a model that keeps all operations. An operation counts on a replica that
+// knows it, unless the replica also knows a removal that had seen it.
+#include "nodecore/base/decimal.h"
+#include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/crdt/writing.h"
+#include "nodecore/engine/version/read_view.h"
+
+#include <QTest>
+
+#include <array>
+#include <map>
+#include <random>
+#include <set>
+
+using namespace ringmaster;
+
+namespace {
+
+struct CrdtReplica {
+    ActorId actor;
+    SiblingSet set = {};
+    std::set<size_t> known = {}; // the model: indices of operations
+    std::set<size_t> removed = {};
+
+    bool write(const Edit& edit)
+    {
+        const auto minter = [this](const VersionVector&) { return SpareActors::Minter{actor}; };
+        return crdt::write(edit, set, Key::placeholder(), minter, {}).has_value();
+    }
+    bool write(crdt::Update update)
+    {
+        update.maxValueBytes = 1'000'000;
+        return write(Edit{.content = update.encoded(), .isUpdate = true});
+    }
+    void learn(const CrdtReplica& other)
+    {
+        set.merge(other.set);
+        known.merge(std::set(other.known));
+        removed.merge(std::set(other.removed));
+    }
+};
+
+class CrdtHistory {
+public:
+    using Verb = crdt::Change::Verb;
+
+    CrdtHistory(crdt::Type type, unsigned seed)
+        : m_type(type)
+        , m_random(seed)
+    {}
+
+    const CrdtReplica& step()
+    {
+        CrdtReplica& replica = m_replicas.at(below(m_replicas.size()));
+        const size_t choice = below(20);
+        if (choice < 11)
+            update(replica);
+        else if (choice < 17)
+            replica.learn(recent());
+        else if (choice < 19)
+            erase(replica, recent());
+        else
+            replica.actor.value += m_replicas.size();
+        return m_past.emplace_back(replica);
+    }
+    const CrdtReplica& recent()
+    {
+        return m_past[m_past.size() - 1 - below(std::min<size_t>(m_past.size(), 12))];
+    }
+
+    crdt::Value expected(const CrdtReplica& replica) const
+    {
+        std::map<QByteArray, std::vector<crdt::Change>> live;
+        for (const size_t at : replica.known) {
+            if (!replica.removed.contains(at))
+                live[m_operations[at].item.name].push_back(m_operations[at]);
+        }
+        crdt::Value value{m_type};
+        for (const auto& [name, changes] : live)
+            value.items.push_back(itemAfter(changes));
+        return value;
+    }
+
+private:
+    static crdt::Item itemAfter(const std::vector<crdt::Change>& changes)
+    {
+        std::set<QByteArray> values;
+        std::optional<qint64> added;
+        for (const auto& [verb, item] : changes) {
+            if (verb == Verb::Put)
+                values.insert(item.number ? QByteArray::number(*item.number) : item.bytes);
+            if (item.number)
+                added = added.value_or(0) + (verb == Verb::Put ? 0 : *item.number);
+        }
+        const std::optional<qint64> base = values.empty() ? 0 : exactDecimal(*values.rbegin());
+        const QByteArray name = changes.front().item.name;
+        return base && added ? crdt::Item{name, {}, *base + *added} : crdt::Item{name, *values.rbegin()};
+    }
+
+    size_t below(size_t limit) { return m_random() % limit; }
+
+    crdt::Change anyChange()
+    {
+        const QByteArray name(m_type == crdt::Type::Counter ? 0 : 1, static_cast<char>('a' + below(4)));
+        const qint64 number = static_cast<qint64>(below(200)) - 100;
+        if (m_type != crdt::Type::Counter && below(3) == 0)
+            return {Verb::Remove, {name}};
+        if (m_type == crdt::Type::Set)
+            return {Verb::Put, {name}};
+        if (m_type == crdt::Type::Map && below(4) == 0)
+            return {Verb::Put, {name, QByteArray::number(number, 16)}};
+        return {below(8) == 0 ? Verb::Put : Verb::Increment, {name, {}, number}};
+    }
+
+    void update(CrdtReplica& replica)
+    {
+        crdt::Update update{m_type, {anyChange(), anyChange(), anyChange()}};
+        update.changes.resize(1 + below(3));
+        if (!replica.write(update)) {
+            QCOMPARE(m_type, crdt::Type::Map); // an increment of a field that is no number
+            return;
+        }
+        for (const crdt::Change& change : update.changes) {
+            for (const size_t at : replica.known) {
+                if (change.verb != Verb::Increment && m_operations[at].item.name == change.item.name)
+                    replica.removed.insert(at);
+            }
+            if (change.verb != Verb::Remove)
+                replica.known.insert(m_operations.size());
+            m_operations.push_back(change);
+        }
+    }
+
+    void erase(CrdtReplica& replica, const CrdtReplica& read) const
+    {
+        replica.learn(read);
+        if (replica.write(Edit{.content = {}, .context = readView(read.set).context}))
+            replica.removed.merge(std::set(read.known));
+        else
+            QVERIFY(m_type != crdt::Type::Set && replica.known != read.known);
+    }
+
+    crdt::Type m_type;
+    std::mt19937 m_random;
+    std::vector<crdt::Change> m_operations;
+    std::array<CrdtReplica, 3> m_replicas{{{ActorId{1}}, {ActorId{2}}, {ActorId{3}}}};
+    std::vector<CrdtReplica> m_past{m_replicas.front()};
+};
+
+QByteArray joinOfStates(const QByteArray& one, const QByteArray& other)
+{
+    crdt::State state = crdt::State::decode(one).value();
+    state.join(crdt::State::decode(other).value());
+    return state.encoded();
+}
+
+template <class Check>
+void afterEachCrdtStep(Check check)
+{
+    const auto seeds = static_cast<unsigned>(std::max(150, qEnvironmentVariableIntValue("RINGMASTER_SEEDS")));
+    for (unsigned seed = 0; seed < seeds; ++seed) {
+        CrdtHistory history(static_cast<crdt::Type>(seed % 3), seed);
+        for (int step = 0; step < 80; ++step) {
+            check(history, history.step());
+            QVERIFY2(!QTest::currentTestFailed(),
+                     qPrintable(QStringLiteral("seed %1, step %2").arg(seed).arg(step)));
+        }
+    }
+}
+
+} // namespace
+
+class CrdtPropertiesTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aReadEqualsTheModel()
+    {
+        afterEachCrdtStep([](CrdtHistory& history, const CrdtReplica& replica) {
+            const crdt::Value expected = history.expected(replica);
+            if (!replica.set.hasValue() && expected.items.empty())
+                return;
+            QCOMPARE(replica.set.siblingCount(), size_t{1});
+            QCOMPARE(replica.set.siblings().at(0).value, crdt::toJson(expected));
+        });
+    }
+
+    void theJoinIsCommutativeAssociativeAndIdempotent()
+    {
+        afterEachCrdtStep([](CrdtHistory& history, const CrdtReplica& replica) {
+            const QByteArray a = crdt::joinedState(replica.set).encoded();
+            const QByteArray b = crdt::joinedState(history.recent().set).encoded();
+            const QByteArray c = crdt::joinedState(history.recent().set).encoded();
+            QCOMPARE(joinOfStates(a, a), a);
+            QCOMPARE(joinOfStates(a, b), joinOfStates(b, a));
+            QCOMPARE(joinOfStates(joinOfStates(a, b), c), joinOfStates(a, joinOfStates(b, c)));
+        });
+    }
+
+    void removedItemsLeaveNoTrace()
+    {
+        using enum crdt::Change::Verb;
+        CrdtReplica replica{ActorId{1}};
+        QVERIFY(replica.write({crdt::Type::Map, {{Put, {"stays"}}}}));
+        const qsizetype fresh = replica.set.encoded().size();
+        for (int i = 0; i < 1000; ++i) {
+            QVERIFY(replica.write(
+                {crdt::Type::Map, {{i % 2 == 0 ? Put : Increment, {QByteArray::number(i), {}, 1}}}}));
+            QVERIFY(replica.write({crdt::Type::Map, {{Remove, {QByteArray::number(i)}}}}));
+        }
+        QCOMPARE(replica.set.encoded().size(), fresh + 3); // three counters have a second byte
+    }
+
+    void jsonKeepsEveryByteAndNumber()
+    {
+        using Limits = std::numeric_limits<qint64>;
+        for (const QByteArray& bytes : QByteArrayList{"", "7", "\"\\\n", "ä€", "\xFF", "\xEF\xBB\xBFx",
+                                                      "\xED\xA0\x80", QByteArray(2, '\0')}) {
+            for (const crdt::Value& value :
+                 std::vector<crdt::Value>{{crdt::Type::Set, {{bytes}}},
+                                          {crdt::Type::Map, {{bytes, bytes}}},
+                                          {crdt::Type::Map, {{bytes, {}, Limits::min()}}},
+                                          {crdt::Type::Map, {{bytes, {}, Limits::max()}}},
+                                          {crdt::Type::Counter, {{.number = Limits::min()}}}})
+                QVERIFY2(crdt::valueFromJson(value.type, crdt::toJson(value)) == value,
+                         crdt::toJson(value).constData());
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(CrdtPropertiesTest)
+#include "crdt_properties_test.moc"
