@@ -11,6 +11,8 @@ namespace ringmaster {
 
 void RowCopies::add(NodeId from, const wire::NamesReply& reply)
 {
+    m_answered.append(from);
+    m_copies.reserve(std::ssize(reply.names));
     for (size_t at = 0; at < reply.names.size(); ++at) {
         const QByteArray set = at < reply.copies.size() ? reply.copies[at] : QByteArray();
         Copy& copy = m_copies[reply.names[at]];
@@ -30,9 +32,11 @@ void RowCopies::keepAgreed(const IndexPorts& ports, const RequestOptions& option
     const auto isAgreed = [&](const Key& key, const Copy& copy) {
         const std::vector<NodeId>& primaries = rings.current().preferenceList(ports.replica.slot(key));
         const auto holds = [&copy](NodeId node) { return copy.holders.contains(node); };
-        const NodeId self = ports.peers.self(); // a read always asks this node's own copy
+        const auto lacks = [&](NodeId node) {
+            return m_answered.contains(node) && !holds(node);
+        }; // or has deleted
         return ports.peers.isOrdinary(key.bytes()) && std::ranges::count_if(primaries, holds) >= needed &&
-               (holds(self) || std::ranges::count(primaries, self) == 0);
+               std::ranges::none_of(primaries, lacks);
     };
     for (auto copy = m_copies.begin(); copy != m_copies.end(); ++copy) {
         if (!copy->set.isEmpty() && !isAgreed(copy.key(), *copy))

@@ -28,6 +28,7 @@ private:
     };
 
     QHash<Key, Copy> m_copies;
+    QVarLengthArray<NodeId, 8> m_answered;
 };
 
 } // namespace ringmaster

@@ -2,9 +2,9 @@
 #include "nodecore/engine/request/catch_up.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/version/crdt/reading.h"
 
+#include <algorithm>
 #include <optional>
 
 namespace ringmaster {
@@ -34,40 +34,45 @@ CatchUp catchUpFor(const OperationPorts& ports, const PutRequest& write)
     std::optional<SiblingSet> own = ownCopyOf(ports, write.key);
     const bool isBehind = !own || !own->context().descends(write.context);
     const bool isUnread = write.context.isEmpty();
-    if (update.removes() ? isBehind || isUnread : isBehind && mark == crdt::Mark::Seen && !write.replacesAll)
+    if (!write.isUpdate) {
+        const bool deletesStates = !write.content && mark == crdt::Mark::Seen && !write.replacesAll;
+        return !isBehind ? CatchUp::Needless : deletesStates ? CatchUp::Required : CatchUp::Wanted;
+    }
+    if ((update.removes() || update.scope == crdt::Update::Scope::Whole) && (isBehind || isUnread))
         return CatchUp::Required;
-    if (isBehind || (isUnread && update.scope == crdt::Update::Scope::Whole))
+    if (!own)
         return CatchUp::Wanted;
-    if (!write.isUpdate)
-        return CatchUp::Needless;
-    // One clock must not end a value, and one stale copy must not refuse a type.
     own->hideExpired(ports.clock.wallNow());
-    const bool isInDoubt = own->hidesValue() || (own->hasValue() && crdt::soleTypeOf(*own) != update.type);
-    return isInDoubt ? CatchUp::Wanted : CatchUp::Needless;
+    if (own->hidesValue()) // this node's clock alone must not end a value
+        return CatchUp::Required;
+    const bool wouldRefuse = own->hasValue() && crdt::soleTypeOf(*own) != update.type;
+    return isBehind || wouldRefuse ? CatchUp::Wanted : CatchUp::Needless;
 }
 
-void catchUpWith(const OperationPorts& ports, const Key& key, const SiblingSet& read,
-                 const Store::WriteDone& done)
+RequestFailure notCaughtUp(RequestFailure ofRead)
 {
-    const NodeId self = ports.peers.self();
-    const Slot slot = ports.replica.slot(key);
-    if (ownCopyOf(ports, key).value_or(SiblingSet()).context().descends(read.context()))
-        done({});
-    else if (ports.peers.rings().holds(self, slot))
-        ports.replica.merge(key, read.encoded(), done);
-    else if (ports.peers.rings().isOutside(self))
-        done(failure(ErrorCode::Unavailable, u"The node has left the ring."_s));
-    else
-        ports.hints.keep(ports.peers.ring().preferenceList(slot).front(), slot, key, read.encoded(),
-                         {self, 0}, done);
+    ofRead.error.message.prepend(
+        u"This write has to read the key first, and could not. Nothing was written. "_s);
+    return ofRead;
 }
 
-RequestFailure notCaughtUp(const Error& why)
+std::shared_ptr<const PriorRead> PriorReads::add(const Key& key, const GetResponse& read)
 {
-    return {.error = {ErrorCode::Unavailable,
-                      u"A removal has to read the key first, and could not. Nothing was written. "_s +
-                          why.message},
-            .quorum = {}};
+    while (!m_reads.empty() && m_reads.front().second.expired())
+        m_reads.pop_front();
+    const auto primaries =
+        std::ranges::count(read.quorum.answered, ReplicaRole::Primary, &QuorumReport::Answer::role);
+    auto prior = std::make_shared<const PriorRead>(PriorRead{read.siblings, primaries >= read.quorum.n});
+    m_reads.emplace_back(key, prior);
+    return prior;
+}
+
+void PriorReads::addKeysTo(QSet<Key>& keys) const
+{
+    for (const auto& [key, read] : m_reads) {
+        if (!read.expired())
+            keys.insert(key);
+    }
 }
 
 } // namespace ringmaster

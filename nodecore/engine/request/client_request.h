@@ -88,8 +88,7 @@ struct PutRequest {
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
     bool isUpdate = false; // the content is an encoded crdt::Update; see update_request.h
-    // Set by the coordinator, from a read: the counters, sets and maps that had expired by then are gone.
-    std::optional<WallTime> shownAt = {};
+    std::shared_ptr<const PriorRead> priorRead = {}; // set by the coordinator
 };
 
 struct PutResponse {

@@ -168,7 +168,7 @@ Edit editOf(const PutRequest& request)
             .wantsOwnContext = request.wantsOwnContext,
             .endsAt = request.endsAt,
             .isUpdate = request.isUpdate,
-            .shownAt = request.shownAt};
+            .priorRead = request.priorRead};
 }
 
 } // namespace
@@ -258,6 +258,7 @@ std::vector<bool> Coordinator::areInFlight(const std::vector<Key>& keys) const
     QSet<Key> busy;
     m_batchedReads.addKeysTo(busy);
     m_batchedWrites.addKeysTo(busy);
+    m_priorReads.addKeysTo(busy);
     for (const auto& [id, running] : m_reads)
         busy.insert(running.operation.key());
     for (const auto& [id, running] : m_writes)

@@ -16,6 +16,7 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/request/batches/batched_reads.h"
 #include "nodecore/engine/request/batches/batched_writes.h"
+#include "nodecore/engine/request/catch_up.h"
 #include "nodecore/engine/request/forward_service.h"
 #include "nodecore/engine/request/forwarder.h"
 #include "nodecore/engine/request/keys_operation.h"
@@ -162,6 +163,7 @@ private:
     Table<ReadOperation> m_reads;
     Table<WriteOperation> m_writes;
     RememberedWrites m_remembered;
+    PriorReads m_priorReads;
     MissedWrites m_missed;
     LateOverwrites m_lateOverwrites{m_ports, m_timers};
     Table<KeysOperation> m_listings;

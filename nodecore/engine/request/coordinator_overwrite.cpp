@@ -73,18 +73,12 @@ void Coordinator::catchUpAndWrite(PendingWrite&& write)
     if (need == CatchUp::Needless)
         return writeIfAwaited(std::move(write));
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    const auto proceed = [this, waiting, need](const Result<void>& caughtUp) {
-        if (caughtUp || need == CatchUp::Wanted)
-            writeIfAwaited(std::move(*waiting));
-        else
-            waiting->fail(notCaughtUp(caughtUp.error()));
-    };
-    get(readBefore(*waiting), [this, waiting, proceed](const RequestResult<GetResponse>& read) {
-        waiting->request.shownAt = read ? read->siblings.shownAt() : m_ports.clock.wallNow();
+    get(readBefore(*waiting), [this, waiting, need](const RequestResult<GetResponse>& read) {
+        if (!read && need == CatchUp::Required)
+            return waiting->fail(notCaughtUp(read.error()));
         if (read)
-            catchUpWith(m_ports, waiting->request.key, read->siblings, proceed);
-        else
-            proceed(tl::make_unexpected(read.error().error));
+            waiting->request.priorRead = m_priorReads.add(waiting->request.key, *read);
+        writeIfAwaited(std::move(*waiting));
     });
 }
 

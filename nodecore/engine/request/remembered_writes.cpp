@@ -98,6 +98,13 @@ void RememberedWrites::settle(Writes::iterator found, MonoTime now)
         return;
     if (!write.minted)
         return erase(found);
+    // A few small updates of a large value must not displace all other ids. Their retries get the present
+    // value.
+    constexpr qsizetype largestState = 2048;
+    if (write.minted->set.hasStates() && bytesOf(write.minted->set) > largestState) {
+        write.minted->set = {};
+        write.response.reset();
+    }
     m_bytes -= write.bytes;
     write.bytes = name.id.size() + name.key.bytes().size() + bytesOf(write.minted->set);
     m_bytes += write.bytes;

@@ -79,6 +79,17 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
         const WallTime anew = dueIfStoredAt(now, version);
         entry.due[version.dot] = known == before.due.end() ? anew : std::min(known->second, anew);
     }
+    if (set.hasStates()) { // some of them expire only together
+        for (const auto& each : entry.due) {
+            const WallTime at = each.second;
+            const auto isDue = [&entry, at](Dot dot) {
+                return entry.due.contains(dot) && entry.due.at(dot) <= at;
+            };
+            if ((!entry.first || at < entry.first) && !planExpiry(siblings, isDue).values.empty())
+                entry.first = at;
+        }
+        return entry;
+    }
     // The values of one actor can only be deleted from the oldest on.
     std::optional<ActorId> actor;
     for (const Dot dot : planExpiry(siblings, [](Dot) { return true; }).values) {

@@ -281,9 +281,10 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(tl::make_unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
         return done(tl::make_unexpected(known.error()));
+    const bool hasCaughtUp = edit.priorRead && held->set.merge(edit.priorRead->set);
     const std::vector<Sibling> versionsBefore = m_history ? held->set.allSiblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
-    QByteArray before = m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
+    QByteArray before = hasCaughtUp || m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
     Result<Minted> minted = mintOnto(key, *held, edit);
     if (!minted)
         return done(std::move(minted));
@@ -324,6 +325,8 @@ void Replica::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin ori
         return done(tl::make_unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
         return done(tl::make_unexpected(known.error()));
+    if (edit.priorRead)
+        held->set.merge(edit.priorRead->set);
     Result<Minted> minted = mintOnto(key, *held, std::move(edit));
     if (!minted)
         return done(std::move(minted));
@@ -360,6 +363,8 @@ void Replica::confirm(std::optional<NodeId> owner, const Key& key, Minted earlie
                             QStringLiteral("An earlier attempt made this write, which has been replaced and "
                                            "reaped since. Nothing was written again. Read the key.")));
     held->set.markComplete(); // other nodes receive it like any other set
+    if (earlier.set.isEmpty())
+        earlier.set = held->set;
     earlier.encoded = held->set.encoded();
     const QByteArray encoded = earlier.encoded;
     Store::WriteDone stored = afterCommit(std::move(earlier), std::move(done));
@@ -410,7 +415,7 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, 
         const bool isOlder = held.set.contradicts(incoming.set, actor) ||
                              held.set.counterOf(actor) < incoming.set.counterOf(actor);
         if (isOlder)
-            held.set.adoptEntry(actor, incoming.set);
+            crdt::takeBack(held.set, actor, incoming.set);
         changed |= isOlder;
     }
     std::vector<Dot> contradictions;

@@ -2,6 +2,7 @@
 // Replica: detects that the store has lost dots that its actor has given out, and changes to another actor.
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/crdt/writing.h"
 
 #include <QSet>
 
@@ -131,8 +132,8 @@ void Replica::undoMints(const UnderWayList& mints)
             if (mint->key != first.key || held->set.counterOf(dot.actor) != dot.counter ||
                 held->set.contradicts(mint->minted.set, dot.actor))
                 continue;
-            held->set.adoptEntry(dot.actor,
-                                 SiblingSet::decodeForRepair(mint->key, mint->before).value_or(SiblingSet()));
+            crdt::takeBack(held->set, dot.actor,
+                           SiblingSet::decodeForRepair(mint->key, mint->before).value_or(SiblingSet()));
             isUndone = true;
         }
         if (!isUndone)

@@ -5,6 +5,8 @@
 
 #include "nodecore/engine/version/sibling_set.h"
 
+#include <memory>
+
 namespace ringmaster {
 
 enum class Precondition : quint8 {
@@ -12,6 +14,12 @@ enum class Precondition : quint8 {
     Absent,    // the key has no value
     Present,   // the key has a value
     Unchanged, // the context covers every sibling, and no value has expired or was reaped since
+};
+
+// What the coordinator has read just before a write; see request/catch_up.h.
+struct PriorRead {
+    SiblingSet set; // hides what has expired
+    bool hasAllPrimaries = false;
 };
 
 struct Edit {
@@ -24,7 +32,7 @@ struct Edit {
     bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
     std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
     bool isUpdate = false;               // this and the next: see PutRequest; only for crdt::write()
-    std::optional<WallTime> shownAt = {};
+    std::shared_ptr<const PriorRead> priorRead = {};
 };
 
 // A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.

@@ -83,6 +83,17 @@ VersionVector withoutStates(VersionVector context, const SiblingSet& set)
     return crdt::withMark(context.trimmed(mostContextEntries - 1, {}), crdt::Mark::Unseen);
 }
 
+bool holdsOnly(const SiblingSet& set, Dot written)
+{
+    if (!set.hasStates())
+        return set.siblingCount() <= 1;
+    if (set.versionCount() != 1)
+        return false;
+    // A state has the items of other writers too, unless this write has created the value.
+    const std::optional<crdt::Label> label = crdt::labelIn(set.allSiblings().front().metadata);
+    return !label || label->origin == crdt::originOf(written);
+}
+
 } // namespace
 
 ReadView readView(const SiblingSet& set, const ReadLimits& limits)
@@ -126,7 +137,7 @@ VersionVector contextOf(const Sibling& sibling, const SiblingSet& set, size_t ma
 
 VersionVector contextAfterWrite(const SiblingSet& set, Dot written, const VersionVector& sent)
 {
-    if ((set.hasStates() ? set.versionCount() : set.siblingCount()) <= 1) {
+    if (holdsOnly(set, written)) {
         VersionVector seen = set.context();
         return seen.entries().size() <= ReadLimits().contextEntries ? std::move(seen) : readView(set).context;
     }

@@ -2,11 +2,17 @@
 #include "nodecore/engine/version/crdt/marks.h"
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 
 namespace ringmaster::crdt {
+
+quint32 originOf(Dot creation)
+{
+    return static_cast<quint32>(checksumOf({}, checksumOf({}, creation.actor.value) + creation.counter));
+}
 
 std::optional<Label> labelIn(QByteArrayView metadata)
 {

@@ -13,6 +13,7 @@ struct Label {
     quint32 origin = 0; // names the write that created the value; siblings of one origin expire together
     friend bool operator==(Label, Label) = default;
 };
+quint32 originOf(Dot creation);
 std::optional<Label> labelIn(QByteArrayView metadata);
 QByteArray withLabel(QByteArrayView metadata, Label label);
 

@@ -2,7 +2,6 @@
 #include "nodecore/engine/version/crdt/writing.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/expiry.h"
@@ -25,6 +24,11 @@ tl::unexpected<Error> unseenChanges(QStringView what)
         ErrorCode::Conflict,
         u"%1 Nothing was written. Read the key and send the context of that read, or replace whatever it holds with overwrite=true."_s
             .arg(what));
+}
+
+std::optional<WallTime> shownAtOf(const Edit& edit)
+{
+    return edit.priorRead ? edit.priorRead->set.shownAt() : std::nullopt;
 }
 
 // What an edit makes of the versions that a replica holds.
@@ -69,7 +73,7 @@ Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSe
         const bool isState = labelIn(version.metadata).has_value();
         const bool goes = (seen.covers(version.dot) && (!isState || removesStates)) ||
                           std::ranges::count(edit.replaces, version.dot) > 0 ||
-                          hasExpired(version, all, edit.shownAt);
+                          hasExpired(version, all, shownAtOf(edit));
         State state = stateIn(version);
         if (isState && state.isNew() && !goes)
             return failure(ErrorCode::Newer,
@@ -109,7 +113,7 @@ WallTime keepExpiry(Edit& edit, const Sibling& old, WallTime now)
     const std::optional<WallTime> end = expiryOf(old);
     if (!end)
         return now;
-    const Ttl left = timeLeft(old, std::min(now, edit.shownAt.value_or(now)));
+    const Ttl left = timeLeft(old, std::min(now, shownAtOf(edit).value_or(now)));
     edit.metadata = withTtl(edit.metadata, left);
     return WallTime{end->msSinceEpoch - left.count()};
 }
@@ -125,8 +129,7 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
 {
     if (Result<void> allowed = checkAgainst(base, update); !allowed)
         return allowed;
-    Label label{update.type,
-                static_cast<quint32>(checksumOf({}, written.dot.actor.value + written.dot.counter))};
+    Label label{update.type, originOf(written.dot)};
     if (base.longest && !base.state.types().empty()) {
         label.origin = labelIn(base.longest->metadata).value_or(label).origin;
         if (update.scope == Update::Scope::Items)
@@ -147,11 +150,45 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
     return {};
 }
 
+// Refuses a delete or an assignment that would leave what its client expects to go.
+Result<void> checkReach(const Edit& edit, const SiblingSet& set)
+{
+    if ((edit.content && !edit.isUpdate) || edit.replacesAll || !edit.replaces.empty() ||
+        hasExpiredMark(edit.metadata))
+        return {};
+    if (markOf(edit.context) != Mark::Seen) {
+        if (const std::optional<Type> type = edit.content ? std::nullopt : soleTypeOf(set))
+            return unseenChanges(u"This delete has not seen the %1."_s.arg(nameOf(*type)));
+        return {};
+    }
+    const bool wasReaped = !set.hasValue() && edit.priorRead && edit.priorRead->hasAllPrimaries;
+    if (!wasReaped && !set.context().descends(edit.context))
+        return unseenChanges(u"The context has versions that no reachable replica holds.");
+    return {};
+}
+
 } // namespace
 
 bool concerns(const Edit& edit, const SiblingSet& set)
 {
     return edit.isUpdate || set.hasStates() || markOf(edit.context) != Mark::None;
+}
+
+void takeBack(SiblingSet& set, ActorId actor, const SiblingSet& other)
+{
+    if (!set.hasStates())
+        return set.adoptEntry(actor, other);
+    SiblingSet rest;
+    for (const Sibling& version : set.allSiblings()) {
+        if (version.dot.actor != actor)
+            rest.adoptEntry(version.dot.actor, set);
+    }
+    if (!rest.isEmpty())
+        rest.adoptEntry(markActor, set);
+    rest.merge(other);
+    if (set.isIncomplete())
+        rest.markIncomplete();
+    set = std::move(rest);
 }
 
 Result<QByteArray> updated(State& state, const Update& update, Dot dot)
@@ -188,11 +225,13 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
     if (!update)
         return tl::make_unexpected(update.error());
     const bool replaces = !edit.isUpdate || update->scope == Update::Scope::Whole;
-    const VersionVector seen = replaces ? edit.context : VersionVector();
-    const bool isBehind = markOf(seen) == Mark::Seen && !edit.replacesAll && !set.context().descends(seen);
-    if (isBehind && set.hasValue())
-        return unseenChanges(u"The context has versions that no reachable replica holds.");
-    Result<Base> base = baseOf(edit, seen, set, key);
+    if (!replaces && set.hasDamagedVersion())
+        return failure(
+            ErrorCode::Damaged,
+            u"No node has a sound copy of the key's value. Nothing was written. Delete or restore the key."_s);
+    if (const Result<void> reaches = checkReach(edit, set); !reaches)
+        return tl::make_unexpected(reaches.error());
+    Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key);
     if (!base)
         return tl::make_unexpected(base.error());
     edit.context = base->replaced;

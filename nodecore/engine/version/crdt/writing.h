@@ -25,6 +25,10 @@ using ChooseMinter = std::function<SpareActors::Minter(const VersionVector&)>;
 [[nodiscard]] Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMinter& choose,
                                     WallTime now);
 
+// SiblingSet::adoptEntry(), for versions that must not count. If they have carried other actors' states, the
+// set also forgets that it has replaced those.
+void takeBack(SiblingSet& set, ActorId actor, const SiblingSet& other);
+
 // State::apply() within the update's type and limits. Returns the encoded state. After an error the state
 // must not be used. A value that a join has taken beyond a limit still takes removals.
 [[nodiscard]] Result<QByteArray> updated(State& state, const Update& update, Dot dot);

@@ -118,6 +118,31 @@ private Q_SLOTS:
         QCOMPARE(cluster.shown(), "3");
     }
 
+    void aDeleteThatWouldRemoveNothingIsRefused()
+    {
+        UpdatedCluster cluster;
+        cluster.cutOffLast();
+        QVERIFY(cluster.insert(0, "a"));
+        const PutResponse added = cluster.insert(0, "b").value();
+        QVERIFY(!cluster.erase(2, added.siblings));
+        QVERIFY(!cluster.erase(0, {}));
+        QVERIFY(!cluster.put(0, "k", std::nullopt, contextAfterWrite(added.siblings, added.dot, {})));
+    }
+
+    void aRetryCountsOnceAfterUpdatesOfALargeValue()
+    {
+        using enum crdt::Change::Verb;
+        UpdatedCluster cluster;
+        QVERIFY(cluster.update(0, {crdt::Type::Map, {{Put, {"z", QByteArray(900'000, 'z')}}}}, noTtl));
+        PutRequest write = UpdatedCluster::request();
+        setUpdate(write, {crdt::Type::Map, {{Increment, {"n", {}, 1}}}});
+        for (int i = 0; i <= 40; ++i) {
+            write.idempotencyId = QByteArray::number(i % 40);
+            QVERIFY(cluster.send(0, write).value().siblings.hasValue());
+        }
+        QCOMPARE(cluster.shown().left(8), R"({"n":40,)");
+    }
+
     void updatesGoOnBesideAPlainValue()
     {
         UpdatedCluster cluster;

@@ -32,7 +32,7 @@ struct CrdtReplica {
     bool write(crdt::Update update)
     {
         update.maxValueBytes = 1'000'000;
-        return write(Edit{.content = update.encoded(), .isUpdate = true});
+        return write(Edit{.content = update.encoded(), .replacesAll = true, .isUpdate = true});
     }
     void learn(const CrdtReplica& other)
     {
@@ -139,7 +139,7 @@ private:
         if (replica.write(Edit{.content = {}, .context = readView(read.set).context}))
             replica.removed.merge(std::set(read.known));
         else
-            QVERIFY(m_type != crdt::Type::Set && replica.known != read.known);
+            QVERIFY(!read.set.hasStates() || (m_type != crdt::Type::Set && replica.known != read.known));
     }
 
     crdt::Type m_type;
@@ -197,6 +197,19 @@ private Q_SLOTS:
             QCOMPARE(joinOfStates(a, b), joinOfStates(b, a));
             QCOMPARE(joinOfStates(joinOfStates(a, b), c), joinOfStates(a, joinOfStates(b, c)));
         });
+    }
+
+    void aVersionThatIsTakenBackFreesTheStatesThatItCarried()
+    {
+        const crdt::Update one{crdt::Type::Counter, {{crdt::Change::Verb::Increment, {.number = 1}}}};
+        CrdtReplica replica{ActorId{1}};
+        for (; replica.actor.value < 4; ++replica.actor.value) {
+            const SiblingSet before = replica.set;
+            QVERIFY(replica.write(one));
+            SiblingSet undone = replica.set;
+            crdt::takeBack(undone, replica.actor, before);
+            QVERIFY(undone == before);
+        }
     }
 
     void removedItemsLeaveNoTrace()
