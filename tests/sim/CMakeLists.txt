@@ -2,7 +2,7 @@
 ringmaster_library(ringmaster_sim FOLDER . EXCLUDE _test.cpp main.cpp ^mutant ^sqlite_disk ^swim/ HEADERS network
     USES ringmaster_virtual ringmaster_lab ringmaster_allocator
     HOT .
-    COLD recording+operators+scenario_text.cpp ranges)
+    COLD recording+operators+scenario_text.cpp ranges merging)
 
 # Parts that change a program by being linked: mutants replaces isMutant(), sqlite_disk replaces the C library's calls
 # on files, and sqlite_disks gives one node of each run the production store.
@@ -32,11 +32,14 @@ ringmaster_simulation(sim_seeds ringsim --seeds 1..300)
 ringmaster_simulation(sim_strict_seeds ringsim --seeds 1000000000..1000000299)
 ringmaster_simulation(sim_range_seeds ringsim --seeds 2000000000..2000000029)
 ringmaster_simulation(sim_strict_range_seeds ringsim --seeds 3000000000..3000000019)
+ringmaster_simulation(sim_merging_seeds ringsim --seeds 4000000000..4000000039)
+ringmaster_simulation(sim_strict_merging_seeds ringsim --seeds 5000000000..5000000014)
 ringmaster_simulation(sim_mutants ringsim_mutants --mutant quick)
 # The production store is slower, so it gets fewer seeds.
 ringmaster_simulation(sim_sqlite_seeds ringsim_sqlite --seeds 1..40)
 ringmaster_simulation(sim_sqlite_strict_seeds ringsim_sqlite --seeds 1000000000..1000000019)
 ringmaster_simulation(sim_sqlite_range_seeds ringsim_sqlite --seeds 2999999994..3000000003) # of both kinds
+ringmaster_simulation(sim_sqlite_merging_seeds ringsim_sqlite --seeds 4999999996..5000000001)
 ringmaster_simulation(sim_sqlite_mutants ringsim_sqlite_mutants --mutant disk)
 
 # A real node with the mutants, for the tests of the live checker.

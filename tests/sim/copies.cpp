@@ -50,7 +50,7 @@ bool hasSeen(const SiblingSet& set, Label dot)
 
 bool hasSeenAll(const SiblingSet& set, const SiblingSet& other)
 {
-    return std::ranges::all_of(other.siblings(),
+    return std::ranges::all_of(other.allSiblings(),
                                [&set](const Sibling& sibling) { return hasSeen(set, labelOf(sibling)); });
 }
 

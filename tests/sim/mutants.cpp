@@ -251,6 +251,36 @@ std::vector<MutantCase> mutantsOfRanges()
              .firstSeed = firstRangeSeed + 493}};
 }
 
+// Each begins with a seed that catches it.
+std::vector<MutantCase> mutantsOfMergingValues()
+{
+    return {{.mutant = Mutant::JoinKeepsOwnSubtotal,
+             .name = "JoinKeepsOwnSubtotal",
+             .breaks = "a join takes the later of two subtotals of an actor",
+             .isQuick = true,
+             .firstSeed = firstMergingSeed},
+            {.mutant = Mutant::JoinForgetsRemovals,
+             .name = "JoinForgetsRemovals",
+             .breaks = "a join drops what one state has seen and removed",
+             .isQuick = true,
+             .firstSeed = firstMergingSeed},
+            {.mutant = Mutant::DeleteForgetsState,
+             .name = "DeleteForgetsState",
+             .breaks = "a tombstone remembers which items it has removed",
+             .isQuick = true,
+             .firstSeed = firstMergingSeed},
+            {.mutant = Mutant::RemoveWithoutRead,
+             .name = "RemoveWithoutRead",
+             .breaks = "a removal reads the key first",
+             .isQuick = true,
+             .firstSeed = firstMergingSeed},
+            {.mutant = Mutant::MergeSkipsStates,
+             .name = "MergeSkipsStates",
+             .breaks = "a replica keeps a state that is concurrent with its own",
+             .isQuick = true,
+             .firstSeed = firstMergingSeed}};
+}
+
 std::vector<MutantCase> mutantsOfBatches()
 {
     return {{Mutant::AckBatchBeforeCommit, "AckBatchBeforeCommit",
@@ -269,6 +299,7 @@ const std::vector<MutantCase>& mutantCases()
         std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
         std::ranges::copy(mutantsOfStrictKeys(), std::back_inserter(all));
         std::ranges::copy(mutantsOfRanges(), std::back_inserter(all));
+        std::ranges::copy(mutantsOfMergingValues(), std::back_inserter(all));
         return all;
     }();
     return cases;

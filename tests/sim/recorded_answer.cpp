@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/recorded_answer.h"
 
+#include "tests/sim/trace.h"
+
 #include <algorithm>
 
 namespace ringmaster::sim {
@@ -40,6 +42,18 @@ Operation failureOf(const RequestFailure& failure)
         answer.got = present.got;
     }
     return answer;
+}
+
+std::vector<Holder> holdersOf(const QuorumReport& report, int nodes)
+{
+    std::vector<Holder> holders;
+    for (const QuorumReport::Answer& answer : report.answered) {
+        for (int i = 0; i < nodes; ++i) {
+            if (nodeIdOf(i) == answer.node)
+                holders.push_back({i, answer.role == ReplicaRole::Fallback});
+        }
+    }
+    return holders;
 }
 
 } // namespace ringmaster::sim

@@ -11,5 +11,6 @@ PlainContext plain(const VersionVector& context);
 // For an acknowledged operation that was answered with these siblings.
 Operation answerOf(const SiblingSet& set);
 Operation failureOf(const RequestFailure& failure);
+std::vector<Holder> holdersOf(const QuorumReport& report, int nodes);
 
 } // namespace ringmaster::sim

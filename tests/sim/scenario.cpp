@@ -401,6 +401,30 @@ void drawSlowReads(Scenario& scenario)
                           .atWorst = random.between(5ms, 150ms)};
 }
 
+// One node applies all updates of a counter, a set or a map while the others believe that they reach it.
+// These splits reset their links, so both sides notice at once, and their states diverge.
+void drawNoticedSplits(Scenario& scenario)
+{
+    SeededRandom random(scenario.seed ^ 0x73706c697473ULL);
+    for (int left = scenario.removal ? 0 : from(random, 0, 2); left > 0; --left) {
+        Fault split{.kind = FaultKind::Partition,
+                    .begins = random.between(0ns, scenario.faultyFor * 3 / 4),
+                    .lasts = random.between(200ms, scenario.faultyFor / 5)};
+        const int border = from(random, 1, scenario.nodes - 1);
+        for (int node = 0; node < border; ++node) {
+            split.side.push_back(node);
+            for (int other = border; other < scenario.nodes; ++other)
+                scenario.faults.push_back({.kind = FaultKind::ResetLink,
+                                           .begins = split.begins + 1us,
+                                           .lasts = split.lasts,
+                                           .node = node,
+                                           .other = other});
+        }
+        scenario.faults.push_back(split);
+    }
+    std::ranges::stable_sort(scenario.faults, {}, &Fault::begins);
+}
+
 } // namespace
 
 bool Scenario::has(FaultKind kind) const
@@ -478,6 +502,8 @@ Scenario drawScenario(quint64 seed)
         scenario.operatorPlan = drawOperatorPlan(seed);
     if (hasStrictKeys(seed))
         fitToStrictKeys(scenario);
+    else if (hasMergingValues(seed))
+        drawNoticedSplits(scenario);
     return scenario;
 }
 

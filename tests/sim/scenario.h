@@ -96,6 +96,9 @@ struct Scenario {
     std::optional<IndexPlan> indexes; // with a plan, clients also read ranges
 
     bool changesReplicas() const;
+    bool keepsItsRing() const { return ringActs.empty() && !removal; }
+    // Without them, even a sloppy read such as that of a range is answered by primaries alone.
+    bool mayHaveFallbacks() const { return nodes > replicas || !keepsItsRing(); }
     bool losesStore() const;
     bool has(FaultKind kind) const;
     bool replaces() const { return removal && removal->replacementStarts.has_value(); }
@@ -112,12 +115,20 @@ inline constexpr quint64 firstStrictSeed = 1'000'000'000;
 // From these seeds on, the two kinds of runs come again, with indexes and ranges.
 inline constexpr quint64 firstRangeSeed = 2 * firstStrictSeed;
 inline constexpr quint64 firstStrictRangeSeed = firstRangeSeed + firstStrictSeed;
+// And once more, with counters, sets and maps besides.
+inline constexpr quint64 firstMergingSeed = 2 * firstRangeSeed;
+inline constexpr quint64 firstStrictMergingSeed = firstMergingSeed + firstStrictSeed;
 // Most values with a TTL get at most this one, and expire during the run. The others outlive it.
 inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
 
 constexpr bool hasStrictKeys(quint64 seed)
 {
-    return seed >= (seed < firstRangeSeed ? firstStrictSeed : firstStrictRangeSeed);
+    return seed >= firstStrictMergingSeed || seed % firstRangeSeed >= firstStrictSeed;
+}
+
+constexpr bool hasMergingValues(quint64 seed)
+{
+    return seed >= firstMergingSeed;
 }
 
 constexpr bool hasSlowReads(quint64 seed)

@@ -67,6 +67,7 @@ private:
     quint64 m_operations = 0;
     quint64 m_messages = 0;
     Duration m_virtualTime{0};
+    MergingTally m_merging;
 };
 
 bool Runner::mayBegin(quint64 seed) const
@@ -95,6 +96,7 @@ void Runner::report(quint64 seed, const RunResult& result)
     m_operations += quint64(result.operations);
     m_messages += result.messages;
     m_virtualTime += result.virtualTime;
+    m_merging.add(result.merging);
     if (result.violations.empty())
         return;
     m_hasFailed = true;
@@ -110,6 +112,10 @@ std::vector<quint64> Runner::finish()
     m_out << m_seeds << " seeds, " << m_failed.size() << " failed; " << m_operations << " operations, "
           << m_messages << " messages, " << virtualHours << " virtual hours in " << seconds
           << " s: " << double(m_seeds) / std::max(seconds, 0.001) << " seeds a second" << Qt::endl;
+    if (m_merging.writes > 0)
+        m_out << "Counters, sets and maps: " << m_merging.writes << " acknowledged writes, "
+              << m_merging.joins << " answers that join several states, " << m_merging.recreated
+              << " re-creations after reaping" << Qt::endl;
     std::sort(m_failed.begin(), m_failed.end());
     return std::move(m_failed);
 }

@@ -5,6 +5,7 @@
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/merging/merging_workload.h"
 #include "tests/sim/operators/operator_run.h"
 #include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
@@ -69,14 +70,16 @@ private:
     SeededRandom m_rot;
     History m_history;
     Workload m_workload;
-    RangeClients m_ranges{m_cluster, m_scenario, m_trace,
-                          std::bind_front(&Workload::recordPage, &m_workload)};
     FaultInjector m_injector;
     RingActor m_ringActor;
     RemovalActor m_removalActor;
     RemovalActor m_otherRemovalActor;
     StoreChecker m_storeChecker;
     LogReaders m_logReaders;
+    MergingWorkload m_merging{{m_cluster, m_scenario, m_history, m_trace}};
+    RangeClients m_ranges{m_cluster, m_scenario, m_trace,
+                          m_merging.alsoRecording(std::bind_front(&Workload::recordPage, &m_workload))};
+    const std::vector<QByteArray> m_allKeys = m_merging.keys(m_workload.keys());
     std::optional<int> m_spared; // while it is down
     bool m_isHealed = false;
     std::set<quint64> m_ringsSeen; // rings that nodes had at the previous check
@@ -121,6 +124,7 @@ Simulation::Simulation(const Scenario& scenario, Trace& trace)
             rotValue(message, m_rot);
     });
     m_cluster.watchVerdicts([this](int node, StoreVerdict) { storeWasRejected(node); });
+    m_workload.allowInListings(m_merging.keys());
     followCluster(m_cluster, trace);
 }
 
@@ -172,6 +176,7 @@ void Simulation::comeTogether(std::optional<int> spared)
 {
     m_workload.stop();
     m_ranges.stop();
+    m_merging.stop();
     const MonoTime healed = m_cluster.queue().now();
     const Duration bound = spared ? sparingBound : healingBound;
     const std::optional<int> putBack = m_promises.loss ? std::optional(m_promises.loss->node) : std::nullopt;
@@ -180,8 +185,9 @@ void Simulation::comeTogether(std::optional<int> spared)
         m_cluster.runFor(lookEvery);
         if (m_promises.loss)
             giveUpLostData(m_promises.loss->node);
-        apart = m_workload.isIdle() ? findDivergence(m_cluster, m_workload.keys(), spared, putBack)
-                                    : std::optional(QStringLiteral("a request is not answered"));
+        apart = m_workload.isIdle() && m_merging.isIdle()
+                    ? findDivergence(m_cluster, m_allKeys, spared, putBack)
+                    : std::optional(QStringLiteral("a request is not answered"));
         m_result.healedAfter = m_cluster.queue().now() - healed;
     } while (apart && m_result.healedAfter < bound);
     m_trace.line(m_cluster.queue(), apart ? *apart : QStringLiteral("HEALED: the cluster has converged"));
@@ -291,6 +297,7 @@ RunResult Simulation::run()
         recorder->clientsBegin();
     m_workload.begin();
     m_ranges.begin();
+    m_merging.begin();
     m_injector.begin();
     m_ringActor.begin();
     m_removalActor.begin();
@@ -312,6 +319,11 @@ RunResult Simulation::run()
     comeTogether();
     if (m_scenario.calmFor > 0ns && m_result.violations.empty())
         secondAct();
+    if (m_result.violations.empty())
+        m_merging.finish([this] {
+            comeTogether();
+            return m_result.violations.empty();
+        });
     if (m_scenario.own.ttl > 0 && m_result.violations.empty())
         letValuesExpire();
     if (m_promises.reaps && m_result.violations.empty())
@@ -329,6 +341,7 @@ RunResult Simulation::run()
     std::vector<Violation> found = checkHistory(m_history, m_promises);
     found.insert(found.end(), m_ranges.violations().begin(), m_ranges.violations().end());
     found.insert(found.end(), m_result.violations.begin(), m_result.violations.end());
+    std::ranges::move(m_merging.violations(m_promises), std::back_inserter(found));
     m_result.violations = std::move(found);
     return finish();
 }
@@ -342,6 +355,7 @@ RunResult Simulation::finish()
     m_result.operations = static_cast<int>(m_history.operations().size());
     m_result.virtualTime = m_cluster.queue().now().sinceStart;
     m_result.fingerprint = fingerprint();
+    m_result.merging = m_merging.tally();
     return std::move(m_result);
 }
 
@@ -363,7 +377,7 @@ void Simulation::auditRanges()
         return;
     std::optional<QString> fault = auditIndexes(m_cluster, m_ranges, m_scenario.indexes->stem);
     if (!fault && !m_spared) // with hints about, two sloppy reads may differ
-        fault = compareRangesWithReads(m_cluster, m_ranges, m_workload.keys());
+        fault = compareRangesWithReads(m_cluster, m_ranges, m_allKeys);
     if (fault)
         object(m_spared ? 11 : 3, *fault);
 }

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tests/sim/judges.h"
+#include "tests/sim/merging/merging_tally.h"
 #include "tests/sim/scenario.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_disk.h"
@@ -18,6 +19,7 @@ struct RunResult {
     Duration virtualTime{0};
     Duration healedAfter{0}; // from the end of the faults until convergence
     quint64 fingerprint = 0; // hash of all answers and their times; equal for equal runs
+    MergingTally merging = {};
 };
 
 // The time limit for convergence after the last fault.

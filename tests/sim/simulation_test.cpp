@@ -17,6 +17,7 @@ class SimulationTest : public QObject {
 private Q_SLOTS:
     void aSeedReplaysIdenticallyWithAndWithoutItsLog();
     void aRecorderDoesNotChangeTheRun();
+    void mergingValuesAreJoinedReapedAndCreatedAgain();
     void seedsDrawDifferentScenarios();
     void everyOptionAndFaultIsDrawn();
     void aScenarioLosesAtMostOneStore();
@@ -27,7 +28,7 @@ private Q_SLOTS:
 
 void SimulationTest::aSeedReplaysIdenticallyWithAndWithoutItsLog()
 {
-    for (const quint64 seed : {1ULL, 2ULL, 3ULL, firstRangeSeed, firstStrictRangeSeed}) {
+    for (const quint64 seed : {1ULL, 2ULL, 3ULL, firstRangeSeed, firstStrictRangeSeed, firstMergingSeed + 3}) {
         const Scenario scenario = drawScenario(seed);
         Trace silent;
         const RunResult first = simulate(scenario, silent);
@@ -54,6 +55,16 @@ void SimulationTest::aRecorderDoesNotChangeTheRun()
         QVERIFY2(read, read ? "" : qPrintable(read.error().message));
         const auto isAnswer = [](const recording::Event& event) { return event.as<recording::Answer>(); };
         QCOMPARE(std::ranges::count_if(read->events, isAnswer), plain.operations);
+    }
+}
+
+void SimulationTest::mergingValuesAreJoinedReapedAndCreatedAgain()
+{
+    MergingTally tally;
+    for (quint64 seed = firstMergingSeed; tally.joins < 10 || tally.recreated < 3; ++seed) {
+        QVERIFY(seed < firstMergingSeed + 30);
+        Trace silent;
+        tally.add(simulate(drawScenario(seed), silent).merging);
     }
 }
 

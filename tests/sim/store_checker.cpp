@@ -145,7 +145,7 @@ std::set<int> StoreChecker::otherHolders(int node, const Key& key, const Sibling
 bool StoreChecker::isKnownToOthers(int node, const Key& key, const SiblingSet& removed,
                                    const std::vector<Copy>& copies) const
 {
-    const std::vector<Sibling> siblings = removed.siblings();
+    const std::vector<Sibling> siblings = removed.allSiblings();
     return std::any_of(siblings.begin(), siblings.end(), [&](const Sibling& sibling) {
         const Label dot = labelOf(sibling);
         return m_told(key, dot) || std::any_of(copies.begin(), copies.end(), [&](const Copy& copy) {
@@ -165,7 +165,7 @@ std::optional<QString> StoreChecker::whoHoldsPast(int node, const SiblingSet& re
         });
         if (member == members.end() || member->member.state == MemberState::Removed || m_taken == copy.node)
             continue;
-        for (const Sibling& sibling : copy.set.siblings()) {
+        for (const Sibling& sibling : copy.set.allSiblings()) {
             if (!sibling.tombstone && hasSeen(removed, labelOf(sibling)))
                 return nodeName(copy.node) + (copy.isHint ? QStringLiteral("'s hint") : QString());
         }

@@ -35,7 +35,7 @@ QString textOfSet(const QByteArray& encoded)
     if (encoded.isEmpty() || !set)
         return encoded.isEmpty() ? QStringLiteral("nothing") : QStringLiteral("an unreadable set");
     QStringList siblings;
-    for (const Sibling& sibling : set->siblings()) {
+    for (const Sibling& sibling : set->allSiblings()) {
         siblings << QStringLiteral("%1:%2=%3")
                         .arg(shortId(sibling.dot.actor.value))
                         .arg(sibling.dot.counter)

@@ -256,7 +256,7 @@ void Workload::read(Client& client, int node, const QByteArray& key, Next next)
         [this, id, node, key, &client, next = std::move(next)](const RequestResult<GetResponse>& got) {
             Operation answer = got ? answerOf(got->siblings) : failureOf(got.error());
             if (got)
-                answer.holders = holdersOf(got->quorum);
+                answer.holders = holdersOf(got->quorum, m_cluster.size());
             if (!ended(id, std::move(answer)))
                 return;
             if (!got)
@@ -319,10 +319,10 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
         Operation answer = put ? answerOf(put->siblings) : failureOf(put.error());
         if (put) {
             answer.dot = Label{put->dot.actor.value, put->dot.counter};
-            answer.holders = holdersOf(put->quorum);
+            answer.holders = holdersOf(put->quorum, m_cluster.size());
             answer.copies = distinctCopies(durableCopies(m_cluster, keyOf(key)), *answer.dot);
         } else if (answer.isRefused) {
-            answer.holders = holdersOf(put.error().quorum);
+            answer.holders = holdersOf(put.error().quorum, m_cluster.size());
         }
         if (!ended(id, std::move(answer)))
             return;
@@ -336,18 +336,6 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
     };
     m_cluster.node(node).put(std::move(request), done);
     m_cluster.touched(node);
-}
-
-std::vector<Holder> Workload::holdersOf(const QuorumReport& report) const
-{
-    std::vector<Holder> holders;
-    for (const QuorumReport::Answer& answer : report.answered) {
-        for (int i = 0; i < m_cluster.size(); ++i) {
-            if (nodeIdOf(i) == answer.node)
-                holders.push_back({i, answer.role == ReplicaRole::Fallback});
-        }
-    }
-    return holders;
 }
 
 void Workload::nodeCrashed(int node)

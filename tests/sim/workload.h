@@ -31,6 +31,8 @@ public:
     void readEverything();
     // For rule 11: reads and writes one key through every running node, with the default options.
     void probe();
+    // For keys that others write and check: listings and pages may have them or not.
+    void allowInListings(const std::vector<QByteArray>& keys);
     // A PageJudge: puts the page and its items into the history.
     RangeCallback recordPage(const PageCall& call);
     // The number of running requests that the node received.
@@ -76,7 +78,6 @@ private:
     OpId began(Operation operation);
     bool ended(OpId id, Operation answer); // returns false if the client has already given up
     Moment now() const;
-    std::vector<Holder> holdersOf(const QuorumReport& report) const;
 
     VirtualCluster& m_cluster;
     const Scenario& m_scenario;
@@ -85,6 +86,7 @@ private:
     SeededRandom m_random;
     SeededRandom m_conditions;
     std::vector<QByteArray> m_keys;
+    std::set<QByteArray> m_keysOfOthers;
     std::vector<Client> m_clients;
     std::map<OpId, Client*> m_underWay; // null: no client continues after the operation
     std::vector<Client> m_probers;      // by node

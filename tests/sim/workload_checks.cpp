@@ -94,6 +94,17 @@ void Workload::listOn(OpId id, const ObjectCursor& from, std::vector<QByteArray>
     m_cluster.touched(node);
 }
 
+void Workload::allowInListings(const std::vector<QByteArray>& keys)
+{
+    for (const QByteArray& key : keys) {
+        Operation unanswered;
+        unanswered.kind = OpKind::Write;
+        unanswered.key = key;
+        m_history.begin(std::move(unanswered));
+        m_keysOfOthers.insert(key);
+    }
+}
+
 RangeCallback Workload::recordPage(const PageCall& call)
 {
     Operation operation;
@@ -101,6 +112,7 @@ RangeCallback Workload::recordPage(const PageCall& call)
     operation.client = rangeClient;
     operation.node = call.node;
     operation.quorum = call.request.options.quorum.value_or(m_scenario.readQuorum);
+    operation.primaries = m_scenario.mayHaveFallbacks() ? 0 : operation.quorum;
     const OpId id = began(std::move(operation));
     m_underWay[id] = nullptr;
     return [this, id, request = call.request](const RequestResult<RangePage>& page) {
@@ -113,8 +125,10 @@ RangeCallback Workload::recordPage(const PageCall& call)
             answer.listed.push_back(item.key.bytes());
         if (!ended(id, std::move(answer)) || request.detail != RangeRequest::Detail::Values)
             return;
-        for (const RangeItem& item : page->items)
-            m_history.addItem(id, item.key.bytes(), answerOf(item.siblings));
+        for (const RangeItem& item : page->items) {
+            if (!m_keysOfOthers.contains(item.key.bytes()))
+                m_history.addItem(id, item.key.bytes(), answerOf(item.siblings));
+        }
     };
 }
 

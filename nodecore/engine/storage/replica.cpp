@@ -418,6 +418,9 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, 
             crdt::takeBack(held.set, actor, incoming.set);
         changed |= isOlder;
     }
+    if (isMutant(Mutant::MergeSkipsStates) && held.set.hasStates() &&
+        !incoming.set.context().descends(held.set.context()))
+        return incoming.bytes.size();
     std::vector<Dot> contradictions;
     const bool isNews = held.set.merge(incoming.set, &contradictions) || changed;
     m_integrity.foundContradictions(key, contradictions);

@@ -8,7 +8,6 @@
 #include <algorithm>
 #include <chrono>
 #include <map>
-#include <set>
 
 namespace ringmaster::sim {
 
@@ -20,10 +19,10 @@ namespace {
 
 std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefixes)
 {
-    std::set<QByteArray> rows;
+    std::map<QByteArray, QByteArray> rows; // with their copies
     for (const SideEntry& entry : disk.durableSide(SideTable::Index)) {
         if (entry.name != "state")
-            rows.insert(entry.name.sliced(1));
+            rows.emplace(entry.name.sliced(1), entry.bytes.mid(sizeof(quint32)));
     }
     for (std::optional<ObjectCursor> cursor = ObjectCursor(); cursor;) {
         const Result<ObjectPage> page = disk.store().scan(*cursor, lastSlot, 1000, 1024 * 1024);
@@ -31,13 +30,16 @@ std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefix
             return page.error().message;
         for (const ObjectRecord& record : page->records) {
             const QByteArray& key = record.key.bytes();
+            if (const auto row = rows.find(key);
+                row != rows.end() && !row->second.isEmpty() && row->second != record.bytes)
+                return u"an outdated copy of "_s + QString::fromUtf8(key);
             if (record.live && startsWithAny(key, prefixes) && !isReservedKey(key) && rows.erase(key) == 0)
                 return u"no row for "_s + QString::fromUtf8(key);
         }
         cursor = page->next;
     }
     if (!rows.empty())
-        return u"a needless row for "_s + QString::fromUtf8(*rows.begin());
+        return u"a needless row for "_s + QString::fromUtf8(rows.begin()->first);
     return std::nullopt;
 }
 

@@ -4,6 +4,7 @@
 #include "tests/sim/cluster_setup.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
+#include "tests/sim/merging/merging_workload.h"
 #include "tests/sim/operators/operator_run.h"
 #include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
@@ -64,7 +65,10 @@ private:
     SeededRandom m_random{m_scenario.seed};
     StrictClients m_clients{m_cluster, m_scenario, m_trace};
     StrictLedger m_ledger{m_cluster, m_scenario, m_trace};
-    RangeClients m_ranges{m_cluster, m_scenario, m_trace, std::bind_front(&StrictRun::judgePage, this)};
+    const History m_noHistory{};
+    MergingWorkload m_merging{{m_cluster, m_scenario, m_noHistory, m_trace}};
+    RangeClients m_ranges{m_cluster, m_scenario, m_trace,
+                          m_merging.alsoRecording(std::bind_front(&StrictRun::judgePage, this))};
     const std::function<void(int)> m_crashed = [this](int node) { m_clients.nodeCrashed(node); };
     FaultInjector m_injector{m_cluster,
                              m_scenario,
@@ -74,7 +78,6 @@ private:
                               [this](int node) { return mustStayDown(node); },
                               [this](int node) { return m_clients.underWayAt(node); }}};
     RingActor m_ringActor{m_cluster, m_scenario.ringActs, leastNodes(m_scenario), m_trace, m_crashed};
-    const History m_noHistory{};
     RemovalActor m_removal{m_cluster, m_scenario.removal, m_noHistory, m_trace, m_crashed};
     RemovalActor m_otherRemoval{m_cluster, m_scenario.otherRemoval, m_noHistory, m_trace, m_crashed};
     std::optional<int> m_lost; // the node whose disk was harmed
@@ -122,9 +125,10 @@ std::optional<QString> StrictRun::divergence()
 {
     if (m_lost)
         acceptReportedLosses(m_cluster);
-    if (!m_clients.isIdle() || !m_ranges.isIdle())
+    if (!m_clients.isIdle() || !m_ranges.isIdle() || !m_merging.isIdle())
         return u"a request is not answered"_s;
-    if (std::optional<QString> apart = findDivergence(m_cluster, m_clients.keys(), m_spared, m_lost))
+    if (std::optional<QString> apart =
+            findDivergence(m_cluster, m_merging.keys(m_clients.keys()), m_spared, m_lost))
         return apart;
     for (int node = 0; node < m_cluster.size(); ++node) {
         if (!m_cluster.isUp(node) || !m_cluster.node(node).isServing())
@@ -157,6 +161,7 @@ void StrictRun::runWithFaults()
     m_clients.begin();
     m_ledger.writeDuring(m_scenario.faultyFor, 20);
     m_ranges.begin();
+    m_merging.begin();
     m_injector.begin();
     m_ringActor.begin();
     m_removal.begin();
@@ -174,11 +179,12 @@ void StrictRun::runWithFaults()
     m_cluster.runFor(1s); // the clients go on while the nodes return
     m_clients.stop();
     m_ranges.stop();
+    m_merging.stop();
 }
 
 std::vector<QByteArray> StrictRun::allKeys() const
 {
-    std::vector<QByteArray> keys = m_ledger.keys();
+    std::vector<QByteArray> keys = m_merging.keys(m_ledger.keys());
     keys.insert(keys.end(), m_clients.keys().begin(), m_clients.keys().end());
     return keys;
 }
@@ -255,6 +261,9 @@ RunResult StrictRun::run()
     probe();
     if (const std::optional<int> spared = std::exchange(m_spared, std::nullopt))
         m_cluster.start(*spared);
+    const auto converge = [this] { return m_violations.empty() && await([this] { return divergence(); }); };
+    if (hasMergingValues(m_scenario.seed) && converge())
+        m_merging.finish(converge);
     // The probe has deleted every key.
     if (m_scenario.reap.after > 0ns && m_scenario.calmFor > 0ns && m_violations.empty()) {
         await([this] { return anyTombstone(m_cluster, m_clients.keys()); });
@@ -268,6 +277,7 @@ RunResult StrictRun::run()
     found.insert(found.end(), m_ledger.violations().begin(), m_ledger.violations().end());
     found.insert(found.end(), m_violations.begin(), m_violations.end());
     found.insert(found.end(), m_ranges.violations().begin(), m_ranges.violations().end());
+    std::ranges::move(m_merging.violations({}), std::back_inserter(found));
     if (RunRecorder* recorder = m_trace.recorder())
         recorder->object(found, m_noHistory);
     return {.violations = std::move(found),
@@ -275,7 +285,8 @@ RunResult StrictRun::run()
             .messages = m_cluster.network().messagesSent(),
             .operations = m_clients.callCount(),
             .virtualTime = m_cluster.queue().now().sinceStart,
-            .fingerprint = m_clients.fingerprint()};
+            .fingerprint = m_clients.fingerprint(),
+            .merging = m_merging.tally()};
 }
 
 // The disks of most nodes at about the same time, since a single one is outvoted.

@@ -133,6 +133,7 @@ OpId History::addItem(OpId page, const QByteArray& key, Operation answer)
     read.node = at(page).node;
     read.key = key;
     read.quorum = at(page).quorum;
+    read.primaries = at(page).primaries;
     const OpId id = begin(std::move(read));
     m_operations.back().began = at(page).began;
     answer.ended = at(page).ended;

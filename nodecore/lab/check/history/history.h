@@ -130,7 +130,7 @@ public:
     // Copies the result from `answer`: outcome, error, isRefused, answer, got, dot, holders, copies, listed,
     // page, ended.
     void end(OpId id, Operation answer);
-    // Adds an item of an answered page as a sloppy read of its key that took as long as the page.
+    // Adds an item of an answered page as a read of its key, with the quorum and the times of the page.
     OpId addItem(OpId page, const QByteArray& key, Operation answer);
 
     const Operation& at(OpId id) const { return m_operations[size_t(id)]; }
