@@ -8,6 +8,7 @@
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <utility>
 #include <vector>
@@ -36,6 +37,7 @@ struct Base {
     State state;                    // the join of all, without what the edit removes
     VersionVector replaced;         // the context of the new version
     std::optional<Sibling> longest; // of the states that the edit does not remove
+    std::vector<Dot> removedPlain;
     bool keepsPlainValue = false;
 };
 
@@ -83,6 +85,8 @@ Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSe
         base.state.join(std::move(state));
         if (!goes)
             staying.push_back(version);
+        else if (!isState && !version.tombstone && seen.covers(version.dot))
+            base.removedPlain.push_back(version.dot);
     }
     if (hasSeenStates && !base.state.remove(seen))
         return unseenChanges(u"A counter has changed since the key was read.");
@@ -235,6 +239,9 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
     if (!base)
         return tl::make_unexpected(base.error());
     edit.context = base->replaced;
+    // A plain value may lie above a state of the same actor that stays. apply() gives that state a new dot.
+    std::ranges::copy_if(base->removedPlain, std::back_inserter(edit.replaces),
+                         [&edit](Dot dot) { return !edit.context.covers(dot); });
     const auto [actor, floor] = choose(edit.context);
     Written written{.dot = {}, .at = now};
     if (edit.isUpdate) {

@@ -157,6 +157,15 @@ private Q_SLOTS:
         QCOMPARE(cluster.shown(), "151");
     }
 
+    void aPlainValueAboveAStateOfItsActorCanBeDeleted()
+    {
+        UpdatedCluster cluster;
+        QVERIFY(cluster.assign(0, "1") && cluster.put(0, "k", "x"));
+        const SiblingSet found = cluster.read();
+        QVERIFY(cluster.put(1, "k", std::nullopt, contextOf(found.siblings().front(), found)));
+        QCOMPARE(cluster.shown(), "1");
+    }
+
     void twoTypesAreAConflict()
     {
         UpdatedCluster cluster;
