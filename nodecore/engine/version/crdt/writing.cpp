@@ -165,8 +165,8 @@ Result<void> checkReach(const Edit& edit, const SiblingSet& set)
             return unseenChanges(u"This delete has not seen the %1."_s.arg(nameOf(*type)));
         return {};
     }
-    const bool wasReaped = !set.hasValue() && edit.priorRead && edit.priorRead->hasAllPrimaries;
-    if (!wasReaped && !set.context().descends(edit.context))
+    // Versions that all primaries lack may have been reaped, but they may also wait in hints.
+    if (!set.context().descends(edit.context))
         return unseenChanges(u"The context has versions that no reachable replica holds.");
     return {};
 }

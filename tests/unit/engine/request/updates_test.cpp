@@ -2,6 +2,7 @@
 // Counters, sets and maps in a virtual cluster. The simulator adds random faults.
 #include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/read_view.h"
 #include "tests/support/virtual_cluster.h"
 
@@ -100,6 +101,16 @@ private Q_SLOTS:
         QVERIFY(cluster.erase(0, cluster.read(2)) && cluster.add(2, 1));
         cluster.heal();
         QCOMPARE(cluster.shown(), "1");
+    }
+
+    void aDeleteOfWhatNoPrimaryHoldsIsRefused()
+    {
+        UpdatedCluster cluster;
+        VersionVector ofHint;
+        ofHint.raise(ActorId{7}, 1);
+        const auto deleted = cluster.put(0, "k", std::nullopt, crdt::withMark(ofHint, crdt::Mark::Seen));
+        QVERIFY(!deleted);
+        QCOMPARE(deleted.error().error.code, ErrorCode::Conflict);
     }
 
     void anOldContextRemovesWhatItHasSeen()
