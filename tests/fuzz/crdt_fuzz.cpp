@@ -36,7 +36,9 @@ void checkCrdtUpdate(crdt::State state, const Result<crdt::Update>& update)
         return;
     require(crdt::Update::decode(update->encoded()) == update, "an update can be read again");
     const QByteArray before = state.encoded();
-    if (state.apply(*update, {ActorId{1}, quint64{1} << 63U}))
+    if (before.contains(QByteArray(9, '\xFF')))
+        return; // the dot below might not be new
+    if (state.apply(*update, {ActorId{1}, ~quint64{0}}))
         checkCrdtState(state);
     else
         require(state.encoded() == before, "a refused update changes nothing");

@@ -10,6 +10,7 @@ import measures
 import servers
 
 ITEMS = 20
+IMPORTED_AT_ONCE = 200_000  # an import scatters its keys, which is slow in a large index
 ALL_KEYS = ""
 OTHER_KEYS = "other/"
 
@@ -27,9 +28,10 @@ class FilledRing(servers.Ring):
         if self.index is not None:
             big.ringctl(self.programs, self, "index", "add", self.index)
         file = self.folder / "keys.tsv"
-        with file.open("w") as to:
-            to.writelines(f"{load.filled_key(number)}\t{servers.VALUE}\n" for number in range(self.keys))
-        big.ringctl(self.programs, self, "import", str(file), "--format", "tsv")
+        for first in range(0, self.keys, IMPORTED_AT_ONCE):
+            numbers = range(first, min(self.keys, first + IMPORTED_AT_ONCE))
+            file.write_text("".join(f"{load.filled_key(number)}\t{servers.VALUE}\n" for number in numbers))
+            big.ringctl(self.programs, self, "import", str(file), "--format", "tsv")
         file.unlink()
         servers.wait_until_idle(self, most_seconds=60)
 

@@ -18,8 +18,7 @@ VersionVector readSeen(ByteReader& from)
     VersionVector seen;
     for (quint64 left = from.count(9, SiblingSet::maxActors); left > 0 && !from.failed(); --left) {
         const Dot last{ActorId{from.u64()}, from.varint()};
-        if (last.counter == 0 || last.counter >= SiblingSet::maxCounter ||
-            (!seen.isEmpty() && seen.entries().back().actor >= last.actor))
+        if (last.counter == 0 || (!seen.isEmpty() && seen.entries().back().actor >= last.actor))
             from.fail();
         seen.raise(last.actor, last.counter);
     }

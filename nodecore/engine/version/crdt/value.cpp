@@ -3,6 +3,8 @@
 
 #include "nodecore/base/bytes.h"
 
+#include <QList>
+
 #include <algorithm>
 #include <array>
 #include <utility>
