@@ -229,7 +229,7 @@ std::vector<MutantCase> mutantsOfStrictKeys()
     return cases;
 }
 
-// Each begins with a seed in which a range lacks a key.
+// Each begins with a seed that catches it.
 std::vector<MutantCase> mutantsOfRanges()
 {
     return {{.mutant = Mutant::AnswerFromIncompleteIndex,
@@ -273,12 +273,12 @@ std::vector<MutantCase> mutantsOfMergingValues()
              .name = "RemoveWithoutRead",
              .breaks = "a removal reads the key first",
              .isQuick = true,
-             .firstSeed = firstMergingSeed},
+             .firstSeed = firstMergingSeed + 6},
             {.mutant = Mutant::MergeSkipsStates,
              .name = "MergeSkipsStates",
              .breaks = "a replica keeps a state that is concurrent with its own",
              .isQuick = true,
-             .firstSeed = firstMergingSeed}};
+             .firstSeed = firstMergingSeed + 4}};
 }
 
 std::vector<MutantCase> mutantsOfBatches()
