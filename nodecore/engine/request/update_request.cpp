@@ -2,11 +2,10 @@
 #include "nodecore/engine/request/update_request.h"
 
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
-
-using namespace Qt::StringLiterals;
 
 void setUpdate(PutRequest& write, const crdt::Update& update)
 {
@@ -22,9 +21,7 @@ Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 ver
     if (!write.content || (!write.isUpdate && !assigned))
         return {};
     if (versionInUse < firstVersionWithCrdts)
-        return failure(
-            ErrorCode::Conflict,
-            u"Counters, sets and maps need a finalized cluster. Nothing was written. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s);
+        return tl::make_unexpected(crdt::notFinalized());
     Result<crdt::Update> update =
         assigned ? crdt::valueFromJson(*assigned, *write.content).map(crdt::Update::assigning)
                  : crdt::Update::decode(*write.content);

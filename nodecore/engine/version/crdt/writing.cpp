@@ -3,6 +3,7 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/notes.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
@@ -166,7 +167,7 @@ Result<void> checkReach(const Edit& edit, const SiblingSet& set)
         return {};
     }
     // Versions that all primaries lack may have been reaped, but they may also wait in hints.
-    if (!set.context().descends(edit.context))
+    if (!withNotesOf(edit.context, set.context()).descends(edit.context))
         return unseenChanges(u"The context has versions that no reachable replica holds.");
     return {};
 }
@@ -238,7 +239,7 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
     Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key);
     if (!base)
         return tl::make_unexpected(base.error());
-    edit.context = base->replaced;
+    edit.context = withNotesOf(edit.context, base->replaced);
     // A plain value may lie above a state of the same actor that stays. apply() gives that state a new dot.
     std::ranges::copy_if(base->removedPlain, std::back_inserter(edit.replaces),
                          [&edit](Dot dot) { return !edit.context.covers(dot); });
