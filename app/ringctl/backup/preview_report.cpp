@@ -31,7 +31,7 @@ constexpr std::array effectWords{
     EffectWords{RestoreEffect::Pruned, "pruned"_L1, "not in the backup, and would be deleted"_L1},
     EffectWords{
         RestoreEffect::Refused, "refused"_L1,
-        "strict only in the backup, or strict here and saved with siblings; would NOT be restored"_L1},
+        "strict only in the backup, strict here and saved with siblings, or a counter, set or map that does not fit; would NOT be restored"_L1},
     EffectWords{RestoreEffect::LeftDeleted, "left_deleted"_L1,
                 "deleted since or lost, and would NOT be restored; --undelete restores them"_L1},
     EffectWords{RestoreEffect::LeftChanged, "left_changed"_L1,

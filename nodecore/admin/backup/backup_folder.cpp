@@ -193,9 +193,11 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
             return tl::make_unexpected(applied.error());
         last = m_folder.filePath(dataFileName(file.sha256));
     }
-    const Result<BackupCounts> counts = countsOf(contents);
+    Result<BackupCounts> counts = countsOf(contents);
     if (!counts)
         return badFile(last, counts.error().message);
+    if (segment.counts.merging == 0) // an earlier release may have saved the segment
+        counts->merging = 0;
     if (*counts != segment.counts)
         return badFile(last, u"it does not have the keys that the manifest counts"_s);
     return contents;

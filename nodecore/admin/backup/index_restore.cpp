@@ -5,9 +5,6 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
-#include "nodecore/protocol/words/upgrade_words.h"
-
-#include <chrono>
 
 namespace ringmaster {
 
@@ -15,26 +12,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Asks the members in turn, until one succeeds.
-Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target, const NodeRequest& request)
-{
-    constexpr std::chrono::seconds timeout{30};
-    Result<QByteArray> body;
-    for (const SourceSurvey::Source& node : target.sources) {
-        body = answeredBody(port.exchange({{node.url, request}}, timeout)[0], node.name);
-        if (body || port.isInterrupted())
-            break;
-    }
-    return body;
-}
-
 QString obstacleToIndexes(ClusterPort& port, const SourceSurvey& target)
 {
-    const Result<QByteArray> body = askAnySource(port, target, {"GET", route::versions.data(), {}, {}});
-    if (!body)
-        return body.error().message;
-    if (objectFrom(*body).value_or(QJsonObject()).value(field::protocolInUse).toInt() >=
-        firstVersionWithIndexes)
+    const Result<int> inUse = askForProtocol(port, target);
+    if (!inUse)
+        return inUse.error().message;
+    if (*inUse >= firstVersionWithIndexes)
         return {};
     return u"Upgrade all nodes, and run \"ringctl cluster finalize --yes\" first."_s;
 }

@@ -16,7 +16,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int manifestFormat = 1;
+// Earlier releases read only the first format. They would restore the state of a counter as its value.
+constexpr int plainManifestFormat = 1;
+constexpr int manifestFormat = 2;
 constexpr qsizetype maxFilesOfSegment = 1000;
 
 QByteArray checksumLineOf(const QByteArray& json)
@@ -26,8 +28,11 @@ QByteArray checksumLineOf(const QByteArray& json)
 
 QJsonObject countsJson(const BackupCounts& counts)
 {
-    return {
+    QJsonObject json{
         {u"keys"_s, counts.keys}, {u"siblings"_s, counts.siblings}, {u"reserved_keys"_s, counts.reserved}};
+    if (counts.merging > 0)
+        json.insert("merging_keys"_L1, counts.merging);
+    return json;
 }
 
 QJsonObject segmentJson(const SavedSegment& segment)
@@ -43,8 +48,10 @@ QJsonObject segmentJson(const SavedSegment& segment)
 SavedSegment savedSegmentFrom(JsonReader& from)
 {
     SavedSegment segment;
-    segment.counts = {from.integerOr("keys"_L1, 0), from.integerOr("siblings"_L1, 0),
-                      from.integerOr("reserved_keys"_L1, 0)};
+    segment.counts = {.keys = from.integerOr("keys"_L1, 0),
+                      .siblings = from.integerOr("siblings"_L1, 0),
+                      .reserved = from.integerOr("reserved_keys"_L1, 0),
+                      .merging = from.integerOr("merging_keys"_L1, 0)};
     from.each("files"_L1, maxFilesOfSegment, [&](JsonReader& file) {
         segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integerOr("bytes"_L1, 0)});
         if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path
@@ -145,7 +152,7 @@ QByteArray Manifest::encoded() const
     for (const SavedSegment& segment : segments)
         saved.append(segmentJson(segment));
     QJsonObject json = summary();
-    json.insert("format"_L1, manifestFormat);
+    json.insert("format"_L1, counts().merging > 0 ? manifestFormat : plainManifestFormat);
     json.insert("ring"_L1, ring);
     json.insert("segments"_L1, saved);
     const QByteArray line = QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';

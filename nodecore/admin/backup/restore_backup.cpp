@@ -6,6 +6,8 @@
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/engine/version/crdt/not_finalized.h"
+#include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
@@ -51,8 +53,8 @@ public:
 
     RestoreReport run()
     {
-        if (const Result<void> skipped = skipSavedVersions(); !skipped) {
-            m_report.stoppedBy = {skipped.error().code, u"No key was restored. "_s + skipped.error().message};
+        if (const Result<void> ready = prepare(); !ready) {
+            m_report.stoppedBy = {ready.error().code, u"No key was restored. "_s + ready.error().message};
             return m_report;
         }
         const size_t fullRound = recordsPerRequest * m_target.sources.size();
@@ -72,6 +74,14 @@ public:
     }
 
 private:
+    Result<void> prepare()
+    {
+        return refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {
+            m_refusesMergingValues = refuses;
+            return skipSavedVersions();
+        });
+    }
+
     Result<void> skipSavedVersions()
     {
         const Manifest& saved = m_backup.manifest();
@@ -102,6 +112,8 @@ private:
                 return;
             if (m_report.strict.kindOfKey(key, m_options.mode) == RestoredKind::Refused)
                 return refuse(record.key, u"The key is strict in the backup, and cannot be strict here."_s);
+            if (m_refusesMergingValues && hasMergingValue(record))
+                return refuse(record.key, crdt::notFinalized().message);
             m_queue.push_back(record);
             m_enqueuedBytes += record.set.size();
         });
@@ -226,6 +238,7 @@ private:
     std::deque<SetRecord> m_queue;
     qsizetype m_enqueuedBytes = 0; // since the queue was last empty
     size_t m_turn = 0;
+    bool m_refusesMergingValues = false;
     qint64 m_finished = 0; // keys with an outcome, or refused
     Error m_lastError;
     RestoreReport m_report;
@@ -266,6 +279,13 @@ RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const
 RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)
 {
     return RestoreRun(port, target, backup, RestoredKeys::Reserved, {.mode = RestoreMode::Replace}).run();
+}
+
+Result<bool> refusesMergingValues(ClusterPort& port, const SourceSurvey& target, const Manifest& saved)
+{
+    if (saved.counts().merging == 0)
+        return false;
+    return askForProtocol(port, target).map([](int inUse) { return inUse < firstVersionWithCrdts; });
 }
 
 } // namespace ringmaster

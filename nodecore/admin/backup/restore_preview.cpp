@@ -5,6 +5,7 @@
 #include "nodecore/admin/backup/segment_reader.h"
 #include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/version/crdt/past.h"
 
 namespace ringmaster {
 
@@ -31,6 +32,8 @@ std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules
     const auto step =
         isStrict ? planStrictRestore(*key.saved, key.live, rules) : planRestore(*key.saved, key.live, rules);
     if (const Edit* edit = std::get_if<Edit>(&step)) {
+        if (!isStrict && refusalOfRestore(*edit, key.live))
+            return RestoreEffect::Refused;
         if (!key.live.hasValue())
             return RestoreEffect::Added;
         return isStrict || edit->precondition == Precondition::Unchanged ? RestoreEffect::Replaced
@@ -83,7 +86,11 @@ public:
             return tl::make_unexpected(gap.error());
         m_preview.strict = std::move(*gap);
         m_preview.indexes = findIndexGap(m_port, m_target, m_backup.manifest(), m_options);
-        Result<void> compared = compareAll();
+        Result<void> compared =
+            refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {
+                m_refusesMergingValues = refuses;
+                return compareAll();
+            });
         // An obstacle also changes the effects on the keys that were compared before it was found.
         if (compared && m_hasFoundObstacle)
             compared = compareAll();
@@ -166,9 +173,11 @@ private:
     void count(const ComparedKeys& keys)
     {
         for (const auto& [key, sets] : keys) {
+            const bool isRefused = m_refusesMergingValues && sets.saved && crdt::showsJoined(*sets.saved);
             for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
                 if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign},
-                                                 m_preview.strict.kindOfKey(key.bytes(), mode)))
+                                                 isRefused ? RestoredKind::Refused
+                                                           : m_preview.strict.kindOfKey(key.bytes(), mode)))
                     m_preview.byMode[mode][*effect].add(key.bytes());
             }
         }
@@ -183,6 +192,7 @@ private:
     RestorePreview m_preview;
     qint64 m_compared = 0;
     bool m_hasFoundObstacle = false;
+    bool m_refusesMergingValues = false;
 };
 
 } // namespace

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/sibling_set.h"
 
 namespace ringmaster {
@@ -20,6 +21,7 @@ BackupCounts& BackupCounts::operator+=(const BackupCounts& other)
     keys += other.keys;
     siblings += other.siblings;
     reserved += other.reserved;
+    merging += other.merging;
     return *this;
 }
 
@@ -27,6 +29,11 @@ bool hasValue(const SetRecord& record)
 {
     const Result<SiblingSet> set = SiblingSet::decode(record.key, record.set);
     return set && set->hasValue();
+}
+
+bool hasMergingValue(const SetRecord& record)
+{
+    return SiblingSet::decode(record.key, record.set).map(crdt::showsJoined).value_or(false);
 }
 
 Result<BackupCounts> countsOf(const SegmentContents& contents)
@@ -42,7 +49,9 @@ Result<BackupCounts> countsOf(const SegmentContents& contents)
             if (set->hasValue() && isReservedKey(record.key.bytes()))
                 ++counts.reserved;
             else if (set->hasValue())
-                counts += {.keys = 1, .siblings = static_cast<qint64>(set->siblingCount())};
+                counts += {.keys = 1,
+                           .siblings = static_cast<qint64>(set->siblingCount()),
+                           .merging = crdt::showsJoined(*set) ? 1 : 0};
         }
     }
     return counts;

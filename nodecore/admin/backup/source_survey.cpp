@@ -6,6 +6,7 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 #include "nodecore/protocol/words/strict_words.h"
+#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
 
@@ -170,6 +171,26 @@ Result<SourceSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes)
             return askSources(port, std::move(*survey));
     }
     return survey;
+}
+
+Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target, const NodeRequest& request)
+{
+    constexpr std::chrono::seconds timeout{30};
+    Result<QByteArray> body;
+    for (const SourceSurvey::Source& node : target.sources) {
+        body = answeredBody(port.exchange({{node.url, request}}, timeout)[0], node.name);
+        if (body || port.isInterrupted())
+            break;
+    }
+    return body;
+}
+
+Result<int> askForProtocol(ClusterPort& port, const SourceSurvey& target)
+{
+    return askAnySource(port, target, {"GET", route::versions.data(), {}, {}})
+        .map([](const QByteArray& body) {
+            return objectFrom(body).value_or(QJsonObject()).value(field::protocolInUse).toInt();
+        });
 }
 
 } // namespace ringmaster

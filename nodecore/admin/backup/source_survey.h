@@ -38,4 +38,10 @@ struct SourceSurvey {
 // if the members see different rings. Other errors: see answeredBody().
 [[nodiscard]] Result<SourceSurvey> surveyCluster(ClusterPort& port, const QList<QUrl>& nodes);
 
+// Asks the sources in turn, until one succeeds.
+[[nodiscard]] Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target,
+                                              const NodeRequest& request);
+// Returns the version of the peer protocol that the cluster uses.
+[[nodiscard]] Result<int> askForProtocol(ClusterPort& port, const SourceSurvey& target);
+
 } // namespace ringmaster

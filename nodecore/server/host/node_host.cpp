@@ -251,7 +251,7 @@ Result<void> NodeHost::Impl::open()
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
     http = std::make_unique<HttpServer>(*node, httpOptions);
     serveUpgrades(*inUse);
-    merge = std::make_unique<SetAsideMerge>(*node, log);
+    merge = std::make_unique<SetAsideMerge>(*node, *protocol, log);
     http->add(storeRoutes({.node = *node, .merge = *merge, .dataFolder = options.dataFolder}));
     auto listening = http->listen(httpAddress->toString());
     if (listening && !options.avroAddress.isEmpty())

@@ -120,7 +120,8 @@ QString BackupTexts::meaning(RestoreEffect effect)
     case RestoreEffect::Pruned:
         return tr("Deleted: not in the backup");
     case RestoreEffect::Refused:
-        return tr("Refused: strict only in the backup, or strict here and saved with siblings");
+        return tr("Refused: strict only in the backup, strict here and saved with siblings, or a counter, "
+                  "set or map that does not fit");
     case RestoreEffect::LeftDeleted:
         return tr("Left deleted: choose \"Bring back deleted keys\" to get them");
     case RestoreEffect::LeftChanged:

@@ -2,6 +2,9 @@
 #include "nodecore/engine/storage/restore/restore_plan.h"
 
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/notes.h"
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 
@@ -23,6 +26,18 @@ Dot receiptOf(Dot original)
     name.raw("restored");
     name.u64(original.actor.value);
     return {ActorId{checksumOf(name.result())}, original.counter};
+}
+
+// A key that has states, or gets one, keeps a receipt only as a note.
+void addReceipt(Edit& edit, Dot receipt, const SiblingSet& live)
+{
+    const bool isNote = live.hasStates() || crdt::typeOfContent(contentTypeIn(edit.metadata));
+    edit.context.raise(isNote ? crdt::noteActor(receipt.actor.value) : receipt.actor, receipt.counter);
+}
+
+quint64 receiptsIn(const VersionVector& history, ActorId receipts)
+{
+    return std::max(history.counterOf(receipts), history.counterOf(crdt::noteActor(receipts.value)));
 }
 
 // The counter of this actor counts the writes that undelete these versions.
@@ -98,8 +113,7 @@ Edit copyOf(const Sibling& version, const SiblingSet& live)
 {
     Edit edit{.content = version.tombstone ? SiblingSet::Content() : version.value,
               .metadata = version.metadata};
-    const Dot receipt = receiptOf(version.dot);
-    edit.context.raise(receipt.actor, receipt.counter);
+    addReceipt(edit, receiptOf(version.dot), live);
     if (live.isEmpty())
         edit.precondition = Precondition::Absent;
     return edit;
@@ -132,7 +146,7 @@ RestoreStep planReplacement(const Versions& saved, const Versions& present, cons
 std::optional<Edit> planUndeletion(const Versions& saved, const Versions& present, const SiblingSet& live)
 {
     const ActorId counter = undeleteCounterOf(saved);
-    const quint64 written = live.counterOf(counter);
+    const quint64 written = receiptsIn(live.context(), counter);
     const size_t left = (saved.size() - written % saved.size()) % saved.size(); // of the last run
     // An interrupted run must resume even if a wrong clock has shifted the expiry of its copies.
     const Versions missing = unmatched(saved, present, maxTtl);
@@ -141,8 +155,15 @@ std::optional<Edit> planUndeletion(const Versions& saved, const Versions& presen
         return std::nullopt;
     Edit edit = isResumed ? copyOf(missing.front(), live) : replacementBy(saved.front(), live);
     if (saved.size() > 1)
-        edit.context.raise(counter, written + (isResumed ? 0 : left) + 1);
+        addReceipt(edit, {counter, written + (isResumed ? 0 : left) + 1}, live);
     return edit;
+}
+
+// Concurrent removals can leave a set or a map without items. To write it is to delete the key.
+bool isEmptied(const Sibling& version)
+{
+    const std::optional<crdt::Type> type = crdt::typeOfContent(contentTypeIn(version.metadata));
+    return type && type != crdt::Type::Counter && version.value == crdt::toJson(crdt::Value{*type});
 }
 
 // A value that the backup knows and the key still has proves that the key was not reaped since the backup.
@@ -161,7 +182,11 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     // All saved values have expired. Only one clock says so, and a clock must not delete a later value.
     if (!saved.hasValue())
         return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Unchanged;
-    const Versions versions = inWritingOrder(saved);
+    Versions versions = inWritingOrder(saved);
+    if (live.hasStates()) // each write to such a key replaces its tombstones
+        std::erase_if(versions, [](const Sibling& version) { return version.tombstone; });
+    if (!live.hasValue() && std::ranges::all_of(versions, isEmptied))
+        return RestoreOutcome::Unchanged;
     const Versions present = presentIn(live, saved, copies);
     if (rules.mode == RestoreMode::Replace)
         return planReplacement(versions, present, live);
@@ -173,11 +198,32 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     if (missing.empty())
         return RestoreOutcome::Unchanged;
     const auto unseen = std::ranges::find_if(missing, [seen = live.context()](const Sibling& version) {
-        return !seen.covers(version.dot) && !seen.covers(receiptOf(version.dot));
+        return !seen.covers(version.dot) &&
+               receiptsIn(seen, receiptOf(version.dot).actor) < version.dot.counter;
     });
     if (unseen != missing.end() && (rules.isForeign || wasNotReaped(saved, live)))
         return copyOf(*unseen, live);
     return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
+}
+
+std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& live)
+{
+    const std::optional<crdt::Type> type = crdt::typeOfContent(contentTypeIn(edit.metadata));
+    if (!type || edit.precondition == Precondition::Unchanged || !crdt::showsJoined(live))
+        return std::nullopt;
+    return Error{ErrorCode::Conflict,
+                 QStringLiteral("The saved %1 is not restored, because the key has another counter, set or "
+                                "map here. --replace gives up that one.")
+                     .arg(crdt::nameOf(*type))};
+}
+
+bool hasRestoredCopy(const VersionVector& live, const SiblingSet& original)
+{
+    const VersionVector written = original.context();
+    return std::ranges::any_of(written.entries(), [&live](const VersionVector::Entry& entry) {
+        const quint64 copied = receiptsIn(live, receiptOf({entry.actor, entry.counter}).actor);
+        return live.counterOf(entry.actor) < std::min(copied, entry.counter);
+    });
 }
 
 bool fitsStrictKey(const SiblingSet& saved)

@@ -4,8 +4,12 @@
 #include "nodecore/engine/membership/records/identity.h"
 #include "nodecore/engine/strict/promises.h"
 #include "nodecore/engine/strict/register.h"
+#include "nodecore/engine/version/crdt/not_finalized.h"
+#include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/strict_margin.h"
 #include "nodecore/server/api/side_by_side.h"
+#include "nodecore/server/host/stores/state_merge.h"
+#include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include <QPointer>
 #include <QTimer>
@@ -20,7 +24,15 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype sourceCacheBytes = qsizetype{1024} * 1024;
-constexpr size_t strictKeysAtOnce = 32;
+constexpr size_t singleKeysAtOnce = 32;
+
+template <class Predicate>
+void moveSetsIf(std::vector<Replica::Received>& from, std::vector<Replica::Received>& to, Predicate moves)
+{
+    const auto moved = std::ranges::partition(from, std::not_fn(moves));
+    std::ranges::move(moved, std::back_inserter(to));
+    from.erase(moved.begin(), moved.end());
+}
 
 } // namespace
 
@@ -83,10 +95,10 @@ void SetAsideMerge::continueLater()
 // The sets are divided in the turn that merges them, because the strict prefixes may change.
 void SetAsideMerge::mergeNext()
 {
-    const auto decided =
-        std::ranges::partition(m_sets, [this](const Replica::Received& one) { return !needsDecision(one); });
-    std::ranges::move(decided, std::back_inserter(m_strictSets));
-    m_sets.erase(decided.begin(), decided.end());
+    moveSetsIf(m_sets, m_strictSets, [this](const Replica::Received& one) { return needsDecision(one); });
+    moveSetsIf(m_sets, m_stateSets, hasStates);
+    if (!m_stateSets.empty())
+        return mergeWithStates();
     if (!m_sets.empty())
         return mergeOrdinary();
     if (!m_strictSets.empty())
@@ -125,6 +137,30 @@ void SetAsideMerge::mergeOrdinary()
     });
 }
 
+void SetAsideMerge::mergeWithStates()
+{
+    const QPointer<QObject> alive(&m_timers);
+    const auto mergeOne = [this, alive](size_t index, const std::function<void()>& finished) {
+        if (!alive)
+            return finished();
+        const auto ended = [this, alive, index, finished](const Result<KeyMerge>& merge) {
+            if (alive)
+                count(m_stateSets[index].key, merge);
+            finished();
+        };
+        if (m_protocol.inUse() < firstVersionWithCrdts)
+            ended(KeyMerge{crdt::notFinalized().message});
+        else
+            mergeStates(m_node, m_stateSets[index], ended);
+    };
+    runSideBySide(m_stateSets.size(), singleKeysAtOnce, mergeOne, [this, alive] {
+        if (!alive)
+            return;
+        m_stateSets.clear();
+        continueLater();
+    });
+}
+
 // After a failure of the cluster the rest of the page is skipped, so that each page waits for one timeout at
 // most. The node outlives this object, and may answer after it is destroyed.
 void SetAsideMerge::mergeStrict()
@@ -158,7 +194,7 @@ void SetAsideMerge::mergeStrict()
         else
             mergeStrictKey(m_node, saved, origin, ended);
     };
-    runSideBySide(m_strictSets.size(), strictKeysAtOnce, mergeOne, [this, alive] {
+    runSideBySide(m_strictSets.size(), singleKeysAtOnce, mergeOne, [this, alive] {
         if (!alive)
             return;
         m_strictSets.clear();

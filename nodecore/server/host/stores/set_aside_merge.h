@@ -3,8 +3,8 @@
 //
 // Keys and hints are merged as repair merges them, so no later write is replaced, and merging twice does no
 // harm. But a value whose delete has been reaped returns. Users and tokens are left out: a revoked token must
-// not return. Strict keys go through strict_merge.h. The folder is kept, and marked as merged if nothing was
-// skipped.
+// not return. Strict keys go through strict_merge.h, and counters, sets and maps through state_merge.h. The
+// folder is kept, and marked as merged if nothing was skipped.
 //
 // Runs on the node's thread.
 #pragma once
@@ -19,6 +19,8 @@
 #include <QObject>
 
 namespace ringmaster {
+
+class ClusterProtocol;
 
 class SetAsideMerge {
 public:
@@ -39,9 +41,10 @@ public:
         QString problem; // why the merge stopped
     };
 
-    // Both must outlive this object. The node's store must not run callbacks after it is destroyed.
-    SetAsideMerge(Node& node, Log& log)
+    // All must outlive this object. The node's store must not run callbacks after it is destroyed.
+    SetAsideMerge(Node& node, const ClusterProtocol& protocol, Log& log)
         : m_node(node)
+        , m_protocol(protocol)
         , m_log(log)
     {}
 
@@ -55,6 +58,7 @@ private:
     void mergeNext();
     bool needsDecision(const Replica::Received& saved) const;
     void mergeOrdinary();
+    void mergeWithStates();
     void mergeStrict();
     bool mustSkipVersionsFor(const Replica::Received& saved);
     void count(const Key& key, const Result<KeyMerge>& merge);
@@ -62,6 +66,7 @@ private:
     void finish(const Result<void>& outcome);
 
     Node& m_node;
+    const ClusterProtocol& m_protocol;
     Log& m_log;
     Progress m_progress;
     QString m_path;
@@ -77,6 +82,7 @@ private:
     std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
     std::vector<Replica::Received> m_sets;          // read, but not merged yet
     std::vector<Replica::Received> m_strictSets;    // likewise, for mergeStrictKey()
+    std::vector<Replica::Received> m_stateSets;     // likewise, for mergeStates()
     QObject m_timers;
 };
 
