@@ -31,9 +31,14 @@ export async function watch(client, prefix = "", { since = "now", onOutage = () 
     return Object.assign(changes(), { close: () => logs.close() });
 }
 
+const MERGING_TYPE = /^application\/vnd\.ringmaster\.(counter|set|map)\+json$/;
+const sumOf = (clock) => Object.values(clock).reduce((sum, counter) => sum + counter, 0);
+const isLess = (one, other) => (one[0] - other[0] || one[1] - other[1]) < 0;
+
 // Passes each write once. It forgets what it has not met for longest, and would pass such a write again.
 export class WriteFilter {
-    // For each passed write, 1. For each key and actor, the largest counter that a passed write has seen.
+    // For each passed write, 1. For each key and actor, the largest counter that a passed write has seen, and the
+    // largest sum of a clock with that counter.
     #recent = new Map();
     #older = new Map();
     #recentBytes = 0;
@@ -48,25 +53,27 @@ export class WriteFilter {
         const oldestFirst = [...logged.siblings].reverse();
         const changes = [];
         for (const sibling of oldestFirst) {
-            if (this.#raiseTo(1, `${sibling.dot}@${sibling.written_ms}`, key)) continue;
-            const [actor, counter] = sibling.dot.split(":");
+            // A counter, a set or a map keeps its dot when a replica joins it with another, but its clock grows.
+            const joined = MERGING_TYPE.test(sibling.content_type) ? sumOf(sibling.clock) : 0;
+            if (this.#raiseTo([1, 0], `${sibling.dot}@${sibling.written_ms}#${joined}`, key)[0]) continue;
+            const parts = joined ? Object.entries(sibling.clock) : [sibling.dot.split(":")];
             const value = sibling.deleted ? undefined : bytesIn(sibling, "value");
-            const superseded = Number(counter) <= this.#raiseTo(0, actor, key);
+            const superseded = parts.every(([actor, counter]) => isLess([Number(counter), joined], this.#raiseTo([0, 0], actor, key)));
             changes.push({ key, value, contentType: sibling.content_type, superseded, sibling });
         }
         // Only now, because a clock also covers the older siblings of its own actor.
-        for (const [actor, counter] of changes.flatMap((each) => Object.entries(each.sibling.clock ?? {})))
-            this.#raiseTo(counter, actor, key);
+        for (const clock of changes.map((each) => each.sibling.clock ?? {}))
+            for (const [actor, counter] of Object.entries(clock)) this.#raiseTo([counter, sumOf(clock)], actor, key);
         return changes;
     }
 
-    // Returns the number that was remembered before, or 0.
-    #raiseTo(number, name, key) {
+    // Returns the two numbers that were remembered before, or zeros.
+    #raiseTo(numbers, name, key) {
         const entry = [name, key.toString("latin1")].join(" ");
-        const before = this.#recent.get(entry) ?? this.#older.get(entry) ?? 0;
+        const before = this.#recent.get(entry) ?? this.#older.get(entry) ?? [0, 0];
         if (this.#recentBytes >= this.#mostBytes / 2) [this.#older, this.#recent, this.#recentBytes] = [this.#recent, new Map(), 0];
         if (!this.#recent.has(entry)) this.#recentBytes += entry.length + 96;
-        this.#recent.set(entry, Math.max(before, number));
+        this.#recent.set(entry, isLess(before, numbers) ? numbers : before);
         return before;
     }
 }

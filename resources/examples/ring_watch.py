@@ -38,37 +38,45 @@ def watch(client: Client, prefix: Key = "", *, since: str = "now",
         yield (change for logged in logs.read(on_outage) for change in seen.new_in(logged))
 
 
+MERGING_TYPES = {f"application/vnd.ringmaster.{kind}+json" for kind in ("counter", "set", "map")}
+
+
 class WriteFilter:
     """Passes each write once. It forgets what it has not met for longest, and would pass such a write again."""
 
     def __init__(self, most_bytes: int = 64 << 20) -> None:
         self._most_bytes, self._recent_bytes = most_bytes, 0
-        # For each passed write, 1. For each key and actor, the largest counter that a passed write has seen.
-        self._recent: dict[bytes, int] = {}
-        self._older: dict[bytes, int] = {}
+        # For each passed write, 1. For each key and actor, the largest counter that a passed write has seen, and the
+        # largest sum of a clock with that counter.
+        self._recent: dict[bytes, tuple[int, int]] = {}
+        self._older: dict[bytes, tuple[int, int]] = {}
 
     def new_in(self, logged: dict[str, Any]) -> list[Change]:
         key, changes = bytes_in(logged, "key"), []
         for sibling in reversed(logged["siblings"]):  # A node lists the newest first.
-            if not self._raise_to(1, f"{sibling['dot']}@{sibling['written_ms']}", key):
-                actor, counter = sibling["dot"].split(":")
+            clock = sibling.get("clock", {})
+            # A counter, a set or a map keeps its dot when a replica joins it with another, but its clock grows.
+            joined = sum(clock.values()) if sibling.get("content_type") in MERGING_TYPES else 0
+            if self._raise_to((1, 0), f"{sibling['dot']}@{sibling['written_ms']}#{joined}", key) == (0, 0):
+                parts = clock.items() if joined else [sibling["dot"].split(":")]
+                superseded = all((int(counter), joined) < self._raise_to((0, 0), actor, key) for actor, counter in parts)
                 changes.append(Change(key=key, value=None if sibling.get("deleted") else bytes_in(sibling, "value"),
-                                      content_type=sibling.get("content_type"), sibling=sibling,
-                                      superseded=int(counter) <= self._raise_to(0, actor, key)))
+                                      content_type=sibling.get("content_type"), sibling=sibling, superseded=superseded))
         for change in changes:  # Only now, because a clock also covers the older siblings of its own actor.
-            for actor, counter in change.sibling.get("clock", {}).items():
-                self._raise_to(counter, actor, key)
+            clock = change.sibling.get("clock", {})
+            for actor, counter in clock.items():
+                self._raise_to((counter, sum(clock.values())), actor, key)
         return changes
 
-    def _raise_to(self, number: int, name: str, key: bytes) -> int:
-        """Returns the number that was remembered before, or 0."""
+    def _raise_to(self, numbers: tuple[int, int], name: str, key: bytes) -> tuple[int, int]:
+        """Returns the numbers that were remembered before, or zeros."""
         entry = f"{name} ".encode() + key
-        before = self._recent.get(entry, self._older.get(entry, 0))
+        before = self._recent.get(entry, self._older.get(entry, (0, 0)))
         if self._recent_bytes >= self._most_bytes / 2:
             self._older, self._recent, self._recent_bytes = self._recent, {}, 0
         if entry not in self._recent:
             self._recent_bytes += len(entry) + 96
-        self._recent[entry] = max(before, number)
+        self._recent[entry] = max(before, numbers)
         return before
 
 

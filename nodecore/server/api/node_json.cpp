@@ -2,6 +2,7 @@
 #include "nodecore/server/api/node_json.h"
 
 #include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
@@ -142,7 +143,7 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
         json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
         json.name(field::clock);
         json.beginObject();
-        const VersionVector clock = shown.set.clockOf(sibling);
+        const VersionVector clock = crdt::wholeClockOf(sibling, shown.set);
         for (const VersionVector::Entry& entry : clock.entries()) {
             json.hexName(entry.actor.value);
             json.count(entry.counter);

@@ -4,10 +4,12 @@
 //   set header = (piece, varint number of a value)..., piece       one pair for each value of the record
 //   piece      = varint length, bytes of the encoded set
 //
-// Value 0 is the record's value; the values of the headers ringmaster-sibling follow.
+// Value 0 is the record's value; the values of the headers ringmaster-sibling follow. The JSON of a
+// counter, a set or a map is no part of the encoded set, so the header of such a key is one piece.
 #include "nodecore/server/kafka/topic_record.h"
 
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 
@@ -95,9 +97,12 @@ QByteArray cutOutValues(QByteArrayView encoded, const std::vector<Sibling>& sibl
     return to.take();
 }
 
-// Each value is used exactly once, so the result is never larger than the record.
+// Each value is used at most once, so the result is never larger than the record.
 std::optional<QByteArray> putValuesBack(QByteArrayView pieces, const std::vector<QByteArray>& values)
 {
+    ByteReader alone(pieces);
+    if (const QByteArrayView whole = alone.view(pieces.size()); alone.finished())
+        return whole.toByteArray();
     ByteReader from(pieces);
     ByteWriter to;
     std::vector<bool> isUsed(values.size());
@@ -130,7 +135,8 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
     const std::vector<Sibling> siblings = set->siblings();
     const std::vector<const Sibling*> values = valuesAmong(siblings);
     QByteArray context, dots, tombstones;
-    for (const VersionVector::Entry& entry : set->context().entries())
+    const VersionVector seen = crdt::withMark(set->context(), crdt::Mark::None);
+    for (const VersionVector::Entry& entry : seen.entries())
         appendDot(context, {entry.actor, entry.counter});
     for (const Sibling* value : values)
         appendDot(dots, value->dot);
@@ -155,7 +161,8 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
     for (size_t i = 1; i < values.size(); ++i)
         add(record_header::sibling, values[i]->value);
     const QByteArray encoded = SiblingSet::hasChecksums(change.set) ? change.set : set->encoded();
-    add(record_header::set, cutOutValues(encoded, siblings, values));
+    add(record_header::set,
+        set->hasStates() ? cutOutValues(encoded, {}, {}) : cutOutValues(encoded, siblings, values));
     return record;
 }
 

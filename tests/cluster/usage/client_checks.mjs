@@ -126,6 +126,9 @@ const checks = {
         equal([2, 2, 1, 3].map((counter) => superseded("k", counter)), [[false], [], [true], [false]]);
         for (const number of numbers(100)) equal([superseded(String(number), 1), superseded("k", 3)], [[false], []]);
         equal(superseded("0", 1), [false]);
+        const join = { dot: "a:1", written_ms: 1, value: "1", content_type: "application/vnd.ringmaster.counter+json" };
+        const joins = [1, 3, 3, 2].map((b) => seen.newIn({ key: "n", siblings: [{ ...join, clock: { a: 1, b } }] }));
+        equal(joins.map((changes) => changes.map((change) => change.superseded)), [[false], [false], [], [true]]);
     },
 };
 

@@ -129,6 +129,9 @@ def write_filter():
     for number in range(100):
         equal([superseded(str(number), 1), superseded("k", 3)], [[False], []])
     equal(superseded("0", 1), [False])
+    join = {"dot": "a:1", "written_ms": 1, "value": "1", "content_type": "application/vnd.ringmaster.counter+json"}
+    equal([[change.superseded for change in seen.new_in({"key": "n", "siblings": [{**join, "clock": {"a": 1, "b": b}}]})]
+           for b in (1, 3, 3, 2)], [[False], [False], [], [True]])
 
 
 for name in sys.argv[1:]:

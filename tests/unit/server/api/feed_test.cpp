@@ -190,6 +190,26 @@ private Q_SLOTS:
         QCOMPARE(node.call("GET /api/v1/placement/a").body.count(R"("dot")"), 1); // as in a read
     }
 
+    void aJoinPassesOnceAndSupersedesItsParts()
+    {
+        WriteFilter filter;
+        const auto passed = [&filter](const QString& dot, const QList<QPair<QString, quint64>>& clock) {
+            ClientKeyChange change;
+            ClientSibling& join = change.siblings.emplaceBack();
+            join.dot = dot;
+            join.clock = clock;
+            join.contentType = crdt::contentTypeOf(crdt::Type::Set);
+            const QList<WatchedWrite> writes = filter.newWritesIn(change);
+            return writes.isEmpty() ? "no" : writes.first().isSuperseded ? "superseded" : "yes";
+        };
+        QCOMPARE(passed(u"a:1"_s, {{u"a"_s, 1}}), "yes");
+        QCOMPARE(passed(u"b:1"_s, {{u"b"_s, 1}}), "yes");
+        QCOMPARE(passed(u"b:1"_s, {{u"a"_s, 1}, {u"b"_s, 1}}), "yes");
+        QCOMPARE(passed(u"b:1"_s, {{u"a"_s, 1}, {u"b"_s, 1}}), "no");
+        QCOMPARE(passed(u"b:1"_s, {{u"a"_s, 2}, {u"b"_s, 1}}), "yes");
+        QCOMPARE(passed(u"a:2"_s, {{u"a"_s, 2}}), "superseded");
+    }
+
     void aLongPollWaitsForAKeyWithItsPrefix()
     {
         FeedNode node;

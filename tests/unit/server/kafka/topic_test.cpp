@@ -2,6 +2,7 @@
 // The room kafka: its values, and single nodes in this process with the mock broker in another one.
 #include "app/ringnode/options/node_options.h"
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/kafka/delivery.h"
 #include "nodecore/server/kafka/set_spool.h"
@@ -118,6 +119,27 @@ QByteArrayList valuesIn(const MockBrokerProcess& broker)
 class TopicTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void aRecordShowsTheJoinOfACounterAndHoldsItsStates()
+    {
+        SiblingSet both;
+        for (const qint64 by : {10, 7}) {
+            const crdt::Update update{.changes = {{crdt::Change::Verb::Increment, {.number = by}}},
+                                      .maxValueBytes = 1000};
+            const auto minter = [by](const VersionVector&) {
+                return SpareActors::Minter{ActorId{quint64(by)}, 0};
+            };
+            SiblingSet side;
+            QVERIFY(
+                crdt::write({.content = update.encoded(), .isUpdate = true}, side, keyOf("k"), minter, {}));
+            both.merge(side);
+        }
+        const TopicRecord record = recordFor({keyOf("k"), both.encoded()});
+        QCOMPARE(record.value, "17");
+        QCOMPARE(record.header(record_header::context), "0000000000000007:1,000000000000000a:1");
+        QVERIFY(record.header(record_header::contentType)->endsWith("counter+json"));
+        QCOMPARE(setIn(record).value().set, both.encoded());
+    }
+
     void aRecordShowsAllSiblingsWithTheLatestAsItsValue()
     {
         const TopicRecord record = recordFor(keyWith("k", {"old", std::nullopt, "new"}));
