@@ -193,7 +193,10 @@ function keptFacts(versions) {
            type: typed.at(-1)?.type ?? '' };
 }
 
-const factsWords = ({ ttl, type }) => [type, ttl && `expires in ${ttlText(ttl)}`].filter(Boolean).join(', ');
+// "counter", "set" or "map" for the content type of such a value.
+const mergingKind = type => /^application\/vnd\.ringmaster\.(counter|set|map)\+json$/.exec(type)?.[1];
+
+const factsWords = ({ ttl, type }) => [mergingKind(type) ?? type, ttl && `expires in ${ttlText(ttl)}`].filter(Boolean).join(', ');
 
 // ---- reading and writing --------------------------------------------------------------------------------
 
@@ -369,7 +372,10 @@ function effect() {
   if (!replaced.length)
     return [held.isStrict ? 'Writes nothing: a strict key needs its clock.' : `Makes a conflict with ${versionsWords(held.siblings)}.`, true];
   const left = held.siblings.length - replaced.length;
-  const by = !write.value.value ? 'an empty value' : `a value that ${facts.ttl ? `expires in ${ttlText(facts.ttl)}` : 'never expires'}`;
+  const kind = mergingKind(keptFacts(replaced).type);
+  if (kind && !mergingKind(facts.type))
+    return [`Replaces the ${kind} by a plain value, which does not merge.`, true];
+  const by = !write.value.value ? 'an empty value' : `a ${mergingKind(facts.type) ?? 'value'} that ${facts.ttl ? `expires in ${ttlText(facts.ttl)}` : 'never expires'}`;
   return [`Replaces ${versionsWords(replaced)} by ${by}${left ? `, and leaves ${left}` : ''}.`,
           held.siblings.length > 1 || !write.value.value];
 }

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/dialects/single_value.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/read_view.h"
 
 #include <limits>
@@ -43,6 +44,7 @@ void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, 
                   .content = content,
                   .context = contextOfAll(seen->siblings),
                   .options = options,
+                  .replacesAll = crdt::showsJoined(seen->siblings),
                   .ttl = ttl},
                  done);
     });

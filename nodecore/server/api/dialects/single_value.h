@@ -18,7 +18,8 @@ VersionVector contextOfAll(const SiblingSet& siblings);
 // the write may each take options.timeout.
 //
 // Two clients that write a key at the same time may both read before either has written. Then both values
-// stay, as siblings: latestValue() shows the later one, and the next write replaces both.
+// stay, as siblings: latestValue() shows the later one, and the next write replaces both. A counter, a set or
+// a map is overwritten, because a busy one changes between any read and write.
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done, Ttl ttl = noTtl);
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/server/api/dialects/any_base64.h"
 
 #include <map>
@@ -138,6 +139,9 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
     if (!context)
         return tl::make_unexpected(context.error());
     const bool isRaised = checksumOfEntries(clients) << 8 != summary >> 8 << 8;
+    if (crdt::markOf(context->seen) !=
+        crdt::Mark::None) // such a key would wait for the writes of these actors
+        clients.clear();
     for (const auto& [address, number] : clients) {
         const quint64 counter = quint64{number} << 32 | address;
         if (isRaised && number > 0 && counter < SiblingSet::maxContextCounter)

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/dialects/express/clock.h"
 
 #include "nodecore/engine/version/context_token.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/server/api/dialects/any_base64.h"
 
 #include <QJsonDocument>
@@ -28,7 +29,8 @@ QByteArray encodeClock(const VersionVector& context, const Key& key, const Clust
                        const MembersView& members)
 {
     QJsonObject clock;
-    for (const VersionVector::Entry& entry : context.entries())
+    const VersionVector counts = crdt::withMark(context, crdt::Mark::None);
+    for (const VersionVector::Entry& entry : counts.entries())
         clock.insert(addressOf(entry.actor, members), static_cast<qint64>(entry.counter));
     clock.insert(contextMember, QString::fromLatin1(encodeContextToken(context, key, secrets)));
     return QJsonDocument(clock).toJson(QJsonDocument::Compact).toBase64();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Keys and values: /v1/{key}.
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/read_view.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/server/api/dialects/express/bodies.h"
@@ -160,7 +161,7 @@ void updateKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
 }
 
 // The dialect's delete has no clock. It deletes the versions that a read finds now: one that is written
-// meanwhile stays.
+// meanwhile stays, except in a counter, a set or a map.
 void deleteKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
@@ -172,7 +173,11 @@ void deleteKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
                            return refuse(reply, seen.error().error);
                        if (!seen->siblings.hasValue())
                            return reply.send(absentAnswer());
-                       ports.keys.put({key, std::nullopt, seen->siblings.context(), options},
+                       ports.keys.put({.key = key,
+                                       .content = std::nullopt,
+                                       .context = seen->siblings.context(),
+                                       .options = options,
+                                       .replacesAll = crdt::showsJoined(seen->siblings)},
                                       [reply](const RequestResult<PutResponse>& result) {
                                           if (!result)
                                               return refuse(reply, result.error().error);

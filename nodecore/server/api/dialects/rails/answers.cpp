@@ -2,6 +2,8 @@
 #include "nodecore/server/api/dialects/rails/answers.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/engine/version/crdt/marks.h"
+#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/read_view.h"
@@ -32,6 +34,7 @@ Counts raisedTo(const VersionVector& clock, Counts zeros)
 {
     for (const VersionVector::Entry& entry : clock.entries())
         zeros[entry.actor] = entry.counter;
+    zeros.erase(crdt::markActor);
     return zeros;
 }
 
@@ -81,7 +84,7 @@ Result<QJsonObject> siblingsOf(const SiblingSet& set, const std::vector<ActorId>
             return failure(ErrorCode::Conflict,
                            QStringLiteral("The key has a value that is not UTF-8 text, so it cannot be shown "
                                           "here. GET /api/v1/kv/KEY shows it in base64."));
-        addEntry(entries, raisedTo(set.clockOf(sibling), zeros), sibling.value);
+        addEntry(entries, raisedTo(crdt::wholeClockOf(sibling, set), zeros), sibling.value);
     }
     return entries;
 }
@@ -99,7 +102,7 @@ QJsonObject factsOf(const SiblingSet& set, const std::vector<ActorId>& replicas)
                          qint64{std::chrono::ceil<std::chrono::seconds>(left).count()});
         if (const QByteArray type = contentTypeIn(sibling.metadata); !type.isEmpty())
             facts.insert(QStringLiteral("content_type"), QString::fromLatin1(type));
-        entries.insert(entryName(raisedTo(set.clockOf(sibling), zeros)), facts);
+        entries.insert(entryName(raisedTo(crdt::wholeClockOf(sibling, set), zeros)), facts);
     }
     return entries;
 }

@@ -2,6 +2,7 @@
 #include "nodecore/server/api/dialects/rails/routes.h"
 
 #include "nodecore/server/api/dialects/rails/answers.h"
+#include "nodecore/server/api/dialects/rails/assignment.h"
 #include "nodecore/server/api/dialects/rails/calls.h"
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 #include "nodecore/server/api/dialects/rails/listing.h"
@@ -54,6 +55,18 @@ void readKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& re
                    });
 }
 
+void put(const ClientKeys& keys, PutRequest write, PutCallback done)
+{
+    if (!isAssignment(write) || keys.isStrict(write.key))
+        return keys.put(std::move(write), std::move(done));
+    keys.get({write.key, write.options}, [keys, write, done](const RequestResult<GetResponse>& read) {
+        if (read)
+            keys.put(completeAssignment(write, read->siblings), done);
+        else
+            done(tl::make_unexpected(read.error()));
+    });
+}
+
 void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
     const QByteArrayView contentType = request.http.field("Content-Type").value_or(QByteArrayView());
@@ -69,14 +82,16 @@ void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& r
     // A writer that minds the facts must have seen the value that it replaces.
     if (call->hasFacts && write.replaces.empty() && ports.keys.isStrict(call->key))
         write.precondition = Precondition::Absent;
-    ports.keys.put(std::move(write), [ports, reply, key = call->key,
-                                      withFacts = call->hasFacts](const RequestResult<PutResponse>& result) {
-        if (!result)
-            return reply.fail(result.error().error);
-        const Result<HttpAnswer> answer = answerAbout(ports, key, result->siblings, withFacts);
-        reply.send(answer ? *answer
-                          : answerWith(QStringLiteral("The value was written. ") + answer.error().message));
-    });
+    put(ports.keys, std::move(write),
+        [ports, reply, key = call->key,
+         withFacts = call->hasFacts](const RequestResult<PutResponse>& result) {
+            if (!result)
+                return reply.fail(result.error().error);
+            const Result<HttpAnswer> answer = answerAbout(ports, key, result->siblings, withFacts);
+            reply.send(answer
+                           ? *answer
+                           : answerWith(QStringLiteral("The value was written. ") + answer.error().message));
+        });
 }
 
 void health(const DialectPorts& ports, ApiRequest&, const HttpReply& reply)
