@@ -115,7 +115,11 @@ private:
 
 bool haveSameVersions(const ClientValue& a, const ClientValue& b)
 {
-    return std::ranges::is_permutation(a.siblings, b.siblings, {}, &ClientSibling::dot, &ClientSibling::dot);
+    return std::ranges::is_permutation(
+        a.siblings, b.siblings, [](const ClientSibling& one, const ClientSibling& other) {
+            return one.dot == other.dot &&
+                   (!one.crdtType() || one.value == other.value); // a join keeps one dot
+        });
 }
 
 void saveKeyEdit(NodeClient& client, KeyEdit edit, QObject* context, ClientCallback<KeyEditOutcome> done)

@@ -7,6 +7,7 @@
 #include "nodecore/protocol/words/field.h"
 
 #include <algorithm>
+#include <numeric>
 
 namespace ringmaster {
 
@@ -43,11 +44,21 @@ ClientVersion versionFrom(JsonReader& from, bool showsTypes)
     return version;
 }
 
+quint64 writesSeenBy(const ClientVersion& version)
+{
+    return version.seen ? std::accumulate(version.seen->begin(), version.seen->end(), quint64{0}) : 0;
+}
+
 // Adds what another replica knows about the same version.
 void completeVersion(ClientVersion& known, const ClientVersion& other)
 {
     if (!known.supersededMs)
         known.supersededMs = other.supersededMs;
+    // The other replica has joined more states of a counter, a set or a map under this dot.
+    if (writesSeenBy(other) > writesSeenBy(known)) {
+        known.value = other.value;
+        known.seen = other.seen;
+    }
     if (known.isTypeHidden) {
         known.contentType = other.contentType;
         known.isTypeHidden = other.isTypeHidden;

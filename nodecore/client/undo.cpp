@@ -114,6 +114,9 @@ Undoable lastReplacedValue(const KeyPast& past)
     last.removeIf([&](const ClientVersion& version) {
         return isDeleted ? !version.deleted || version.supersededMs : !isSiblingOf(past.present, version);
     });
+    // The read has joined states that no one replica holds. An undo of one would drop the others.
+    if (const ClientSibling read = past.present.siblings.value(0); read.crdtType())
+        last.removeIf([&read](const ClientVersion& version) { return version.value != read.value; });
     if (!last.isEmpty())
         return valueReplacedBy(last, past.versions);
     return isDeleted ? valueBeforeReapedDelete(past) : tl::make_unexpected(NoUndo::NotKept);

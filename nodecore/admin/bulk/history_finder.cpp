@@ -13,9 +13,11 @@ HistoryFinder::HistoryFinder(const ClusterSnapshot& cluster, QObject* parent)
     , m_clients(cluster.members)
 {}
 
-void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done)
+void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done,
+                         IsUnfit isUnfit)
 {
-    const auto search = std::make_shared<Search>(Search{.key = key, .dots = dots, .done = std::move(done)});
+    const auto search = std::make_shared<Search>(
+        Search{.key = key, .dots = dots, .done = std::move(done), .isUnfit = std::move(isUnfit)});
     const Slot slot = slotOf(positionOf(m_partitioner, key));
     const QList<int> primaries = m_ring.primaries(slot);
     for (const int index : m_ring.walk(slot).mid(0, mostAsked)) {
@@ -35,11 +37,13 @@ void HistoryFinder::askNext(const std::shared_ptr<Search>& search)
         return search->done(tl::make_unexpected(*search->error));
     if (search->members.isEmpty())
         return search->done(search->best);
-    const auto take = [this, search](const ClientResult<ClientKeyHistory>& history) {
+    const auto take = [this, search](ClientResult<ClientKeyHistory> history) {
         if (!history) {
             search->error = history.error();
             return askNext(search);
         }
+        if (search->isUnfit)
+            history->versions.removeIf(search->isUnfit);
         const qsizetype found = std::ranges::count_if(history->versions, [&](const ClientVersion& version) {
             return search->dots.contains(version.dot);
         });

@@ -13,19 +13,22 @@ class HistoryFinder : public QObject {
 public:
     // A history stays on its node when the ring changes, so some members after the primaries are asked too.
     static constexpr qsizetype mostAsked = 12;
+    using IsUnfit = std::function<bool(const ClientVersion&)>;
 
     explicit HistoryFinder(const ClusterSnapshot& cluster, QObject* parent = nullptr);
 
     // Calls done with the first history that has all of the dots, or else with the one that has the most.
     // Fails instead if a member that might have them all does not answer. Never calls done before it returns,
-    // or after this object is destroyed.
-    void find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done);
+    // or after this object is destroyed. Versions that are unfit count as missing.
+    void find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done,
+              IsUnfit isUnfit = {});
 
 private:
     struct Search {
         Key key;
         QStringList dots;
         ClientCallback<ClientKeyHistory> done;
+        IsUnfit isUnfit;
         QStringList members = {}; // still to be asked
         ClientKeyHistory best = {};
         qsizetype dotsInBest = 0;

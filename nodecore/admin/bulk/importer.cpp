@@ -5,6 +5,7 @@
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
@@ -116,16 +117,21 @@ Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* par
 // A node without the route has no strict keys. A user with only grants may not ask.
 void Importer::askForPrefixes()
 {
-    m_awaitingPrefixes.emplace();
+    m_awaitingAnswer.emplace();
     m_cluster.json(route::strict, this, [this](const ClientResult<QJsonObject>& answer) {
         JsonReader reader(answer.value_or(QJsonObject()), JsonSource::Answer);
         const StrictPrefixes prefixes = strictPrefixesIn(reader);
         if (answer ? !reader.failed() : answer.error().status == httpStatusOf(ErrorWord::Absent))
             m_strict = prefixes;
-        const QList<Record> records = *std::exchange(m_awaitingPrefixes, std::nullopt);
-        for (const Record& record : records)
-            begin(record);
+        beginAwaiting();
     });
+}
+
+void Importer::beginAwaiting()
+{
+    const QList<Record> records = *std::exchange(m_awaitingAnswer, std::nullopt);
+    for (const Record& record : records)
+        begin(record);
 }
 
 // The answer to a read says whether the key is strict.
@@ -135,13 +141,15 @@ bool Importer::isReadFirst(const Record& record) const
            m_strict->covers(record.key);
 }
 
-// The record waits, so that the import cannot end before the answer.
+// All records wait for the answer.
 void Importer::askWhetherTypesAreStored(const Record& first)
 {
-    m_cluster.json(route::versions, this, [this, first](const ClientResult<QJsonObject>& answer) {
+    m_awaitingAnswer.emplace().append(first);
+    m_cluster.json(route::versions, this, [this](const ClientResult<QJsonObject>& answer) {
         const int inUse = answer ? answer->value(field::protocolInUse).toInt() : 0;
         m_dropsTypes = inUse > 0 && inUse < firstVersionWithContentTypes;
-        begin(first);
+        m_lacksMergingValues = inUse > 0 && inUse < firstVersionWithCrdts;
+        beginAwaiting();
     });
 }
 
@@ -173,10 +181,14 @@ void Importer::add(const Record& record)
 
 void Importer::begin(const Record& record)
 {
-    if (m_awaitingPrefixes)
-        return m_awaitingPrefixes->append(record);
+    if (m_awaitingAnswer)
+        return m_awaitingAnswer->append(record);
     if (!record.contentTypes.isEmpty() && !std::exchange(m_hasAskedAboutTypes, true))
         return askWhetherTypesAreStored(record);
+    const auto merges = [](const QByteArray& type) { return crdt::typeOfContent(type).has_value(); };
+    if (m_lacksMergingValues && std::ranges::any_of(record.contentTypes, merges))
+        return QTimer::singleShot(
+            0, this, [this, job = jobFor(record)] { retryOrFail(job, refusalOf(crdt::notFinalized())); });
     // The BulkLoader does not learn whether a key is strict.
     const bool needsKind =
         m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;

@@ -84,6 +84,7 @@ private:
     using JobPtr = std::shared_ptr<Job>;
 
     void askForPrefixes();
+    void beginAwaiting();
     void askWhetherTypesAreStored(const Record& first);
     bool isReadFirst(const Record& record) const;
     void begin(const Record& record);
@@ -108,7 +109,7 @@ private:
     NodeClient m_cluster;
     // Only for OnConflict::Sibling, which reads no ordinary key. Nothing: any key may be strict.
     std::optional<StrictPrefixes> m_strict;
-    std::optional<QList<Record>> m_awaitingPrefixes;
+    std::optional<QList<Record>> m_awaitingAnswer; // about the prefixes, or about the types
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
     BulkLoader m_bulk;
@@ -122,7 +123,8 @@ private:
     KeyTally m_madeOrdinary;
     KeyTally m_typed;
     bool m_hasAskedAboutTypes = false;
-    bool m_dropsTypes = false; // the cluster is not finalized
+    bool m_dropsTypes = false;         // the cluster is not finalized
+    bool m_lacksMergingValues = false; // an earlier release would store them as plain values
     bool m_hasRetried = false;
 };
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/admin/bulk/write_options.h"
+#include "nodecore/client/overwrite.h"
 
 #include <QDateTime>
 #include <QTimer>
@@ -18,6 +19,7 @@ constexpr std::chrono::milliseconds pauseBetweenDeletes{1000};
 KeyRemover::KeyRemover(const QList<QUrl>& nodes, QObject* parent)
     : QObject(parent)
     , m_keys(nodes, {}, optionsWithoutSiblings())
+    , m_client(nodes)
 {}
 
 void KeyRemover::add(const KeyToRemove& key)
@@ -40,9 +42,11 @@ void KeyRemover::attempt(const JobPtr& job)
         job->todo.context = found->context;
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
         for (const ClientSibling& sibling : found->siblings) {
+            job->hasMergingValue |= sibling.crdtType().has_value();
             if (!sibling.deleted)
-                job->values.append(
-                    {sibling.dot, sibling.ttl.count() == 0 ? 0 : nowMs + sibling.ttl.count() * 1000});
+                job->values.append({sibling.dot,
+                                    sibling.ttl.count() == 0 ? 0 : nowMs + sibling.ttl.count() * 1000,
+                                    sibling.crdtType() ? digestOfRemoved(sibling.value) : QString()});
         }
         job->hasMore = found->siblingsLeft > 0;
         remove(job);
@@ -53,6 +57,8 @@ void KeyRemover::remove(const JobPtr& job)
 {
     m_keys.remove(*Key::fromBytes(job->todo.key), *job->todo.context, job->name,
                   [this, job](const ClientResult<ClientValue>& removed) {
+                      if (!removed && job->hasMergingValue && removed.error().word == ErrorWord::Conflict)
+                          return removeWhole(job);
                       if (!removed)
                           return retryOrFail(job, removed.error());
                       if (!std::exchange(job->hasMore, false))
@@ -61,6 +67,17 @@ void KeyRemover::remove(const JobPtr& job)
                       job->name.clear();
                       attempt(job);
                   });
+}
+
+void KeyRemover::removeWhole(const JobPtr& job)
+{
+    m_client.remove(*Key::fromBytes(job->todo.key), contextOfOverwrite.toByteArray(),
+                    optionsWithoutSiblings(), this, [this, job](const ClientResult<ClientValue>& removed) {
+                        if (removed)
+                            finishRemoved(job);
+                        else
+                            retryOrFail(job, removed.error());
+                    });
 }
 
 void KeyRemover::end(const JobPtr& job)

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Deletes many keys in parallel. Each delete carries the context of a read, so later writes survive.
+// Deletes many keys in parallel. Each delete carries the context of a read, so later writes survive. But a
+// context cannot name a part of a counter, so a counter that has moved since the remover's read goes whole.
 #pragma once
 
 #include "nodecore/admin/bulk/removed_key.h"
@@ -47,17 +48,20 @@ private:
         QByteArray name;            // idempotency id of the retries; empty before the first one
         QList<RemovedValue> values; // that its reads have returned
         int tries = 0;
+        bool hasMergingValue = false;
         bool hasMore = false; // the read did not show all siblings, so its context does not cover them
     };
     using JobPtr = std::shared_ptr<Job>;
 
     void attempt(const JobPtr& job);
     void remove(const JobPtr& job);
+    void removeWhole(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
     void end(const JobPtr& job);
     void finishRemoved(const JobPtr& job);
 
     KeyBatcher m_keys;
+    NodeClient m_client;
     int m_pending = 0;
     qint64 m_removed = 0;
 };

@@ -25,6 +25,14 @@ QStringList dotsOf(const RemovedKey& removed)
     return dots;
 }
 
+bool isOtherJoin(const RemovedKey& removed, const ClientVersion& kept)
+{
+    return std::ranges::any_of(removed.values, [&kept](const RemovedValue& value) {
+        return value.dot == kept.dot && !value.digest.isEmpty() &&
+               value.digest != digestOfRemoved(kept.value);
+    });
+}
+
 // A node lists its versions in the order in which it has superseded them, the latest first. A value that the
 // delete superseded together with the removed ones had expired before.
 bool hasLaterValue(const ClientKeyHistory& history, const QStringList& dots)
@@ -121,12 +129,14 @@ void KeyReviver::read(const JobPtr& job)
             return takePresent(job, *present);
         job->context = present->context;
         m_histories.find(
-            job->key, dotsOf(job->removed), [this, job](const ClientResult<ClientKeyHistory>& history) {
+            job->key, dotsOf(job->removed),
+            [this, job](const ClientResult<ClientKeyHistory>& history) {
                 if (!history)
                     return retryOrFail(job, history.error());
                 job->plan = planRevival(job->removed, *history, QDateTime::currentMSecsSinceEpoch());
                 writeNext(job);
-            });
+            },
+            std::bind_front(isOtherJoin, job->removed));
     });
 }
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/key.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <QJsonArray>
 
@@ -12,6 +13,11 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+QString digestOfRemoved(const QByteArray& value)
+{
+    return QString::number(checksumOf(value), 16);
+}
+
 QByteArray receiptLine(const RemovedKey& removed)
 {
     QJsonArray values;
@@ -19,6 +25,8 @@ QByteArray receiptLine(const RemovedKey& removed)
         QJsonObject one{{u"dot"_s, value.dot}};
         if (value.expiresMs > 0)
             one.insert(u"expires_ms"_s, value.expiresMs);
+        if (!value.digest.isEmpty())
+            one.insert(u"digest"_s, value.digest);
         values.append(one);
     }
     QJsonObject line{{u"removed"_s, values}};
@@ -34,8 +42,9 @@ Result<RemovedKey> removedKeyFrom(const QByteArray& line)
     for (const auto& value : values) {
         const QJsonObject one = value.toObject();
         const QJsonValue expires = one.value(u"expires_ms"_s);
-        removed.values.append(
-            {one.value(u"dot"_s).toString(), expires.isUndefined() ? 0 : expires.toInteger(-1)});
+        removed.values.append({one.value(u"dot"_s).toString(),
+                               expires.isUndefined() ? 0 : expires.toInteger(-1),
+                               one.value(u"digest"_s).toString()});
     }
     const auto isInvalid = [](const RemovedValue& value) {
         return value.dot.isEmpty() || value.expiresMs < 0;

@@ -3,7 +3,8 @@
 //
 //   {"key": "k", "removed": [{"dot": "<actor>:<counter>", "expires_ms": 1800000000000}]}
 //
-// key_base64 stands for a key that is not UTF-8. A value that does not expire has no expires_ms.
+// key_base64 stands for a key that is not UTF-8. A value that does not expire has no expires_ms. A counter,
+// a set or a map also has "digest", because replicas may have joined different states under its dot.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -17,6 +18,7 @@ namespace ringmaster {
 struct RemovedValue {
     QString dot;
     qint64 expiresMs = 0; // since the epoch, by the clock of the program that deleted the value; 0: never
+    QString digest = {};  // empty: the dot names the value
     friend bool operator==(const RemovedValue&, const RemovedValue&) = default;
 };
 
@@ -25,6 +27,8 @@ struct RemovedKey {
     QList<RemovedValue> values = {};
     friend bool operator==(const RemovedKey&, const RemovedKey&) = default;
 };
+
+QString digestOfRemoved(const QByteArray& value);
 
 // Returns the line with its line end.
 QByteArray receiptLine(const RemovedKey& removed);

@@ -5,6 +5,8 @@
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/node/node_impl.h"
 #include "nodecore/engine/ring/common_ranges.h"
+#include "nodecore/engine/version/crdt/past.h"
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
@@ -260,7 +262,13 @@ Result<KeyHistory> Node::history(const Key& key) const
     Result<std::vector<PastVersion>> past = m_impl->m_history.of(key);
     if (!past)
         return tl::make_unexpected(past.error());
-    return KeyHistory{readView(*present).siblings, std::move(*past)};
+    for (PastVersion& each : *past)
+        each.version = crdt::shownAlone(std::move(each.version));
+    const std::vector<Sibling> stored = present->allSiblings();
+    std::vector<Sibling> shown = readView(*present).siblings;
+    for (Sibling& sibling : shown)
+        sibling = crdt::withWholePast(std::move(sibling), stored);
+    return KeyHistory{std::move(shown), std::move(*past)};
 }
 
 std::vector<quint64> Node::density(int parts) const

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/engine/storage/history_index.h"
+#include "nodecore/engine/version/crdt/past.h"
 
 #include <algorithm>
 #include <set>
@@ -62,6 +63,22 @@ std::optional<QByteArray> pastUnreadable(const QByteArray& after)
     return first == 0xff ? std::nullopt : std::optional(QByteArray(1, static_cast<char>(first + 1)));
 }
 
+// A join comes after its parts, so that the limits remove it last.
+std::vector<Sibling> rememberedStates(const Key& key, std::vector<Sibling> superseded,
+                                      std::vector<Sibling> before, WallTime now)
+{
+    std::erase_if(before,
+                  [&key](const Sibling& version) { return checksumOf(key, version) != version.checksum; });
+    for (Sibling& version : superseded)
+        version = crdt::asRemembered(std::move(version), before, now);
+    std::stable_partition(superseded.begin(), superseded.end(), [&key](const Sibling& version) {
+        return version.tombstone || checksumOf(key, version) == version.checksum;
+    });
+    for (Sibling& version : superseded)
+        version.checksum = checksumOf(key, version);
+    return superseded;
+}
+
 } // namespace
 
 VersionHistory::VersionHistory(Store& store, const Clock& clock, Timers& timers, HistoryLimits limits)
@@ -85,6 +102,10 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
                std::none_of(present.begin(), present.end(),
                             [&](const Sibling& other) { return other.dot == version.dot; });
     });
+    if (after.hasStates()) {
+        superseded = rememberedStates(key, std::move(superseded), before, m_clock.wallNow());
+        std::erase_if(superseded, [this](const Sibling& join) { return join.value.size() > m_limits.bytes; });
+    }
     if (superseded.empty())
         return 0;
 

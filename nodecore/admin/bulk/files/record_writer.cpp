@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/record_writer.h"
 
+#include "nodecore/engine/version/crdt/value.h"
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -54,7 +56,9 @@ Result<void> RecordWriter::write(const Record& record)
     const Result<void> written = encode(record);
     if (!written || m_form.format == RecordFormat::JsonLines || m_form.format == RecordFormat::Json)
         return written;
-    if (!record.contentTypes.isEmpty())
+    if (crdt::typeOfContent(record.whole(0).contentType))
+        m_madePlain.add(record.key);
+    else if (!record.contentTypes.isEmpty())
         m_droppedTypes.add(record.key);
     if (record.isStrict)
         m_droppedStrictness.add(record.key);
@@ -146,6 +150,10 @@ QStringList RecordWriter::warnings() const
         sentences.append(
             u"The format %1 cannot hold the content type of %2. Export as jsonl to keep it."_s.arg(
                 nameOf(m_form.format), m_droppedTypes.text()));
+    if (!m_madePlain.isEmpty())
+        sentences.append(
+            u"The format %1 holds counters, sets and maps as plain text, which no longer merges after an import: %2. Export as jsonl to keep them."_s
+                .arg(nameOf(m_form.format), m_madePlain.text()));
     if (!m_droppedStrictness.isEmpty())
         sentences.append(u"The format %1 cannot mark keys as strict: %2. Export as jsonl to keep that."_s.arg(
             nameOf(m_form.format), m_droppedStrictness.text()));

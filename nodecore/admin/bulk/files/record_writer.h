@@ -53,6 +53,7 @@ private:
     qint64 m_records = 0;
     qint64 m_formulas = 0;
     KeyTally m_droppedTypes;
+    KeyTally m_madePlain;
     KeyTally m_droppedStrictness;
 };
 

@@ -170,7 +170,9 @@ void Inspector::largest(const ObjectCursor& from, Done<PageOfLargest> done) cons
             return done(tl::make_unexpected(page.error()));
         const auto storedBytes = [](const ObjectRecord& record) { return size_t(record.bytes.size()); };
         const auto siblings = [](const ObjectRecord& record) {
-            return SiblingSet::dotsIn(record.bytes, SiblingSet::maxSiblings).size();
+            if (SiblingSet::dotsIn(record.bytes, 2).size() < 2)
+                return size_t{1};
+            return SiblingSet::decode(record.key, record.bytes).value_or(SiblingSet()).siblingCount();
         };
         done(PageOfLargest{largestBy(page->records, 0, storedBytes), largestBy(page->records, 1, siblings),
                            page->next});

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/native/inspection_json.h"
 
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/protocol/words/inspection_words.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/node_json.h"
@@ -61,7 +62,8 @@ void writeHeldVersions(JsonWriter& json, const Result<SiblingSet>& set)
     });
     json.name(field::clock);
     json.beginObject();
-    for (const VersionVector::Entry& entry : set->context().entries()) {
+    const VersionVector clock = crdt::withMark(set->context(), crdt::Mark::None);
+    for (const VersionVector::Entry& entry : clock.entries()) {
         json.hexName(entry.actor.value);
         json.count(entry.counter);
     }
