@@ -101,6 +101,10 @@ ClientCopy heldVersionsFrom(JsonReader& from)
         sibling.deleted = one.flagOr(field::deleted, false);
         sibling.bytes = one.integerOr(field::bytes, 0);
         sibling.writtenMs = one.integerOr(field::writtenMs, 0);
+        sibling.contentType = contentTypeFrom(one);
+        const QJsonObject ofJoin = one.child(field::clock);
+        for (auto entry = ofJoin.begin(); entry != ofJoin.end(); ++entry)
+            sibling.clock.append({entry.key(), static_cast<quint64>(entry.value().toInteger())});
     });
     const QJsonObject clock = from.child(field::clock);
     for (auto entry = clock.begin(); entry != clock.end(); ++entry)

@@ -2,7 +2,6 @@
 #include "nodecore/server/api/node_json.h"
 
 #include "nodecore/engine/version/context_token.h"
-#include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
@@ -10,6 +9,7 @@
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
+#include "nodecore/server/api/clock_json.h"
 
 namespace ringmaster {
 
@@ -141,14 +141,7 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
             json.booleanField(field::expired, true);
         json.name(field::dot);
         json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
-        json.name(field::clock);
-        json.beginObject();
-        const VersionVector clock = crdt::wholeClockOf(sibling, shown.set);
-        for (const VersionVector::Entry& entry : clock.entries()) {
-            json.hexName(entry.actor.value);
-            json.count(entry.counter);
-        }
-        json.endObject();
+        writeSiblingClock(json, sibling, shown.set);
         json.integerField(field::writtenMs, sibling.written.msSinceEpoch);
         if (const std::optional<WallTime> expiry = expiryOf(sibling)) {
             json.integerField(field::expiresMs, expiry->msSinceEpoch);

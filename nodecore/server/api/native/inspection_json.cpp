@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/protocol/words/inspection_words.h"
+#include "nodecore/server/api/clock_json.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/node_json.h"
 
@@ -56,6 +57,7 @@ void writeHeldVersions(JsonWriter& json, const Result<SiblingSet>& set)
         json.booleanField(field::deleted, sibling.tombstone);
         json.integerField(field::bytes, sibling.value.size());
         writeContentType(json, sibling);
+        writeClockOfJoin(json, sibling, *set);
         json.integerField(field::writtenMs, sibling.written.msSinceEpoch);
         if (const std::optional<WallTime> expiry = expiryOf(sibling))
             json.integerField(field::expiresMs, expiry->msSinceEpoch);

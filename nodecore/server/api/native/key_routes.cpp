@@ -8,6 +8,7 @@
 #include "nodecore/protocol/words/reach_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/verb_words.h"
+#include "nodecore/server/api/clock_json.h"
 #include "nodecore/server/api/cursor.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/raw_answer.h"
@@ -159,6 +160,7 @@ void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeN
             json.booleanField(field::deleted, sibling.tombstone);
             json.integerField(field::bytes, sibling.value.size());
             writeContentType(json, sibling);
+            writeClockOfJoin(json, sibling, replica.set);
             json.endObject();
         }
         json.endArray();
