@@ -137,6 +137,8 @@ private Q_SLOTS:
         }
         if (name == u"cart-and-lock")
             checkCartAndLock(deck.stepEnds());
+        if (name == u"three-answers")
+            checkThreeAnswers(deck.stepEnds());
     }
 
     void aClickerTurnsTheSlides()
@@ -231,6 +233,16 @@ private:
         QCOMPARE(heldOn(steps.at(5), u"cart"_s).count(u"milk, eggs + milk, tea"), 3);
         QVERIFY2(steps.last().messages.size() > 2, "the votes on a taken lock are shown");
         QCOMPARE(steps.last().clients.first().told.last().text, u"the lock is taken"_s);
+    }
+
+    static void checkThreeAnswers(const QList<Slide>& steps)
+    {
+        QCOMPARE(heldOn(steps.at(4), u"likes"_s), u"10; 10; 7"_s);
+        QCOMPARE(heldOn(steps.last(), u"likes"_s), u"17; 17; 17"_s);
+        QStringList toBob;
+        for (const RingLine& answer : steps.last().clients.at(1).told)
+            toBob += answer.text;
+        QCOMPARE(toBob.join(u"; "), u"read 2 versions; read 17 likes; the lock is taken"_s);
     }
 
     QTemporaryDir m_folder;

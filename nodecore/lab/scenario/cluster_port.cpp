@@ -43,7 +43,7 @@ QString whyNotPlayable(const Script& script, const ClusterSnapshot& cluster, Con
         return u"It injects faults, which only an admin may do."_s;
     if (script.has(Verb::Lock) && cluster.strict.isEmpty())
         return u"It takes a lock, and this cluster has no strict prefix."_s;
-    if (script.has(Verb::Put) && cluster.strict.covers(storyKeyPrefix))
+    if ((script.has(Verb::Put) || script.has(Verb::Add)) && cluster.strict.covers(storyKeyPrefix))
         return u"It needs an ordinary key, and this cluster's keys are strict."_s;
     if (members.size() < needed)
         return u"It needs %1 nodes, and this cluster has %2."_s.arg(needed).arg(members.size());

@@ -92,6 +92,9 @@ private:
             return u"a request"_s;
         if (statement.verb == Verb::Unlock && !m_script.has(Verb::Lock))
             return u"a 'lock'"_s;
+        if ((statement.verb == Verb::GetCounter || statement.verb == Verb::Counts) &&
+            !m_script.has(Verb::Add))
+            return u"an 'add'"_s;
         if (statement.verb == Verb::PutNewest && !m_script.has(Verb::Get))
             return u"a 'get'"_s;
         if (statement.subject == Subject::Load && statement.verb != Verb::LoadStart &&

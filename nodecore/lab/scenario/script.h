@@ -22,6 +22,9 @@ enum class Verb {
     // Requests for a strict key with the same replicas.
     Lock,
     Unlock,
+    // Requests for a counter with the same replicas.
+    Add,
+    GetCounter,
     // Injected faults.
     Cut,
     CutOneWay,
@@ -54,6 +57,7 @@ enum class Verb {
     HoldsNoValue,
     HoldsTombstone,
     HoldsKeys,
+    Counts,
     SeesDown,
     SeesUp,
     AllUp,
@@ -71,6 +75,11 @@ enum class Verb {
     NoWriteFailed,
     NoWriteLost,
 };
+
+inline bool isRead(Verb verb)
+{
+    return verb == Verb::Get || verb == Verb::GetCounter;
+}
 
 // What a statement needs from the cluster, or from earlier statements.
 enum class Subject { None, Request, Fault, Process, Load, Copy, Answer };

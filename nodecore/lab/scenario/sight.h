@@ -36,6 +36,7 @@ struct NodeSight {
     NodeDamage damage = {};
     QList<VersionSight> versions = {}; // of the run's key, sorted by value
     QList<VersionSight> lock = {};     // the same of its lock; the value is the holder
+    QList<VersionSight> counter = {};  // and of its counter
     QMap<QString, qint64> hints = {};  // of all keys, by the member that they are for
     qint64 keys = 0;
     friend bool operator==(const NodeSight&, const NodeSight&) = default;
@@ -47,7 +48,7 @@ struct RequestSight {
 
     QString via;                // the node that took it
     QString trace = {};         // its id; may be empty
-    QByteArrayList values = {}; // that were written or read, sorted
+    QByteArrayList values = {}; // that were written, added or read, sorted
     Outcome outcome = Outcome::Done;
     quint64 token = 0; // of a granted lock
     friend bool operator==(const RequestSight&, const RequestSight&) = default;

@@ -25,16 +25,16 @@ Key unusedKey()
                            QByteArray::number(QRandomGenerator::system()->generate64(), 16));
 }
 
-// Returns a strict key with the same preference list as `key`, so that the roles hold for both.
-Key lockBeside(const Key& key, const ClusterSnapshot& cluster, Partitioner partitioner)
+// Returns a key that begins with `stem` and has the same preference list as `key`, so that the roles hold for
+// both.
+Key keyBeside(const Key& key, const QByteArray& stem, const ClusterSnapshot& cluster, Partitioner partitioner)
 {
     const ClusterRing ring(cluster);
     const QList<int> primaries = ring.primaries(slotOf(partitioner, key));
     for (int number = 1;; ++number) {
-        const Key lock =
-            *Key::fromBytes(cluster.strict.all().value(0) + key.bytes() + '-' + QByteArray::number(number));
-        if (ring.primaries(slotOf(partitioner, lock)) == primaries)
-            return lock;
+        const Key other = *Key::fromBytes(stem + '-' + QByteArray::number(number));
+        if (ring.primaries(slotOf(partitioner, other)) == primaries)
+            return other;
     }
 }
 
@@ -128,7 +128,10 @@ void Stage::readRing(const Done& done)
         m_cluster = builder.snapshot({});
         const Partitioner partitioner = partitionerNamed(m_cluster.partitioner).value_or(Partitioner::Md5);
         if (m_script.has(Verb::Lock))
-            m_lock = lockBeside(m_key, m_cluster, partitioner);
+            m_lock =
+                keyBeside(m_key, m_cluster.strict.all().value(0) + m_key.bytes(), m_cluster, partitioner);
+        if (m_script.has(Verb::Add))
+            m_counter = keyBeside(m_key, m_key.bytes() + "-likes", m_cluster, partitioner);
         for (const int member : ClusterRing(m_cluster).walk(slotOf(partitioner, m_key)))
             addMember(m_cluster.members.at(member));
         for (const MemberSnapshot& member : ringMembers(m_cluster))
@@ -252,6 +255,8 @@ void Stage::deleteKeys(const Done& done)
     QList<Key> keys = m_hasWritten ? QList<Key>{m_key} : QList<Key>();
     if (!m_lockContexts.isEmpty())
         keys.append(m_lock);
+    if (m_hasAdded)
+        keys.append(m_counter);
     for (const WriteLoad::Written& written : m_load.written())
         keys.append(written.key);
     readAll(keys, [=, this](const Answers& reads) {

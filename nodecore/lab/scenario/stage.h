@@ -113,6 +113,7 @@ private:
     ClusterPort& m_port;
     const Script m_script;
     const Key m_key;
+    Key m_counter = Key::placeholder();
     Key m_lock = Key::placeholder();
     QMap<QString, QByteArray> m_lockContexts; // by the script's client
     NodeClient m_anyNode{{}};
@@ -137,6 +138,7 @@ private:
     QList<Traced> m_traced;       // the latest requests
     ClusterSnapshot m_clusterNow; // after a join
     bool m_hasWritten = false;
+    bool m_hasAdded = false;
     Done m_preparing; // waits for the port
     bool m_isInterrupted = false;
 };

@@ -59,7 +59,9 @@ void Stage::request(const Statement& statement, const Done& done)
     m_via = statement.request.via.isEmpty() ? runningNodes().value(0) : m_cast.filled(statement.request.via);
     if (m_via.isEmpty() || !m_faults.isRunning(m_via))
         return done({false, u"the node for this request does not run"_s});
-    const auto value = statement.verb == Verb::PutNewest ? newestValue(m_answer) : statement.values.value(0);
+    const auto value = statement.verb == Verb::PutNewest ? newestValue(m_answer)
+                       : statement.verb == Verb::Add     ? QByteArray::number(qint64(statement.number))
+                                                         : statement.values.value(0);
     if (!value)
         return done({false, u"the last answer has no value"_s});
     const bool mayFail = statement.request.mayFail;
@@ -75,10 +77,10 @@ void Stage::request(const Statement& statement, const Done& done)
     };
     retry(attempt, patience, [=, this](const Verdict&) {
         QString remark = answerWords(m_answer);
-        if (m_answer)
+        if (m_answer && statement.verb != Verb::Add && statement.verb != Verb::GetCounter)
             (m_answer->version ? m_lockContexts : m_contexts)
                 .insert(statement.request.client, m_answer->context);
-        if (m_answer && statement.verb != Verb::Get)
+        if (m_answer && !isRead(statement.verb))
             remark = statement.verb == Verb::Lock
                          ? u"granted, with the token %1"_s.arg(m_answer->version.value_or(0))
                          : u"acknowledged"_s;
@@ -96,8 +98,13 @@ void Stage::send(const Statement& statement, const QByteArray& value, const Clie
     options.returnSiblings = false; // so a writer's context covers only what it has read or written
     if (statement.verb == Verb::Lock || statement.verb == Verb::Unlock)
         return sendToLock(statement, options, done);
-    if (statement.verb == Verb::Get)
-        return client(m_via).get(m_key, options, this, done);
+    if (isRead(statement.verb))
+        return client(m_via).get(statement.verb == Verb::Get ? m_key : m_counter, options, this, done);
+    if (statement.verb == Verb::Add) {
+        m_hasAdded = true;
+        const crdt::Change add{crdt::Change::Verb::Increment, {.number = qint64(statement.number)}};
+        return client(m_via).update(m_counter, {crdt::Type::Counter, {add}}, {}, options, this, done);
+    }
     const QByteArray context = m_contexts.value(statement.request.client);
     m_hasWritten = true;
     if (statement.verb == Verb::Delete)

@@ -31,8 +31,10 @@ Verdict judgeCopy(const Statement& statement, const QString& node, QList<ClientV
                          : versions.isEmpty() ? u"nothing"_s
                                               : u"a tombstone"_s;
     const bool lacksTombstone = statement.verb == Verb::HoldsTombstone && versions.isEmpty();
-    return holdsIf(areSameValues(values, statement.values) && !lacksTombstone,
-                   u"%1 holds %2"_s.arg(node, held));
+    const QByteArrayList wanted = statement.verb == Verb::Counts
+                                      ? QByteArrayList{QByteArray::number(qint64(statement.number))}
+                                      : statement.values;
+    return holdsIf(areSameValues(values, wanted) && !lacksTombstone, u"%1 holds %2"_s.arg(node, held));
 }
 
 Verdict judgeTrace(Verb verb, const QStringList& nodes, const ClientTrace& trace)
@@ -64,6 +66,7 @@ void Stage::check(const Statement& statement, const QStringList& nodes, const Do
     case Verb::Holds:
     case Verb::HoldsNoValue:
     case Verb::HoldsTombstone:
+    case Verb::Counts:
         return checkCopy(statement, node, done);
     case Verb::HoldsKeys:
         return client(node).density(1, this, judged<QList<qint64>>(node, done, [](const QList<qint64>& keys) {
@@ -108,7 +111,8 @@ void Stage::checkCopy(const Statement& statement, const QString& node, const Don
     const auto judge = [=](const ClientKeyHistory& copy) {
         return judgeCopy(statement, node, copy.versions);
     };
-    client(node).history(m_key, this, judged<ClientKeyHistory>(node, done, judge));
+    client(node).history(statement.verb == Verb::Counts ? m_counter : m_key, this,
+                         judged<ClientKeyHistory>(node, done, judge));
 }
 
 Verdict Stage::checkAnswer(const Statement& statement) const
@@ -119,7 +123,7 @@ Verdict Stage::checkAnswer(const Statement& statement) const
     if (statement.verb == Verb::AnswerTaken)
         return holdsIf(!m_answer && m_answer.error().word == ErrorWord::PreconditionFailed,
                        m_answer ? u"the request succeeded"_s : m_answer.error().message);
-    if (!m_answer || m_answerVerb != Verb::Get)
+    if (!m_answer || !isRead(m_answerVerb))
         return {false, u"the latest request is not a read that succeeded"_s};
     if (statement.verb == Verb::NewestIs) {
         const auto newest = newestValue(m_answer);

@@ -104,9 +104,9 @@ void Stage::rememberRequest(const QByteArray& written)
     m_request = {.via = m_via,
                  .outcome = requestOutcome(m_answer),
                  .token = m_answer ? static_cast<quint64>(m_answer->version.value_or(0)) : 0};
-    if (m_answerVerb == Verb::Put || m_answerVerb == Verb::PutNewest)
+    if (m_answerVerb == Verb::Put || m_answerVerb == Verb::PutNewest || m_answerVerb == Verb::Add)
         m_request.values = {written};
-    else if (m_answerVerb == Verb::Get && m_answer)
+    else if (isRead(m_answerVerb) && m_answer)
         m_request.values = livingValues(m_answer->siblings);
     std::ranges::sort(m_request.values);
     if (!quorum.trace.isEmpty())
@@ -173,27 +173,27 @@ void Stage::lookAt(NodeSight& node, const Done& done)
     const Done askForHints = [=, this, name = node.name](const Verdict& verdict) {
         verdict.isOk ? client(name).hints(this, judged<ClientHints>(name, done, takeHints)) : done(verdict);
     };
-    const auto takeLock = [&node](const ClientKeyHistory& copy) {
-        node.lock = sightsOf(copy);
-        return Verdict();
-    };
-    const Done askForLock = [=, this, name = node.name](const Verdict& verdict) {
-        if (!verdict.isOk || !m_script.has(Verb::Lock))
-            return askForHints(verdict);
-        client(name).history(m_lock, this, judged<ClientKeyHistory>(name, askForHints, takeLock));
-    };
-    const auto takeCopy = [&node](const ClientKeyHistory& copy) {
-        node.versions = sightsOf(copy);
-        return Verdict();
-    };
     const auto takeKeys = [&node](const QList<qint64>& keys) {
         node.keys = keys.value(0);
         return Verdict();
     };
-    if (m_script.has(Subject::Request))
-        client(node.name).history(m_key, this, judged<ClientKeyHistory>(node.name, askForLock, takeCopy));
-    else
-        client(node.name).density(1, this, judged<QList<qint64>>(node.name, askForHints, takeKeys));
+    if (!m_script.has(Subject::Request))
+        return client(node.name).density(1, this, judged<QList<qint64>>(node.name, askForHints, takeKeys));
+    const auto copyOf = [this, name = node.name](const Key& key, QList<VersionSight>* into) -> Task {
+        const auto take = [into](const ClientKeyHistory& copy) {
+            *into = sightsOf(copy);
+            return Verdict();
+        };
+        return [=, this](const Done& taken) {
+            client(name).history(key, this, judged<ClientKeyHistory>(name, taken, take));
+        };
+    };
+    QList<Task> copies{copyOf(m_key, &node.versions)};
+    if (m_script.has(Verb::Add))
+        copies.append(copyOf(m_counter, &node.counter));
+    if (m_script.has(Verb::Lock))
+        copies.append(copyOf(m_lock, &node.lock));
+    inOrder(copies, askForHints);
 }
 
 } // namespace ringmaster::scenario

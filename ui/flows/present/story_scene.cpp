@@ -75,9 +75,13 @@ QList<HeldRow> copiesOn(const NodeSight& node, const scenario::Script& script)
         return {{{},
                  {script.has(scenario::Verb::Lock) ? StoryText::tr("no replica, no vote")
                                                    : StoryText::tr("no replica")}}};
+    QList<HeldRow> rows{keyHolding(node, script)};
+    if (script.has(scenario::Verb::Add))
+        rows.append({StoryText::tr("likes"),
+                     {node.counter.isEmpty() ? grouped(0) : slideValue(node.counter.first().value)}});
     if (script.has(scenario::Verb::Lock))
-        return {keyHolding(node, script), lockHolding(node)};
-    return {keyHolding(node, script)};
+        rows.append(lockHolding(node));
+    return rows;
 }
 
 QList<HeldRow> troublesOf(const NodeSight& node)

@@ -137,7 +137,9 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
     QByteArrayList& seen = m_seen[statement.request.client];
     const ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
-    if (after.request.outcome == scenario::RequestSight::Outcome::Done && told.voters == 0)
+    const bool isOfCounter =
+        statement.verb == scenario::Verb::Add || statement.verb == scenario::Verb::GetCounter;
+    if (after.request.outcome == scenario::RequestSight::Outcome::Done && told.voters == 0 && !isOfCounter)
         seen = after.request.values;
     m_made += requestSlides(m_slide, holdingsOf(after, m_script, m_slide.holdings), told, timeline);
     m_slide = m_made.last();

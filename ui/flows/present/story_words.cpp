@@ -25,6 +25,11 @@ QString inQuotes(const QByteArrayList& values)
                              : listed(quoted, ToldText::tr("and"));
 }
 
+QString likesIn(const RequestSight& request)
+{
+    return counted(request.values.value(0).toLongLong(), ToldText::tr("like"), ToldText::tr("likes"));
+}
+
 ToldRequest::Part questionOf(Verb verb, const QString& who, const RequestSight& request,
                              const QByteArrayList& seen)
 {
@@ -35,6 +40,11 @@ ToldRequest::Part questionOf(Verb verb, const QString& who, const RequestSight& 
     case Verb::Delete:
         return {ToldText::tr("delete"),
                 ToldText::tr("%1 asks %2 to delete the %3.").arg(who, request.via, storyKeyName())};
+    case Verb::Add:
+        return {u'+' + slideValue(request.values.value(0)),
+                ToldText::tr("%1 adds %2 through %3.").arg(who, likesIn(request), request.via)};
+    case Verb::GetCounter:
+        return {ToldText::tr("read"), ToldText::tr("%1 asks %2 for the likes.").arg(who, request.via)};
     case Verb::Lock:
         return {ToldText::tr("lock?"), ToldText::tr("%1 asks %2 for the lock.").arg(who, request.via)};
     case Verb::Unlock:
@@ -69,6 +79,9 @@ ToldAnswer toldSuccess(Verb verb, const QString& who, const RequestSight& reques
 {
     if (verb == Verb::Get)
         return readAnswer(who, request.values);
+    if (verb == Verb::GetCounter)
+        return {likesIn(request), ToldText::tr("%1 gets one value: %2.").arg(who, likesIn(request)),
+                ToldText::tr("read %1").arg(likesIn(request))};
     if (verb == Verb::Lock)
         return {ToldText::tr("granted"),
                 ToldText::tr("A majority has accepted. %1 gets the lock, with the token %2.")
@@ -83,6 +96,7 @@ ToldAnswer toldSuccess(Verb verb, const QString& who, const RequestSight& reques
                         : ToldText::tr("The write has the %1 that it needs. %2")
                               .arg(counted(needed, ToldText::tr("copy"), ToldText::tr("copies")), caption),
             verb == Verb::Delete ? ToldText::tr("deleted it")
+            : verb == Verb::Add  ? ToldText::tr("added %1").arg(likesIn(request))
                                  : ToldText::tr("wrote %1").arg(inQuotes(request.values))};
 }
 
@@ -110,7 +124,7 @@ ToldAnswer toldRefusal(Verb verb, const QString& who, const RequestSight& reques
             needed == 0 ? ToldText::tr("%1 is refused.").arg(who)
                         : ToldText::tr("%1 is refused: the request needs %2.")
                               .arg(who, counted(needed, ToldText::tr("replica"), ToldText::tr("replicas"))),
-            verb == Verb::Get ? ToldText::tr("read refused") : ToldText::tr("write refused")};
+            isRead(verb) ? ToldText::tr("read refused") : ToldText::tr("write refused")};
 }
 
 } // namespace
