@@ -56,7 +56,7 @@ ringmaster_suites(engine     LABELS unit FILES unit/engine/*_test.cpp)
 ringmaster_suites(unit       LABELS unit FILES unit/*_test.cpp)
 
 set(window_suite LABELS slow HEADERS window_tests USES ringmaster_ui NEEDS ${ringmaster_programs})
-ringmaster_suites(ui_every_value ${window_suite} FILES ui/every_value_test.cpp)
+ringmaster_suites(ui_every_value ${window_suite} FILES ui/every_value_test.cpp ui/merging_values_test.cpp)
 ringmaster_test(ui_every_value_outside_test LABELS slow NEEDS ui_every_value_test
     COMMAND env RINGMASTER_OUTSIDE_TOOLS=1 "${CMAKE_BINARY_DIR}/tests/ui_every_value_test")
 ringmaster_suites(ui_pictures ${window_suite} FILES ui/picture_*_test.cpp ui/present_test.cpp ui/scene_test.cpp

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/key_edit.h"
 
+#include "nodecore/client/merging_value.h"
 #include "nodecore/client/rewrite.h"
 
 #include <QUuid>
@@ -58,8 +59,19 @@ private:
                present.siblings.first().value == m_edit.value;
     }
 
+    bool changesOnlyExpiry(crdt::Type type) const
+    {
+        return m_edit.ttl && !m_edit.newName && !m_edit.contentType &&
+               commonCrdtType(m_edit.opened.siblings) == type &&
+               m_edit.value == m_edit.opened.siblings.first().value;
+    }
+
     void takePresent(const ClientValue& present)
     {
+        // An update replaces nothing, so the value may have changed meanwhile.
+        if (const auto type = commonCrdtType(present.siblings); type && changesOnlyExpiry(*type))
+            return m_client.update(m_edit.key, expiryUpdate(*type), *m_edit.ttl, {}, m_context,
+                                   then(&EditSaver::reportSaved));
         if (!haveSameVersions(present, m_edit.opened) && (m_edit.newName || !isEarlierAttempt(present)))
             return reportChange(present);
         m_present = present;
@@ -115,11 +127,7 @@ private:
 
 bool haveSameVersions(const ClientValue& a, const ClientValue& b)
 {
-    return std::ranges::is_permutation(
-        a.siblings, b.siblings, [](const ClientSibling& one, const ClientSibling& other) {
-            return one.dot == other.dot &&
-                   (!one.crdtType() || one.value == other.value); // a join keeps one dot
-        });
+    return std::ranges::is_permutation(a.siblings, b.siblings, {}, versionIdOf, versionIdOf);
 }
 
 void saveKeyEdit(NodeClient& client, KeyEdit edit, QObject* context, ClientCallback<KeyEditOutcome> done)

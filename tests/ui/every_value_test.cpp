@@ -32,8 +32,19 @@ const std::vector<Kind> kinds{
      .isStrict = true},
 };
 
+// For the window's tools. cluster/usage/merging_tools_test.py sends these through the others.
+const std::vector<Kind> mergingKinds{
+    {.name = "counter",        .writes = {{"17", "application/vnd.ringmaster.counter+json"}}},
+    {.name = "expiring set",   .writes = {{R"(["tea",{"base64":"/w=="}])",
+                                           "application/vnd.ringmaster.set+json", 2h}}},
+    {.name = "map",            .writes = {{R"({"a":"1","b":2})", "application/vnd.ringmaster.map+json"}}},
+    {.name = "strict counter", .writes = {{"-3", "application/vnd.ringmaster.counter+json", 2h}},
+     .isStrict = true},
+};
+
 const std::vector<Tool> windowTools{
-    {.name = "forms: read, new value",  .send = in(&Window::readAndEdit),   .arrives = becomes::edited},
+    {.name = "forms: read, new value",  .send = in(&Window::readAndEdit),   .arrives = becomes::edited,
+     .onlyWithout = Merging},
     {.name = "forms: read, new expiry", .send = in(&Window::readAndExpire), .arrives = becomes::expiring,
      .refuses = {{Siblings, "siblings"}}},
     {.name = "forms: name and expiry",  .send = in(&Window::nameAndExpiry), .arrives = becomes::expiring,
@@ -43,7 +54,13 @@ const std::vector<Tool> windowTools{
      .refuses = {{Strictness, "strict"}},
      .onlyWith = Strictness},
     {.name = "editor: new value",       .send = in(&Window::edit),          .arrives = becomes::edited,
-     .refuses = {{Siblings, "siblings"}}},
+     .refuses = {{Siblings, "siblings"}}, .onlyWithout = Merging},
+    {.name = "editor: update",          .send = in(&Window::update),        .arrives = becomes::updated,
+     .onlyWith = Merging},
+    {.name = "history: undo a delete",     .mishap = deleteKey, .send = in(&Window::undo),
+     .onlyWith = Merging, .onlyWithout = Strictness},
+    {.name = "history: undo an overwrite", .mishap = overwrite, .send = in(&Window::undo),
+     .onlyWith = Merging, .onlyWithout = Strictness},
     {.name = "editor: new expiry",      .send = in(&Window::expire),        .arrives = becomes::expiring,
      .refuses = {{Siblings, "siblings"}}},
     {.name = "editor: duplicate",       .send = in(&Window::duplicate),
@@ -155,8 +172,11 @@ void EveryValueTest::initTestCase()
 
 std::vector<Cell> EveryValueTest::plantedFor(const Tool& tool, Bench& bench)
 {
+    std::vector<std::reference_wrapper<const Kind>> all(kinds.begin(), kinds.end());
+    if (std::ranges::count(windowTools, tool.name, &Tool::name) > 0)
+        all.insert(all.end(), mergingKinds.begin(), mergingKinds.end());
     std::vector<Cell> cells;
-    for (const Kind& kind : kinds) {
+    for (const Kind& kind : all) {
         if (!tool.appliesTo(kind.value()))
             continue;
         const QString prefix = kind.isStrict ? ObservedCluster::strictPrefix : "key/"_L1;

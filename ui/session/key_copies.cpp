@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/key_copies.h"
 
+#include "nodecore/client/merging_value.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -14,25 +16,29 @@ QSet<QString> readableDots(const QList<ClientSibling>& siblings)
     QSet<QString> dots;
     bool hasValue = false;
     for (const ClientSibling& sibling : siblings) {
-        dots.insert(sibling.dot);
+        dots.insert(versionIdOf(sibling));
         hasValue |= !sibling.deleted;
     }
     return hasValue ? dots : QSet<QString>();
 }
 
-bool hasDot(const QList<ClientSibling>& siblings, const QString& dot)
+bool hasVersion(const QList<ClientSibling>& siblings, const ClientSibling& version)
 {
-    return std::ranges::find(siblings, dot, &ClientSibling::dot) != siblings.end();
+    return std::ranges::find(siblings, versionIdOf(version), versionIdOf) != siblings.end();
 }
 
-bool hasReplaced(const ClientValue& value, const QString& dot)
+bool hasReplaced(const ClientValue& value, const ClientSibling& version)
 {
-    const QString actor = dot.section(u':', 0, 0);
-    const quint64 counter = dot.section(u':', 1).toULongLong();
-    const auto covers = [&](const auto& entry) { return entry.first == actor && entry.second >= counter; };
-    return !hasDot(value.siblings, dot) && std::ranges::any_of(value.siblings, [&](const ClientSibling& one) {
-        return std::ranges::any_of(one.clock, covers);
-    });
+    const auto isCovered = [&](const QPair<QString, quint64>& write) {
+        const auto covers = [&](const auto& entry) {
+            return entry.first == write.first && entry.second >= write.second;
+        };
+        return std::ranges::any_of(
+            value.siblings, [&](const ClientSibling& one) { return std::ranges::any_of(one.clock, covers); });
+    };
+    return !hasVersion(value.siblings, version) &&
+           isCovered({version.dot.section(u':', 0, 0), version.dot.section(u':', 1).toULongLong()}) &&
+           (!version.crdtType() || std::ranges::all_of(version.clock, isCovered));
 }
 
 bool hasCopy(const SideAnswers& side)
@@ -72,7 +78,7 @@ QList<ClientSibling> heldSiblings(const ClientPlacement& placement)
 bool holdsNews(const ClientPlacement& placement, const ClientValue& value)
 {
     QList<ClientSibling> held = heldSiblings(placement);
-    held.removeIf([&](const ClientSibling& sibling) { return hasReplaced(value, sibling.dot); });
+    held.removeIf([&](const ClientSibling& sibling) { return hasReplaced(value, sibling); });
     return readableDots(held) != readableDots(value.siblings);
 }
 
@@ -106,9 +112,8 @@ std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides)
             return side.value;
     }
     const auto isReplaced = [&](const ClientSibling& sibling) {
-        return std::ranges::any_of(sides, [&](const SideAnswers& side) {
-            return side.value && hasReplaced(*side.value, sibling.dot);
-        });
+        return std::ranges::any_of(
+            sides, [&](const SideAnswers& side) { return side.value && hasReplaced(*side.value, sibling); });
     };
     std::optional<ClientValue> all;
     for (const SideAnswers& side : sides) {
@@ -117,7 +122,7 @@ std::optional<ClientValue> combinedValue(const QList<SideAnswers>& sides)
         if (!all)
             all = ClientValue();
         for (const ClientSibling& sibling : side.value->siblings) {
-            if (!hasDot(all->siblings, sibling.dot) && !isReplaced(sibling))
+            if (!hasVersion(all->siblings, sibling) && !isReplaced(sibling))
                 all->siblings.append(sibling);
         }
         all->siblingCount = static_cast<int>(all->siblings.size());
@@ -131,7 +136,7 @@ QList<ClientSibling> replacedCopies(const QList<SideAnswers>& sides)
     QList<ClientSibling> replaced;
     for (const SideAnswers& side : sides) {
         for (const ClientSibling& sibling : side.value.value_or(ClientValue()).siblings) {
-            if (!hasDot(current, sibling.dot) && !hasDot(replaced, sibling.dot))
+            if (!hasVersion(current, sibling) && !hasVersion(replaced, sibling))
                 replaced.append(sibling);
         }
     }
@@ -151,14 +156,14 @@ QList<LetteredVersion> differingVersions(const QList<SideAnswers>& sides)
         differs |= previous && *previous != dots;
         previous = dots;
         for (const ClientSibling& sibling : versionsOn(side)) {
-            if (!lettered.contains(sibling.dot))
+            if (!lettered.contains(versionIdOf(sibling)))
                 versions.append({{}, sibling});
-            lettered.insert(sibling.dot);
+            lettered.insert(versionIdOf(sibling));
         }
     }
     const QList<ClientSibling> surviving = combinedValue(sides).value_or(ClientValue()).siblings;
     std::ranges::stable_sort(versions, {}, [&](const LetteredVersion& version) {
-        return std::pair(!hasDot(surviving, version.sibling.dot), version.sibling.writtenMs);
+        return std::pair(!hasVersion(surviving, version.sibling), version.sibling.writtenMs);
     });
     for (qsizetype index = 0; index < versions.size(); ++index)
         versions[index].letter = letterAt(index);
@@ -171,7 +176,7 @@ QMap<QString, QString> lettersByNode(const ClientPlacement& placement, const QLi
     for (const ClientPlacement::Replica& replica : placement.replicas) {
         QStringList letters;
         for (const LetteredVersion& version : versions) {
-            if (replica.siblings && hasDot(*replica.siblings, version.sibling.dot))
+            if (replica.siblings && hasVersion(*replica.siblings, version.sibling))
                 letters.append(version.letter);
         }
         if (!letters.isEmpty())

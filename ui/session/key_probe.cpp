@@ -2,6 +2,7 @@
 #include "ui/session/key_probe.h"
 
 #include "nodecore/client/inspection/replica_calls.h"
+#include "nodecore/client/merging_value.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/strict_sides.h"
@@ -18,7 +19,7 @@ QString dotsText(const QList<ClientSibling>& siblings)
 {
     QStringList dots;
     for (const ClientSibling& sibling : siblings)
-        dots.append(sibling.dot);
+        dots.append(versionIdOf(sibling));
     return dots.join(u' ');
 }
 

@@ -325,9 +325,7 @@ void MainWindow::showForms()
 void MainWindow::writeKey(const Key& key)
 {
     showForms();
-    m_forms->showTab(FormsPanel::Tab::Write);
-    m_forms->setKey(QString::fromUtf8(key.bytes()));
-    m_forms->writeForm()->focusValue();
+    m_forms->beginChange(QString::fromUtf8(key.bytes()));
 }
 
 void MainWindow::findKey(const QString& text)

@@ -108,6 +108,11 @@ void MainWindow::fillClusterMenu(QMenu& menu)
         m_forms->showTab(FormsPanel::Tab::Read);
         m_forms->readForm()->focusKey();
     });
+    act(menu, tr("Update a counter, a set or a map"), tr("Ctrl+Alt+U"), [this] {
+        showForms();
+        m_forms->showTab(FormsPanel::Tab::Update);
+        m_forms->updateForm()->focusKey();
+    });
     act(menu, tr("History of the selected key, and &undo…"), tr("Ctrl+Shift+H"),
         [this] { m_inspector->openHistory(); });
     menu.addSeparator();

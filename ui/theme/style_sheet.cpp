@@ -25,6 +25,7 @@ QLabel { background: transparent; color: $text; }
 QLabel[role="strong"] { font-weight: 600; }
 QLabel[role="headline"] { font-size: 15px; font-weight: 600; }
 QLabel[role="title"] { font-size: 18px; font-weight: 600; }
+QLabel[role="figure"] { font-size: 24px; font-weight: 600; }
 QLabel[role="section"] { font-size: 11px; font-weight: 600; color: $secondary; letter-spacing: 1px; }
 QLabel[role="secondary"] { font-size: 12px; color: $secondary; }
 QLabel[role="good"] { font-size: 12px; font-weight: 600; color: $goodText; }

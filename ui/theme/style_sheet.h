@@ -22,7 +22,7 @@ QString styleSheet(const Palette& palette, const QString& family, const QString&
 void setLook(QWidget* widget, const char* property, const QString& value);
 
 // Creates a label that shows every text as plain text. role: "body", "strong", "headline", "title",
-// "section", "secondary", "good", "warning", "bad", "production", "mono".
+// "figure", "section", "secondary", "good", "warning", "bad", "production", "mono".
 QLabel* makeLabel(const QString& text, const QString& role, QWidget* parent = nullptr);
 
 // Returns a wrapped tool tip that shows the text unchanged. Otherwise Qt might interpret it as rich text.

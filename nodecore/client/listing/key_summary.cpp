@@ -25,7 +25,8 @@ Parsed<KeySummary> keySummaryFrom(const QJsonObject& object)
                            .siblings = from.smallIntegerOr(field::siblings, 0),
                            .bytes = from.integerOr(field::bytes, 0),
                            .preview = from.bytes(field::preview).value_or(QByteArray()).left(maxPreviewBytes),
-                           .ttl = std::chrono::seconds(ttl)};
+                           .ttl = std::chrono::seconds(ttl),
+                           .contentType = contentTypeFrom(from)};
         return finished(from, std::move(summary));
     });
 }
@@ -40,6 +41,7 @@ KeySummary summaryOfRead(const ClientPlacement& placement, const ClientValue& va
             summary.siblings = static_cast<int>(value.siblings.size()) + value.siblingsLeft;
             summary.preview = sibling.value.left(KeySummary::previewBytes);
             summary.ttl = sibling.ttl;
+            summary.contentType = sibling.contentType;
         }
         summary.bytes += sibling.value.size();
     }

@@ -14,6 +14,7 @@ struct KeySummary {
     qint64 bytes = 0;            // of all values together
     QByteArray preview = {};     // the beginning of the first value
     std::chrono::seconds ttl{0}; // the time that the first value has left; 0: it does not expire
+    QByteArray contentType = {}; // of the first value
 
     // True if the key is known to be deleted or expired, or if no replica holds it.
     bool isAbsent() const;

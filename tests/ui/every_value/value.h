@@ -30,7 +30,7 @@ struct Version {
 };
 
 // What a tool may be unable to carry.
-enum class Fact { Binary, Type, Expiry, Siblings, Absence, Strictness };
+enum class Fact { Binary, Type, Expiry, Siblings, Absence, Strictness, Merging };
 
 struct Value {
     QList<Version> versions = {}; // none: the key is absent
@@ -51,6 +51,9 @@ struct Value {
             return any([](const Version& each) { return !each.type.isEmpty(); });
         case Fact::Expiry:
             return any([](const Version& each) { return each.ttl != 0s; });
+        case Fact::Merging:
+            return any(
+                [](const Version& each) { return each.type.startsWith("application/vnd.ringmaster."); });
         case Fact::Siblings:
             return versions.size() > 1;
         case Fact::Absence:
@@ -151,6 +154,18 @@ inline Value appendedTo(const Value& sent)
 inline Value incremented(const Value& sent)
 {
     return withBytes(sent, QByteArray::number(merged(sent).bytes.toInt() + 1));
+}
+
+// The typed bytes are an amount, a member, or a field and its value. They sort before all other names.
+inline Value updated(const Value& sent)
+{
+    QByteArray json = merged(sent).bytes;
+    const QByteArray quoted = '"' + typedBytes + '"';
+    if (json.startsWith('['))
+        return withBytes(sent, json.insert(1, QByteArray(quoted + ',')));
+    if (json.startsWith('{'))
+        return withBytes(sent, json.insert(1, QByteArray(quoted + ':' + quoted + ',')));
+    return withBytes(sent, QByteArray::number(json.toInt() + typedBytes.toInt()));
 }
 
 // The siblings are JSON arrays, and the last one has the elements of all.

@@ -16,6 +16,8 @@
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSignalSpy>
+#include <QTest>
 
 namespace ringmaster::every_value {
 
@@ -89,6 +91,30 @@ public:
         typeOver(partOf<QPlainTextEdit>(*editor, "editorValue"),
                  QString::fromLatin1(isHex ? typedBytes.toHex(' ') : typedBytes));
         return save(*editor);
+    }
+    Outcome update(const Cell& cell)
+    {
+        const auto editor = openEditor(cell);
+        const QSignalSpy written(editor.get(), &KeyEditor::keyWritten);
+        for (const char* field : {"editorItemName", "editorItemValue"}) {
+            if (auto* line = partOf<QLineEdit>(*editor, field); line->isVisible()) {
+                line->setText(QString::fromLatin1(typedBytes));
+                QTest::keyClick(line, Qt::Key_Return);
+            }
+        }
+        waitUntil("the update is written", [&written] { return !written.isEmpty(); });
+        return wordsOn(*editor);
+    }
+    Outcome undo(const Cell& cell)
+    {
+        const auto editor = openEditor(cell);
+        const QSignalSpy written(editor.get(), &KeyEditor::keyWritten);
+        partOf<QPushButton>(*editor, "editorHistory")->click();
+        auto* write = partOf<QPushButton>(*editor, "writeUndo");
+        waitUntil("the history offers a value", [write] { return write->isEnabled(); });
+        write->click();
+        waitUntil("the earlier value is written", [&written] { return !written.isEmpty(); });
+        return {};
     }
     Outcome expire(const Cell& cell)
     {

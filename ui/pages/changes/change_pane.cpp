@@ -6,6 +6,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/diff_view.h"
 
 #include <QBoxLayout>
@@ -27,7 +28,7 @@ QString writtenFacts(const ClientSibling& version)
 {
     QStringList facts;
     if (!version.contentType.isEmpty())
-        facts.append(visibleBytes(version.contentType));
+        facts.append(UpdateWords::contentType(version.contentType));
     if (version.ttl.count() > 0)
         facts.append(ChangePane::tr("had %1 left").arg(ttlText(version.ttl)));
     return facts.join(u" · "_s);

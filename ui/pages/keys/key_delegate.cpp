@@ -21,6 +21,20 @@ QRectF signBox(const QRect& box, int place)
                  ownerSignSize);
 }
 
+// Paints the word at the left of the box, and returns the rest of the box.
+QRect paintKindTag(QPainter& painter, const QRect& box, const QString& kind, const Theme& theme)
+{
+    painter.setFont(theme.font(FontRole::Secondary));
+    const QRect tag =
+        box & QRect(box.left(), box.center().y() - 8, painter.fontMetrics().horizontalAdvance(kind) + 12, 18);
+    painter.setPen(theme.palette().faint);
+    painter.setBrush(Qt::NoBrush);
+    painter.drawRoundedRect(QRectF(tag).adjusted(0.5, 0.5, -0.5, -0.5), 6, 6);
+    painter.setPen(theme.palette().text);
+    paintCut(painter, tag, Qt::AlignHCenter, kind);
+    return box.adjusted(tag.width() + keyCellMargin, 0, 0, 0);
+}
+
 } // namespace
 
 KeyDelegate::KeyDelegate(const KeyTableModel& model, const Theme& theme, QObject* parent)
@@ -64,6 +78,8 @@ void KeyDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     const int column = index.column();
     const KeyDetail* detail = m_model.detailAt(index.row());
     const int siblings = detail != nullptr && column == KeyTableModel::ValueColumn ? detail->siblings : 0;
+    if (siblings == 1 && !detail->kind.isEmpty())
+        box = paintKindTag(*painter, box, detail->kind, m_theme);
     const bool isData = column == KeyTableModel::KeyColumn || siblings == 1;
     painter->setFont(isData ? dataFont()
                             : m_theme.font(siblings > 1 ? FontRole::Strong : FontRole::Secondary));

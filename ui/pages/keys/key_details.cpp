@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/key_details.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
 
@@ -11,7 +13,7 @@ QStringList dotsOf(const ClientPlacement::Replica& replica)
 {
     QStringList dots;
     for (const ClientSibling& sibling : *replica.siblings)
-        dots.append(sibling.dot);
+        dots.append(versionIdOf(sibling));
     dots.sort();
     return dots;
 }
@@ -65,6 +67,8 @@ KeyDetail detailOf(const KeySummary& summary)
                      .isAbsent = summary.isAbsent(),
                      .bytes = summary.bytes,
                      .preview = previewLine(summary)};
+    if (const auto kind = crdt::typeOfContent(summary.contentType); kind && summary.siblings == 1)
+        detail.kind = UpdateWords::kind(*kind);
     if (summary.ttl.count() > 0)
         detail.expiry.setRemainingTime(summary.ttl);
     const QStringList usual = dotsOfMost(summary.placement);

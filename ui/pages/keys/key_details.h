@@ -18,6 +18,7 @@ struct KeyDetail {
     bool isAbsent = false;
     qint64 bytes = 0;
     QString preview = {}; // one line
+    QString kind = {};    // "counter", "set" or "map"; empty for other values
     QDeadlineTimer expiry{QDeadlineTimer::Forever};
     QStringList differing = {}; // nodes that have answered with another copy than most
     QString exception = {};     // "n4 differs", "n4 does not have it", "n4 is silent"

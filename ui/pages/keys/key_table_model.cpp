@@ -169,8 +169,12 @@ QVariant KeyTableModel::data(const QModelIndex& index, int role) const
     if (!checkIndex(index, CheckIndexOption::IndexIsValid | CheckIndexOption::ParentIsInvalid))
         return {};
     switch (role) {
-    case Qt::DisplayRole:
     case Qt::AccessibleTextRole:
+        if (const KeyDetail* detail = detailAt(index.row());
+            detail != nullptr && index.column() == ValueColumn && !detail->kind.isEmpty())
+            return tr("%1 · %2").arg(detail->kind, detail->preview);
+        [[fallthrough]];
+    case Qt::DisplayRole:
         return textAt(index.row(), index.column());
     case Qt::ToolTipRole:
         if (index.column() == KeyColumn || index.column() == CopiesColumn)

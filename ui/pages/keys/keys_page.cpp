@@ -13,6 +13,7 @@
 #include "ui/theme/focus.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/editor/key_editor.h"
+#include "ui/widgets/updates/update_words.h"
 
 #include <QAction>
 #include <QBoxLayout>
@@ -154,6 +155,10 @@ void KeysPage::buildTools()
             addAct(tr("Import keys from a file…"), tr("Ctrl+Alt+I"), [this] { m_bulk->askImport(); }))};
     add(tr("Export…"), "exportKeys",
         addAct(tr("Export the listed keys…"), tr("Ctrl+E"), [this] { m_acts->exportListed(); }));
+    for (const crdt::Type kind : {crdt::Type::Counter, crdt::Type::Set, crdt::Type::Map})
+        m_creatingActs += addAct(tr("Create a %1").arg(UpdateWords::kind(kind)), {}, [this, kind] {
+            m_editor->createKey(m_catalog.shown().query().prefix, kind);
+        });
     addAct(tr("List the keys again"), tr("F5"), [this] { refresh(); });
     addAct(tr("Search the keys"), QKeySequence::Find, [this] {
         m_search->field()->setFocus();
@@ -321,6 +326,8 @@ void KeysPage::followCluster()
         setAllowed(button, whyNotCreate);
         setAllowed(action, whyNotCreate);
     }
+    for (QAction* action : std::as_const(m_creatingActs))
+        setAllowed(action, whyNotCreate);
     setBadge({estimatedKeyCount(facts.snapshot)});
     showChosen();
 }

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/key_in_split.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
 namespace {
@@ -51,6 +53,27 @@ QList<int> sidesWithNews(const Session& session)
             writers.append(holders.first());
     }
     return writers;
+}
+
+std::optional<crdt::Type> mergingKindOf(const KeyProbe& key)
+{
+    return key.value() ? commonCrdtType(key.value()->siblings) : std::nullopt;
+}
+
+QMap<QString, QString> versionCaptions(const KeyProbe& key)
+{
+    constexpr qsizetype mostCountedBytes = 64 * 1024; // this runs after each answer
+    QMap<QString, QString> amounts;
+    for (const LetteredVersion& version : key.sideVersions()) {
+        if (version.sibling.crdtType() && version.sibling.value.size() <= mostCountedBytes)
+            amounts.insert(version.letter, UpdateWords::amount(version.sibling));
+    }
+    QMap<QString, QString> captions = key.versionLetters();
+    for (QString& letters : captions)
+        letters = amounts.contains(letters)
+                      ? QCoreApplication::translate("KeyInSplit", "has %1").arg(amounts.value(letters))
+                      : QCoreApplication::translate("KeyInSplit", "has version %1").arg(letters);
+    return captions;
 }
 
 void SplitGuide::follow(const Session& session)

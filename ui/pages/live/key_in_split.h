@@ -12,6 +12,11 @@ bool allKnowOfSplit(const ClusterFacts& facts);
 // Returns the indices of the sides that have a version which another side lacks, and which outlasts a heal.
 QList<int> sidesWithNews(const Session& session);
 
+// Returns nothing unless the key holds only a counter, a set or a map.
+std::optional<crdt::Type> mergingKindOf(const KeyProbe& key);
+// By node: "has version A", or "has 17" for a merging value. Empty unless the key differs between the sides.
+QMap<QString, QString> versionCaptions(const KeyProbe& key);
+
 // Leads to two versions of the selected key with one ancestor: names the side to write on next.
 class SplitGuide {
 public:

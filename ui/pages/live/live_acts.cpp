@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_acts.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/pages/live/split_dialog.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/faults/fault_watch.h"
@@ -160,11 +161,14 @@ LiveActs::Offer LiveActs::offerWriteOn(int side)
     if (!key)
         return {};
     const QString node = m_session.facts().sides.at(side).members.first();
-    return {tr("Write the key through %1").arg(node), [this, node, chosen = *key] {
+    const bool merges = mergingKindOf(m_session.keyAnswers()).has_value();
+    const QString text = merges ? tr("Update the key through %1") : tr("Write the key through %1");
+    return {text.arg(node), [this, node, merges, chosen = *key] {
                 m_session.port().setThrough(node);
                 m_guidedThrough = node;
                 m_context.writeKey(chosen);
-                m_context.say(tr("Change the value, and press Write data."));
+                m_context.say(merges ? tr("Type a change, and press Send update.")
+                                     : tr("Change the value, and press Write data."));
             }};
 }
 
@@ -174,7 +178,7 @@ LiveActs::Offer LiveActs::nextOffer()
         return {tr("Stop the tour"), [this] { m_tour.stop(); }};
     const ClusterFacts& facts = m_session.facts();
     const KeyProbe& key = m_session.keyAnswers();
-    const bool hasVersions = key.key() && key.value() && key.value()->siblings.size() > 1;
+    const bool hasVersions = key.key() && key.value() && areInConflict(key.value()->siblings);
     if (hasVersions && !key.differsBetweenSides() && isUtf8(key.key()->bytes()))
         return {tr("Merge…"), [this, name = QString::fromUtf8(key.key()->bytes())] {
                     m_context.openPage(QStringLiteral("conflicts"), name);

@@ -8,6 +8,7 @@
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/key_names.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
 namespace {
@@ -61,7 +62,7 @@ void LiveFeed::showFacts()
     if (m_session.facts().snapshot.members.size() > FaultWatch::mostMembers)
         scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
-    m_letters = m_session.keyAnswers().versionLetters();
+    m_captions = versionCaptions(m_session.keyAnswers());
     addVersions(scene);
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
         for (const ShownNode& node : std::as_const(scene.nodes)) {
@@ -115,17 +116,41 @@ void LiveFeed::addStreams(ClusterScene& scene)
 void LiveFeed::addVersions(ClusterScene& scene) const
 {
     for (ShownNode& node : scene.nodes) {
-        if (m_letters.contains(node.name) && node.isRunning())
-            node.caption = {tr("has version %1").arg(m_letters.value(node.name))};
+        if (m_captions.contains(node.name) && node.isRunning())
+            node.caption = {m_captions.value(node.name)};
+    }
+}
+
+void LiveFeed::tellOfJoin(const QString& key, crdt::Type kind)
+{
+    const KeyProbe& answers = m_session.keyAnswers();
+    const auto keepsHints = [](const NodeRow& row) { return row.hints > 0; };
+    m_keyNews.clear();
+    if (answers.differsBetweenSides()) {
+        if (std::exchange(m_joiningKey, key) != key)
+            m_player.markAfterPlays(
+                {},
+                {tr("%1 is a %2, so each side can update it. Heal joins their updates, without a conflict.")
+                     .arg(key, UpdateWords::kind(kind))});
+    } else if (m_joiningKey == key && answers.isSettled() &&
+               std::ranges::none_of(m_session.facts().nodes, keepsHints)) {
+        m_joiningKey.clear();
+        m_player.markAfterPlays(tr("joined"),
+                                {tr("%1 has merged by itself: %2.")
+                                     .arg(key, UpdateWords::amount(answers.value()->siblings.first())),
+                                 Health::Good});
     }
 }
 
 void LiveFeed::tellOfKey()
 {
     const KeyProbe& answers = m_session.keyAnswers();
-    if (answers.versionLetters() != m_letters)
+    if (versionCaptions(answers) != m_captions)
         showFacts();
     const QString key = answers.key() ? shownKeyName(answers.key()->bytes()) : QString();
+    if (const std::optional<crdt::Type> kind = mergingKindOf(answers))
+        return tellOfJoin(key, *kind);
+    m_joiningKey.clear();
     const qsizetype versions = answers.value() ? answers.value()->siblings.size() : 0;
     QString news;
     if (answers.differsBetweenSides())

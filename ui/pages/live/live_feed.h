@@ -32,6 +32,7 @@ private:
     void addStreams(ClusterScene& scene);
     void addVersions(ClusterScene& scene) const;
     void tellOfKey();
+    void tellOfJoin(const QString& key, crdt::Type kind);
     void tellOfHints();
     void takeEvent(const QJsonObject& event);
 
@@ -41,9 +42,10 @@ private:
     TransferWatch m_transfers;
     QList<double> m_density;
     ClusterScene m_latest;
-    QString m_keyNews;                // the last sentence about the selected key
-    QMap<QString, QString> m_letters; // see KeyProbe::versionLetters()
-    QString m_conflictKey;            // the selected key, while it has several versions
+    QString m_keyNews;                 // the last sentence about the selected key
+    QMap<QString, QString> m_captions; // see versionCaptions()
+    QString m_joiningKey;              // a merging value that has differed between the sides
+    QString m_conflictKey;             // the selected key, while it has several versions
     TransferCause m_cause;
     bool m_wasCopying = false;
     bool m_awaitsProgress = false;           // the answer may name the cause

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_presentation.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 
@@ -51,7 +52,7 @@ QAction* LivePresentation::addLiveAct(const QString& text, Qt::Key key, const st
 bool LivePresentation::hasConflict() const
 {
     const KeyProbe& key = m_context.session.keyAnswers();
-    return key.value() && key.value()->siblings.size() > 1 && isUtf8(key.key()->bytes());
+    return key.value() && areInConflict(key.value()->siblings) && isUtf8(key.key()->bytes());
 }
 
 // The sample shows most if a node that is down is one of its replicas. A conflict is merged, not written

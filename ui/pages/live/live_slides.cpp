@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_slides.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/widgets/scene/request_words.h"
@@ -28,7 +29,7 @@ QString copyOnSlide(const ClientSibling& copy, const KeyProbe& key)
     QList<ClientSibling> known = key.value().value_or(ClientValue()).siblings + key.oldCopies();
     for (const LetteredVersion& version : key.sideVersions())
         known.append(version.sibling);
-    const auto found = std::ranges::find(known, copy.dot, &ClientSibling::dot);
+    const auto found = std::ranges::find(known, versionIdOf(copy), versionIdOf);
     return found == known.end() ? LiveSlides::tr("another version") : slideValue(found->value);
 }
 

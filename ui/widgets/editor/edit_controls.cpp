@@ -7,6 +7,10 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/inspector/placement_table.h"
+#include "ui/widgets/updates/choice_row.h"
+#include "ui/widgets/updates/merging_editor.h"
+#include "ui/widgets/updates/update_fields.h"
+#include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 
 #include <QBoxLayout>
@@ -47,8 +51,11 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     , title(new ElidedLabel(u"headline"_s, body))
     , name(new QLineEdit(body))
     , ring(editButton(KeyEditor::tr("Show on the ring"), u"editorRing"_s, u"link"_s, body))
+    , kinds(new ChoiceRow(QStringList{KeyEditor::tr("Value")} + UpdateWords::kindTitles(), body))
     , value(new ValueEditor(theme, body))
+    , merging(new MergingEditor(theme, body))
     , expiry(new QLineEdit(body))
+    , typeLabel(makeLabel(KeyEditor::tr("Type"), u"secondary"_s, body))
     , contentType(new QLineEdit(body))
     , save(editButton(KeyEditor::tr("Save"), u"editorSave"_s, u"primary"_s, body))
     , discard(editButton(KeyEditor::tr("Discard"), u"editorDiscard"_s, {}, body))
@@ -56,6 +63,7 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     , remove(editButton(KeyEditor::tr("Delete…"), u"editorDelete"_s, u"danger"_s, body))
     , announcement(makeLabel({}, u"secondary"_s, body))
     , stored(new QWidget(body))
+    , copiesLabel(makeLabel(KeyEditor::tr("COPIES"), u"section"_s, stored))
     , copies(new PlacementTable(theme, stored))
     , rename(editButton(KeyEditor::tr("Rename"), u"editorRename"_s, u"link"_s, stored))
     , duplicate(editButton(KeyEditor::tr("Duplicate"), u"editorDuplicate"_s, u"link"_s, stored))
@@ -71,6 +79,9 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     name->setProperty("data", u"true"_s);
     name->setAccessibleName(KeyEditor::tr("Name of the key"));
     name->setPlaceholderText(name->accessibleName());
+    kinds->setAccessibleName(KeyEditor::tr("Kind"));
+    kinds->hide();
+    showKind(std::nullopt);
     expiry->setObjectName(u"editorExpiry"_s);
     expiry->setAccessibleName(KeyEditor::tr("Expires"));
     expiry->setToolTip(KeyEditor::tr("A time such as 90s, 10m, 2h or 7d, or “never”. Return saves."));
@@ -92,6 +103,24 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     orderTabsAsLaidOut(editor);
 }
 
+void EditControls::showKind(std::optional<crdt::Type> kind) const
+{
+    value->setVisible(!kind);
+    typeLabel->setVisible(!kind);
+    contentType->setVisible(!kind);
+    merging->setVisible(kind.has_value());
+    const int heightWithCopies = kind ? 560 : 500; // a lower editor leaves its room to the value
+    const bool showsCopies = body->parentWidget()->height() >= heightWithCopies;
+    copiesLabel->setVisible(showsCopies);
+    copies->setVisible(showsCopies);
+    forms->setText(kind ? KeyEditor::tr("Update form") : KeyEditor::tr("Write form"));
+}
+
+void EditControls::focusValue(Qt::FocusReason reason) const
+{
+    merging->isHidden() ? value->setFocus(reason) : merging->fields().focusFirst();
+}
+
 void EditControls::layOut(const CommandLink::Script& command)
 {
     auto* links = new FlowLayout(4);
@@ -100,7 +129,7 @@ void EditControls::layOut(const CommandLink::Script& command)
     auto* below = new QVBoxLayout(stored);
     below->setContentsMargins(0, 0, 0, 0);
     below->setSpacing(4);
-    below->addWidget(makeLabel(KeyEditor::tr("COPIES"), u"section"_s, stored));
+    below->addWidget(copiesLabel);
     below->addWidget(copies);
     below->addLayout(links);
 
@@ -108,13 +137,15 @@ void EditControls::layOut(const CommandLink::Script& command)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
     layout->addLayout(editRow({title, name, ring}, title));
+    layout->addWidget(kinds);
     layout->addWidget(value, 1);
+    layout->addWidget(merging, 1);
     auto* fields = new QGridLayout;
     fields->addWidget(makeLabel(KeyEditor::tr("Expires"), u"secondary"_s, body), 0, 0);
     fields->addWidget(expiry, 0, 1);
-    fields->addWidget(makeLabel(KeyEditor::tr("Type"), u"secondary"_s, body), 1, 0);
+    fields->addWidget(typeLabel, 1, 0);
     fields->addWidget(contentType, 1, 1);
-    fields->addWidget(new CommandLink(command, body), 1, 2);
+    fields->addWidget(new CommandLink(command, body), 0, 2, 2, 1, Qt::AlignBottom);
     fields->setColumnStretch(1, 1);
     layout->addLayout(fields);
     layout->addLayout(editRow({save, merge, discard, nullptr, remove}, nullptr));

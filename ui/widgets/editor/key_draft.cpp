@@ -7,6 +7,7 @@
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
 namespace {
@@ -23,12 +24,29 @@ Result<Expiry> checkExpiry(const QString& typed)
     return parseTtl(text).map([](std::chrono::seconds ttl) { return Expiry(ttl); });
 }
 
+QString updateAnnouncement(const KeyDraft& draft, const Expiry& ttl)
+{
+    const QString kind = UpdateWords::kind(*draft.kind());
+    if (!draft.exists())
+        return KeyDraft::tr("The first update creates the %1.").arg(kind);
+    if (ttl)
+        return ttl->count() > 0 ? KeyDraft::tr("Save lets the %1 expire in %2.").arg(kind, ttlText(*ttl))
+                                : KeyDraft::tr("Save removes the expiry.");
+    if (draft.opened->siblings.size() > 1)
+        return KeyDraft::tr(
+                   "This is the %1 of the largest side. The sides join their updates when the split heals.")
+            .arg(kind);
+    return KeyDraft::tr("Each update is sent at once, and merges with those of other clients.");
+}
+
 } // namespace
 
 QByteArray KeyDraft::openedValue() const
 {
     if (!exists())
         return {};
+    if (kind())
+        return opened->siblings.first().value;
     const auto rank = [](const ClientSibling& each) { return std::pair(!each.deleted, each.writtenMs); };
     return std::ranges::max_element(opened->siblings, {}, rank)->value;
 }
@@ -40,6 +58,8 @@ QString KeyDraft::openedType() const
 
 bool KeyDraft::isUnsaved() const
 {
+    if (kind() && !exists())
+        return false;
     const bool isRenamed = purpose == Purpose::Rename && name.toUtf8() != key->bytes();
     return opened && (value != openedValue() || !expiry.trimmed().isEmpty() || contentType != openedType() ||
                       isRenamed || isMerging);
@@ -67,6 +87,16 @@ Result<KeyEdit> KeyDraft::edit() const
     return edit;
 }
 
+Result<UpdateOrder> KeyDraft::orderOf(const crdt::Update& update) const
+{
+    return edit().map([&](const KeyEdit& planned) {
+        return UpdateOrder{.key = planned.key,
+                           .update = update,
+                           .ttl = (exists() ? Expiry() : planned.ttl).value_or(std::chrono::seconds(0)),
+                           .ifAbsent = purpose == Purpose::Create};
+    });
+}
+
 QString KeyDraft::announcement(const ClusterFacts& facts) const
 {
     if (isConflict())
@@ -75,6 +105,8 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
     const Result<KeyEdit> planned = edit();
     if (!planned)
         return planned.error().message;
+    if (kind() && !planned->newName)
+        return updateAnnouncement(*this, planned->ttl);
     if (planned->newName && isStrict(facts, planned->key) && !isStrict(facts, *planned->newName))
         return tr("A strict key cannot get a name that is not strict. Duplicate makes an ordinary copy.");
     QStringList dots;

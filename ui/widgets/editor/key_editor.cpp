@@ -14,6 +14,10 @@
 #include "ui/widgets/editor/unsaved_prompt.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/undo_prompt.h"
+#include "ui/widgets/updates/choice_row.h"
+#include "ui/widgets/updates/merging_editor.h"
+#include "ui/widgets/updates/update_fields.h"
+#include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 
 #include <QKeyEvent>
@@ -35,6 +39,7 @@ KeyEditor::KeyEditor(Session& session, const Theme& theme, QWidget* parent)
     setProperty("ground", u"panel"_s);
     setAttribute(Qt::WA_StyledBackground);
     connectControls();
+    connectUpdates();
     connect(&session, &Session::selectionChanged, this, &KeyEditor::noteAnswer);
     connect(&session, &Session::selectionChanged, this, &KeyEditor::followSelection);
     connect(&session, &Session::factsChanged, this, &KeyEditor::showState);
@@ -75,15 +80,27 @@ void KeyEditor::connectControls()
     }
     connect(m_controls.name, &QLineEdit::returnPressed, this, [this] {
         if (m_draft.purpose == KeyDraft::Purpose::Create && !isUnsaved())
-            m_controls.value->setFocus();
+            m_controls.focusValue();
         else
             save();
+    });
+}
+
+void KeyEditor::connectUpdates()
+{
+    connect(m_controls.merging, &MergingEditor::updateAsked, this, &KeyEditor::send);
+    connect(m_controls.merging, &MergingEditor::inputRefused, this, &KeyEditor::showProblem);
+    connect(m_controls.kinds, &ChoiceRow::chosen, this, [this](int index) {
+        m_draft.newKind = index == 0 ? std::nullopt : std::optional(static_cast<crdt::Type>(index - 1));
+        showProblem({});
     });
 }
 
 // Outside the editor, the window uses the keys of Save for the Write form.
 bool KeyEditor::event(QEvent* event)
 {
+    if (event->type() == QEvent::Resize)
+        m_controls.showKind(m_draft.kind());
     const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
     if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Save))
         return QWidget::event(event);
@@ -98,7 +115,7 @@ bool KeyEditor::focusNextPrevChild(bool isNext)
 {
     if (!isNext || !m_controls.name->hasFocus())
         return QWidget::focusNextPrevChild(isNext);
-    m_controls.value->setFocus(Qt::TabFocusReason);
+    m_controls.focusValue(Qt::TabFocusReason);
     return true;
 }
 
@@ -143,8 +160,12 @@ void KeyEditor::followSelection()
         select(m_draft.key);
         mayLeave([select, selected] { select(selected); });
     } else if (selected && answer && (!m_draft.opened || !haveSameVersions(*answer, *m_draft.opened))) {
-        if (!isUnsaved())
+        if (m_draft.exists() && m_draft.kind() && m_draft.kind() == commonCrdtType(answer->siblings)) {
+            m_draft.opened = answer; // updates disturb no input
+            takeFields();
+        } else if (!isUnsaved()) {
             open(selected, answer);
+        }
     }
     showState();
 }
@@ -153,9 +174,13 @@ void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientVa
 {
     m_wantsFocus = m_wantsFocus && key == m_draft.key;
     m_unanswered.reset();
-    m_draft = {.key = key, .opened = key ? value : std::nullopt};
+    // A set stays a set in the editor when its last member goes.
+    const std::optional<crdt::Type> kind = key && key == m_draft.key ? m_draft.kind() : std::nullopt;
+    m_draft = {.key = key, .opened = key ? value : std::nullopt, .newKind = kind};
     m_problem.clear();
-    m_controls.value->setValue(m_draft.openedValue());
+    if (!kind)
+        m_controls.merging->clearInput();
+    m_controls.value->setValue(m_draft.kind() ? QByteArray() : m_draft.openedValue());
     m_controls.expiry->clear();
     showType(m_draft.openedType());
     takeFields();
@@ -168,13 +193,14 @@ void KeyEditor::edit()
     showState();
 }
 
-void KeyEditor::createKey(const QByteArray& prefix)
+void KeyEditor::createKey(const QByteArray& prefix, std::optional<crdt::Type> kind)
 {
-    if (!mayLeave([this, prefix] { createKey(prefix); }))
+    if (!mayLeave([this, prefix, kind] { createKey(prefix, kind); }))
         return;
     m_session.clearSelection();
     open(std::nullopt, std::nullopt);
     m_draft.opened = ClientValue();
+    m_draft.newKind = kind;
     beginNaming(KeyDraft::Purpose::Create, isUtf8(prefix) ? textFromUtf8(prefix) : QString());
 }
 
@@ -221,7 +247,7 @@ void KeyEditor::showType(const QString& type)
 
 void KeyEditor::takeFields()
 {
-    m_draft.value = m_controls.value->value();
+    m_draft.value = m_draft.kind() ? m_draft.openedValue() : m_controls.value->value();
     m_draft.name = m_controls.name->text();
     m_draft.expiry = m_controls.expiry->text();
     m_draft.contentType = m_controls.contentType->text();
@@ -291,10 +317,23 @@ void KeyEditor::showState()
                                               answers.value(), answers.sideVersions())
                                        .rows);
     }
+    showKind();
     showActs();
     showAnnouncement();
     if (m_draft.opened && std::exchange(m_wantsFocus, false))
-        (m_draft.isConflict() ? m_controls.merge : static_cast<QWidget*>(m_controls.value))->setFocus();
+        m_draft.isConflict() ? m_controls.merge->setFocus() : m_controls.focusValue();
+}
+
+void KeyEditor::showKind()
+{
+    const std::optional<crdt::Type> kind = m_draft.kind();
+    if (kind)
+        m_controls.merging->setValue(*kind, m_draft.openedValue());
+    m_controls.showKind(kind);
+    const auto chosen = kind ? kind : crdt::typeOfContent(m_draft.contentType.toLatin1()); // of a duplicate
+    m_controls.kinds->choose(chosen ? static_cast<int>(*chosen) + 1 : 0);
+    m_controls.kinds->setVisible(m_draft.opened && !m_draft.exists());
+    m_controls.kinds->setEnabled(m_draft.value == QByteArray() && m_draft.contentType.isEmpty());
 }
 
 void KeyEditor::showActs()
@@ -309,7 +348,10 @@ void KeyEditor::showActs()
     m_controls.name->setReadOnly(!isEditable);
     m_controls.save->setVisible(!m_draft.isConflict());
     m_controls.merge->setVisible(m_draft.isConflict());
-    setAllowed(m_controls.save, reason, isEditable && (isNaming || m_draft.isUnsaved()) && m_draft.edit());
+    setAllowed(m_controls.save, reason,
+               isEditable && (isNaming || m_draft.isUnsaved()) && m_draft.edit() &&
+                   (m_draft.exists() || !m_draft.kind()));
+    m_controls.merging->allowUpdates(reason, isEditable && m_draft.purpose != KeyDraft::Purpose::Rename);
     m_controls.discard->setEnabled(!m_saving && (isNaming || m_draft.isUnsaved()));
     setAllowed(m_controls.merge, keyReason);
     setAllowed(m_controls.remove, keyReason, m_draft.exists() && !m_saving);
@@ -347,7 +389,7 @@ void KeyEditor::showAnnouncement()
 
 void KeyEditor::save(const std::function<void()>& then)
 {
-    const bool isWanted = isUnsaved() || m_draft.purpose == KeyDraft::Purpose::Create;
+    const bool isWanted = isUnsaved() || (m_draft.purpose == KeyDraft::Purpose::Create && !m_draft.kind());
     if (!isWanted || m_saving || !whyNotSave().isEmpty())
         return;
     Result<KeyEdit> edit = m_draft.edit();
@@ -404,9 +446,50 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
     Q_EMIT keyWritten(written);
 }
 
+void KeyEditor::send(const crdt::Update& update)
+{
+    const Result<UpdateOrder> order = m_draft.orderOf(update);
+    showProblem(order ? QString() : order.error().message);
+    if (!order)
+        return m_controls.merging->takeOutcome(update, m_problem);
+    sendUpdate(clientFor(order->key, m_session.source(), m_session.facts()), *order, this,
+               std::bind_front(&KeyEditor::takeUpdate, this, *order));
+}
+
+// The editor may show another key by now, so a failure also goes to the status line.
+void KeyEditor::takeUpdate(const UpdateOrder& order, const ClientResult<ClientValue>& result)
+{
+    const bool isShown =
+        m_draft.kind() && order.key.bytes() == (m_draft.key ? m_draft.key->bytes() : m_draft.name.toUtf8());
+    const QString problem = result ? QString() : UpdateWords::failure(result.error());
+    if (isShown)
+        m_controls.merging->takeOutcome(order.update, problem);
+    if (!result) {
+        Q_EMIT said(tr("%1 · %2").arg(visibleBytes(order.key.bytes()), problem));
+        if (isShown)
+            showProblem(problem);
+        return;
+    }
+    if (isShown && isVisible()) {
+        m_draft.key = order.key;
+        if (!m_draft.exists())
+            open(order.key, *result);
+        m_session.selectRead(order.key, *result);
+    }
+    Q_EMIT keyWritten(order.key);
+}
+
+void KeyEditor::showProblem(const QString& problem)
+{
+    m_problem = problem;
+    showState();
+}
+
 void KeyEditor::offerMerge(const ClientValue& present)
 {
     m_session.selectRead(*m_draft.key, present);
+    if (m_draft.kind() || commonCrdtType(present.siblings))
+        return showProblem(tr("Not saved: the key has changed meanwhile. Discard shows what it holds."));
     auto* prompt =
         new ChangedPrompt({.key = visibleBytes(m_draft.key->bytes()),
                            .ancestor = m_draft.exists() ? std::optional(m_draft.openedValue()) : std::nullopt,
@@ -434,6 +517,11 @@ QString KeyEditor::command() const
 {
     if (!m_draft.opened || m_draft.isConflict())
         return {};
+    if (m_draft.kind() && !m_draft.isUnsaved()) {
+        const Result<UpdateOrder> order = m_controls.merging->fields().update(0).and_then(
+            [this](const crdt::Update& update) { return m_draft.orderOf(update); });
+        return order ? updateCommand(*order, {}, m_session.source()) : QString();
+    }
     const Result<KeyEdit> edit = m_draft.edit();
     return edit ? commandOf(*edit, timeLeft(), m_session.source()) : QString();
 }

@@ -2,6 +2,8 @@
 // Shows and edits the session's selected key: its value, expiry, content type and copies. A save replaces
 // only the version that was opened; if the key has changed since, the editor offers a merge. GUI thread.
 //
+// A counter, a set or a map is changed by updates instead, which are sent at once.
+//
 // Unsaved changes are never dropped without a question. If another key is selected meanwhile, the editor
 // selects its own key again and asks.
 #pragma once
@@ -31,7 +33,7 @@ public:
     // Puts the cursor into the value, as soon as it is read.
     void edit();
     // Begins a key that does not exist yet, with this beginning of its name.
-    void createKey(const QByteArray& prefix);
+    void createKey(const QByteArray& prefix, std::optional<crdt::Type> kind = {});
     // With more than one, the editor shows their number instead of a key.
     void setChosenCount(qint64 count);
     // Returns true if nothing is unsaved. Otherwise asks, and calls proceed after Save or Discard.
@@ -53,6 +55,7 @@ protected:
 
 private:
     void connectControls();
+    void connectUpdates();
     void noteAnswer();
     void followSelection();
     void open(const std::optional<Key>& key, const std::optional<ClientValue>& value);
@@ -62,10 +65,14 @@ private:
     void showType(const QString& type);
     void takeFields();
     void showState();
+    void showKind();
     void showActs();
     void showAnnouncement();
     void save(const std::function<void()>& then = {});
     void takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome);
+    void send(const crdt::Update& update);
+    void takeUpdate(const UpdateOrder& order, const ClientResult<ClientValue>& result);
+    void showProblem(const QString& problem);
     void offerMerge(const ClientValue& present);
     bool isUnsaved();
     QString whyNotSave() const;
@@ -76,7 +83,7 @@ private:
     const Theme& m_theme;
     EditControls m_controls;
     KeyDraft m_draft;
-    QString m_problem; // of the last save, until the next change
+    QString m_problem; // of the last save or update, until the next change
     qint64 m_chosen = 0;
     bool m_wantsFocus = false;
     std::optional<KeyEdit> m_unanswered; // the last save of this draft that may have been carried out

@@ -12,6 +12,7 @@
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/sibling_list.h"
 #include "ui/widgets/forms/write_effect.h"
+#include "ui/widgets/updates/update_order.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -150,6 +151,20 @@ QStringList RequestForm::nodeOptions() const
 {
     const QList<QUrl> urls = m_through.isEmpty() ? QList<QUrl>() : m_source->clientOf(m_through).nodes();
     return urls.isEmpty() ? QStringList() : QStringList{QStringLiteral("--url"), urls.first().toString()};
+}
+
+RequestForm::Send RequestForm::sending(const UpdateOrder& order)
+{
+    return [this, order](const ClientCallback<ClientValue>& done) {
+        auto call = std::make_unique<QObject>();
+        sendUpdate(m_through.isEmpty() ? m_source->client() : m_source->clientOf(m_through), order,
+                   call.get(), [this, done](const ClientResult<ClientValue>& result) {
+                       if (const QString id = traceIdOf(result); !id.isEmpty())
+                           Q_EMIT updateTraced(id);
+                       done(result);
+                   });
+        return call;
+    };
 }
 
 QString RequestForm::commandLine() const

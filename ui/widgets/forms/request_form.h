@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The common parts of the Write and Read forms: the fields for key and quorum, the button that sends or
-// cancels the request, the result, and a row per sibling.
+// The common parts of the Write, Read and Update forms: the fields for key and quorum, the button that sends
+// or cancels the request, the result, and a row per sibling.
 //
 // All messages, the result and the rows stand below the button, so no control of the form moves. The result
 // and the rows belong to one key, and disappear when the key field changes.
@@ -26,6 +26,7 @@ class MessageArea;
 class OutcomeView;
 class RequestButton;
 class SiblingList;
+struct UpdateOrder;
 
 class RequestForm : public QWidget {
     Q_OBJECT
@@ -47,7 +48,8 @@ public:
 Q_SIGNALS:
     void asked(const QString& key); // A request was sent.
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
-    // The user wants to write with the clock of this row.
+    void updateTraced(const QString& id); // see UserPort::traced()
+                                          // The user wants to write with the clock of this row.
     void clockTaken(const ringmaster::KeyAnswer& answer, const ringmaster::SiblingClock& clock);
 
 protected:
@@ -87,6 +89,8 @@ protected:
     bool isWaiting() const { return m_call != nullptr; }
     // The options of ringctl that choose the node. REQUIRES: source().
     QStringList nodeOptions() const;
+    // Returns the function that sends the update through the chosen node. REQUIRES: source().
+    Send sending(const UpdateOrder& order);
     void submit();
     // Ends the request from within its callback, without a result.
     void stopWaiting();

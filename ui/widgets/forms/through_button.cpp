@@ -23,13 +23,25 @@ ThroughButton::ThroughButton(const Theme& theme, QWidget* parent)
 
 void ThroughButton::setChoice(const QString& node, const ClusterFacts& facts)
 {
-    constexpr int widestName = 80;
     m_node = node;
     m_rows = facts.nodes;
     m_sides = facts.sides;
+    showText();
+}
+
+void ThroughButton::setBrief(bool isBrief)
+{
+    m_isBrief = isBrief;
+    showText();
+}
+
+void ThroughButton::showText()
+{
+    constexpr int widestName = 80;
     const QString name =
-        QFontMetrics(m_theme.font(FontRole::Secondary)).elidedText(node, Qt::ElideMiddle, widestName);
-    setText(node.isEmpty() ? tr("through any node ▾") : tr("through %1 ▾").arg(name));
+        QFontMetrics(m_theme.font(FontRole::Secondary)).elidedText(m_node, Qt::ElideMiddle, widestName);
+    const QString ofAny = m_isBrief ? tr("through ▾") : tr("through any node ▾");
+    setText(m_node.isEmpty() ? ofAny : tr("through %1 ▾").arg(name));
 }
 
 void ThroughButton::showChoices()

@@ -21,14 +21,19 @@ public:
     // node: empty for any node.
     void setChoice(const QString& node, const ClusterFacts& facts);
 
+    // A brief button names only a chosen node.
+    void setBrief(bool isBrief);
+
 Q_SIGNALS:
     void nodeAsked(const QString& node);
 
 private:
+    void showText();
     void showChoices();
     void addChoice(QMenu& menu, const QString& node, const QString& text);
 
     const Theme& m_theme;
+    bool m_isBrief = false;
     QString m_node;
     QList<NodeRow> m_rows;
     QList<ClusterSide> m_sides;

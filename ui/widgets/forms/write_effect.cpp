@@ -2,7 +2,9 @@
 #include "ui/widgets/forms/write_effect.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/merging_value.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 #include <QCoreApplication>
 
@@ -78,6 +80,13 @@ WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>
     if (write.current->isEmpty())
         return {write.isSplit ? EffectWords::tr("Creates the key on this side.")
                               : EffectWords::tr("Creates the key.")};
+    const std::optional<crdt::Type> kind = commonCrdtType(*write.current);
+    if (kind && kind == crdt::typeOfContent(write.value.contentType) &&
+        write.current->first().value != write.value.bytes)
+        return {EffectWords::tr("Writes a whole %1. To add, use Update.").arg(UpdateWords::kind(*kind)),
+                true};
+    if (kind && kind == crdt::typeOfContent(write.value.contentType))
+        return {EffectWords::tr("Keeps the %1.").arg(UpdateWords::kind(*kind))};
     if (replaced.isEmpty())
         return {EffectWords::tr("Makes a conflict with %1.").arg(versionsWords(*write.current)), true};
     const QString old = versionsWords(replaced);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_form.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/strict_sides.h"
@@ -14,6 +15,7 @@
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/value_file_link.h"
 #include "ui/widgets/forms/write_command.h"
+#include "ui/widgets/updates/update_order.h"
 
 #include <QLineEdit>
 #include <QPushButton>
@@ -430,6 +432,8 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
                      .ifAbsent = strictKey() && context->isEmpty()};
     order = m_unanswered.begin(order, m_fields->keepsExpiry());
     m_owner = keyField()->text();
+    if (const std::optional<crdt::Type> kind = plan.keptKind())
+        return sending({.key = key, .update = expiryUpdate(*kind), .ttl = *ttl, .quorum = quorum});
     return [this, order](ClientCallback<ClientValue> done) { return m_port.write(order, std::move(done)); };
 }
 

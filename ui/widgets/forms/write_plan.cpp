@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_plan.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/strict_sides.h"
 #include "ui/widgets/forms/form_checks.h"
 
@@ -41,6 +42,17 @@ bool WritePlan::offersKeysClock() const
     const bool isOutdated =
         isKnown && planned.isStrict && *planned.clock != mergedClock(known->value.siblings);
     return !ignoresClock && (leavesSome || isOutdated || needsChoice());
+}
+
+std::optional<crdt::Type> WritePlan::keptKind() const
+{
+    const WriteFields::Carried* carried = fields.carried();
+    if (!mayRead || ignoresClock || !carried || !carried->answer || fields.hasTypedValue() ||
+        fields.hasTypedType())
+        return std::nullopt;
+    // The write of a strict key has a condition, and that of a deleted key creates it again.
+    return isStrict(facts, key) || isKnownAbsent() ? std::nullopt
+                                                   : commonCrdtType(carried->answer->value.siblings);
 }
 
 Result<QByteArray> WritePlan::context() const

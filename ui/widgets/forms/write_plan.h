@@ -32,6 +32,10 @@ struct WritePlan {
     bool wouldReplaceUnseen(const ClientValue& ofSide) const;
     // The key's own clock would change what the write does.
     bool offersKeysClock() const;
+    // Returns the type if the fields hold an unchanged counter, set or map. Writing that whole would bring
+    // back
+    // what others have removed meanwhile.
+    std::optional<crdt::Type> keptKind() const;
     [[nodiscard]] Result<QByteArray> context() const;
     WriteEffect effect() const;
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/inspector_panel.h"
 
+#include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/key_names.h"
 #include "ui/session/words.h"
@@ -81,7 +82,10 @@ void InspectorPanel::healThenMerge()
     m_toJoin = m_session.facts().availability.membersUp;
     m_healing.start(longestHeal);
     m_session.faults().healCuts();
-    Q_EMIT said(tr("Healing the split. The merge opens when the sides are one."));
+    const bool joins =
+        commonCrdtType(m_session.keyAnswers().value().value_or(ClientValue()).siblings).has_value();
+    Q_EMIT said(joins ? tr("Healing the split.")
+                      : tr("Healing the split. The merge opens when the sides are one."));
 }
 
 void InspectorPanel::mergeIfHealed()

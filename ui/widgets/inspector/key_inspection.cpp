@@ -2,9 +2,11 @@
 #include "ui/widgets/inspector/key_inspection.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/client/merging_value.h"
 #include "ui/session/key_names.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -30,7 +32,7 @@ Dots dotsOf(const QList<ClientSibling>& siblings)
 {
     Dots dots;
     for (const ClientSibling& sibling : siblings)
-        dots.insert(sibling.dot);
+        dots.insert(versionIdOf(sibling));
     return dots;
 }
 
@@ -144,7 +146,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
     card.writtenMs = sibling.writtenMs;
     card.deleted = sibling.deleted;
     card.ttl = sibling.ttl;
-    card.contentType = visibleBytes(sibling.contentType);
+    card.contentType = UpdateWords::contentType(sibling.contentType);
     card.utf8 = isUtf8(sibling.value);
     const bool cut = sibling.value.size() > mostInCard;
     if (card.utf8)
@@ -168,12 +170,13 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
     inspection.position = positionIn(facts, key);
     inspection.slot = slotOf(inspection.position);
     inspection.isStrict = isStrict(facts, key);
+    inspection.kind = value ? commonCrdtType(value->siblings) : std::nullopt;
     inspection.strictSides = strictSidesWords(facts, key);
     inspection.rows = placement ? answeredRows(key, facts, *placement, value)
                                 : expectedRows(facts, primariesOf(facts, key));
     if (placement && value && !ofSides.isEmpty()) {
         inspection.differs = true;
-        inspection.siblingsAfterHeal = value->siblings.size();
+        inspection.siblingsAfterHeal = inspection.kind ? 1 : value->siblings.size();
         const QMap<QString, QString> letters = lettersByNode(*placement, ofSides);
         for (PlacementRow& row : inspection.rows)
             row.letters = letters.value(row.node);

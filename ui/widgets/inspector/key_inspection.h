@@ -66,6 +66,7 @@ struct KeyInspection {
     qsizetype siblingsAfterHeal = 0;            // if it differs
     bool canHeal = false;                       // the split was made on purpose
     QString problem;                            // why some data is missing
+    std::optional<crdt::Type> kind;             // nothing: a plain value, or a conflict
     bool isStrict = false;
     QString strictSides;          // see strictSidesWords()
     QList<VersionCard> oldCopies; // of a strict key

@@ -8,6 +8,7 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/scroll_body.h"
+#include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_view.h"
 
 #include <QDateTime>
@@ -55,6 +56,9 @@ QString siblingWords(const KeyInspection& inspection)
         return inspection.isStrict ? KeyPane::tr("strict · absent") : KeyPane::tr("absent");
     if (inspection.differs)
         return KeyPane::tr("differs between the sides");
+    if (inspection.kind)
+        return (inspection.isStrict ? KeyPane::tr("strict · %1") : KeyPane::tr("%1 · merges by itself"))
+            .arg(UpdateWords::kind(*inspection.kind));
     const qsizetype count = inspection.versions->size();
     return count == 1 ? (inspection.isStrict ? KeyPane::tr("strict · %1") : KeyPane::tr("1 version · %1"))
                             .arg(counted(inspection.versions->first().bytes, KeyPane::tr("byte"),
@@ -143,7 +147,7 @@ KeyPane::KeyPane(const Theme& theme, QWidget* parent)
     , m_table(new PlacementTable(theme, this))
     , m_note(makeLabel({}, QStringLiteral("secondary"), this))
     , m_conflict(new QPushButton(tr("Merge…"), this))
-    , m_heal(new QPushButton(tr("Heal, then merge…"), this))
+    , m_heal(new QPushButton(this))
     , m_history(new QPushButton(tr("History…"), this))
     , m_radar(new QPushButton(tr("When does the tombstone go?"), this))
     , m_details(new DetailsLink(tr("Details of the key"), this))
@@ -222,9 +226,11 @@ void KeyPane::show(const KeyInspection& inspection)
         return;
     m_title->setWhole(inspection.key);
     m_siblings->setText(siblingWords(inspection));
-    const bool conflict = !inspection.differs && inspection.versions && inspection.versions->size() > 1;
+    const bool conflict =
+        !inspection.differs && !inspection.kind && inspection.versions && inspection.versions->size() > 1;
     m_conflict->setVisible(conflict);
-    m_heal->setVisible(inspection.canHeal && inspection.siblingsAfterHeal > 1);
+    m_heal->setText(inspection.kind ? tr("Heal and join") : tr("Heal, then merge…"));
+    m_heal->setVisible(inspection.canHeal && (inspection.kind || inspection.siblingsAfterHeal > 1));
     setLook(m_siblings, "role",
             conflict || inspection.differs ? QStringLiteral("warning") : QStringLiteral("secondary"));
     m_position->setWhole(

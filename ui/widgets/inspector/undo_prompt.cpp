@@ -11,6 +11,7 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
 #include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/updates/update_words.h"
 
 #include <QBoxLayout>
 #include <QDateTime>
@@ -36,7 +37,8 @@ QString undoValueText(const QByteArray& value)
 // The line above a value that has a content type.
 QString typeLine(const QByteArray& contentType)
 {
-    return contentType.isEmpty() ? QString() : UndoPrompt::tr("(%1)\n").arg(visibleBytes(contentType));
+    return contentType.isEmpty() ? QString()
+                                 : UndoPrompt::tr("(%1)\n").arg(UpdateWords::contentType(contentType));
 }
 
 QString writtenWords(qint64 ms)

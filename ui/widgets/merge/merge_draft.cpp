@@ -74,7 +74,10 @@ void MergeDraft::split()
 {
     const QByteArrayList all = values();
     const PartContent& ancestor = m_versions.ancestor;
-    const bool maySplit = !isTooLargeToSplit() && all.count(all.first()) < all.size();
+    // A counter, a set or a map is in conflict only with another kind, and a person has to choose the kind.
+    const bool mixesKinds = std::ranges::any_of(
+        m_versions.siblings, [](const ClientSibling& each) { return each.crdtType().has_value(); });
+    const bool maySplit = !mixesKinds && !isTooLargeToSplit() && all.count(all.first()) < all.size();
     if (maySplit && std::ranges::all_of(all, hasFields)) {
         m_form = Form::Fields;
         m_parts =
@@ -87,6 +90,8 @@ void MergeDraft::split()
         m_lineEnd = lines.lineEnd;
     } else {
         m_parts = {MergePart::of(ancestor, {all.begin(), all.end()}, m_versions.forks)};
+        if (mixesKinds)
+            m_parts.first().state = MergePart::State::Clash;
     }
 }
 

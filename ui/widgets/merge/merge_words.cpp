@@ -5,6 +5,7 @@
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
+#include "ui/widgets/updates/update_words.h"
 
 #include <algorithm>
 
@@ -102,7 +103,7 @@ QString MergeWords::keptFacts(const MergeDraft& draft)
     if (!kept.contentType.isEmpty())
         sentences += (haveDifferentTypes(siblings) ? tr("The types differ: the merge gets %1.")
                                                    : tr("The type %1 stays."))
-                         .arg(visibleBytes(kept.contentType));
+                         .arg(UpdateWords::contentType(kept.contentType));
     else if (!keptValueOf(siblings).contentType.isEmpty())
         sentences += tr("The merge has no content type.");
     if (kept.ttl.count() > 0)

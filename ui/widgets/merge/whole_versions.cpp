@@ -3,6 +3,7 @@
 
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 #include "ui/widgets/values/value_view.h"
 
@@ -143,7 +144,8 @@ void WholeVersions::showVersions()
         const ClientSibling sibling = versions.siblings.value(version);
         const QString name = versions.names.value(version);
         const bool isTaken = m_draft.takenVersion() == version;
-        QStringList caption{name, sizeWords(sibling.value.size()), visibleBytes(sibling.contentType)};
+        QStringList caption{name, sizeWords(sibling.value.size()),
+                            UpdateWords::contentType(sibling.contentType)};
         caption.removeAll(QString());
         column.frame->setVisible(version < versions.siblings.size());
         column.value->setVisible(!sibling.deleted);

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/forms/update_form.h"
+
+#include "nodecore/client/merging_value.h"
+#include "ui/session/access/permissions.h"
+#include "ui/widgets/forms/request_button.h"
+#include "ui/widgets/updates/choice_row.h"
+#include "ui/widgets/updates/update_fields.h"
+#include "ui/widgets/updates/update_order.h"
+#include "ui/widgets/updates/update_words.h"
+
+#include <QLineEdit>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
+    : RequestForm({.name = u"update"_s,
+                   .verb = tr("Updated"),
+                   .letter = u'W',
+                   .quorum = &ClusterSnapshot::writeQuorum,
+                   .separator = u":"_s,
+                   .cancelled = tr("No longer waiting. The update may still take effect, so sending an "
+                                   "increment again may count twice.")},
+                  parent)
+    , m_kinds(new ChoiceRow(UpdateWords::kindTitles(), this))
+    , m_acts(new ChoiceRow(UpdateFields::actsOn(crdt::Type::Map), this))
+    , m_fields(new UpdateFields(u"update"_s, this))
+{
+    m_acts->setTexts(UpdateFields::actsOn(m_fields->type()));
+    grid().addField(tr("Kind"), u"updateKind"_s, m_kinds);
+    grid().addField(tr("Change"), u"updateAct"_s, m_acts);
+    grid().addField({}, u"updateFields"_s, m_fields);
+    addQuorum(tr("Write quorum"));
+    m_send = new RequestButton(tr("Send update"), u"good"_s, theme, this);
+    m_send->setObjectName(u"sendUpdate"_s);
+    m_send->setEnabled(false);
+    addButton(m_send, tr("The value after the update"));
+    connect(m_kinds, &ChoiceRow::chosen, this,
+            [this](int index) { setKind(static_cast<crdt::Type>(index)); });
+    connect(m_fields, &UpdateFields::submitted, this, &UpdateForm::submit);
+    connect(keyField(), &QLineEdit::textChanged, this, &UpdateForm::followKey);
+}
+
+void UpdateForm::offerValue(const Key& key, const ClientValue& value)
+{
+    const std::optional<crdt::Type> kind = commonCrdtType(value.siblings);
+    const auto offered = kind ? std::optional(std::pair(key, *kind)) : std::nullopt;
+    if (std::exchange(m_offered, offered) != offered)
+        followKey();
+}
+
+bool UpdateForm::knowsKind() const
+{
+    return m_offered && holdsKey(m_offered->first);
+}
+
+void UpdateForm::focusChange()
+{
+    m_fields->focusFirst();
+}
+
+void UpdateForm::setKind(crdt::Type kind)
+{
+    if (kind == m_fields->type())
+        return;
+    m_kinds->choose(static_cast<int>(kind));
+    m_acts->setTexts(UpdateFields::actsOn(kind));
+    m_fields->setType(kind);
+    grid().setError(m_fields, {});
+}
+
+void UpdateForm::followKey()
+{
+    if (knowsKind())
+        setKind(m_offered->second);
+    followFacts(false);
+}
+
+void UpdateForm::followFacts(bool /*isChoice*/)
+{
+    const QByteArray key = keyField()->text().toUtf8();
+    if (source() != nullptr)
+        setAllowed(m_send, key.isEmpty() ? whyNotWriteAny(*source()) : whyNotWrite(*source(), key));
+}
+
+RequestForm::Send UpdateForm::prepare(const Key& key, std::optional<int> quorum)
+{
+    const Result<crdt::Update> update = m_fields->update(m_acts->choice());
+    if (update)
+        return sending({.key = key, .update = *update, .quorum = quorum});
+    grid().setError(m_fields, update.error().message);
+    focusChange();
+    return {};
+}
+
+QString UpdateForm::command(const Key& key, const QStringList& options) const
+{
+    const Result<crdt::Update> update = m_fields->update(m_acts->choice());
+    return update ? updateCommand({key, *update}, options, *source()) : QString();
+}
+
+} // namespace ringmaster

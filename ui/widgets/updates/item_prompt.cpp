@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/updates/item_prompt.h"
+
+#include "nodecore/base/decimal.h"
+#include "ui/theme/elided_label.h"
+#include "ui/theme/style_sheet.h"
+#include "ui/widgets/updates/update_words.h"
+#include "ui/widgets/values/value_editor.h"
+
+#include <QBoxLayout>
+#include <QPushButton>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
+    : QDialog(parent)
+    , m_subject(std::move(subject))
+    , m_value(new ValueEditor(theme, this))
+    , m_problem(makeLabel({}, u"warning"_s, this))
+{
+    const crdt::Item& item = m_subject.item;
+    const bool isMember = m_subject.type == crdt::Type::Set;
+    setAttribute(Qt::WA_DeleteOnClose);
+    setWindowTitle(isMember ? tr("A member of the set") : tr("A field of the map"));
+    resize(640, 440);
+    auto* title = new ElidedLabel(u"headline"_s, this);
+    title->setWhole(isMember ? windowTitle() : UpdateWords::beginning(item.name));
+    m_value->setNames(tr("Value"), u"itemText"_s);
+    m_value->setValue(isMember ? item.name : item.number ? QByteArray::number(*item.number) : item.bytes);
+    m_value->setReadOnly(m_subject.isReadOnly);
+    m_problem->setWordWrap(true);
+    auto* cancel = new QPushButton(tr("Cancel"), this);
+    auto* save = new QPushButton(tr("Save"), this);
+    save->setObjectName(u"itemSave"_s);
+    save->setProperty("kind", u"primary"_s);
+    save->setShortcut(QKeySequence::Save);
+    save->setEnabled(!m_subject.isReadOnly);
+    auto* foot = new QHBoxLayout;
+    foot->addWidget(m_problem, 1);
+    foot->addWidget(cancel);
+    foot->addWidget(save);
+    auto* layout = new QVBoxLayout(this);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->addWidget(title);
+    layout->addWidget(m_value, 1);
+    layout->addLayout(foot);
+    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
+    connect(save, &QPushButton::clicked, this, &ItemPrompt::save);
+    connect(m_value, &ValueEditor::said, m_problem, &QLabel::setText);
+    m_value->setFocus();
+}
+
+void ItemPrompt::save()
+{
+    using Verb = crdt::Change::Verb;
+    const Result<QByteArray>& bytes = m_value->value();
+    if (!bytes)
+        return takeOutcome(bytes.error().message);
+    const crdt::Item& old = m_subject.item;
+    crdt::Item item{.name = old.name, .number = old.number ? exactDecimal(*bytes) : std::nullopt};
+    if (!item.number)
+        (m_subject.type == crdt::Type::Set ? item.name : item.bytes) = *bytes;
+    if (m_subject.exists && item == old)
+        return accept();
+    crdt::Update update{m_subject.type};
+    if (m_subject.exists && item.name != old.name)
+        update.changes.push_back({Verb::Remove, old});
+    update.changes.push_back({Verb::Put, item});
+    Q_EMIT updateAsked(update);
+}
+
+void ItemPrompt::takeOutcome(const QString& problem)
+{
+    m_problem->setText(problem);
+    if (problem.isEmpty())
+        accept();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,133 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/updates/update_fields.h"
+
+#include "ui/widgets/updates/update_words.h"
+
+#include <QBoxLayout>
+#include <QLineEdit>
+
+#include <limits>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct UpdateAct {
+    QString title;
+    crdt::Change::Verb verb;
+    bool subtracts = false;
+};
+
+QList<UpdateAct> updateActsOn(crdt::Type type)
+{
+    using Verb = crdt::Change::Verb;
+    if (type == crdt::Type::Counter)
+        return {{UpdateFields::tr("Add"), Verb::Increment},
+                {.title = UpdateFields::tr("Subtract"), .verb = Verb::Increment, .subtracts = true}};
+    if (type == crdt::Type::Set)
+        return {{UpdateFields::tr("Add"), Verb::Put}, {UpdateFields::tr("Remove"), Verb::Remove}};
+    return {{UpdateFields::tr("Set", "a field"), Verb::Put},
+            {UpdateFields::tr("Add to"), Verb::Increment},
+            {UpdateFields::tr("Remove"), Verb::Remove}};
+}
+
+} // namespace
+
+UpdateFields::UpdateFields(const QString& prefix, QWidget* parent)
+    : QWidget(parent)
+    , m_name(new QLineEdit(this))
+    , m_value(new QLineEdit(this))
+{
+    m_name->setObjectName(prefix + u"ItemName"_s);
+    m_value->setObjectName(prefix + u"ItemValue"_s);
+    auto* row = new QHBoxLayout(this);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->setSpacing(8);
+    for (QLineEdit* field : {m_name, m_value}) {
+        field->setProperty("data", u"true"_s);
+        field->setMaxLength(std::numeric_limits<int>::max()); // a paste must not be cut
+        row->addWidget(field);
+    }
+    connect(m_value, &QLineEdit::returnPressed, this, &UpdateFields::submitted);
+    connect(m_name, &QLineEdit::returnPressed, this, [this] {
+        if (m_type == crdt::Type::Map)
+            m_value->setFocus(Qt::TabFocusReason);
+        else
+            Q_EMIT submitted();
+    });
+    connect(m_name, &QLineEdit::textEdited, this, [this](const QString& text) {
+        m_givenName.reset();
+        Q_EMIT nameTyped(text);
+    });
+    setType(m_type);
+}
+
+QStringList UpdateFields::actsOn(crdt::Type type)
+{
+    QStringList titles;
+    for (const UpdateAct& act : updateActsOn(type))
+        titles += act.title;
+    return titles;
+}
+
+void UpdateFields::setType(crdt::Type type)
+{
+    const bool isCounter = type == crdt::Type::Counter;
+    m_type = type;
+    m_givenName.reset();
+    m_name->setText({});
+    m_name->setVisible(!isCounter);
+    m_name->setAccessibleName(type == crdt::Type::Set ? tr("Member") : tr("Field"));
+    m_value->setText(isCounter ? u"1"_s : QString());
+    m_value->setVisible(type != crdt::Type::Set);
+    m_value->setAccessibleName(isCounter ? tr("Amount") : tr("Value"));
+    for (QLineEdit* field : {m_name, m_value})
+        field->setPlaceholderText(field->accessibleName());
+}
+
+void UpdateFields::setName(const QByteArray& name)
+{
+    m_givenName = name;
+    m_name->setText(UpdateWords::beginning(name));
+    m_name->setCursorPosition(0);
+}
+
+Result<QByteArray> UpdateFields::name() const
+{
+    if (m_givenName || !m_name->text().isEmpty() || m_type == crdt::Type::Counter)
+        return m_givenName.value_or(m_name->text().toUtf8());
+    return failure(ErrorCode::Malformed,
+                   m_type == crdt::Type::Set ? tr("Type a member.") : tr("Type the name of a field."));
+}
+
+Result<crdt::Update> UpdateFields::update(int act) const
+{
+    const UpdateAct chosen = updateActsOn(m_type).at(act);
+    const Result<QByteArray> named = name();
+    if (!named)
+        return tl::unexpected(named.error());
+    crdt::Item item{.name = *named};
+    if (chosen.verb == crdt::Change::Verb::Increment) {
+        bool isNumber = false;
+        const qint64 amount = m_value->text().toLongLong(&isNumber);
+        if (!isNumber || (chosen.subtracts && amount == std::numeric_limits<qint64>::min()))
+            return failure(ErrorCode::Malformed, tr("Type a whole number of 64 bits, such as 5 or -1."));
+        item.number = chosen.subtracts ? -amount : amount;
+    } else if (chosen.verb == crdt::Change::Verb::Put && m_type == crdt::Type::Map) {
+        if (m_value->text().isEmpty()) // one Return too many must not empty a field
+            return failure(ErrorCode::Malformed, tr("Type a value."));
+        item.bytes = m_value->text().toUtf8();
+    }
+    return crdt::Update{m_type, {{chosen.verb, item}}};
+}
+
+void UpdateFields::focusFirst()
+{
+    QLineEdit* first = m_type == crdt::Type::Counter ? m_value : m_name;
+    first->setFocus();
+    first->selectAll();
+}
+
+} // namespace ringmaster

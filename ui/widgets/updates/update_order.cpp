@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/updates/update_order.h"
+
+#include "nodecore/admin/bulk/write_name.h"
+#include "ui/session/words.h"
+#include "ui/widgets/command/command_link.h"
+#include "ui/widgets/updates/update_words.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+void sendUpdate(NodeClient& client, const UpdateOrder& order, QObject* context,
+                ClientCallback<ClientValue> done)
+{
+    const ClientOptions options{
+        .quorum = order.quorum, .idempotencyId = newWriteName(), .trace = true, .ifAbsent = order.ifAbsent};
+    const auto take = [doubt = UpdateWords::doubt(order.update),
+                       done = std::move(done)](ClientResult<ClientValue> result) {
+        if (!result && result.error().mayExist)
+            result.error().message.prepend(doubt + u' ');
+        // The last item is gone. A read would not show the tombstone either.
+        if (result && std::ranges::all_of(result->siblings, &ClientSibling::deleted))
+            result->siblings.clear();
+        done(std::move(result));
+    };
+    client.update(order.key, order.update, order.ttl, options, context, take);
+}
+
+QString updateCommand(const UpdateOrder& order, const QStringList& options, ClusterSource& source)
+{
+    using Verb = crdt::Change::Verb;
+    const crdt::Type type = order.update.type;
+    const auto& [verb, item] = order.update.changes.front();
+    if (const QByteArray all = item.name + item.bytes; visibleBytes(all).toUtf8() != all)
+        return {};
+    const bool setsField = type == crdt::Type::Map && verb == Verb::Put;
+    QStringList command{crdt::nameOf(type), verb == Verb::Remove ? u"remove"_s
+                                            : setsField          ? u"set"_s
+                                                                 : u"add"_s};
+    if (order.ttl.count() > 0)
+        command << u"--ttl"_s << u"%1s"_s.arg(order.ttl.count());
+    QStringList items;
+    if (type != crdt::Type::Counter)
+        items += QString::fromUtf8(item.name);
+    if (item.number || setsField)
+        items += item.number ? QString::number(*item.number) : QString::fromUtf8(item.bytes);
+    return ringctlLine(source, command + options + keyArguments(order.key.bytes(), items));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,69 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/updates/update_words.h"
+
+#include "nodecore/base/utf8.h"
+#include "nodecore/engine/version/crdt/json.h"
+#include "ui/session/words.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+QString UpdateWords::kind(crdt::Type type)
+{
+    return QStringList{tr("counter"), tr("set"), tr("map")}.at(static_cast<int>(type));
+}
+
+QStringList UpdateWords::kindTitles()
+{
+    return {tr("Counter"), tr("Set"), tr("Map")};
+}
+
+QString UpdateWords::contentType(const QByteArray& type)
+{
+    const std::optional<crdt::Type> merging = crdt::typeOfContent(type);
+    return merging ? kind(*merging) : visibleBytes(type);
+}
+
+QString UpdateWords::beginning(const QByteArray& bytes)
+{
+    constexpr qsizetype most = 200; // characters, of up to four bytes
+    const QByteArray first = bytes.left(4 * most + 4);
+    const QString text = isUtf8(bytes) ? visibleText(textFromUtf8(first)) : visibleBytes(first);
+    return text.size() > most ? text.left(most) + u'…' : text;
+}
+
+QString UpdateWords::amount(const crdt::Value& value)
+{
+    if (value.type == crdt::Type::Counter)
+        return grouped(value.items.empty() ? 0 : value.items.front().number.value_or(0));
+    return value.type == crdt::Type::Set ? counted(std::ssize(value.items), tr("member"), tr("members"))
+                                         : counted(std::ssize(value.items), tr("field"), tr("fields"));
+}
+
+QString UpdateWords::amount(const ClientSibling& sibling)
+{
+    if (!sibling.crdtType())
+        return {};
+    const Result<crdt::Value> value = crdt::valueFromJson(*sibling.crdtType(), sibling.value);
+    return value ? amount(*value) : sizeWords(sibling.value.size());
+}
+
+QString UpdateWords::failure(const ClientError& error)
+{
+    if (error.word == ErrorWord::PreconditionFailed)
+        return tr("Not created: a key with this name exists.");
+    return (error.mayExist ? tr("Not confirmed. %1") : tr("Not updated: %1")).arg(visibleText(error.message));
+}
+
+QString UpdateWords::doubt(const crdt::Update& update)
+{
+    const auto counts = [](const crdt::Change& change) {
+        return change.verb == crdt::Change::Verb::Increment && change.item.number != 0;
+    };
+    return std::ranges::any_of(update.changes, counts)
+               ? tr("It may have counted, so sending it again may count twice.")
+               : tr("It may have taken effect. You can send it again.");
+}
+
+} // namespace ringmaster
