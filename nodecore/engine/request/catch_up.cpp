@@ -4,7 +4,6 @@
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/crdt/reading.h"
 
-#include <algorithm>
 #include <optional>
 
 namespace ringmaster {
@@ -56,13 +55,11 @@ RequestFailure notCaughtUp(RequestFailure ofRead)
     return ofRead;
 }
 
-std::shared_ptr<const PriorRead> PriorReads::add(const Key& key, const GetResponse& read)
+std::shared_ptr<const SiblingSet> PriorReads::add(const Key& key, const SiblingSet& read)
 {
     while (!m_reads.empty() && m_reads.front().second.expired())
         m_reads.pop_front();
-    const auto primaries =
-        std::ranges::count(read.quorum.answered, ReplicaRole::Primary, &QuorumReport::Answer::role);
-    auto prior = std::make_shared<const PriorRead>(PriorRead{read.siblings, primaries >= read.quorum.n});
+    auto prior = std::make_shared<const SiblingSet>(read);
     m_reads.emplace_back(key, prior);
     return prior;
 }

@@ -25,11 +25,11 @@ RequestFailure notCaughtUp(RequestFailure ofRead);
 // Knows the keys whose sets wait in memory for their writes. Such a key must not be reaped.
 class PriorReads {
 public:
-    std::shared_ptr<const PriorRead> add(const Key& key, const GetResponse& read);
+    std::shared_ptr<const SiblingSet> add(const Key& key, const SiblingSet& read);
     void addKeysTo(QSet<Key>& keys) const;
 
 private:
-    std::deque<std::pair<Key, std::weak_ptr<const PriorRead>>> m_reads; // oldest first
+    std::deque<std::pair<Key, std::weak_ptr<const SiblingSet>>> m_reads; // oldest first
 };
 
 } // namespace ringmaster

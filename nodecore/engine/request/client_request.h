@@ -88,7 +88,7 @@ struct PutRequest {
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
     bool isUpdate = false; // the content is an encoded crdt::Update; see update_request.h
-    std::shared_ptr<const PriorRead> priorRead = {}; // set by the coordinator
+    std::shared_ptr<const SiblingSet> priorRead = {}; // set by the coordinator; see catch_up.h
 };
 
 struct PutResponse {

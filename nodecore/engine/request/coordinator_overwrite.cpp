@@ -77,7 +77,7 @@ void Coordinator::catchUpAndWrite(PendingWrite&& write)
         if (!read && need == CatchUp::Required)
             return waiting->fail(notCaughtUp(read.error()));
         if (read)
-            waiting->request.priorRead = m_priorReads.add(waiting->request.key, *read);
+            waiting->request.priorRead = m_priorReads.add(waiting->request.key, read->siblings);
         writeIfAwaited(std::move(*waiting));
     });
 }

@@ -281,7 +281,7 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(tl::make_unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
         return done(tl::make_unexpected(known.error()));
-    const bool hasCaughtUp = edit.priorRead && held->set.merge(edit.priorRead->set);
+    const bool hasCaughtUp = edit.priorRead && held->set.merge(*edit.priorRead);
     const std::vector<Sibling> versionsBefore = m_history ? held->set.allSiblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
     QByteArray before = hasCaughtUp || m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
@@ -326,7 +326,7 @@ void Replica::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin ori
     if (const Result<void> known = checkContext(*held, edit.context); !known)
         return done(tl::make_unexpected(known.error()));
     if (edit.priorRead)
-        held->set.merge(edit.priorRead->set);
+        held->set.merge(*edit.priorRead);
     Result<Minted> minted = mintOnto(key, *held, std::move(edit));
     if (!minted)
         return done(std::move(minted));

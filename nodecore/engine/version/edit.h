@@ -16,12 +16,6 @@ enum class Precondition : quint8 {
     Unchanged, // the context covers every sibling, and no value has expired or was reaped since
 };
 
-// What the coordinator has read just before a write; see request/catch_up.h.
-struct PriorRead {
-    SiblingSet set; // hides what has expired
-    bool hasAllPrimaries = false;
-};
-
 struct Edit {
     SiblingSet::Content content;    // nullopt: delete
     VersionVector context = {};     // the write replaces every sibling that the context covers
@@ -32,7 +26,7 @@ struct Edit {
     bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
     std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
     bool isUpdate = false;               // this and the next: see PutRequest; only for crdt::write()
-    std::shared_ptr<const PriorRead> priorRead = {};
+    std::shared_ptr<const SiblingSet> priorRead = {};
 };
 
 // A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.

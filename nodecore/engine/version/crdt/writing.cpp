@@ -30,7 +30,7 @@ tl::unexpected<Error> unseenChanges(QStringView what)
 
 std::optional<WallTime> shownAtOf(const Edit& edit)
 {
-    return edit.priorRead ? edit.priorRead->set.shownAt() : std::nullopt;
+    return edit.priorRead ? edit.priorRead->shownAt() : std::nullopt;
 }
 
 // What an edit makes of the versions that a replica holds.
