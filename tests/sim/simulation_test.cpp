@@ -28,7 +28,8 @@ private Q_SLOTS:
 
 void SimulationTest::aSeedReplaysIdenticallyWithAndWithoutItsLog()
 {
-    for (const quint64 seed : {1ULL, 2ULL, 3ULL, firstRangeSeed, firstStrictRangeSeed, firstMergingSeed + 3}) {
+    for (const quint64 seed :
+         {1ULL, 2ULL, 3ULL, firstRangeSeed, firstStrictRangeSeed, firstMergingSeed + 3}) {
         const Scenario scenario = drawScenario(seed);
         Trace silent;
         const RunResult first = simulate(scenario, silent);

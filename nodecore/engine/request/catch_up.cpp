@@ -27,6 +27,8 @@ CatchUp catchUpFor(const OperationPorts& ports, const PutRequest& write)
     const crdt::Mark mark = crdt::markOf(write.context);
     if ((!write.isUpdate && mark == crdt::Mark::None) || isMutant(Mutant::RemoveWithoutRead))
         return CatchUp::Needless;
+    if (write.priorRead && write.priorRead->context().descends(write.context))
+        return CatchUp::Needless;
     const crdt::Update update =
         write.isUpdate ? crdt::Update::decode(write.content.value_or(QByteArray())).value_or(crdt::Update())
                        : crdt::Update();

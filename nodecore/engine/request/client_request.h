@@ -87,7 +87,8 @@ struct PutRequest {
     // Set by the node that receives the request, after a primary with a full disk has refused the write: that
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
-    bool isUpdate = false; // the content is an encoded crdt::Update; see update_request.h
+    bool isUpdate = false;         // the content is an encoded crdt::Update; see update_request.h
+    QByteArray originalState = {}; // for a value that becomes an update; see crdt::Update::original
     std::shared_ptr<const SiblingSet> priorRead = {}; // set by the coordinator; see catch_up.h
 };
 

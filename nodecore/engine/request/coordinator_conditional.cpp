@@ -75,6 +75,8 @@ void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const G
     // Values that were written here since the read meet this condition too, so they are replaced as well.
     if (request.precondition == Precondition::Present && request.context.isEmpty())
         attempt.replacesAll = true;
+    if (request.isUpdate || present.siblings.hasStates())
+        attempt.priorRead = m_priorReads.add(request.key, present.siblings);
     const auto written = [this, write](const RequestResult<PutResponse>& result) {
         if (result || result.error().error.code != ErrorCode::PreconditionFailed)
             return write->done(result);

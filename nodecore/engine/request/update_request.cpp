@@ -5,6 +5,8 @@
 #include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/wire/hello.h"
 
+#include <utility>
+
 namespace ringmaster {
 
 void setUpdate(PutRequest& write, const crdt::Update& update)
@@ -28,6 +30,7 @@ Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 ver
     if (!update)
         return tl::make_unexpected(update.error());
     update->maxValueBytes = maxValueBytes;
+    update->original = std::exchange(write.originalState, {});
     setUpdate(write, *update);
     return {};
 }

@@ -46,7 +46,7 @@ class Copies(Kinds):
             self.assertIn(f'"format":{number}', (self.box.folder / folder / "000001.manifest").read_text())
         self.assertEqual([self.restore(), self.restore("--replace"), held(node, ["a/counter"])], [0, 1, {"a/counter": [PLAIN]}])
 
-    def test_what_could_count_twice_or_reach_an_older_node_is_refused(self) -> None:
+    def test_nothing_counts_twice_or_reaches_an_older_node(self) -> None:
         old = self.serve()
         keys = ["own/counter", "restored/counter"]
         for key in keys:
@@ -60,9 +60,9 @@ class Copies(Kinds):
         self.assertEqual(effects["refused"]["first"], [{"key": "own/counter"}])
         self.assertIn("own/counter: The saved counter is not restored", self.said(1, "restore", "saved", "--yes"))
         update(node, "restored/counter", SECOND)
-        shutil.copytree(old.data, node.data / "set-aside-1")
-        for _ in range(2):
-            self.assertIn("restored/counter: A restore has copied", self.said(1, "cluster", "merge", "m1", "--yes"))
+        for number in 1, 2:
+            shutil.copytree(old.data, node.data / f"set-aside-{number}")
+            self.box.ctl("cluster", "merge", "m1", "--yes")
             self.assertEqual(held(node, keys), whole(keys))
         older = self.serve("--offer-protocol", 10, name="o1")
         shutil.copytree(old.data, older.data / "set-aside-1")

@@ -217,15 +217,6 @@ std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& live)
                      .arg(crdt::nameOf(*type))};
 }
 
-bool hasRestoredCopy(const VersionVector& live, const SiblingSet& original)
-{
-    const VersionVector written = original.context();
-    return std::ranges::any_of(written.entries(), [&live](const VersionVector::Entry& entry) {
-        const quint64 copied = receiptsIn(live, receiptOf({entry.actor, entry.counter}).actor);
-        return live.counterOf(entry.actor) < std::min(copied, entry.counter);
-    });
-}
-
 bool fitsStrictKey(const SiblingSet& saved)
 {
     return std::ranges::count(saved.siblings(), false, &Sibling::tombstone) <= 1;

@@ -52,10 +52,6 @@ std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const Si
 // Nothing tells which increments and members the two have in common.
 std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& live);
 
-// True if a restore has copied states of `original` that `live` has never held. Merging them would count
-// their increments twice. live: the context of the key.
-bool hasRestoredCopy(const VersionVector& live, const SiblingSet& original);
-
 // True if the set shows at most one value.
 bool fitsStrictKey(const SiblingSet& saved);
 // planRestore() for a strict key, which takes no sibling: only Replace changes a value that it has.

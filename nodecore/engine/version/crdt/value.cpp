@@ -81,6 +81,7 @@ QByteArray Update::encoded() const
         if (item.number)
             to.u64(static_cast<quint64>(*item.number));
     }
+    to.bytes(original);
     return to.take();
 }
 
@@ -100,6 +101,7 @@ Result<Update> Update::decode(QByteArrayView bytes)
         if (!suits(change, update.type))
             from.fail();
     }
+    update.original = from.bytes(bytes.size());
     if (!from.finished() || update.type > Type::Map || update.scope > Scope::Whole)
         return failure(ErrorCode::Malformed, u"The update does not suit its type. Nothing was written."_s);
     return update;

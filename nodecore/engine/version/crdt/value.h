@@ -59,6 +59,9 @@ struct Update {
     std::vector<Change> changes = {};
     Scope scope = Scope::Items;
     qsizetype maxValueBytes = 0; // set by the node that receives the request
+    // For a copy: the cleared state of its original. If that original turns up again, only its later changes
+    // count.
+    QByteArray original = {};
 
     static Update assigning(Value value);
     bool removes() const;

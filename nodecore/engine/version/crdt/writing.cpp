@@ -140,6 +140,8 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
         if (update.scope == Update::Scope::Items)
             written.at = keepExpiry(edit, *base.longest, written.at);
     }
+    if (std::optional<State> original = State::decode(update.original))
+        base.state.join(*std::move(original));
     Result<QByteArray> state = updated(base.state, update, written.dot);
     if (!state)
         return tl::make_unexpected(state.error());
@@ -158,7 +160,8 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
 // Refuses a delete or an assignment that would leave what its client expects to go.
 Result<void> checkReach(const Edit& edit, const SiblingSet& set)
 {
-    if ((edit.content && !edit.isUpdate) || edit.replacesAll || !edit.replaces.empty() ||
+    const bool isBlindUpdate = edit.isUpdate && edit.replacesAll && edit.precondition == Precondition::None;
+    if ((edit.content && !edit.isUpdate) || isBlindUpdate || !edit.replaces.empty() ||
         hasExpiredMark(edit.metadata))
         return {};
     if (markOf(edit.context) != Mark::Seen) {
@@ -198,10 +201,14 @@ void takeBack(SiblingSet& set, ActorId actor, const SiblingSet& other)
 
 Result<QByteArray> updated(State& state, const Update& update, Dot dot)
 {
-    for (const Type held : state.types()) {
-        if (held != update.type)
-            return tl::make_unexpected(wrongType(held, update.type));
-    }
+    const std::vector<Type> held = state.types();
+    if (held.size() > 1)
+        return failure(
+            ErrorCode::Conflict,
+            u"The key holds a %1 and a %2, which were created concurrently. Nothing was written. Choose one with \"ringctl resolve\"."_s
+                .arg(nameOf(held[0]), nameOf(held[1])));
+    if (!held.empty() && held.front() != update.type)
+        return tl::make_unexpected(wrongType(held.front(), update.type));
     if (const Result<void> applied = state.apply(update, dot); !applied)
         return tl::make_unexpected(applied.error());
     QByteArray encoded = state.encoded();
@@ -211,7 +218,7 @@ Result<QByteArray> updated(State& state, const Update& update, Dot dot)
     if (std::cmp_greater(encoded.size(), maxItems) && state.itemCount(update.type) > maxItems)
         return tl::make_unexpected(tooManyItems());
     // The JSON has to fit too, so that an export can be imported. It takes at most seven times the bytes.
-    qsizetype bytes = encoded.size();
+    qsizetype bytes = encoded.size() - update.original.size();
     if (bytes <= update.maxValueBytes && 7 * bytes > update.maxValueBytes)
         bytes = toJson(state.value(update.type)).size();
     if (bytes > update.maxValueBytes)

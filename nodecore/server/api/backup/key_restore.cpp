@@ -2,6 +2,7 @@
 #include "nodecore/server/api/backup/key_restore.h"
 
 #include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/api/backup/strict_restore.h"
 
@@ -140,6 +141,11 @@ private:
                            .precondition = edit.precondition,
                            .ttl = ttlIn(edit.metadata),
                            .contentType = contentTypeIn(edit.metadata)};
+        if (crdt::typeOfContent(request.contentType)) {
+            crdt::State original = crdt::joinedState(m_saved);
+            original.clear();
+            request.originalState = original.encoded();
+        }
         if (request.ttl != noTtl)
             request.endsAt = WallTime{now.msSinceEpoch + request.ttl.count()};
         m_ports.keys.put(std::move(request),

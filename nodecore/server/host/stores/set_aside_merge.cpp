@@ -8,7 +8,6 @@
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/strict_margin.h"
 #include "nodecore/server/api/side_by_side.h"
-#include "nodecore/server/host/stores/state_merge.h"
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include <QPointer>
@@ -24,15 +23,7 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype sourceCacheBytes = qsizetype{1024} * 1024;
-constexpr size_t singleKeysAtOnce = 32;
-
-template <class Predicate>
-void moveSetsIf(std::vector<Replica::Received>& from, std::vector<Replica::Received>& to, Predicate moves)
-{
-    const auto moved = std::ranges::partition(from, std::not_fn(moves));
-    std::ranges::move(moved, std::back_inserter(to));
-    from.erase(moved.begin(), moved.end());
-}
+constexpr size_t strictKeysAtOnce = 32;
 
 } // namespace
 
@@ -95,10 +86,12 @@ void SetAsideMerge::continueLater()
 // The sets are divided in the turn that merges them, because the strict prefixes may change.
 void SetAsideMerge::mergeNext()
 {
-    moveSetsIf(m_sets, m_strictSets, [this](const Replica::Received& one) { return needsDecision(one); });
-    moveSetsIf(m_sets, m_stateSets, hasStates);
-    if (!m_stateSets.empty())
-        return mergeWithStates();
+    const auto decided =
+        std::ranges::partition(m_sets, [this](const Replica::Received& one) { return !needsDecision(one); });
+    std::ranges::move(decided, std::back_inserter(m_strictSets));
+    m_sets.erase(decided.begin(), decided.end());
+    if (m_protocol.inUse() < firstVersionWithCrdts)
+        skipStates();
     if (!m_sets.empty())
         return mergeOrdinary();
     if (!m_strictSets.empty())
@@ -137,27 +130,13 @@ void SetAsideMerge::mergeOrdinary()
     });
 }
 
-void SetAsideMerge::mergeWithStates()
+void SetAsideMerge::skipStates()
 {
-    const QPointer<QObject> alive(&m_timers);
-    const auto mergeOne = [this, alive](size_t index, const std::function<void()>& finished) {
-        if (!alive)
-            return finished();
-        const auto ended = [this, alive, index, finished](const Result<KeyMerge>& merge) {
-            if (alive)
-                count(m_stateSets[index].key, merge);
-            finished();
-        };
-        if (m_protocol.inUse() < firstVersionWithCrdts)
-            ended(KeyMerge{crdt::notFinalized().message});
-        else
-            mergeStates(m_node, m_stateSets[index], ended);
-    };
-    runSideBySide(m_stateSets.size(), singleKeysAtOnce, mergeOne, [this, alive] {
-        if (!alive)
-            return;
-        m_stateSets.clear();
-        continueLater();
+    std::erase_if(m_sets, [this](const Replica::Received& saved) {
+        const bool hasStates = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet()).hasStates();
+        if (hasStates)
+            count(saved.key, KeyMerge{crdt::notFinalized().message});
+        return hasStates;
     });
 }
 
@@ -194,7 +173,7 @@ void SetAsideMerge::mergeStrict()
         else
             mergeStrictKey(m_node, saved, origin, ended);
     };
-    runSideBySide(m_strictSets.size(), singleKeysAtOnce, mergeOne, [this, alive] {
+    runSideBySide(m_strictSets.size(), strictKeysAtOnce, mergeOne, [this, alive] {
         if (!alive)
             return;
         m_strictSets.clear();

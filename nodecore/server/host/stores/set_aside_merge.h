@@ -3,7 +3,7 @@
 //
 // Keys and hints are merged as repair merges them, so no later write is replaced, and merging twice does no
 // harm. But a value whose delete has been reaped returns. Users and tokens are left out: a revoked token must
-// not return. Strict keys go through strict_merge.h, and counters, sets and maps through state_merge.h. The
+// not return. Strict keys go through strict_merge.h. The
 // folder is kept, and marked as merged if nothing was skipped.
 //
 // Runs on the node's thread.
@@ -58,7 +58,7 @@ private:
     void mergeNext();
     bool needsDecision(const Replica::Received& saved) const;
     void mergeOrdinary();
-    void mergeWithStates();
+    void skipStates();
     void mergeStrict();
     bool mustSkipVersionsFor(const Replica::Received& saved);
     void count(const Key& key, const Result<KeyMerge>& merge);
@@ -82,7 +82,6 @@ private:
     std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
     std::vector<Replica::Received> m_sets;          // read, but not merged yet
     std::vector<Replica::Received> m_strictSets;    // likewise, for mergeStrictKey()
-    std::vector<Replica::Received> m_stateSets;     // likewise, for mergeStates()
     QObject m_timers;
 };
 
