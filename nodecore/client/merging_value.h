@@ -37,10 +37,7 @@ inline QString versionIdOf(const ClientSibling& sibling)
 // Returns the update that changes only the expiry.
 inline crdt::Update expiryUpdate(crdt::Type type)
 {
-    crdt::Update update{.type = type, .scope = crdt::Update::Scope::ItemsAndTtl};
-    if (type == crdt::Type::Counter)
-        update.changes.push_back({crdt::Change::Verb::Increment, {.number = 0}});
-    return update;
+    return {.type = type, .scope = crdt::Update::Scope::ItemsAndTtl};
 }
 
 } // namespace ringmaster

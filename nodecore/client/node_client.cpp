@@ -416,8 +416,12 @@ void NodeClient::update(const Key& key, const crdt::Update& update, std::chrono:
                      verb_word::keepTtl.data() +
                      (update.scope == crdt::Update::Scope::Items ? "=true" : "=false") +
                      queryOf(options, true, ttl).replace('?', '&');
+    if (update.changes.empty()) // a change of the expiry must not create a value
+        request.headers.emplaceBack("If-Match", "*");
     if (update.type == crdt::Type::Counter)
-        request.target += "&by=" + QByteArray::number(update.changes.at(0).item.number.value_or(0));
+        request.target +=
+            "&by=" +
+            QByteArray::number(update.changes.empty() ? 0 : update.changes.front().item.number.value_or(0));
     else
         request.body = crdt::toJson(update);
     m_impl->callFor<ClientValue>(std::move(request), answerTimeout(options), context, std::move(done),

@@ -177,21 +177,17 @@ QList<ClientSibling> strayValues(const ShownConflict& conflict, const Decision& 
     return decision.takenType && !conflict.givenType && merging == 1 ? plain : QList<ClientSibling>();
 }
 
-ClientResult<ClientValue> removeBeside(crdt::Type kept, NodeClient& client, const KeyCall& call,
+ClientResult<ClientValue> removeBeside(NodeClient& client, const KeyCall& call,
                                        const QList<ClientSibling>& siblings)
 {
-    // A version cannot be replaced while an older one of its actor stays, so the kept value gets a new dot
-    // first.
-    crdt::Update unchanged{kept};
-    if (kept == crdt::Type::Counter)
-        unchanged.changes.push_back({crdt::Change::Verb::Increment, {.number = 0}});
-    auto last = await<ClientValue>([&](QObject* context, auto done) {
-        client.update(call.key, unchanged, {}, call.options, context, done);
-    });
-    for (auto each = siblings.begin(); last && each != siblings.end(); ++each)
+    ClientResult<ClientValue> last;
+    for (const ClientSibling& sibling : siblings) {
         last = await<ClientValue>([&](QObject* context, auto done) {
-            client.remove(call.key, each->context, call.options, context, done);
+            client.remove(call.key, sibling.context, call.options, context, done);
         });
+        if (!last || last->siblingCount <= 1) // a context also covers the older siblings of its actor
+            break;
+    }
     return last;
 }
 
@@ -212,9 +208,8 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict&
     };
     const QList<ClientSibling> stray = strayValues(conflict, decision);
     const QList<ClientSibling>& replaced = stray.isEmpty() ? seen.siblings : stray;
-    const auto written = stray.isEmpty()
-                             ? await<ClientValue>(replaceAll)
-                             : removeBeside(*decision.takenType, client, {call.key, options}, stray);
+    const auto written =
+        stray.isEmpty() ? await<ClientValue>(replaceAll) : removeBeside(client, {call.key, options}, stray);
     if (!written)
         return fail(written.error(), in.json);
     if (decision.change)

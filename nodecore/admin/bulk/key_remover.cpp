@@ -71,6 +71,13 @@ void KeyRemover::remove(const JobPtr& job)
 
 void KeyRemover::removeWhole(const JobPtr& job)
 {
+    // A delete with a context can be undone, so an overwrite is the last resort.
+    if (++job->tries < maxTries) {
+        job->values.clear();
+        job->todo.context.reset();
+        job->name.clear();
+        return attempt(job);
+    }
     m_client.remove(*Key::fromBytes(job->todo.key), contextOfOverwrite.toByteArray(),
                     optionsWithoutSiblings(), this, [this, job](const ClientResult<ClientValue>& removed) {
                         if (removed)

@@ -200,10 +200,18 @@ void MergingEditor::openItem()
                                    .exists = exists,
                                    .isReadOnly = !m_acts.first()->isEnabled()},
                                   m_theme, window());
-    connect(prompt, &ItemPrompt::updateAsked, this, [this, prompt](const crdt::Update& update) {
-        m_saving = prompt;
-        Q_EMIT updateAsked(update);
-    });
+    const auto present = [this, name = name.value_or(QByteArray())] {
+        const auto item = std::ranges::find(m_value.items, name, &crdt::Item::name);
+        return item != m_value.items.end() ? std::optional(*item) : std::nullopt;
+    };
+    connect(prompt, &ItemPrompt::updateAsked, this,
+            [this, prompt, present, known = present()](const crdt::Update& update) mutable {
+                if (std::exchange(known, present()) != present())
+                    return prompt->takeOutcome(
+                        tr("Another client has changed this meanwhile. Save again to replace that change."));
+                m_saving = prompt;
+                Q_EMIT updateAsked(update);
+            });
     prompt->open();
 }
 

@@ -110,7 +110,10 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
     const std::optional<Key> key = round->key;
     round->cell = Cell::of(key ? key->bytes() : QByteArray(), siblings, m_maxValueBytes);
     round->results.clear();
-    const auto slow = std::ranges::find_if(round->updates, &CellUpdate::isLong);
+    constexpr qsizetype manyItems = 2000; // each step of a transaction may pass all of them
+    const bool isLarge = round->cell.items && round->cell.items->size() > manyItems;
+    const auto slow =
+        isLarge ? round->updates.begin() : std::ranges::find_if(round->updates, &CellUpdate::isLong);
     if (slow == round->updates.end()) {
         apply(*round);
         return write(round);
