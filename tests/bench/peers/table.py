@@ -150,7 +150,7 @@ def index_write_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
 
 def index_memory_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     node = run.filled(stack, 10_000_000, size=1)
-    pages = run.measure({"pages": {"node": ranges.read_pages}, "PUT": {"node": ranges.put_between}}, {"node": node})["pages"]["node"]
+    pages = run.measure({"pages": {"node": ranges.read_pages}}, {"node": node})["pages"]["node"]
     yield ["peak memory of a node with 10 M indexed keys", f"{growth.peak_mb(node):.0f} MB" if pages.counts() else NO_FIGURE]
 
 
