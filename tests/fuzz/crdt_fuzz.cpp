@@ -5,6 +5,8 @@
 #include "nodecore/engine/version/crdt/state.h"
 #include "tests/fuzz/fuzz.h"
 
+#include <QByteArrayList>
+
 #include <array>
 
 using namespace ringmaster;

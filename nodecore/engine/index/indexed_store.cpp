@@ -124,7 +124,7 @@ Result<IndexedStore::Rows> IndexedStore::names(const wire::NamesRequest& request
             row.bytes.remove(0, sizeof(check)).size() > wire::maxCopyBytes)
             return damage();
         if (!row.bytes.isEmpty() && pendingFor(check) == 0)
-            rows.copies.insert(*key, std::move(row.bytes));
+            rows.copies.insert(*key, row.bytes);
         found.names.push_back(*std::move(key));
     }
     if (page->next) {

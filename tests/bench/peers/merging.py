@@ -20,7 +20,11 @@ def on_keys(ring: servers.Ring, tag: str, keys: int, first: str, later: str | No
     """Sends the first request for each key. Returns a load that sends the later one, or the same, for random keys."""
     if load.fill(ring.url(), first, tag, keys).errors:
         raise servers.ServerFailed(f"the keys {tag} could not be written")
-    return lambda _ring, _round, seconds: load.run(ring.url(), later or first, "random", tag, keys, seconds)
+
+    def run(_ring: servers.Ring, _round: int, seconds: int) -> load.Sample:
+        sample: load.Sample = load.run(ring.url(), later or first, "random", tag, keys, seconds)
+        return sample
+    return run
 
 
 def loads(ring: servers.Ring) -> dict[str, measures.Load]:

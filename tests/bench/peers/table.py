@@ -173,7 +173,8 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     rings = run.start(stack, servers.Ring)
     for ring in rings.values():
         load.fill(ring.url(), ring.put(), load.FILLED, measures.KEYS)
-    loads = {"GET": measures.over_http(lambda ring: str(ring.get(2)), "random"), "PUT": measures.over_http(servers.Ring.put, "fresh")}
+    loads = {"GET": measures.over_http(lambda ring: str(ring.get(2)), "random"),
+             "PUT": measures.over_http(servers.Ring.put, "fresh")}
     for name, each in loads.items():
         series = run.measure({name: dict.fromkeys(rings, each)}, rings)[name]
         yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
