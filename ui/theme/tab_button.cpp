@@ -37,6 +37,7 @@ AbstractTab::AbstractTab(const QString& text, QWidget* parent)
 TabButton::TabButton(const QString& text, const Theme& theme, QWidget* parent)
     : AbstractTab(text, parent)
     , m_theme(theme)
+    , m_trail(tabTrail)
 {
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
 }
@@ -49,9 +50,15 @@ void TabButton::setBadge(const QString& text, Health health)
     update();
 }
 
+void TabButton::dropRoomForBadge()
+{
+    m_trail = tabLead;
+    updateGeometry();
+}
+
 QSize TabButton::sizeHint() const
 {
-    return {tabLead + QFontMetrics(m_theme.font(FontRole::Strong)).horizontalAdvance(text()) + tabTrail,
+    return {tabLead + QFontMetrics(m_theme.font(FontRole::Strong)).horizontalAdvance(text()) + m_trail,
             rowHeight - 8};
 }
 
@@ -60,7 +67,7 @@ void TabButton::paintEvent(QPaintEvent* /*event*/)
     const Palette& colours = m_theme.palette();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF word = QRectF(rect()).adjusted(tabLead, 0, -tabTrail, 0);
+    const QRectF word = QRectF(rect()).adjusted(tabLead, 0, -m_trail, 0);
     painter.setFont(m_theme.font(isChecked() ? FontRole::Strong : FontRole::Body));
     painter.setPen(isChecked() || underMouse() ? colours.text : colours.secondary);
     painter.drawText(word, Qt::AlignVCenter | Qt::TextDontClip, text());

@@ -27,6 +27,8 @@ public:
 
     // text: empty removes the badge. The badge takes no room from its neighbours; see drawBadge().
     void setBadge(const QString& text, Health health);
+    // For a narrow row whose tabs never have a badge.
+    void dropRoomForBadge();
     const QString& badge() const { return m_badge; }
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override { return sizeHint(); }
@@ -36,6 +38,7 @@ protected:
 
 private:
     const Theme& m_theme;
+    int m_trail;
     QString m_badge;
     Health m_health = Health::Good;
 };

@@ -57,6 +57,7 @@ QWidget* FormsPanel::makeBar(const Theme& theme)
         auto* button = new TabButton(text, theme, bar);
         button->setObjectName(QLatin1String(name));
         button->setToolTip(keys);
+        button->dropRoomForBadge();
         connect(button, &QPushButton::clicked, this, [this, tab] { showTab(tab); });
         layout->addWidget(button);
         m_tabs.append(button);
