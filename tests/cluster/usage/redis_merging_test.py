@@ -54,7 +54,9 @@ class MergingValues(Usage):
                      and run(left, command) == run(right, command) == [reply])
         self.assertEqual(run(left, "INCR n; SPOP emptied; SADD emptied c; CLIENT SIBLINGS NEWEST; SADD mixed b; SADD types b"),
                          [18, None, 1, "+OK", 1, 1])
-        wait_for("the newest value stays", lambda: values(one, "mixed") == values(one, "types") == [["a", "b"]])
+        for key in "mixed", "types":
+            wait_for("one value stays", lambda: len(one.read(key.encode())["siblings"]) == 1)
+            self.assertEqual(values(one, key), [["a", "b"]])
 
     def test_many_clients_get_exact_replies_from_one_key(self) -> None:
         clients = self.clients(self.cluster("--strict", "s", size=4) * 3)

@@ -73,7 +73,7 @@ class ClusterTest(unittest.TestCase):
 
     def test_a_delete_that_has_seen_nothing_leaves_the_cart(self):
         self.cart("--add", "milk")
-        self.ringctl("delete", KEY, "--context", "")
+        self.assertIn("has not seen the set", self.execute(RINGCTL, "delete", KEY, "--context", "", "--url", self.urls[0]).stderr)
         self.assertEqual(self.cart("--add", "tea"), "milk, tea")
 
     def test_the_next_node_answers_when_the_first_is_dead(self):
