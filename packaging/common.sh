@@ -106,6 +106,7 @@ need_packages() {
     with_progress "Installing" "$ringmaster_logs/apt.log" install_without_services "${missing[@]}" ||
         fail "apt-get could not install: ${missing[*]}" \
             "See its message above. The packages are part of Debian 12 and 13."
+    rm -f "$ringmaster_source"/build/*/.configured # so that CMake finds the new libraries
 }
 
 # configure PRESET: configures build/PRESET if it is new or CMakePresets.json has changed.
