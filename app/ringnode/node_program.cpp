@@ -6,6 +6,7 @@
 #include "app/ringnode/start_check.h"
 #include "app/ringnode/stop_signals.h"
 #include "app/ringnode/systemd/long_step.h"
+#include "nodecore/engine/wire/hello.h"
 #include "nodecore/io/files/file_system.h"
 #include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/server/host/process_stats.h"
@@ -219,8 +220,10 @@ void NodeProgram::watch()
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
     });
     connect(m_host.get(), &NodeHost::protocolSettled, this, [this](quint16 version) {
-        if (version >= firstVersionWithSegments)
-            m_store->allowSegments();
+        if (version >= firstVersionWithIndexes)
+            m_store->allowSchema(schemaWithIndexSegments);
+        else if (version >= firstVersionWithSegments)
+            m_store->allowSchema(schemaWithSegments);
     });
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,

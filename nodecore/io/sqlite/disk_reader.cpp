@@ -3,6 +3,7 @@
 
 #include "nodecore/io/os/wait_watch.h"
 #include "nodecore/io/sqlite/segments/lookup.h"
+#include "nodecore/io/sqlite/side_range.h"
 
 namespace ringmaster {
 
@@ -31,7 +32,11 @@ Result<std::vector<Row>> DiskReader::read(const SideRange& range)
     if (const LoadedRange* const loaded = m_loaded.find(range))
         return loaded->rows;
     const WaitWatch watch;
-    Result<std::vector<Row>> rows = m_rows->read(range);
+    Result<std::vector<Row>> rows =
+        m_manifest->read(areaOf(range.table), [&](const segments::Manifest& manifest) {
+            return readRange({.rows = *m_rows, .blobs = m_blobs, .manifest = manifest, .cache = &m_ranged},
+                             range);
+        });
     m_gauge.add(watch.waited());
     return rows;
 }
@@ -46,10 +51,9 @@ Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, 
     if (std::optional<Value> loaded = m_loaded.find(place))
         return std::move(*loaded);
     const WaitWatch watch;
-    Result<Value> value =
-        manifest.covers(place)
-            ? segments::find(m_blobs, *manifest.stripes[segments::stripeOf(area)], place, &m_searched)
-            : m_rows->read(area, name);
+    Result<Value> value = manifest.covers(place)
+                              ? segments::find(m_blobs, manifest.stripeAt(place), place, &m_searched)
+                              : m_rows->read(area, name);
     if (!value)
         return failure(ErrorCode::Damaged, value.error().message);
     count(*value, watch.waited());
@@ -58,9 +62,8 @@ Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, 
 
 bool DiskReader::mayHold(const segments::Manifest& manifest, segments::Place place) const
 {
-    return manifest.covers(place)
-               ? segments::mayHold(*manifest.stripes[segments::stripeOf(place.area)], place)
-               : m_names.mayContain(place.area, place.name);
+    return manifest.covers(place) ? segments::mayHold(manifest.stripeAt(place), place)
+                                  : m_names.mayContain(place.area, place.name);
 }
 
 std::optional<Value> DiskReader::peek(Area area, const QByteArray& name) const

@@ -19,13 +19,12 @@ public:
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
     [[nodiscard]] Result<std::vector<Row>> read(const SideRange& range);
-    // Returns the Result of attempt(DiskView), which may be repeated.
+    // Returns the Result of attempt(DiskView), which may be repeated. last: the last area that it reads.
     template <class Attempt>
-    auto view(const std::vector<SlotSummary>& slots, Attempt attempt)
+    auto view(const std::vector<SlotSummary>& slots, Area last, Attempt attempt)
     {
-        return m_manifest->read(slotCount - 1, [&](const segments::Manifest& manifest) {
-            return attempt(viewOf(manifest, slots));
-        });
+        return m_manifest->read(
+            last, [&](const segments::Manifest& manifest) { return attempt(viewOf(manifest, slots)); });
     }
     DiskView viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots);
 
@@ -68,6 +67,8 @@ private:
     // Imports, restores and repairs read neighbouring records one by one. Random reads would displace the
     // blocks of scans, so single reads have their own cache.
     segments::BlockCache m_searched{16};
+    // A page of the index reads a block of each run, and the next page goes on in the same blocks.
+    segments::BlockCache m_ranged{64};
     StoredNames m_names;
     bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
     LoadedRanges m_loaded;

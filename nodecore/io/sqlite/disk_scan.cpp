@@ -65,13 +65,13 @@ Result<std::optional<Row>> DiskScan::next()
             return failure(ErrorCode::Unavailable, {});
         }
         m_isOnDisk = true;
-        m_stripe = segments::stripeOf(m_first);
+        chooseStripes();
     }
     if (!m_isInRows) {
         Result<std::optional<Row>> row = nextInSegments();
         if (!row)
             return failure(ErrorCode::Damaged, row.error().message);
-        if (*row || (isSlot(m_last) && m_disk.manifest.coversAllObjects()))
+        if (*row || m_disk.manifest.coversAllOf(m_last))
             return row;
         if (Result<void> begun =
                 m_disk.rows.beginScan(m_first, m_after ? &*m_after : nullptr, m_last, m_prefix);
@@ -91,9 +91,19 @@ void DiskScan::pauseAfter(const Row& last)
     m_after = last.name;
 }
 
+void DiskScan::chooseStripes()
+{
+    const segments::Manifest& manifest = m_disk.manifest;
+    m_stripe = m_endStripe = 0;
+    if (m_first > m_last || !segments::mayBeInSegments(m_first))
+        return;
+    m_stripe = manifest.stripeOf({m_first, m_after ? QByteArrayView(*m_after) : QByteArrayView()});
+    m_endStripe = isSlot(m_last) ? manifest.stripeOf({m_last}) + 1 : manifest.stripes.size();
+}
+
 Result<std::optional<Row>> DiskScan::nextInSegments()
 {
-    while (m_stripe < segments::stripeCount && m_stripe <= segments::stripeOf(m_last)) {
+    while (m_stripe < m_endStripe) {
         if (!m_cursor) {
             const segments::Place after{m_first, m_after ? QByteArrayView(*m_after) : QByteArrayView()};
             m_cursor.emplace(m_disk.blobs, m_disk.manifest.stripes[m_stripe]->runs,
@@ -109,7 +119,8 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
             return m_disk.blobs.valueOf(entry).map([&entry](Value value) {
                 return std::optional(Row{entry.place.area, entry.place.name.toByteArray(), std::move(value)});
             });
-        } else if (++m_markers > markersBeforeLeaps && m_disk.isEmptySlot(entry.place.area)) {
+        } else if (++m_markers > markersBeforeLeaps && isSlot(entry.place.area) &&
+                   m_disk.isEmptySlot(entry.place.area)) {
             leapOverEmptySlots(entry.place.area);
         }
     }
@@ -124,7 +135,7 @@ void DiskScan::leapOverEmptySlots(Area from)
     m_cursor.reset();
     m_first = from;
     m_after.reset();
-    m_stripe = segments::stripeOf(from);
+    chooseStripes();
 }
 
 } // namespace ringmaster

@@ -14,8 +14,8 @@ struct DiskView {
     KeyedReader& rows;
     segments::BlobTables& blobs;
     const segments::Manifest& manifest;
-    segments::BlockCache* cache;           // null for a check of the disk
-    std::function<bool(Area)> isEmptySlot; // has no durable object
+    segments::BlockCache* cache;                // null for a check of the disk
+    std::function<bool(Area)> isEmptySlot = {}; // has no durable object
     const LoadedRanges* loaded = nullptr;
     // If it is set, a scan fails where it would read the disk, and stores here what it has not read.
     std::optional<DiskRange>* missed = nullptr;
@@ -40,6 +40,7 @@ public:
 private:
     DiskRange rest() const;
     const Row* nextLoaded();
+    void chooseStripes();
     Result<std::optional<Row>> nextInSegments();
     void leapOverEmptySlots(Area from);
 
@@ -51,6 +52,7 @@ private:
     std::span<const Row> m_loadedRows; // they come before m_first and m_after
     bool m_isOnDisk = false;
     size_t m_stripe = 0;
+    size_t m_endStripe = 0;
     std::optional<segments::MergingCursor> m_cursor; // in that stripe
     int m_markers = 0;                               // passed so far
     bool m_isInRows = false;

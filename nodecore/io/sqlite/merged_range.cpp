@@ -13,6 +13,7 @@ SidePage mergedRange(const SideRange& wanted, std::vector<Row> rows, const Memta
     const auto max = static_cast<size_t>(wanted.max);
     const size_t mostEntries = 4 * max; // some are removals
     const std::vector<const Memtable::Entry*> entries = memtable.within(wanted, mostEntries);
+    const size_t mostRows = !rows.empty() && !rows.back().value.present ? rows.size() : max;
     page.entries.reserve(rows.size());
     for (size_t row = 0, entry = 0; !page.next && (row < rows.size() || entry < entries.size());) {
         const bool isOnDisk =
@@ -24,7 +25,7 @@ SidePage mergedRange(const SideRange& wanted, std::vector<Row> rows, const Memta
         entry += isOnDisk ? 0 : 1;
         if (next.value.present)
             page.entries.push_back({next.name, std::move(next.value.bytes)});
-        if (page.entries.size() == max || row == max || entry == mostEntries)
+        if (page.entries.size() == max || row == mostRows || entry == mostEntries)
             page.next = next.name;
     }
     return page;

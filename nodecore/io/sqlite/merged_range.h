@@ -9,8 +9,8 @@
 
 namespace ringmaster {
 
-// rows: what KeyedReader::read() returns for the range. One read of the disk is all that a page takes, so the
-// page ends with the last of these rows, even if the memory has removed them.
+// rows: what readRange() returns for the range. One read of the disk is all that a page takes, so the page
+// ends with the last of these rows, even if the memory has removed them.
 SidePage mergedRange(const SideRange& wanted, std::vector<Row> rows, const Memtable& memtable);
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/side_reader.h"
 
 #include "nodecore/io/sqlite/segments/lookup.h"
+#include "nodecore/io/sqlite/side_range.h"
 
 #include <QFile>
 
@@ -48,7 +49,7 @@ std::optional<Value> SideReader::read(Area area, const QByteArray& name)
     Result<Value> value = m_source.manifest->read(area, [&](const segments::Manifest& manifest) {
         if (!manifest.covers({area, name}))
             return m_rows->read(area, name);
-        return segments::find(*m_blobs, *manifest.stripes[segments::stripeOf(area)], {area, name}, &m_cache);
+        return segments::find(*m_blobs, manifest.stripeAt({area, name}), {area, name}, &m_cache);
     });
     return value ? std::optional(std::move(*value)) : std::nullopt;
 }
@@ -69,7 +70,11 @@ std::optional<LoadedRange> SideReader::read(const RangeLoad& load)
 
 std::optional<LoadedRange> SideReader::readSide(const DiskRange& range)
 {
-    Result<std::vector<Row>> rows = m_rows->read(*range.side);
+    Result<std::vector<Row>> rows =
+        m_source.manifest->read(areaOf(range.side->table), [&](const segments::Manifest& manifest) {
+            return readRange({.rows = *m_rows, .blobs = *m_blobs, .manifest = manifest, .cache = &m_cache},
+                             *range.side);
+        });
     if (!rows)
         return std::nullopt;
     LoadedRange loaded{.range = range, .rows = *std::move(rows), .isComplete = true};

@@ -4,6 +4,7 @@
 #include "nodecore/io/sqlite/merged_range.h"
 #include "nodecore/io/sqlite/tables/own_entries.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
+#include "nodecore/io/sqlite/upkeep/migration.h"
 
 #include <QSysInfo>
 #include <QTimer>
@@ -65,12 +66,15 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
     return &m_memtable.addClean(area, name, std::move(*value));
 }
 
-void SqliteStore::allowSegments()
+void SqliteStore::allowSchema(quint32 schema)
 {
-    if (!m_writer || manifest()->boundary)
+    const std::optional<segments::Migration> next =
+        m_writer ? segments::nextMigration(*manifest()) : std::nullopt;
+    if (!next)
         return;
-    m_writer->allowSegments();
-    submit({}); // wakes the writer
+    m_writer->allowSchema(schema);
+    if (!next->hasBegun && next->schema <= schema)
+        submit({}); // wakes the writer
 }
 
 void SqliteStore::restartFilter()
@@ -286,7 +290,7 @@ Result<void> SqliteStore::recountFor(PendingChange& change)
     const Area area = change.change.area;
     if (!change.replacesDamaged || change.entry->isPending() || m_recounted.contains(area))
         return {};
-    const Result<SlotSummary> others = m_reader->view(m_slots, [&](const DiskView& disk) {
+    const Result<SlotSummary> others = m_reader->view(m_slots, area, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Durable)
             .summaryWithout(area, change.change.name);
     });
@@ -399,8 +403,9 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    return noted(m_reader->view(
-        m_slots, [&](const DiskView& disk) { return MergedScan(disk, m_memtable, version).page(wanted); }));
+    return noted(m_reader->view(m_slots, areaOf(wanted.last), [&](const DiskView& disk) {
+        return MergedScan(disk, m_memtable, version).page(wanted);
+    }));
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -410,7 +415,7 @@ Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByt
 
 Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after, int max)
 {
-    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, areaOf(table), [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Latest).sidePage(table, after, max);
     }));
 }
@@ -430,7 +435,7 @@ Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 Result<std::vector<SideEntry>> SqliteStore::sideEntries(SideTable table, const QByteArray& after, int max,
                                                         MergedScan::Version version)
 {
-    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, areaOf(table), [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, version).sideEntries(table, after, max);
     }));
 }

@@ -45,9 +45,9 @@ public:
     // the destructor may be called.
     void close();
 
-    // Lets the store move its objects into segments, in the background. Afterwards no release that knows only
-    // schema 1 can open it.
-    void allowSegments();
+    // Lets the store migrate up to this schema, in the background; see tables/schema.h. Afterwards no release
+    // that knows only earlier ones can open it.
+    void allowSchema(quint32 schema);
     // What is in segments now.
     std::shared_ptr<const segments::Manifest> manifest() const { return m_reader->manifest()->current(); }
 

@@ -115,8 +115,7 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4,
                                           *m_reserve);
     m_writer = std::make_unique<Writer>(options, std::move(start), m_mailbox, *m_room, *m_commitMark);
-    if (options.allowsSegments)
-        m_writer->allowSegments();
+    m_writer->allowSchema(options.allowedSchema);
     Result<void> started = m_writer->start();
     if (!started)
         m_writer.reset();

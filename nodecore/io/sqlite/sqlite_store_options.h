@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/io/sqlite/sheets/sheet_options.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 
 #include <QByteArray>
 #include <QString>
@@ -20,8 +21,8 @@ enum class Durability {
 struct SqliteStoreOptions {
     QString directory; // created if it does not exist
     Durability durability = Durability::Fsync;
-    // As if SqliteStore::allowSegments() were called at once.
-    bool allowsSegments = false;
+    // As if SqliteStore::allowSchema() were called at once.
+    quint32 allowedSchema = firstSchemaVersion;
     // Maximum size of the cache of clean records. It grows only with use; see Memtable.
     qsizetype cacheBytes = qsizetype{64} << 20;
     // The journal is folded when it reaches this size, or up to three times as much
@@ -33,6 +34,9 @@ struct SqliteStoreOptions {
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;
     size_t foldStep = 512;
+    // A stripe of the index is split when its oldest run has this size. Smaller stripes have shorter merges,
+    // but a fold of scattered keys writes a segment for each.
+    qint64 indexStripeBytes = qint64{16} << 20;
     // Folds, merges and the migration keep pace with the writes. They hurry if nothing was written for this
     // long. It must outlast most checkpoints: while clients wait for one node's, the others get no writes. If
     // they hurried then, their own checkpoints would hold up the clients next.

@@ -16,6 +16,7 @@
 
 #include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/sheets/supervisor.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 #include "nodecore/io/sqlite/upkeep/fold_scheduler.h"
 #include "nodecore/io/sqlite/upkeep/merge_scheduler.h"
 
@@ -44,8 +45,8 @@ public:
 
     // Starts the thread. Returns when the database is open for writing, or the error if that failed.
     [[nodiscard]] Result<void> start();
-    // Takes effect with the next group.
-    void allowSegments() { m_allowsSegments = true; }
+    // Lets the store migrate up to this schema. Takes effect with the next group.
+    void allowSchema(quint32 schema) { m_allowedSchema = std::max<quint32>(m_allowedSchema, schema); }
     quint64 sheetsWritten() const { return m_sheetsWritten; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
     void step() { work(std::chrono::milliseconds(0)); }
@@ -104,7 +105,7 @@ private:
     Mailbox& m_mailbox;
     VolumeRoom& m_volume;
     CommitMark& m_commitMark;
-    std::atomic<bool> m_allowsSegments = false;
+    std::atomic<quint32> m_allowedSchema = firstSchemaVersion; // only the owner writes it
     std::atomic<quint64> m_sheetsWritten = 0;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;

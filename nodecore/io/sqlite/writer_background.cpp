@@ -117,8 +117,7 @@ Result<void> Writer::stepFold()
 
 void Writer::mergeWhatIsDue()
 {
-    if (m_allowsSegments)
-        m_merges->allowMigration();
+    m_merges->allowSchema(m_allowedSchema);
     if (m_state == State::Full)
         m_merges->review(room());
     for (int steps = 0; m_state != State::Failed && m_merges->isDue(steps, m_lastGroup, room()); ++steps) {

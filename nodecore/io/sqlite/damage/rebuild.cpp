@@ -55,12 +55,12 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
         });
 }
 
-// The copy keeps the schema, so that a node can still go back to an earlier release.
+// The copy gets no later schema, so that a node can still go back to an earlier release.
 SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& paths,
                                  const segments::Manifest& manifest)
 {
     options.directory = paths.rebuilding;
-    options.allowsSegments = manifest.boundary.has_value();
+    options.allowedSchema = manifest.boundary ? schemaWithSegments : firstSchemaVersion;
     options.durability = Durability::Relaxed; // closing syncs it
     options.hasThread = false;
     options.sheets.createAtBytes = std::numeric_limits<qsizetype>::max();

@@ -25,7 +25,7 @@ public:
     // index, which may lack rows, and which the node builds anew.
     void add(Area area, const QByteArray& name, const Value& value)
     {
-        if (area == ownArea || area == areaOf(SideTable::Index) || area >= areaCount)
+        if (area == ownArea || area == indexArea || area >= areaCount)
             return;
         if (!isSlot(area))
             m_batch.side.push_back({.table = sideTableOf(area), .name = name, .bytes = value.content()});
@@ -96,7 +96,7 @@ bool copyKeyedTable(Connection& source, const segments::Manifest& manifest, Reco
         });
         if (read)
             break;
-        isWhole &= area == areaOf(SideTable::Index);
+        isWhole &= area == indexArea;
     }
     return isWhole;
 }

@@ -29,7 +29,7 @@ bool BlockBuilder::hasRoomFor(const Entry& entry) const
 {
     constexpr qsizetype mostForNumbers = 24;
     constexpr qsizetype mostUnused = 256;
-    static_assert(sealBytes + mostForNumbers + Key::maxBytes + maxInlineBytes <= maxBytes,
+    static_assert(sealBytes + mostForNumbers + maxNameBytes + maxInlineBytes <= maxBytes,
                   "Any entry must fit into an empty block.");
     const qsizetype used = sealBytes + m_directory.size() + m_values.size();
     const qsizetype needed = mostForNumbers + entry.place.name.size() + entry.bytes.size();

@@ -9,7 +9,7 @@ namespace ringmaster::segments {
 
 struct Range {
     Place after = {};
-    Area last = slotCount - 1;
+    Area last = indexArea;
     QByteArrayView prefix = {};  // only names that begin with it
     BlockCache* cache = nullptr; // none: every block comes from the disk
 };

@@ -28,7 +28,7 @@ Result<void> Editor::transact(const std::function<Result<void>()>& edit)
         m_keyed.rollBack();
         m_draft = *m_shared.current();
     }
-    m_edited = {};
+    m_edited.clear();
     m_isChanged = false;
     m_open.reset();
     // SQLite writes nothing more in a transaction that has read a damaged page.
@@ -46,13 +46,24 @@ Result<void> Editor::commit()
 
 Stripe& Editor::editStripe(size_t stripe)
 {
-    if (m_edited[stripe] == nullptr) {
+    Stripe*& edited = m_edited[stripe];
+    if (edited == nullptr) {
         auto copy = std::make_shared<Stripe>(*m_draft.stripes[stripe]);
-        m_edited[stripe] = copy.get();
+        edited = copy.get();
         m_draft.stripes[stripe] = std::move(copy);
         m_isChanged = true;
     }
-    return *m_edited[stripe];
+    return *edited;
+}
+
+void Editor::replaceStripes(size_t first, size_t count, std::vector<Stripe> others)
+{
+    auto at = m_draft.stripes.begin() + static_cast<ptrdiff_t>(first);
+    at = m_draft.stripes.erase(at, at + static_cast<ptrdiff_t>(count));
+    for (Stripe& other : others)
+        at = m_draft.stripes.insert(at, std::make_shared<const Stripe>(std::move(other))) + 1;
+    m_edited.clear();
+    m_isChanged = true;
 }
 
 void Editor::setBoundary(Place boundary)
@@ -67,33 +78,35 @@ Result<Value> Editor::storedBefore(const Change& change)
 {
     if (change.replacedWeight || m_hasMetDamage)
         return Value();
-    Result<Value> stored =
-        find(m_tables, *m_draft.stripes[stripeOf(change.area)], {change.area, change.name});
+    const Place place{change.area, change.name};
+    Result<Value> stored = find(m_tables, m_draft.stripeAt(place), place);
     m_hasMetDamage = !stored && stored.error().code == ErrorCode::Damaged;
     return stored;
 }
 
 Result<void> Editor::put(const Change& change)
 {
-    const size_t stripe = stripeOf(change.area);
     Entry entry = Entry::of({change.area, change.name}, change.next);
+    const size_t stripe = m_draft.stripeOf(entry.place);
     if (!entry.present && !mayHold(*m_draft.stripes[stripe], entry.place))
         return {};
     const Result<Value> stored = storedBefore(change);
     if (!stored || (stored->present && *stored == change.next))
         return stored.map([](const Value&) {});
-    editStripe(stripe).deadBytes +=
-        change.replacedWeight.value_or(weightOf(change.name, *stored)) + (entry.present ? 0 : entry.weight());
+    if (!isWrittenBlindly(change.area)) {
+        editStripe(stripe).deadBytes += change.replacedWeight.value_or(weightOf(change.name, *stored)) +
+                                        (entry.present ? 0 : entry.weight());
+    }
     if (entry.size > maxInlineBytes) {
         entry.bytes = {};
         entry.largeRow = ++m_lastLargeId;
         if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, change.next.bytes); !done)
             return done;
     }
-    if (!m_open || stripeOf(m_open->first.place().area) != stripe) {
+    if (!m_open || m_open->stripe != stripe) {
         if (Result<void> ended = endSegment(); !ended)
             return ended;
-        m_open = OpenSegment{Bound(entry.place), beginSegment()};
+        m_open = OpenSegment{stripe, Bound(entry.place), beginSegment()};
     }
     m_open->builder.add(entry);
     return {};
@@ -107,7 +120,7 @@ Result<void> Editor::endSegment()
         return {};
     return store(m_open->builder).map([this](Segment segment) {
         const Place first = m_open->first.place();
-        std::vector<Run>& runs = editStripe(stripeOf(first.area)).runs;
+        std::vector<Run>& runs = editStripe(m_open->stripe).runs;
         if (runs.empty() || runs.back().role != Run::Role::Resting || !runs.back().from(first).empty())
             runs.emplace_back();
         runs.back().segments.push_back(std::move(segment));

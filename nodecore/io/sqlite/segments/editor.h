@@ -6,6 +6,7 @@
 #include "nodecore/io/sqlite/tables/keyed_tables.h"
 
 #include <functional>
+#include <map>
 
 namespace ringmaster::segments {
 
@@ -27,6 +28,8 @@ public:
 
     // The remaining functions may be called only from edit().
     Stripe& editStripe(size_t stripe);
+    // Puts other stripes of the index in the place of `count` neighbours. Not in a transaction with put().
+    void replaceStripes(size_t first, size_t count, std::vector<Stripe> others);
     void setBoundary(Place boundary);
     // Stores the newest version of a record that the manifest covers. Changes must come in ascending order.
     [[nodiscard]] Result<void> put(const Change& change);
@@ -48,6 +51,7 @@ private:
 
     // The records that put() has collected, all of one stripe.
     struct OpenSegment {
+        size_t stripe = 0;
         Bound first;
         SegmentBuilder builder;
     };
@@ -60,7 +64,7 @@ private:
     bool m_hasMetDamage = false; // in storedBefore(), which then looks nothing up any more
     Manifest m_draft;
     // Of the running transaction:
-    std::array<Stripe*, stripeCount> m_edited{}; // those of m_draft that no reader knows yet
+    std::map<size_t, Stripe*> m_edited; // those of m_draft that no reader knows yet
     bool m_isChanged = false;
     std::optional<OpenSegment> m_open;
 };

@@ -10,7 +10,7 @@ namespace ringmaster::segments {
 
 namespace {
 
-// Returns the segments whose filters have the record, newest first.
+// Returns the segments that may have the record, newest first.
 QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place place)
 {
     const quint64 hash = filterHashOf(place);
@@ -19,8 +19,11 @@ QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place pl
         return found;
     for (auto run = stripe.runs.rbegin(); run != stripe.runs.rend(); ++run) {
         const std::span<const Segment> rest = run->from(place);
-        if (!rest.empty() && run->after.place() < place && mayContain(rest.front().filter(), hash))
-            found.append(&rest.front());
+        if (rest.empty() || place <= run->after.place())
+            continue;
+        const Segment& segment = rest.front();
+        if (isSlot(place.area) ? mayContain(segment.filter(), hash) : segment.blockOf(place) != segment.id())
+            found.append(&segment);
     }
     return found;
 }

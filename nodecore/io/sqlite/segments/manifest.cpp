@@ -10,8 +10,17 @@ namespace ringmaster::segments {
 
 namespace {
 
-constexpr RowId firstStripeRow = 1;
-constexpr RowId boundaryRow = firstStripeRow + stripeCount;
+constexpr RowId boundaryRow = 1 + stripeCount;
+
+RowId rowOfStripe(size_t stripe)
+{
+    return stripe + (stripe < stripeCount ? 1 : 2);
+}
+
+size_t storedStripes(const Manifest& manifest)
+{
+    return manifest.hasIndex() ? manifest.stripes.size() : manifest.boundary ? stripeCount : 0;
+}
 
 template <class Part>
 qint64 bytesOfAll(const std::vector<Part>& parts)
@@ -28,9 +37,11 @@ std::span<const Segment> likelyToHold(std::span<const Segment> segments, Place p
     return segments.first(std::min(guess + 2, segments.size())).subspan(guess > 0 ? guess - 1 : 0);
 }
 
-QByteArray encodeStripe(const Stripe& stripe)
+QByteArray encodeStripe(size_t number, const Stripe& stripe)
 {
     ByteWriter to;
+    if (number >= stripeCount)
+        writePlace(to, stripe.after.place());
     to.varint(static_cast<quint64>(stripe.deadBytes));
     to.varint(stripe.runs.size());
     for (const Run& run : stripe.runs) {
@@ -108,22 +119,42 @@ qint64 Stripe::bytes() const
     return bytesOfAll(runs);
 }
 
+Manifest::Manifest()
+    : stripes(stripeCount, std::make_shared<const Stripe>())
+{
+    stripes.push_back(std::make_shared<const Stripe>(Stripe{.runs = {}, .after = Bound({indexArea})}));
+}
+
+size_t Manifest::indexStripeOf(Place place) const
+{
+    const auto later =
+        std::partition_point(stripes.begin() + stripeCount + 1, stripes.end(),
+                             [place](const auto& each) { return each->after.place() < place; });
+    return static_cast<size_t>(later - stripes.begin()) - 1;
+}
+
 Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
 {
     Manifest manifest;
     if (tables.manifest.lastId() == RowId{0} && tables.blocks.lastId() == RowId{0})
         return manifest;
+    quint64 indexStripes = 0;
     Result<void> loaded = decodeRow(tables.manifest, boundaryRow, [&](ByteReader& from) {
         manifest.boundary.emplace(readPlace(from));
+        indexStripes = manifest.hasIndex() ? from.varint() : 0;
         return Result<void>();
     });
-    for (size_t i = 0; loaded && i < stripeCount; ++i) {
+    const size_t stripes = stripeCount + (loading == Loading::Whole ? indexStripes : 0);
+    for (size_t i = 0; loaded && i < stripes; ++i) {
         auto stripe = std::make_shared<Stripe>();
-        loaded = decodeRow(tables.manifest, firstStripeRow + i, [&](ByteReader& from) {
+        loaded = decodeRow(tables.manifest, rowOfStripe(i), [&](ByteReader& from) {
+            if (i >= stripeCount)
+                stripe->after = Bound(readPlace(from));
             return loadStripe(from, tables.blocks, loading, *stripe);
         });
         if (loading == Loading::WhatIsLeft)
             loaded = {}; // the stripe stays empty
+        manifest.stripes.resize(std::max(manifest.stripes.size(), i + 1));
         manifest.stripes[i] = std::move(stripe);
     }
     return loaded.map([&] { return std::move(manifest); });
@@ -135,17 +166,24 @@ Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Man
     const auto put = [&](RowId id, const QByteArray& content) {
         return tables.manifest.replace(id, sealed(content, id));
     };
-    for (size_t i = 0; i < stripeCount; ++i) {
-        if (stored.boundary && stored.stripes[i] == next.stripes[i])
+    const size_t before = storedStripes(stored);
+    const size_t after = storedStripes(next);
+    for (size_t i = 0; i < after; ++i) {
+        if (i < before && stored.stripes[i] == next.stripes[i])
             continue;
-        if (Result<void> done = put(firstStripeRow + i, encodeStripe(*next.stripes[i])); !done)
+        if (Result<void> done = put(rowOfStripe(i), encodeStripe(i, *next.stripes[i])); !done)
             return done;
     }
-    if (stored.boundary && stored.boundary->place() == next.boundary->place())
+    if (before == after && stored.boundary->place() == next.boundary->place())
         return {};
     ByteWriter boundary;
     writePlace(boundary, next.boundary->place());
-    return put(boundaryRow, boundary.take());
+    if (next.hasIndex())
+        boundary.varint(after - stripeCount);
+    return put(boundaryRow, boundary.take()).and_then([&] {
+        return after < before ? tables.manifest.remove(rowOfStripe(after), rowOfStripe(before))
+                              : Result<void>();
+    });
 }
 
 } // namespace ringmaster::segments

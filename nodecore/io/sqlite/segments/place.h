@@ -10,6 +10,9 @@
 
 namespace ringmaster::segments {
 
+// The name of a row of the index is a key behind one byte.
+inline constexpr qsizetype maxNameBytes = Key::maxBytes + 1;
+
 // Refers to a name that somebody else owns. An empty name stands before all keys of its slot.
 struct Place {
     Area area = 0;
@@ -52,7 +55,7 @@ inline void writePlace(ByteWriter& to, Place place)
 
 inline Place readPlace(ByteReader& from)
 {
-    return {static_cast<Area>(from.varint()), from.view(Key::maxBytes)};
+    return {static_cast<Area>(from.varint()), from.view(maxNameBytes)};
 }
 
 } // namespace ringmaster::segments

@@ -19,7 +19,10 @@ std::optional<Segment> Segment::decode(RowId id, QByteArrayView index)
     segment.m_last = readPlace(from);
     segment.m_filter = from.view(index.size());
     segment.m_fences = from.view(index.size());
-    if (!from.finished() || !isFilter(segment.m_filter))
+    const bool hasObjects = isSlot(segment.m_last.area);
+    if (!hasObjects)
+        segment.m_counts = {static_cast<qint64>(from.varint()), static_cast<qint64>(from.varint())};
+    if (!from.finished() || isFilter(segment.m_filter) != hasObjects)
         return std::nullopt;
     return segment;
 }
@@ -40,7 +43,10 @@ void SegmentBuilder::add(const Entry& entry)
     if (m_block.isEmpty())
         writePlace(m_fences, fenceBefore(entry.place));
     m_block.add(entry);
-    m_hashes.push_back(filterHashOf(entry.place));
+    if (isSlot(entry.place.area))
+        m_hashes.push_back(filterHashOf(entry.place));
+    ++m_counts.entries;
+    m_counts.markers += entry.present ? 0 : 1;
     m_lastArea = entry.place.area;
     m_lastName.assign(entry.place.name.data(), static_cast<size_t>(entry.place.name.size()));
 }
@@ -48,7 +54,7 @@ void SegmentBuilder::add(const Entry& entry)
 Place SegmentBuilder::fenceBefore(Place first) const
 {
     if (isEmpty() || first.area != m_lastArea)
-        return {first.area};
+        return isSlot(first.area) ? Place{first.area} : first;
     const auto* const differs =
         std::mismatch(first.name.begin(), first.name.end(), m_lastName.begin(), m_lastName.end()).first;
     return {first.area, first.name.first(differs - first.name.begin() + 1)};
@@ -67,8 +73,12 @@ std::vector<QByteArray> SegmentBuilder::finish()
     index.varint(m_rows.size() - 1);
     index.varint(m_bytes);
     writePlace(index, {m_lastArea, m_lastName});
-    index.bytes(filterOf(m_hashes));
+    index.bytes(isSlot(m_lastArea) ? filterOf(m_hashes) : QByteArray());
     index.bytes(m_fences.result());
+    if (!isSlot(m_lastArea)) {
+        index.varint(static_cast<quint64>(m_counts.entries));
+        index.varint(static_cast<quint64>(m_counts.markers));
+    }
     m_rows.front() = sealed(index.result(), m_id);
     return std::move(m_rows);
 }

@@ -2,10 +2,13 @@
 // A segment: consecutive rows that one transaction has written and that never change. The first row is the
 // index, which stays in memory. The others are blocks.
 //
-//   index = blocks:var, their bytes:var, last place, filter:bytes, fences:bytes          sealed
+//   index = blocks:var, their bytes:var, last place, filter:bytes, fences:bytes, {counts}          sealed
 //
 // A block's fence is a short place that stands after the previous block, and not after the block's first
 // record.
+//
+// A segment of the index by key is read in ranges and written blindly. So its filter is empty, its first
+// fence is its first record, and it has counts, from which merges learn how much is dead.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/block.h"
@@ -17,6 +20,11 @@ namespace ringmaster::segments {
 // A decoded index. Copies share its bytes.
 class Segment {
 public:
+    struct Counts {
+        qint64 entries = 0;
+        qint64 markers = 0; // of these
+    };
+
     // Returns nothing if the index is damaged.
     static std::optional<Segment> decode(RowId id, QByteArrayView index);
 
@@ -25,6 +33,7 @@ public:
     qint64 bytes() const { return m_bytes; } // of the blocks
     Place last() const { return m_last; }
     QByteArrayView filter() const { return m_filter; }
+    Counts counts() const { return m_counts; } // zero in a segment of objects
     // Returns the only block that may contain the place; id() if the place stands before all blocks.
     RowId blockOf(Place place) const;
 
@@ -36,6 +45,7 @@ private:
     RowId m_id = 0;
     quint64 m_blocks = 0;
     qint64 m_bytes = 0;
+    Counts m_counts;
 };
 
 class SegmentBuilder {
@@ -47,7 +57,7 @@ public:
 
     // Entries must come in ascending order, and their values must be inline or stored.
     void add(const Entry& entry);
-    bool isEmpty() const { return m_hashes.empty(); }
+    bool isEmpty() const { return m_counts.entries == 0; }
     // Returns the rows, from `id` on. The segment must not be empty.
     std::vector<QByteArray> finish();
 
@@ -60,6 +70,7 @@ private:
     BlockBuilder m_block;
     ByteWriter m_fences;
     std::vector<quint64> m_hashes;
+    Segment::Counts m_counts;
     Area m_lastArea = 0;
     std::string m_lastName;
     quint64 m_bytes = 0;

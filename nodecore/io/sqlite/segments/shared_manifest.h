@@ -33,7 +33,7 @@ public:
         for (int attempts = 1;; ++attempts) {
             const auto manifest = current();
             auto result = attempt(*manifest);
-            if (result && (!isSlot(last) || (manifest->boundary && last < manifest->boundary->place().area)))
+            if (result && (!mayBeInSegments(last) || manifest->coversAllOf(last)))
                 return result;
             const std::scoped_lock lock(m_commitMutex);
             if (current() == manifest)

@@ -39,11 +39,13 @@ constexpr bool isSlot(Area area)
     return area < static_cast<Area>(slotCount);
 }
 
+inline constexpr Area indexArea = areaOf(SideTable::Index);
+
 // The index has a row for each key, and only ranges read it. So its rows get neither a place in the filter
 // nor one in the cache, and a write does not look for the row that it replaces.
 constexpr bool isWrittenBlindly(Area area)
 {
-    return area == areaOf(SideTable::Index);
+    return area == indexArea;
 }
 
 constexpr bool isEverySideTableApart()

@@ -10,7 +10,8 @@
 // The state of the store is the content of records plus all journal rows, applied in order of seq. The
 // summary of a slot is its value in slots plus the deltas of the journal rows with a larger seq.
 //
-// Schema 2 keeps objects in segments instead of records; see segments/manifest.h.
+// Schema 2 keeps objects in segments instead of records, and schema 3 also the index; see
+// segments/manifest.h.
 #pragma once
 
 #include "nodecore/io/sqlite/tables/connection.h"
@@ -20,7 +21,9 @@ namespace ringmaster {
 inline constexpr quint32 ourApplicationId = 0x524e474d; // "RNGM"
 // A new database has schema 1, which every release reads. upkeep/migration.h raises it.
 inline constexpr quint32 firstSchemaVersion = 1;
-inline constexpr quint32 ourSchemaVersion = 2;
+inline constexpr quint32 schemaWithSegments = 2;
+inline constexpr quint32 schemaWithIndexSegments = 3;
+inline constexpr quint32 ourSchemaVersion = schemaWithIndexSegments;
 
 // Creates a database, completely or not at all, even if the machine stops meanwhile. maxPages: maximum size
 // in pages, 0 for none.

@@ -136,7 +136,13 @@ Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
                 takeNextSideRecord();
         }
         const auto& [change, shareOfPages] = m_sorted[next];
-        const bool isInSegment = editor.manifest().covers({change.area, change.name});
+        const segments::Place place{change.area, change.name};
+        const bool isInSegment = editor.manifest().covers(place);
+        // The index may have any number of stripes, and each has a row in the manifest.
+        if (isInSegment && !isSlot(place.area)) {
+            const size_t stripe = editor.manifest().stripeOf(place);
+            step.done.logBytes += std::exchange(step.indexStripe, stripe) != stripe ? m_file.pageBytes : 0;
+        }
         if (Result<void> done =
                 isInSegment ? editor.put(change) : editor.keyed().put(change.area, change.name, change.next);
             !done)

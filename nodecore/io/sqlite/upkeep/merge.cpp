@@ -131,7 +131,7 @@ private:
     Stripe& m_stripe;
     const std::span<Run> m_inputs;
     SegmentBuilder m_output;
-    Bound m_reached{Place{firstSideArea}}; // the last record of this step, or the end of all slots
+    Bound m_reached{Place{areaCount}}; // the last record of this step, or the end of all records
     StepCost m_cost;
 };
 

@@ -4,6 +4,9 @@
 // Runs are merged when the result is about eight times as large as the largest of them, so a record is
 // written once more each time that the store grows eightfold. A whole stripe is merged when that frees enough
 // space.
+//
+// A range reads a block of each run of the index, and passes its removal markers. So without a heavy load the
+// index is merged much further.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/manifest.h"
@@ -20,7 +23,7 @@ struct MergePlan {
 
 struct Space {
     bool isScarce = false; // any dead byte is worth a merge
-    qint64 slackBytes = 0; // otherwise so many dead bytes of each stripe do not count
+    qint64 slackBytes = 0; // otherwise so many dead bytes of each stripe do not count; 0 without a heavy load
 };
 
 // Returns the most urgent merge; nothing if none is due. No merge may be in progress.

@@ -6,7 +6,8 @@ namespace ringmaster {
 MergeScheduler::MergeScheduler(const SqliteStoreOptions& options, Workspace& workspace)
     : m_options(options)
     , m_workspace(workspace)
-    , m_upkeep(*workspace.connection, *workspace.editor, workspace.log, options.stepBytes)
+    , m_upkeep(*workspace.connection, *workspace.editor, workspace.log,
+               {options.stepBytes, options.indexStripeBytes})
 {
     m_load.assumeHeavy(options.now()); // a node that starts has to catch up
 }

@@ -19,8 +19,8 @@ public:
     // options.now must be set. The options and the workspace must outlive this object.
     MergeScheduler(const SqliteStoreOptions& options, Workspace& workspace);
 
-    // Lets the migration begin. One that has begun goes on without this.
-    void allowMigration() { m_upkeep.allowMigration(); }
+    // Lets the migrations up to this schema begin. One that has begun goes on without this.
+    void allowSchema(quint32 schema) { m_upkeep.allowSchema(schema); }
     // A journal row of `bytes` was committed. Merging its changes will free bytesToFree.
     void addLoad(qsizetype bytes, qint64 bytesToFree);
     // Looks for a merge that is due. Call this when runs were added or the room has changed.

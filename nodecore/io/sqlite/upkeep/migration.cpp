@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/upkeep/migration.h"
 
-#include "nodecore/io/sqlite/tables/schema.h"
-
 #include <QSqlError>
 
 namespace ringmaster::segments {
@@ -27,12 +25,19 @@ tl::unexpected<Error> disorder()
     return failure(ErrorCode::Damaged, u"The rows of the keyed table are out of order."_s);
 }
 
+// No lower bound for objects, so that a row whose area is damaged shows as disorder.
+QString rowsOf(const Migration& migration)
+{
+    return migration.first > 0 ? u"area >= %1"_s.arg(migration.first) : u"TRUE"_s;
+}
+
 // Names in rows have no checksum, and a damaged name as the boundary would hide sound rows. So a row is taken
 // only if it is in order with both of its neighbours.
-Result<FirstRows> readFirstRows(Connection& connection, Place boundary, qint64 bytes)
+Result<FirstRows> readFirstRows(Connection& connection, const Migration& migration, Place boundary,
+                                qint64 bytes)
 {
-    Result<QSqlQuery> query =
-        connection.prepare(u"SELECT area, name, live, bytes FROM records ORDER BY area, name"_s);
+    Result<QSqlQuery> query = connection.prepare(
+        u"SELECT area, name, live, bytes FROM records WHERE %1 ORDER BY area, name"_s.arg(rowsOf(migration)));
     if (!query)
         return tl::make_unexpected(query.error());
     FirstRows first;
@@ -42,12 +47,12 @@ Result<FirstRows> readFirstRows(Connection& connection, Place boundary, qint64 b
                    .next = {true, query->value(2).toBool(), query->value(3).toByteArray()},
                    .delta = {},
                    .replacedWeight = 0};
-        if (!isSlot(row.area)) {
-            if (query->next() && isSlot(query->value(0).toUInt()))
+        if (row.area >= migration.end) {
+            if (query->next() && query->value(0).toUInt() < migration.end)
                 return disorder();
             break;
         }
-        if (!Key::fromBytes(row.name) ||
+        if (row.name.size() > (isSlot(row.area) ? Key::maxBytes : maxNameBytes) || row.name.isEmpty() ||
             placeOf(row) <= (first.rows.empty() ? boundary : placeOf(first.rows.back())))
             return disorder();
         first.areAll = first.bytes < bytes;
@@ -61,11 +66,12 @@ Result<FirstRows> readFirstRows(Connection& connection, Place boundary, qint64 b
     return first;
 }
 
-Result<void> removeRows(Connection& connection, const std::vector<Change>& rows)
+Result<void> removeRows(Connection& connection, const Migration& migration, const std::vector<Change>& rows)
 {
     if (rows.empty())
         return {};
-    Result<QSqlQuery> query = connection.prepare(u"DELETE FROM records WHERE (area, name) <= (?, ?)"_s);
+    Result<QSqlQuery> query = connection.prepare(
+        u"DELETE FROM records WHERE %1 AND (area, name) <= (?, ?)"_s.arg(rowsOf(migration)));
     if (!query)
         return tl::make_unexpected(query.error());
     query->bindValue(0, rows.back().area);
@@ -77,14 +83,29 @@ Result<void> removeRows(Connection& connection, const std::vector<Change>& rows)
 
 } // namespace
 
-Result<bool> raiseSchema(Connection& connection, Editor& editor, WriteAheadLog& log)
+std::optional<Migration> nextMigration(const Manifest& manifest)
+{
+    if (manifest.coversAllOf(indexArea))
+        return std::nullopt;
+    if (manifest.coversAllObjects())
+        return Migration{.schema = schemaWithIndexSegments,
+                         .first = indexArea,
+                         .end = indexArea + 1,
+                         .hasBegun = manifest.hasIndex()};
+    return Migration{.schema = schemaWithSegments,
+                     .first = 0,
+                     .end = firstSideArea,
+                     .hasBegun = manifest.boundary.has_value()};
+}
+
+Result<bool> raiseSchema(Connection& connection, Editor& editor, WriteAheadLog& log, quint32 schema)
 {
     BlobTables& tables = editor.tables();
     const Result<void> raised = editor.transact([&] {
         return tables.manifest.createIfMissing()
             .and_then([&] { return tables.blocks.createIfMissing(); })
             .and_then([&] { return tables.largeValues.createIfMissing(); })
-            .and_then([&] { return connection.execute(u"PRAGMA user_version=%1"_s.arg(ourSchemaVersion)); });
+            .and_then([&] { return connection.execute(u"PRAGMA user_version=%1"_s.arg(schema)); });
     });
     return raised.and_then([&] { return log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile); });
 }
@@ -92,12 +113,13 @@ Result<bool> raiseSchema(Connection& connection, Editor& editor, WriteAheadLog& 
 Result<StepCost> stepMigration(Connection& connection, Editor& editor, qint64 bytes)
 {
     const Bound boundary = editor.manifest().boundary.value_or(Bound());
-    const Result<FirstRows> first = readFirstRows(connection, boundary.place(), bytes);
+    const Migration migration = *nextMigration(editor.manifest());
+    const Result<FirstRows> first = readFirstRows(connection, migration, boundary.place(), bytes);
     if (!first)
         return tl::make_unexpected(first.error());
-    editor.setBoundary(first->areAll ? Place{firstSideArea} : placeOf(first->rows.back()));
+    editor.setBoundary(first->areAll ? Place{migration.end} : placeOf(first->rows.back()));
     // Deleting comes first, so that the segments get the freed pages.
-    Result<void> done = removeRows(connection, first->rows);
+    Result<void> done = removeRows(connection, migration, first->rows);
     for (auto row = first->rows.begin(); done && row != first->rows.end(); ++row)
         done = editor.put(*row);
     return done.map([&] { return StepCost{.readBytes = first->bytes, .writtenBytes = 2 * first->bytes}; });

@@ -17,15 +17,19 @@ constexpr qint64 bytesPerTransaction = 32 * 1024;
 
 bool Upkeep::isMigrating() const
 {
-    const Manifest& manifest = m_editor.manifest();
-    return (m_mayMigrate || manifest.boundary) && !manifest.coversAllObjects() && !m_hasDamagedRows;
+    const std::optional<Migration> next = nextMigration(m_editor.manifest());
+    return next && (next->hasBegun || next->schema <= m_allowedSchema) && m_mayMigrate;
 }
 
 void Upkeep::review(Space space)
 {
     m_space = space;
-    if (!m_merge || !isMerging(*m_editor.manifest().stripes[m_merge->stripe]))
-        m_merge = chooseMerge(m_editor.manifest(), space);
+    const Manifest& manifest = m_editor.manifest();
+    if (!m_merge || !isMerging(*manifest.stripes[m_merge->stripe])) {
+        m_regrouping =
+            space.isScarce || !m_mayRegroup ? std::nullopt : chooseRegrouping(manifest, m_indexStripeBytes);
+        m_merge = m_regrouping ? std::nullopt : chooseMerge(manifest, space);
+    }
     if (!hasWork())
         m_pacer.clear();
 }
@@ -47,7 +51,9 @@ bool Upkeep::isDue(int stepsSinceCommit) const
 Result<void> Upkeep::step()
 {
     return m_log.setSync(WriteAheadLog::Sync::AtCheckpoints)
-        .and_then([this] { return m_merge ? merge() : migrate(); })
+        .and_then([this] { return m_merge        ? merge()
+                                  : m_regrouping ? regroup()
+                                                 : migrate(); })
         .map([this] { review(m_space); });
 }
 
@@ -73,21 +79,32 @@ Result<void> Upkeep::merge()
     });
 }
 
+Result<void> Upkeep::regroup()
+{
+    return untilDamage(transact([this] { return stepRegrouping(m_editor, *m_regrouping); }), m_mayRegroup);
+}
+
+Result<void> Upkeep::untilDamage(const Result<void>& done, bool& mayGoOn)
+{
+    if (done || done.error().code != ErrorCode::Damaged)
+        return done;
+    m_damage = done.error();
+    mayGoOn = false;
+    return {};
+}
+
 Result<void> Upkeep::migrate()
 {
-    if (!m_editor.manifest().boundary) {
-        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log);
+    if (const Migration next = *nextMigration(m_editor.manifest()); !next.hasBegun) {
+        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log, next.schema);
         if (!isRaised)
             return tl::make_unexpected(isRaised.error());
         if (!*isRaised)
             return failure(ErrorCode::Unavailable,
                            QStringLiteral("Another program is reading the database."));
     }
-    const Result<void> done = transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); });
-    m_hasDamagedRows = !done && done.error().code == ErrorCode::Damaged;
-    if (m_hasDamagedRows)
-        m_damage = done.error();
-    return m_hasDamagedRows ? Result<void>() : done;
+    return untilDamage(transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); }),
+                       m_mayMigrate);
 }
 
 } // namespace ringmaster::segments

@@ -94,7 +94,7 @@ private Q_SLOTS:
             executeOn(path, {QStringLiteral("CREATE TABLE songs(title TEXT)")});
         });
         row("newer", ErrorCode::Newer,
-            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=3")}); });
+            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=4")}); });
         row("schema version 0", ErrorCode::Damaged,
             [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=0")}); });
         row("all pages but the first overwritten", ErrorCode::Damaged, [](const QString& path) {
@@ -156,7 +156,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, inSegments);
         SqliteHarness harness;
-        harness.options().allowsSegments = inSegments;
+        harness.options().allowedSchema = inSegments ? schemaWithSegments : firstSchemaVersion;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());
@@ -178,7 +178,7 @@ private Q_SLOTS:
     {
         QFETCH(bool, inSegments);
         SqliteHarness harness;
-        harness.options().allowsSegments = inSegments;
+        harness.options().allowedSchema = inSegments ? schemaWithSegments : firstSchemaVersion;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());

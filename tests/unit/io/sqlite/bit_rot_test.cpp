@@ -36,8 +36,10 @@ private Q_SLOTS:
     {
         m_harness = std::make_unique<SqliteHarness>();
         // In segments the label has a checksum.
-        m_harness->options().allowsSegments =
-            QByteArrayView(QTest::currentTestFunction()) != "aRecordThatIsCalledATombstoneIsCalledLiveAgain";
+        m_harness->options().allowedSchema =
+            QByteArrayView(QTest::currentTestFunction()) != "aRecordThatIsCalledATombstoneIsCalledLiveAgain"
+                ? schemaWithSegments
+                : firstSchemaVersion;
         start();
         for (int i = 0; i < keys; ++i) {
             SiblingSet set;
@@ -118,7 +120,7 @@ private Q_SLOTS:
         SqliteHarness harness;
         harness.options().hasThread = false; // so the filter is filled at once
         harness.options().checkUpToBytes = 0;
-        harness.options().allowsSegments = false;
+        harness.options().allowedSchema = firstSchemaVersion;
         const QByteArray value(100, 'v');
         for (int i = 1; i <= 1500; ++i)
             harness.write(contract::put(1, "name" + QByteArray::number(10'000 + i), value));
@@ -131,7 +133,7 @@ private Q_SLOTS:
         file.close();
         QCOMPARE(contract::durable(harness.store(), 1, "name11400"), std::optional(value));
         // The migration stops before the damage.
-        harness.options().allowsSegments = true;
+        harness.options().allowedSchema = schemaWithSegments;
         harness.options().stepBytes = 11'600; // a hundred rows
         harness.options().idleBeforeUpkeep = {};
         harness.reopen();

@@ -261,6 +261,29 @@ private Q_SLOTS:
         QVERIFY(store.manifest()->coversAllObjects());
     }
 
+    void damageToTheIndexByKeyCostsOnlyThatIndex_data()
+    {
+        QTest::addColumn<QString>("harm");
+        QTest::newRow("a stripe") << u"DELETE FROM manifest WHERE id = 66"_s;
+        QTest::newRow("a segment") << u"DELETE FROM blocks WHERE id = (SELECT max(id) - 1 FROM blocks)"_s;
+    }
+    void damageToTheIndexByKeyCostsOnlyThatIndex()
+    {
+        QFETCH(const QString, harm);
+        JournalStore disk;
+        disk.options().foldBytes = 0;
+        disk.options().allowedSchema = schemaWithIndexSegments;
+        disk.fold(put(1, "k", "v"));
+        disk.rest();
+        disk.fold(indexRowsNamed({"k"}));
+        disk.sql(harm);
+        const auto opened = SqliteStore::open(disk.options());
+        QVERIFY(!opened && opened.error().code == ErrorCode::Damaged);
+        QVERIFY(rebuildStore(disk.options(), asOnlyCopy()).value().isComplete);
+        QCOMPARE(durable(disk.store(), 1, "k"), Bytes("v"));
+        QVERIFY(disk.store().durableSide(SideTable::Index).value().empty());
+    }
+
     void aLostIndexCostsItsSegmentAndTheOlderRunsOfItsStripe()
     {
         JournalStore disk;
@@ -290,7 +313,7 @@ private Q_SLOTS:
     void aRebuildKeepsSchema1()
     {
         JournalStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         fill(disk);
         disk.close();
         QVERIFY(condemnStore(disk.directory(), u"a test"_s) && disk.isRefusedAsDamaged());
@@ -303,7 +326,7 @@ private Q_SLOTS:
     void aRebuildBringsNoDeletedValueBack()
     {
         JournalStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         fill(disk);
         disk.commit(removal(7, "key7"));
         disk.sql(u"INSERT INTO records VALUES(7, CAST('key7' AS BLOB), 1, x'01')"_s);

@@ -257,7 +257,7 @@ private Q_SLOTS:
             QSKIP("a small volume cannot be mounted here");
         SqliteHarness harness;
         harness.options().directory = volume->path() + QStringLiteral("/data");
-        harness.options().allowsSegments = false;
+        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().recoveryInterval = std::chrono::milliseconds(10);
         // 24 MB in one stripe, which is more than all reserves together.
         const auto writeAll = [&harness](const QByteArray& bytes, bool live) {
@@ -275,7 +275,7 @@ private Q_SLOTS:
         QVERIFY(others.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
         while (others.write(QByteArray(4096, 'x')) > 0) {
         }
-        harness.store().allowSegments();
+        harness.store().allowSchema(schemaWithSegments);
         QVERIFY(harness.waitFor([&] { return harness.store().manifest()->coversAllObjects(); }));
         QVERIFY(summariesMatch(harness.store()));
         while (others.write(QByteArray(4096, 'x')) > 0) {
@@ -283,6 +283,38 @@ private Q_SLOTS:
         writeAll("a tombstone", false);
         QVERIFY(harness.waitFor([&] { return QFileInfo(harness.databasePath()).size() < 6 * mebibyte; }));
         QVERIFY(summariesMatch(harness.store()));
+        harness.close();
+    }
+
+    void aFullVolumeGetsTheSpaceOfItsIndexBack()
+    {
+        const std::optional<SmallVolume> volume = SmallVolume::mount(96 * mebibyte);
+        if (!volume)
+            QSKIP("a small volume cannot be mounted here");
+        SqliteHarness harness;
+        harness.options().directory = volume->path() + QStringLiteral("/data");
+        harness.options().allowedSchema = schemaWithIndexSegments;
+        harness.options().recoveryInterval = std::chrono::milliseconds(10);
+        harness.options().foldBytes = mebibyte;
+        // 30 MB, and each batch is spread over all of it.
+        const auto writeAll = [&harness](const std::optional<QByteArray>& bytes) {
+            for (int round = 0; round < 100; ++round) {
+                WriteBatch batch;
+                for (int i = 0; i < 600; ++i)
+                    batch.side.push_back({SideTable::Index, keyNamed(i * 100 + round), bytes});
+                QVERIFY2(write(harness, std::move(batch)), QByteArray::number(round));
+            }
+        };
+        writeAll(QByteArray(500, 'v'));
+        harness.close();
+        QVERIFY(QFileInfo(harness.databasePath()).size() > 28 * mebibyte);
+        QFile others(volume->path() + QStringLiteral("/others"));
+        QVERIFY(others.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
+        while (others.write(QByteArray(4096, 'x')) > 0) {
+        }
+        writeAll(std::nullopt);
+        QVERIFY(harness.waitFor([&] { return QFileInfo(harness.databasePath()).size() < 6 * mebibyte; }));
+        QVERIFY(harness.store().durableSide(SideTable::Index).value().empty());
         harness.close();
     }
 

@@ -212,7 +212,8 @@ private Q_SLOTS:
     void afterAFailedWriteNothingIsEverWrittenAgain()
     {
         SqliteHarness harness;
-        harness.options().allowsSegments = false; // the migration's checkpoint would leave room in the log
+        harness.options().allowedSchema =
+            firstSchemaVersion; // the migration's checkpoint would leave room in the log
         QVERIFY(harness.writeAndSettle(put(1, "k", "durable")));
         const QString log = harness.databasePath() + QStringLiteral("-wal");
         Outcomes outcomes;

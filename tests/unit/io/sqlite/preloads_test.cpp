@@ -72,7 +72,7 @@ public:
     explicit RandomHistory(quint32 seed)
         : m_random(seed)
     {
-        m_disk.options().allowsSegments = seed % 2 == 0;
+        m_disk.options().allowedSchema = seed % 2 == 0 ? schemaWithSegments : firstSchemaVersion;
         m_disk.options().foldBytes = 600;
         m_disk.options().cacheBytes = qsizetype{below(3)} * 1000;
         m_disk.delayReads();
@@ -82,7 +82,7 @@ public:
     {
         for (int turn = 0; turn < 1500; ++turn) {
             if (turn == 750)
-                m_disk.store().allowSegments();
+                m_disk.store().allowSchema(schemaWithSegments);
             const int choice = below(10);
             if (choice < 2)
                 write(QByteArray::number(turn).repeated(10));
@@ -265,7 +265,7 @@ private Q_SLOTS:
     void aLongScanOfRowsGoesOnAfterEachOfItsTransactions()
     {
         LateDisk disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         disk.delayReads();
         disk.fold(many("k", 300, QByteArray(1000, 'v')));
         size_t found = 0;
@@ -322,7 +322,7 @@ private Q_SLOTS:
     void threadsScanBesideFoldsMergesAndTheMigration()
     {
         SqliteHarness disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         disk.options().foldBytes = 1000;
         disk.options().cacheBytes = 0;
         const Preloader preloader(disk.store());
@@ -330,7 +330,7 @@ private Q_SLOTS:
         int unanswered = 0;
         for (int round = 0; round < 40; ++round) {
             if (round == 10)
-                disk.store().allowSegments();
+                disk.store().allowSchema(schemaWithSegments);
             const QByteArray value = QByteArray::number(round);
             disk.store().write(many("k", 500, value),
                                [&stored, value](const Result<void>&) { stored = value; });

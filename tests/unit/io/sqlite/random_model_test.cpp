@@ -169,12 +169,12 @@ private Q_SLOTS:
         harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = cacheBytes;
         harness.options().durability = Durability::Relaxed; // it is not the disk that is tested here
-        harness.options().allowsSegments = false;
+        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().stepBytes = 500;
         Work work(harness, seed);
         for (int i = 0; i < 1500 && !QTest::currentTestFailed(); ++i) {
             if (i == segmentsFrom)
-                harness.store().allowSegments();
+                harness.store().allowSchema(schemaWithSegments);
             work.step();
         }
         work.finish();

@@ -278,11 +278,11 @@ private Q_SLOTS:
     void theSchemaRisesOnlyWhenSegmentsAreAllowedAndTheMigrationResumes()
     {
         SteppedStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         disk.fold(many("k", 1000, QByteArray(100, 'v')));
         disk.rest();
         QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 1);
-        disk.store().allowSegments();
+        disk.store().allowSchema(schemaWithSegments);
         disk.rest(2);
         QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 2);
         const QString rows = u"SELECT count(*) FROM records WHERE area < 65536"_s;
@@ -305,12 +305,12 @@ private Q_SLOTS:
         QFETCH(int, seed);
         std::mt19937 random(seed);
         SteppedStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         Model model;
         int interrupted = 0;
         for (int round = 0; round < 400 && !QTest::currentTestFailed(); ++round) {
             if (round == 80)
-                disk.store().allowSegments();
+                disk.store().allowSchema(schemaWithSegments);
             disk.fold(randomChanges(random, model));
             const bool isMerging = segments::isMerging(disk.stripe());
             if (random() % (isMerging ? 6 : 60) == 0) {

@@ -170,7 +170,7 @@ private Q_SLOTS:
     void aStoreThatTheLastReleaseMayOpenHasNoFile()
     {
         JournalStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         disk.rest(5);
         disk.commit(put(1, "k", QByteArray(6000, 'a')));
         QVERIFY(!disk.hasSheetFile());

@@ -16,26 +16,6 @@ using namespace ringmaster::contract;
 
 namespace {
 
-QByteArrayList namesOfAllPages(Store& store, SideRange range)
-{
-    for (QByteArrayList names;;) {
-        const SidePage page = store.sideRange(range).value();
-        for (const SideEntry& entry : page.entries)
-            names << entry.name;
-        if (!page.next)
-            return names;
-        range.names = range.names.after(*page.next, range.order);
-    }
-}
-
-WriteBatch indexRowsNamed(const QByteArrayList& names)
-{
-    WriteBatch batch;
-    for (const QByteArray& name : names)
-        batch.put(SideTable::Index, name, "v");
-    return batch;
-}
-
 const SideRange wholeIndex{.table = SideTable::Index, .names = {}, .max = 10};
 
 } // namespace
@@ -44,11 +24,19 @@ class SideRangeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
+    void pagesEqualASortedSetAmidCommitsFoldsAndRestarts_data()
+    {
+        QTest::addColumn<bool>("inSegments");
+        QTest::newRow("in the keyed table") << false;
+        QTest::newRow("in segments") << true;
+    }
     void pagesEqualASortedSetAmidCommitsFoldsAndRestarts()
     {
+        QFETCH(const bool, inSegments);
         std::mt19937 random(71);
         const auto name = [&random] { return QByteArray(1, static_cast<char>(100 + random() % 60)); };
         SteppedStore disk;
+        disk.options().allowedSchema = inSegments ? schemaWithIndexSegments : schemaWithSegments;
         disk.options().foldBytes = 1500;
         std::set<QByteArray> model;
         for (int turn = 1; turn <= 2000; ++turn) {

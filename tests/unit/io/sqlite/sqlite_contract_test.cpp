@@ -37,7 +37,7 @@ private Q_SLOTS:
     void contractOnTheRowsOfSchema1()
     {
         SqliteHarness harness;
-        harness.options().allowsSegments = false;
+        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().foldBytes = 0;
         harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = 0;

@@ -15,7 +15,7 @@ public:
     SqliteHarness()
     {
         m_options.directory = m_folder.filePath(QStringLiteral("data"));
-        m_options.allowsSegments = true;
+        m_options.allowedSchema = schemaWithSegments;
     }
 
     SqliteStoreOptions& options() { return m_options; }

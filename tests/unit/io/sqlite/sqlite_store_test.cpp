@@ -96,7 +96,7 @@ private Q_SLOTS:
         harness.options().hasThread = false;
         harness.options().durability = Durability::Relaxed;
         harness.options().cacheBytes = 0;
-        harness.options().allowsSegments = false;
+        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().foldBytes = 200'000;
         const quint64 bytesAtFirst = harness.store().counters().filterBytes;
         for (int round = 0; round < rounds; ++round) {
@@ -192,14 +192,14 @@ private Q_SLOTS:
     {
         std::chrono::steady_clock::time_point now;
         SteppedStore disk;
-        disk.options().allowsSegments = false;
+        disk.options().allowedSchema = firstSchemaVersion;
         disk.options().now = [&now] { return now; };
         disk.options().freeBytes = [&now] { // each commit asks
             now += std::chrono::milliseconds(100);
             return qint64{-1};
         };
         disk.fold(many("k", 2000, QByteArray(100, 'v')));
-        disk.store().allowSegments();
+        disk.store().allowSchema(schemaWithSegments);
         for (int i = 0; i < 100; ++i) {
             disk.write(put(1, "k", "v"));
             disk.store().workNow();

@@ -78,6 +78,33 @@ inline WriteBatch many(const QByteArray& prefix, int count, const QByteArray& va
     return batch;
 }
 
+inline WriteBatch indexRowsNamed(const QByteArrayList& names, const std::optional<QByteArray>& bytes = "v")
+{
+    WriteBatch batch;
+    for (const QByteArray& name : names)
+        batch.side.push_back({.table = SideTable::Index, .name = name, .bytes = bytes});
+    return batch;
+}
+
+inline std::vector<SideEntry> entriesOfAllPages(Store& store, SideRange range)
+{
+    for (std::vector<SideEntry> entries;;) {
+        const SidePage page = store.sideRange(range).value();
+        entries.insert(entries.end(), page.entries.begin(), page.entries.end());
+        if (!page.next)
+            return entries;
+        range.names = range.names.after(*page.next, range.order);
+    }
+}
+
+inline QByteArrayList namesOfAllPages(Store& store, const SideRange& range)
+{
+    QByteArrayList names;
+    for (const SideEntry& entry : entriesOfAllPages(store, range))
+        names << entry.name;
+    return names;
+}
+
 // Writes slot 100's key "k" twice, and damages the block of the newer version beyond correction.
 inline void damageNewerVersion(SteppedStore& disk)
 {

@@ -30,6 +30,7 @@ struct Told {
     bool struck;             // the fault came
     bool sawMigration;       // half done
     bool sawMerge;           // half done
+    bool sawIndexSegments;
     bool sawReusedSheet;
     char calls[8000];  // that were made, a letter each
     char problem[500]; // a promise that was broken; else empty
@@ -94,7 +95,7 @@ private:
 
     bool runFreely(const Script::Session& session)
     {
-        m_store->allowSegments();
+        m_store->allowSchema(schemaWithIndexSegments);
         bool going = true;
         for (size_t next = 0; going && next < session.size(); ++next) {
             writeGroup(session[next]);
@@ -112,7 +113,7 @@ private:
         const int asked = m_turnstile->asked();
         writeGroup(group);
         if (++m_groups >= groupsOnRows)
-            m_store->allowSegments();
+            m_store->allowSchema(schemaWithIndexSegments);
         noteLayout();
         if (struck())
             return endure();
@@ -127,6 +128,7 @@ private:
         const auto manifest = m_store->manifest();
         m_told.sawReusedSheet |= m_store->counters().sheetsWritten > tortureOptions({}).sheets.count;
         m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
+        m_told.sawIndexSegments |= !manifest->stripes.back()->runs.empty();
         for (const auto& stripe : manifest->stripes)
             m_told.sawMerge |= segments::isMerging(*stripe);
     }

@@ -14,6 +14,7 @@ namespace ringmaster::torture {
 struct Content {
     std::map<std::pair<quint16, QByteArray>, std::pair<QByteArray, bool>> objects;
     std::map<QByteArray, QByteArray> hints;
+    std::map<QByteArray, QByteArray> index;
     friend bool operator==(const Content&, const Content&) = default;
 
     void apply(const WriteBatch& batch)
@@ -26,12 +27,13 @@ struct Content {
                 objects.erase(place);
         }
         for (const WriteBatch::SideChange& change : batch.side) {
-            if (change.table != SideTable::Hints)
+            if (change.table == SideTable::Meta)
                 continue;
+            auto& table = change.table == SideTable::Index ? index : hints;
             if (change.bytes)
-                hints[change.name] = *change.bytes;
+                table[change.name] = *change.bytes;
             else
-                hints.erase(change.name);
+                table.erase(change.name);
         }
     }
 };
@@ -85,6 +87,10 @@ private:
             batch.remove(SideTable::Hints, hint);
         else if (below(3) == 0)
             batch.put(SideTable::Hints, hint, bytes());
+        if (const WriteBatch::ObjectChange& first = batch.objects.front(); first.bytes)
+            batch.put(SideTable::Index, first.key.bytes().right(1), first.bytes->left(60));
+        else
+            batch.remove(SideTable::Index, first.key.bytes().right(1));
         batch.put(SideTable::Meta, counterName(), QByteArray::number(number));
         if (number == 1)
             batch.put(SideTable::Meta, actorEntryName.toByteArray(), "actor");
@@ -125,13 +131,16 @@ inline std::optional<Content> contentOf(Store& store)
 {
     const auto records = scanAll(store);
     const auto hints = store.sideScan(SideTable::Hints, {}, 1000);
-    if (!records || !hints)
+    const auto index = store.sideRange({.table = SideTable::Index, .names = {}, .max = 1000});
+    if (!records || !hints || !index)
         return std::nullopt;
     Content content;
     for (const ObjectRecord& record : *records)
         content.objects[{record.slot.value, record.key.bytes()}] = {record.bytes, record.live};
     for (const SideEntry& entry : *hints)
         content.hints[entry.name] = entry.bytes;
+    for (const SideEntry& entry : index->entries)
+        content.index[entry.name] = entry.bytes;
     return content;
 }
 
