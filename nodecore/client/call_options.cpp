@@ -2,6 +2,7 @@
 #include "nodecore/client/call_options.h"
 
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/verb_words.h"
 
 #include <QUrlQuery>
 
@@ -40,6 +41,8 @@ QByteArray queryOf(const ClientOptions& options, bool write, std::chrono::second
         query.addQueryItem(parameter::trace, u"true"_s);
     if (ttl.count() > 0)
         query.addQueryItem(parameter::ttlS, QString::number(ttl.count()));
+    if (write && options.overwrites)
+        query.addQueryItem(verb_word::overwrite, u"true"_s);
     if (write && options.returnSiblings)
         query.addQueryItem(parameter::returned, u"siblings"_s);
     return query.isEmpty() ? QByteArray() : '?' + query.toString(QUrl::FullyEncoded).toLatin1();

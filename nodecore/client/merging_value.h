@@ -22,6 +22,14 @@ inline bool areInConflict(const QList<ClientSibling>& siblings)
     return siblings.size() > 1 && !commonCrdtType(siblings);
 }
 
+// True if an increment may outdate the context of these siblings at any moment.
+inline bool mayCount(const QList<ClientSibling>& siblings)
+{
+    return std::ranges::any_of(siblings, [](const ClientSibling& sibling) {
+        return sibling.crdtType() == crdt::Type::Counter || sibling.crdtType() == crdt::Type::Map;
+    });
+}
+
 // Equal for equal versions. A join has the dot of one of its parts, so only its clock tells it from that
 // part.
 inline QString versionIdOf(const ClientSibling& sibling)

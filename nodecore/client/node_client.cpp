@@ -3,7 +3,6 @@
 
 #include "nodecore/client/batch/batch_json.h"
 #include "nodecore/client/call_options.h"
-#include "nodecore/client/overwrite.h"
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "nodecore/protocol/content_type.h"
@@ -313,9 +312,7 @@ NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& v
         request.headers.emplaceBack("Content-Type", value.contentType);
     else if (!value.bytes.isEmpty())
         request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
-    if (QByteArrayView(ringContext) == contextOfOverwrite)
-        request.target += request.target.contains('?') ? "&overwrite=true" : "?overwrite=true";
-    else if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field
+    if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field
         request.headers.emplaceBack("X-Ring-Context", ringContext.toPercentEncoding());
     if (!options.idempotencyId.isEmpty())
         request.headers.emplaceBack("Idempotency-Key", options.idempotencyId.toPercentEncoding());

@@ -139,6 +139,8 @@ struct ClientOptions {
     bool ifAbsent = false; // for writes: fail with PreconditionFailed if the key has a value
     // For writes: fail with PreconditionFailed if the key has changed since the read of the write's context.
     bool ifUnchanged = false;
+    // Only for put() and remove(): replace whatever the key holds by now. Takes no context and no condition.
+    bool overwrites = false;
     bool isStale = false; // for get(): one replica is enough, also for a strict key
     // For reads of values that are written again or exported: see NodeClient::addContentType().
     bool needsContentTypes = false;

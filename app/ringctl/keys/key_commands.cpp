@@ -10,7 +10,7 @@
 #include "nodecore/client/call_options.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
-#include "nodecore/client/overwrite.h"
+#include "nodecore/client/merging_value.h"
 #include "nodecore/protocol/route.h"
 
 #include <unistd.h>
@@ -161,15 +161,26 @@ ExitCode get(const Invocation& in)
     return code;
 }
 
-// The context for the write: from --context, from a new read if readFirst is true, or empty.
-ClientResult<QByteArray> contextFor(const Invocation& in, NodeClient& client, const KeyCall& call,
-                                    bool readFirst)
+// What a write takes the place of.
+struct Replaced {
+    QByteArray context = {};
+    bool isEverything = false;
+};
+
+// From --context, from a new read if readFirst is true, or nothing. A write after that read must not fail
+// because the key is busy: a strict key would take the context as a condition, and an increment outdates it.
+ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, const KeyCall& call,
+                                  bool readFirst)
 {
     if (in.isSet(u"context"_s))
-        return in.value(u"context"_s).toLatin1();
+        return Replaced{in.value(u"context"_s).toLatin1()};
     if (!readFirst)
-        return QByteArray();
-    return read(client, KeyCall{call.key, {}}).map(unconditionalContext);
+        return Replaced();
+    return read(client, KeyCall{call.key, {}}).map([](const ClientValue& present) {
+        if (present.isStrict())
+            return Replaced();
+        return mayCount(present.siblings) ? Replaced{.isEverything = true} : Replaced{present.context};
+    });
 }
 
 // An empty context is no condition, so a script that has failed to take a lock would release it.
@@ -252,11 +263,12 @@ ExitCode put(const Invocation& in)
     NodeClient client(in.nodes);
     if (const auto refused = refuseEmptyCondition(in, client, *call))
         return *refused;
-    const auto ringContext = contextFor(in, client, *call, in.isSet(u"replace"_s));
-    if (!ringContext)
-        return fail(ringContext.error(), in.json);
+    const auto replaced = replacedBy(in, client, *call, in.isSet(u"replace"_s));
+    if (!replaced)
+        return fail(replaced.error(), in.json);
+    options.overwrites = replaced->isEverything;
     const auto written = await<ClientValue>([&](QObject* context, auto done) {
-        client.put(call->key, *value, *ringContext, options, context, done);
+        client.put(call->key, *value, replaced->context, options, context, done);
     });
     if (!written)
         return failWithTrace(in, written.error());
@@ -283,11 +295,13 @@ ExitCode remove(const Invocation& in)
     NodeClient client(in.nodes);
     if (const auto refused = refuseEmptyCondition(in, client, *call))
         return *refused;
-    const auto ringContext = contextFor(in, client, *call, true);
-    if (!ringContext)
-        return fail(ringContext.error(), in.json);
+    const auto replaced = replacedBy(in, client, *call, true);
+    if (!replaced)
+        return fail(replaced.error(), in.json);
+    ClientOptions options = call->options;
+    options.overwrites = replaced->isEverything;
     const auto removed = await<ClientValue>([&](QObject* context, auto done) {
-        client.remove(call->key, *ringContext, call->options, context, done);
+        client.remove(call->key, replaced->context, options, context, done);
     });
     const QString what = in.isSet(u"context"_s) && removed && !removed->version
                              ? u"deleted the siblings of %1 that the context covers"_s

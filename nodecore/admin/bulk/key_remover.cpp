@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/admin/bulk/write_options.h"
-#include "nodecore/client/overwrite.h"
 
 #include <QDateTime>
 #include <QTimer>
@@ -78,8 +77,10 @@ void KeyRemover::removeWhole(const JobPtr& job)
         job->name.clear();
         return attempt(job);
     }
-    m_client.remove(*Key::fromBytes(job->todo.key), contextOfOverwrite.toByteArray(),
-                    optionsWithoutSiblings(), this, [this, job](const ClientResult<ClientValue>& removed) {
+    ClientOptions options = optionsWithoutSiblings();
+    options.overwrites = true;
+    m_client.remove(*Key::fromBytes(job->todo.key), {}, options, this,
+                    [this, job](const ClientResult<ClientValue>& removed) {
                         if (removed)
                             finishRemoved(job);
                         else
