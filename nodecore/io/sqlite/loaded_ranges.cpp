@@ -5,9 +5,35 @@
 
 namespace ringmaster {
 
+namespace {
+
+size_t hashOfRange(const SideRange& range)
+{
+    return qHashMulti(0, range.names.start, range.names.end.value_or(QByteArray()),
+                      static_cast<int>(range.order), range.max);
+}
+
+} // namespace
+
 std::span<const Row> LoadedRange::rowsAfter(segments::Place place) const
 {
     return {std::ranges::upper_bound(rows, place, {}, placeOfRow), rows.end()};
+}
+
+void LoadedRanges::add(Holder holder, LoadedRange loaded)
+{
+    if (!loaded.range.side)
+        return m_ranges.push_front({std::move(loaded), holder});
+    constexpr qsizetype overhead = 8192; // also bounds their number
+    const size_t hash = hashOfRange(*loaded.range.side);
+    const qsizetype cost = std::min(loaded.bytes + overhead, maxReleasedBytes);
+    m_sideRanges.insert(hash, new LoadedRange(std::move(loaded)), cost);
+}
+
+void LoadedRanges::dropAll()
+{
+    m_ranges.clear();
+    m_sideRanges.clear();
 }
 
 void LoadedRanges::release(Holder holder)
@@ -36,7 +62,7 @@ const LoadedRange* LoadedRanges::startOf(const DiskRange& scan) const
     const segments::Place after = scan.after.place();
     for (const auto& [loaded, holder] : m_ranges) {
         const DiskRange& range = loaded.range;
-        if (!range.side && after.area <= range.last && after >= range.after.place() &&
+        if (after.area <= range.last && after >= range.after.place() &&
             (loaded.isComplete || after < placeOfRow(loaded.rows.back())) &&
             scan.prefix.startsWith(range.prefix) && (range.isCheck || !scan.isCheck))
             return &loaded;
@@ -46,17 +72,15 @@ const LoadedRange* LoadedRanges::startOf(const DiskRange& scan) const
 
 const LoadedRange* LoadedRanges::find(const SideRange& range) const
 {
-    const auto found = std::ranges::find_if(
-        m_ranges, [&range](const Kept& kept) { return kept.loaded.range.side == range; });
-    return found != m_ranges.end() ? &found->loaded : nullptr;
+    const LoadedRange* const loaded = m_sideRanges.object(hashOfRange(range));
+    return loaded != nullptr && loaded->range.side == range ? loaded : nullptr;
 }
 
 std::optional<Value> LoadedRanges::find(segments::Place place) const
 {
     for (const auto& [loaded, holder] : m_ranges) {
         const DiskRange& range = loaded.range;
-        if (range.side || place.area > range.last || place <= range.after.place() ||
-            !place.name.startsWith(range.prefix))
+        if (place.area > range.last || place <= range.after.place() || !place.name.startsWith(range.prefix))
             continue;
         const auto row = std::ranges::lower_bound(loaded.rows, place, {}, placeOfRow);
         if (row != loaded.rows.end())

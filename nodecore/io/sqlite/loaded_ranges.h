@@ -5,6 +5,8 @@
 
 #include "nodecore/io/sqlite/segments/place.h"
 
+#include <QCache>
+
 #include <list>
 #include <optional>
 #include <span>
@@ -43,10 +45,11 @@ public:
     static constexpr size_t maxReleased = 512;
     static constexpr qsizetype maxReleasedBytes = 16 * 1024 * 1024;
 
-    void add(Holder holder, LoadedRange loaded) { m_ranges.push_front({std::move(loaded), holder}); }
+    // A side range has no holder: it stays until newer ones displace it, or until dropAll().
+    void add(Holder holder, LoadedRange loaded);
     void release(Holder holder);
     void dropReleased();
-    void dropAll() { m_ranges.clear(); }
+    void dropAll();
 
     // Returns a range with which this scan can begin; null if there is none.
     const LoadedRange* startOf(const DiskRange& scan) const;
@@ -60,6 +63,8 @@ private:
         Holder holder = nullptr; // null: released
     };
     std::list<Kept> m_ranges; // newest first
+    // Each page of each client is one of these, so they are too many to search. By a hash of their range.
+    QCache<size_t, LoadedRange> m_sideRanges{maxReleasedBytes};
 };
 
 } // namespace ringmaster

@@ -16,7 +16,12 @@ Preloads::Preloads(StoreContent store, const QString& databasePath, ReaderPool::
 {
     m_dropReleased.setSingleShot(true);
     m_dropReleased.setInterval(std::chrono::seconds(2));
-    m_dropReleased.callOnTimeout([this] { m_store.disk.loaded().dropReleased(); });
+    m_dropReleased.callOnTimeout([this] {
+        if (m_waiting.empty())
+            m_store.disk.loaded().dropAll();
+        else
+            m_store.disk.loaded().dropReleased();
+    });
 }
 
 RehearsalReader::Misses Preloads::missesOf(const Rehearsal& reads) const
