@@ -10,7 +10,7 @@ import measures
 import servers
 
 ITEMS = 20
-IMPORTED_AT_ONCE = 200_000  # an import scatters its keys, which is slow in a large index
+IMPORTED_AT_ONCE = 200_000
 ALL_KEYS = ""
 OTHER_KEYS = "other/"
 
@@ -35,14 +35,24 @@ class FilledRing(servers.Ring):
         file.unlink()
         servers.wait_until_idle(self, most_seconds=60)
 
+    def fill_page_cache(self) -> None:
+        """Some systems evict idle pages although memory is free. A large store would then measure the disk."""
+        for database in self.folder.glob("*/ringmaster.db"):
+            with database.open("rb", buffering=0) as file:
+                while file.read(1 << 20):
+                    pass
+
 
 def read_pages(ring: FilledRing, _round: int, seconds: int) -> load.Sample:
     """Each page begins at a random key."""
     target = f"/api/v1/range?limit={ITEMS}&start={{key}}"
     if json.loads(ring.ask(ring.http[0], target.format(key=load.filled_key(ring.keys // 2))) or "{}").get("count") != ITEMS:
         raise servers.ServerFailed("a page is not full")
+    ring.fill_page_cache()
+    ticks = ring.cpu_ticks()
     sample: load.Sample = load.run(ring.url(), servers.http_request("GET", target, ring.http[0]), "random", load.FILLED,
                                    ring.keys - ITEMS, seconds)
+    sample.cpu_us = (ring.cpu_ticks() - ticks) * 10_000 / max(1, sample.per_second * seconds)
     return sample
 
 
