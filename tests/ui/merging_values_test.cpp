@@ -173,6 +173,31 @@ private Q_SLOTS:
         QVERIFY(read("ada").value(0).ttl > std::chrono::hours(1));
     }
 
+    void theFormUpdateSetsAnExpiryOrKeepsIt()
+    {
+        m_window->openPage(u"live"_s);
+        auto* const expires = part<QLineEdit>("updateTtl");
+        const auto send = [&](const QString& ttl) {
+            m_window->findChild<FormsPanel*>()->beginChange(u"quota"_s);
+            expires->setText(ttl);
+            type("1\n");
+        };
+        const auto comesTo = [this](const QByteArray& sum) {
+            return comesTrue([&] {
+                return read("quota").value(0).value == sum && part("sendUpdate")->text() == u"Send update";
+            });
+        };
+        QVERIFY(put("quota", {"0", crdt::contentTypeOf(crdt::Type::Counter)}));
+        session().select(keyOf("quota"));
+        QVERIFY(shows("0"));
+        send(u"soon"_s);
+        QCOMPARE(m_window->focusWidget(), expires);
+        send(u"2h"_s);
+        QVERIFY(comesTo("1") && read("quota").value(0).ttl > std::chrono::hours(1));
+        send({});
+        QVERIFY(comesTo("2") && read("quota").value(0).ttl > std::chrono::hours(1));
+    }
+
     void aBinaryMemberOfALargeSetIsFoundAndEdited()
     {
         crdt::Value set{crdt::Type::Set, {{"z\xff"}}};

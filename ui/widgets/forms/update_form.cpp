@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/update_form.h"
 
+#include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/access/permissions.h"
 #include "ui/widgets/forms/request_button.h"
@@ -14,6 +15,18 @@
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
+
+namespace {
+
+UpdateOrder expiringAfter(std::chrono::seconds ttl, UpdateOrder order)
+{
+    order.ttl = ttl;
+    if (ttl.count() > 0)
+        order.update.scope = crdt::Update::Scope::ItemsAndTtl;
+    return order;
+}
+
+} // namespace
 
 UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     : RequestForm({.name = u"update"_s,
@@ -32,7 +45,9 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     grid().addField(tr("Kind"), u"updateKind"_s, m_kinds);
     grid().addField(tr("Change"), u"updateAct"_s, m_acts);
     grid().addField({}, u"updateFields"_s, m_fields);
-    addQuorum(tr("Write quorum"));
+    m_ttl = addLineBeside(addQuorum(tr("Write quorum")), tr("Expires"), u"updateTtl"_s);
+    m_ttl->setPlaceholderText(tr("kept"));
+    m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d. Without one, the key keeps its expiry"));
     m_send = new RequestButton(tr("Send update"), u"good"_s, theme, this);
     m_send->setObjectName(u"sendUpdate"_s);
     m_send->setEnabled(false);
@@ -78,6 +93,12 @@ void UpdateForm::followKey()
     followFacts(false);
 }
 
+Result<std::chrono::seconds> UpdateForm::ttl() const
+{
+    const QString text = m_ttl->text().trimmed();
+    return text.isEmpty() ? std::chrono::seconds(0) : parseTtl(text);
+}
+
 void UpdateForm::followFacts(bool /*isChoice*/)
 {
     const QByteArray key = keyField()->text().toUtf8();
@@ -88,17 +109,26 @@ void UpdateForm::followFacts(bool /*isChoice*/)
 RequestForm::Send UpdateForm::prepare(const Key& key, std::optional<int> quorum)
 {
     const Result<crdt::Update> update = m_fields->update(m_acts->choice());
-    if (update)
-        return sending({.key = key, .update = *update, .quorum = quorum});
-    grid().setError(m_fields, update.error().message);
-    focusChange();
-    return {};
+    if (!update) {
+        grid().setError(m_fields, update.error().message);
+        focusChange();
+        return {};
+    }
+    const Result<std::chrono::seconds> typedTtl = ttl();
+    if (!typedTtl) {
+        grid().setError(m_ttl, tr("A time such as 90s, 10m, 2h or 7d, or empty."));
+        m_ttl->setFocus();
+        return {};
+    }
+    return sending(expiringAfter(*typedTtl, {.key = key, .update = *update, .quorum = quorum}));
 }
 
 QString UpdateForm::command(const Key& key, const QStringList& options) const
 {
     const Result<crdt::Update> update = m_fields->update(m_acts->choice());
-    return update ? updateCommand({key, *update}, options, *source()) : QString();
+    const Result<std::chrono::seconds> typedTtl = ttl();
+    return update && typedTtl ? updateCommand(expiringAfter(*typedTtl, {key, *update}), options, *source())
+                              : QString();
 }
 
 } // namespace ringmaster

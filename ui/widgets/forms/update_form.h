@@ -26,6 +26,8 @@ public:
 private:
     void setKind(crdt::Type kind);
     void followKey();
+    // The TTL in the field; 0 keeps the key's expiry.
+    Result<std::chrono::seconds> ttl() const;
 
     Send prepare(const Key& key, std::optional<int> quorum) override;
     QString command(const Key& key, const QStringList& options) const override;
@@ -34,6 +36,7 @@ private:
     ChoiceRow* m_kinds;
     ChoiceRow* m_acts;
     UpdateFields* m_fields;
+    QLineEdit* m_ttl = nullptr;
     RequestButton* m_send = nullptr;
     std::optional<std::pair<Key, crdt::Type>> m_offered;
 };
