@@ -32,7 +32,7 @@ std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules
     const auto step =
         isStrict ? planStrictRestore(*key.saved, key.live, rules) : planRestore(*key.saved, key.live, rules);
     if (const Edit* edit = std::get_if<Edit>(&step)) {
-        if (!isStrict && refusalOfRestore(*edit, key.live))
+        if (!isStrict && refusalOfRestore(*edit, *key.saved, key.live))
             return RestoreEffect::Refused;
         if (!key.live.hasValue())
             return RestoreEffect::Added;

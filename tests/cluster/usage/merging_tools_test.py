@@ -70,6 +70,19 @@ class Copies(Kinds):
             self.assertIn("need a finalized cluster", self.said(code, *command.split()))
         self.assertEqual(older.api("keys")["keys"], [])
 
+    def test_a_restore_names_the_type_that_a_conflict_loses(self) -> None:
+        nodes = one, other = self.cluster(size=2)
+        with self.split(nodes):
+            one.api("counter/both?by=5&w=1", "POST")
+            other.api("set/both?w=1", "POST", {"add": ["tea"]})
+        wait_for("the key has both types", lambda: len(one.read(b"both")["siblings"]) == 2)
+        self.box.ctl("backup", "saved")
+        new = self.serve(name="m1")
+        for options in [], ["--replace"]:
+            said = self.said(1, "restore", "saved", "--yes", *options)
+            self.assertIn("a counter and a set in conflict under this key. Only the counter is restored", said)
+            self.assertEqual(held(new, ["both"]), {"both": [(content_type("counter"), 5, False)]})
+
     def test_files_and_folders_carry_all_kinds(self) -> None:
         old = self.filled()[0]
         for form in "csv", "tsv", "xlsx":

@@ -206,11 +206,22 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
 }
 
-std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& live)
+std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& saved, const SiblingSet& live)
 {
     const std::optional<crdt::Type> type = crdt::typeOfContent(contentTypeIn(edit.metadata));
     if (!type || edit.precondition == Precondition::Unchanged || !crdt::showsJoined(live))
         return std::nullopt;
+    const Versions versions = inWritingOrder(saved);
+    for (const Sibling& present : live.siblings()) {
+        const std::optional<crdt::Type> kept = crdt::typeOfContent(contentTypeIn(present.metadata));
+        const bool isSaved = unmatched(versions, {present}, maxTtl).size() < versions.size();
+        if (kept && kept != type && isSaved)
+            return Error{
+                ErrorCode::Conflict,
+                QStringLiteral("The backup has a %1 and a %2 in conflict under this key. Only the %1 is "
+                               "restored, because a write cannot give a key a second type.")
+                    .arg(crdt::nameOf(*kept), crdt::nameOf(*type))};
+    }
     return Error{ErrorCode::Conflict,
                  QStringLiteral("The saved %1 is not restored, because the key has another counter, set or "
                                 "map here. --replace gives up that one.")

@@ -50,7 +50,7 @@ std::variant<Edit, RestoreOutcome> planRestore(const SiblingSet& saved, const Si
 
 // Returns why a write of planRestore() must not be made: it adds a counter, a set or a map to another one.
 // Nothing tells which increments and members the two have in common.
-std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& live);
+std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& saved, const SiblingSet& live);
 
 // True if the set shows at most one value.
 bool fitsStrictKey(const SiblingSet& saved);

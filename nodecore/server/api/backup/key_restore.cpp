@@ -126,7 +126,7 @@ private:
     {
         if (const std::optional<Error> why = m_writes == 0 ? valueBeyondBounds() : std::nullopt)
             return m_done(tl::make_unexpected(*why));
-        if (const std::optional<Error> why = refusalOfRestore(edit, live))
+        if (const std::optional<Error> why = refusalOfRestore(edit, m_saved, live))
             return m_done(tl::make_unexpected(*why));
         if (++m_writes > m_mostWrites)
             return later(QStringLiteral("Other clients change the key while it is being restored."));
