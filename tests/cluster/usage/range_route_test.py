@@ -7,7 +7,9 @@ import unittest
 
 from usage import Usage, settle, wait_for
 
-INDEX_AREA = 65543
+INDEX_AREA = b"\x87\x80\x04"  # 65543, as in a row of the journal
+LOSS_OF_SECOND_ROW = INDEX_AREA + b"\x04ka/2\x00"
+ROW_WITH_WRONG_CHECK = INDEX_AREA + b"\x04ka/0\x01\x04junk"
 
 
 class RangeRoute(Usage):
@@ -24,10 +26,11 @@ class RangeRoute(Usage):
     def keys(self):
         return [item["key"] for item in self.node.api("range?prefix=a/")["items"]]
 
-    def change_second_row(self, statement):
+    def change_rows(self, changes):
+        """Through the journal, because the seals of segments would correct or refuse a changed name."""
         self.node.stop()
         with contextlib.closing(sqlite3.connect(self.node.data / "ringmaster.db")) as store, store:
-            self.assertEqual(store.execute(f"{statement} WHERE area = ? AND name = ?", (INDEX_AREA, b"ka/2")).rowcount, 1)
+            store.execute("INSERT INTO journal SELECT max(seq) + 1, ? FROM slots", (b"\x01" + changes,))
         self.node.start()
         settle([self.node])
 
@@ -44,14 +47,14 @@ class RangeRoute(Usage):
             self.assertIn(text, answer.json["message"])
 
     def test_the_scrubber_mends_a_lost_row(self):
-        self.change_second_row("DELETE FROM records")
+        self.change_rows(LOSS_OF_SECOND_ROW)
         self.assertEqual(self.keys(), ["a/1", "a/3"])
         self.box.ctl("scrub")
         wait_for("the row is stored", lambda: self.node.api("indexes")["mended_rows"] == 1)
         self.assertEqual(self.keys(), ["a/1", "a/2", "a/3"])
 
     def test_a_damaged_row_gives_no_wrong_page_and_is_built_anew(self):
-        self.change_second_row("UPDATE records SET name = CAST('ka/0' AS BLOB)")
+        self.change_rows(LOSS_OF_SECOND_ROW + ROW_WITH_WRONG_CHECK)
         pages = []
         wait_for("the index answers", lambda: pages.append(self.keys()) is None)
         self.assertEqual(pages, [["a/1", "a/2", "a/3"]])
