@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/key_filter.h"
 
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/tables/prefetch.h"
 
 #include <QtEndian>
 
@@ -64,6 +65,11 @@ bool mayContain(QByteArrayView filter, quint64 hash)
     for (int lane = 0; lane < lanes; ++lane, at += laneBytes)
         missing |= bitOf(hash, lane) & ~qFromLittleEndian<quint32>(at);
     return missing == 0;
+}
+
+void prefetchBucket(QByteArrayView filter, quint64 hash)
+{
+    prefetchBytes(filter.data() + bucketOf(filter, hash), bucketBytes);
 }
 
 } // namespace ringmaster::segments

@@ -20,5 +20,7 @@ QByteArray filterOf(std::span<const quint64> hashes);
 bool isFilter(QByteArrayView bytes);
 // False if the hash was certainly not added.
 bool mayContain(QByteArrayView filter, quint64 hash);
+// Starts to load what mayContain() will read.
+void prefetchBucket(QByteArrayView filter, quint64 hash);
 
 } // namespace ringmaster::segments
