@@ -7,6 +7,7 @@
 
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/name_key.h"
 
 #include <absl/container/btree_map.h>
 #include <algorithm>
@@ -27,7 +28,7 @@ public:
             if (m_tags[i] == tag && m_first[i]->name() == name)
                 return m_first[i].get();
         }
-        return (m_furtherTags & bitOf(tag)) == 0 ? nullptr : entryAt(m_further->find(keyOf(name)));
+        return (m_furtherTags & bitOf(tag)) == 0 ? nullptr : entryAt(m_further->find(NameKey(name)));
     }
 
     // Returns the entry that probably has the name, without touching any entry; nullptr if there is no guess.
@@ -43,7 +44,7 @@ public:
     {
         const Entry* least = nullptr;
         if (m_further)
-            least = entryAt(after ? m_further->upper_bound(keyOf(*after)) : m_further->begin());
+            least = entryAt(after ? m_further->upper_bound(NameKey(*after)) : m_further->begin());
         for (size_t i = 0; i < m_count; ++i) {
             const QByteArrayView name = m_first[i]->name();
             if ((!after || ByBytes()(*after, name)) && (!least || ByBytes()(name, least->name())))
@@ -57,8 +58,8 @@ public:
     {
         std::vector<const Entry*> found;
         if (m_further) {
-            auto first = m_further->lower_bound(keyOf(names.start));
-            auto end = names.end ? m_further->lower_bound(keyOf(*names.end)) : m_further->end();
+            auto first = m_further->lower_bound(NameKey(names.start));
+            auto end = names.end ? m_further->lower_bound(NameKey(*names.end)) : m_further->end();
             while (first != end && found.size() < most)
                 found.push_back((order == KeyOrder::Ascending ? first++ : --end)->second.get());
         }
@@ -85,7 +86,7 @@ public:
         if (!m_further)
             m_further = std::make_unique<Tree>();
         m_furtherTags |= bitOf(tagOf(name));
-        return *m_further->try_emplace(keyOf(name), std::move(entry)).first->second;
+        return *m_further->try_emplace(NameKey(name), std::move(entry)).first->second;
     }
 
     // Destroys the entry.
@@ -98,7 +99,7 @@ public:
             m_first[i].swap(m_first[m_count]);
             return m_first[m_count].reset();
         }
-        m_further->erase(m_further->find(keyOf(entry.name())));
+        m_further->erase(m_further->find(NameKey(entry.name())));
         if (m_further->empty()) {
             m_further.reset();
             m_furtherTags = 0;
@@ -106,8 +107,7 @@ public:
     }
 
 private:
-    using Tree = absl::btree_map<std::string_view, std::unique_ptr<Entry>>; // a key points into its entry
-    static std::string_view keyOf(QByteArrayView name) { return {name.begin(), name.end()}; }
+    using Tree = absl::btree_map<NameKey, std::unique_ptr<Entry>>; // a key points into its entry
     Entry* entryAt(typename Tree::iterator at) const
     {
         return at == m_further->end() ? nullptr : at->second.get();

@@ -6,8 +6,7 @@ namespace ringmaster {
 void SideChanges::add(Change change)
 {
     // Moving the change leaves the bytes of its name in place.
-    const std::string_view name(change.name.cbegin(), change.name.cend());
-    const auto [at, isNew] = m_changes.try_emplace({change.area, name});
+    const auto [at, isNew] = m_changes.try_emplace({change.area, NameKey(change.name)});
     if (isNew) {
         at->second = std::make_unique<Change>(std::move(change));
     } else if (!change.next.present && at->second->replacedWeight == 0) {

@@ -4,10 +4,10 @@
 #pragma once
 
 #include "nodecore/io/sqlite/tables/change.h"
+#include "nodecore/io/sqlite/tables/name_key.h"
 
 #include <absl/container/btree_map.h>
 #include <memory>
-#include <string_view>
 
 namespace ringmaster {
 
@@ -21,7 +21,7 @@ public:
 
 private:
     // A key points into its change. The replacedWeight of a change is that of the record's oldest change.
-    absl::btree_map<std::pair<Area, std::string_view>, std::unique_ptr<Change>> m_changes;
+    absl::btree_map<std::pair<Area, NameKey>, std::unique_ptr<Change>> m_changes;
 };
 
 } // namespace ringmaster
