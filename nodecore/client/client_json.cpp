@@ -28,6 +28,7 @@ ClientSibling siblingFrom(JsonReader& from, bool placed)
     sibling.dot = from.requiredText(field::dot, 64);
     sibling.writtenMs = from.integerOr(field::writtenMs, 0);
     sibling.ttl = std::chrono::seconds(std::clamp<qint64>(from.integerOr(field::ttlS, 0), 0, maxTtl.count()));
+    sibling.expiresMs = from.integerOr(field::expiresMs, 0);
     sibling.context = from.textOr(field::context, 64 * 1024, {}).toLatin1();
     if (auto value = bytesField(from.object(), field::value))
         sibling.value = std::move(*value);

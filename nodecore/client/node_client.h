@@ -65,6 +65,7 @@ struct ClientSibling {
     qint64 bytes = 0;            // size of the value; known in a placement, too
     std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
     QByteArray contentType = {}; // empty: none, or see ClientValue::hidesContentTypes
+    qint64 expiresMs = 0;        // by the nodes' clocks, like writtenMs; 0: the value does not expire
 
     std::optional<crdt::Type> crdtType() const { return crdt::typeOfContent(contentType); }
     WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }

@@ -7,6 +7,7 @@
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/theme/elided_label.h"
 #include "ui/theme/text_table.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/forms/forms_panel.h"
@@ -16,6 +17,7 @@
 #include "ui/widgets/updates/update_order.h"
 #include "ui/widgets/values/value_view.h"
 
+#include <QDateTime>
 #include <QLabel>
 #include <QPushButton>
 #include <QTcpServer>
@@ -196,6 +198,13 @@ private Q_SLOTS:
         QVERIFY(comesTo("1") && read("quota").value(0).ttl > std::chrono::hours(1));
         send({});
         QVERIFY(comesTo("2") && read("quota").value(0).ttl > std::chrono::hours(1));
+        const QDateTime end = QDateTime::fromMSecsSinceEpoch(read("quota").value(0).expiresMs);
+        QVERIFY(end > QDateTime::currentDateTime().addSecs(3600));
+        QVERIFY(comesTrue([&] {
+            return std::ranges::any_of(m_window->findChildren<ElidedLabel*>(), [&](const ElidedLabel* label) {
+                return label->whole().contains(u"expires at "_s + end.toString(u"HH:mm:ss"));
+            });
+        }));
     }
 
     void aBinaryMemberOfALargeSetIsFoundAndEdited()

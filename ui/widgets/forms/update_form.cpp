@@ -46,7 +46,7 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     grid().addField(tr("Change"), u"updateAct"_s, m_acts);
     grid().addField({}, u"updateFields"_s, m_fields);
     m_ttl = addLineBeside(addQuorum(tr("Write quorum")), tr("Expires"), u"updateTtl"_s);
-    m_ttl->setPlaceholderText(tr("kept"));
+    m_ttl->setPlaceholderText(tr("unchanged"));
     m_ttl->setToolTip(tr("A time such as 90s, 10m, 2h or 7d. Without one, the key keeps its expiry"));
     m_send = new RequestButton(tr("Send update"), u"good"_s, theme, this);
     m_send->setObjectName(u"sendUpdate"_s);

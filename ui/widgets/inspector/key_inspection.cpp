@@ -145,7 +145,7 @@ VersionCard cardOf(const ClientSibling& sibling, const ClusterFacts& facts)
     card.bytesOfValue = sibling.value;
     card.writtenMs = sibling.writtenMs;
     card.deleted = sibling.deleted;
-    card.ttl = sibling.ttl;
+    card.expiresMs = sibling.expiresMs;
     card.contentType = UpdateWords::contentType(sibling.contentType);
     card.utf8 = isUtf8(sibling.value);
     const bool cut = sibling.value.size() > mostInCard;

@@ -48,11 +48,11 @@ struct VersionCard {
     QString clock;           // for example "n1:4 n2:1"
     qint64 bytes = 0;
     qint64 writtenMs = 0;
+    qint64 expiresMs = 0; // 0: the value does not expire
     bool deleted = false;
     bool utf8 = true;
-    std::chrono::seconds ttl{0}; // time left when it was read; 0: the value does not expire
-    QString contentType;         // safe to display; empty: none
-    QStringList oldCopyOn;       // the nodes that hold it, if it is a replaced value of a strict key
+    QString contentType;   // safe to display; empty: none
+    QStringList oldCopyOn; // the nodes that hold it, if it is a replaced value of a strict key
     friend bool operator==(const VersionCard&, const VersionCard&) = default;
 };
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/key_pane.h"
 
-#include "nodecore/client/client_ttl.h"
 #include "ui/session/words.h"
 #include "ui/theme/details_link.h"
 #include "ui/theme/elided_label.h"
@@ -66,6 +65,21 @@ QString siblingWords(const KeyInspection& inspection)
                       : counted(count, KeyPane::tr("sibling"), KeyPane::tr("siblings"));
 }
 
+QString exactTime(qint64 msSinceEpoch)
+{
+    return QDateTime::fromMSecsSinceEpoch(msSinceEpoch).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
+}
+
+// "at 18:32:05" for today and the next 24 hours, else "on 2027-01-10".
+QString whenWords(qint64 msSinceEpoch)
+{
+    const QDateTime time = QDateTime::fromMSecsSinceEpoch(msSinceEpoch);
+    const QDateTime now = QDateTime::currentDateTime();
+    return time.date() == now.date() || (now < time && time < now.addDays(1))
+               ? KeyPane::tr("at %1").arg(time.toString(QStringLiteral("HH:mm:ss")))
+               : KeyPane::tr("on %1").arg(time.toString(QStringLiteral("yyyy-MM-dd")));
+}
+
 QString cardFacts(const VersionCard& card)
 {
     QStringList facts{KeyPane::tr("clock %1").arg(card.clock.isEmpty() ? QStringLiteral("–") : card.clock)};
@@ -76,11 +90,9 @@ QString cardFacts(const VersionCard& card)
     if (!card.utf8)
         facts.append(KeyPane::tr("not text"));
     if (card.writtenMs > 0)
-        facts.append(KeyPane::tr("written %1")
-                         .arg(QDateTime::fromMSecsSinceEpoch(card.writtenMs)
-                                  .toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"))));
-    if (card.ttl.count() > 0)
-        facts.append(KeyPane::tr("expires in %1").arg(ttlText(card.ttl)));
+        facts.append(KeyPane::tr("written %1").arg(exactTime(card.writtenMs)));
+    if (card.expiresMs > 0)
+        facts.append(KeyPane::tr("expires %1").arg(exactTime(card.expiresMs)));
     return facts.join(QStringLiteral(" · "));
 }
 
@@ -90,20 +102,17 @@ QString cardCaption(const VersionCard& card, bool namesDot)
     QStringList words{card.deleted ? KeyPane::tr("deleted") : KeyPane::tr("written")};
     if (!card.writer.isEmpty())
         words.append(KeyPane::tr("through %1").arg(card.writer));
-    if (card.writtenMs > 0) {
-        const QDateTime written = QDateTime::fromMSecsSinceEpoch(card.writtenMs);
-        words.append(written.date() == QDate::currentDate()
-                         ? KeyPane::tr("at %1").arg(written.toString(QStringLiteral("HH:mm:ss")))
-                         : KeyPane::tr("on %1").arg(written.toString(QStringLiteral("yyyy-MM-dd"))));
-    }
+    if (card.writtenMs > 0)
+        words.append(whenWords(card.writtenMs));
     QStringList parts{card.letter, namesDot ? card.name : QString()};
     parts.removeAll(QString());
     if (!card.oldCopyOn.isEmpty())
         parts.append(KeyPane::tr("old copy on %1").arg(listed(card.oldCopyOn, KeyPane::tr("and"))));
     if (!card.contentType.isEmpty())
         parts.append(card.contentType);
-    if (card.ttl.count() > 0)
-        parts.append(KeyPane::tr("expires in %1").arg(ttlText(card.ttl)));
+    // A card stays until the key changes, so it cannot show the time that is left.
+    if (card.expiresMs > 0)
+        parts.append(KeyPane::tr("expires %1").arg(whenWords(card.expiresMs)));
     if (words.size() > 1 || card.deleted)
         parts.append(words.join(u' '));
     return parts.join(QStringLiteral(" · "));
@@ -131,7 +140,7 @@ QString noteOn(const KeyInspection& inspection)
     if (!inspection.versions)
         return inspection.problem.isEmpty() ? KeyPane::tr("Reading…") : QString();
     if (isDeleted(inspection))
-        return KeyPane::tr("This key is deleted. Its replicas keep a tombstone for a while.");
+        return KeyPane::tr("This key is deleted or has expired. Its replicas keep a tombstone for a while.");
     return inspection.versions->isEmpty() ? KeyPane::tr("Nothing is stored under this key.") : QString();
 }
 
