@@ -165,6 +165,7 @@ ExitCode get(const Invocation& in)
 struct Replaced {
     QByteArray context = {};
     bool isEverything = false;
+    std::optional<crdt::Type> type = {}; // if a read has found a counter, a set or a map
 };
 
 // From --context, from a new read if readFirst is true, or nothing. A write after that read must not fail
@@ -177,9 +178,10 @@ ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, cons
     if (!readFirst)
         return Replaced();
     return read(client, KeyCall{call.key, {}}).map([](const ClientValue& present) {
-        if (present.isStrict())
-            return Replaced();
-        return mayCount(present.siblings) ? Replaced{.isEverything = true} : Replaced{present.context};
+        const bool isEverything = !present.isStrict() && mayCount(present.siblings);
+        return Replaced{.context = present.isStrict() || isEverything ? QByteArray() : present.context,
+                        .isEverything = isEverything,
+                        .type = commonCrdtType(present.siblings)};
     });
 }
 
@@ -273,6 +275,10 @@ ExitCode put(const Invocation& in)
     if (!written)
         return failWithTrace(in, written.error());
     warnIfTypeIsDropped(client, call->key, *value, *written);
+    if (replaced->type && !crdt::typeOfContent(value->contentType))
+        note(u"The key was a %1, and now holds a plain value. To write a %1 as JSON, add --content-type %2."_s
+                 .arg(crdt::nameOf(*replaced->type),
+                      QString::fromLatin1(crdt::contentTypeOf(*replaced->type))));
     const QString what =
         value->ttl.count() > 0 ? u"wrote %1, which expires in "_s + ttlText(value->ttl) : u"wrote %1"_s;
     return reportWrite(in, call->key, *written, what);

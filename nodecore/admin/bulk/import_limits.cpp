@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/import_limits.h"
 
+#include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/access/user_rights.h"
@@ -35,7 +36,8 @@ QString ImportLimits::refusalOf(const Record& record) const
             .arg(Replica::maxSiblingBytesWritten);
     if (const auto fits = checkFitsStrictKey(record); !fits && strict.covers(record.key))
         return fits.error().message;
-    return {};
+    const Result<void> hasOneType = checkHasOneType(record);
+    return hasOneType ? QString() : hasOneType.error().message;
 }
 
 void askImportLimits(NodeClient& client, QObject* context, std::function<void(const ImportLimits&)> done)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/importer.h"
 
+#include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/stored_record.h"
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
@@ -134,11 +135,11 @@ void Importer::beginAwaiting()
         begin(record);
 }
 
-// The answer to a read says whether the key is strict.
+// The answer to a read says whether the key is strict. wasRead() has the checks of a record.
 bool Importer::isReadFirst(const Record& record) const
 {
     return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
-           m_strict->covers(record.key);
+           m_strict->covers(record.key) || hasMergingValue(record);
 }
 
 // All records wait for the answer.
@@ -185,8 +186,7 @@ void Importer::begin(const Record& record)
         return m_awaitingAnswer->append(record);
     if (!record.contentTypes.isEmpty() && !std::exchange(m_hasAskedAboutTypes, true))
         return askWhetherTypesAreStored(record);
-    const auto merges = [](const QByteArray& type) { return crdt::typeOfContent(type).has_value(); };
-    if (m_lacksMergingValues && std::ranges::any_of(record.contentTypes, merges))
+    if (m_lacksMergingValues && hasMergingValue(record))
         return QTimer::singleShot(
             0, this, [this, job = jobFor(record)] { retryOrFail(job, refusalOf(crdt::notFinalized())); });
     // The BulkLoader does not learn whether a key is strict.
@@ -263,6 +263,8 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
         ++m_skipped;
         return finish(job);
     }
+    if (const Result<void> hasOneType = checkHasOneType(job->record); !hasOneType)
+        return retryOrFail(job, refusalOf(hasOneType.error()));
     const bool addsSibling = m_options.onConflict == OnConflict::Sibling;
     if (found.isStrict()) {
         if (const Result<void> fits = checkFitsStrictKey(job->record); !fits)

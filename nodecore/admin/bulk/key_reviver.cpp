@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/key_reviver.h"
 
+#include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/engine/version/expiry.h"
@@ -65,6 +66,10 @@ QString reasonFor(Revival outcome, qsizetype written, qsizetype removed)
                    ? u"no node's history keeps the value"_s
                    : u"only %1 of %2 siblings are back; no node's history keeps all"_s.arg(written).arg(
                          removed);
+    case Revival::TwoTypes:
+        return u"only %1 of %2 siblings are back, because a key takes only one counter, set or map; its history shows the others"_s
+            .arg(written)
+            .arg(removed);
     case Revival::Back:
     case Revival::Failed:
         break;
@@ -79,6 +84,7 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
     if (hasLaterValue(history, dotsOf(removed)))
         return {Revival::WrittenSince};
     RevivalPlan plan;
+    QByteArrayList contentTypes; // of plan.values
     for (const RemovedValue& value : removed.values) {
         const Ttl left(value.expiresMs == 0 ? 0 : value.expiresMs - nowMs);
         if (value.expiresMs != 0 && left <= noTtl)
@@ -86,6 +92,12 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
         const auto kept = std::ranges::find(history.versions, value.dot, &ClientVersion::dot);
         if (kept == history.versions.end() || kept->deleted) {
             plan.outcome = Revival::NotKept;
+            continue;
+        }
+        contentTypes.append(kept->contentType);
+        if (mergingTypesOf(contentTypes).size() > 1) {
+            contentTypes.removeLast();
+            plan.outcome = Revival::TwoTypes;
             continue;
         }
         const ValueChange rest{.ttl = std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)};

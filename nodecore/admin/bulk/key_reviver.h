@@ -20,6 +20,7 @@ enum class Revival : quint8 {
     WrittenSince, // left alone
     Expired,      // the TTL of all its values is over
     NotKept,      // no history has the values; those of its siblings that one has are back
+    TwoTypes,     // two of counter, set and map were in conflict; a key takes only one, which is back
     Failed,       // another undo may succeed
 };
 

@@ -70,14 +70,22 @@ class Copies(Kinds):
             self.assertIn("need a finalized cluster", self.said(code, *command.split()))
         self.assertEqual(older.api("keys")["keys"], [])
 
-    def test_a_restore_names_the_type_that_a_conflict_loses(self) -> None:
-        nodes = one, other = self.cluster(size=2)
+    def test_each_tool_names_the_two_types_of_a_conflict(self) -> None:
+        nodes = one, other = self.cluster("--history", 4, size=2)
         with self.split(nodes):
             one.api("counter/both?by=5&w=1", "POST")
             other.api("set/both?w=1", "POST", {"add": ["tea"]})
         wait_for("the key has both types", lambda: len(one.read(b"both")["siblings"]) == 2)
         self.box.ctl("backup", "saved")
+        self.box.ctl("export", "all.jsonl")
+        self.box.ctl("delete", "--prefix", "both", "--yes", "--receipt", "receipt")
+        self.assertIn("only 1 of 2 siblings are back, because", self.said(6, "undo", "--receipt", "receipt", "--yes"))
+        self.assertEqual(len(one.read(b"both")["siblings"]), 1)
+        self.assertIn("tea", self.box.ctl("history", "both"))
         new = self.serve(name="m1")
+        for code, options in (1, ["--dry-run"]), (6, []), (6, ["--on-conflict", "sibling"]):
+            self.assertIn("a counter and a set in conflict", self.said(code, "import", "all.jsonl", *options))
+        self.assertEqual(held(new, ["both"]), {"both": []})
         for options in [], ["--replace"]:
             said = self.said(1, "restore", "saved", "--yes", *options)
             self.assertIn("a counter and a set in conflict under this key. Only the counter is restored", said)
@@ -166,6 +174,14 @@ class Changes(Kinds):
                 update(other, key, LATER, "w=1")
         for key in keys:
             self.assertNotIn("tea", one.read(key.encode(), "?r=2")["siblings"][0]["value"])
+
+    def test_a_put_says_that_it_ends_a_counter(self) -> None:
+        node, key = self.serve(), "a/counter"
+        update(node, key, FIRST)
+        self.assertNotIn("plain", self.said(0, "put", key, "7", "--replace", "--content-type", content_type(key)))
+        self.assertEqual(held(node, [key])[key], [(content_type(key), 7, False)])
+        self.assertIn("was a counter, and now holds a plain value", self.said(0, "put", key, "plain", "--replace"))
+        self.assertEqual(held(node, [key])[key], [PLAIN])
 
     def test_a_busy_counter_is_renewed_and_deleted(self) -> None:
         node, key, start = self.serve(), "busy/counter", 10**9
