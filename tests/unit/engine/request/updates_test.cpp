@@ -69,6 +69,12 @@ struct UpdatedCluster : VirtualCluster {
     SiblingSet read(int quorum = 3) { return get(0, "k", {.quorum = quorum}).value().siblings; }
     QByteArray shown() { return read().hasValue() ? valuesOf(read()).join(' ') : QByteArray("absent"); }
 
+    void fillDisk(int i)
+    {
+        disk(i).becomeReadOnly(QStringLiteral("The disk is full."));
+        touched(i);
+        runFor(2s); // the others hear of it
+    }
     void cutOffLast()
     {
         for (const int other : {0, 1}) {
@@ -111,6 +117,37 @@ private Q_SLOTS:
         const auto deleted = cluster.put(0, "k", std::nullopt, crdt::withMark(ofHint, crdt::Mark::Seen));
         QVERIFY(!deleted);
         QCOMPARE(deleted.error().error.code, ErrorCode::Conflict);
+    }
+
+    void aFullDiskDeletesAlsoWhatOnlyOthersHold()
+    {
+        UpdatedCluster cluster;
+        QVERIFY(cluster.insert(0, "a"));
+        cluster.fillDisk(2);
+        QVERIFY(cluster.insert(0, "b"));
+        cluster.fillDisk(0);
+        cluster.fillDisk(1);
+        QVERIFY(!cluster.insert(0, "c"));
+        QVERIFY(cluster.erase(2, cluster.read()));
+        QCOMPARE(cluster.shown(), "absent");
+    }
+
+    void aConditionalRemovalRemovesAlsoWhatOnlyOthersHold()
+    {
+        for (int behind = 0; behind < 3; ++behind) { // one of them coordinates
+            UpdatedCluster cluster;
+            const int other = (behind + 1) % 3;
+            QVERIFY(cluster.insert(other, "a"));
+            cluster.fillDisk(behind);
+            QVERIFY(cluster.insert(other, "b"));
+            cluster.disk(behind).recover();
+            PutRequest write = UpdatedCluster::request();
+            write.precondition = Precondition::Present;
+            setUpdate(write, {crdt::Type::Set, {{crdt::Change::Verb::Remove, {"b"}}}});
+            QVERIFY(cluster.send(behind, write));
+            cluster.heal();
+            QCOMPARE(cluster.shown(), R"(["a"])");
+        }
     }
 
     void anOldContextRemovesWhatItHasSeen()
