@@ -202,9 +202,33 @@ private Q_SLOTS:
         QVERIFY(end > QDateTime::currentDateTime().addSecs(3600));
         QVERIFY(comesTrue([&] {
             return std::ranges::any_of(m_window->findChildren<ElidedLabel*>(), [&](const ElidedLabel* label) {
-                return label->whole().contains(u"expires at "_s + end.toString(u"HH:mm:ss"));
+                return label->whole()
+                    .section(u"expires "_s, 1)
+                    .section(u'·', 0, 0)
+                    .contains(end.toString(u"HH:mm:ss"));
             });
         }));
+    }
+
+    void anExpiryStaysWithItsKey()
+    {
+        m_window->openPage(u"live"_s);
+        auto* const forms = m_window->findChild<FormsPanel*>();
+        auto* const key = part<QLineEdit>("updateKey");
+        auto* const expires = part<QLineEdit>("updateTtl");
+        forms->beginChange(u"quota"_s);
+        QTest::keyClicks(expires, u"1h"_s);
+        QTest::keyClick(key, '2');
+        QCOMPARE(expires->text(), u"1h"_s);
+        forms->updateForm()->focusChange();
+        type("1\n");
+        QVERIFY(comesTrue([&] { return read(key->text().toUtf8()).value(0).ttl.count() > 0; }));
+        QCOMPARE(expires->text(), u"1h"_s);
+        QTest::keyClick(key, '3');
+        QCOMPARE(expires->text(), QString());
+        QTest::keyClicks(expires, u"1h"_s);
+        forms->beginChange(u"quota"_s);
+        QCOMPARE(expires->text(), QString());
     }
 
     void aBinaryMemberOfALargeSetIsFoundAndEdited()

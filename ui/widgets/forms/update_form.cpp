@@ -55,6 +55,7 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     connect(m_kinds, &ChoiceRow::chosen, this,
             [this](int index) { setKind(static_cast<crdt::Type>(index)); });
     connect(m_fields, &UpdateFields::submitted, this, &UpdateForm::submit);
+    connect(keyField(), &QLineEdit::textChanged, this, &UpdateForm::dropExpiryOfOtherKey);
     connect(keyField(), &QLineEdit::textChanged, this, &UpdateForm::followKey);
 }
 
@@ -93,6 +94,14 @@ void UpdateForm::followKey()
     followFacts(false);
 }
 
+// An expiry that was meant for one key would delete the next. It stays only while a person types the key
+// after it, and has not sent it yet.
+void UpdateForm::dropExpiryOfOtherKey()
+{
+    if (!m_ttl->isModified() || !keyField()->isModified())
+        m_ttl->clear();
+}
+
 Result<std::chrono::seconds> UpdateForm::ttl() const
 {
     const QString text = m_ttl->text().trimmed();
@@ -120,6 +129,7 @@ RequestForm::Send UpdateForm::prepare(const Key& key, std::optional<int> quorum)
         m_ttl->setFocus();
         return {};
     }
+    m_ttl->setModified(false);
     return sending(expiringAfter(*typedTtl, {.key = key, .update = *update, .quorum = quorum}));
 }
 

@@ -26,6 +26,7 @@ public:
 private:
     void setKind(crdt::Type kind);
     void followKey();
+    void dropExpiryOfOtherKey();
     // The TTL in the field; 0 keeps the key's expiry.
     Result<std::chrono::seconds> ttl() const;
 
