@@ -135,11 +135,12 @@ void Importer::beginAwaiting()
         begin(record);
 }
 
-// The answer to a read says whether the key is strict. wasRead() has the checks of a record.
+// The answer to a read says whether the key is strict. A record with two types is refused after the read,
+// unless its key is skipped.
 bool Importer::isReadFirst(const Record& record) const
 {
     return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
-           m_strict->covers(record.key) || hasMergingValue(record);
+           m_strict->covers(record.key) || !checkHasOneType(record);
 }
 
 // All records wait for the answer.

@@ -54,7 +54,7 @@ ClientOptions readOfAllPrimaries(const ClusterSnapshot& cluster)
     return options;
 }
 
-QString reasonFor(Revival outcome, qsizetype written, qsizetype removed)
+QString reasonFor(Revival outcome, const RevivalPlan& plan, qsizetype written, qsizetype removed)
 {
     switch (outcome) {
     case Revival::WrittenSince:
@@ -67,9 +67,8 @@ QString reasonFor(Revival outcome, qsizetype written, qsizetype removed)
                    : u"only %1 of %2 siblings are back; no node's history keeps all"_s.arg(written).arg(
                          removed);
     case Revival::TwoTypes:
-        return u"only %1 of %2 siblings are back, because a key takes only one counter, set or map; its history shows the others"_s
-            .arg(written)
-            .arg(removed);
+        return u"the %1 is back, but not the %2 that was in conflict with it; the key's history still has that one"_s
+            .arg(crdt::nameOf(plan.types.at(0)), crdt::nameOf(plan.types.at(1)));
     case Revival::Back:
     case Revival::Failed:
         break;
@@ -84,7 +83,7 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
     if (hasLaterValue(history, dotsOf(removed)))
         return {Revival::WrittenSince};
     RevivalPlan plan;
-    QByteArrayList contentTypes; // of plan.values
+    QByteArrayList contentTypes;
     for (const RemovedValue& value : removed.values) {
         const Ttl left(value.expiresMs == 0 ? 0 : value.expiresMs - nowMs);
         if (value.expiresMs != 0 && left <= noTtl)
@@ -95,15 +94,17 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
             continue;
         }
         contentTypes.append(kept->contentType);
-        if (mergingTypesOf(contentTypes).size() > 1) {
-            contentTypes.removeLast();
-            plan.outcome = Revival::TwoTypes;
-            continue;
-        }
         const ValueChange rest{.ttl = std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)};
         plan.values.prepend(rest.appliedTo(kept->whole())); // a read lists the latest sibling first
         plan.hasHiddenTypes |= kept->isTypeHidden;
     }
+    plan.types = mergingTypesOf(contentTypes);
+    const qsizetype ofLaterTypes = plan.values.removeIf([&plan](const WholeValue& value) {
+        const std::optional<crdt::Type> type = crdt::typeOfContent(value.contentType);
+        return type && *type != plan.types.first();
+    });
+    if (ofLaterTypes > 0 && plan.outcome == Revival::Back)
+        plan.outcome = Revival::TwoTypes;
     if (plan.values.isEmpty() && plan.outcome == Revival::Back)
         plan.outcome = Revival::Expired;
     return plan;
@@ -215,8 +216,9 @@ void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error
     else
         m_inFlight.remove(job->removed.key);
     Q_EMIT keyDone(job->removed, outcome,
-                   outcome == Revival::Failed ? error
-                                              : reasonFor(outcome, job->next, job->removed.values.size()));
+                   outcome == Revival::Failed
+                       ? error
+                       : reasonFor(outcome, job->plan, job->next, job->removed.values.size()));
 }
 
 } // namespace ringmaster

@@ -20,14 +20,15 @@ enum class Revival : quint8 {
     WrittenSince, // left alone
     Expired,      // the TTL of all its values is over
     NotKept,      // no history has the values; those of its siblings that one has are back
-    TwoTypes,     // two of counter, set and map were in conflict; a key takes only one, which is back
+    TwoTypes,     // two of counter, set and map were in conflict, and only the first type is back
     Failed,       // another undo may succeed
 };
 
 struct RevivalPlan {
     Revival outcome = Revival::Back; // once the values are written
     QList<WholeValue> values = {};
-    bool hasHiddenTypes = false; // see ClientVersion::isTypeHidden
+    QList<crdt::Type> types = {}; // of the removed counters, sets and maps; `values` has only the first
+    bool hasHiddenTypes = false;  // see ClientVersion::isTypeHidden
 };
 // Decides what to write to a key that has no value. history: of one node.
 RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& history, qint64 nowMs);

@@ -8,11 +8,12 @@
 
 #include <QByteArrayList>
 
+#include <algorithm>
 #include <optional>
 
 namespace ringmaster {
 
-// Returns each type once.
+// Returns each type once, in the order of the enum.
 inline QList<crdt::Type> mergingTypesOf(const QByteArrayList& contentTypes)
 {
     QList<crdt::Type> types;
@@ -21,6 +22,7 @@ inline QList<crdt::Type> mergingTypesOf(const QByteArrayList& contentTypes)
         if (type && !types.contains(*type))
             types.append(*type);
     }
+    std::ranges::sort(types);
     return types;
 }
 
@@ -35,10 +37,11 @@ inline bool hasMergingValue(const Record& record)
     const QList<crdt::Type> types = mergingTypesOf(record.contentTypes);
     if (types.size() <= 1)
         return {};
-    return failure(ErrorCode::Conflict,
-                   QStringLiteral("The record has a %1 and a %2 in conflict, and a key takes only one. "
-                                  "Nothing was written. Remove one of them from the file.")
-                       .arg(crdt::nameOf(types.at(0)), crdt::nameOf(types.at(1))));
+    return failure(
+        ErrorCode::Conflict,
+        QStringLiteral("The record has a %1 and a %2 in conflict, and a key takes only one of these types. "
+                       "Nothing was written. Remove one of them from the file.")
+            .arg(crdt::nameOf(types.at(0)), crdt::nameOf(types.at(1))));
 }
 
 } // namespace ringmaster

@@ -77,10 +77,10 @@ class Copies(Kinds):
             other.api("set/both?w=1", "POST", {"add": ["tea"]})
         wait_for("the key has both types", lambda: len(one.read(b"both")["siblings"]) == 2)
         self.box.ctl("backup", "saved")
-        self.box.ctl("export", "all.jsonl")
+        self.assertRegex(self.said(0, "export", "all.jsonl"), "An import refuses .*both")
         self.box.ctl("delete", "--prefix", "both", "--yes", "--receipt", "receipt")
-        self.assertIn("only 1 of 2 siblings are back, because", self.said(6, "undo", "--receipt", "receipt", "--yes"))
-        self.assertEqual(len(one.read(b"both")["siblings"]), 1)
+        self.assertIn("the counter is back, but not the set", self.said(6, "undo", "--receipt", "receipt", "--yes"))
+        self.assertEqual(held(one, ["both"]), {"both": [(content_type("counter"), 5, False)]})
         self.assertIn("tea", self.box.ctl("history", "both"))
         new = self.serve(name="m1")
         for code, options in (1, ["--dry-run"]), (6, []), (6, ["--on-conflict", "sibling"]):

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/record_writer.h"
 
-#include "nodecore/engine/version/crdt/value.h"
+#include "nodecore/admin/bulk/merging_record.h"
 
 namespace ringmaster {
 
@@ -54,6 +54,8 @@ RecordWriter::RecordWriter(ExportForm form, Sink sink)
 Result<void> RecordWriter::write(const Record& record)
 {
     const Result<void> written = encode(record);
+    if (written && !checkHasOneType(record))
+        m_withTwoTypes.add(record.key);
     if (!written || m_form.format == RecordFormat::JsonLines || m_form.format == RecordFormat::Json)
         return written;
     if (crdt::typeOfContent(record.whole(0).contentType))
@@ -154,6 +156,10 @@ QStringList RecordWriter::warnings() const
         sentences.append(
             u"The format %1 holds counters, sets and maps as plain text, which no longer merges after an import: %2. Export as jsonl to keep them."_s
                 .arg(nameOf(m_form.format), m_madePlain.text()));
+    if (!m_withTwoTypes.isEmpty())
+        sentences.append(
+            u"An import refuses keys with two of counter, set and map in conflict: %1. Choose one with \"ringctl resolve\", and export again."_s
+                .arg(m_withTwoTypes.text()));
     if (!m_droppedStrictness.isEmpty())
         sentences.append(u"The format %1 cannot mark keys as strict: %2. Export as jsonl to keep that."_s.arg(
             nameOf(m_form.format), m_droppedStrictness.text()));

@@ -54,6 +54,7 @@ private:
     qint64 m_formulas = 0;
     KeyTally m_droppedTypes;
     KeyTally m_madePlain;
+    KeyTally m_withTwoTypes;
     KeyTally m_droppedStrictness;
 };
 
