@@ -7,7 +7,7 @@ about A cart keeps both versions. A counter merges by itself. A lock refuses on 
   get via C as bob r=2
   expect answer is "milk"
 
-> The network splits. Alice reaches only {A} and {B}, and Bob only {C} and {D}.
+> The network splits. Alice reaches only {A} and {B}, and Bob only the other nodes.
   split A B
   wait A sees C down
   wait C sees A down

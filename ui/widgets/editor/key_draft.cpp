@@ -28,7 +28,7 @@ QString updateAnnouncement(const KeyDraft& draft, const Expiry& ttl)
 {
     const QString kind = UpdateWords::kind(*draft.kind());
     if (!draft.exists())
-        return KeyDraft::tr("The first update creates the %1.").arg(kind);
+        return KeyDraft::tr("The key has no value. The first update creates the %1.").arg(kind);
     if (ttl)
         return ttl->count() > 0 ? KeyDraft::tr("Save lets the %1 expire in %2.").arg(kind, ttlText(*ttl))
                                 : KeyDraft::tr("Save removes the expiry.");

@@ -187,6 +187,8 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
         QList<VersionCard> cards;
         for (const ClientSibling& sibling : value->siblings)
             cards.append(cardOf(sibling, facts));
+        if (inspection.kind && cards.size() == 1)
+            cards.first().contentType.clear(); // the pane's head names the kind
         inspection.versions = cards;
     }
     return inspection;

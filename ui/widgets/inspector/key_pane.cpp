@@ -70,14 +70,15 @@ QString exactTime(qint64 msSinceEpoch)
     return QDateTime::fromMSecsSinceEpoch(msSinceEpoch).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
 
-// "at 18:32:05" for today and the next 24 hours, else "on 2027-01-10".
+// "at 18:32:05", "tomorrow at 09:00:00" or "on 2027-01-10".
 QString whenWords(qint64 msSinceEpoch)
 {
     const QDateTime time = QDateTime::fromMSecsSinceEpoch(msSinceEpoch);
-    const QDateTime now = QDateTime::currentDateTime();
-    return time.date() == now.date() || (now < time && time < now.addDays(1))
-               ? KeyPane::tr("at %1").arg(time.toString(QStringLiteral("HH:mm:ss")))
-               : KeyPane::tr("on %1").arg(time.toString(QStringLiteral("yyyy-MM-dd")));
+    const qint64 days = QDate::currentDate().daysTo(time.date());
+    if (days < 0 || days > 1)
+        return KeyPane::tr("on %1").arg(time.toString(QStringLiteral("yyyy-MM-dd")));
+    return (days == 0 ? KeyPane::tr("at %1") : KeyPane::tr("tomorrow at %1"))
+        .arg(time.toString(QStringLiteral("HH:mm:ss")));
 }
 
 QString cardFacts(const VersionCard& card)
