@@ -26,8 +26,8 @@ ringmaster::ctl::ExitCode run(int argc, char** argv)
     return ringmaster::ctl::fail(
         ringmaster::ctl::ExitCode::Usage, QStringLiteral("usage"),
         arguments.error().message +
-            QStringLiteral(" Pass such a key in base64 with --key-base64, and such a value on the standard "
-                           "input (VALUE -). Nothing was done."),
+            QStringLiteral(" Pass such a key in base64 with --key-base64, a member or a field with --base64, "
+                           "and a value on the standard input (VALUE -). Nothing was done."),
         json);
 }
 

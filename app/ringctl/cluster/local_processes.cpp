@@ -159,7 +159,7 @@ void printCluster(const LocalCluster& cluster)
                      node->pid() == 0 ? u"-"_s : QString::number(node->pid()), node->logFile()});
     print(table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"PID"_s, u"LOG"_s}, rows, {3}));
     for (const NodeProcess* node : cluster.nodes()) {
-        if (const QString redis = redisAddressOf(*node); !redis.isEmpty())
+        if (const QString redis = redisAddressOf(*node); !redis.isEmpty() && node->pid() != 0)
             print(u"%1 serves Redis clients at redis://%2"_s.arg(node->spec().name, redis));
     }
 }

@@ -78,10 +78,9 @@ QList<QCommandLineOption> jobOptions()
 
 QCommandLineOption setOption()
 {
-    return {
-        u"set"_s,
-        u"An option of ringnode for all nodes, such as cache-mb=256 or enable-fault-injection. May be repeated."_s,
-        u"OPTION=VALUE"_s};
+    return {u"set"_s,
+            u"An option of ringnode for all nodes, such as cache-mb=256 or history=16. May be repeated."_s,
+            u"OPTION=VALUE"_s};
 }
 
 QCommandLineOption clusterNameOption()
