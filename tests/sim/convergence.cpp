@@ -180,6 +180,22 @@ std::optional<QString> findDivergence(VirtualCluster& cluster, const std::vector
     return std::nullopt;
 }
 
+Duration timeToTransferAll(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
+                           qint64 bytesPerSecond)
+{
+    if (bytesPerSecond == 0)
+        return {};
+    qint64 bytes = 0;
+    for (const int node : servingNodes(cluster)) {
+        for (const QByteArray& name : keys) {
+            const Key key = keyOf(name);
+            const auto stored = cluster.disk(node).store().durableObject(slotOf(Partitioner::Md5, key), key);
+            bytes += stored.value_or(std::nullopt).value_or(QByteArray()).size();
+        }
+    }
+    return std::chrono::seconds(bytes / bytesPerSecond);
+}
+
 std::optional<QString> anyMissingReplicas(VirtualCluster& cluster)
 {
     const HashRing& ring = witness(cluster).ring();

@@ -16,6 +16,11 @@ std::vector<int> servingNodes(VirtualCluster& cluster);
 std::optional<QString> findDivergence(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
                                       std::optional<int> spared = {}, std::optional<int> putBack = {});
 
+// How long one sender needs for all stored copies of the keys. bytesPerSecond: the transfer limit; 0 for
+// none.
+Duration timeToTransferAll(VirtualCluster& cluster, const std::vector<QByteArray>& keys,
+                           qint64 bytesPerSecond);
+
 // Returns an objection if the ring has fewer nodes than N: then it has accepted a change that costs replicas.
 // Call after convergence.
 std::optional<QString> anyMissingReplicas(VirtualCluster& cluster);

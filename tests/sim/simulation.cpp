@@ -180,6 +180,11 @@ void Simulation::comeTogether(std::optional<int> spared)
     const MonoTime healed = m_cluster.queue().now();
     const Duration bound = spared ? sparingBound : healingBound;
     const std::optional<int> putBack = m_promises.loss ? std::optional(m_promises.loss->node) : std::nullopt;
+    const auto isLate = [&] {
+        const Duration over = m_result.healedAfter - bound;
+        return over >= Duration{0} &&
+               over >= timeToTransferAll(m_cluster, m_allKeys, m_scenario.transferBytesPerSecond);
+    };
     std::optional<QString> apart;
     do {
         m_cluster.runFor(lookEvery);
@@ -189,7 +194,7 @@ void Simulation::comeTogether(std::optional<int> spared)
                     ? findDivergence(m_cluster, m_allKeys, spared, putBack)
                     : std::optional(QStringLiteral("a request is not answered"));
         m_result.healedAfter = m_cluster.queue().now() - healed;
-    } while (apart && m_result.healedAfter < bound);
+    } while (apart && !isLate());
     m_trace.line(m_cluster.queue(), apart ? *apart : QStringLiteral("HEALED: the cluster has converged"));
     if (apart)
         object(spared ? 11 : 3, QStringLiteral("not converged in time: ") + *apart);

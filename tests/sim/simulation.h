@@ -22,7 +22,7 @@ struct RunResult {
     MergingTally merging = {};
 };
 
-// The time limit for convergence after the last fault.
+// The time limit for convergence after the last fault. A limit on transfers adds timeToTransferAll().
 inline constexpr Duration healingBound = std::chrono::seconds(120);
 // The time limits for convergence while a spared node is down, and for reaping the last tombstone afterwards.
 // They include a minute's pause after a hint was damaged in flight.

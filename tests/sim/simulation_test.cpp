@@ -18,6 +18,7 @@ private Q_SLOTS:
     void aSeedReplaysIdenticallyWithAndWithoutItsLog();
     void aRecorderDoesNotChangeTheRun();
     void mergingValuesAreJoinedReapedAndCreatedAgain();
+    void aLimitOnTransfersExtendsTheTimeToConverge();
     void seedsDrawDifferentScenarios();
     void everyOptionAndFaultIsDrawn();
     void aScenarioLosesAtMostOneStore();
@@ -67,6 +68,13 @@ void SimulationTest::mergingValuesAreJoinedReapedAndCreatedAgain()
         Trace silent;
         tally.add(simulate(drawScenario(seed), silent).merging);
     }
+}
+
+// The seed changes the ring several times at 7 KB a second, while its keys have many long siblings.
+void SimulationTest::aLimitOnTransfersExtendsTheTimeToConverge()
+{
+    Trace silent;
+    QVERIFY(simulate(drawScenario(4'000'050'327), silent).violations.empty());
 }
 
 void SimulationTest::seedsDrawDifferentScenarios()
