@@ -32,7 +32,8 @@ function(ringmaster_test name)
     if("long" IN_LIST labels)
         # These start first, so that none of them runs alone at the end.
         set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800)
-        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=880000)
+        # Qt 6.4 can apply this limit to all functions of a test together.
+        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1780000)
     elseif("unit" IN_LIST labels)
         set_tests_properties(${name} PROPERTIES TIMEOUT 300)
     endif()
