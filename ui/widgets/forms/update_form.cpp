@@ -94,8 +94,8 @@ void UpdateForm::followKey()
     followFacts(false);
 }
 
-// An expiry that was meant for one key would delete the next. It stays only while a person types the key
-// after it, and has not sent it yet.
+// A TTL that was typed for one key must not reach another key. The field keeps only an unsent TTL, and only
+// while a person types the key.
 void UpdateForm::dropExpiryOfOtherKey()
 {
     if (!m_ttl->isModified() || !keyField()->isModified())
