@@ -1,7 +1,7 @@
 # The simulator: see resources/manual/internals/simulator.md.
 ringmaster_library(ringmaster_sim FOLDER . EXCLUDE _test.cpp main.cpp ^mutant ^sqlite_disk ^swim/ HEADERS network
     USES ringmaster_virtual ringmaster_lab ringmaster_allocator
-    HOT .
+    HOT . owners
     COLD recording+operators+scenario_text.cpp ranges merging)
 
 # Parts that change a program by being linked: mutants replaces isMutant(), sqlite_disk replaces the C library's calls
@@ -34,6 +34,7 @@ ringmaster_simulation(sim_range_seeds ringsim --seeds 2000000000..2000000029)
 ringmaster_simulation(sim_strict_range_seeds ringsim --seeds 3000000000..3000000019)
 ringmaster_simulation(sim_merging_seeds ringsim --seeds 4000000000..4000000039)
 ringmaster_simulation(sim_strict_merging_seeds ringsim --seeds 5000000000..5000000014)
+ringmaster_simulation(sim_owner_seeds ringsim --seeds 6000000000..6000000099)
 ringmaster_simulation(sim_mutants ringsim_mutants --mutant quick)
 # The production store is slower, so it gets fewer seeds.
 ringmaster_simulation(sim_sqlite_seeds ringsim_sqlite --seeds 1..40)

@@ -3,6 +3,7 @@
 
 #include "tests/sim/fault_schedule.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/owners/owners_scenario.h"
 #include "tests/sim/strict/strict_clients.h"
 #include "tests/sim/strict/strict_run.h"
 
@@ -494,6 +495,8 @@ Scenario drawScenario(quint64 seed)
     drawTraceRate(scenario);
     drawRemovalsAtOnce(scenario);
     drawSlowReads(scenario);
+    if (seed >= firstOwnersSeed)
+        return ownersScenarioFrom(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);
     if (seed >= firstRangeSeed)
         scenario.indexes = drawIndexPlan(

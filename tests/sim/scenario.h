@@ -118,12 +118,14 @@ inline constexpr quint64 firstStrictRangeSeed = firstRangeSeed + firstStrictSeed
 // And once more, with counters, sets and maps besides.
 inline constexpr quint64 firstMergingSeed = 2 * firstRangeSeed;
 inline constexpr quint64 firstStrictMergingSeed = firstMergingSeed + firstStrictSeed;
+// From this seed on, each client owns its keys, which are of all kinds; see owners/.
+inline constexpr quint64 firstOwnersSeed = firstStrictMergingSeed + firstStrictSeed;
 // Most values with a TTL get at most this one, and expire during the run. The others outlive it.
 inline constexpr Duration longestShortTtl = std::chrono::seconds(4);
 
 constexpr bool hasStrictKeys(quint64 seed)
 {
-    return seed >= firstStrictMergingSeed || seed % firstRangeSeed >= firstStrictSeed;
+    return seed < firstOwnersSeed && seed % firstRangeSeed >= firstStrictSeed;
 }
 
 constexpr bool hasMergingValues(quint64 seed)

@@ -68,6 +68,7 @@ private:
     quint64 m_messages = 0;
     Duration m_virtualTime{0};
     MergingTally m_merging;
+    OwnersTally m_owners;
 };
 
 bool Runner::mayBegin(quint64 seed) const
@@ -97,6 +98,7 @@ void Runner::report(quint64 seed, const RunResult& result)
     m_messages += result.messages;
     m_virtualTime += result.virtualTime;
     m_merging.add(result.merging);
+    m_owners.add(result.owners);
     if (result.violations.empty())
         return;
     m_hasFailed = true;
@@ -116,6 +118,9 @@ std::vector<quint64> Runner::finish()
         m_out << "Counters, sets and maps: " << m_merging.writes << " acknowledged writes, "
               << m_merging.joins << " answers that join several states, " << m_merging.recreated
               << " re-creations after reaping" << Qt::endl;
+    if (m_owners.writes > 0)
+        m_out << "Owned keys: " << m_owners.judged << " compared with their model, " << m_owners.inDoubt
+              << " in doubt, " << m_owners.excused << " under a named exception" << Qt::endl;
     std::sort(m_failed.begin(), m_failed.end());
     return std::move(m_failed);
 }

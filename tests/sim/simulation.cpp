@@ -7,6 +7,7 @@
 #include "tests/sim/feed/log_readers.h"
 #include "tests/sim/merging/merging_workload.h"
 #include "tests/sim/operators/operator_run.h"
+#include "tests/sim/owners/owners_run.h"
 #include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
@@ -416,6 +417,8 @@ quint64 Simulation::fingerprint()
 
 RunResult simulate(const Scenario& scenario, Trace& trace)
 {
+    if (scenario.seed >= firstOwnersSeed)
+        return runOwners(scenario, trace);
     if (hasStrictKeys(scenario.seed))
         return runStrictKeys(scenario, trace);
     RunResult result = Simulation(scenario, trace).run();
