@@ -136,7 +136,7 @@ qsizetype Expirer::consider(const Key& key, const QByteArray& place)
     if (!bytes || !replica.canMint(key))
         return 0; // the copy is being repaired
     const std::vector<Dot> due = replica.expiries().dueValuesOf(key);
-    Candidate candidate{SiblingSet::decode(key, *bytes).value_or(SiblingSet()).allSiblings(), {}};
+    Candidate candidate{SiblingSet::decode(key, *bytes).value_or(SiblingSet()).effectiveSiblings(), {}};
     for (Sibling& sibling : candidate.siblings)
         sibling.value.clear();
     candidate.due = planExpiry(candidate.siblings, [&due](Dot dot) {

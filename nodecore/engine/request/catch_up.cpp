@@ -2,13 +2,14 @@
 #include "nodecore/engine/request/catch_up.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/admission.h"
+#include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/reading.h"
 
+#include <algorithm>
 #include <optional>
 
 namespace ringmaster {
-
-using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -20,41 +21,129 @@ std::optional<SiblingSet> ownCopyOf(const OperationPorts& ports, const Key& key)
     return bytes->isEmpty() ? SiblingSet() : SiblingSet::decode(key, *bytes).value_or(SiblingSet());
 }
 
-} // namespace
-
-CatchUp catchUpFor(const OperationPorts& ports, const PutRequest& write)
+// Returns nothing unless this node is a complete primary of the key.
+std::optional<quint64> ownClockDigest(const OperationPorts& ports, const Key& key, ActorId coordinator)
 {
-    const crdt::Mark mark = crdt::markOf(write.context);
-    if ((!write.isUpdate && mark == crdt::Mark::None) || isMutant(Mutant::RemoveWithoutRead))
-        return CatchUp::Needless;
-    if (write.priorRead && write.priorRead->context().descends(write.context))
-        return CatchUp::Needless;
-    const crdt::Update update =
-        write.isUpdate ? crdt::Update::decode(write.content.value_or(QByteArray())).value_or(crdt::Update())
-                       : crdt::Update();
-    std::optional<SiblingSet> own = ownCopyOf(ports, write.key);
-    const bool isBehind = !own || !own->context().descends(write.context);
-    const bool isUnread = write.context.isEmpty();
-    if (!write.isUpdate) {
-        const bool deletesStates = !write.content && mark == crdt::Mark::Seen && !write.replacesAll;
-        return !isBehind ? CatchUp::Needless : deletesStates ? CatchUp::Required : CatchUp::Wanted;
-    }
-    if ((update.removes() || update.scope == crdt::Update::Scope::Whole) && (isBehind || isUnread))
-        return CatchUp::Required;
-    if (!own)
-        return CatchUp::Wanted;
-    own->hideExpired(ports.clock.wallNow());
-    if (own->hidesValue()) // this node's clock alone must not end a value
-        return CatchUp::Required;
-    const bool wouldRefuse = own->hasValue() && crdt::soleTypeOf(*own) != update.type;
-    return isBehind || wouldRefuse ? CatchUp::Wanted : CatchUp::Needless;
+    const Slot slot = ports.replica.slot(key);
+    if (!ports.peers.ring().isPrimary(ports.peers.self(), slot) || ports.replica.whyAbsenceIsUnproven(slot))
+        return std::nullopt;
+    if (const std::optional<QByteArray> usual = ports.replica.unverifiedCopy(slot, key))
+        return clockDigestOf(*usual, coordinator);
+    const Result<QByteArray> held = ports.replica.ownWithHints(slot, key);
+    return held ? clockDigestOf(*held, coordinator) : std::nullopt;
 }
 
-RequestFailure notCaughtUp(RequestFailure ofRead)
+// What a write to a counter, a set or a map needs, judging by the own copy. It can remove only what that
+// holds.
+CatchUp needOfStates(const OperationPorts& ports, const PutRequest& write)
 {
-    ofRead.error.message.prepend(
-        u"This write has to read the key first, and could not. Nothing was written. "_s);
-    return ofRead;
+    using enum CatchUp::Step;
+    const crdt::Mark mark = crdt::markOf(write.context);
+    if (!write.isUpdate && mark == crdt::Mark::None)
+        return {};
+    if (write.priorRead && write.priorRead->context().descends(write.context))
+        return {};
+    std::optional<SiblingSet> own = ownCopyOf(ports, write.key);
+    const bool isBehind = !own || !own->context().descends(write.context);
+    if (!write.isUpdate) {
+        const bool deletesStates = !write.content && mark == crdt::Mark::Seen && !write.replacesAll;
+        return {.step = isBehind ? Read : None, .isRequired = deletesStates};
+    }
+    if (own)
+        own->hideExpired(ports.clock.wallNow());
+    if (own && own->hidesValue()) // this node's clock alone must not end a value
+        return {.step = Read, .isRequired = true};
+    const crdt::Update update =
+        crdt::Update::decode(write.content.value_or(QByteArray())).value_or(crdt::Update());
+    const bool removes = update.removes() || update.scope == crdt::Update::Scope::Whole;
+    if (isBehind)
+        return {.step = Read, .isRequired = removes};
+    if (removes && write.context.isEmpty())
+        return {.step = CompareClocks, .isRequired = true};
+    const bool wouldRefuse = own->hasValue() && crdt::soleTypeOf(*own) != update.type;
+    return {.step = wouldRefuse ? CompareClocks : None};
+}
+
+bool hasSignsOfFailure(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write,
+                       const std::vector<NodeId>& primaries)
+{
+    const PeerDirectory& peers = ports.peers;
+    const auto keepsUp = [&peers](NodeId node) {
+        return peers.isReachable(node) && peers.takesValues(node) && !peers.isUnfilled(node);
+    };
+    return write.forwarder.distrustsCoordinator || peers.rings().isChanging() ||
+           missed.mayHaveMissedHere(peers.self(), primaries) || !std::ranges::all_of(primaries, keepsUp);
+}
+
+// True if the only reachable nodes are N - W + 1 complete primaries.
+bool isOverlapEveryone(const PeerDirectory& peers, const std::vector<NodeId>& primaries)
+{
+    if (peers.rings().isChanging() || peers.ring().nodes().size() > primaries.size() ||
+        std::ranges::any_of(primaries, [&peers](NodeId node) { return peers.isUnfilled(node); }))
+        return false;
+    return std::ranges::count_if(primaries, [&peers](NodeId node) { return peers.isReachable(node); }) ==
+           overlappingPrimaries(primaries.size(), peers.rings().replication());
+}
+
+bool isUnconditionalOverwrite(const PutRequest& write)
+{
+    return write.replacesAll && write.precondition == Precondition::None;
+}
+
+} // namespace
+
+int overlappingPrimaries(size_t primaries, const Replication& replication)
+{
+    return std::max(1, static_cast<int>(primaries) - replication.writeQuorum + 1);
+}
+
+bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
+{
+    const std::vector<NodeId>& primaries = primariesOf(ports, write.key);
+    return hasSignsOfFailure(ports, missed, write, primaries) && !isOverlapEveryone(ports.peers, primaries);
+}
+
+CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
+{
+    using enum CatchUp::Step;
+    if (write.isUpdate && isMutant(Mutant::RemoveWithoutRead))
+        return {};
+    const CatchUp need = needOfStates(ports, write);
+    if (need.step == Read || (need.step == None && !isUnconditionalOverwrite(write)))
+        return need;
+
+    const CatchUp read{.step = Read, .isRequired = need.isRequired};
+    const std::vector<NodeId>& primaries = primariesOf(ports, write.key);
+    const bool isCalm = !hasSignsOfFailure(ports, missed, write, primaries);
+    if (!isCalm && !isOverlapEveryone(ports.peers, primaries))
+        return read;
+    const RingView& rings = ports.peers.rings();
+    int needed = overlappingPrimaries(primaries.size(), rings.replication());
+    if (isCalm && need.step == None) // a client that asks for a small W waits for no more nodes than that
+        needed = std::min(needed, answersNeeded(rings, write.options, &Replication::writeQuorum).current);
+    if (needed == 1 && std::ranges::count(primaries, ports.peers.self()) > 0)
+        return {};
+
+    const std::optional<quint64> own = ownClockDigest(ports, write.key, ports.replica.actor());
+    const bool isWitnessed =
+        write.forwarder.clockDigest && write.origin && std::ranges::count(primaries, write.origin->node) > 0;
+    if (!own || (isWitnessed && write.forwarder.clockDigest != own))
+        return read;
+    if (isWitnessed && needed == 2)
+        return {};
+    return {.step = CompareClocks, .isRequired = need.isRequired, .primaries = needed, .clockDigest = *own};
+}
+
+wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWrites& missed,
+                                    const PutRequest& write, NodeId coordinator)
+{
+    if (!write.replacesAll && write.precondition == Precondition::None)
+        return {};
+    wire::ForwarderView view{.distrustsCoordinator = missed.mayHaveMissedAt(coordinator, ports.clock.now()) ||
+                                                     ports.hints.holds(write.key)};
+    if (isUnconditionalOverwrite(write))
+        view.clockDigest = ownClockDigest(ports, write.key, ports.peers.actorOf(coordinator));
+    return view;
 }
 
 std::shared_ptr<const SiblingSet> PriorReads::add(const Key& key, const SiblingSet& read)

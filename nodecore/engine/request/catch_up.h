@@ -1,8 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A write can remove from a counter, a set or a map only what the minting replica holds. So the coordinator
-// sometimes reads the key first, and the mint merges the result into its own copy.
+// Decides how a coordinator learns what a write must replace.
+//
+// An overwrite, an update of a counter, a set or a map, and a condition all depend on the key's earlier
+// writes, and any primary may have coordinated those. N - W + 1 complete primaries include one that has each
+// of them. So before it mints, the coordinator takes the cheapest of these steps that suffices:
+//
+// - None, if the primary that has forwarded the write has the same clock, and two primaries are enough.
+// - It compares its clock with those of the fastest primaries, in a batch.
+// - If a clock differs, or after signs of a failure, it reads the key from all who may hold it
+//   (prior_read_operation.h). The mint merges the result into the own copy.
 #pragma once
 
+#include "nodecore/engine/request/missed_writes.h"
 #include "nodecore/engine/request/operation.h"
 
 #include <QSet>
@@ -13,14 +22,24 @@
 
 namespace ringmaster {
 
-enum class CatchUp : quint8 {
-    Needless,
-    Wanted,   // the write goes on if the read fails
-    Required, // the write could remove too little or too much, or count twice
+struct CatchUp {
+    enum class Step : quint8 { None, CompareClocks, Read };
+    Step step = Step::None;
+    // Without the primaries' answers the write could remove too little or too much, or count twice.
+    bool isRequired = false;
+    int primaries = 0;       // that have to agree, this node included
+    quint64 clockDigest = 0; // of the own copy
 };
-CatchUp catchUpFor(const OperationPorts& ports, const PutRequest& write);
+CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 
-RequestFailure notCaughtUp(RequestFailure ofRead);
+// True if the fastest N - W + 1 primaries may lack a write that another reachable node has.
+bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
+
+wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWrites& missed,
+                                    const PutRequest& write, NodeId coordinator);
+
+// N - W + 1 for a key with that many primaries.
+int overlappingPrimaries(size_t primaries, const Replication& replication);
 
 // Knows the keys whose sets wait in memory for their writes. Such a key must not be reaped.
 class PriorReads {

@@ -69,8 +69,8 @@ struct PutRequest {
     Precondition precondition = Precondition::None;
     std::vector<Dot> replaces = {};
     // An overwrite, for clients without contexts: the write replaces every version that its coordinator
-    // holds. All overwrites of a key go to the same coordinator while it is reachable. If that node may have
-    // missed writes, the key is read first (coordinator/missed_writes.h).
+    // holds. All overwrites of a key go to the same coordinator while it is reachable. That node first learns
+    // the writes that it has missed (catch_up.h).
     bool replacesAll = false;
     // Of a value: it expires after this time, at most maxTtl. See repair/expiry.md.
     Ttl ttl = noTtl;
@@ -87,9 +87,12 @@ struct PutRequest {
     // Set by the node that receives the request, after a primary with a full disk has refused the write: that
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
-    bool isUpdate = false;         // the content is an encoded crdt::Update; see update_request.h
-    QByteArray originalState = {}; // for a value that becomes an update; see crdt::Update::original
-    std::shared_ptr<const SiblingSet> priorRead = {}; // set by the coordinator; see catch_up.h
+    bool isUpdate = false;              // the content is an encoded crdt::Update; see update_request.h
+    QByteArray originalState = {};      // for a value that becomes an update; see crdt::Update::original
+    wire::ForwarderView forwarder = {}; // set by the node that forwards the write
+    // Both are set by the coordinator; see catch_up.h.
+    std::shared_ptr<const SiblingSet> priorRead = {};
+    bool mayLackWrites = false; // too few complete primaries have answered that read
 };
 
 struct PutResponse {

@@ -103,9 +103,6 @@ void Coordinator::coordinateOrForward(PendingWrite&& write)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, write.request.options, "w"))
         write.fail(std::move(*refused));
-    else if (mustReadBeforeForwarding(write.request))
-        readBeforeOverwrite(std::move(write),
-                            [this](PendingWrite&& read) { m_forwarder.forward(std::move(read)); });
     else if (isCoordinatedAtOnce(m_ports, write.request))
         coordinate(std::move(write));
     else
@@ -168,7 +165,8 @@ Edit editOf(const PutRequest& request)
             .wantsOwnContext = request.wantsOwnContext,
             .endsAt = request.endsAt,
             .isUpdate = request.isUpdate,
-            .priorRead = request.priorRead};
+            .priorRead = request.priorRead,
+            .mayLackWrites = request.mayLackWrites};
 }
 
 } // namespace
@@ -218,6 +216,8 @@ void Coordinator::handle(NodeId from, const wire::ReadReply& reply)
     m_ranking.answered(from, reply.to.id, m_ports.clock.now());
     if (m_placements.contains(reply.to.id))
         feedReadReply(m_placements, from, reply);
+    else if (m_readsBeforeWrites.contains(reply.to.id))
+        feedReadReply(m_readsBeforeWrites, from, reply);
     else if (!m_probes.isProbe(from, reply.to.id))
         feedReadReply(m_reads, from, reply);
 }
@@ -261,6 +261,8 @@ std::vector<bool> Coordinator::areInFlight(const std::vector<Key>& keys) const
     m_priorReads.addKeysTo(busy);
     for (const auto& [id, running] : m_reads)
         busy.insert(running.operation.key());
+    for (const auto& [id, running] : m_readsBeforeWrites)
+        busy.insert(running.operation.key());
     for (const auto& [id, running] : m_writes)
         busy.insert(running.operation.request().key);
     std::vector<bool> which;
@@ -273,6 +275,8 @@ std::vector<bool> Coordinator::areInFlight(const std::vector<Key>& keys) const
 std::optional<Key> Coordinator::keyOfRead(wire::RequestId id) const
 {
     if (const auto read = m_reads.find(id); read != m_reads.end())
+        return read->second.operation.key();
+    if (const auto read = m_readsBeforeWrites.find(id); read != m_readsBeforeWrites.end())
         return read->second.operation.key();
     if (const auto look = m_placements.find(id); look != m_placements.end())
         return look->second.operation.key();
@@ -288,6 +292,7 @@ void Coordinator::linkLost(NodeId node)
     m_batchedWrites.linkLost(node);
     const auto tell = [node](auto& running) { running.linkLost(node); };
     feedAll(m_reads, tell);
+    feedAll(m_readsBeforeWrites, tell);
     feedAll(m_writes, tell);
     feedAll(m_listings, tell);
     feedAll(m_placements, tell);
@@ -302,6 +307,7 @@ void Coordinator::ringChanged()
     m_timers.startAt(m_ports.clock.now(), [this] {
         m_batchedReads.beginAllAnew();
         feedAll(m_reads, [](auto&) {}); // feed() begins them anew
+        feedAll(m_readsBeforeWrites, [](auto&) {});
         feedAll(m_listings, [](auto&) {});
     });
 }

@@ -24,6 +24,7 @@
 #include "nodecore/engine/request/late_overwrites.h"
 #include "nodecore/engine/request/missed_writes.h"
 #include "nodecore/engine/request/placement_operation.h"
+#include "nodecore/engine/request/prior_read_operation.h"
 #include "nodecore/engine/request/read_operation.h"
 #include "nodecore/engine/request/remembered_writes.h"
 #include "nodecore/engine/request/trace_budget.h"
@@ -122,11 +123,13 @@ private:
     // compared: see ReadOperation::start().
     void beginRead(GetRequest request, OperationTime time, GetCallback done, LargeRequests::Permit permit,
                    std::vector<NodeId> compared = {});
+    void beginPriorRead(PriorReadOperation::Request request, MonoTime deadline, LargeRequests::Permit permit);
     void beginPlacement(const std::vector<NodeId>& nodes, PlacementOperation::AskedAs askedAs, const Key& key,
                         Position position, PlacementCallback done);
     void beginListing(ListRequest page, OperationTime time, KeysCallback done);
     // Begins an outdated operation anew, in the rings as they are now and with the same deadline.
     void beginAnew(Running<ReadOperation> outdated);
+    void beginAnew(Running<PriorReadOperation> outdated);
     void beginAnew(Running<KeysOperation> outdated);
 
     // The steps of a write, in their order.
@@ -135,19 +138,19 @@ private:
     // A retry gets the first attempt's result, or completes the first attempt.
     void coordinate(PendingWrite&& write);
     void checkAndWrite(PendingWrite&& write);
+    void readAndCheck(const std::shared_ptr<PendingWrite>& write, std::shared_ptr<const SiblingSet> known);
     void writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present);
     void catchUpAndWrite(PendingWrite&& write);
+    void readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need);
     void writeIfAwaited(PendingWrite&& write);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
     void beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier);
     void mintForBatch(BatchedWrites::Ticket ticket);
 
-    bool mustReadBeforeMinting(const PutRequest& request);
-    bool mustReadBeforeForwarding(const PutRequest& request) const;
-    GetRequest readBefore(const PendingWrite& write) const;
-    // Calls next with the context of a read in the request, or with the request unchanged if the read fails.
-    void readBeforeOverwrite(PendingWrite&& write, WriteStep next);
+    // Runs a PriorReadOperation, and calls next or fails the write.
+    void readBefore(const std::shared_ptr<PendingWrite>& write, const CatchUp& need,
+                    std::function<void(const PriorRead&)> next);
 
     OperationPorts m_ports;
     Timers& m_timers;
@@ -161,6 +164,7 @@ private:
     BatchedWrites m_batchedWrites;
     quint64 m_readRepairs = 0;
     Table<ReadOperation> m_reads;
+    Table<PriorReadOperation> m_readsBeforeWrites;
     Table<WriteOperation> m_writes;
     RememberedWrites m_remembered;
     PriorReads m_priorReads;

@@ -33,7 +33,9 @@ std::optional<QString> whyPassedOver(const OperationPorts& ports, NodeId primary
 {
     if (primary == ports.peers.self() && !ports.replica.canMint(request.key))
         return copyIsDamaged();
-    if (request.content && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
+    // A full disk takes a delete, but one with a condition has to meet the writes of values at one node.
+    const bool followsValues = request.content || isForFirstPrimary(request);
+    if (followsValues && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
         hasPrimaryWithRoom(primariesOf(ports, request.key), ports.peers))
         return QStringLiteral("its disk is full");
     return std::nullopt;

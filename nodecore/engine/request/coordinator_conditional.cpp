@@ -46,19 +46,34 @@ RequestFailure notRead(RequestFailure failure)
 
 void Coordinator::checkAndWrite(PendingWrite&& write)
 {
-    if (mustReadBeforeMinting(write.request))
-        return readBeforeOverwrite(std::move(write),
-                                   [this](PendingWrite&& read) { catchUpAndWrite(std::move(read)); });
+    if (write.request.replacesAll || write.request.precondition != Precondition::None)
+        m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
     if (write.request.precondition == Precondition::None)
         return catchUpAndWrite(std::move(write));
-    GetRequest read{write.request.key, {.sloppy = write.request.options.sloppy}};
-    read.options.timeout = write.time.deadline - m_ports.clock.now();
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    get(std::move(read), [this, waiting](const RequestResult<GetResponse>& present) {
-        if (present)
-            writeIfMet(waiting, *present);
+    if (!mustAskEveryone(m_ports, m_missed, waiting->request))
+        return readAndCheck(waiting, nullptr);
+    readBefore(waiting, {}, [this, waiting](const PriorRead& read) {
+        if (read.hasReadQuorum)
+            writeIfMet(waiting, {read.siblings, read.quorum});
         else
-            waiting->fail(notRead(present.error()));
+            readAndCheck(waiting, m_priorReads.add(waiting->request.key, read.siblings));
+    });
+}
+
+// known: null, or what the read of all reachable nodes has found.
+void Coordinator::readAndCheck(const std::shared_ptr<PendingWrite>& write,
+                               std::shared_ptr<const SiblingSet> known)
+{
+    GetRequest read{write->request.key, {.sloppy = write->request.options.sloppy}};
+    read.options.timeout = write->time.deadline - m_ports.clock.now();
+    get(std::move(read), [this, write, known = std::move(known)](RequestResult<GetResponse> present) {
+        if (!present)
+            return write->fail(notRead(present.error()));
+        const bool knewMore = known && present->siblings.merge(*known);
+        if (knewMore && known->shownAt())
+            present->siblings.hideExpired(*known->shownAt());
+        writeIfMet(write, *present);
     });
 }
 
@@ -75,8 +90,7 @@ void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const G
     // Values that were written here since the read meet this condition too, so they are replaced as well.
     if (request.precondition == Precondition::Present && request.context.isEmpty())
         attempt.replacesAll = true;
-    if (request.isUpdate || present.siblings.hasStates())
-        attempt.priorRead = m_priorReads.add(request.key, present.siblings);
+    attempt.priorRead = m_priorReads.add(request.key, present.siblings);
     const auto written = [this, write](const RequestResult<PutResponse>& result) {
         if (result || result.error().error.code != ErrorCode::PreconditionFailed)
             return write->done(result);

@@ -1,30 +1,31 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Coordinator: overwrites whose coordinator may have missed writes. The key is read first, and the overwrite
-// carries the context of that read. See missed_writes.h, and catch_up.h for counters, sets and maps.
-#include "nodecore/engine/request/catch_up.h"
-#include "nodecore/engine/request/coordinator.h"
-#include "nodecore/engine/version/read_view.h"
+// Coordinator: takes the steps by which a write learns what it must replace. catch_up.h chooses them.
+#include "nodecore/engine/request/running_operations.h"
+#include "nodecore/engine/wire/hello.h"
 
-#include <algorithm>
-#include <limits>
+#include <chrono>
+#include <memory>
+#include <utility>
 
 namespace ringmaster {
 
 namespace {
 
-// A conditional write reads the key in any case. An overwrite with a context follows a read.
-bool isUnreadOverwrite(const PutRequest& request)
+// With less time left, a write does not read again.
+constexpr Duration leastTimeToReadAgain = std::chrono::milliseconds(100);
+
+RequestFailure notCaughtUp(RequestFailure ofRead)
 {
-    return request.replacesAll && request.precondition == Precondition::None && request.context.isEmpty();
+    ofRead.error.message.prepend(
+        QStringLiteral("This write has to read the key first, and could not. Nothing was written. "));
+    return ofRead;
 }
 
-// Any N - W + 1 primaries include one that has acknowledged a write, unless fallbacks stood in for it.
-int primariesToRead(const PeerDirectory& peers, const std::vector<NodeId>& primaries)
+// Its client may have gone on to a later write, which this one would replace.
+RequestFailure caughtUpTooLate()
 {
-    const auto reachable =
-        std::ranges::count_if(primaries, [&](NodeId node) { return peers.isReachable(node); });
-    const auto overlapping = std::ssize(primaries) - peers.rings().replication().writeQuorum + 1;
-    return static_cast<int>(std::max<ptrdiff_t>(1, std::min(reachable, overlapping)));
+    return notCaughtUp(
+        {.error = {ErrorCode::DeadlinePassed, QStringLiteral("The deadline passed.")}, .quorum = {}});
 }
 
 } // namespace
@@ -34,65 +35,85 @@ bool Coordinator::tryForwardOverwrite(PendingWrite& write)
 {
     const PutRequest& request = write.request;
     return request.replacesAll && request.precondition == Precondition::None && write.hasSmallBody() &&
-           !validateQuorums(m_ports.peers, request.options, "w") && !mustReadBeforeForwarding(request) &&
-           m_forwarder.tryForwardAtOnce(write);
-}
-
-bool Coordinator::mustReadBeforeMinting(const PutRequest& request)
-{
-    if (!isUnreadOverwrite(request))
-        return false;
-    m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
-    return m_missed.mayHaveMissedHere(m_ports.peers.self(), primariesOf(m_ports, request.key));
-}
-
-bool Coordinator::mustReadBeforeForwarding(const PutRequest& request) const
-{
-    if (!isUnreadOverwrite(request))
-        return false;
-    const NodeId first = primariesOf(m_ports, request.key).front();
-    return m_ports.peers.isReachable(first) && m_missed.mayHaveMissedAt(first, m_ports.clock.now());
-}
-
-// A failed read does not fail the write, which needs only W nodes. So the read gets half of the time.
-GetRequest Coordinator::readBefore(const PendingWrite& write) const
-{
-    const PutRequest& request = write.request;
-    const int quorum = primariesToRead(m_ports.peers, primariesOf(m_ports, request.key));
-    return {.key = request.key,
-            .options = {.quorum = quorum,
-                        .primaryQuorum = quorum,
-                        .sloppy = request.options.sloppy,
-                        .timeout = (write.time.deadline - m_ports.clock.now()) / 2},
-            .asksAll = true};
+           !validateQuorums(m_ports.peers, request.options, "w") && m_forwarder.tryForwardAtOnce(write);
 }
 
 void Coordinator::catchUpAndWrite(PendingWrite&& write)
 {
-    const CatchUp need = catchUpFor(m_ports, write.request);
-    if (need == CatchUp::Needless)
+    const CatchUp need = catchUpFor(m_ports, m_missed, write.request);
+    if (need.step == CatchUp::Step::None)
         return writeIfAwaited(std::move(write));
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    get(readBefore(*waiting), [this, waiting, need](const RequestResult<GetResponse>& read) {
-        if (!read && need == CatchUp::Required)
-            return waiting->fail(notCaughtUp(read.error()));
-        if (read)
-            waiting->request.priorRead = m_priorReads.add(waiting->request.key, read->siblings);
-        writeIfAwaited(std::move(*waiting));
+    if (need.step == CatchUp::Step::Read)
+        return readAndWrite(waiting, need);
+    const auto compared = [this, waiting, need](const RequestResult<GetResponse>& equal) {
+        if (m_ports.clock.now() >= waiting->time.deadline)
+            waiting->fail(caughtUpTooLate());
+        else if (equal)
+            writeIfAwaited(std::move(*waiting));
+        else
+            readAndWrite(waiting, need);
+    };
+    m_batchedReads.compareClocks({waiting->request.key, {.quorum = need.primaries}}, need.clockDigest,
+                                 {m_ports.clock.now(), waiting->time.deadline}, compared);
+}
+
+void Coordinator::readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need)
+{
+    readBefore(write, need, [this, write](const PriorRead& read) {
+        const quint16 inUse = m_ports.transport.versionInUse().value_or(protocolVersion);
+        write->request.priorRead = m_priorReads.add(write->request.key, read.siblings);
+        write->request.mayLackWrites = !read.isComplete && inUse >= firstVersionWithUnknownExpiry;
+        writeIfAwaited(std::move(*write));
     });
 }
 
-void Coordinator::readBeforeOverwrite(PendingWrite&& write, WriteStep next)
+// The write may go on without silent nodes, so each attempt gets half of the time that is left.
+void Coordinator::readBefore(const std::shared_ptr<PendingWrite>& write, const CatchUp& need,
+                             std::function<void(const PriorRead&)> next)
 {
-    GetRequest read = readBefore(write);
-    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    get(std::move(read), [waiting, next = std::move(next)](const RequestResult<GetResponse>& present) {
-        // Nobody is shown the siblings, so their size does not matter.
-        const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
-        if (present)
-            waiting->request.context = readView(present->siblings, limits).context;
-        next(std::move(*waiting));
-    });
+    const auto done = [this, write, need, next = std::move(next)](const RequestResult<PriorRead>& read) {
+        const Duration left = write->time.deadline - m_ports.clock.now();
+        if (read)
+            return left > Duration::zero() ? next(*read) : write->fail(caughtUpTooLate());
+        if (read.error().error.code == ErrorCode::DeadlinePassed && left >= leastTimeToReadAgain)
+            return readBefore(write, need, next);
+        write->fail(notCaughtUp(read.error()));
+    };
+    const auto begin = [this, write, need, done](std::optional<LargeRequests::Permit> permit) {
+        if (!permit)
+            return write->fail(
+                {.error = tooManyLargeRequests(QStringLiteral("Nothing was written.")), .quorum = {}});
+        const MonoTime now = m_ports.clock.now();
+        beginPriorRead({.key = write->request.key,
+                        .ofWrite = write->request.options,
+                        .isRequired = need.isRequired,
+                        .done = done},
+                       now + (write->time.deadline - now) / 2, std::move(*permit));
+    };
+    m_largeReads.admit(write->request.key, 0, write->time.deadline, begin);
+}
+
+void Coordinator::beginPriorRead(PriorReadOperation::Request request, MonoTime deadline,
+                                 LargeRequests::Permit permit)
+{
+    if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, request.ofWrite, "w"))
+        return request.done(tl::make_unexpected(std::move(*refused)));
+    const wire::RequestId id = m_ids.next();
+    const MonoTime now = m_ports.clock.now();
+    PriorReadOperation operation(id, m_ports, std::move(request), {now, deadline});
+    operation.start();
+    if (operation.finished())
+        return;
+    const auto hedge = [this, id] { feed(m_readsBeforeWrites, id, std::mem_fn(&PriorReadOperation::hedge)); };
+    track(m_readsBeforeWrites, id, std::move(operation), deadline, std::move(permit)).hedge =
+        m_timers.startAt(now + hedgeDelay, hedge);
+}
+
+void Coordinator::beginAnew(Running<PriorReadOperation> outdated)
+{
+    beginPriorRead(outdated.operation.abandon(), outdated.operation.time().deadline,
+                   std::move(outdated.permit));
 }
 
 } // namespace ringmaster

@@ -32,6 +32,8 @@ bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& m
         message.contentType.clear();
         message.endsAt.reset();
     }
+    if ((terms.capabilities & ProtocolOffer::catchesUp) != 0)
+        message.forwarder = request.forwarder;
     return isUnderstood(message, terms);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/forwarder.h"
 
+#include "nodecore/engine/request/catch_up.h"
 #include "nodecore/engine/request/coordinator_choice.h"
 #include "nodecore/engine/request/forwarding.h"
 
@@ -36,7 +37,7 @@ void Forwarder::forward(PendingWrite&& write)
         return m_ports.coordinate(std::move(write));
     const Key key = write.request.key;
     const bool hadChoice = !isForFirstPrimary(write.request);
-    if (!usual || !m_sent.send(*usual, write))
+    if (!usual || !send(*usual, write))
         forwardToFirstAble(std::move(write));
     if (hadChoice)
         m_ports.probes.probeOthers(key);
@@ -47,7 +48,14 @@ bool Forwarder::tryForwardAtOnce(PendingWrite& write)
     if (primariesOf(m_ports.node, write.request.key).front() == m_ports.node.peers.self())
         return false;
     const std::optional<NodeId> usual = usualCoordinatorOf(m_ports.node, m_ports.ranking, write.request);
-    return usual && m_sent.send(*usual, write);
+    return usual && send(*usual, write);
+}
+
+tl::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& write,
+                                                  const std::vector<NodeId>& damagedPrimaries)
+{
+    write.request.forwarder = forwarderViewOf(m_ports.node, m_ports.missed, write.request, to);
+    return m_sent.send(to, write, damagedPrimaries);
 }
 
 void Forwarder::forwardToFirstAble(PendingWrite&& write, const std::vector<NodeId>& damagedPrimaries)
@@ -61,7 +69,7 @@ void Forwarder::forwardToFirstAble(PendingWrite&& write, const std::vector<NodeI
             m_ports.missed.passedOver(primaries.front(), now());
         if (*next == m_ports.node.peers.self())
             return m_ports.coordinate(std::move(write));
-        const auto sent = m_sent.send(*next, write, damagedPrimaries);
+        const auto sent = send(*next, write, damagedPrimaries);
         if (sent)
             return;
         // Nothing was sent, so it is safe to try the next node.

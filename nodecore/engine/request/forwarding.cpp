@@ -111,7 +111,8 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .wantsOwnContext = message.wantsOwnContext,
             .contentType = std::move(message.contentType),
             .endsAt = message.endsAt,
-            .isUpdate = message.isUpdate};
+            .isUpdate = message.isUpdate,
+            .forwarder = message.forwarder};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Tells whether the coordinator of an overwrite (PutRequest::replacesAll) may lack an acknowledged write of
-// the key. The key is then read before the overwrite; otherwise the missed version would stay as a sibling.
+// Tells whether there are signs that a coordinator has missed writes. Such writes may lie on fewer than W
+// primaries, so the coordinator then asks every node that could have one (catch_up.h).
 //
 // Two nodes judge, because each may know what the other does not:
 // - The coordinator trusts its own copy if it is the key's first primary, and anti-entropy has compared it

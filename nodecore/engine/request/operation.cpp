@@ -76,6 +76,17 @@ bool isAbout(const wire::ReplyTo& reply, quint64 subject)
     return reply.subject == subject || isMutant(Mutant::RepeatRequestIds);
 }
 
+SiblingSet shownByEarliestClock(SiblingSet merged, const Clock& own, std::optional<WallTime> earliestOther)
+{
+    if (!merged.hasExpiry())
+        return merged;
+    const WallTime now = own.wallNow();
+    merged.hideExpired(now);
+    if (merged.hidesValue())
+        merged.hideExpired(std::min(now, earliestOther.value_or(now)));
+    return merged;
+}
+
 QString describeMissing(MissingReason reason, const QString& detail)
 {
     switch (reason) {

@@ -45,6 +45,11 @@ struct OperationTime {
 // Whether a reply is about this subject. Checked in addition to the request's id.
 bool isAbout(const wire::ReplyTo& reply, quint64 subject);
 
+// Hides what has expired. The earliest clock decides, so that one wrong clock hides nothing early. If no
+// value has expired by this node's clock, the others do not matter, and the time left is counted on this
+// node's clock.
+SiblingSet shownByEarliestClock(SiblingSet merged, const Clock& own, std::optional<WallTime> earliestOther);
+
 // "is unreachable", "refused: the disk is full"
 QString describeMissing(MissingReason reason, const QString& detail = {});
 // "2 of 3 replicas had to answer; 1 did (n1). n2 is unreachable."

@@ -236,18 +236,9 @@ SiblingSet ReadOperation::mergedReplies(std::vector<Dot>* contradictions) const
     return merged;
 }
 
-// The earliest clock decides, so that one wrong clock hides nothing early. If no value has expired by this
-// node's clock, the others do not matter, and the time left is counted on this node's clock.
 SiblingSet ReadOperation::shownReplies() const
 {
-    SiblingSet merged = mergedReplies();
-    if (!merged.hasExpiry())
-        return merged;
-    const WallTime now = m_ports.clock.wallNow();
-    merged.hideExpired(now);
-    if (merged.hidesValue())
-        merged.hideExpired(std::min(now, m_earliestClock.value_or(now)));
-    return merged;
+    return shownByEarliestClock(mergedReplies(), m_ports.clock, m_earliestClock);
 }
 
 // A replica that has lost its disk answers only if it has a value. If another reply has deleted that value,

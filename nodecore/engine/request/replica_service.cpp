@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/request/local_listing.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
@@ -85,7 +86,8 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
     const Slot at = m_ports.replica.slot(request.key);
     if (const auto refused = request.standsIn ? std::nullopt : whyNotReplica(at))
         return reply(from, wire::ReadReply{wire::replyTo(request), refused, {}});
-    Result<QByteArray> held = m_ports.replica.readWithHints(at, request.key);
+    Result<QByteArray> held = request.needsNoProof ? m_ports.replica.ownWithHints(at, request.key)
+                                                   : m_ports.replica.readWithHints(at, request.key);
     if (held && held->size() > wire::maxSetBytes) {
         held = failure(ErrorCode::TooLarge,
                        QStringLiteral("its siblings have %1 bytes together, more than a message can carry")
@@ -140,14 +142,18 @@ void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
 {
     wire::ReadBatchReply compared{wire::replyTo(request), std::vector<quint8>(request.items.size())};
     const auto objects = m_ports.replica.prefetch(request.items, &wire::ReadBatchRequest::Item::key);
+    const auto digestOf = [&request, coordinator = m_ports.peers.actorOf(from)](const QByteArray& set) {
+        return request.comparesClocks ? clockDigestOf(set, coordinator) : checksumOf(set);
+    };
     qsizetype bytes = 0; // the sender's copies are small, but this node's need not be
     for (size_t i = 0; i < request.items.size() && bytes < Replica::mostBytesMerged; ++i) {
         const auto& [key, digest] = request.items[i];
-        if (whyNotReplica(objects[i].slot))
+        if (whyNotReplica(objects[i].slot) ||
+            (request.comparesClocks && m_ports.replica.whyAbsenceIsUnproven(objects[i].slot)))
             continue;
         const Result<QByteArray> held = m_ports.replica.readWithHints(objects[i].slot, key);
         bytes += held ? held->size() : 0;
-        compared.same[i] = held && checksumOf(*held) == digest ? 1 : 0;
+        compared.same[i] = held && digestOf(*held) == digest ? 1 : 0;
     }
     reply(from, std::move(compared));
 }

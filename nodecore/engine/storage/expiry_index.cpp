@@ -71,7 +71,7 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
 {
     Entry entry;
     const WallTime now = m_clock.wallNow();
-    const std::vector<Sibling> siblings = set.allSiblings();
+    const std::vector<Sibling> siblings = set.effectiveSiblings();
     for (const Sibling& version : siblings) {
         if (version.tombstone || !expiryOf(version))
             continue;

@@ -153,11 +153,7 @@ Result<Replica::Minted> Replica::mintOnto(const Key& key, Held& held, Edit edit)
             QStringLiteral("This node's copy of the key is damaged and is being repaired. Nothing was "
                            "written; try again."));
     };
-    // The coordinator has just found the key unchanged on a quorum. So an empty copy has missed the key's
-    // writes; it was not reaped.
-    const bool isBehind = edit.precondition == Precondition::Unchanged && held.set.isEmpty();
-    if (!isBehind && !isStillMet(edit.precondition, held.set, edit.context) &&
-        !isMutant(Mutant::CheckConditionsOnce))
+    if (!isStillMet(edit.precondition, held.set, edit.context) && !isMutant(Mutant::CheckConditionsOnce))
         return failure(ErrorCode::PreconditionFailed,
                        QStringLiteral("The key has changed in the meantime. Nothing was written."));
     // Giving a version another dot computes a new checksum, which would make damage look sound.

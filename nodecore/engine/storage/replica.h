@@ -159,6 +159,8 @@ public:
     // there is no value but this proves nothing.
     [[nodiscard]] Result<QByteArray> readWithHints(const Key& key) { return readWithHints(slot(key), key); }
     [[nodiscard]] Result<QByteArray> readWithHints(Slot at, const Key& key);
+    // The same, but also an answer that proves nothing.
+    [[nodiscard]] Result<QByteArray> ownWithHints(Slot at, const Key& key);
     struct DecodedSet {
         QByteArray bytes;
         SiblingSet set;
@@ -273,7 +275,6 @@ private:
     [[nodiscard]] Result<Held> latest(Slot at, const Key& key);
     [[nodiscard]] Result<Held> latestWithHints(Slot at, const Key& key);
     [[nodiscard]] Result<QByteArray> read(Slot at, const Key& key);
-    [[nodiscard]] Result<QByteArray> ownWithHints(Slot at, const Key& key);
     [[nodiscard]] Result<Held> replaceDamaged(Slot at, const Key& key);
     Result<QByteArray> usable(Slot at, const Key& key, const QByteArray& bytes);
     void foundUnsound(Slot at, const Key& key, Soundness how);

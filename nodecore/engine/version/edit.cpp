@@ -33,7 +33,7 @@ bool isStillMet(Precondition precondition, const SiblingSet& siblings, const Ver
 {
     if (precondition != Precondition::Absent)
         return isMet(precondition, siblings, context);
-    return std::ranges::all_of(siblings.allSiblings(), [&](const Sibling& sibling) {
+    return std::ranges::all_of(siblings.effectiveSiblings(), [&](const Sibling& sibling) {
         return sibling.tombstone || (expiryOf(sibling) && context.covers(sibling.dot));
     });
 }

@@ -25,8 +25,9 @@ struct Edit {
     bool replacesAll = false;     // replaces every sibling that the minting replica holds
     bool wantsOwnContext = false; // a context must be able to cover the new version alone; see spare_actors.h
     std::optional<WallTime> endsAt = {}; // see ttlEndingAt()
-    bool isUpdate = false;               // this and the next: see PutRequest; only for crdt::write()
+    bool isUpdate = false;               // this and the next two: see PutRequest
     std::shared_ptr<const SiblingSet> priorRead = {};
+    bool mayLackWrites = false;
 };
 
 // A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.

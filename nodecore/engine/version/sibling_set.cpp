@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/sibling_set.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/crdt/unknown_expiry.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -94,12 +95,18 @@ void SiblingSet::hideExpired(WallTime now)
 
 bool SiblingSet::isHidden(const Stored& stored) const
 {
-    return m_shownAt && isHiddenAt(*m_shownAt, stored);
+    if (!m_shownAt)
+        return false;
+    if (!crdt::hasUnknownExpiry(stored.metadata))
+        return isHiddenAt(*m_shownAt, stored);
+    Stored effective = stored;
+    effective.metadata = crdt::inheritedMetadata(stored.written, stored.metadata, allSiblings());
+    return isHiddenAt(*m_shownAt, effective);
 }
 
 std::vector<Sibling> SiblingSet::siblings() const
 {
-    std::vector<Sibling> shown = allSiblings();
+    std::vector<Sibling> shown = effectiveSiblings();
     if (m_shownAt)
         std::erase_if(shown, [this](const Sibling& sibling) { return isHiddenAt(*m_shownAt, sibling); });
     if (hasStates())
@@ -120,6 +127,11 @@ std::vector<Sibling> SiblingSet::allSiblings() const
         }
     }
     return all;
+}
+
+std::vector<Sibling> SiblingSet::effectiveSiblings() const
+{
+    return hasStates() ? crdt::withInheritedExpiries(allSiblings()) : allSiblings();
 }
 
 const SiblingSet::Entry* SiblingSet::find(ActorId actor) const

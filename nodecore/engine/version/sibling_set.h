@@ -88,6 +88,8 @@ public:
     std::optional<WallTime> shownAt() const { return m_shownAt; }
     // The versions as they are stored: nothing is hidden or joined.
     std::vector<Sibling> allSiblings() const;
+    // The same with the expiries that are in force; see crdt/unknown_expiry.h.
+    std::vector<Sibling> effectiveSiblings() const;
     size_t versionCount() const;
     bool hidesValue() const;
     // True if a version has a TTL or is an expiry tombstone.

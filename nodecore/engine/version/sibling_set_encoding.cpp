@@ -22,6 +22,7 @@
 // Varints have their shortest form, so each set has exactly one encoding in each format.
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
@@ -383,6 +384,24 @@ std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
         crdt::labelIn(body.metadata))
         return std::nullopt;
     return SoleValue{last.dot, body.bytes, parts->entries > 1, expiryOf(last.written, body.metadata)};
+}
+
+std::optional<quint64> clockDigestOf(QByteArrayView encodedSet, ActorId coordinator)
+{
+    quint64 digest = checksumOf({}, coordinator.value);
+    if (encodedSet.isEmpty())
+        return digest;
+    const std::optional<Parts> parts =
+        SiblingSet::hasChecksums(encodedSet) ? partsOf(encodedSet) : std::nullopt;
+    if (!parts || parts->flags != 0)
+        return std::nullopt;
+    const auto add = [&](const codec::EntryHead& entry) {
+        if (entry.actor != coordinator && entry.actor != crdt::markActor)
+            digest = checksumOf({}, checksumOf({}, digest + entry.actor.value) + entry.counter);
+    };
+    ByteReader from(parts->head);
+    walkHead(from, add, [](const ValueHead&) {});
+    return digest;
 }
 
 std::vector<Dot> SiblingSet::dotsIn(QByteArrayView bytes, size_t most)

@@ -43,6 +43,8 @@ inline constexpr quint16 firstVersionWithTurns = 10;
 inline constexpr quint16 firstVersionWithIndexes = 11;
 // An older program would show the states of counters, sets and maps as plain values.
 inline constexpr quint16 firstVersionWithCrdts = 11;
+// An older program would take a state whose expiry is unknown for one that never expires.
+inline constexpr quint16 firstVersionWithUnknownExpiry = 12;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;
@@ -56,8 +58,9 @@ struct ProtocolOffer {
     static constexpr quint64 understandsStops = 32;     // see StopNotice
     // 64 is taken: a released program offers it for replies without a set.
     static constexpr quint64 reportsClocks = 128; // see VoteReply::clock
+    static constexpr quint64 catchesUp = 512;     // see request/catch_up.h
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops | reportsClocks;
+                           confirmsForwards | understandsStops | reportsClocks | catchesUp;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

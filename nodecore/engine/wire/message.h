@@ -59,6 +59,8 @@ struct ReadRequest {
     Budget budget;
     Key key;
     bool standsIn = false; // the receiver is asked in place of an unreachable replica
+    // A replica that is being refilled answers even if it has no value. Needs ProtocolOffer::catchesUp.
+    bool needsNoProof = false;
     friend bool operator==(const ReadRequest&, const ReadRequest&) = default;
 };
 struct ReadReply {
@@ -87,6 +89,13 @@ struct WriteReply {
     friend bool operator==(const WriteReply&, const WriteReply&) = default;
 };
 
+// What the node that forwards a write knows about the writes that the coordinator may have missed.
+struct ForwarderView {
+    bool distrustsCoordinator = false;
+    std::optional<quint64> clockDigest = {}; // of its own copy, if it is a complete primary
+    friend bool operator==(const ForwarderView&, const ForwarderView&) = default;
+};
+
 // "Coordinate this write; you are a replica of the key." Never repeated.
 struct ForwardRequest {
     RequestId id;
@@ -112,7 +121,8 @@ struct ForwardRequest {
     // See PutRequest. Both need firstVersionWithContentTypes.
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};
-    bool isUpdate = false; // see PutRequest; needs firstVersionWithCrdts
+    bool isUpdate = false;        // see PutRequest; needs firstVersionWithCrdts
+    ForwarderView forwarder = {}; // only with isEdit(); needs ProtocolOffer::catchesUp
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||
@@ -401,6 +411,9 @@ struct ReadBatchRequest {
     };
     RequestId id;
     std::vector<Item> items;
+    // The digests are clockDigestOf() the sets instead, and only a complete replica confirms one. Needs
+    // ProtocolOffer::catchesUp.
+    bool comparesClocks = false;
     friend bool operator==(const ReadBatchRequest&, const ReadBatchRequest&) = default;
 };
 struct ReadBatchReply {

@@ -34,6 +34,22 @@ std::optional<WallTime> readTrailingTime(ByteReader& from)
     return from.remaining() > 0 ? std::optional(WallTime{static_cast<qint64>(from.u64())}) : std::nullopt;
 }
 
+// A flag at the end of a message, which is left out unless it is set.
+void writeTrailingFlag(ByteWriter& to, bool flag)
+{
+    if (flag)
+        to.u8(1);
+}
+
+bool readTrailingFlag(ByteReader& from)
+{
+    if (from.remaining() == 0)
+        return false;
+    if (!readFlag(from))
+        from.fail();
+    return true;
+}
+
 } // namespace
 
 void write(ByteWriter& to, const ReadRequest& m)
@@ -42,11 +58,12 @@ void write(ByteWriter& to, const ReadRequest& m)
     write(to, m.budget);
     writeKey(to, m.key);
     to.u8(m.standsIn ? 1 : 0);
+    writeTrailingFlag(to, m.needsNoProof);
 }
 
 ReadRequest read(ByteReader& from, std::in_place_type_t<ReadRequest>)
 {
-    return {readRequestId(from), readBudget(from), readKey(from), readFlag(from)};
+    return {readRequestId(from), readBudget(from), readKey(from), readFlag(from), readTrailingFlag(from)};
 }
 
 void write(ByteWriter& to, const ReadReply& m)
@@ -177,6 +194,24 @@ void readEdit(ByteReader& from, ForwardRequest& m)
         from.fail();
 }
 
+void writeForwarderView(ByteWriter& to, const ForwarderView& view)
+{
+    to.u8(view.distrustsCoordinator ? 1 : 0);
+    to.u8(view.clockDigest ? 1 : 0);
+    if (view.clockDigest)
+        to.u64(*view.clockDigest);
+}
+
+ForwarderView readForwarderView(ByteReader& from)
+{
+    ForwarderView view{.distrustsCoordinator = readFlag(from)};
+    if (readFlag(from))
+        view.clockDigest = from.u64();
+    if (view == ForwarderView())
+        from.fail();
+    return view;
+}
+
 } // namespace
 
 void write(ByteWriter& to, const ForwardRequest& m)
@@ -200,6 +235,8 @@ void write(ByteWriter& to, const ForwardRequest& m)
     const QByteArray edit = editOf(m);
     to.raw(edit);
     to.u64(checksumOf(edit));
+    if (m.forwarder != ForwarderView())
+        writeForwarderView(to, m.forwarder);
 }
 
 ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>)
@@ -221,6 +258,8 @@ ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>)
         from.fail();
     if (from.remaining() > 0)
         readEdit(from, m);
+    if (from.remaining() > 0)
+        m.forwarder = readForwarderView(from);
     return m;
 }
 
@@ -338,6 +377,7 @@ void write(ByteWriter& to, const ReadBatchRequest& m)
         writeKey(to, item.key);
         to.u64(item.digest);
     });
+    writeTrailingFlag(to, m.comparesClocks);
 }
 
 ReadBatchRequest read(ByteReader& from, std::in_place_type_t<ReadBatchRequest>)
@@ -345,7 +385,8 @@ ReadBatchRequest read(ByteReader& from, std::in_place_type_t<ReadBatchRequest>)
     const auto item = [](ByteReader& reader) {
         return ReadBatchRequest::Item{readKey(reader), reader.u64()};
     };
-    return {readRequestId(from), readList<ReadBatchRequest::Item>(from, 10, maxBatchItems, item)};
+    return {readRequestId(from), readList<ReadBatchRequest::Item>(from, 10, maxBatchItems, item),
+            readTrailingFlag(from)};
 }
 
 void write(ByteWriter& to, const ReadBatchReply& m)

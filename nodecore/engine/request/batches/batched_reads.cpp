@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 
@@ -63,16 +64,39 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
         done(std::move(response));
         return true;
     }
-    Batch& batch = openBatch(*usual, purpose, time.began);
-    const MonoTime halfway = time.began + (time.deadline - time.began) / 2;
-    batch.givesUpAt = batch.reads.empty() ? halfway : std::min(halfway, batch.givesUpAt);
-    batch.message.items.push_back({request.key, checksumOf(own->bytes)});
-    batch.reads.push_back({.request = std::move(request),
-                           .time = time,
-                           .done = std::move(done),
-                           .response = std::move(response),
-                           .traced = std::move(traced)});
+    enqueue(*usual, purpose, checksumOf(own->bytes),
+            {.request = std::move(request),
+             .time = time,
+             .done = std::move(done),
+             .response = std::move(response),
+             .traced = std::move(traced)});
     return true;
+}
+
+void BatchedReads::compareClocks(GetRequest request, quint64 digest, OperationTime time, GetCallback done)
+{
+    const std::optional<UsualCase> usual =
+        usualCaseOf(m_ports.node, request.key, request.options, &Replication::readQuorum);
+    const auto understands = [this](NodeId peer) {
+        return (m_ports.node.transport.termsWith(peer).capabilities & ProtocolOffer::catchesUp) != 0;
+    };
+    if (!usual || time.began < m_pausedUntil || !std::ranges::all_of(usual->route.peers, understands))
+        return done(tl::make_unexpected(RequestFailure()));
+    enqueue(*usual, Purpose::CompareClocks, digest,
+            {.request = std::move(request),
+             .time = time,
+             .done = std::move(done),
+             .response = {{}, reportOfOwnAnswer(*usual, m_ports.node.peers.self(), {})},
+             .traced = {}});
+}
+
+void BatchedReads::enqueue(const UsualCase& usual, Purpose purpose, quint64 digest, Read&& read)
+{
+    Batch& batch = openBatch(usual, purpose, read.time.began);
+    const MonoTime halfway = read.time.began + (read.time.deadline - read.time.began) / 2;
+    batch.givesUpAt = batch.reads.empty() ? halfway : std::min(halfway, batch.givesUpAt);
+    batch.message.items.push_back({read.request.key, digest});
+    batch.reads.push_back(std::move(read));
 }
 
 // The batches that are not sent yet are the newest ones.
@@ -86,7 +110,10 @@ BatchedReads::Batch& BatchedReads::openBatch(const UsualCase& usual, Purpose pur
     }
     const wire::RequestId id = m_ports.ids.next();
     Batch& batch = m_batches[id] = {
-        .route = usual.route, .purpose = purpose, .peersNeeded = usual.needed - 1, .message = {id, {}}};
+        .route = usual.route,
+        .purpose = purpose,
+        .peersNeeded = usual.needed - 1,
+        .message = {.id = id, .items = {}, .comparesClocks = purpose == Purpose::CompareClocks}};
     batch.timer = m_ports.timers.startAt(now, [this, id] { send(id); });
     return batch;
 }
@@ -98,7 +125,7 @@ void BatchedReads::send(wire::RequestId id)
     const MonoTime now = m_ports.node.clock.now();
     m_ranking.sort(peers, now);
     MonoTime hedgesAt = batch.reads.front().time.began + m_hedgeDelay;
-    if (batch.purpose == Purpose::Read) {
+    if (batch.purpose != Purpose::Compare) {
         const Duration usual = m_ranking.usualTime(peers[batch.peersNeeded - 1]).value_or(Duration::zero());
         if (now + usual >= batch.givesUpAt) // no time for a second round trip
             return beginAnew(take(id));
@@ -209,7 +236,7 @@ void BatchedReads::beginAnew(Batch batch)
 
 void BatchedReads::beginAnew(Read& read, const Batch& batch)
 {
-    if (batch.purpose == Purpose::Compare)
+    if (batch.purpose != Purpose::Read)
         return read.done(tl::make_unexpected(RequestFailure()));
     if (read.traced)
         traceUnconfirmedRead(m_ports.node.traces, *read.traced, batch.asked);

@@ -37,6 +37,9 @@ public:
     // Like a read of all primaries, but instead of beginning anew it fails, after the hedge delay at the
     // latest.
     [[nodiscard]] bool tryCompareAll(const Key& key, GetCallback& done);
+    // Succeeds, without siblings, if the request's quorum of primaries has this clockDigestOf() the key.
+    // Fails where a read would begin anew.
+    void compareClocks(GetRequest request, quint64 digest, OperationTime time, GetCallback done);
     void handle(NodeId from, const wire::ReadBatchReply& reply);
     void linkLost(NodeId node);
     // Call this when the ring has changed.
@@ -44,7 +47,7 @@ public:
     void addKeysTo(QSet<Key>& keys) const;
 
 private:
-    enum class Purpose { Read, Compare };
+    enum class Purpose { Read, Compare, CompareClocks };
     struct Read {
         GetRequest request;
         OperationTime time;
@@ -65,6 +68,7 @@ private:
     };
 
     bool join(GetRequest& request, OperationTime time, GetCallback& done, Purpose purpose);
+    void enqueue(const UsualCase& usual, Purpose purpose, quint64 digest, Read&& read);
     Batch& openBatch(const UsualCase& usual, Purpose purpose, MonoTime now);
     void send(wire::RequestId id);
     void hedge(wire::RequestId id);

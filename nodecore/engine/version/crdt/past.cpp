@@ -36,7 +36,7 @@ bool showsJoined(const SiblingSet& set)
 {
     if (!set.hasStates())
         return false;
-    const std::vector<Sibling> all = set.allSiblings();
+    const std::vector<Sibling> all = set.effectiveSiblings();
     return std::ranges::any_of(all, [&](const Sibling& version) {
         return labelIn(version.metadata) && !hasExpired(version, all, set.shownAt());
     });

@@ -60,7 +60,7 @@ bool outlives(const Sibling& one, const Sibling& other)
 
 State joinedState(const SiblingSet& set)
 {
-    const std::vector<Sibling> all = set.allSiblings();
+    const std::vector<Sibling> all = set.effectiveSiblings();
     State joined;
     for (const Sibling& version : all) {
         State state = stateIn(version);
@@ -76,7 +76,7 @@ std::optional<Type> soleTypeOf(const SiblingSet& set)
     std::optional<Type> type;
     if (!set.hasStates())
         return type;
-    for (const Sibling& version : set.allSiblings()) {
+    for (const Sibling& version : set.effectiveSiblings()) {
         if (version.tombstone || isOver(version, set.shownAt()))
             continue;
         const std::optional<Label> label = labelIn(version.metadata);

@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/notes.h"
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/crdt/unknown_expiry.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 
@@ -40,6 +41,7 @@ struct Base {
     std::optional<Sibling> longest; // of the states that the edit does not remove
     std::vector<Dot> removedPlain;
     bool keepsPlainValue = false;
+    bool knowsExpiry = false;
 };
 
 // Lets the new version replace all that the set holds, except the values that must stay beside it. So it
@@ -62,17 +64,25 @@ void sortOut(Base& base, const Edit& edit, const std::vector<Sibling>& staying, 
                             oldestKept.contains(held.actor) ? oldestKept[held.actor] - 1 : held.counter);
 }
 
+std::vector<Sibling> soundVersionsOf(const SiblingSet& set, const Key& key)
+{
+    std::vector<Sibling> all = set.allSiblings();
+    if (set.hasDamagedVersion())
+        std::erase_if(
+            all, [&key](const Sibling& version) { return checksumOf(key, version) != version.checksum; });
+    return all;
+}
+
 // seen: the edit removes the values that this covers.
 Result<Base> baseOf(const Edit& edit, const VersionVector& seen, const SiblingSet& set, const Key& key)
 {
     const bool hasSeenStates = markOf(seen) == Mark::Seen;
     const bool removesStates = hasSeenStates || hasExpiredMark(edit.metadata);
-    const std::vector<Sibling> all = set.allSiblings();
+    const std::vector<Sibling> all = withInheritedExpiries(soundVersionsOf(set, key));
     Base base;
+    base.knowsExpiry = !std::ranges::all_of(all, hasUnknownExpiry, &Sibling::metadata);
     std::vector<Sibling> staying;
     for (const Sibling& version : all) {
-        if (set.hasDamagedVersion() && checksumOf(key, version) != version.checksum)
-            continue;
         const bool isState = labelIn(version.metadata).has_value();
         const bool goes = (seen.covers(version.dot) && (!isState || removesStates)) ||
                           std::ranges::count(edit.replaces, version.dot) > 0 ||
@@ -152,6 +162,8 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
     } else {
         edit.content = *std::move(state);
         edit.metadata = withLabel(edit.metadata, label);
+        if (edit.mayLackWrites && !base.knowsExpiry && update.scope == Update::Scope::Items)
+            edit.metadata = withUnknownExpiry(edit.metadata);
     }
     edit.context = withMark(edit.context, Mark::Seen);
     return {};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The checkers of a run. They see only the history: the clients' requests and answers.
 //
-// The rules (3, 9, 14, 15 and the hints of 10 need the disks, so tests/sim has their checkers):
+// The rules (3, 9, 14, 15, 17 and the hints of 10 need the disks, so tests/sim has their checkers):
 //   1. After healing, every acknowledged write is present, or superseded by a write whose author had seen it.
 //   2. No deleted or superseded value returns, and no value appears that was never written.
 //   3. Within a bounded time all replicas are equal, hash trees agree, and hints and tombstones are gone.
@@ -22,6 +22,7 @@
 //  14. A reader of a change log gets every committed change in order, or is told of a gap that has a cause.
 //  15. Only an outdated store is set aside, and a loss is reported only if W disks were harmed.
 //  16. A strict key is linearizable, its versions rise, and it never has siblings (linearizability.h).
+//  17. A key with one client, which sends one request at a time, ends as the last acknowledged one left it.
 #pragma once
 
 #include "nodecore/lab/check/history/history.h"

@@ -38,7 +38,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings, qsizetype maxBytes)
         cell.nowMs = end->msSinceEpoch - timeLeft(latest, siblings).count();
     }
     cell.valueCount = shown->valueCount;
-    const std::vector<Sibling> versions = siblings.allSiblings();
+    const std::vector<Sibling> versions = siblings.effectiveSiblings();
     for (const Sibling& version : versions) {
         // A tombstone beside a set or a map takes items from it.
         if ((shown->type || !version.tombstone) && !crdt::hasExpired(version, versions, siblings.shownAt()))

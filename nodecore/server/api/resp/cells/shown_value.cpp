@@ -27,7 +27,7 @@ QByteArrayView respNameOf(RespType type)
 std::optional<ShownValue> shownValueOf(const SiblingSet& siblings)
 {
     if (const std::optional<crdt::Type> type = crdt::soleTypeOf(siblings)) {
-        std::vector<Sibling> versions = siblings.allSiblings();
+        std::vector<Sibling> versions = siblings.effectiveSiblings();
         std::erase_if(versions, [](const Sibling& version) { return version.tombstone; });
         return ShownValue{*std::ranges::min_element(versions, crdt::outlives), type};
     }

@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/request/prior_read_operation.h"
+
+#include "nodecore/engine/request/catch_up.h"
+#include "nodecore/engine/wire/hello.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+QuorumTally::Needed overlapInEachRing(const RingView& rings, Slot slot)
+{
+    return {overlappingPrimaries(rings.current().preferenceList(slot).size(), rings.replication()),
+            overlappingPrimaries(rings.next().preferenceList(slot).size(), rings.nextReplication())};
+}
+
+int primariesMissing(const QuorumReport& report, MissingReason reason)
+{
+    return static_cast<int>(
+        std::ranges::count_if(report.missing, [reason](const QuorumReport::Missing& each) {
+            return each.role == ReplicaRole::Primary && each.reason == reason;
+        }));
+}
+
+} // namespace
+
+PriorReadOperation::PriorReadOperation(wire::RequestId id, const OperationPorts& ports, Request request,
+                                       OperationTime time)
+    : m_id(id)
+    , m_ports(ports)
+    , m_request(std::move(request))
+    , m_time(time)
+    , m_slot(ports.replica.slot(m_request.key))
+    , m_ringDigest(ports.peers.rings().digest())
+    , m_replicas(replicasOf(ports.peers.rings(), m_slot))
+    , m_tally(overlapInEachRing(ports.peers.rings(), m_slot))
+{}
+
+void PriorReadOperation::start()
+{
+    addPrimaries(m_tally, m_replicas, m_slot, m_ports.peers);
+    addNearestFallbacks();
+    while (const std::optional<NodeId> next = m_tally.nextToAsk())
+        ask(*next);
+    conclude();
+}
+
+// Also while all primaries are reachable: one may have returned before its hints.
+void PriorReadOperation::addNearestFallbacks()
+{
+    const PeerDirectory& peers = m_ports.peers;
+    if (std::ssize(peers.ring().nodes()) == n())
+        return;
+    int wanted = n();
+    for (const NodeId node : peers.ring().walk(m_slot)) {
+        if (isReplica(node) || !peers.isReachable(node) || (wanted <= 0 && node != peers.self()))
+            continue;
+        m_tally.addCandidate(node, ReplicaRole::Fallback, QuorumTally::Rings::Neither);
+        --wanted;
+    }
+}
+
+bool PriorReadOperation::isReplica(NodeId node) const
+{
+    return std::ranges::count(m_replicas, node) > 0;
+}
+
+void PriorReadOperation::ask(NodeId node)
+{
+    m_tally.markAsked(node);
+    if (m_ports.peers.isUnfilled(node))
+        m_tally.setRings(node, QuorumTally::Rings::Neither);
+    if (node == m_ports.peers.self())
+        return addReply(node, m_ports.replica.ownWithHints(m_slot, key()));
+    // A replica that this node takes for complete must still refuse if it knows better.
+    const bool understands = (m_ports.transport.termsWith(node).capabilities & ProtocolOffer::catchesUp) != 0;
+    const wire::ReadRequest message{.id = m_id,
+                                    .budget = m_time.budget(m_ports.clock),
+                                    .key = key(),
+                                    .standsIn = !isReplica(node),
+                                    .needsNoProof = understands && m_ports.peers.isUnfilled(node)};
+    sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message));
+}
+
+void PriorReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
+{
+    const bool isCompletePrimary = isReplica(from) && !m_ports.peers.isUnfilled(from);
+    const Result<SiblingSet> set = held.and_then([this](const QByteArray& bytes) {
+        return bytes.isEmpty() ? SiblingSet() : SiblingSet::decode(key(), bytes);
+    });
+    if (set) {
+        m_tally.markAnswered(from, m_time.since(m_ports.clock));
+        m_hasHeardPrimary |= isCompletePrimary || (isReplica(from) && set->hasValue());
+        std::vector<Dot> contradictions;
+        m_merged.merge(*set, &contradictions);
+        m_ports.replica.integrity().foundContradictions(key(), contradictions);
+        m_ports.replica.noteSeen(key(), *set);
+        return;
+    }
+    m_tally.markMissing(from, MissingReason::Refused, set.error().message);
+    if (held)
+        m_ports.replica.integrity().foundDamagedMessage(key(), QStringLiteral("as the answer to a read"));
+    if (!isCompletePrimary || from == m_ports.peers.self())
+        return;
+    const ErrorCode code = set.error().code;
+    if (held || code == ErrorCode::Unavailable || code == ErrorCode::DeadlinePassed)
+        m_isPrimaryBusy = true;
+    else
+        m_isPrimaryUnreadable = true;
+}
+
+bool PriorReadOperation::replied(NodeId from, const wire::ReadReply& reply)
+{
+    if (!m_tally.isWaiting(from) || !isAbout(reply.to, wire::subjectOf(key())))
+        return false;
+    if (reply.clock)
+        m_earliestClock = std::min(*reply.clock, m_earliestClock.value_or(*reply.clock));
+    if (reply.error)
+        addReply(from, tl::make_unexpected(*reply.error));
+    else
+        addReply(from, reply.set);
+    conclude();
+    return true;
+}
+
+void PriorReadOperation::linkLost(NodeId node)
+{
+    if (m_tally.markMissing(node, MissingReason::Unreachable))
+        conclude();
+}
+
+void PriorReadOperation::hedge()
+{
+    m_isHedged = true;
+    conclude();
+}
+
+void PriorReadOperation::deadlineReached()
+{
+    m_tally.markUnansweredMissing();
+    conclude();
+}
+
+void PriorReadOperation::giveUp(const Error& why)
+{
+    m_tally.markUnansweredMissing();
+    if (!isAnswered())
+        std::exchange(m_request.done,
+                      nullptr)(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+}
+
+SiblingSet PriorReadOperation::shown() const
+{
+    return shownByEarliestClock(m_merged, m_ports.clock, m_earliestClock);
+}
+
+void PriorReadOperation::conclude()
+{
+    if (isAnswered())
+        return;
+    const bool isComplete = m_tally.verdict() == QuorumTally::Verdict::Met;
+    if (m_tally.waitingCount() > 0 && !(isComplete && m_isHedged))
+        return;
+    SiblingSet siblings = shown();
+    const auto isAwaited = [this](NodeId node) { return m_tally.isWaiting(node); };
+    if (siblings.hidesValue() && std::ranges::any_of(m_replicas, isAwaited))
+        return; // a value has expired only by the clocks of all reachable replicas
+    const auto done = std::exchange(m_request.done, nullptr);
+    if (std::optional<RequestFailure> why = isComplete ? std::nullopt : whyNotToWriteUninformed())
+        return done(tl::make_unexpected(std::move(*why)));
+    const RequestOptions ofRead = withOwnQuorum({}, m_ports.peers, &Replication::readQuorum);
+    const QuorumTally::Needed readQuorum =
+        answersNeeded(m_ports.peers.rings(), ofRead, &Replication::readQuorum);
+    done(PriorRead{.siblings = std::move(siblings),
+                   .quorum = completedReport(m_tally, n(), m_ports.peers),
+                   .isComplete = isComplete,
+                   .hasReadQuorum = m_tally.verdict(readQuorum) == QuorumTally::Verdict::Met});
+}
+
+std::optional<RequestFailure> PriorReadOperation::whyNotToWriteUninformed()
+{
+    const QuorumReport report = m_tally.report();
+    if (primariesMissing(report, MissingReason::NoAnswer) > 0 &&
+        (m_request.isRequired || needsSilentNodes(report)))
+        return deadlinePassed(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
+    const bool isPrimaryBusy = m_isPrimaryBusy || primariesMissing(report, MissingReason::Overloaded) > 0;
+    if (isPrimaryBusy || (m_request.isRequired && (m_isPrimaryUnreadable || !m_hasHeardPrimary)))
+        return quorumNotMet(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
+    return std::nullopt;
+}
+
+// True if only a silent node could complete the write's quorum. To wait for its copy then costs no
+// availability.
+bool PriorReadOperation::needsSilentNodes(const QuorumReport& report) const
+{
+    const int away = primariesMissing(report, MissingReason::Unreachable);
+    const auto heard = std::ssize(m_replicas) - away - primariesMissing(report, MissingReason::NoAnswer);
+    const auto fallbacks =
+        std::ranges::count(report.answered, ReplicaRole::Fallback, &QuorumReport::Answer::role);
+    const auto standIns = m_request.ofWrite.sloppy ? std::min<ptrdiff_t>(away, fallbacks) : 0;
+    return heard + standIns <
+           answersNeeded(m_ports.peers.rings(), m_request.ofWrite, &Replication::writeQuorum).most();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,219 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// One client sends one write after the other, and the later one's coordinator has missed the earlier one. In
+// virtual time.
+#include "nodecore/engine/request/update_request.h"
+#include "nodecore/engine/wire/hello.h"
+#include "tests/unit/engine/node/key_writes.h"
+
+#include <QtTest>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+using Scope = crdt::Update::Scope;
+
+PutRequest plain(SiblingSet::Content content, const VersionVector& context = {})
+{
+    return {.key = keyOf("k"), .content = std::move(content), .context = context, .options = {}};
+}
+
+PutRequest overwrite(SiblingSet::Content content)
+{
+    PutRequest write = plain(std::move(content));
+    write.replacesAll = true;
+    return write;
+}
+
+PutRequest setField(const QByteArray& name, const QByteArray& value, Ttl ttl = noTtl,
+                    Scope scope = Scope::Items)
+{
+    PutRequest write = plain({});
+    write.ttl = ttl;
+    setUpdate(write, {.type = crdt::Type::Map, .changes = {{.item = {name, value}}}, .scope = scope});
+    return write;
+}
+
+// A settled cluster. Its nodes are named by their place on the walk of the key "k".
+struct Shop {
+    explicit Shop(int nodes, quint64 withheld = 0, quint16 version = protocolVersion)
+        : cluster({.nodes = nodes})
+    {
+        cluster.network().withhold(withheld);
+        cluster.network().useVersion(version);
+        if (!cluster.startAll())
+            qFatal("the cluster did not form");
+        walk = walkOf(cluster, "k");
+        cluster.runFor(60s);
+    }
+
+    RequestResult<PutResponse> put(size_t through, PutRequest write)
+    {
+        return putThrough(cluster, walk[through], std::move(write));
+    }
+    QString address(size_t node) const { return cluster.address(walk[node]); }
+    [[nodiscard]] bool reaches(size_t node, int members)
+    {
+        return runUntilReaches(cluster, walk[node], members);
+    }
+
+    [[nodiscard]] bool cutOffFallbacks()
+    {
+        for (const size_t primary : {0U, 1U, 2U}) {
+            for (const size_t fallback : {3U, 4U}) {
+                cluster.network().cut(address(primary), address(fallback));
+                cluster.network().cut(address(fallback), address(primary));
+            }
+        }
+        return reaches(3, 2) && reaches(4, 2);
+    }
+
+    SiblingSet healed()
+    {
+        cluster.network().healAll();
+        for (const int node : walk) {
+            if (!cluster.isUp(node))
+                cluster.start(node);
+        }
+        cluster.runFor(30s);
+        return cluster.get(walk[1], "k", {.quorum = 3}).value().siblings;
+    }
+
+    VirtualCluster cluster;
+    std::vector<int> walk;
+};
+
+std::optional<WallTime> expiryIn(const SiblingSet& set)
+{
+    return expiryOf(set.siblings().at(0));
+}
+
+} // namespace
+
+class LaterWritesTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aSlowLinkHidesNoEarlierWrite_data()
+    {
+        QTest::addColumn<int>("through");
+        QTest::addColumn<quint64>("withheld");
+        for (const int through : {0, 2, 3}) {
+            QTest::addRow("through %d", through) << through << quint64{0};
+            QTest::addRow("through %d, with older peers", through) << through << ProtocolOffer::catchesUp;
+        }
+    }
+
+    void aSlowLinkHidesNoEarlierWrite()
+    {
+        QFETCH(int, through);
+        QFETCH(quint64, withheld);
+        Shop shop(4, withheld);
+        shop.cluster.network().clog(shop.address(1), shop.address(0));
+        QVERIFY(shop.put(1, plain("text")));
+        QVERIFY(shop.put(size_t(through), overwrite({})));
+        QVERIFY(shop.put(1, setField("state", "pending", noTtl, Scope::Whole)));
+        QVERIFY(shop.put(size_t(through), setField("state", "done")));
+        QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"state":"done"})"});
+    }
+
+    void aValueMadeAfterADeleteHasNoOldTtl()
+    {
+        Shop shop(3);
+        const auto first = shop.put(0, setField("a", "1", 10s));
+        QVERIFY(first);
+        shop.cluster.runFor(100ms);
+        shop.cluster.network().clog(shop.address(1), shop.address(0));
+        QVERIFY(shop.put(1, plain({}, first->siblings.context())));
+        QVERIFY(shop.put(0, setField("b", "2")));
+        QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"b":"2"})"});
+    }
+
+    void aRefillingCoordinatorUsesTheOnlyCompleteAnswer()
+    {
+        Shop shop(3);
+        const auto first = shop.put(1, setField("state", "pending", 1h));
+        QVERIFY(first);
+        shop.cluster.runFor(100ms);
+        shop.cluster.crash(shop.walk[2]);
+        shop.cluster.loseStore(shop.walk[0]);
+        shop.cluster.configOf(shop.walk[0]).join = {shop.address(1)};
+        shop.cluster.start(shop.walk[0]);
+        QVERIFY(shop.cluster.runUntil([&] { return shop.cluster.node(shop.walk[0]).isServing(); }));
+        QVERIFY(shop.cluster.node(shop.walk[0]).ownCopy(keyOf("k"))->isEmpty());
+        QVERIFY(shop.put(0, setField("state", "done")));
+        const SiblingSet last = shop.healed();
+        QCOMPARE(valuesOf(last), QByteArrayList{R"({"state":"done"})"});
+        QCOMPARE(expiryIn(last), expiryIn(first->siblings));
+    }
+
+    void oneFullDiskStopsNoConditionalDelete()
+    {
+        Shop shop(3);
+        shop.cluster.disk(shop.walk[0]).becomeReadOnly(QStringLiteral("The disk is full."));
+        shop.cluster.runFor(10s);
+        for (const char* id : {"", "goes to the full primary"}) {
+            QVERIFY(shop.put(1, overwrite("text")));
+            PutRequest remove = plain({});
+            remove.precondition = Precondition::Present;
+            remove.idempotencyId = id;
+            QVERIFY(shop.put(1, remove));
+            QVERIFY(!shop.healed().hasValue());
+        }
+    }
+
+    void updatesThroughAFallbackKeepTheExpiry()
+    {
+        Shop shop(5);
+        const auto first = shop.put(0, setField("a", "1", 100s));
+        QVERIFY(first && shop.cutOffFallbacks());
+        QVERIFY(shop.put(3, setField("b", "2")) && shop.put(4, setField("c", "3")));
+        const SiblingSet merged = shop.healed();
+        QCOMPARE(valuesOf(merged), QByteArrayList{R"({"a":"1","b":"2","c":"3"})"});
+        QCOMPARE(expiryIn(merged), expiryIn(first->siblings));
+        shop.cluster.runFor(40s);
+        QVERIFY(!shop.healed().hasValue());
+        shop.cluster.runFor(60s);
+        QCOMPARE(shop.cluster.node(shop.walk[0]).ownCopy(keyOf("k"))->allSiblings().at(0).tombstone, true);
+        QCOMPARE(shop.healed().versionCount(), 1U);
+    }
+
+    void anUpdateAfterTheExpiryMakesANewValue()
+    {
+        Shop shop(5);
+        QVERIFY(shop.put(0, setField("a", "1", 5s)));
+        shop.cluster.crash(shop.walk[2]); // so the expired value stays on the disks
+        QVERIFY(shop.cutOffFallbacks());
+        shop.cluster.runFor(5s);
+        QVERIFY(shop.put(3, setField("b", "2")));
+        shop.cluster.network().healAll();
+        shop.cluster.runFor(30s);
+        QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"b":"2"})"});
+    }
+
+    void noExpiryIsUnknownBeforeFinalize()
+    {
+        Shop shop(5, 0, firstVersionWithUnknownExpiry - 1);
+        QVERIFY(shop.put(0, setField("a", "1", 1h)) && shop.cutOffFallbacks());
+        QVERIFY(shop.put(3, setField("b", "2")));
+        QVERIFY(!expiryIn(shop.healed()));
+    }
+
+    void aWriteThatAPrimaryForwardsNeedsNoFurtherRoundTrip()
+    {
+        int questions = 0;
+        Shop shop(3);
+        shop.cluster.network().watch([&questions](int, int, auto, QByteArrayView bytes, MonoTime) {
+            const wire::Message message = wire::decode(bytes).value();
+            if (std::holds_alternative<wire::ReadRequest>(message) ||
+                std::holds_alternative<wire::ReadBatchRequest>(message))
+                ++questions;
+        });
+        for (const size_t through : {1U, 2U, 1U})
+            QVERIFY(shop.put(through, setField("a", "1")));
+        QCOMPARE(questions, 0);
+    }
+};
+
+QTEST_GUILESS_MAIN(LaterWritesTest)
+#include "later_writes_test.moc"
