@@ -97,6 +97,7 @@ void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& 
         request.idempotencyId = QByteArray::number(m_random.next());
     m_written = &owned;
     m_outset = m_ports.exceptions.outsetOf(owned.key, owned.latest);
+    m_mustSucceed = write.verb == OwnedWrite::Verb::Delete && isOnlyOneDiskFull();
     const auto answered = [this, &owned, write](const RequestResult<PutResponse>& result) {
         note(owned, write.text() + (result ? QString() : u" fails: "_s + result.error().error.message));
         if (!owned.model.advanceTo({m_decidedAt, now()}) || (!result && result.error().mayExist))
@@ -108,6 +109,15 @@ void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& 
         pause();
     };
     askAnyNode([&](Node& node) { node.put(request, answered); });
+}
+
+// A disk refuses all that is pending at the moment when it fills, so that moment has to be over.
+bool Owner::isOnlyOneDiskFull() const
+{
+    if (!hasOnlyOneFullDisk(m_ports.scenario))
+        return false;
+    const int node = m_ports.scenario.faults.front().node;
+    return m_ports.cluster.disk(node).store().health().state == StoreHealth::State::ReadOnly;
 }
 
 NamedException Owner::exceptionFor(const OwnedKey& owned, const QuorumReport& report)
@@ -139,7 +149,7 @@ void Owner::refused(OwnedKey& owned, const OwnedWrite& write, const RequestFailu
     const bool mayBeOutdated = write.way == OwnedWrite::Way::Context;
     if (blamesValue && !mayBeOutdated && exceptionFor(owned, failure.quorum) == NamedException::None)
         object(17, owned, u"refuses a write that suits its value"_s);
-    else if (write.verb == OwnedWrite::Verb::Delete && !blamesValue && hasOnlyOneFullDisk(m_ports.scenario))
+    else if (m_mustSucceed && !blamesValue)
         object(11, owned, u"cannot be deleted while one disk is full"_s);
 }
 

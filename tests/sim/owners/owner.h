@@ -61,6 +61,7 @@ private:
     void send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& context);
     void acknowledged(OwnedKey& owned, const OwnedWrite& write, const PutResponse& response);
     void refused(OwnedKey& owned, const OwnedWrite& write, const RequestFailure& failure);
+    bool isOnlyOneDiskFull() const;
     NamedException exceptionFor(const OwnedKey& owned, const QuorumReport& report);
     void note(OwnedKey& owned, const QString& what);
     void giveUp(OwnedKey& owned, quint64 OwnersTally::*reason);
@@ -76,6 +77,7 @@ private:
     // Of the request that is under way.
     std::optional<int> m_awaited;
     OwnedKey* m_written = nullptr;
+    bool m_mustSucceed = false;
     MonoTime m_decidedAt; // before the read of the context
     NamedExceptions::Outset m_outset;
 };

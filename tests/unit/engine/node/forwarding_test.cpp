@@ -47,25 +47,38 @@ private Q_SLOTS:
         QCOMPARE(answers, writes);
     }
 
-    void anOverwriteGoesOnPastADamagedFirstPrimary()
+    void aDamagedFirstPrimaryStopsNoWrite_data()
     {
+        QTest::addColumn<bool>("isOverwrite");
+        QTest::newRow("an overwrite, which can read the others") << true;
+        QTest::newRow("a write with an id, which goes to the next primary") << false;
+    }
+
+    void aDamagedFirstPrimaryStopsNoWrite()
+    {
+        QFETCH(bool, isOverwrite);
         const Key key = keyOf("k");
         const Slot slot = slotOf(Partitioner::Md5, key);
         for (int through = 0; through < 4; ++through) {
             VirtualCluster cluster({.nodes = 4});
             QVERIFY(cluster.startAll() && cluster.put(0, "k", "old", {}, {.quorum = 3}));
             cluster.runFor(10s);
+            PutRequest write{
+                .key = key, .content = "new", .context = {}, .options = {}, .replacesAll = isOverwrite};
+            if (!isOverwrite) {
+                write.context = cluster.get(0, "k")->siblings.context();
+                write.idempotencyId = "a";
+            }
             int first = 0;
             while (cluster.node(first).id() != cluster.node(0).ring().preferenceList(slot).front())
                 ++first;
             QVERIFY(cluster.store(first).flipBit(slot, key, 40)); // in the set's head
             std::optional<RequestResult<PutResponse>> written;
             cluster.node(through).put(
-                {.key = key, .content = "new", .context = {}, .options = {}, .replacesAll = true},
-                [&written](RequestResult<PutResponse> result) { written = std::move(result); });
+                write, [&written](RequestResult<PutResponse> result) { written = std::move(result); });
             cluster.touched(through);
             QVERIFY(cluster.runUntil([&written] { return written.has_value(); }) && *written);
-            QVERIFY((*written)->quorum.coordinator != cluster.node(first).id());
+            QVERIFY(isOverwrite || (*written)->quorum.coordinator != cluster.node(first).id());
             QCOMPARE(valuesOf(cluster.get(through, "k")->siblings), QByteArrayList{"new"});
         }
     }

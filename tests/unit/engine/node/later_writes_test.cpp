@@ -40,6 +40,8 @@ struct Shop {
     explicit Shop(int nodes, quint64 withheld = 0, quint16 version = protocolVersion)
         : cluster({.nodes = nodes})
     {
+        for (int node = 0; node < nodes; ++node)
+            cluster.configOf(node).transferBytesPerSecond = 4000;
         cluster.network().withhold(withheld);
         cluster.network().useVersion(version);
         if (!cluster.startAll())
@@ -134,7 +136,8 @@ private Q_SLOTS:
         Shop shop(3);
         const auto first = shop.put(1, setField("state", "pending", 1h));
         QVERIFY(first);
-        shop.cluster.runFor(100ms);
+        for (int other = 0; other < 100; ++other) // the refill copies these first
+            QVERIFY(shop.cluster.put(0, QByteArray::number(other), QByteArray(1000, 'x')));
         shop.cluster.crash(shop.walk[2]);
         shop.cluster.loseStore(shop.walk[0]);
         shop.cluster.configOf(shop.walk[0]).join = {shop.address(1)};
