@@ -12,6 +12,7 @@
 #include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/utf8.h"
 
 #include <QFileInfo>
 
@@ -62,7 +63,7 @@ QStringList keysFor(const Invocation& in, const QString& typed)
             break;
         for (const QByteArray& key : *page) {
             if (shown(key).toUtf8() == key)
-                keys.append(QString::fromUtf8(key));
+                keys.append(textFromUtf8(key));
         }
     }
     keys.sort();

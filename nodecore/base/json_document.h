@@ -20,6 +20,14 @@ inline QJsonDocument documentFrom(QByteArray json, QJsonParseError* error = null
     return QJsonDocument::fromJson(json, error);
 }
 
+// Validates an object or an array. The offset of an error counts the bytes as they were given.
+inline QJsonParseError jsonErrorIn(const QByteArray& json)
+{
+    QJsonParseError error;
+    QJsonDocument::fromJson(json, &error);
+    return error;
+}
+
 // Returns the bytes of {"name": "text"} or {"name_base64": "..."}; nothing if neither field exists and is
 // valid.
 inline std::optional<QByteArray> bytesField(const QJsonObject& object, const QString& name)

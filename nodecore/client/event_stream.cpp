@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/event_stream.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/io/httpclient/keyring.h"
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/io/httpclient/tunnels.h"
@@ -99,7 +100,7 @@ bool EventStream::isFlowing(std::chrono::milliseconds within) const
 void EventStream::take(const QString& message)
 {
     m_sinceEvent.start();
-    const QJsonDocument document = QJsonDocument::fromJson(message.toUtf8());
+    const QJsonDocument document = documentFrom(message.toUtf8());
     if (document.isObject())
         Q_EMIT eventReceived(document.object());
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/main_window.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
@@ -234,7 +235,7 @@ void MainWindow::showSelection()
         return;
     const Key* key = std::get_if<Key>(&m_selection);
     if (key != nullptr && isUtf8(key->bytes()) && !key->bytes().startsWith(storyKeyPrefix))
-        m_forms->offerKey(QString::fromUtf8(key->bytes()));
+        m_forms->offerKey(textFromUtf8(key->bytes()));
     if (!std::holds_alternative<std::monostate>(m_selection))
         m_forms->showTab(FormsPanel::Tab::Inspector);
 }
@@ -325,7 +326,7 @@ void MainWindow::showForms()
 void MainWindow::writeKey(const Key& key)
 {
     showForms();
-    m_forms->beginChange(QString::fromUtf8(key.bytes()));
+    m_forms->beginChange(textFromUtf8(key.bytes()));
 }
 
 void MainWindow::findKey(const QString& text)
@@ -340,7 +341,7 @@ void MainWindow::showKey(const Key& key)
 {
     enterPage(QStringLiteral("live"));
     if (isUtf8(key.bytes()))
-        m_forms->setKey(QString::fromUtf8(key.bytes()));
+        m_forms->setKey(textFromUtf8(key.bytes()));
     m_session.select(key);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/manifest.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
 #include "nodecore/protocol/words/range_words.h"
@@ -164,7 +165,7 @@ Result<Manifest> Manifest::decode(const QByteArray& file)
     const QByteArray line = file.first(file.indexOf('\n') + 1);
     if (file.sliced(line.size()) != checksumLineOf(line))
         return failure(ErrorCode::Damaged, u"its checksum is wrong or missing"_s);
-    const QJsonObject json = QJsonDocument::fromJson(line).object();
+    const QJsonObject json = documentFrom(line).object();
     if (json.value("format"_L1).toInt() > manifestFormat)
         return failure(ErrorCode::Newer, u"a newer version of this program has written it"_s);
     return manifestFrom(json);

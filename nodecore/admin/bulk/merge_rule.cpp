@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/merge_rule.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/client/merge/common_ancestor.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/rewrite.h"
@@ -30,7 +31,7 @@ QString actorOf(const ClientSibling& sibling)
 
 bool isJsonContainer(const QByteArray& value)
 {
-    return !value.startsWith('\xef') && !QJsonDocument::fromJson(value).isNull(); // no byte order mark
+    return !value.startsWith('\xef') && !documentFrom(value).isNull(); // no byte order mark
 }
 
 // Of two dots of one actor, the counters show which is later, whatever the clock said.

@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/servers/node_settings.h"
 #include "nodecore/admin/servers/record_json.h"
+#include "nodecore/base/json_document.h"
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/io/tls/certificate.h"
@@ -110,7 +111,7 @@ QString ClusterRecord::nextNodeName() const
 
 bool ClusterRecord::isIn(const QString& folder)
 {
-    const QJsonObject object = QJsonDocument::fromJson(recordBytesIn(folder)).object();
+    const QJsonObject object = documentFrom(recordBytesIn(folder)).object();
     return object.value("program"_L1) == "ringmaster"_L1 && object.contains("authority"_L1);
 }
 
@@ -121,7 +122,7 @@ Result<ClusterRecord> ClusterRecord::read(const QString& folder)
         return failure(ErrorCode::Absent, u"There is no cluster in %1."_s.arg(folder));
     const QByteArray bytes = recordBytesIn(folder);
     return fromCopy(bytes, path).map([&bytes](ClusterRecord record) {
-        const QJsonValue here = QJsonDocument::fromJson(bytes).object().value("here"_L1);
+        const QJsonValue here = documentFrom(bytes).object().value("here"_L1);
         record.sharedRevision = here["shared_revision"_L1].toInteger();
         record.sshConfig = here["ssh_config"_L1].toString();
         record.aliases = textMapFrom(here["aliases"_L1]);
@@ -145,7 +146,7 @@ QByteArray ClusterRecord::copy() const
 
 Result<ClusterRecord> ClusterRecord::fromCopy(const QByteArray& json, const QString& source)
 {
-    const QJsonObject object = QJsonDocument::fromJson(json).object();
+    const QJsonObject object = documentFrom(json).object();
     const int itsFormat = object.value("format"_L1).toInt();
     if (itsFormat > format)
         return failure(ErrorCode::Newer, u"%1 was written by a newer version of Ringmaster. Nothing was "

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/discovery/listing.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/io/stream/address.h"
 
@@ -27,7 +28,7 @@ std::optional<RegistryEntry> RegistryEntry::decode(const QByteArray& bytes)
     static const QRegularExpression originForm(uR"(\A([0-9a-f]{8})?\z)"_s);
     if (bytes.size() > maxBytes)
         return std::nullopt;
-    const QJsonObject object = QJsonDocument::fromJson(bytes).object();
+    const QJsonObject object = documentFrom(bytes).object();
     RegistryEntry entry{.cluster = object[u"cluster"].toString(),
                         .name = object[u"name"].toString(),
                         .peerAddress = object[u"peer"].toString(),

@@ -56,6 +56,22 @@ int closingLine(const QStringList& lines, int open)
     return static_cast<int>(lines.size()) - 1;
 }
 
+// Readers of Qt that the product calls in one file only.
+QList<Forbidden> readersForbiddenIn(const SourceFile& file)
+{
+    static const Forbidden json =
+        forbid(R"(\bQJson(Document|Value)::fromJson\b)",
+               "it drops a leading U+FEFF; use documentFrom() of base/json_document.h");
+    QList<Forbidden> readers;
+    if (file.path.startsWith(QLatin1String("tests/"))) {
+        return readers;
+    }
+    if (file.path != QLatin1String("nodecore/base/json_document.h")) {
+        readers.append(json);
+    }
+    return readers;
+}
+
 } // namespace
 
 Findings checkPurity(const SourceFile& file)
@@ -150,7 +166,7 @@ Findings checkQtTraps(const SourceFile& file)
         forbid(R"(\b(set|use)locale\b|\bQLocale::(system|setDefault)\b|\bQCollator\b|\blocaleAwareCompare\b)",
                "nothing may depend on the user's locale; see app/common/utf8_locale.h"),
     };
-    return matches(file, file.codeLines(), traps);
+    return matches(file, file.codeLines(), traps + readersForbiddenIn(file));
 }
 
 Findings checkHeading(const SourceFile& file)

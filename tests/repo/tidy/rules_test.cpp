@@ -52,6 +52,7 @@ private Q_SLOTS:
     void findsFixedWaits();
     void findsFilesThatAFullDiskTakes();
     void findsTheUsersLocale();
+    void findsReadersOfQt();
     void findsAMissingLicence();
     void findsAMissingPragma();
     void findsWhatIsLeftForLater_data();
@@ -287,6 +288,13 @@ void RulesTest::findsTheUsersLocale()
     const char* code = "QLocale::c();\nQLocale::system();\n";
     QCOMPARE(linesOf(checkQtTraps(file("ui/a.cpp", code))), QStringLiteral("2"));
     QCOMPARE(linesOf(checkQtTraps(file("app/common/utf8_locale.cpp", code))), QString());
+}
+
+void RulesTest::findsReadersOfQt()
+{
+    const char* json = "documentFrom(a);\nQJsonDocument::fromJson(a);\n";
+    QCOMPARE(linesOf(checkQtTraps(file("nodecore/a.cpp", json))), QStringLiteral("2"));
+    QCOMPARE(linesOf(checkQtTraps(file("nodecore/base/json_document.h", json))), QString());
 }
 
 void RulesTest::findsAMissingLicence()

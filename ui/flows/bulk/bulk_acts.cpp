@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/bulk/bulk_acts.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/flows/bulk/import_prompt.h"
 #include "ui/flows/bulk/list_job.h"
 #include "ui/flows/bulk/undo_job.h"
@@ -195,7 +196,7 @@ void BulkActs::exportTo(const KeyChoice& choice, const QString& path)
         return;
     QStringList words{QStringLiteral("export"), path, QStringLiteral("--keep-going")};
     if (!choice.prefix.isEmpty())
-        words.append(QStringLiteral("--prefix=") + QString::fromUtf8(choice.prefix));
+        words.append(QStringLiteral("--prefix=") + textFromUtf8(choice.prefix));
     const bool hasCommand = !choice.keys && isUtf8(choice.prefix);
     const JobVerb verb{.running = tr("Exporting"),
                        .done = tr("Exported"),

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/bulk/file_drops.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/lab/recording/line_fields.h"
 
 #include <QDropEvent>
@@ -24,7 +25,7 @@ bool isRecordingFile(const QString& path)
     QFile file(path);
     if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly))
         return false;
-    const QJsonObject header = QJsonDocument::fromJson(file.readLine(longestRecordingHeader)).object();
+    const QJsonObject header = documentFrom(file.readLine(longestRecordingHeader)).object();
     return header.value(u"format") == QLatin1StringView(recording::formatName);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/backups/backup_texts.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
@@ -235,7 +236,7 @@ QStringList BackupTexts::restoreArguments(const BackupChoice& choice, const Rest
     if (options.prunes)
         arguments << u"--prune"_s;
     if (!options.prefix.isEmpty())
-        arguments << u"--prefix"_s << QString::fromUtf8(options.prefix);
+        arguments << u"--prefix"_s << textFromUtf8(options.prefix);
     if (options.includesUsers)
         arguments << u"--users"_s;
     return arguments;

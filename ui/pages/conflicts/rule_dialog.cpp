@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/rule_dialog.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/session/access/permissions.h"
@@ -170,7 +171,7 @@ QStringList RuleDialog::arguments() const
         words << u"--key-base64"_s;
     words << u"--"_s;
     for (const Key& key : m_keys)
-        words << QString::fromUtf8(areText ? key.bytes() : key.bytes().toBase64());
+        words << textFromUtf8(areText ? key.bytes() : key.bytes().toBase64());
     return words;
 }
 

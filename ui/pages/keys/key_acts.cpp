@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/key_acts.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/keys/key_catalog.h"
 #include "ui/pages/keys/key_table.h"
@@ -124,7 +125,7 @@ void KeyActs::exportListed()
 
 void KeyActs::merge(const QByteArray& key)
 {
-    m_parts.context.openPage(QStringLiteral("conflicts"), isUtf8(key) ? QString::fromUtf8(key) : QString());
+    m_parts.context.openPage(QStringLiteral("conflicts"), isUtf8(key) ? textFromUtf8(key) : QString());
 }
 
 void KeyActs::copyChosen()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/keys/listing_status.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/engine/ring/key_estimate.h"
 #include "ui/pages/keys/key_catalog.h"
 #include "ui/session/words.h"
@@ -133,7 +134,7 @@ QStringList listingArguments(const KeyQuery& query)
                                         {u"--match="_s, query.pattern},
                                         {u"--contains="_s, query.text}}) {
         if (!bytes.isEmpty())
-            arguments.append(option + QString::fromUtf8(bytes));
+            arguments.append(option + textFromUtf8(bytes));
     }
     return arguments;
 }

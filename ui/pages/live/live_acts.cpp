@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_acts.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/pages/live/split_dialog.h"
 #include "ui/session/access/permissions.h"
@@ -180,7 +181,7 @@ LiveActs::Offer LiveActs::nextOffer()
     const KeyProbe& key = m_session.keyAnswers();
     const bool hasVersions = key.key() && key.value() && areInConflict(key.value()->siblings);
     if (hasVersions && !key.differsBetweenSides() && isUtf8(key.key()->bytes()))
-        return {tr("Merge…"), [this, name = QString::fromUtf8(key.key()->bytes())] {
+        return {tr("Merge…"), [this, name = textFromUtf8(key.key()->bytes())] {
                     m_context.openPage(QStringLiteral("conflicts"), name);
                 }};
     if (m_session.mark().production || !facts.managesProcesses)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_presentation.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
@@ -62,7 +63,7 @@ void LivePresentation::write()
     if (hasConflict()) {
         close();
         return m_context.openPage(QStringLiteral("conflicts"),
-                                  QString::fromUtf8(m_context.session.selectedKey()->bytes()));
+                                  textFromUtf8(m_context.session.selectedKey()->bytes()));
     }
     const ClusterScene& scene = deck().slides().last().scene;
     if (!scene.sides.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/users/account_words.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 
 #include <algorithm>
@@ -207,7 +208,7 @@ QStringList grantArguments(const GrantRequest& request)
         words << u"--role"_s << textOf(*request.role);
     if (request.user.startsWith(u'-') || request.prefix.startsWith('-'))
         words << u"--"_s;
-    return words << request.user << QString::fromUtf8(request.prefix);
+    return words << request.user << textFromUtf8(request.prefix);
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "ui/widgets/command/command_link.h"
 
 #include "nodecore/admin/servers/ssh/shell_words.h"
+#include "nodecore/base/utf8.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
@@ -56,7 +57,7 @@ QString ringctlLine(ClusterSource& source, const QStringList& arguments)
 QStringList keyArguments(const QByteArray& key, const QStringList& after)
 {
     const bool isText = visibleBytes(key).toUtf8() == key;
-    QStringList words = QStringList{QString::fromUtf8(isText ? key : key.toBase64())} + after;
+    QStringList words = QStringList{textFromUtf8(isText ? key : key.toBase64())} + after;
     const auto looksLikeOption = [](const QString& word) { return word.startsWith(u'-') && word.size() > 1; };
     if (std::ranges::any_of(words, looksLikeOption))
         words.prepend(u"--"_s);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/editor/edit_command.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
@@ -21,9 +22,9 @@ QString commandOf(const KeyEdit& edit, std::chrono::seconds timeLeft, ClusterSou
         !type.isEmpty())
         put << u"--content-type"_s << QString::fromLatin1(type);
     const bool isArgument = edit.value.size() <= longestArgument && edit.value != "-" &&
-                            visibleLines(QString::fromUtf8(edit.value)).toUtf8() == edit.value;
+                            visibleLines(textFromUtf8(edit.value)).toUtf8() == edit.value;
     put += keyArguments(edit.newName.value_or(edit.key).bytes(),
-                        {isArgument ? QString::fromUtf8(edit.value) : u"-"_s});
+                        {isArgument ? textFromUtf8(edit.value) : u"-"_s});
     QString script = ringctlLine(source, put) + (isArgument ? QString() : u" < VALUE"_s);
     if (edit.newName)
         script += u" &&\n"_s +

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/clock_parser.h"
 
+#include "nodecore/base/json_document.h"
+
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -68,7 +70,7 @@ public:
             return std::nullopt;
         const QString literal = m_text.mid(m_at, end + 1 - m_at);
         const QByteArray wrapped = '[' + literal.toUtf8() + ']';
-        const QJsonDocument document = QJsonDocument::fromJson(wrapped);
+        const QJsonDocument document = documentFrom(wrapped);
         if (!document.isArray() || document.array().size() != 1)
             return std::nullopt;
         m_at = end + 1;

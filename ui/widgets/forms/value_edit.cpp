@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/value_edit.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 #include "ui/widgets/values/value_file.h"
 
@@ -63,7 +64,7 @@ void ValueEdit::setContent(const Content& content)
         const QSignalBlocker whileIncomplete(this);
         m_held = content.label.isEmpty() ? Content() : content;
         setReadOnly(holdsBytes());
-        setPlainText(holdsBytes() ? content.label : QString::fromUtf8(content.bytes));
+        setPlainText(holdsBytes() ? content.label : textFromUtf8(content.bytes));
     }
     Q_EMIT textChanged();
 }

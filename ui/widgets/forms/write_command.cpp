@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_command.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/widgets/command/command_link.h"
 
 namespace ringmaster {
@@ -19,7 +20,7 @@ QString writeCommand(const WriteOrder& order, const ValueEdit::Content& value, c
         put << QStringLiteral("--ttl") << QStringLiteral("%1s").arg(order.value.ttl.count());
     const QString dash = QStringLiteral("-");
     if (value.label.isEmpty() && value.bytes != "-" && !value.bytes.contains('\0'))
-        return ringctlLine(source, put + keyArguments(order.key.bytes(), {QString::fromUtf8(value.bytes)}));
+        return ringctlLine(source, put + keyArguments(order.key.bytes(), {textFromUtf8(value.bytes)}));
     const QString fromInput = ringctlLine(source, put + keyArguments(order.key.bytes(), {dash}));
     if (!value.path.isEmpty())
         return QStringLiteral("%1 < '%2'")

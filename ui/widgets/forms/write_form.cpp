@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/write_form.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
@@ -178,7 +179,7 @@ void WriteForm::aboutToSetKey()
 
 void WriteForm::useClock(const KeyAnswer& answer, const SiblingClock& clock)
 {
-    setKey(QString::fromUtf8(answer.key.bytes()));
+    setKey(textFromUtf8(answer.key.bytes()));
     carry(answer, clock);
     m_strict->dropCondition();
     m_isUnchosen = false;

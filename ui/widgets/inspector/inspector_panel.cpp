@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/inspector_panel.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/key_names.h"
@@ -73,7 +74,7 @@ InspectorPanel::InspectorPanel(Session& session, const Theme& theme, QWidget* pa
 void InspectorPanel::askConflict()
 {
     if (const std::optional<Key>& key = m_session.selectedKey())
-        Q_EMIT conflictAsked(isUtf8(key->bytes()) ? QString::fromUtf8(key->bytes()) : QString());
+        Q_EMIT conflictAsked(isUtf8(key->bytes()) ? textFromUtf8(key->bytes()) : QString());
 }
 
 void InspectorPanel::healThenMerge()

@@ -2,6 +2,7 @@
 #include "ui/widgets/updates/update_order.h"
 
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/updates/update_words.h"
@@ -44,9 +45,9 @@ QString updateCommand(const UpdateOrder& order, const QStringList& options, Clus
         command << u"--ttl"_s << u"%1s"_s.arg(order.ttl.count());
     QStringList items;
     if (type != crdt::Type::Counter)
-        items += QString::fromUtf8(item.name);
+        items += textFromUtf8(item.name);
     if (item.number || setsField)
-        items += item.number ? QString::number(*item.number) : QString::fromUtf8(item.bytes);
+        items += item.number ? QString::number(*item.number) : textFromUtf8(item.bytes);
     return ringctlLine(source, command + options + keyArguments(order.key.bytes(), items));
 }
 

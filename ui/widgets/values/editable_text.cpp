@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/editable_text.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "ui/session/words.h"
@@ -40,7 +41,8 @@ QByteArray spacedJson(const QByteArray& compact)
 // Qt's parser accepts control characters and unknown escapes in strings, which other parsers refuse.
 bool isStrictJson(const QByteArray& json, QJsonParseError& error)
 {
-    if (QJsonDocument::fromJson(json, &error).isNull())
+    error = jsonErrorIn(json);
+    if (error.error != QJsonParseError::NoError)
         return false;
     bool isInString = false;
     for (error.offset = 0; error.offset < json.size(); ++error.offset) {

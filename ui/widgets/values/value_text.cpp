@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/value_text.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 
@@ -21,7 +22,7 @@ bool looksLikeJson(const QByteArray& value)
 {
     const QByteArray start = value.left(64).trimmed();
     return (start.startsWith('{') || start.startsWith('[')) && value.size() <= mostParsed &&
-           !QJsonDocument::fromJson(value).isNull();
+           !documentFrom(value).isNull();
 }
 
 bool isBlank(char c)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/value_view.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/io/files/durable_file.h"
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/values/editable_text.h"
@@ -74,7 +75,7 @@ void ValueView::buildMenu()
     const auto copy = [this] {
         auto* copied = new QMimeData;
         copied->setData(QStringLiteral("application/octet-stream"), m_value);
-        copied->setText(QString::fromUtf8(m_value));
+        copied->setText(textFromUtf8(m_value));
         QGuiApplication::clipboard()->setMimeData(copied);
         Q_EMIT said(tr("Copied the whole value."));
     };

@@ -43,8 +43,7 @@ qsizetype Nesting::find(QByteArrayView text, Until until)
 
 Result<void> validate(QByteArrayView objectOrArray)
 {
-    QJsonParseError error;
-    QJsonDocument::fromJson(objectOrArray.toByteArray(), &error);
+    const QJsonParseError error = jsonErrorIn(objectOrArray.toByteArray());
     if (error.error != QJsonParseError::NoError)
         return failure(ErrorCode::Malformed, u"invalid JSON (%1)"_s.arg(error.errorString()));
     return {};

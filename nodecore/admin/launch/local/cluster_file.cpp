@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/cluster_file.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/io/files/durable_file.h"
 
@@ -142,7 +143,7 @@ Result<std::optional<ClusterFile>> ClusterFile::read(const QString& folder)
         return std::nullopt;
     if (!file.open(QIODevice::ReadOnly))
         return failure(ErrorCode::Unavailable, u"%1 cannot be read: %2."_s.arg(path, file.errorString()));
-    const QJsonObject object = QJsonDocument::fromJson(file.read(maxFileBytes)).object();
+    const QJsonObject object = documentFrom(file.read(maxFileBytes)).object();
     if (object.value("program"_L1).toString() != "ringmaster"_L1)
         return failure(ErrorCode::Foreign,
                        u"%1 does not belong to Ringmaster, or is damaged. Nothing was changed. Choose "

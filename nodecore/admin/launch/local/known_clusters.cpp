@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/base/json_document.h"
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/os/process_table.h"
 
@@ -128,7 +129,7 @@ QStringList rememberedClusterFolders()
     const QString path = folderListFile();
     if (path.isEmpty())
         return folders;
-    const QJsonObject memory = QJsonDocument::fromJson(contentOf(path, maxListBytes)).object();
+    const QJsonObject memory = documentFrom(contentOf(path, maxListBytes)).object();
     for (const QJsonValue& folder : memory.value("folders"_L1).toArray()) {
         if (!folder.toString().isEmpty())
             folders.append(folder.toString());

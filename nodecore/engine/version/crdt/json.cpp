@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/crdt/json.h"
 
 #include "nodecore/base/decimal.h"
+#include "nodecore/base/json_document.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -142,7 +143,7 @@ Result<Value> valueFromJson(Type type, const QByteArray& json)
             return Value{type, {{.number = number}}};
         return tl::make_unexpected(malformed);
     }
-    const QJsonDocument parsed = QJsonDocument::fromJson(json);
+    const QJsonDocument parsed = documentFrom(json);
     if (parsed.isNull())
         return tl::make_unexpected(malformed);
     return itemsInJson(type, parsed.isArray() ? QJsonValue(parsed.array()) : parsed.object(), malformed);
@@ -157,7 +158,7 @@ Result<Update> updateFromJson(Type type, const QByteArray& json)
         ErrorCode::Malformed,
         uR"(An update of a map looks like {"set": {"name": "Ada"}, "add": {"visits": 1}, "remove": ["city"]}. Its values are strings, or whole numbers of 64 bits. Nothing was written.)"_s};
     const Error& malformed = type == Type::Set ? ofSet : ofMap;
-    const QJsonDocument parsed = QJsonDocument::fromJson(json);
+    const QJsonDocument parsed = documentFrom(json);
     QJsonObject parts = parsed.object();
     Update update{type};
     for (const UpdatePart& part : partsOfUpdate(type)) {

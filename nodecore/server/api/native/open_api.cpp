@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/native/open_api.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/protocol/route.h"
 
 #include <QFile>
@@ -77,7 +78,7 @@ QJsonObject openApiDocument(const Router& router)
     static constexpr std::array methods{"get"_L1, "put"_L1, "delete"_L1, "post"_L1};
     QFile file(u":/api/descriptions.json"_s);
     QJsonObject document =
-        QJsonDocument::fromJson(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).object();
+        documentFrom(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).object();
     const QJsonValue meanings = document.take(u"x-parameters");
     const QJsonValue described = document.take(u"paths");
     QJsonObject paths;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/discovery/registries/answers.h"
 
+#include "nodecore/base/json_document.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -40,7 +42,7 @@ bool hasEtcdHeader(const QJsonValue& answer)
 Result<QByteArray> etcd::parseToken(const QByteArray& body)
 {
     static const QRegularExpression headerValue(uR"(\A[!-~]{1,4096}\z)"_s);
-    const QString token = QJsonDocument::fromJson(body).object().value(u"token").toString();
+    const QString token = documentFrom(body).object().value(u"token").toString();
     if (!headerValue.match(token).hasMatch())
         return notAnAnswer("a token"_L1);
     return token.toLatin1();
@@ -48,7 +50,7 @@ Result<QByteArray> etcd::parseToken(const QByteArray& body)
 
 Result<QString> etcd::parseGrant(const QByteArray& body)
 {
-    const qint64 id = QJsonDocument::fromJson(body).object().value(u"ID").toString().toLongLong();
+    const qint64 id = documentFrom(body).object().value(u"ID").toString().toLongLong();
     if (id == 0)
         return notAnAnswer("a lease"_L1);
     return QString::number(id);
@@ -56,7 +58,7 @@ Result<QString> etcd::parseGrant(const QByteArray& body)
 
 Result<bool> etcd::parseKeepAlive(const QByteArray& body)
 {
-    const QJsonValue result = QJsonDocument::fromJson(body).object().value(u"result");
+    const QJsonValue result = documentFrom(body).object().value(u"result");
     if (!hasEtcdHeader(result))
         return notAnAnswer("the renewal of a lease"_L1);
     return result[u"TTL"].toString().toLongLong() > 0;
@@ -64,7 +66,7 @@ Result<bool> etcd::parseKeepAlive(const QByteArray& body)
 
 Result<Listing> etcd::parseRange(const QByteArray& body, const QByteArray& folder)
 {
-    const QJsonValue answer = QJsonDocument::fromJson(body).object();
+    const QJsonValue answer = documentFrom(body).object();
     const QJsonValue pairs = answer[u"kvs"];
     if (!hasEtcdHeader(answer) || !(pairs.isArray() || pairs.isUndefined()))
         return notAnAnswer("a range of keys"_L1);
@@ -88,7 +90,7 @@ Result<Listing> etcd::parseRange(const QByteArray& body, const QByteArray& folde
 
 Result<consul::Keys> consul::parseKeys(const QByteArray& body, const QString& folder)
 {
-    const QJsonDocument answer = QJsonDocument::fromJson(body);
+    const QJsonDocument answer = documentFrom(body);
     if (!answer.isArray())
         return notAnAnswer("a list of keys"_L1);
     Keys keys;
@@ -107,7 +109,7 @@ Result<consul::Keys> consul::parseKeys(const QByteArray& body, const QString& fo
 
 Result<Listing> consul::parseHealth(const QByteArray& body)
 {
-    const QJsonDocument answer = QJsonDocument::fromJson(body);
+    const QJsonDocument answer = documentFrom(body);
     if (!answer.isArray())
         return notAnAnswer("a list of services"_L1);
     const auto isCritical = [](const QJsonValue& check) { return check[u"Status"] == "critical"_L1; };

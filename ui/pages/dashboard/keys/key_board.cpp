@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/keys/key_board.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/inspection/replica_calls.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -110,7 +111,7 @@ void KeyBoard::openKey(const QByteArray& bytes, const QString& page)
         return;
     m_context.session.select(*key);
     const bool takesKey = page == QLatin1String("conflicts") && isUtf8(bytes);
-    m_context.openPage(page, takesKey ? QString::fromUtf8(bytes) : QString());
+    m_context.openPage(page, takesKey ? textFromUtf8(bytes) : QString());
 }
 
 void KeyBoard::setNode(const QString& name)

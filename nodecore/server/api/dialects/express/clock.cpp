@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/express/clock.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/engine/version/context_token.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/server/api/dialects/any_base64.h"
@@ -39,7 +40,7 @@ QByteArray encodeClock(const VersionVector& context, const Key& key, const Clust
 bool hasClockShape(QByteArrayView text)
 {
     const std::optional<QByteArray> json = fromAnyBase64(text);
-    return json && QJsonDocument::fromJson(*json).isObject();
+    return json && documentFrom(*json).isObject();
 }
 
 std::optional<VersionVector> decodeClock(QByteArrayView clock, const Key& key, const ClusterSecrets& secrets)
@@ -47,8 +48,7 @@ std::optional<VersionVector> decodeClock(QByteArrayView clock, const Key& key, c
     const std::optional<QByteArray> json = fromAnyBase64(clock);
     if (!json)
         return std::nullopt;
-    const QByteArray token =
-        QJsonDocument::fromJson(*json).object().value(contextMember).toString().toLatin1();
+    const QByteArray token = documentFrom(*json).object().value(contextMember).toString().toLatin1();
     Result<VersionVector> context = decodeContextToken(token, key, secrets);
     // The empty token is a valid context that has seen nothing. No read of a value returns it.
     if (!context || context->isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/flask/ring_changer.h"
 
+#include "nodecore/base/json_document.h"
 #include "nodecore/io/httpclient/credentials.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/protocol/route.h"
@@ -50,7 +51,7 @@ QByteArray bodyOf(const RingStep& step)
 // What the member answered, as an error of the same kind.
 HttpRefusal refusalIn(const NodeAnswer& answer, const QString& address)
 {
-    const QJsonObject error = QJsonDocument::fromJson(answer.body).object();
+    const QJsonObject error = documentFrom(answer.body).object();
     const auto word = valueOf<ErrorWord>(error.value(QLatin1StringView("error")).toString());
     const QString message = error.value(QLatin1StringView("message")).toString();
     return {word && httpStatusOf(*word) > 0 ? *word : ErrorWord::Unavailable,

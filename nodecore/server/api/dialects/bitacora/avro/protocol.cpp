@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/bitacora/avro/protocol.h"
 
+#include "nodecore/base/json_document.h"
+
 #include <QCryptographicHash>
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -82,8 +84,7 @@ ClientProtocol::ClientProtocol(const QByteArray& text)
 {
     if (text.size() > maxProtocolBytes)
         return;
-    const QJsonObject messages =
-        QJsonDocument::fromJson(text).object().value(QLatin1String("messages")).toObject();
+    const QJsonObject messages = documentFrom(text).object().value(QLatin1String("messages")).toObject();
     for (const ServedMessage& served : servedMessages()) {
         const QJsonObject declared = messages.value(QString::fromLatin1(served.name)).toObject();
         auto parameters = parametersIn(declared.value(QLatin1String("request")).toArray());
