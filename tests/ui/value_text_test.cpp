@@ -52,6 +52,9 @@ void ValueTextTest::kindsAreDetected_data()
     QTest::newRow("a broken object is text") << QByteArray("{\"a\": }") << ValueKind::Text;
     QTest::newRow("bytes") << QByteArray("\xff\x00\x01", 3) << ValueKind::Hex;
     QTest::newRow("image") << png() << ValueKind::Image;
+    QTest::newRow("gzip is no image")
+        << QByteArray::fromHex("1f8b0800000000000203b3292e4bd7b7030049fbb9ac06000000") << ValueKind::Hex;
+    QTest::newRow("SVG in Latin-1 is no image") << QByteArray("<svg><!-- \xe9 --></svg>") << ValueKind::Hex;
     QTest::newRow("markup is text") << QByteArray("<h1>x</h1>") << ValueKind::Text;
 }
 

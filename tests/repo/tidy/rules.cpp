@@ -62,12 +62,18 @@ QList<Forbidden> readersForbiddenIn(const SourceFile& file)
     static const Forbidden json =
         forbid(R"(\bQJson(Document|Value)::fromJson\b)",
                "it drops a leading U+FEFF; use documentFrom() of base/json_document.h");
+    static const Forbidden pictures =
+        forbid(R"(\bQImageReader\b|\bQImage::fromData\b|\bloadFromData\b|\bQSvgRenderer\b)",
+               "an SVG picture can open local files; use ui/widgets/values/raster_reader.h");
     QList<Forbidden> readers;
     if (file.path.startsWith(QLatin1String("tests/"))) {
         return readers;
     }
     if (file.path != QLatin1String("nodecore/base/json_document.h")) {
         readers.append(json);
+    }
+    if (!file.path.startsWith(QLatin1String("ui/widgets/values/raster_reader."))) {
+        readers.append(pictures);
     }
     return readers;
 }

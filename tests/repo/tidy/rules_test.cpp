@@ -295,6 +295,8 @@ void RulesTest::findsReadersOfQt()
     const char* json = "documentFrom(a);\nQJsonDocument::fromJson(a);\n";
     QCOMPARE(linesOf(checkQtTraps(file("nodecore/a.cpp", json))), QStringLiteral("2"));
     QCOMPARE(linesOf(checkQtTraps(file("nodecore/base/json_document.h", json))), QString());
+    const char* pictures = "QImageReader a;\nRasterReader b;\nc.loadFromData(d);\n";
+    QCOMPARE(linesOf(checkQtTraps(file("ui/a.cpp", pictures))), QStringLiteral("1 3"));
 }
 
 void RulesTest::findsAMissingLicence()

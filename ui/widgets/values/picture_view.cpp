@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/picture_view.h"
 
-#include <QBuffer>
-#include <QImageReader>
+#include "ui/widgets/values/raster_reader.h"
 
 namespace ringmaster {
 
@@ -25,10 +24,7 @@ PictureView::PictureView(QWidget* parent)
 
 bool PictureView::setValue(const QByteArray& value)
 {
-    QBuffer buffer;
-    buffer.setData(value);
-    QImageReader reader(&buffer);
-    reader.setAutoTransform(true);
+    RasterReader reader(value);
     const QSize size = reader.size();
     const int side = std::max(size.width(), size.height());
     m_image = side > mostPictureSide ? QImage() : reader.read();

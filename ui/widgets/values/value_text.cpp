@@ -4,10 +4,9 @@
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
+#include "ui/widgets/values/raster_reader.h"
 
-#include <QBuffer>
 #include <QCoreApplication>
-#include <QImageReader>
 #include <QJsonDocument>
 
 namespace ringmaster {
@@ -109,11 +108,8 @@ ShownText shownOf(const QByteArray& utf8)
 
 bool isImage(const QByteArray& value)
 {
-    if (isUtf8(value.left(64)))
-        return false; // SVG and other images in text are shown as the text that they are
-    QByteArray bytes = value;
-    QBuffer buffer(&bytes);
-    return buffer.open(QIODevice::ReadOnly) && !QImageReader::imageFormat(&buffer).isEmpty();
+    // A text may begin like a picture, for example with "BM".
+    return !isUtf8(value.left(64)) && RasterReader(value).canRead();
 }
 
 ValueKind detectKind(const QByteArray& value)

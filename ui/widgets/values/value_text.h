@@ -12,7 +12,7 @@ namespace ringmaster {
 
 enum class ValueKind { Text, Json, Hex, Image };
 
-// Json: an object or an array. Image: by the first bytes, for formats that Qt reads. Hex: not UTF-8.
+// Json: an object or an array. Image: by the first bytes, for the formats of RasterReader. Hex: not UTF-8.
 ValueKind detectKind(const QByteArray& value);
 bool isImage(const QByteArray& value);
 
