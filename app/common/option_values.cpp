@@ -37,7 +37,8 @@ bool isSwitch(const QString& name, const QList<OptionSpec>& known)
 QString withoutComment(const QString& line)
 {
     static const QRegularExpression comment(QStringLiteral("(^|\\s)#"));
-    static const QRegularExpression quoted(QStringLiteral(R"(^[^#=]*=\s*("[^"]*"|'[^']*'))"));
+    static const QRegularExpression quoted(
+        QStringLiteral(R"(^[^#=]*=(?:(?:[^#"']*[,;\[])?\s*("[^"]*"|'[^']*'))+)"));
     return line.left(line.indexOf(comment, quoted.match(line).capturedLength())).trimmed();
 }
 

@@ -2,6 +2,7 @@
 // Reads the options --strict and --index.
 #pragma once
 
+#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/index/index_catalog.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -23,8 +24,9 @@ inline QByteArrayList prefixesInItem(const QByteArray& item)
 
 // Reads prefixes separated by commas, or nothing for all keys. A stray comma is
 // refused, because it would mean all keys. kind: "strict" or "indexed".
-inline Result<QByteArrayList> prefixesInOption(const QString& text, QStringView kind)
+inline Result<QByteArrayList> prefixesInOption(const QString& typed, QStringView kind)
 {
+    const QString text = withoutItemQuotes(typed);
     QByteArrayList prefixes;
     for (const QByteArray& item : text.toUtf8().split(',')) {
         if (!text.isEmpty() && (item.isEmpty() || item != item.trimmed() || item.endsWith('*')))
@@ -50,13 +52,25 @@ inline Result<QByteArrayList> indexedPrefixesIn(const QString& text)
     return prefixes;
 }
 
-// Returns a warning if a prefix may be a list that was typed with spaces.
+// True if the prefix has quotes or a semicolon, or begins like an array.
+inline bool hasListPunctuation(const QString& prefix)
+{
+    const auto isInPrefix = [&prefix](QChar mark) { return prefix.contains(mark); };
+    return prefix.startsWith(u'[') || std::ranges::any_of(QStringView(u"\"'`;“”‘’"), isInPrefix);
+}
+
+// Returns a warning if a prefix may be a list that was typed with spaces or other punctuation.
 inline QStringList warningOnSpaces(const QByteArrayList& prefixes, QStringView kind)
 {
     for (const QByteArray& prefix : prefixes) {
         if (prefix.contains(' '))
             return {QStringLiteral("\"%1\" is one %2 prefix with a space; separate several by commas")
                         .arg(QString::fromUtf8(prefix), kind)};
+        const QString text = QString::fromUtf8(prefix);
+        if (hasListPunctuation(text))
+            return {
+                QStringLiteral("the %2 prefix %1 includes its punctuation; write a list as in lock/,count/")
+                    .arg(text, kind)};
     }
     return {};
 }

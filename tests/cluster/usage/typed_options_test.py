@@ -34,6 +34,18 @@ class TypedOptions(Usage):
         self.assertEqual(self.said(0, "cluster", "whatif", "--lose", "n1 n2"),
                          self.said(0, "cluster", "whatif", "--lose", "n1,n2"))
 
+    def test_the_items_of_a_list_may_be_quoted(self):
+        for number, form in enumerate(['"{}","{}"', "'{}', '{}' # both", '"{}" "{}"', '[ "{}", "{}" ]', '{},"{}"']):
+            lists = {"strict": ("a/", "b #"), "index": ("a/", "b #"), "allow-host": ("a.example", "b.example")}
+            lines = "\n".join(f"{name} = {form.format(*items)}" for name, items in lists.items())
+            node = self.serve("--config", self.save("a.conf", lines), name=f"n{number}")
+            members = node.api("members", headers={"Host": "b.example"})
+            for field in "strict_prefixes", "indexed_prefixes":
+                self.assertEqual([each["prefix"] for each in members[field]], ["a/", "b #"], form)
+
+    def test_a_prefix_with_a_stray_quote_gets_a_warning(self):
+        self.await_text(self.serve("--strict", '"lock/,count/').log, "includes its punctuation")
+
     def test_a_strict_prefix_with_a_space_gets_a_warning(self):
         self.await_text(self.serve("--strict", "lock count").log, "is one strict prefix with a space")
 
