@@ -3,6 +3,8 @@
 
 #include "nodecore/server/http/fields.h"
 
+#include <QRegularExpression>
+
 #include <utility>
 
 namespace ringmaster {
@@ -48,6 +50,14 @@ Result<QByteArray> typeOfPart(const QByteArray& head)
     return type;
 }
 
+// A browser sends filename="" if no file was chosen.
+bool namesFile(QByteArrayView head)
+{
+    static const QRegularExpression name(QStringLiteral(R"(;\s*filename\*?\s*=[ \t]*("[^"]|[^";\s]))"),
+                                         QRegularExpression::CaseInsensitiveOption);
+    return name.match(QString::fromLatin1(head)).hasMatch();
+}
+
 } // namespace
 
 Result<FormFile> formFileIn(const HttpRequest& request)
@@ -70,6 +80,9 @@ Result<FormFile> formFileIn(const HttpRequest& request)
     const qsizetype headBytes = part.indexOf(emptyLine);
     if (headBytes < 0 || headBytes > maxPartHeadBytes)
         return refusedForm("The head of the form's file does not end within 8 KiB.");
+    if (part.size() == headBytes + emptyLine.size() && !namesFile(part.first(headBytes)))
+        return refusedForm(
+            "No file was chosen in the form. To store an empty value, send an empty file, or use PUT.");
     return typeOfPart(part.first(headBytes).toByteArray()).map([&](QByteArray type) {
         return FormFile{.contentType = std::move(type),
                         .bytes = part.sliced(headBytes + emptyLine.size()).toByteArray()};
