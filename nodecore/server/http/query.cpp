@@ -62,8 +62,13 @@ Result<Key> keyFromPath(QByteArrayView encoded)
     return Key::fromBytes(*std::move(bytes));
 }
 
-QueryReader::QueryReader(QByteArrayView query)
+QueryReader::QueryReader(QByteArrayView query, Plus plus)
 {
+    QByteArray withSpaces;
+    if (plus == Plus::Space) {
+        withSpaces = query.toByteArray().replace('+', ' ');
+        query = withSpaces;
+    }
     while (!query.isEmpty()) {
         const qsizetype end = query.indexOf('&');
         const QByteArrayView item = end < 0 ? query : query.first(end);
@@ -81,7 +86,8 @@ QueryReader::QueryReader(QByteArrayView query)
             fail(QStringLiteral("The request has more than %1 parameters.").arg(maxParameters));
             return;
         } else {
-            m_parameters.push_back({*std::move(name), *std::move(value)});
+            m_parameters.push_back(
+                {.name = *std::move(name), .value = *std::move(value), .hasBarePlus = item.contains('+')});
         }
     }
 }
@@ -154,6 +160,12 @@ bool QueryReader::word(QByteArrayView name, QByteArrayView onlyValue)
                  .arg(shown(name), shown(*text), shown(onlyValue)));
     }
     return true;
+}
+
+bool QueryReader::hasBarePlus(QByteArrayView name) const
+{
+    return std::ranges::any_of(
+        m_parameters, [name](const Parameter& each) { return each.hasBarePlus && each.name == name; });
 }
 
 Result<void> QueryReader::finish()

@@ -98,7 +98,7 @@ class OpenApi(Usage):
         self.ask("PUT indexes?prefix=")
         self.ask("PUT indexes?prefix=%FE")
         wait_for("the indexes are complete", lambda: all(each["complete"] for each in self.ask("GET indexes")["indexes"]))
-        for query in "reverse=true", "keys_only=true&limit=1", "count_only=true":
+        for query in "reverse=true", "keys_only=true&limit=1", "count_only=true", "start=+":
             self.assertGreater(self.ask(f"GET range?{query}")["count"], 0)
         self.ask("DELETE indexes?prefix=%FE")
 

@@ -24,7 +24,8 @@ constexpr auto checkInterval = 250ms;
 std::vector<ParameterRule> feedParameters(std::vector<ParameterRule> own)
 {
     own.push_back(bytesParameter(parameter::since));
-    own.push_back(bytesParameter(parameter::prefix));
+    own.push_back(keyParameter(parameter::prefix));
+    own.push_back(plusParameter());
     own.push_back(numberParameter(parameter::limit, 1, mostChangesInPage));
     return own;
 }
