@@ -63,18 +63,24 @@ ClientResult<void> Lease::write()
     const auto written = m_calls.call(longestLeaseCall, [&](NodeClient& node, QObject* context, auto done) {
         node.put(m_key, m_value, m_context, options, context, done);
     });
-    if (written ? !written->isStrict() : isHeld() && written.error().word == ErrorWord::PreconditionFailed) {
-        m_context.clear();
-        m_open.reset();
-    }
+    if (written ? !written->isStrict() : isHeld() && written.error().word == ErrorWord::PreconditionFailed)
+        markLost();
     if (!written || !written->isStrict())
         return tl::make_unexpected(written ? notStrictError(m_key) : written.error());
     if (!isHeld())
         m_token = *written->version;
     m_context = written->context;
+    m_wasTakenAway = false;
     m_since = m_open->since;
     m_open.reset();
     return {};
+}
+
+void Lease::markLost()
+{
+    m_wasTakenAway = bootTimeNow() < earliestEnd();
+    m_context.clear();
+    m_open.reset();
 }
 
 ClientResult<void> Lease::release()
@@ -86,6 +92,8 @@ ClientResult<void> Lease::release()
     const auto removed = m_calls.call(longestLeaseCall, [&](NodeClient& node, QObject* context, auto done) {
         node.remove(m_key, m_context, options, context, done);
     });
+    if (!removed && removed.error().word == ErrorWord::PreconditionFailed)
+        markLost();
     return removed.map([this](const ClientValue&) { m_context.clear(); });
 }
 

@@ -23,10 +23,14 @@ public:
 
     // False after a node has said so. The lease may have ended before.
     bool isHeld() const { return !m_context.isEmpty(); }
+    // True if a node has refused the holder before the lease could have ended by itself.
+    bool wasTakenAway() const { return m_wasTakenAway; }
     quint64 fencingToken() const { return m_token; }
     // The earliest time at which so much of the lease can have passed.
     BootTime timeAt(int percent) const { return m_since + BootTime(m_value.ttl) * percent / 100; }
     BootTime renewalTime() const { return timeAt(20); }
+    // The last tenth is left for nodes whose clocks differ.
+    BootTime earliestEnd() const { return timeAt(90); }
 
 private:
     // A retry repeats the first answer, so the lease counts from before the first attempt.
@@ -36,6 +40,7 @@ private:
     };
 
     ClientResult<void> write();
+    void markLost();
 
     HedgedCalls m_calls;
     Key m_key;
@@ -44,6 +49,7 @@ private:
     QByteArray m_context;
     BootTime m_since{};
     quint64 m_token = 0;
+    bool m_wasTakenAway = false;
 };
 
 // The refusal of a lock on an ordinary key.

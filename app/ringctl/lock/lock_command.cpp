@@ -21,12 +21,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// The last tenth is for the kill itself, and for nodes whose clocks differ.
 GuardedCommand::Deadlines deadlinesUnder(const Lease& lease)
 {
     if (!lease.isHeld())
         return {};
-    return {.terminate = lease.timeAt(70), .kill = lease.timeAt(90)};
+    return {.terminate = lease.timeAt(70), .kill = lease.earliestEnd()};
 }
 
 std::optional<QDeadlineTimer> endOfLockWait(const Invocation& in)
@@ -101,17 +100,13 @@ LockedRun renewWhileRunning(Lease& lease, const GuardedCommand& command)
     return run;
 }
 
-// Returns false if somebody has taken the lock away before its time.
-bool releaseLock(Lease& lease)
+void releaseLock(Lease& lease)
 {
     if (!lease.isHeld())
-        return false;
+        return;
     const ClientResult<void> released = lease.release();
-    if (!released && released.error().word == ErrorWord::PreconditionFailed)
-        return bootTimeNow() >= lease.timeAt(100);
-    if (!released)
+    if (!released && lease.isHeld())
         note(u"ringctl: warning: The lock may stay until its lease ends. "_s + released.error().message);
-    return true;
 }
 
 ExitCode runUnderLock(const Invocation& in, Lease& lease)
@@ -123,12 +118,14 @@ ExitCode runUnderLock(const Invocation& in, Lease& lease)
         return fail(command.error(), in.json);
     }
     const auto [outcome, problem] = renewWhileRunning(lease, **command);
-    if (outcome.isStopped && lease.isHeld())
+    if (outcome.isStopped && !lease.wasTakenAway())
         return fail(
             ExitCode::Quorum, u"lock_lost"_s,
             u"The lease was not renewed in time, so the command was stopped. %1"_s.arg(problem).trimmed(),
             in.json);
-    if (!releaseLock(lease))
+    // A lease that has only run out is no failure here: the guard would have stopped the command before.
+    releaseLock(lease);
+    if (lease.wasTakenAway())
         return fail(ExitCode::Quorum, u"lock_lost"_s,
                     u"The lock was lost: its key has changed, or is no longer strict. "_s +
                         (outcome.isStopped

@@ -5,6 +5,7 @@ import os
 import signal
 import subprocess
 import sys
+import time
 import unittest
 from pathlib import Path
 
@@ -117,6 +118,15 @@ class Lock(Usage):
         self.await_text(self.output, "warned")
         node.process.send_signal(signal.SIGCONT)
         self.assertEqual(holder.wait(60), 4)
+
+    def test_a_lease_that_runs_out_after_the_command_is_no_failure(self) -> None:
+        node = self.strict_node()
+        assert node.process
+        holder = self.hold(f"kill -STOP {node.process.pid}; echo began; sleep 1.5; exit 33", 5)
+        end = time.monotonic() + 5.2
+        wait_for("the lease is over, while a renewal still waits", lambda: time.monotonic() > end)
+        node.process.send_signal(signal.SIGCONT)
+        self.assertEqual(holder.wait(60), 33)
 
     def test_the_lease_is_renewed_while_one_node_hangs(self) -> None:
         nodes = self.cluster("--strict", "lock/", "--durability", "relaxed")
