@@ -180,9 +180,11 @@ ExitCode repair(const Invocation& in)
     const auto seconds = in.intValue(u"timeout"_s, 1, 86'400);
     if (!seconds)
         return fail(seconds.error(), in.json);
-    const auto members = membersToAsk(in);
+    auto members = membersOf(in);
     if (!members)
         return fail(members.error(), in.json);
+    // A former member is no replica. If its data is outdated, it never begins a comparison.
+    members->removeIf(hasLeftRing);
     QElapsedTimer clock;
     clock.start();
     RepairRun run(*members, *slot);
