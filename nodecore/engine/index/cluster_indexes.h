@@ -23,6 +23,7 @@ public:
     void add(const QByteArray& prefix, Store::WriteDone done);
     void remove(const QByteArray& prefix, Store::WriteDone done);
     std::vector<IndexView> views() const;
+    bool isSupported() const;
     // None until the cluster uses firstVersionWithIndexes.
     const QByteArrayList& prefixes() const { return m_prefixes; }
 
@@ -33,7 +34,6 @@ public:
     void linkLost(NodeId peer) { m_states.erase(peer); }
 
 private:
-    bool isSupported() const;
     void commit(const IndexCatalog& next, Store::WriteDone done);
     void refresh();
     wire::IndexState ownState() const;

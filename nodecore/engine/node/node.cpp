@@ -171,6 +171,26 @@ std::optional<Error> Node::refusalOfClients() const
     return std::nullopt;
 }
 
+std::optional<Error> Node::whyVersionMayBeStale() const
+{
+    const quint16 inUse = m_impl->m_transport.versionInUse().value_or(protocolVersion);
+    if (inUse >= protocolVersion)
+        return std::nullopt;
+    if (std::optional<Error> refusal = refusalOfClients())
+        return refusal;
+    // A link has the cluster's version before this node has stored it.
+    const auto isAhead = [this, inUse](NodeId peer) {
+        return peer != id() && m_impl->isReachable(peer) &&
+               m_impl->m_transport.termsWith(peer).version > inUse;
+    };
+    const std::vector<NodeId>& nodes = rings().nodes();
+    if (m_impl->m_membership.hasMetMembers() && !nodes.empty() && std::ranges::none_of(nodes, isAhead))
+        return std::nullopt;
+    return Error{ErrorCode::Unavailable,
+                 QStringLiteral("This node has not learned the cluster's protocol version since its start; "
+                                "nothing was written. Try again in a moment, or ask another node.")};
+}
+
 void Node::get(GetRequest request, GetCallback done)
 {
     GetCallback metered = m_impl->metered(RequestTrace::Kind::Get, request, std::move(done));
@@ -194,11 +214,11 @@ void Node::put(PutRequest request, PutCallback done)
         return done(tl::make_unexpected(unanswered(std::move(*refusal))));
     if (request.ttl != noTtl) {
         if (std::optional<Error> refusal = whyNoTtl(m_impl->m_transport.versionInUse()))
-            return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+            return done(tl::make_unexpected(unanswered(whyVersionMayBeStale().value_or(*refusal))));
     }
     const quint16 inUse = m_impl->m_transport.versionInUse().value_or(protocolVersion);
     if (const Result<void> admitted = admitUpdate(request, m_impl->m_config.maxValueBytes, inUse); !admitted)
-        return done(tl::make_unexpected(unanswered(admitted.error())));
+        return done(tl::make_unexpected(unanswered(whyVersionMayBeStale().value_or(admitted.error()))));
     if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;

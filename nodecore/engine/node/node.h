@@ -197,6 +197,10 @@ public:
 private:
     class Impl;
     explicit Node(std::unique_ptr<Impl> impl);
+    // Returns Unavailable while this node may not have heard of a finalize. A refusal for want of a protocol
+    // version would then name a remedy that the operator has applied already.
+    std::optional<Error> whyVersionMayBeStale() const;
+
     std::unique_ptr<Impl> m_impl;
 };
 

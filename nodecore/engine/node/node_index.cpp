@@ -70,6 +70,8 @@ void Node::addIndex(const QByteArray& prefix, std::function<void(Result<void>)> 
 {
     if (const std::optional<Error> why = refusalOfClients())
         return done(tl::make_unexpected(*why));
+    if (const std::optional<Error> why = whyVersionMayBeStale(); why && !m_impl->m_indexes.isSupported())
+        return done(tl::make_unexpected(*why));
     m_impl->m_indexes.add(prefix, std::move(done));
 }
 

@@ -83,6 +83,8 @@ bool Node::isStrict(const Key& key) const
 
 void Node::changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done)
 {
+    if (const std::optional<Error> why = whyVersionMayBeStale())
+        return done(tl::make_unexpected(*why));
     m_impl->m_strict.changePrefixes(wanted, std::move(done));
 }
 
