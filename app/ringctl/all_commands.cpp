@@ -2,6 +2,7 @@
 #include "app/ringctl/all_commands.h"
 
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/cluster/redis_command.h"
 #include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/keys/update_commands.h"
@@ -39,7 +40,7 @@ const QList<Group>& groups()
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},
         {u"Certificates"_s, pkiCommands()},
-        {u"Restarts and upgrades"_s, upgradeCommands()},
+        {u"Restarts and upgrades"_s, upgradeCommands() + redisCommands()},
         {u"After a lost or outdated data folder"_s, storeCommands()},
         {u"Load balancers"_s, proxyCommands()},
         {u"Users of a closed cluster"_s, userCommands() + grantCommands() + tokenCommands()},

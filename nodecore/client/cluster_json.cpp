@@ -5,6 +5,7 @@
 #include "nodecore/protocol/strict_prefixes_json.h"
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/redis_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 
@@ -95,6 +96,7 @@ Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object)
     snapshot.refusedByMembers = reader.textOr(field::refusedByMembers, maxReasonLength, {});
     snapshot.strict = strictPrefixesIn(reader);
     snapshot.indexed = indexedPrefixesIn(reader);
+    snapshot.hasRedisDatabases = reader.flagOr(redis_word::databases, false);
     if (!reader.has(field::members))
         reader.reject(field::members);
     reader.each(field::members, maxMembers,

@@ -97,6 +97,7 @@ struct ClusterSnapshot {
 
     StrictPrefixes strict = {};
     QByteArrayList indexed = {}; // the prefixes that have an index, complete or not
+    bool hasRedisDatabases = false;
 
     friend bool operator==(const ClusterSnapshot&, const ClusterSnapshot&) = default;
 };

@@ -25,6 +25,7 @@ inline constexpr QLatin1StringView changes("/api/v1/changes");
 inline constexpr QLatin1StringView members("/api/v1/members");
 inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");
+inline constexpr QLatin1StringView redisDatabases("/api/v1/redis/databases");
 inline constexpr QLatin1StringView strict("/api/v1/strict");
 inline constexpr QLatin1StringView strictSkip("/api/v1/strict/skip");
 inline constexpr QLatin1StringView indexes("/api/v1/indexes");

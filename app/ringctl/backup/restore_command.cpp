@@ -189,6 +189,9 @@ ExitCode restoreFromFolder(const Invocation& in)
             target->sources.front().url.authority());
         print((QStringList{backupText(backup->manifest()), into} + consequences).join(u'\n'));
     }
+    const QString onDatabases = backup->manifest().noteOnRedisDatabases(target->members.hasRedisDatabases);
+    if (!onDatabases.isEmpty())
+        note(onDatabases);
     if (isDryRun)
         return reportPreview(in, *backup, *target, *options);
     const Result<StrictGap> gap = findStrictGap(*target, *backup, *options);

@@ -21,7 +21,7 @@ struct IntegrationTrouble {
     QLatin1StringView sentence; // %1: the nodes; %2: the field's text on the first of them
 };
 
-constexpr std::array<IntegrationTrouble, 11> integrationTroubles{{
+constexpr std::array<IntegrationTrouble, 12> integrationTroubles{{
     {"integrity"_L1, "damaged_now"_L1,
      "WARNING: %1 has damaged keys, which its log names. If no other replica repairs one, write it with \"ringctl put\", then restore it with --replace."_L1},
     {"storage"_L1, "damage"_L1,
@@ -32,6 +32,8 @@ constexpr std::array<IntegrationTrouble, 11> integrationTroubles{{
      "Redis clients of %1 use locks or counters on keys that are not strict, so these can fail in a split. See \"ringctl strict add\"."_L1},
     {redis_word::section, redis_word::crossSlot,
      "WARNING: Redis clients of %1 were refused transactions with several keys. See ringnode --redis-multi."_L1},
+    {redis_word::section, redis_word::selectRefused,
+     "WARNING: Redis clients of %1 were refused their database, and may use database 0 instead. See \"ringctl redis databases --help\"."_L1},
     {kafka_word::section, kafka_word::problem, "WARNING: %1 cannot deliver to Kafka: %2"_L1},
     {kafka_word::section, kafka_word::scanSlotsLeft,
      "Kafka also lacks older keys of %1. They are sent when no change waits."_L1},

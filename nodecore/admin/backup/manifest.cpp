@@ -5,6 +5,7 @@
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
 #include "nodecore/protocol/words/range_words.h"
+#include "nodecore/protocol/words/redis_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 
 #include <QCryptographicHash>
@@ -79,7 +80,8 @@ Result<Manifest> manifestFrom(const QJsonObject& json)
                       .ended = time("ended"_L1),
                       .segments = {},
                       .strictVersion = from.integerOr("strict_version"_L1, 0),
-                      .indexed = indexedPrefixesIn(from)};
+                      .indexed = indexedPrefixesIn(from),
+                      .hasRedisDatabases = from.flagOr(redis_word::databases, false)};
     if (from.has(strict_word::prefixes))
         manifest.strict = strictPrefixesIn(from);
     from.each("segments"_L1, segmentCount,
@@ -144,7 +146,18 @@ QJsonObject Manifest::summary() const
         json.insert(strict_word::prefixes, strictPrefixesJson(*strict));
     if (!indexed.isEmpty())
         json.insert(range_word::indexedPrefixes, prefixesJson(indexed));
+    if (hasRedisDatabases)
+        json.insert(redis_word::databases, true);
     return json;
+}
+
+QString Manifest::noteOnRedisDatabases(bool targetHasThem) const
+{
+    if (hasRedisDatabases == targetHasThem)
+        return {};
+    if (hasRedisDatabases)
+        return u"This cluster has only Redis database 0. Clients find the backup's other databases after \"ringctl redis databases on\"."_s;
+    return u"The backup has only Redis database 0. Clients that select another one find their keys only after \"ringctl redis databases off\"."_s;
 }
 
 QByteArray Manifest::encoded() const

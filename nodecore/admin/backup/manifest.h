@@ -39,10 +39,13 @@ struct Manifest {
     // Nothing if an earlier version of this program has made the backup.
     std::optional<StrictPrefixes> strict = {};
     QByteArrayList indexed = {}; // prefixes
+    bool hasRedisDatabases = false;
 
     BackupCounts counts() const;
     qint64 bytes() const; // of its data files, some of which other backups may share
     bool isOfCluster(const QStringList& ids) const;
+    // Says what Redis clients miss after a restore into a cluster with this setting; empty if nothing.
+    QString noteOnRedisDatabases(bool targetHasThem) const;
     // The fields of the file, except the ring and the segments.
     QJsonObject summary() const;
 

@@ -85,6 +85,8 @@ public:
         if (!gap)
             return tl::make_unexpected(gap.error());
         m_preview.strict = std::move(*gap);
+        m_preview.noteOnRedisDatabases =
+            m_backup.manifest().noteOnRedisDatabases(m_target.members.hasRedisDatabases);
         m_preview.indexes = findIndexGap(m_port, m_target, m_backup.manifest(), m_options);
         Result<void> compared =
             refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {

@@ -36,6 +36,7 @@ struct RestorePreview {
     QStringList missing; // members that cannot be read; a restore stops at their keys
     StrictGap strict = {};
     IndexGap indexes = {};
+    QString noteOnRedisDatabases = {}; // see Manifest
 
     RestoreEffects effectsOf(const RestoreOptions& options) const;
 };

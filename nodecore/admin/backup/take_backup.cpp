@@ -105,6 +105,7 @@ private:
         m_manifest.strictVersion = m_survey->strictVersion;
         m_manifest.strict = members.strict;
         m_manifest.indexed = members.indexed;
+        m_manifest.hasRedisDatabases = members.hasRedisDatabases;
         for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
             const Result<Manifest> earlier = m_folder.manifest(*number);
             if (!earlier && earlier.error().code == ErrorCode::Newer)

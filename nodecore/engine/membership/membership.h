@@ -93,6 +93,10 @@ public:
     {
         return m_settingsChange.begin(wish, force);
     }
+    [[nodiscard]] Result<void> switchRedisDatabases(bool isOn)
+    {
+        return m_settingsChange.switchRedisDatabases(isOn);
+    }
     // For strict/prefix_change.h. Requires settingsAreStored().
     void storeSettings(const ClusterSettings& settings) { m_records.changeSettings(settings); }
     bool settingsAreStored() const { return m_records.settingsAreStored(); }

@@ -492,6 +492,15 @@ Result<void> Node::changeSettings(const ReplicationWish& wish, Force force)
     return m_impl->m_membership.changeSettings(wish, force);
 }
 
+Result<void> Node::switchRedisDatabases(bool isOn)
+{
+    if (isOn && m_impl->m_transport.versionInUse().value_or(protocolVersion) < firstVersionWithRedisDatabases)
+        return tl::make_unexpected(whyVersionMayBeStale().value_or(Error{
+            ErrorCode::Conflict, QStringLiteral("Redis databases need a finalized cluster. Upgrade all "
+                                                "nodes, then run \"ringctl cluster finalize --yes\".")}));
+    return m_impl->m_membership.switchRedisDatabases(isOn);
+}
+
 void Node::scrubNow()
 {
     m_impl->m_scrubber.runNow();

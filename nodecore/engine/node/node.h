@@ -174,6 +174,7 @@ public:
     [[nodiscard]] Result<void> move(std::vector<Slot> tokens) override;
     [[nodiscard]] Result<void> cancel() override;
     [[nodiscard]] Result<void> changeSettings(const ReplicationWish& wish, Force force = Force::No) override;
+    [[nodiscard]] Result<void> switchRedisDatabases(bool isOn) override;
     [[nodiscard]] Result<void> remove(NodeId member, Force force = Force::No) override;
     [[nodiscard]] Result<void> writeOff(NodeId member) override;
     [[nodiscard]] Result<void> cancelRemoval(NodeId member) override;

@@ -169,6 +169,8 @@ public:
     [[nodiscard]] virtual Result<void> move(std::vector<Slot> tokens) = 0;
     [[nodiscard]] virtual Result<void> cancel() = 0;
     [[nodiscard]] virtual Result<void> changeSettings(const ReplicationWish& wish, Force force) = 0;
+    // Needs a finalized cluster and every member. Moves no key.
+    [[nodiscard]] virtual Result<void> switchRedisDatabases(bool isOn) = 0;
     [[nodiscard]] virtual Result<void> remove(NodeId member, Force force) = 0;
     [[nodiscard]] virtual Result<void> writeOff(NodeId member) = 0;
     [[nodiscard]] virtual Result<void> cancelRemoval(NodeId member) = 0;

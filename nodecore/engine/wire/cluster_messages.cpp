@@ -20,14 +20,23 @@ void write(ByteWriter& to, const Members& m)
     writeList(to, m.records, [&to](const QByteArray& record) { to.bytes(record); });
     writeList(to, m.secrets, [&to](const QByteArray& secret) { to.bytes(secret); });
     to.bytes(m.settings);
+    if (m.redisDatabases != 0)
+        to.u32(m.redisDatabases);
 }
 
 Members read(ByteReader& from, std::in_place_type_t<Members>)
 {
     const auto record = [](ByteReader& reader) { return reader.bytes(maxMemberBytes); };
     const auto secret = [](ByteReader& reader) { return reader.bytes(ClusterSecrets::secretBytes); };
-    return {readList<QByteArray>(from, 1, maxMembers, record),
-            readList<QByteArray>(from, 1, ClusterSecrets::maxSecrets, secret), from.bytes(maxSettingsBytes)};
+    Members members{readList<QByteArray>(from, 1, maxMembers, record),
+                    readList<QByteArray>(from, 1, ClusterSecrets::maxSecrets, secret),
+                    from.bytes(maxSettingsBytes)};
+    if (from.remaining() > 0) {
+        members.redisDatabases = from.u32();
+        if (members.redisDatabases == 0)
+            from.fail();
+    }
+    return members;
 }
 
 void write(ByteWriter& to, const Echo& m)

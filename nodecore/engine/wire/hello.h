@@ -41,6 +41,8 @@ inline constexpr quint16 firstVersionWithContentTypes = 10;
 inline constexpr quint16 firstVersionWithTurns = 10;
 // An older program would change objects and leave their index as it was.
 inline constexpr quint16 firstVersionWithIndexes = 11;
+// An older program would let the clients of every Redis database use database 0.
+inline constexpr quint16 firstVersionWithRedisDatabases = 12;
 // An older program would show the states of counters, sets and maps as plain values.
 inline constexpr quint16 firstVersionWithCrdts = 11;
 // An older program would take a state whose expiry is unknown for one that never expires.
@@ -57,10 +59,12 @@ struct ProtocolOffer {
     static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
     static constexpr quint64 understandsStops = 32;     // see StopNotice
     // 64 is taken: a released program offers it for replies without a set.
-    static constexpr quint64 reportsClocks = 128; // see VoteReply::clock
-    static constexpr quint64 catchesUp = 512;     // see request/catch_up.h
+    static constexpr quint64 reportsClocks = 128;       // see VoteReply::clock
+    static constexpr quint64 knowsRedisDatabases = 256; // see Members::redisDatabases
+    static constexpr quint64 catchesUp = 512;           // see request/catch_up.h
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops | reportsClocks | catchesUp;
+                           confirmsForwards | understandsStops | reportsClocks | knowsRedisDatabases |
+                           catchesUp;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

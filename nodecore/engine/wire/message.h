@@ -229,6 +229,7 @@ struct Members {
     std::vector<QByteArray> records;
     std::vector<QByteArray> secrets = {};
     QByteArray settings = {};
+    quint32 redisDatabases = 0; // see DatabaseSwitch; needs ProtocolOffer::knowsRedisDatabases
     friend bool operator==(const Members&, const Members&) = default;
 };
 

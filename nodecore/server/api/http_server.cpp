@@ -51,6 +51,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, backupRoutes(node.inspector(), node, node, node, options.maxBodyBytes));
     append(routes, restoreRoutes(node, node));
     append(routes, changeRoutes(node, node));
+    append(routes, redisRoutes(node));
     append(routes, strictRoutes(node, node, node));
     append(routes, indexRoutes(node, node));
     append(routes, faultRoutes(options.faults, node));

@@ -6,6 +6,7 @@
 #include "nodecore/protocol/words/actor_words.h"
 #include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/range_words.h"
+#include "nodecore/protocol/words/redis_words.h"
 #include "nodecore/protocol/words/request_words.h"
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
@@ -207,6 +208,7 @@ void writeMembersInto(JsonWriter& json, const ClusterSight& cluster)
     }
     if (const QByteArrayList indexed = cluster.indexedPrefixes(); !indexed.isEmpty())
         writePrefixList(json, range_word::indexedPrefixes, indexed);
+    json.booleanField(redis_word::databases, cluster.settings().redisDatabases.isOn());
     json.textField(field::partitioner, nameOf(config.partitioner));
     json.textField(field::ringDigest, view.ringDigest);
     if (const std::optional<QString> why = cluster.refusedByMembers())

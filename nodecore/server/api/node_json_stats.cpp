@@ -161,6 +161,17 @@ void writeSection(JsonWriter& json, QByteArrayView name, const Figures& figures)
     json.endObject();
 }
 
+void writeRedisNotices(JsonWriter& json, const RespNotices& notices, const ClusterSettings& settings)
+{
+    json.name(redis_word::section);
+    json.beginObject();
+    json.integerField(redis_word::ordinaryLocks, notices.hasOrdinaryLocks() ? 1 : 0);
+    json.integerField(redis_word::crossSlot, notices.hasCrossSlot() ? 1 : 0);
+    json.integerField(redis_word::selectRefused,
+                      notices.hasRefusedSelect() && !settings.redisDatabases.isOn() ? 1 : 0);
+    json.endObject();
+}
+
 } // namespace
 
 void writeHintsOwed(JsonWriter& json, const StatsView& stats, const NodeNames& names)
@@ -234,13 +245,8 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.endObject();
     if (outside.kafka)
         writeKafkaStats(json, *outside.kafka);
-    if (outside.redis) {
-        json.name(redis_word::section);
-        json.beginObject();
-        json.integerField(redis_word::ordinaryLocks, outside.redis->hasOrdinaryLocks() ? 1 : 0);
-        json.integerField(redis_word::crossSlot, outside.redis->hasCrossSlot() ? 1 : 0);
-        json.endObject();
-    }
+    if (outside.redis)
+        writeRedisNotices(json, *outside.redis, node.settings());
     writeReaper(json, figures);
     writeSection(json, "change_log", figures);
     writeExpiry(json, figures);

@@ -130,7 +130,7 @@ class OpenApi(Usage):
 
     def operate(self):
         for request in ("PUT strict?prefix=t", "DELETE strict?prefix=t", "POST strict/skip?up_to=9", "POST repair", "POST scrub",
-                        "POST cluster/finalize"):
+                        "POST cluster/finalize", "PUT redis/databases", "DELETE redis/databases"):
             self.ask(request)
         self.ask("POST restore?mode=merge", b"\0")
         self.ask("POST faults", {"links": [{"peer": "n2", "delay_ms": 1}], "disk": {"slow_ms": 0}})

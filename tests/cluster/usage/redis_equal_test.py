@@ -42,7 +42,7 @@ SMISMEMBER k name name|SPOP k -1|SPOP k all 1|SRANDMEMBER k all|SRANDMEMBER k al
 SSCAN k 0 COUNT 99 filter""".replace("\n", "|").split("|")
 ON_ALL_TYPES = ON_ONE_KEY + 4 * (ON_HASHES + ON_SETS) + 8 * ["DEL k", "DEL k", "EXPIRE k s", "TTL k"]
 OTHERS = """DEL k other|UNLINK k other|EXISTS k other|TOUCH k other|MGET k other|MSET k value other value|MSET k value other
-KEYS pattern|FLUSHDB|FLUSHALL ASYNC|EXEC|DISCARD|UNWATCH|SELECT 0|SCRIPT LOAD script|SCRIPT EXISTS sha sha
+KEYS pattern|FLUSHDB|FLUSHALL ASYNC|EXEC|DISCARD|UNWATCH|SELECT 0|SELECT 1|SCRIPT LOAD script|SCRIPT EXISTS sha sha
 EVAL script -1|EVALSHA sha 2 k""".replace("\n", "|").split("|")
 # These describe the server, or Redis does not have them.
 NOT_COMPARED = set("auth client command config dbsize hello info quit scan time ring.get ring.set ring.placement".split())
@@ -132,13 +132,14 @@ class SameReplies(Usage):
         return address
 
     def test_ordinary_and_strict_keys(self):
-        nodes = self.cluster("--strict", "s/")
+        nodes = self.cluster("--strict", "s/,redis-db/1/s/")
         address = self.start_redis()
         sent = set()
         for seed, forms in product(range(int(os.environ.get("RINGMASTER_SEEDS", 6))), (ON_ONE_KEY, ON_ALL_TYPES)):
             ours, theirs = Resp(self.box, nodes[seed % 3].redis), Resp(self.box, address)
             commands = Commands(seed, ["o/a", "o/b", "s/a", "s/b"], forms)
             for server in ours, theirs:
+                server.pipeline([["SELECT", 1], ["DEL", *commands.keys], ["SELECT", 0]])
                 server.pipeline([["HELLO", 2 + seed % 2], ["DEL", *commands.keys], *(["SCRIPT", "LOAD", s] for s in SCRIPTS)])
             with self.subTest(seed=seed):
                 for group in (commands.group() for _ in range(700)):

@@ -169,6 +169,8 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
     if (!options.prefix.isEmpty())
         parts.append(tr("Only keys that begin with %1 are concerned.").arg(visibleBytes(options.prefix)));
     parts += missingPrefixes(preview.strict, preview.indexes, options.mode);
+    if (!preview.noteOnRedisDatabases.isEmpty())
+        parts.append(preview.noteOnRedisDatabases);
     for (const auto& [effect, sample] : effects) {
         if (effect > RestoreEffect::LeftDeleted)
             continue;

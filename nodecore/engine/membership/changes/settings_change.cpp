@@ -42,6 +42,29 @@ Result<void> SettingsChange::begin(const ReplicationWish& wish, Force force)
     return {};
 }
 
+Result<void> SettingsChange::switchRedisDatabases(bool isOn)
+{
+    if (m_records.self().state != MemberState::Ready)
+        return failure(ErrorCode::Unavailable,
+                       QStringLiteral("Only a READY member can switch the databases. Ask another node."));
+    ClusterSettings next = m_records.settings();
+    if (next.redisDatabases.isOn() == isOn)
+        return {};
+    if (m_records.isChangingSettings())
+        return otherChangeIsUnderWay();
+    // A member that is cut off would go on storing its clients' keys under other names.
+    for (const NodeId node : m_picture.rings().nodes()) {
+        if (!m_picture.isReachable(node))
+            return failure(ErrorCode::Unavailable,
+                           QStringLiteral("The switch needs every member, and %1 is unreachable. Nothing was "
+                                          "changed. Start %1, or remove it from the cluster.")
+                               .arg(m_picture.nameOf(node)));
+    }
+    next.redisDatabases = next.redisDatabases.flipped();
+    m_records.changeSettings(next);
+    return {};
+}
+
 void SettingsChange::finish()
 {
     if (m_records.isChangingSettings() || m_picture.table().settingsChanger() != m_records.id() ||

@@ -18,6 +18,8 @@ public:
     // See Membership::changeSettings().
     [[nodiscard]] Result<void> begin(const ReplicationWish& wish, Force force);
     [[nodiscard]] Result<void> cancel();
+    // See RingChangeService. The cluster must use firstVersionWithRedisDatabases.
+    [[nodiscard]] Result<void> switchRedisDatabases(bool isOn);
     // Ends the change if this node is responsible for that. Call it when every receiving node has its data.
     void finish();
 

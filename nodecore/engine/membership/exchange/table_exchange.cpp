@@ -4,6 +4,7 @@
 #include "nodecore/base/md5.h"
 #include "nodecore/engine/membership/rules/opposing_removals.h"
 #include "nodecore/engine/membership/table/member_stages.h"
+#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 
@@ -40,9 +41,10 @@ std::optional<MemberTable> tableIn(const wire::Members& members)
         table.merge(*record);
     }
     if (!members.settings.isEmpty()) {
-        const Result<ClusterSettings> settings = ClusterSettings::decode(members.settings);
+        Result<ClusterSettings> settings = ClusterSettings::decode(members.settings);
         if (!settings)
             return std::nullopt;
+        settings->redisDatabases = {members.redisDatabases};
         table.takeSettings(*settings);
     }
     return table;
@@ -58,10 +60,13 @@ SwimNews newsOf(const Member& record)
 void TableExchange::send(NodeId to) const
 {
     const ClusterSettings& settings = m_records.settings();
+    wire::Members members{m_records.recordsForPeers(), m_secrets.known().all(),
+                          settings.isKnown() ? settings.encoded() : QByteArray()};
+    // The link's version must not decide: two nodes with replaced stores speak an old one at first.
+    if ((m_ports.transport.termsWith(to).capabilities & ProtocolOffer::knowsRedisDatabases) != 0)
+        members.redisDatabases = settings.redisDatabases.number;
     // If the link accepts nothing now, the peer gets the table when the next card shows different digests.
-    (void)m_ports.transport.send(
-        to, wire::encode(wire::Members{m_records.recordsForPeers(), m_secrets.known().all(),
-                                       settings.isKnown() ? settings.encoded() : QByteArray()}));
+    (void)m_ports.transport.send(to, wire::encode(std::move(members)));
 }
 
 void TableExchange::sendToFew() const

@@ -25,6 +25,10 @@ QByteArray secretsName()
 {
     return QByteArrayLiteral("cluster secrets");
 }
+QByteArray databasesName()
+{
+    return QByteArrayLiteral("redis databases");
+}
 QByteArray settingsName()
 {
     return QByteArrayLiteral("cluster settings");
@@ -70,6 +74,21 @@ void forgetOvertakenVerdicts(Remembered& remembered)
         remembered.standing.isOutdated = remembered.standing.isClaimed = false;
 }
 
+Result<ClusterSettings> recallSettings(Store& store, QByteArrayView encoded)
+{
+    const auto databases = store.side(SideTable::Meta, databasesName());
+    if (!databases)
+        return tl::make_unexpected(databases.error());
+    Result<ClusterSettings> settings = ClusterSettings::decode(encoded);
+    if (!settings || !*databases)
+        return settings;
+    ByteReader from(**databases);
+    settings->redisDatabases = {from.u32()};
+    if (!from.finished())
+        return failure(ErrorCode::Damaged, QStringLiteral("The cluster's settings cannot be read."));
+    return settings;
+}
+
 } // namespace
 
 Result<Remembered> recall(Store& store)
@@ -106,7 +125,7 @@ Result<Remembered> recall(Store& store)
         remembered.members = std::move(*table);
     }
     if (*settings) {
-        const Result<ClusterSettings> decoded = ClusterSettings::decode(**settings);
+        const Result<ClusterSettings> decoded = recallSettings(store, **settings);
         if (!decoded)
             return tl::make_unexpected(decoded.error());
         remembered.members.takeSettings(*decoded);
@@ -189,8 +208,12 @@ void rememberIdentity(WriteBatch& batch, const Identity& identity, ActorId actor
 void rememberMembers(WriteBatch& batch, const MemberTable& members)
 {
     batch.put(SideTable::Meta, membersName(), members.encoded());
-    if (members.settings().isKnown() && !members.settings().isAssumed())
-        batch.put(SideTable::Meta, settingsName(), members.settings().encoded());
+    if (!members.settings().isKnown() || members.settings().isAssumed())
+        return;
+    batch.put(SideTable::Meta, settingsName(), members.settings().encoded());
+    ByteWriter databases;
+    databases.u32(members.settings().redisDatabases.number);
+    batch.put(SideTable::Meta, databasesName(), databases.take());
 }
 
 void rememberStanding(WriteBatch& batch, const StoreStanding& standing)

@@ -16,8 +16,10 @@ void MemberRecords::foundSettings()
     const bool hasOthers = isMember && !addressesOfOthers().isEmpty();
     founded.version = hasOthers ? ClusterSettings::assumedVersion : ClusterSettings::foundedVersion;
     founded.now = changed({}, m_config.replication).value_or(Replication());
-    if (!isMember)
+    if (!isMember) {
         founded.strict = m_config.strict;
+        founded.redisDatabases = DatabaseSwitch::ofNewCluster();
+    }
     m_table.takeSettings(founded);
 }
 

@@ -7,6 +7,7 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/result.h"
 #include "nodecore/base/types.h"
+#include "nodecore/engine/membership/table/database_switch.h"
 #include "nodecore/engine/ring/replication.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -27,6 +28,9 @@ struct ClusterSettings {
     NodeId changer;
     StrictPrefixes strict = {};
     std::optional<StrictPrefixes> nextStrict = {}; // while they change; see strict/prefix_change.h
+    // Merges by itself, whatever the version. It is stored and sent beside encoded(), which older programs
+    // read.
+    DatabaseSwitch redisDatabases = {};
 
     bool usesStrictKeys() const { return !strict.isEmpty() || nextStrict; }
     // False if the key is strict, or is about to be.

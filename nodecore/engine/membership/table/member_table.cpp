@@ -129,10 +129,10 @@ std::set<NodeId> MemberTable::changersNow() const
 
 bool MemberTable::takeSettings(const ClusterSettings& settings)
 {
-    if (!supersedes(settings, m_settings))
-        return false;
-    m_settings = settings;
-    return true;
+    ClusterSettings merged = supersedes(settings, m_settings) ? settings : m_settings;
+    if (settings.isKnown() && m_settings.isKnown())
+        merged.redisDatabases = settings.redisDatabases.mergedWith(m_settings.redisDatabases);
+    return restoreSettings(merged);
 }
 
 bool MemberTable::restoreSettings(const ClusterSettings& settings)

@@ -39,6 +39,7 @@ Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
 Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster);
 Routes changeRoutes(RingChangeService& changes, const ClusterSight& cluster);
+Routes redisRoutes(RingChangeService& changes);
 Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyService& keys);
 Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fault injection is disabled
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines

@@ -104,18 +104,33 @@ const RespCommandSpec* respCommand(QByteArrayView name)
     return found != all.end() && found->name == wanted ? &*found : nullptr;
 }
 
+namespace {
+
+template <class Words, class Visit>
+void forEachKeyWord(const RespCommandSpec& command, Words& words, Visit visit)
+{
+    if (const qint64 count = command.isScript ? exactDecimal(words[2]).value_or(0) : 0;
+        count > 0 && count <= std::ssize(words) - 3)
+        std::for_each_n(words.begin() + 3, count, visit);
+    if (command.firstKey == 0)
+        return;
+    const int last = command.lastKey < 0 ? static_cast<int>(words.size()) + command.lastKey : command.lastKey;
+    for (int at = command.firstKey; at <= last; at += command.keyStep)
+        visit(words.at(static_cast<size_t>(at)));
+}
+
+} // namespace
+
 std::vector<QByteArray> keysOf(const RespCommandSpec& command, const std::vector<QByteArray>& words)
 {
     std::vector<QByteArray> keys;
-    if (const qint64 count = command.isScript ? exactDecimal(words[2]).value_or(0) : 0;
-        count > 0 && count <= std::ssize(words) - 3)
-        keys.assign(words.begin() + 3, words.begin() + 3 + count);
-    if (command.firstKey == 0)
-        return keys;
-    const int last = command.lastKey < 0 ? static_cast<int>(words.size()) + command.lastKey : command.lastKey;
-    for (int at = command.firstKey; at <= last; at += command.keyStep)
-        keys.push_back(words.at(static_cast<size_t>(at)));
+    forEachKeyWord(command, words, [&keys](const QByteArray& key) { keys.push_back(key); });
     return keys;
+}
+
+void prefixKeys(const RespCommandSpec& command, std::vector<QByteArray>& words, const QByteArray& prefix)
+{
+    forEachKeyWord(command, words, [&prefix](QByteArray& key) { key.prepend(prefix); });
 }
 
 RespError respErrorOf(const Error& error)

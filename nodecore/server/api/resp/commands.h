@@ -5,6 +5,7 @@
 #include "nodecore/engine/node/services.h"
 #include "nodecore/server/access/client_keys.h"
 #include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/api/resp/database.h"
 #include "nodecore/server/api/resp/reply_writer.h"
 
 #include <functional>
@@ -54,6 +55,11 @@ struct RespSession {
     QByteArray name;
     RespVersion version = RespVersion::Two;
     RespSiblings siblings = RespSiblings::Refuse;
+    int database = 0;
+    // The last SELECT asked for another database and was refused. Libraries go on regardless.
+    bool isInWrongDatabase = false;
+    // Whether the cluster had databases when the client asked for one of 1 to 15.
+    std::optional<bool> hadDatabases;
     bool hasQuit = false;
     bool hasUsers = false; // the node is closed; the connection checks credentials before the handler runs
     RespTransaction transaction;
@@ -75,6 +81,7 @@ struct RespCall {
     RespShared* shared = nullptr;
 
     RespWriter writer() const { return RespWriter(session.version); }
+    RespKeyspace keyspace() const { return {ports.node, session.database}; }
 };
 
 struct RespCommandSpec {
@@ -118,6 +125,8 @@ std::span<const RespCommandSpec> respCommands();
 const RespCommandSpec* respCommand(QByteArrayView name); // in any case; null: unknown
 // Returns the words that are keys. The number of words must fit the command.
 std::vector<QByteArray> keysOf(const RespCommandSpec& command, const std::vector<QByteArray>& words);
+// Turns these words into stored keys.
+void prefixKeys(const RespCommandSpec& command, std::vector<QByteArray>& words, const QByteArray& prefix);
 
 // The parts of the table, by subject.
 std::vector<RespCommandSpec> respStringCommands();

@@ -67,6 +67,12 @@ bool RespConnection::takeRequest(QByteArrayView& from)
     }
     if (from.isEmpty() && !m_unidentified)
         return false;
+    // After the operator's switch, the client must select again, or it would use other keys than new clients
+    // do.
+    if (m_session.hadDatabases && *m_session.hadDatabases != hasRespDatabases(m_server.ports().node)) {
+        closeWhenSent();
+        return false;
+    }
     if (!m_login.presentCertificate())
         return false;
     if (m_unidentified) {
@@ -108,7 +114,8 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
     if (!m_replies.empty() || m_reader.isInCommand() || m_session.transaction.isOpen)
         return false;
     const LeadingGets gets =
-        leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)));
+        leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)),
+                      prefixOfDatabase(m_session.database));
     if (gets.keys.empty())
         return false;
     const auto client = m_login.admit(Permission::ReadKeys);
@@ -136,6 +143,9 @@ void RespConnection::handle(RespCommand received)
         return refuse(QStringLiteral("it sent an HTTP request"));
     ++m_server.shared().commandsSoFar;
     const RespCommandSpec* spec = respCommand(name);
+    if (spec != nullptr &&
+        spec->name == QByteArrayView("select")) // answerSelect() undoes this if it succeeds
+        m_session.isInWrongDatabase = received.words.back() != QByteArray::number(m_session.database);
     const auto client = m_login.admit(spec ? spec->neededPermission(received.words) : Permission::Identified);
     if (!client)
         return decline(spec, client.error());
@@ -151,6 +161,8 @@ void RespConnection::handle(RespCommand received)
         return decline(spec, {.message = QStringLiteral("wrong number of arguments for '%1' command")
                                              .arg(QString::fromLatin1(spec->name))});
     Command command{spec, std::move(received.words), {}, 0, *client};
+    if (m_session.database != 0)
+        prefixKeys(*spec, command.words, prefixOfDatabase(m_session.database));
     command.keys = keysOf(*spec, command.words);
     // All keys or none, as in Redis.
     const ClientKeys keys = m_server.ports().keys.forClient(*client);
@@ -270,6 +282,9 @@ void RespConnection::decline(const RespCommandSpec* spec, const RespError& error
     else if (is("watch"))
         transaction.watch = std::make_shared<RespTransaction::Watch>();
     answerAtOnce(error);
+    // A library repeats its SELECT only on a new connection.
+    if (is("select") && m_session.isInWrongDatabase && (error.word == "BUSY" || error.word == "TRYAGAIN"))
+        closeWhenSent();
 }
 
 void RespConnection::answerAtOnce(const RespError& error)

@@ -25,6 +25,7 @@ constexpr size_t typesReadAtOnce = 64;
 // A cursor is a slot, because clients expect a number. So a reply always holds all keys of its slots.
 struct Scan : std::enable_shared_from_this<Scan> {
     RespPorts ports;
+    RespKeyspace keyspace;
     Slot from;
     ScanOptions options;
     RespWriter reply;
@@ -35,6 +36,7 @@ struct Scan : std::enable_shared_from_this<Scan> {
 
     Scan(RespCall call, Slot first, ScanOptions given)
         : ports(call.ports)
+        , keyspace(call.keyspace())
         , from(first)
         , options(std::move(given))
         , reply(call.writer())
@@ -46,7 +48,8 @@ struct Scan : std::enable_shared_from_this<Scan> {
         const auto count =
             static_cast<int>(std::clamp<qint64>(options.count, leastScanned, wire::maxKeysInPage));
         ports.keys.keys(
-            {ports.node.config().partitioner, cursor, literalPrefixOf(options.pattern), count},
+            {ports.node.config().partitioner, cursor, keyspace.prefix() + literalPrefixOf(options.pattern),
+             count},
             [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
     }
 
@@ -69,7 +72,9 @@ struct Scan : std::enable_shared_from_this<Scan> {
     void filter(int next)
     {
         const Glob glob(options.pattern);
-        std::erase_if(keys, [&glob](const Key& key) { return !glob.matches(key.bytes()); });
+        std::erase_if(keys, [this, &glob](const Key& key) {
+            return !keyspace.contains(key.bytes()) || !glob.matches(keyspace.nameOf(key.bytes()));
+        });
         if (!options.type || keys.empty())
             return finish(next);
         runSideBySide(keys.size(), typesReadAtOnce, std::bind_front(&Scan::readType, shared_from_this()),
@@ -106,7 +111,7 @@ struct Scan : std::enable_shared_from_this<Scan> {
         reply.string(QByteArray::number(next));
         reply.array(static_cast<qsizetype>(keys.size()));
         for (const Key& key : keys)
-            reply.string(key.bytes());
+            reply.string(keyspace.nameOf(key.bytes()));
         done(reply.take());
     }
 };

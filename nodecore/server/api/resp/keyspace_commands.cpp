@@ -28,15 +28,16 @@ class Sweep : public std::enable_shared_from_this<Sweep> {
 public:
     enum class Purpose { List, Delete };
 
-    Sweep(const RespCall& call, const QByteArray& pattern, Purpose purpose)
+    Sweep(const RespCall& call, RespKeyspace keyspace, const QByteArray& pattern, Purpose purpose)
         : m_call{.ports = call.ports,
                  .session = m_session,
                  .words = {},
                  .done = call.done,
                  .mayHold = call.mayHold,
                  .shared = call.shared}
+        , m_keyspace(std::move(keyspace))
         , m_glob(pattern)
-        , m_prefix(literalPrefixOf(pattern))
+        , m_prefix(m_keyspace.prefix() + literalPrefixOf(pattern))
         , m_purpose(purpose)
         , m_unlisted(KeyInterval::withPrefix(m_prefix))
         , m_indexBudget(purpose == Purpose::List ? indexBudget(m_prefix) : 0)
@@ -119,8 +120,9 @@ private:
     {
         const qsizetype before = m_names.size();
         for (const Key& key : keys) {
-            if (m_unlisted.contains(key.bytes()) && m_glob.matches(key.bytes())) {
-                m_names.string(key.bytes());
+            if (m_unlisted.contains(key.bytes()) && m_keyspace.contains(key.bytes()) &&
+                m_glob.matches(m_keyspace.nameOf(key.bytes()))) {
+                m_names.string(m_keyspace.nameOf(key.bytes()));
                 ++m_count;
             }
         }
@@ -142,8 +144,10 @@ private:
     {
         RespCall del = m_call;
         del.words = {"del"};
-        for (const Key& key : page.keys)
-            del.words.push_back(key.bytes());
+        for (const Key& key : page.keys) {
+            if (m_keyspace.contains(key.bytes()))
+                del.words.push_back(key.bytes());
+        }
         del.done = [self = shared_from_this(), next = page.next](const QByteArray& reply) {
             if (reply.startsWith('-'))
                 return self->fail(reply);
@@ -160,6 +164,7 @@ private:
 
     RespSession m_session;
     RespCall m_call;
+    RespKeyspace m_keyspace;
     Glob m_glob;
     QByteArray m_prefix;
     Purpose m_purpose;
@@ -175,7 +180,7 @@ void answerKeys(RespCall call)
 {
     if (const Result<ScanOptions> scan = scanOptionsIn(RespWords{"MATCH", call.words[1]}); !scan)
         return call.done(errorReply(scan.error()));
-    std::make_shared<Sweep>(call, call.words[1], Sweep::Purpose::List)->readIndexOrRing();
+    std::make_shared<Sweep>(call, call.keyspace(), call.words[1], Sweep::Purpose::List)->readIndexOrRing();
 }
 
 void answerFlush(RespCall call)
@@ -183,7 +188,12 @@ void answerFlush(RespCall call)
     const QByteArray mode = call.words.size() > 1 ? call.words[1].toUpper() : "SYNC";
     if (call.words.size() > 2 || (mode != "SYNC" && mode != "ASYNC"))
         return call.done(errorReply(call, u"syntax error"_s));
-    std::make_shared<Sweep>(call, "*", Sweep::Purpose::Delete)->readIndexOrRing();
+    if (call.session.isInWrongDatabase)
+        return call.done(errorReply(
+            call,
+            u"the last SELECT was refused, so this would flush another database. Nothing was deleted"_s));
+    const RespKeyspace keyspace = call.words[0].toLower() == "flushall" ? RespKeyspace() : call.keyspace();
+    std::make_shared<Sweep>(call, keyspace, "*", Sweep::Purpose::Delete)->readIndexOrRing();
 }
 
 } // namespace

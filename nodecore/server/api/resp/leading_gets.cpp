@@ -34,7 +34,7 @@ std::optional<std::string_view> takeGet(std::string_view& rest)
 
 } // namespace
 
-LeadingGets leadingGetsIn(QByteArrayView bytes)
+LeadingGets leadingGetsIn(QByteArrayView bytes, const QByteArray& keyPrefix)
 {
     LeadingGets gets;
     std::string_view rest(bytes.data(), static_cast<size_t>(bytes.size()));
@@ -42,7 +42,10 @@ LeadingGets leadingGetsIn(QByteArrayView bytes)
         const std::optional<std::string_view> name = takeGet(rest);
         if (!name)
             break;
-        Result<Key> key = Key::fromBytes(QByteArrayView(*name).toByteArray());
+        QByteArray stored = QByteArrayView(*name).toByteArray();
+        if (!keyPrefix.isEmpty())
+            stored.prepend(keyPrefix);
+        Result<Key> key = Key::fromBytes(std::move(stored));
         if (!key)
             break;
         gets.keys.reserve(LeadingGets::most);

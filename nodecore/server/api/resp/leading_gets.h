@@ -17,6 +17,6 @@ struct LeadingGets {
 };
 
 // bytes: begin between two commands.
-LeadingGets leadingGetsIn(QByteArrayView bytes);
+LeadingGets leadingGetsIn(QByteArrayView bytes, const QByteArray& keyPrefix = {});
 
 } // namespace ringmaster

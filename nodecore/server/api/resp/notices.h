@@ -18,13 +18,16 @@ public:
 
     void noteOrdinaryLock(const QByteArray& key);
     void noteCrossSlot();
+    void noteRefusedSelect();
     bool hasOrdinaryLocks() const { return m_hasOrdinaryLocks; }
     bool hasCrossSlot() const { return m_hasCrossSlot; }
+    bool hasRefusedSelect() const { return m_hasRefusedSelect; }
 
 private:
     std::function<void(const QString&)> m_warn;
     bool m_hasOrdinaryLocks = false;
     bool m_hasCrossSlot = false;
+    bool m_hasRefusedSelect = false;
 };
 
 } // namespace ringmaster

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Commands about the connection and the node.
 #include "nodecore/base/build.h"
-#include "nodecore/engine/ring/key_estimate.h"
 #include "nodecore/protocol/glob.h"
 #include "nodecore/server/api/resp/commands.h"
+#include "nodecore/server/api/resp/key_census.h"
 #include "nodecore/server/api/resp/shared.h"
 
 #include <algorithm>
@@ -26,11 +26,39 @@ void answerQuit(RespCall call)
     call.done(okReply());
 }
 
+// A node that has just started may have missed a switch, or not know its cluster at all.
+std::optional<Error> whyDatabasesAreUnknown(const NodeHealth& node)
+{
+    if (node.ring().nodes().empty())
+        return Error{ErrorCode::Unavailable, QStringLiteral("This node has not joined its cluster yet.")};
+    return node.refusalOfClients();
+}
+
 void answerSelect(RespCall call)
 {
-    call.done(call.words[1] == "0"
-                  ? okReply()
-                  : errorReply(call, QStringLiteral("DB index is out of range: there is only database 0")));
+    RespWriter reply = call.writer();
+    const std::optional<qint64> number = integerIn(call.words[1], reply);
+    if (!number)
+        return call.done(reply.take());
+    if (*number < 0 || *number >= respDatabaseCount)
+        return call.done(errorReply(call, QStringLiteral("DB index is out of range")));
+    RespSession& session = call.session;
+    if (*number == 0) {
+        session.hadDatabases.reset();
+    } else if (const std::optional<Error> why = whyDatabasesAreUnknown(call.ports.node)) {
+        session.hasQuit = true; // or the client would go on in database 0
+        return call.done(errorReply(*why));
+    } else {
+        session.hadDatabases = hasRespDatabases(call.ports.node);
+    }
+    if (session.hadDatabases == false) {
+        call.shared->notices.noteRefusedSelect();
+        return call.done(errorReply(call, QStringLiteral("DB index is out of range: there is only database "
+                                                         "0. See \"ringctl redis databases --help\"")));
+    }
+    session.database = static_cast<int>(*number);
+    session.isInWrongDatabase = false;
+    call.done(okReply());
 }
 
 QString noPasswords()
@@ -125,7 +153,9 @@ void answerConfig(RespCall call)
         QByteArrayView name;
         QByteArrayView value;
     };
-    static constexpr Setting settings[] = {{"appendonly", "yes"}, {"databases", "1"}, {"save", ""}};
+    const QByteArray databases =
+        QByteArray::number(hasRespDatabases(call.ports.node) ? respDatabaseCount : 1);
+    const Setting settings[] = {{"appendonly", "yes"}, {"databases", databases}, {"save", ""}};
     if (call.words[1].toUpper() != "GET")
         return call.done(errorReply(
             call,
@@ -189,53 +219,67 @@ void answerCommand(RespCall call)
 
 // ---- all keys -------------------------------------------------------------------------------------------
 
-qint64 keyCount(const NodeHealth& node)
-{
-    KeyEstimate estimate;
-    for (const MemberView& each : node.members().members) {
-        if (each.reachable || each.member.id == node.id())
-            estimate.add(each.keys, each.replicaSlots);
-    }
-    return static_cast<qint64>(estimate.keys());
-}
-
 void answerDbsize(RespCall call)
 {
-    RespWriter reply = call.writer();
-    reply.number(keyCount(call.ports.node));
-    call.done(reply.take());
+    countKeys(call, prefixOfDatabase(call.session.database),
+              [database = call.session.database, reply = call.writer(),
+               done = call.done](const Result<KeysByDatabase>& counts) mutable {
+                  if (!counts)
+                      return done(errorReply(counts.error()));
+                  reply.number(counts->at(static_cast<size_t>(database)));
+                  done(reply.take());
+              });
 }
 
+QString infoOnNode(const NodeHealth& node)
+{
+    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(node.stats().uptime).count();
+    return QStringLiteral("# Server\r\nredis_version:%1\r\nringmaster_version:%2\r\nredis_mode:standalone\r\n"
+                          "uptime_in_seconds:%3\r\n\r\n"
+                          "# Ringmaster\r\ncluster:%4\r\nnode:%5\r\nserving:%6\r\n\r\n"
+                          "# Replication\r\nrole:master\r\n\r\n")
+        .arg(QString::fromLatin1(redisVersion), releaseVersion())
+        .arg(seconds)
+        .arg(node.config().cluster, node.config().name)
+        .arg(node.isServing() ? 1 : 0);
+}
+
+QString infoOnKeys(const KeysByDatabase& counts)
+{
+    QString text = QStringLiteral("# Keyspace\r\n");
+    for (size_t database = 0; database < counts.size(); ++database) {
+        if (database == 0 || counts[database] > 0)
+            text +=
+                QStringLiteral("db%1:keys=%2,expires=0,avg_ttl=0\r\n").arg(database).arg(counts[database]);
+    }
+    return text;
+}
+
+QString infoOnPort(const RespShared& port)
+{
+    return QStringLiteral(
+               "\r\n# Clients\r\nconnected_clients:%1\r\nblocked_clients:0\r\n\r\n"
+               "# Memory\r\nused_memory:%2\r\n\r\n"
+               "# Persistence\r\nloading:0\r\nrdb_bgsave_in_progress:0\r\naof_rewrite_in_progress:0\r\n\r\n"
+               "# Stats\r\ntotal_connections_received:%3\r\ntotal_commands_processed:%4\r\n")
+        .arg(port.connections())
+        .arg(port.memoryBytes())
+        .arg(port.connectionsSoFar)
+        .arg(port.commandsSoFar);
+}
+
+// Libraries send a plain INFO on each new connection, so only INFO keyspace lists keys.
 void answerInfo(RespCall call)
 {
-    const StatsView stats = call.ports.node.stats();
-    const NodeConfig& config = call.ports.node.config();
-    const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(stats.uptime).count();
-    const QString text =
-        QStringLiteral("# Server\r\nredis_version:%1\r\nringmaster_version:%2\r\nredis_mode:standalone\r\n"
-                       "uptime_in_seconds:%3\r\n\r\n"
-                       "# Ringmaster\r\ncluster:%4\r\nnode:%5\r\nserving:%6\r\n\r\n"
-                       "# Replication\r\nrole:master\r\n\r\n"
-                       "# Keyspace\r\ndb0:keys=%7,expires=0,avg_ttl=0\r\n")
-            .arg(QString::fromLatin1(redisVersion), releaseVersion())
-            .arg(seconds)
-            .arg(config.cluster, config.name)
-            .arg(call.ports.node.isServing() ? 1 : 0)
-            .arg(keyCount(call.ports.node));
-    RespWriter reply = call.writer();
-    const RespShared& port = *call.shared;
-    reply.text(
-        text +
-        QStringLiteral(
-            "\r\n# Clients\r\nconnected_clients:%1\r\nblocked_clients:0\r\n\r\n"
-            "# Memory\r\nused_memory:%2\r\n\r\n"
-            "# Persistence\r\nloading:0\r\nrdb_bgsave_in_progress:0\r\naof_rewrite_in_progress:0\r\n\r\n"
-            "# Stats\r\ntotal_connections_received:%3\r\ntotal_commands_processed:%4\r\n")
-            .arg(port.connections())
-            .arg(port.memoryBytes())
-            .arg(port.connectionsSoFar)
-            .arg(port.commandsSoFar));
-    call.done(reply.take());
+    auto answer = [onNode = infoOnNode(call.ports.node), onPort = infoOnPort(*call.shared),
+                   reply = call.writer(), done = call.done](const Result<KeysByDatabase>& counts) mutable {
+        reply.text(onNode + infoOnKeys(*counts) + onPort);
+        done(reply.take());
+    };
+    if (std::ranges::any_of(call.words, [](const QByteArray& word) { return word.toLower() == "keyspace"; }))
+        countKeys(call, {}, std::move(answer));
+    else
+        answer(KeysByDatabase{estimatedKeyCount(call.ports.node)});
 }
 
 } // namespace
@@ -252,8 +296,8 @@ std::vector<RespCommandSpec> respServerCommands()
         plainCommand("client", -2, answerClient),
         plainCommand("config", -2, answerConfig),
         plainCommand("command", -1, answerCommand),
-        plainCommand("dbsize", 1, answerDbsize, Permission::Read),
-        plainCommand("info", -1, answerInfo, Permission::Read),
+        plainCommand("dbsize", 1, answerDbsize, Permission::Read).alone(),
+        plainCommand("info", -1, answerInfo, Permission::Read).alone(),
 
     };
 }

@@ -87,7 +87,9 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
     }
     const auto replies = std::make_shared<Result<StepReplies>>();
     update.function = [replies, steps = std::move(steps), watch = std::move(watch),
-                       version = call.session.version, policy = call.session.siblings](Cell& cell) {
+                       version = call.session.version, policy = call.session.siblings,
+                       prefixBytes = prefixOfDatabase(call.session.database).size()](Cell& cell) {
+        cell.prefixBytes = prefixBytes;
         cell.takesNewest = policy == RespSiblings::Newest;
         cell.needsAgreement |= watch.has_value();
         *replies = watch && (cell.isChanged || watch->dots != cell.dots) ? StepReplies()

@@ -208,13 +208,13 @@ void RespServerTest::commandsAnswerAsInRedis_data()
     row("wrong ttl", "SET k v EX 0\r\nSETEX k soon v\r\nSET k v PX\r\nSET k v EX 5 KEEPTTL\r\nEXISTS k\r\n",
         "-ERR invalid expire time in 'set' command\r\n-ERR value is not an integer or out of range\r\n"
         "-ERR syntax error\r\n-ERR syntax error\r\n:0\r\n");
-    row("wrong", "GET\r\nLPUSH k v\r\nSET k v WHAT\r\nSHUTDOWN\r\nMSET a 1 b\r\nSELECT 1\r\n",
+    row("wrong", "GET\r\nLPUSH k v\r\nSET k v WHAT\r\nSHUTDOWN\r\nMSET a 1 b\r\nSELECT 16\r\n",
         "-ERR wrong number of arguments for 'get' command\r\n"
         "-ERR unknown command 'LPUSH'; Ringmaster has no lists\r\n"
         "-ERR syntax error\r\n"
         "-ERR unknown command 'SHUTDOWN'; COMMAND lists those of this node\r\n"
         "-ERR wrong number of arguments for 'mset' command\r\n"
-        "-ERR DB index is out of range: there is only database 0\r\n");
+        "-ERR DB index is out of range\r\n");
     row("version 3", "HELLO 3 SETNAME me\r\nGET none\r\nCLIENT GETNAME\r\n",
         "%7\r\n$6\r\nserver\r\n$10\r\nringmaster\r\n$7\r\nversion\r\n$5\r\n7.0.0\r\n$5\r\nproto\r\n:3\r\n"
         "$2\r\nid\r\n:1\r\n$4\r\nmode\r\n$10\r\nstandalone\r\n$4\r\nrole\r\n$6\r\nmaster\r\n$"

@@ -359,7 +359,7 @@ void ApiRoutesTest::describesTheMembers()
     const QJsonObject members = m_client->get("/api/v1/members");
     QCOMPARE(namesOf(members), words("cluster cluster_id self observer replicas read_quorum write_quorum "
                                      "partitioner ring_digest availability "
-                                     "members"));
+                                     "redis_databases members"));
     QCOMPARE(text(members, "availability"),
              QStringLiteral("1 of 1 node up. Every key can be read and written. Losing n1 would stop reads "
                             "and writes for all keys."));

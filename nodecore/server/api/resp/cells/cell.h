@@ -26,7 +26,8 @@ struct Cell {
     // Takes the latest value of the siblings.
     static Cell of(QByteArray key, const SiblingSet& siblings, qsizetype maxBytes);
 
-    QByteArray key; // empty: the function has no key
+    QByteArray key;            // empty: the function has no key
+    qsizetype prefixBytes = 0; // of the client's database in the key; a script does not see them
     qint64 nowMs = 0;
     qsizetype maxBytes = 0;         // of a value
     Value value;                    // of a string

@@ -141,7 +141,7 @@ void runCommandOnStack(lua_State* lua, RespWriter& to)
         return to.error("ERR This Redis command is not allowed from script");
     ScriptState& script = scriptStateOf(lua);
     const auto isDeclared = [&script](const QByteArray& key) {
-        return !script.call.keys.empty() && key == script.cell.key;
+        return !script.call.keys.empty() && key == script.call.keys.front();
     };
     if (!std::ranges::all_of(keysOf(*step.spec, step.words), isDeclared))
         return to.error("CROSSSLOT A script can use only the one key that it has in KEYS");

@@ -12,7 +12,7 @@ inline constexpr qsizetype maxScriptBytes = qsizetype{64} * 1024;
 
 struct ScriptCall {
     QByteArray source;
-    std::span<const QByteArray> keys; // all are that of the cell
+    std::span<const QByteArray> keys; // all are that of the cell, without the prefix of the database
     std::span<const QByteArray> arguments;
 };
 

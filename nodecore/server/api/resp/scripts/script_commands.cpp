@@ -34,11 +34,12 @@ std::optional<size_t> keyCountIn(const RespWords& words, RespWriter& to)
 
 void applyEval(Cell& cell, const RespWords& words, RespWriter& to)
 {
-    if (const std::optional<size_t> count = keyCountIn(words, to))
-        runScript({.source = words[1],
-                   .keys = std::span(words).subspan(3, *count),
-                   .arguments = std::span(words).subspan(3 + *count)},
-                  cell, to);
+    const std::optional<size_t> count = keyCountIn(words, to);
+    if (!count)
+        return;
+    const RespWords keys(*count, cell.key.mid(cell.prefixBytes));
+    runScript({.source = words[1], .keys = keys, .arguments = std::span(words).subspan(3 + *count)}, cell,
+              to);
 }
 
 void applyUnknownSha(Cell&, const RespWords& words, RespWriter& to)

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/database.h"
+
+#include "nodecore/engine/node/services.h"
+
+namespace ringmaster {
+
+namespace {
+
+constexpr QByteArrayView rootOfDatabases = "redis-db/";
+
+} // namespace
+
+QByteArray prefixOfDatabase(int database)
+{
+    if (database == 0)
+        return {};
+    return rootOfDatabases.toByteArray() + QByteArray::number(database) + '/';
+}
+
+int databaseOf(const QByteArray& storedKey)
+{
+    if (!storedKey.startsWith(rootOfDatabases))
+        return 0;
+    const qsizetype first = rootOfDatabases.size();
+    const int number = storedKey.mid(first, storedKey.indexOf('/', first) - first).toInt();
+    const bool exists = number > 0 && number < respDatabaseCount;
+    return exists && storedKey.startsWith(prefixOfDatabase(number)) ? number : 0;
+}
+
+bool hasRespDatabases(const ClusterSight& cluster)
+{
+    return cluster.settings().redisDatabases.isOn();
+}
+
+RespKeyspace::RespKeyspace(const ClusterSight& cluster, int database)
+    : m_prefix(prefixOfDatabase(database))
+    , m_isDatabaseZero(database == 0 && hasRespDatabases(cluster))
+{}
+
+bool RespKeyspace::contains(const QByteArray& storedKey) const
+{
+    return m_isDatabaseZero ? databaseOf(storedKey) == 0 : storedKey.startsWith(m_prefix);
+}
+
+} // namespace ringmaster

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Only an operator gives an existing cluster Redis databases, and no accident takes them from a new one.
+#include "tests/unit/engine/node/folder_cluster.h"
+
+#include <QtTest>
+
+#include <chrono>
+
+using namespace ringmaster;
+
+namespace {
+
+int nodesWithDatabases(FolderCluster& cluster)
+{
+    cluster.runFor(std::chrono::seconds(5));
+    int count = 0;
+    for (int i = 0; i < cluster.size(); ++i)
+        count += cluster.node(i).settings().redisDatabases.isOn() ? 1 : 0;
+    return count;
+}
+
+} // namespace
+
+class DatabaseSwitchTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void anOlderClusterHasThemOnlyAfterFinalizeAndSwitch()
+    {
+        FolderCluster cluster(3);
+        cluster.network().useVersion(firstVersionWithRedisDatabases - 1);
+        cluster.network().withhold(ProtocolOffer::knowsRedisDatabases);
+        QVERIFY(cluster.begin());
+        QCOMPARE(nodesWithDatabases(cluster), 0);
+        QVERIFY(!cluster.node(1).switchRedisDatabases(true));
+
+        cluster.network().useVersion(protocolVersion);
+        cluster.network().withhold(0);
+        for (int i = 0; i < cluster.size(); ++i)
+            cluster.stop(i);
+        cluster.loseStore(0); // The first node begins as the founder of a new cluster.
+        for (int i = 0; i < cluster.size(); ++i)
+            cluster.start(i);
+        QVERIFY(cluster.settle());
+        QCOMPARE(nodesWithDatabases(cluster), 0);
+
+        QVERIFY(cluster.node(1).switchRedisDatabases(true));
+        cluster.touched(1);
+        QCOMPARE(nodesWithDatabases(cluster), 3);
+    }
+
+    void aNewClusterKeepsThemWhenStoresAreReplaced()
+    {
+        FolderCluster cluster(3);
+        QVERIFY(cluster.begin());
+        cluster.stop(1);
+        cluster.loseStore(1);
+        cluster.start(1);
+        QVERIFY(cluster.settle());
+        cluster.stop(2);
+        cluster.setAsideAndStart(2);
+        QVERIFY(cluster.settle());
+        QCOMPARE(nodesWithDatabases(cluster), 3);
+    }
+};
+
+QTEST_GUILESS_MAIN(DatabaseSwitchTest)
+#include "database_switch_test.moc"
