@@ -204,9 +204,9 @@ class Node:
         return self.api(f"kv/{quoted(key)}{query}", "DELETE" if value is None else "PUT", value,
                         {"X-Ring-Context": context} if context else {})
 
-    def range(self, prefix: bytes = b"") -> list[Json]:
+    def range(self, prefix: bytes = b"", query: str = "") -> list[Json]:
         """Returns the items of all pages."""
-        path = f"range?limit=1000&prefix={quoted(prefix)}"
+        path = f"range?limit=1000&prefix={quoted(prefix)}{query}"
         pages = [self.api(path)]
         while cursor := pages[-1]["next_cursor"]:
             pages.append(self.api(f"{path}&cursor={cursor}"))

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Upgrades three nodes of a release to this tree's programs, one by one and under load. Goes back, goes forward again,
-finalizes, and adds a counter, a set, a map and an index. After each stage every node's own disk must hold every
-acknowledged write. Exit code 1: it does not."""
+and finalizes. Counters, sets, maps and ranges are part of the load as soon as the protocol has them. After each stage
+every node's own disk must hold every acknowledged write. Exit code 1: it does not."""
 
 import argparse
 import http.client
@@ -17,13 +17,13 @@ from pathlib import Path
 
 from processes import WAIT_SECONDS, Failure, Json, Node, Refused, Sandbox, found, quoted, settle, wait_for
 from release_programs import ROOT, add_release_arguments, build, build_release
+from upgrade_merging import MergingValue, MergingValues, WrongAnswer
 
 CLIENTS = 3
 FIRST_PROTOCOL_WITH_SEGMENTS = 10
-FIRST_PROTOCOL_WITH_INDEXES = 11
-FIRST_PROTOCOL_WITH_MERGING_VALUES = 11
-UPDATES = {"counter add merging/c 5": "5", "set add merging/s a": '["a"]', "map add merging/m n 2": '{"n":2}'}
-WRITES_PER_STEP = 100  # acknowledged while a node is down, and again after its return
+FIRST_PROTOCOL_WITH_INDEXES = 11  # and with counters, sets and maps
+NEED_THAT_PROTOCOL = ("index add a", "counter add c 5", "set add s a", "map add m n 2")
+WRITES_PER_STEP = 40  # acknowledged to each client while a node is down, and again after its return
 MOST_KEYS = 2000  # of one client
 
 
@@ -63,6 +63,8 @@ class Client(threading.Thread):
                 try:
                     self.write_once()
                     self.counts["acknowledged"] += 1
+                except WrongAnswer as wrong:
+                    self.violations.append(str(wrong))
                 except (OSError, http.client.HTTPException, Failure):
                     self.counts["failed"] += 1
 
@@ -87,9 +89,19 @@ class Client(threading.Thread):
         self.keys[key] = Expectation(value, {each for each in expected.unsure_values if each not in seen})
 
 
+class MergingClient(Client):
+    def __init__(self, nodes: list[Node], seed: int, values: MergingValues) -> None:
+        super().__init__(nodes, seed, CLIENTS)
+        self.values = values
+
+    def write_once(self) -> None:
+        self.values.step(self.nodes, self.chance)
+
+
 class Upgrade:
     def __init__(self, sandbox: Sandbox, seed: int) -> None:
-        self.sandbox = sandbox
+        self.sandbox, self.seed = sandbox, seed
+        self.merging: MergingValues | None = None
         self.nodes = [Node(sandbox, f"n{number}") for number in (1, 2, 3)]
         found(self.nodes)
         self.clients = [Client(self.nodes, seed, number) for number in range(CLIENTS)]
@@ -101,8 +113,22 @@ class Upgrade:
         return sum(client.counts[outcome] for client in self.clients)
 
     def let_clients_write(self) -> None:
-        goal = self.count("acknowledged") + WRITES_PER_STEP
-        wait_for(f"{WRITES_PER_STEP} more writes are acknowledged", lambda: self.count("acknowledged") >= goal)
+        goals = {client: client.counts["acknowledged"] + WRITES_PER_STEP for client in self.clients}
+        wait_for(f"each client has {WRITES_PER_STEP} more writes acknowledged",
+                 lambda: all(client.violations or client.counts["acknowledged"] >= goal for client, goal in goals.items()))
+
+    def add_index_and_merging_values(self) -> None:
+        add_index(self.nodes)
+        self.merging = MergingValues()
+        self.clients.append(MergingClient(self.nodes, self.seed, self.merging))
+        self.clients[-1].may_run.set()
+        self.clients[-1].start()
+
+    def expectations(self) -> dict[bytes, Expectation | MergingValue]:
+        expected: dict[bytes, Expectation | MergingValue] = dict(self.merging or {})
+        for client in self.clients:
+            expected.update(client.keys)
+        return expected
 
     @contextmanager
     def stage(self, title: str) -> Iterator[None]:
@@ -118,8 +144,10 @@ class Upgrade:
                 with client.turn:
                     pass
         self.check()
+        if self.merging:
+            self.check_ranges()
         print(f"[{time.monotonic() - self.began:3.0f} s] {title}: protocol {self.protocols()[0]}, "
-              f"{sum(len(client.keys) for client in self.clients)} keys are right on all nodes; "
+              f"{len(self.expectations())} keys are right on all nodes; "
               f"{self.count('acknowledged')} writes acknowledged, {self.count('failed')} requests failed", flush=True)
 
     def replace_programs(self, programs: Path) -> None:
@@ -151,8 +179,7 @@ class Upgrade:
             raise Failure(f"{' '.join(command)} before finalize: exit code {done.returncode}\n{done.stdout}{done.stderr}")
 
     def check_ranges(self) -> None:
-        expected = {key: each for client in self.clients for key, each in client.keys.items()}
-        expected |= {command.split()[2].encode(): Expectation(value) for command, value in UPDATES.items()}
+        expected = self.expectations()
         for node in self.nodes:
             items = node.range()
             listed = {item["key"].encode(): item["siblings"] for item in items}
@@ -170,13 +197,45 @@ class Upgrade:
                 raise Failure(f"{node.name} has set its data aside: {aside}")
             # With three replicas on three nodes, each disk has every key once the hints are delivered.
             deadline = time.monotonic() + WAIT_SECONDS
-            for key, expected in (each for client in self.clients for each in client.keys.items()):
+            for key, expected in self.expectations().items():
                 def is_right() -> bool:
                     siblings = node.api(f"history/{quoted(key)}")["siblings"]
                     if not expected.allows(siblings):
                         raise Refused(f"it holds {siblings}; expected {expected}")
                     return True
                 wait_for(f"{node.name} holds {key!r}", is_right, max(deadline - time.monotonic(), 1))
+
+
+def add_index(nodes: list[Node]) -> None:
+    wait_for("the index is accepted", lambda: nodes[0].api("indexes?prefix=", "PUT"))
+    wait_for("the index is complete",
+             lambda: all([each["complete"] for each in node.api("indexes")["indexes"]] == [True] for node in nodes))
+
+
+def check_merging_values_of_single_node(old: Path, new: Path, protocol: int, indexed_in_step: int) -> None:
+    """A node that has never had a peer keeps its protocol until finalize, also with a first index and with a newcomer."""
+    with Sandbox(old) as sandbox:
+        nodes = first, _ = [Node(sandbox, name, ["--replicas", 1]) for name in ("n1", "n2")]
+        values = MergingValues()
+        for step, (programs, size) in enumerate([(old, 1), (new, 1), (old, 1), (new, 2), (old, 2)]):
+            for node in nodes[:size]:
+                node.program = programs / "ringnode"
+                node.start(nodes[:1])
+            settle(nodes[:size])
+            if step == indexed_in_step:
+                add_index(nodes[:size])
+            for key, value in values.items():
+                value.update(first, primaries=1)
+                if not value.allows(first.read(key)["siblings"]):
+                    raise Failure(f"the single node has a wrong {value.kind} in step {step}")
+            if step >= indexed_in_step:
+                wait_for("the index answers", first.range)
+                values.check_range(first)
+            if any(node.api("cluster/versions")["protocol_in_use"] != protocol for node in nodes[:size]):
+                raise Failure(f"the single node has left protocol {protocol} in step {step}")
+            for node in nodes[:size]:
+                node.stop()
+    print(f"a single node has gone back, with an index from step {indexed_in_step} on", flush=True)
 
 
 def check_single_node(old: Path, new: Path, protocol: int) -> None:
@@ -212,15 +271,14 @@ def main() -> None:
             sys.exit(f"Nodes of {options.commit} cannot run beside later ones. To upgrade them, stop all nodes together.")
         upgrade = Upgrade(sandbox, options.seed)
         with upgrade.stage(options.commit):
-            pass
-        before = upgrade.protocols()
+            before = upgrade.protocols()
+            if before[0] >= FIRST_PROTOCOL_WITH_INDEXES:
+                upgrade.add_index_and_merging_values()
         for title, programs in (("upgraded", new), ("gone back", old), ("upgraded again", new)):
             with upgrade.stage(title):
                 upgrade.replace_programs(programs)
                 if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-                    upgrade.expect_refusal(new, "index", "add", "")
-                if before[0] < FIRST_PROTOCOL_WITH_MERGING_VALUES:
-                    for command in UPDATES:
+                    for command in NEED_THAT_PROTOCOL:
                         upgrade.expect_refusal(new, *command.split())
             if upgrade.protocols() != before:
                 raise Failure(f"the protocols in use went from {before} to {upgrade.protocols()} without finalize")
@@ -228,16 +286,15 @@ def main() -> None:
             upgrade.finalize(new)
             if before[0] < FIRST_PROTOCOL_WITH_SEGMENTS:
                 upgrade.await_segments()
-            for node, command in zip(upgrade.nodes, UPDATES):
-                sandbox.ctl(*command.split(), "--url", node.url)
-        with upgrade.stage("indexed"):
-            sandbox.ctl("index", "add", "", "--url", upgrade.nodes[0].url)
-        upgrade.check_ranges()
+            if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
+                upgrade.add_index_and_merging_values()
         with upgrade.stage("restarted"):
             upgrade.replace_programs(new)
-        upgrade.check_ranges()
     if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
         check_single_node(old.resolve(), new.resolve(), before[0])
+    else:
+        for indexed_in_step in (0, 1, 4):
+            check_merging_values_of_single_node(old.resolve(), new.resolve(), before[0], indexed_in_step)
     print("passed")
 
 

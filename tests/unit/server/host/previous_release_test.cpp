@@ -112,6 +112,18 @@ private Q_SLOTS:
         QCOMPARE(recallVersionInUse(store, {}).value_or(VersionInUse{}).version, protocolVersion);
     }
 
+    void aSingleNodeOfThePreviousProtocolStaysOnIt()
+    {
+        constexpr VersionInUse previous{protocolVersion - 1, false};
+        MemoryStore store(MemoryStore::Commit::AtOnce);
+        WriteBatch batch;
+        rememberVersionInUse(batch, previous);
+        store.write(std::move(batch), [](const Result<void>&) {});
+        const VersionInUse recalled = recallVersionInUse(store, {}).value_or(VersionInUse{});
+        QCOMPARE(recalled, previous);
+        QCOMPARE(afterMeeting(recalled, OwnRole::Member, {}), (VersionInUse{previous.version, true}));
+    }
+
     void aSingleNodeKeepsItsProtocolWhenANewcomerJoins()
     {
         MemoryStore store(MemoryStore::Commit::AtOnce);
