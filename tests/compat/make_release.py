@@ -11,6 +11,9 @@ from pathlib import Path
 
 import stored_data
 import stored_exports
+import stored_merging
+import stored_scripts
+import stored_servers
 import stored_sheets
 import stored_votes
 import stored_window
@@ -23,9 +26,10 @@ from tours import RUNS, TOURS, take
 def write_facts(programs: Path, folder: Path) -> None:
     folder.mkdir()
     with ProcessPoolExecutor(RUNS) as pool:  # a tour waits most of the time
-        taken = {tour: [pool.submit(take, tour, programs) for _ in range(RUNS)] for tour in TOURS}
-    for tour, futures in taken.items():
-        runs = [future.result() for future in futures]
+        # The runs of one tour lie apart, so that one busy moment of the machine does not become a promise.
+        rounds = [{tour: pool.submit(take, tour, programs) for tour in TOURS} for _ in range(RUNS)]
+    for tour in TOURS:
+        runs = [taken[tour].result() for taken in rounds]
         always = set.intersection(*runs)
         (folder / f"{tour}.txt").write_text("".join(f"{fact}\n" for fact in sorted(always)))
         print(f"{tour}: {len(always)} facts", *(f"  left out, because it varies: {fact}"
@@ -47,9 +51,11 @@ def main() -> None:
         made.mkdir()
         stored_data.make(programs, made, is_first_release)
         if not is_first_release:
-            for make in (stored_sheets.make, stored_votes.make, stored_exports.make, stored_window.make):
-                make(programs, made)
             write_facts(programs, made / "interface")
+            for make in (stored_sheets.make, stored_votes.make, stored_exports.make, stored_merging.make,
+                         stored_scripts.make_scripts, stored_servers.make, stored_window.make):
+                make(programs, made)
+            stored_scripts.make_clients(options.commit, made)
         (made / "SHA256SUMS").write_text(checksums_of(made))
         shutil.copytree(made, target)
     print(f"Made {target}")

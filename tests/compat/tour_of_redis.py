@@ -47,13 +47,10 @@ def add_reply(facts: Facts, subject: str, reply: tuple[str, Json]) -> None:
         add_reply(facts, f"{subject} {reply[0]} of", element)
 
 
-def tour(sandbox: Sandbox, facts: Facts) -> None:
-    port = sandbox.free_port()
-    node = Node(sandbox, "n1", ["--replicas", 1, "--redis", f"{sandbox.host}:{port}"])
-    found([node])
+def send_commands(node: Node, port: int, facts: Facts, commands: str) -> None:
     for version in (2, 3):
-        with socket.create_connection((sandbox.host, port), timeout=60) as link, link.makefile("rb") as replies:
-            for command in [f"HELLO {version}", *COMMANDS.replace("\n", "; ").split("; ")]:
+        with socket.create_connection((node.sandbox.host, port), timeout=60) as link, link.makefile("rb") as replies:
+            for command in [f"HELLO {version}", *commands.replace("\n", "; ").split("; ")]:
                 words = command.format(context=node.read(b"siblings")["context"], script=SCRIPT,
                                        soon=int(time.time()) + 1000).encode().split()
                 link.sendall(b"*%d\r\n" % len(words) + b"".join(b"$%d\r\n%s\r\n" % (len(word), word) for word in words))
@@ -66,3 +63,10 @@ def tour(sandbox: Sandbox, facts: Facts) -> None:
                 if command.startswith(("HELLO", "RING.GET", "RING.PLACEMENT")):
                     facts.update(f"RESP{version} {command}: {name[1]} {value[0]}"
                                  for name, value in zip(reply[1][::2], reply[1][1::2]))
+
+
+def tour(sandbox: Sandbox, facts: Facts) -> None:
+    port = sandbox.free_port()
+    node = Node(sandbox, "n1", ["--replicas", 1, "--redis", f"{sandbox.host}:{port}"])
+    found([node])
+    send_commands(node, port, facts, COMMANDS)

@@ -109,7 +109,9 @@ def operation(ctl: Ringctl, nodes: list[Node]) -> None:
              "fault delay n1 n2 1; fault loss n1 n2 0; fault disk n1 slow --ms 1; fault clock n1 1; fault pause n1 1; "
              "fault cut n1 n2 --direction out; fault show; fault heal n1 n2; fault clear")
     settle(nodes)
-    ctl("bench --seconds 1 --rate 50 --keys 10 --mix A --fill")
+    # On a busy machine, that second may pass without an answer.
+    wait_for("the bench gets answers",
+             lambda: ctl("bench --seconds 1 --rate 50 --keys 10 --mix A --fill")["processor_us_per_request"] is not None)
     ctl("cluster restart n2 --yes")
     settle(nodes)
 

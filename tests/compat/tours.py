@@ -9,6 +9,7 @@ import tour_of_files
 import tour_of_folders
 import tour_of_help
 import tour_of_http
+import tour_of_merging
 import tour_of_node
 import tour_of_redis
 import tour_of_ringctl
@@ -19,7 +20,7 @@ from processes import Sandbox
 TOURS: dict[str, Callable[[Sandbox, Facts], None]] = {
     "help": tour_of_help.tour, "http": tour_of_http.tour, "dialects": tour_of_dialects.tour, "redis": tour_of_redis.tour,
     "node": tour_of_node.tour, "ringctl": tour_of_ringctl.tour, "strict": tour_of_strict.tour, "files": tour_of_files.tour,
-    "folders": tour_of_folders.tour}
+    "folders": tour_of_folders.tour, "merging": tour_of_merging.tour}
 # A few fields depend on timing. A release promises the facts of all its runs; a later build has as many runs to show them.
 RUNS = 3
 

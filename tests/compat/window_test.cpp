@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The window understands the settings of each release, and takes over the cluster that the release has
+// The window understands the settings of each release, and takes over a cluster that the release 622b8899 has
 // launched over ssh. The expected values are those that stored_window.py has entered.
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/cluster_record.h"
@@ -29,35 +29,29 @@ class StoredWindowTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void initTestCase_data()
+    void theClusterIsRememberedWithItsMark_data() { addAllReleases(); }
+    void theThemeAndThePageAreRestored_data() { addAllReleases(); }
+    // Later releases have a record of the cluster instead: see stored_servers_test.py.
+    void theLaunchedClusterIsAdoptedWithItsAuthorityAndItsData_data()
     {
         QTest::addColumn<QString>("archive");
-        QDirIterator archives(sourcePath("tests/compat/releases"), {u"window.tar.xz"_s}, QDir::Files,
-                              QDirIterator::Subdirectories);
-        QVERIFY(archives.hasNext());
-        while (archives.hasNext()) {
-            const QFileInfo file = archives.nextFileInfo();
-            QTest::newRow(qPrintable(file.dir().dirName())) << file.filePath();
-        }
+        QTest::newRow("622b8899") << sourcePath("tests/compat/releases/622b8899/window.tar.xz");
     }
 
     void init()
     {
-        QFETCH_GLOBAL(QString, archive);
+        QFETCH(QString, archive);
         m_server = std::make_shared<LocalShell>();
         const QString home = m_server->homeOf(u"server"_s); // the release ran its window there too
         m_home = QDir(home);
         QCOMPARE(QProcess::execute(u"tar"_s, {u"-xJf"_s, archive, u"-C"_s, home, u"--no-same-owner"_s}), 0);
-        QCOMPARE(QProcess::execute(u"sed"_s, {u"-i"_s, u"s|HOME_FOLDER|%1|"_s.arg(home),
-                                              m_home.filePath(u".config/ringmaster/logins.ini"_s)}),
-                 0);
         QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, m_home.filePath(u".config"_s));
         qputenv("XDG_DATA_HOME", QFile::encodeName(m_home.filePath(u".local/share"_s)));
     }
 
     void cleanup() { m_server.reset(); }
 
-    void theClusterIsRememberedWithItsMarkAndItsLaunch()
+    void theClusterIsRememberedWithItsMark()
     {
         const QList<AttachedCluster> clusters = cluster_memory::attachedClusters();
         QCOMPARE(clusters.size(), 1);
@@ -66,13 +60,6 @@ private Q_SLOTS:
         QCOMPARE(clusters.first().others.value(0).port(), 27102);
         const ClusterMark mark{.name = u"Till"_s, .hue = 1, .production = true};
         QVERIFY(cluster_memory::markOf(place()) == mark);
-        const SshLaunch launch{.cluster = u"shop"_s,
-                               .servers = {u"server"_s, u"server"_s},
-                               .folder = u"nodes"_s,
-                               .program = u"bin/ringnode"_s,
-                               .httpPort = 27101,
-                               .peerPort = 27201};
-        QVERIFY(cluster_memory::launchOf(place()) == launch);
     }
 
     // The size is not checked: Qt ignores a geometry from a screen of another width.
@@ -94,6 +81,16 @@ private Q_SLOTS:
 
     void theLaunchedClusterIsAdoptedWithItsAuthorityAndItsData()
     {
+        QCOMPARE(QProcess::execute(u"sed"_s, {u"-i"_s, u"s|HOME_FOLDER|%1|"_s.arg(m_home.path()),
+                                              m_home.filePath(u".config/ringmaster/logins.ini"_s)}),
+                 0);
+        const SshLaunch launch{.cluster = u"shop"_s,
+                               .servers = {u"server"_s, u"server"_s},
+                               .folder = u"nodes"_s,
+                               .program = u"bin/ringnode"_s,
+                               .httpPort = 27101,
+                               .peerPort = 27201};
+        QVERIFY(cluster_memory::launchOf(place()) == launch);
         QVERIFY(QFile::link(programFolder(), m_home.filePath(u"bin"_s)));
         const JobRequest offered = adoptionOf(cluster_memory::launchOf(place()).value());
         QCOMPARE(problemOf(requestFrom(offered, textsOf(offered, {}), {}).value()), QString());
@@ -105,6 +102,18 @@ private Q_SLOTS:
 
 private:
     static constexpr int waitMs = 30'000;
+
+    static void addAllReleases()
+    {
+        QTest::addColumn<QString>("archive");
+        QDirIterator archives(sourcePath("tests/compat/releases"), {u"window.tar.xz"_s}, QDir::Files,
+                              QDirIterator::Subdirectories);
+        QVERIFY(archives.hasNext());
+        while (archives.hasNext()) {
+            const QFileInfo file = archives.nextFileInfo();
+            QTest::newRow(qPrintable(file.dir().dirName())) << file.filePath();
+        }
+    }
 
     static QString place() { return cluster_memory::attachedClusters().value(0).url.toString(); }
 
