@@ -2,13 +2,14 @@
 // A store on a disk that crashes, fails or is full at the k-th call, for every k of a scripted run. Whatever
 // happens, what was acknowledged is there when it is opened again, batch by batch, and nothing is damaged.
 //
-//   torture_test                  all calls, a seed of chance
+//   torture_test                  a sample of the calls (all if exhaustive), a seed of chance
 //   torture_test --seed S         the same again
 //   torture_test --seed S [--draw D] [--relaxed] --crash K | --fail K | --full K     one run
 //
 // A relaxed store may lose a suffix of what it acknowledged, but for what was synced on
 // demand; then it knows that the machine went down under it.
 #include "nodecore/io/sqlite/tables/connection.h"
+#include "tests/support/exhaustive.h"
 #include "tests/unit/io/sqlite/torture_run.h"
 
 #include <QCoreApplication>
@@ -16,6 +17,7 @@
 #include <QRandomGenerator>
 #include <QTemporaryDir>
 
+#include <algorithm>
 #include <csignal>
 #include <malloc.h>
 #include <sys/mman.h>
@@ -30,12 +32,20 @@ namespace {
 // A run takes some milliseconds.
 constexpr unsigned patienceSeconds = 60;
 
-// With a sanitizer a run takes many times as long: then only some of the calls are tried.
-#ifdef RINGMASTER_SANITIZED
-constexpr size_t stride = 11;
-#else
-constexpr size_t stride = 1;
-#endif
+// Returns the positions at which to try a fault. A sample has a twelfth of the calls of each kind in `which`,
+// but at least eight, so that the rare kinds are always tried.
+std::vector<size_t> pointsIn(const std::string& calls, const std::string& which, QRandomGenerator random)
+{
+    std::vector<size_t> points;
+    for (const char kind : which) {
+        std::vector<size_t> all;
+        for (size_t at = calls.find(kind); at != std::string::npos; at = calls.find(kind, at + 1))
+            all.push_back(at);
+        const size_t count = isExhaustive() ? all.size() : std::max<size_t>(all.size() / 12, 8);
+        std::sample(all.begin(), all.end(), std::back_inserter(points), count, random);
+    }
+    return points;
+}
 
 // In memory where the system has a folder for that: the files are many, and only the model counts.
 QString baseTemplate()
@@ -233,7 +243,7 @@ private Q_SLOTS:
     // come.
     void nothingIsLostWhileTheCommitterAndTheWriterRace()
     {
-        constexpr size_t runs = 300 / stride;
+        const size_t runs = isExhaustive() ? 300 : 30;
         constexpr std::array kinds{Fault::Kind::Crash, Fault::Kind::Fails, Fault::Kind::Full};
         for (const Durability durability : {Durability::Fsync, Durability::Relaxed}) {
             Torture racing(seed, durability, Order::Free);
@@ -244,6 +254,10 @@ private Q_SLOTS:
                 QVERIFY(
                     racing.tryOne({kinds.at(run % kinds.size()), static_cast<int>(1 + run * calls / runs)}));
                 hasReused = hasReused || racing.sawReusedSheet();
+            }
+            for (int more = 0; !hasReused && more < 300; ++more) {
+                QVERIFY(racing.tryOne({}));
+                hasReused = racing.sawReusedSheet();
             }
             QVERIFY(hasReused);
         }
@@ -257,17 +271,17 @@ private:
         everywhere(*m_torture, m_calls, kind, which);
     }
 
-    static void everywhere(Torture& torture, const std::string& calls, Fault::Kind kind,
-                           const std::string& which)
+    void everywhere(Torture& torture, const std::string& calls, Fault::Kind kind, const std::string& which)
     {
         QElapsedTimer clock;
         clock.start();
         const int before = torture.runs();
         int points = 0;
         int broken = 0;
-        for (size_t i = 0; i < calls.size() && broken < 10; i += stride) {
-            if (which.find(calls[i]) == std::string::npos)
-                continue;
+        const QRandomGenerator random(static_cast<quint32>(seed) + static_cast<quint32>(kind));
+        for (const size_t i : pointsIn(calls, which, random)) {
+            if (broken >= 10)
+                break;
             ++points;
             // At a sync most is at stake, and chance decides what of it is lost.
             const quint64 draws = calls[i] == 's' ? 4 : 1;
