@@ -9,13 +9,16 @@ ctest_arguments=()
 chosen=()   # the names of the tests to run
 left_out=() # of those that only --all runs
 targets=()
+build_only=no
 
 print_usage() {
     cat <<END
-Usage: ${0##*/} [--all] [--preset NAME] [ARGUMENT OF CTEST...]
+Usage: ${0##*/} [--all] [--exhaustive] [--build-only] [--preset NAME] [ARGUMENT OF CTEST...]
 Runs the tests that need only the product.
 
   --all          adds outside services, the browser, packaging and the long runs, and installs their packages
+  --exhaustive   as --all, and tests that try a seeded sample of their cases try all of them
+  --build-only   builds the chosen tests, and runs none
   -R REGEX       builds and runs the tests with matching names, also those of --all
   -L LABEL       only the tests with this label, such as unit
   -N             lists the tests instead
@@ -37,6 +40,8 @@ choose_tests() {
         case "$1" in
         -h | --help) print_usage && exit ;;
         --all) scope=all ;;
+        --exhaustive) scope=all && export RINGMASTER_EXHAUSTIVE=1 ;;
+        --build-only) build_only=yes ;;
         --preset) preset="${2:?--preset needs a name}" && shift ;;
         --preset=*) preset="${1#*=}" ;;
         -N) only_list=yes ;;
@@ -94,11 +99,12 @@ prepare_tests() {
     build "$preset" "${targets[@]}"
 }
 
-# Runs two tests for each core, because most wait for processes, timers or the disk.
+# Runs three tests for each core, because most wait for processes, timers or the disk: see tests/schedule.cmake.
 run_tests() {
     local code=0
+    [ "$build_only" = no ] || return 0
     ctest --test-dir "$ringmaster_source/build/$preset" --output-on-failure --no-tests=error \
-        --parallel "$((2 * $(nproc)))" "${ctest_arguments[@]}" || code=$?
+        --parallel "$((3 * $(nproc)))" "${ctest_arguments[@]}" || code=$?
     if [ ${#left_out[@]} != 0 ]; then
         say "Left out: outside services, the browser, packaging and the long runs. --all adds these ${#left_out[@]}:"
         echo "${left_out[*]}" | fold -s -w 100 | sed 's/^/    /' >&2

@@ -1,4 +1,5 @@
 include(labels.cmake)
+include(schedule.cmake)
 include(suites.cmake)
 
 # Tests that this build cannot run.
@@ -77,10 +78,6 @@ ringmaster_suites(cluster_a_to_k  ${cluster} FILES cluster/[a-k]*_test.cpp)
 ringmaster_suites(cluster_ring    ${cluster} FILES cluster/r[i-z]*_test.cpp)
 ringmaster_suites(cluster         ${cluster} FILES cluster/*_test.cpp)
 add_dependencies(cluster_check_test ringnode_mutant)
-# Most tests of real processes wait most of the time. A cluster under load keeps two cores busy by itself, so on
-# such a machine only one other test runs beside it (packaging/test gives each core two places).
-set_tests_properties(cluster_chaos_test cluster_kill_cycles_test cluster_ring_change_under_load_test
-    PROPERTIES PROCESSORS 3)
 
 file(GLOB scripts CONFIGURE_DEPENDS RELATIVE "${CMAKE_CURRENT_SOURCE_DIR}" cluster/usage/*_test.py)
 foreach(script IN LISTS scripts)

@@ -4,7 +4,7 @@
 set(outside_tests
     cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
     cluster_proxy_load_balancer cluster_redis_clients cluster_web_page
-    cluster_servers_bundle cluster_servers_ssh_.*
+    cluster_servers_bundle cluster_servers_ssh_.* compat_clients compat_servers
     hosts_.* packaging_deb packaging_lint packaging_train ui_every_value_outside ui_servers_over_ssh
     usage_etcd_equal usage_examples usage_redis_databases usage_redis_equal usage_redis_libraries usage_services)
 
@@ -33,9 +33,9 @@ endfunction()
 
 # ringmaster_check_labels(): fails if an entry names a test that was renamed or removed.
 function(ringmaster_check_labels)
-    foreach(name IN LISTS outside_tests long_tests threads_tests)
+    foreach(name IN LISTS outside_tests long_tests threads_tests loading_tests lengthy_tests)
         if(NOT name MATCHES "[*]" AND NOT TARGET ${name}_test AND NOT ${name}_test IN_LIST left_out_tests)
-            message(FATAL_ERROR "tests/labels.cmake names ${name}, which is no test.")
+            message(FATAL_ERROR "tests/labels.cmake or schedule.cmake names ${name}, which is no test.")
         endif()
     endforeach()
 endfunction()

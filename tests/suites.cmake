@@ -29,9 +29,9 @@ function(ringmaster_test name)
     add_test(NAME ${name} COMMAND "${CMAKE_CURRENT_FUNCTION_LIST_DIR}/support/report_skips" ${ARG_COMMAND})
     set_tests_properties(${name} PROPERTIES LABELS "${labels}" TIMEOUT 900 SKIP_RETURN_CODE 77
         ENVIRONMENT "${test_environment}")
+    ringmaster_schedule(${name} ${labels})
     if("long" IN_LIST labels)
-        # These start first, so that none of them runs alone at the end.
-        set_tests_properties(${name} PROPERTIES COST 100 TIMEOUT 1800)
+        set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
         # Qt 6.4 can apply this limit to all functions of a test together.
         set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1780000)
     elseif("unit" IN_LIST labels)

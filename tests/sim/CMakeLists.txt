@@ -23,10 +23,10 @@ ringmaster_simulator(ringsim_sqlite main sqlite_disk sqlite_disks)
 ringmaster_simulator(ringsim_mutants mutants_main mutants)
 ringmaster_simulator(ringsim_sqlite_mutants mutants_main mutants sqlite_disk sqlite_disks)
 
-# ringmaster_simulation(TEST PROGRAM ARGUMENT...)
+# ringmaster_simulation(TEST PROGRAM ARGUMENT...): runs in virtual time, so it can yield to the tests with deadlines.
 function(ringmaster_simulation test program)
-    ringmaster_test(${test} COMMAND $<TARGET_FILE:${program}> ${ARGN} --jobs 2 LABELS sim NEEDS ${program})
-    set_tests_properties(${test} PROPERTIES PROCESSORS 2 TIMEOUT 1800)
+    ringmaster_test(${test} COMMAND nice $<TARGET_FILE:${program}> ${ARGN} --jobs 2 LABELS sim NEEDS ${program})
+    set_tests_properties(${test} PROPERTIES TIMEOUT 1800)
 endfunction()
 ringmaster_simulation(sim_seeds ringsim --seeds 1..300)
 ringmaster_simulation(sim_strict_seeds ringsim --seeds 1000000000..1000000299)

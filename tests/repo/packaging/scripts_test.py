@@ -59,6 +59,21 @@ class TestScriptTest(unittest.TestCase):
         (self.root / "failing").touch()
         self.assertIn("unit_test (Failed)", self.script(code=8))
 
+    def test_build_only_runs_no_test(self):
+        self.script("test", "--all", "--build-only")
+        self.assertTrue(self.marked("built"))
+        self.assertFalse(self.marked("ran"))
+
+    def test_a_failed_stage_fails_the_run_and_hides_no_other(self):
+        script = """source packaging/stages.sh; start_idle_stage a "$1"; start_idle_stage b "$2"; stage c "$3"
+                    await_stage a; await_stage b; finish_stages"""
+        for failing in "", "a", "b", "c":
+            done = subprocess.run(["bash", "-c", script, "bash", *("false" if name == failing else "true" for name in "abc")],
+                                  cwd=self.root, capture_output=True, text=True)
+            self.assertEqual(done.returncode, 1 if failing else 0, done.stderr)
+            for name in "abc":
+                self.assertRegex(done.stdout, rf":\d\d  {name} .*{'FAILED' if name == failing else 'passed'}")
+
     def test_only_a_failed_build_shows_its_log(self):
         self.assertNotIn("compiler says", self.script())
         (self.root / "broken").touch()

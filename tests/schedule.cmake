@@ -1,0 +1,32 @@
+# Which tests ctest starts first, and which may run together. packaging/test gives each core three places, because a
+# test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
+# The entries are as in labels.cmake.
+
+# A cluster under load keeps two cores busy by itself.
+set(loading_tests cluster_chaos cluster_kill_cycles cluster_ring_change_under_load)
+
+# These take minutes, like those with the label "long".
+set(lengthy_tests
+    cluster_servers_jobs compat_servers compat_stored_data hosts_checks hosts_systemd usage_examples)
+
+include(ProcessorCount)
+ProcessorCount(cores)
+set_property(GLOBAL PROPERTY RINGMASTER_LAST_TURN 0)
+
+# ringmaster_schedule(TEST LABEL...): ctest starts the highest COST first, so that no long test runs alone at the end.
+function(ringmaster_schedule test)
+    string(REGEX REPLACE "_test$" "" name ${test})
+    if(name IN_LIST loading_tests)
+        # Each inherits the places of the one before. Later in a run, three places are never free at once.
+        set_tests_properties(${test} PROPERTIES COST 4000 PROCESSORS 3 RESOURCE_LOCK load)
+    elseif("long" IN_LIST ARGN OR name IN_LIST lengthy_tests)
+        set_tests_properties(${test} PROPERTIES COST 3000)
+    elseif("sim" IN_LIST ARGN)
+        set_tests_properties(${test} PROPERTIES COST 2000 RESOURCE_LOCK load)
+    elseif("unit" IN_LIST ARGN OR name MATCHES "^ui_")
+        get_property(turn GLOBAL PROPERTY RINGMASTER_LAST_TURN)
+        math(EXPR turn "(${turn} + 1) % (${cores} + 1)")
+        set_property(GLOBAL PROPERTY RINGMASTER_LAST_TURN ${turn})
+        set_tests_properties(${test} PROPERTIES COST 1000 RESOURCE_LOCK processor${turn})
+    endif()
+endfunction()
