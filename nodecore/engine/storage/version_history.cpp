@@ -18,7 +18,8 @@ constexpr qsizetype largestSetWithHistory = 32 * 1024 * 1024;
 
 constexpr auto passEvery = std::chrono::hours(1);
 constexpr auto stepEvery = std::chrono::milliseconds(20);
-constexpr int entriesAStep = 8;
+constexpr int entriesAPage = 8;                   // each may have megabytes
+constexpr qsizetype bytesAStep = 4 * 1024 * 1024; // the last page may exceed it
 
 QByteArray encoded(const PastVersion& past)
 {
@@ -63,6 +64,24 @@ std::optional<QByteArray> pastUnreadable(const QByteArray& after)
     return first == 0xff ? std::nullopt : std::optional(QByteArray(1, static_cast<char>(first + 1)));
 }
 
+// Joins small pages, because the store does not bound the bytes of one.
+Result<SidePage> entriesOfStep(StoreReader& store, const QByteArray& after, int most)
+{
+    SidePage all{.entries = {}, .next = after};
+    qsizetype bytes = 0;
+    for (int asked = 0; all.next && asked < most && bytes < bytesAStep; asked += entriesAPage) {
+        Result<SidePage> page = store.sidePage(SideTable::History, *all.next, entriesAPage);
+        if (!page)
+            return asked == 0 ? page : all;
+        for (SideEntry& entry : page->entries) {
+            bytes += entry.bytes.size();
+            all.entries.push_back(std::move(entry));
+        }
+        all.next = page->next;
+    }
+    return all;
+}
+
 // A join comes after its parts, so that the limits remove it last.
 std::vector<Sibling> rememberedStates(const Key& key, std::vector<Sibling> superseded,
                                       std::vector<Sibling> before, WallTime now)
@@ -86,6 +105,7 @@ VersionHistory::VersionHistory(Store& store, const Clock& clock, Timers& timers,
     , m_clock(clock)
     , m_timers(timers)
     , m_limits(limits)
+    , m_stepSize(entriesAPage)
 {}
 
 qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vector<Sibling>& before,
@@ -112,6 +132,7 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
     Result<HistoryIndex> index = HistoryIndex::of(m_store, key);
     if (!index)
         return 0;
+    m_kept += superseded.size();
     qsizetype added = 0;
     std::vector<QByteArray> entries;
     for (const Sibling& version : superseded)
@@ -156,9 +177,13 @@ void VersionHistory::start()
 
 void VersionHistory::loadAndRemoveSome(const QByteArray& after)
 {
+    if (after.isEmpty())
+        m_stepSize.beginAfterRest(m_kept);
+    else
+        m_stepSize.beginNext(m_kept);
     m_preloader.load(
-        [after](StoreReader& reader) {
-            const auto page = reader.sidePage(SideTable::History, after, entriesAStep);
+        [this, after](StoreReader& reader) {
+            const auto page = reader.sidePage(SideTable::History, after, m_stepSize.entries());
             if (page && !page->entries.empty()) // its index may lie before the page
                 (void)reader.side(SideTable::History, HistoryIndex::nameFor(page->entries.front()));
         },
@@ -167,7 +192,7 @@ void VersionHistory::loadAndRemoveSome(const QByteArray& after)
 
 void VersionHistory::removeSome(QByteArray after)
 {
-    const auto page = m_store.sidePage(SideTable::History, after, entriesAStep);
+    const auto page = entriesOfStep(m_store, after, m_stepSize.entries());
     const WallTime now = m_clock.wallNow();
     const auto oldest = now.msSinceEpoch - m_limits.age / std::chrono::milliseconds(1);
     std::set<QByteArray> names;

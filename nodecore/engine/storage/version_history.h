@@ -12,6 +12,7 @@
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/storage/preloader.h"
+#include "nodecore/engine/storage/step_size.h"
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/version/sibling_set.h"
 
@@ -59,6 +60,8 @@ private:
     const Clock& m_clock;
     Timers& m_timers;
     HistoryLimits m_limits;
+    StepSize m_stepSize;
+    quint64 m_kept = 0; // versions since the start
 };
 
 } // namespace ringmaster

@@ -81,6 +81,7 @@ private Q_SLOTS:
     void aVersionSaysWhatItsWriterHadSeen();
     void aDamagedEntryIsLeftOut();
     void oldVersionsAreRemoved();
+    void removalKeepsPaceWithWrites();
     void removalGoesOnBehindUnreadableEntries();
     void withoutHistoryNothingIsKeptAndWhatWasKeptIsRemoved();
     void aStoreWithoutRoomKeepsNone();
@@ -167,6 +168,29 @@ void VersionHistoryTest::oldVersionsAreRemoved()
     QCOMPARE(kept.superseded(), QList<QByteArray>{"second"});
     kept.pass(std::chrono::hours(2));
     QVERIFY(kept.store->sideScan(SideTable::History, {}, 1)->empty()); // not even the index
+}
+
+void VersionHistoryTest::removalKeepsPaceWithWrites()
+{
+    Kept kept({.versions = 1, .age = std::chrono::minutes(1)});
+    const auto supersede = [&kept](int number) {
+        const Key other = *Key::fromBytes(QByteArray::number(number));
+        VersionVector seen;
+        for (const char* value : {"old", "new"})
+            kept.replica.mint(other, Edit{.content = value, .context = seen},
+                              [&](const Result<Replica::Minted>& minted) { seen = minted->set.context(); });
+    };
+    constexpr int keys = 2000;
+    for (int i = 0; i < keys; ++i)
+        supersede(i);
+    kept.queue.runFor(std::chrono::hours(1));
+    for (int i = 0; i < keys; ++i) { // 1 000 a second
+        supersede(keys + i);
+        kept.queue.runFor(std::chrono::milliseconds(1));
+        kept.timers.runDue(kept.clock.now());
+    }
+    for (int i = 0; i < keys; ++i)
+        QVERIFY(kept.history.of(*Key::fromBytes(QByteArray::number(i)))->empty());
 }
 
 void VersionHistoryTest::removalGoesOnBehindUnreadableEntries()
