@@ -10,12 +10,10 @@ namespace ringmaster {
 
 namespace {
 
-// Limits of one step. The last key may exceed the second and the third one.
-constexpr int dueKeysPerStep = 256;
-constexpr size_t dueValuesPerStep = 128;
+// Limits of one step. It deletes half as many values as it reads keys. The last key may exceed the limits.
+constexpr int leastDueKeysPerStep = 256;
 constexpr qsizetype bytesReadPerStep = 4 * 1024 * 1024;
 constexpr size_t dueValuesPerKey = 64;
-static_assert(dueValuesPerStep + dueValuesPerKey <= wire::maxExpiryItems);
 
 // Pauses within a pass. The longer one keeps the cost low while due keys wait for another node.
 constexpr Duration pauseAfterDeletes = std::chrono::milliseconds(1);
@@ -26,11 +24,15 @@ constexpr Duration pauseAfterNothing = std::chrono::milliseconds(50);
 Expirer::Expirer(Ports ports, Delete deleteValues)
     : m_ports(ports)
     , m_delete(std::move(deleteValues))
+    , m_stepSize(leastDueKeysPerStep)
 {}
 
 void Expirer::start()
 {
-    m_ports.replica.expiries().onScheduled([this] { wake(); });
+    m_ports.replica.expiries().onScheduled([this] {
+        ++m_scheduled;
+        wake();
+    });
     const Result<ExpiryIndex::Page> page = m_ports.replica.expiries().dueKeys({}, 1);
     if (!page || !page->isEnd)
         wake();
@@ -45,13 +47,25 @@ void Expirer::wake()
 void Expirer::schedule(Duration delay)
 {
     m_ports.timers.startAt(m_ports.clock.now() + delay, [this] {
+        if (m_place.isEmpty())
+            beginPass();
+        else
+            m_stepSize.beginNext(m_scheduled);
         m_preloader.load([this](StoreReader& reader) { rehearseStep(reader); }, [this] { step(); });
     });
 }
 
+void Expirer::beginPass()
+{
+    m_stepSize.beginAfterRest(m_scheduled);
+    m_passEnd = m_ports.clock.wallNow();
+    m_previousPassBegan = m_passBegan;
+    m_passBegan = m_ports.clock.now();
+}
+
 void Expirer::rehearseStep(StoreReader& reader) const
 {
-    for (const Key& key : m_ports.replica.expiries().rehearseDueKeys(reader, m_place, dueKeysPerStep)) {
+    for (const Key& key : m_ports.replica.expiries().rehearseDueKeys(reader, m_place, m_stepSize.entries())) {
         if (leads(key) && whyNoVote(key).isEmpty())
             m_ports.replica.rehearseWrite(reader, key);
     }
@@ -61,7 +75,7 @@ void Expirer::step()
 {
     const bool isFirst = m_place.isEmpty();
     const Result<ExpiryIndex::Page> page =
-        m_ports.replica.expiries().dueKeys(std::exchange(m_place, {}), dueKeysPerStep);
+        m_ports.replica.expiries().dueKeys(std::exchange(m_place, {}), m_stepSize.entries());
     if (!page) {
         m_obstacle = page.error().message;
         return endStep();
@@ -77,6 +91,8 @@ void Expirer::step()
     }
     const size_t taken = collect(*page);
     m_place = taken < page->keys.size() ? page->places[taken - 1] : page->next;
+    if (taken > 0 && m_passEnd < ExpiryIndex::dueTimeAt(page->places[taken - 1]))
+        m_place.clear();
     if (page->keys.empty() && !m_place.isEmpty())
         return schedule(pauseAfterDeletes); // the page had only removed entries
     ask();
@@ -84,15 +100,17 @@ void Expirer::step()
 
 size_t Expirer::collect(const ExpiryIndex::Page& page)
 {
+    const auto mostValues = static_cast<size_t>(m_stepSize.entries() / 2);
     size_t taken = 0;
     size_t values = 0;
     qsizetype bytes = 0;
-    for (; taken < page.keys.size() && values < dueValuesPerStep && bytes < bytesReadPerStep; ++taken) {
+    for (; taken < page.keys.size() && values < mostValues && bytes < bytesReadPerStep; ++taken) {
         const Key& key = page.keys[taken];
         if (!leads(key))
             continue;
         if (const QString why = whyNoVote(key); !why.isEmpty()) {
             m_obstacle = why;
+            m_backlog.found(overdueAt(page.places[taken]));
             continue;
         }
         bytes += consider(key, page.places[taken]);
@@ -136,7 +154,8 @@ qsizetype Expirer::consider(const Key& key, const QByteArray& place)
     if (!bytes || !replica.canMint(key))
         return 0; // the copy is being repaired
     const std::vector<Dot> due = replica.expiries().dueValuesOf(key);
-    Candidate candidate{SiblingSet::decode(key, *bytes).value_or(SiblingSet()).effectiveSiblings(), {}};
+    Candidate candidate{
+        SiblingSet::decode(key, *bytes).value_or(SiblingSet()).effectiveSiblings(), {}, overdueAt(place)};
     for (Sibling& sibling : candidate.siblings)
         sibling.value.clear();
     candidate.due = planExpiry(candidate.siblings, [&due](Dot dot) {
@@ -155,6 +174,23 @@ qsizetype Expirer::consider(const Key& key, const QByteArray& place)
     return bytes->size();
 }
 
+Duration Expirer::overdueAt(const QByteArray& place) const
+{
+    const qint64 now = m_ports.clock.wallNow().msSinceEpoch;
+    // A damaged place may name any time.
+    constexpr Ttl longest = std::chrono::years(100);
+    return Ttl(now -
+               std::clamp<qint64>(ExpiryIndex::dueTimeAt(place).msSinceEpoch, now - longest.count(), now));
+}
+
+void Expirer::addQuestion(NodeId primary, const Key& key, Dot dot)
+{
+    const auto [first, end] = m_asked.equal_range(primary);
+    const bool hasRoom = first != end && std::prev(end)->second.items.size() < wire::maxExpiryItems;
+    const auto request = hasRoom ? std::prev(end) : m_asked.emplace(primary, wire::ExpiryCheckRequest());
+    request->second.items.push_back({key, dot});
+}
+
 void Expirer::ask()
 {
     m_ringDigest = m_ports.peers.rings().digest();
@@ -163,7 +199,7 @@ void Expirer::ask()
             if (primary == m_ports.peers.self() || isMutant(Mutant::ExpireWithoutVotes))
                 continue;
             for (const Dot dot : candidate.due)
-                m_asked[primary].items.push_back({key, dot});
+                addQuestion(primary, key, dot);
         }
     }
     if (m_asked.empty())
@@ -194,12 +230,13 @@ void Expirer::handle(NodeId from, const wire::ExpiryCheckRequest& request)
 
 void Expirer::handle(NodeId from, const wire::ExpiryCheckReply& reply)
 {
-    const auto asked = m_asked.find(from);
-    if (asked == m_asked.end() || asked->second.id != reply.to.id)
+    const auto asked = std::ranges::find_if(
+        m_asked, [&](const auto& each) { return each.first == from && each.second.id == reply.to.id; });
+    if (asked == m_asked.end())
         return m_ports.ids.droppedAsUnknown(reply.to.id);
     if (wire::replyTo(asked->second) != reply.to || reply.due.size() != asked->second.items.size())
         return m_ports.ids.droppedAsMismatched();
-    count(from, reply.due);
+    count(asked, reply.due);
 }
 
 void Expirer::linkLost(NodeId peer)
@@ -211,12 +248,13 @@ void Expirer::linkLost(NodeId peer)
 void Expirer::giveUpOn(NodeId voter)
 {
     m_obstacle = QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(voter));
-    count(voter, {});
+    while (m_asked.contains(voter))
+        count(m_asked.find(voter), {});
 }
 
-void Expirer::count(NodeId voter, const std::vector<quint8>& due)
+void Expirer::count(Requests::iterator request, const std::vector<quint8>& due)
 {
-    const auto items = std::move(m_asked.extract(voter).mapped().items);
+    const auto items = std::move(m_asked.extract(request).mapped().items);
     for (size_t i = 0; i < items.size(); ++i) {
         if (i >= due.size() || due[i] == 0)
             std::erase(m_candidates.at(items[i].key).due, items[i].dot);
@@ -244,10 +282,14 @@ void Expirer::deleteAgreed()
         if (plan.values.empty())
             continue;
         ++m_deleting;
-        m_delete(key, plan.context, [this, finishOne, values = plan.values.size()](bool isDeleted) {
-            m_deleted += isDeleted ? values : 0;
-            finishOne();
-        });
+        m_delete(key, plan.context,
+                 [this, finishOne, values = plan.values.size(), overdue = candidate.overdue](bool isDeleted) {
+                     m_deleted += isDeleted ? values : 0;
+                     // If the previous pass has left the key, another primary may have got its copy later.
+                     const Duration sincePreviousPass = m_ports.clock.now() - m_previousPassBegan;
+                     m_backlog.found(isDeleted ? std::min(overdue, sincePreviousPass) : overdue);
+                     finishOne();
+                 });
     }
     finishOne();
 }
@@ -265,6 +307,7 @@ void Expirer::endStep()
 
 void Expirer::endPass()
 {
+    m_backlog.endPass();
     const QString before = std::exchange(m_waitsFor, std::exchange(m_obstacle, {}));
     if (before.isEmpty() == m_waitsFor.isEmpty())
         return;

@@ -9,9 +9,11 @@
 #include "nodecore/base/env/log.h"
 #include "nodecore/base/env/timers.h"
 #include "nodecore/base/env/transport.h"
+#include "nodecore/engine/repair/backlog.h"
 #include "nodecore/engine/ring/peer_directory.h"
 #include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/storage/step_size.h"
 #include "nodecore/engine/wire/message.h"
 
 #include <map>
@@ -52,16 +54,22 @@ public:
     quint64 deletedCount() const { return m_deleted; }
     // Why the last pass had to leave due values; empty if nothing was in the way.
     const QString& waitsFor() const { return m_waitsFor; }
+    // The due keys that the latest pass has found, without those that are not due on another primary yet.
+    Backlog backlog() const { return m_backlog.backlog(); }
 
 private:
     // A key that this node leads, during one step.
     struct Candidate {
         std::vector<Sibling> siblings; // without the bytes of their values
         std::vector<Dot> due;          // ascending; a value is removed when a primary does not agree
+        Duration overdue{0};
     };
+    // Unanswered requests, by primary. A large step needs several for each.
+    using Requests = std::multimap<NodeId, wire::ExpiryCheckRequest>;
 
     void wake();
     void schedule(Duration delay);
+    void beginPass();
     void rehearseStep(StoreReader& reader) const;
     void step();
     bool leads(const Key& key) const;
@@ -72,9 +80,11 @@ private:
     const std::vector<NodeId>& primariesOf(const Key& key) const;
     // Returns why the key's primaries cannot vote now; empty if they can.
     QString whyNoVote(const Key& key) const;
+    Duration overdueAt(const QByteArray& place) const;
+    void addQuestion(NodeId primary, const Key& key, Dot dot);
     void ask();
     // due: the vote on each item; items without one are not due.
-    void count(NodeId voter, const std::vector<quint8>& due);
+    void count(Requests::iterator request, const std::vector<quint8>& due);
     void giveUpOn(NodeId voter);
     void deleteAgreed();
     void endStep();
@@ -83,11 +93,17 @@ private:
     Ports m_ports;
     Preloader m_preloader{m_ports.store};
     Delete m_delete;
+    StepSize m_stepSize;
+    quint64 m_scheduled = 0; // due times that were written since the start
+    WallTime m_passEnd;      // keys that become due later are left to the next pass
+    MonoTime m_passBegan = m_ports.clock.now();
+    MonoTime m_previousPassBegan;
+    BacklogMeter m_backlog;
     bool m_isAwake = false; // a step is scheduled or under way
     QByteArray m_place;     // where the pass continues; empty: it ends with this step
     std::map<Key, Candidate> m_candidates;
-    std::map<NodeId, wire::ExpiryCheckRequest> m_asked; // primaries that have not voted
-    quint64 m_ringDigest = 0;                           // when they were asked
+    Requests m_asked;
+    quint64 m_ringDigest = 0; // when the primaries were asked
     TimerId m_replyTimer;
     size_t m_deleting = 0; // deletes that are not answered
     quint64 m_deleted = 0;

@@ -189,6 +189,11 @@ ExpiryIndex::Page ExpiryIndex::duePartOf(const SidePage& found) const
     return page;
 }
 
+WallTime ExpiryIndex::dueTimeAt(const QByteArray& place)
+{
+    return timeIn(place);
+}
+
 void ExpiryIndex::removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const
 {
     const std::optional<WallTime> first = entryOf(m_store, key).first;

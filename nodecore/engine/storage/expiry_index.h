@@ -54,6 +54,8 @@ public:
     // Returns at most `most` keys, and perhaps none before a next page. after: empty for the first page.
     // Reads no sets.
     [[nodiscard]] Result<Page> dueKeys(const QByteArray& after, int most);
+    // Returns when the key at one of the places of a page became due.
+    static WallTime dueTimeAt(const QByteArray& place);
     // Adds the removal of a place that dueKeys() has returned, if damage has left it behind.
     void removeIfStale(WriteBatch& batch, const Key& key, const QByteArray& place) const;
 

@@ -124,7 +124,7 @@ Result<SidePage> MergedScan::sidePage(SideTable table, const QByteArray& after, 
         return tl::make_unexpected(begun.error());
     SidePage page;
     int presentLeft = max;
-    int absentLeft = absentPerPage;
+    int absentLeft = std::max(absentPerPage, max);
     while (!page.next) {
         Result<std::optional<Row>> row = next(Absent::Returned);
         if (!row)

@@ -35,11 +35,11 @@ public:
         QSet<int> due;
         int pages = 0;
     };
-    Pass pass()
+    Pass pass(int most = pageSize)
     {
         Pass found;
         for (QByteArray after; found.pages == 0 || !after.isEmpty(); ++found.pages) {
-            const ExpiryIndex::Page page = m_index->dueKeys(after, pageSize).value();
+            const ExpiryIndex::Page page = m_index->dueKeys(after, most).value();
             for (const Key& key : page.keys)
                 found.due.insert(key.bytes().toInt());
             after = page.next;
@@ -77,6 +77,21 @@ private Q_SLOTS:
             QCOMPARE(pass.due, QSet{0});
             QCOMPARE(pass.pages, pages);
         }
+    }
+
+    // A leader that is behind finds its keys between those that the other leaders have deleted.
+    void aLargePagePassesAsManyRemovedEntries()
+    {
+        Index index;
+        for (int key = 1; key <= 1500; ++key) {
+            index.set(key, Ttl(key));
+            if (key % 3 != 0)
+                index.set(key, noTtl);
+        }
+        index.moveClock(2s);
+        const Index::Pass pass = index.pass(2000);
+        QCOMPARE(pass.due.size(), 500);
+        QCOMPARE(pass.pages, 1);
     }
 
     void eachPassFindsExactlyTheDueKeys()
