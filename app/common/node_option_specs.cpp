@@ -143,7 +143,8 @@ const QList<OptionSpec>& processSpecs()
         {QStringLiteral("reap-after"), QStringLiteral("SECONDS"),
          QStringLiteral("minimum age of a tombstone before it is reaped (default 600); 0: never reap")},
         {QStringLiteral("reap-quiet"), QStringLiteral("SECONDS"),
-         QStringLiteral("pause between the two checks of all replicas that precede a reap (default 10)")},
+         QStringLiteral("pause between the two checks of all replicas that precede a reap (default 10); "
+                        "under a backlog it counts from the end of --reap-after")},
         {QStringLiteral("scrub-days"), QStringLiteral("DAYS"),
          QStringLiteral("read the whole disk once in this many days to find damage (default 7); 0: never")},
         {QStringLiteral("history"), QStringLiteral("VERSIONS"),

@@ -113,7 +113,8 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
               m_actors.retireIfDotsWouldBeLost(hints, std::move(goOn));
           },
           [this](NodeId owner, const std::vector<HintStore::Hint>& hints) { hintsReturned(owner, hints); })
-    , m_reaper({ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_rounds},
+    , m_reaper({ports.clock, m_timers, m_transport, ports.store, m_hints, m_replica, *this, m_ids, m_rounds,
+                m_tombstoneAges},
                {[this] { return membersThatMayHold(); },
                 [this](const std::vector<Key>& keys) { return areInFlight(keys); }},
                m_config.reap)

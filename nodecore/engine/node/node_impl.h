@@ -135,7 +135,8 @@ public:
     TraceBudget m_traceBudget{m_traces, m_ports.clock, m_config.tracesPerSecond, m_ids.process()};
     HintStore m_hints;
     VersionHistory m_history;
-    IndexedStore m_indexedStore{m_ports.store}; // every object is written through it
+    TombstoneAges m_tombstoneAges{m_ports.store, m_ports.clock, m_config.reap.after};
+    IndexedStore m_indexedStore{m_tombstoneAges}; // every object is written through it
     Replica m_replica;
     ReapRounds m_rounds{m_ports.store};
     Membership m_membership;

@@ -6,6 +6,7 @@
 #include "nodecore/base/key.h"
 #include "nodecore/engine/membership/swim/message.h"
 #include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/repair/backlog.h"
 #include "nodecore/engine/repair/peer_differences.h"
 #include "nodecore/engine/repair/scrubber.h"
 #include "nodecore/engine/repair/transfer_meter.h"
@@ -115,12 +116,14 @@ struct ReaperView {
     quint64 waiting = 0;    // of those that this node checks: too young, or not agreed on yet
     quint64 reaped = 0;     // on this node, since it started
     QString waitsFor;       // why the last check reaped nothing; empty if nothing prevents it
+    Backlog backlog = {};   // those of `waiting` that are old enough
 };
 
 // The deletion of values whose TTL is over; see repair/expiry.md.
 struct ExpiryView {
-    quint64 deleted = 0; // values, by this node since it started
-    QString waitsFor;    // why due values of this node cannot be deleted; empty if nothing prevents it
+    quint64 deleted = 0;  // values, by this node since it started
+    QString waitsFor;     // why due values of this node cannot be deleted; empty if nothing prevents it
+    Backlog backlog = {}; // of the keys that this node leads
 };
 
 // Keys with many siblings, which are usually written without being read.

@@ -182,9 +182,15 @@ StatsView Node::stats() const
     view.largeRequestsWaiting = m_impl->m_largeReads.waiting() + m_impl->m_largeWrites.waiting();
     const Replica::SiblingWatch& siblings = m_impl->m_replica.siblings();
     view.siblings = {Replica::siblingsWarnedOf, siblings.keysAbove, siblings.most};
-    view.reaper = {m_impl->m_reaper.isEnabled(), view.totals.objects - view.totals.live,
-                   m_impl->m_reaper.watched(), m_impl->m_reaper.reapedCount(), m_impl->m_reaper.waitsFor()};
-    view.expiry = {m_impl->m_expirer.deletedCount(), m_impl->m_expirer.waitsFor()};
+    const TombstoneReaper& reaper = m_impl->m_reaper;
+    view.reaper = {.enabled = reaper.isEnabled(),
+                   .tombstones = view.totals.objects - view.totals.live,
+                   .waiting = reaper.scan().tombstones(),
+                   .reaped = reaper.reapedCount(),
+                   .waitsFor = reaper.waitsFor(),
+                   .backlog = reaper.scan().backlog()};
+    view.expiry = {m_impl->m_expirer.deletedCount(), m_impl->m_expirer.waitsFor(),
+                   m_impl->m_expirer.backlog()};
     view.integrity = m_impl->integrityView();
     for (const auto& [owner, tally] : m_impl->m_hints.owed())
         view.hintsOwed.push_back({owner, tally.hints, tally.bytes, m_impl->isReachable(owner)});

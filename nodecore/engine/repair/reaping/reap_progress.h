@@ -10,8 +10,8 @@ namespace ringmaster {
 
 enum class ReapStage : quint8 {
     Off,        // this node removes no tombstones
-    Unnoticed,  // the scan of the store has not found this tombstone
-    Waiting,    // step 1. It begins again after a member has voted against the removal
+    Unnoticed,  // the leader holds no tombstone of the key
+    Waiting,    // step 1
     FirstVote,  // step 2 is due or under way. It is repeated until every member has voted
     Quiet,      // every member has given its first vote
     SecondVote, // step 3 is due or under way

@@ -10,7 +10,7 @@ struct ReapRules {
     // Minimum age, by the clock of the key's first primary since that node started. 0: tombstones are never
     // removed.
     Duration after = std::chrono::minutes(10);
-    // Minimum time between the first and the second vote.
+    // Time between the first and the second vote. Under a backlog it counts from the end of `after`.
     Duration quiet = std::chrono::seconds(10);
 };
 

@@ -46,7 +46,7 @@ public:
     using Vote = Result<std::vector<bool>>;
     using VoteDone = std::function<void(const Vote&)>;
 
-    // More than TombstoneReaper::maxAgreedChecks, so that no vote in use is dropped.
+    // More than TombstoneReaper::maxOpenBatches, so that no vote in use is dropped.
     static constexpr size_t maxVotesPerAsker = 16;
     // Limit for the keys of one check.
     static constexpr qsizetype maxKeyBytes = 512 * 1024;

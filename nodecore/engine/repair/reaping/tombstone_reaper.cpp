@@ -11,13 +11,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr size_t maxItemsPerCheck = 512;
+constexpr size_t maxItemsPerCheck = wire::maxReapItems;
 constexpr qsizetype maxKeyBytesPerCheck = ReapVoter::maxKeyBytes / 2; // the last key may exceed it
-// A scan takes several steps, with pauses for the clients' requests.
-constexpr int stepsPerScan = 20;
-constexpr int recordsPerStep = 250;
-constexpr qsizetype bytesPerStep = 1024 * 1024; // the last record may exceed it
-constexpr Duration betweenSteps = std::chrono::milliseconds(5);
 
 } // namespace
 
@@ -26,213 +21,127 @@ TombstoneReaper::TombstoneReaper(Ports ports, ReapVoter::Callbacks callbacks, Re
     , m_rules(rules)
     , m_voter({ports.transport, ports.store, ports.hints, ports.replica, ports.peers, ports.ids},
               std::move(callbacks))
+    , m_scan({.clock = ports.clock,
+              .timers = ports.timers,
+              .store = ports.store,
+              .ages = ports.ages,
+              .peers = ports.peers},
+             {.offer = std::bind_front(&TombstoneReaper::take, this),
+              .makeRoom =
+                  [this] {
+                      advance();
+                      return hasRoom();
+                  },
+              .resting = [this] { scanRests(); }})
 {}
 
 void TombstoneReaper::start()
 {
     if (isEnabled())
-        scanAfter(scanInterval, stepsPerScan);
+        m_scan.start();
 }
 
-void TombstoneReaper::scanAfter(Duration pause, int steps)
+bool TombstoneReaper::take(const ObjectRecord& tombstone, MonoTime due)
 {
-    m_ports.timers.startAt(m_ports.clock.now() + pause, [this, steps] {
-        m_preloader.load([this](StoreReader& reader) { rehearseScanStep(reader); },
-                         [this, steps] {
-                             if (scanStep() && steps > 1)
-                                 return scanAfter(betweenSteps, steps - 1);
-                             startNextCheck();
-                             start();
-                         });
-    });
-}
-
-bool TombstoneReaper::isScanned(Slot slot) const
-{
-    const SlotSummary held = m_ports.store.slotSummary(slot);
-    return held.objects != held.live && leads(slot);
-}
-
-void TombstoneReaper::rehearseScanStep(StoreReader& reader) const
-{
-    if (const SlotSummary all = m_ports.store.totals(); all.objects != all.live)
-        rehearseScans(reader, {.from = m_next,
-                               .isScanned = [this](Slot slot) { return isScanned(slot); },
-                               .maxRecords = recordsPerStep,
-                               .maxBytes = bytesPerStep});
-}
-
-// Continues the scan of this node's store where the last call stopped. Returns true if more can be read now.
-bool TombstoneReaper::scanStep()
-{
-    Store& store = m_ports.store;
-    if (const SlotSummary all = store.totals(); all.objects == all.live) {
-        m_watched.clear();
-        m_waitsFor.clear();
+    if (m_taken.contains(tombstone.key))
         return false;
-    }
-    int recordsLeft = recordsPerStep;
-    qsizetype bytesLeft = bytesPerStep;
-    for (int at = store.nextUsedSlot(m_next.slot.value); at < slotCount; at = store.nextUsedSlot(at + 1)) {
-        const Slot slot{static_cast<quint16>(at)};
-        if (!isScanned(slot))
-            continue;
-        if (slot != m_next.slot)
-            m_next = {slot, std::nullopt};
-        if (recordsLeft <= 0 || bytesLeft <= 0)
-            return true;
-        const Result<ObjectPage> page = store.scan(m_next, slot, recordsLeft, bytesLeft);
-        if (!page) { // the next pass tries this slot again
-            --recordsLeft;
-            continue;
-        }
-        for (const ObjectRecord& record : page->records) {
-            watchIfTombstone(record);
-            --recordsLeft;
-            bytesLeft -= record.bytes.size();
-        }
-        if (page->next) {
-            m_next = *page->next;
-            return true;
-        }
-    }
-    m_next = {};
-    endPass();
-    return false;
+    m_taken.insert(tombstone.key);
+    if (m_batches.empty() || m_batches.back().stage != Stage::Filling)
+        m_batches.emplace_back();
+    Batch& batch = m_batches.back();
+    batch.request.items.push_back({tombstone.key, recordHash(tombstone.key, tombstone.bytes)});
+    batch.keyBytes += tombstone.key.bytes().size();
+    batch.due = std::max(batch.due, due);
+    if (batch.request.items.size() >= maxItemsPerCheck || batch.keyBytes >= maxKeyBytesPerCheck)
+        batch.stage = Stage::Filled;
+    return true;
 }
 
-bool TombstoneReaper::leads(Slot slot) const
+// False while a full batch waits for an open one to end.
+bool TombstoneReaper::hasRoom() const
 {
-    const std::vector<NodeId>& primaries = m_ports.peers.ring().preferenceList(slot);
-    return !m_ports.peers.rings().isChanging() && !primaries.empty() &&
-           primaries.front() == m_ports.peers.self();
+    return m_batches.size() <= maxOpenBatches || m_batches[maxOpenBatches].stage == Stage::Filling;
 }
 
-void TombstoneReaper::watchIfTombstone(const ObjectRecord& record)
+void TombstoneReaper::scanRests()
 {
-    if (record.live)
-        return;
-    const quint64 hash = recordHash(record.key, record.bytes);
-    const auto found = m_watched.find(record.key);
-    if (found != m_watched.end() && found->second.hash == hash)
-        found->second.pass = m_pass;
-    else if (found != m_watched.end() || m_watched.size() < maxWatched)
-        m_watched[record.key] = {hash, m_ports.clock.now(), std::nullopt, m_pass};
+    if (m_scan.backlog().items == 0)
+        m_waitsFor.clear();
+    if (!m_batches.empty() && m_batches.size() <= maxOpenBatches && m_batches.back().stage == Stage::Filling)
+        m_batches.back().stage = Stage::Filled;
+    advance();
 }
 
-// Stops watching keys that the scan has not found: they are gone, have a value again, or have another leader.
-void TombstoneReaper::endPass()
+void TombstoneReaper::advance()
 {
-    for (auto watched = m_watched.begin(); watched != m_watched.end();) {
-        if (watched->second.pass != m_pass)
-            watched = m_watched.erase(watched);
-        else
-            ++watched;
+    while (!m_batches.empty() && m_batches.front().stage == Stage::Ended)
+        m_batches.pop_front();
+    for (size_t i = 0; i < std::min(m_batches.size(), maxOpenBatches); ++i) {
+        Batch& batch = m_batches[i];
+        if (batch.stage == Stage::Filled)
+            ask(batch, Stage::FirstCheck);
+        else if (batch.stage == Stage::Quiet && endOfQuiet(batch) <= m_ports.clock.now())
+            ask(batch, Stage::SecondCheck);
     }
-    ++m_pass;
 }
 
-namespace {
-
-// Collects the items of one check, up to its limits.
-class Batch {
-public:
-    bool isFull() const { return m_items.size() >= maxItemsPerCheck || m_bytes >= maxKeyBytesPerCheck; }
-    void add(const Key& key, quint64 hash)
-    {
-        m_bytes += key.bytes().size();
-        m_items.push_back({key, hash});
-    }
-    std::vector<ReapVoter::Item> take() { return std::move(m_items); }
-
-private:
-    std::vector<ReapVoter::Item> m_items;
-    qsizetype m_bytes = 0;
-};
-
-} // namespace
-
-// Items of the check whose first votes are the oldest, if it is time for the second vote.
-std::vector<TombstoneReaper::Item> TombstoneReaper::itemsForSecondVote(Agreed& first) const
+void TombstoneReaper::advanceSoon()
 {
-    const Agreed* longest = nullptr;
-    for (const auto& [key, watched] : m_watched) {
-        if (watched.agreed && (!longest || watched.agreed->when < longest->when))
-            longest = &*watched.agreed;
-    }
-    if (!longest || m_ports.clock.now() < longest->when + m_rules.quiet || longest->round > m_proposedRound)
-        return {};
-    first = *longest;
-    Batch batch;
-    for (const auto& [key, watched] : m_watched) {
-        if (watched.agreed && watched.agreed->check == first.check && !batch.isFull())
-            batch.add(key, watched.hash);
-    }
-    return batch.take();
+    m_ports.timers.startAt(m_ports.clock.now(), [this] { advance(); });
 }
 
-std::vector<TombstoneReaper::Item> TombstoneReaper::itemsForFirstVote() const
+// Every member holds the open batches in memory, so a fixed pause would bound the rate. The proof needs none.
+MonoTime TombstoneReaper::endOfQuiet(const Batch& batch) const
 {
-    const MonoTime now = m_ports.clock.now();
-    Batch batch;
-    std::set<wire::RequestId> agreed;
-    for (const auto& [key, watched] : m_watched) {
-        if (watched.agreed)
-            agreed.insert(watched.agreed->check);
-        else if (watched.since + m_rules.after <= now && !batch.isFull())
-            batch.add(key, watched.hash);
-    }
-    return agreed.size() < maxAgreedChecks ? batch.take() : std::vector<Item>();
+    return (hasRoom() ? batch.agreed : batch.due) + m_rules.quiet;
 }
 
-void TombstoneReaper::startNextCheck()
+TombstoneReaper::Batch* TombstoneReaper::batchOf(wire::RequestId check)
 {
-    if (m_check)
-        return;
-    Agreed first;
-    std::vector<Item> items = itemsForSecondVote(first);
-    if (items.empty())
-        items = itemsForFirstVote();
-    if (!items.empty())
-        ask(std::move(items), first);
+    const auto found = std::ranges::find_if(m_batches, [check](const Batch& batch) {
+        return batch.request.id == check && !batch.waitingFor.empty();
+    });
+    return found == m_batches.end() ? nullptr : &*found;
 }
 
-void TombstoneReaper::ask(std::vector<Item> items, const Agreed& first)
+void TombstoneReaper::ask(Batch& batch, Stage check)
 {
-    const NodeId self = m_ports.peers.self();
-    m_check =
-        Check{{m_ports.ids.next(), m_voter.view(), first.check, std::move(items), first.round}, {}, {}, {}};
-    const wire::ReapCheckRequest request = m_check->request;
-    m_check->clear.assign(request.items.size(), true);
+    if (m_ports.peers.rings().isChanging())
+        return abandon(batch, QStringLiteral("the ring is changing"));
+    wire::ReapCheckRequest& request = batch.request;
+    request.firstId = request.id;
+    request.id = m_ports.ids.next();
+    request.ringDigest = m_voter.view();
+    batch.stage = check;
+    batch.clear.assign(request.items.size(), true);
     if (isMutant(Mutant::ReapTooEarly)) {
-        m_check->request.firstId = request.id;
-        return concludeCheck();
+        batch.stage = Stage::SecondCheck;
+        return concludeCheck(batch);
     }
     const std::vector<NodeId> members = m_voter.members();
-    m_check->waitingFor = {members.begin(), members.end()};
+    batch.waitingFor = {members.begin(), members.end()};
+    batch.replyTimer = m_ports.timers.startAt(m_ports.clock.now() + replyTimeout, [this, &batch] {
+        abandon(batch,
+                QStringLiteral("%1 did not answer").arg(m_ports.peers.nameOf(*batch.waitingFor.begin())));
+    });
     const QByteArray message = wire::encode(request);
     for (const NodeId member : members) {
-        if (member != self && m_ports.transport.send(member, message) != SendResult::Queued)
-            return abandonCheck(QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(member)));
+        if (member != m_ports.peers.self() && m_ports.transport.send(member, message) != SendResult::Queued)
+            return abandon(batch, QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(member)));
     }
-    m_replyTimer = m_ports.timers.startAt(m_ports.clock.now() + replyTimeout, [this] {
-        abandonCheck(
-            QStringLiteral("%1 did not answer").arg(m_ports.peers.nameOf(*m_check->waitingFor.begin())));
-    });
     if (request.round == 0 || members.size() == 1)
-        castOwnVote();
+        castOwnVote(request);
 }
 
-void TombstoneReaper::castOwnVote()
+void TombstoneReaper::castOwnVote(const wire::ReapCheckRequest& request)
 {
     const NodeId self = m_ports.peers.self();
-    const wire::ReapCheckRequest request = m_check->request;
     const auto rehearse = [this, items = request.items](StoreReader& reader) {
         for (const Item& item : items)
             m_ports.replica.rehearseRead(reader, item.key);
     };
     m_preloader.load(rehearse, [this, self, request] {
-        if (m_check && m_check->request.id == request.id)
+        if (batchOf(request.id) != nullptr)
             vote(self, request,
                  [this, self, id = request.id](const ReapVoter::Vote& own) { voted(self, id, own); });
     });
@@ -262,19 +171,20 @@ quint64 TombstoneReaper::nextRound(quint64 highestOfVoters) const
     return std::max(highestOfVoters, m_ports.rounds.highestRound()) + 1;
 }
 
-// The second check waits until its number is durable.
-void TombstoneReaper::proposeRound(quint64 round)
+// The second check waits until its number is durable. Nothing else ends the batch meanwhile.
+void TombstoneReaper::proposeRound(Batch& batch)
 {
-    m_ports.rounds.propose(round, [this, round](const Result<void>& stored) {
-        if (stored) {
-            m_proposedRound = round;
-            return startNextCheck();
-        }
-        m_waitsFor = stored.error().message;
-        for (auto& [key, watched] : m_watched) {
-            if (watched.agreed && watched.agreed->round == round)
-                watched.agreed.reset();
-        }
+    batch.request.round = nextRound(batch.highestRound);
+    if (batch.request.round == 0) {
+        batch.stage = Stage::Quiet;
+        return;
+    }
+    batch.stage = Stage::Proposing;
+    m_ports.rounds.propose(batch.request.round, [this, &batch](const Result<void>& stored) {
+        if (!stored)
+            return abandon(batch, stored.error().message);
+        batch.stage = Stage::Quiet;
+        advanceSoon();
     });
 }
 
@@ -296,11 +206,12 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckRequest& request)
 
 void TombstoneReaper::handle(NodeId from, const wire::ReapCheckReply& reply)
 {
-    if (!m_check || m_check->request.id != reply.to.id)
+    Batch* const batch = batchOf(reply.to.id);
+    if (batch == nullptr)
         return m_ports.ids.droppedAsUnknown(reply.to.id);
-    if (wire::replyTo(m_check->request) != reply.to || !m_check->waitingFor.contains(from))
+    if (wire::replyTo(batch->request) != reply.to || !batch->waitingFor.contains(from))
         return m_ports.ids.droppedAsMismatched();
-    m_check->highestRound = std::max(m_check->highestRound, reply.highestRound);
+    batch->highestRound = std::max(batch->highestRound, reply.highestRound);
     if (reply.error)
         voted(from, reply.to.id, tl::make_unexpected(*reply.error));
     else
@@ -309,48 +220,51 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckReply& reply)
 
 void TombstoneReaper::voted(NodeId member, wire::RequestId check, const ReapVoter::Vote& vote)
 {
-    if (!m_check || m_check->request.id != check || m_check->waitingFor.erase(member) == 0)
+    Batch* const batch = batchOf(check);
+    if (batch == nullptr || batch->waitingFor.erase(member) == 0)
         return;
-    if (!vote || vote->size() != m_check->clear.size())
-        return abandonCheck(vote ? QStringLiteral("a vote was malformed") : vote.error().message);
+    if (!vote || vote->size() != batch->clear.size())
+        return abandon(*batch, vote ? QStringLiteral("a vote was malformed") : vote.error().message);
     for (size_t i = 0; i < vote->size(); ++i) {
-        if (!(*vote)[i] && m_check->clear[i]) {
-            m_check->clear[i] = false;
-            m_check->objection =
+        if (!(*vote)[i] && batch->clear[i]) {
+            batch->clear[i] = false;
+            batch->objection =
                 QStringLiteral("%1 holds another version of some keys").arg(m_ports.peers.nameOf(member));
         }
     }
-    if (m_check->waitingFor.empty())
-        concludeCheck();
-    else if (m_check->request.round != 0 && m_check->waitingFor == std::set{m_ports.peers.self()})
-        castOwnVote(); // last; see ReapRounds::propose()
+    if (batch->waitingFor.empty())
+        concludeCheck(*batch);
+    else if (batch->request.round != 0 && batch->waitingFor == std::set{m_ports.peers.self()})
+        castOwnVote(batch->request); // last; see ReapRounds::propose()
 }
 
-void TombstoneReaper::concludeCheck()
+void TombstoneReaper::concludeCheck(Batch& batch)
 {
-    const Check check = std::move(*m_check);
-    endCheck(check.objection);
-    const MonoTime now = m_ports.clock.now();
-    const quint64 round = check.isSecond() ? check.request.round : nextRound(check.highestRound);
-    std::vector<Item> agreed;
-    for (size_t i = 0; i < check.request.items.size(); ++i) {
-        const Item& item = check.request.items[i];
-        const auto watched = m_watched.find(item.key);
-        if (watched == m_watched.end() || watched->second.hash != item.hash)
-            continue;
-        watched->second.agreed.reset();
-        if (!check.clear[i])
-            watched->second.since = now; // check other tombstones first
-        else if (check.isSecond())
-            agreed.push_back(item);
+    m_ports.timers.cancel(batch.replyTimer);
+    m_waitsFor = batch.objection;
+    std::vector<Item>& agreed = batch.request.items;
+    const std::vector<Item> asked = std::exchange(agreed, {});
+    for (size_t i = 0; i < asked.size(); ++i) {
+        if (batch.clear[i])
+            agreed.push_back(asked[i]);
         else
-            watched->second.agreed = Agreed{now, check.request.id, round};
+            m_taken.remove(asked[i].key);
     }
-    if (!agreed.empty())
-        reapEverywhere({std::move(agreed), round});
-    if (!check.isSecond() && round != 0)
-        proposeRound(round);
-    startNextCheck();
+    if (agreed.empty())
+        return end(batch);
+    if (batch.stage == Stage::FirstCheck) {
+        batch.agreed = m_ports.clock.now();
+        return proposeRound(batch);
+    }
+    const quint64 reapedBefore = m_reaped;
+    reapEverywhere({agreed, batch.request.round});
+    m_scan.noteReaped(m_reaped - reapedBefore);
+    // The scan finds these tombstones until their removal is durable.
+    m_ports.store.write({}, [this, reaped = std::exchange(agreed, {})](const Result<void>&) {
+        for (const Item& item : reaped)
+            m_taken.remove(item.key);
+    });
+    end(batch);
 }
 
 void TombstoneReaper::reapEverywhere(const wire::ReapRequest& request)
@@ -364,22 +278,24 @@ void TombstoneReaper::reapEverywhere(const wire::ReapRequest& request)
     removeLocally(request);
 }
 
-// Without all votes the result is unknown, so the items start again with a first vote.
-void TombstoneReaper::abandonCheck(const QString& waitsFor)
+// Without all votes the result is unknown, so the items start again with a first vote in the scan's next
+// pass.
+void TombstoneReaper::abandon(Batch& batch, const QString& waitsFor)
 {
-    for (const Item& item : m_check->request.items) {
-        const auto watched = m_watched.find(item.key);
-        if (watched != m_watched.end())
-            watched->second.agreed.reset();
-    }
-    endCheck(waitsFor);
+    m_ports.timers.cancel(batch.replyTimer);
+    m_waitsFor = waitsFor;
+    m_scan.onlyCountUntilRest();
+    end(batch);
 }
 
-void TombstoneReaper::endCheck(const QString& waitsFor)
+void TombstoneReaper::end(Batch& batch)
 {
-    m_waitsFor = waitsFor;
-    m_ports.timers.cancel(m_replyTimer);
-    m_check.reset();
+    for (const Item& item : batch.request.items)
+        m_taken.remove(item.key);
+    batch.request.items.clear();
+    batch.waitingFor.clear();
+    batch.stage = Stage::Ended;
+    advanceSoon();
 }
 
 void TombstoneReaper::handle(NodeId /*from*/, const wire::ReapRequest& request)
@@ -392,7 +308,6 @@ void TombstoneReaper::removeLocally(const wire::ReapRequest& request)
     m_ports.rounds.noteReaped(request.round);
     std::vector<Replica::Reaped> keys;
     for (const Item& item : request.items) {
-        m_watched.erase(item.key);
         if (!m_ports.hints.holds(item.key))
             keys.push_back({item.key, item.hash});
     }
@@ -403,27 +318,31 @@ ReapProgress TombstoneReaper::progressOf(const Item& tombstone) const
 {
     if (!isEnabled())
         return {ReapStage::Off};
-    const auto found = m_watched.find(tombstone.key);
-    if (found == m_watched.end() || found->second.hash != tombstone.hash)
+    const MonoTime now = m_ports.clock.now();
+    for (const Batch& batch : m_batches) {
+        if (std::ranges::count(batch.request.items, tombstone) == 0)
+            continue;
+        const bool isBetweenChecks = batch.stage == Stage::Proposing || batch.stage == Stage::Quiet;
+        if (isBetweenChecks && now < endOfQuiet(batch))
+            return {ReapStage::Quiet, endOfQuiet(batch) - now};
+        return {.stage = batch.stage <= Stage::FirstCheck ? ReapStage::FirstVote : ReapStage::SecondVote,
+                .notVoted = {batch.waitingFor.begin(), batch.waitingFor.end()}};
+    }
+    const QByteArray set = m_ports.replica.read(tombstone.key).value_or(QByteArray());
+    if (set.isEmpty() || SiblingSet::hasValue(set))
         return {ReapStage::Unnoticed};
-    const Watched& watched = found->second;
-    const MonoTime due =
-        watched.agreed ? watched.agreed->when + m_rules.quiet : watched.since + m_rules.after;
-    if (const Duration left = due - m_ports.clock.now(); left > Duration{0})
-        return {watched.agreed ? ReapStage::Quiet : ReapStage::Waiting, left};
-    ReapProgress progress{watched.agreed ? ReapStage::SecondVote : ReapStage::FirstVote};
-    const auto isThis = [&](const Item& item) { return item.key == tombstone.key; };
-    if (m_check && std::any_of(m_check->request.items.begin(), m_check->request.items.end(), isThis))
-        progress.notVoted.assign(m_check->waitingFor.begin(), m_check->waitingFor.end());
-    return progress;
+    const MonoTime due = m_ports.ages.dueTime(tombstone.key, set);
+    return now < due ? ReapProgress{ReapStage::Waiting, due - now} : ReapProgress{ReapStage::FirstVote};
 }
 
 void TombstoneReaper::linkLost(NodeId peer)
 {
     m_voter.linkLost(peer);
     // A member that has given its second vote may return with another store, which has not.
-    if (m_check && (m_check->isSecond() || m_check->waitingFor.contains(peer)))
-        abandonCheck(QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(peer)));
+    for (Batch& batch : m_batches) {
+        if (batch.stage == Stage::SecondCheck || batch.waitingFor.contains(peer))
+            abandon(batch, QStringLiteral("%1 cannot be reached").arg(m_ports.peers.nameOf(peer)));
+    }
 }
 
 } // namespace ringmaster

@@ -11,10 +11,13 @@
 #include "nodecore/engine/repair/reaping/reap_progress.h"
 #include "nodecore/engine/repair/reaping/reap_rules.h"
 #include "nodecore/engine/repair/reaping/reap_voter.h"
+#include "nodecore/engine/repair/reaping/tombstone_scan.h"
 #include "nodecore/engine/storage/preloader.h"
 #include "nodecore/engine/storage/reap_rounds.h"
 
-#include <map>
+#include <QSet>
+
+#include <deque>
 
 namespace ringmaster {
 
@@ -30,14 +33,11 @@ public:
         const PeerDirectory& peers;
         wire::RequestIds& ids;
         ReapRounds& rounds;
+        const TombstoneAges& ages;
     };
-    // Time between two scans of this node's store.
-    static constexpr Duration scanInterval = std::chrono::seconds(2);
     static constexpr Duration replyTimeout = std::chrono::seconds(10);
-    // Tombstones that are watched at the same time; the others are picked up later.
-    static constexpr int maxWatched = 20'000;
-    // Checks that have all first votes and wait for the second.
-    static constexpr size_t maxAgreedChecks = ReapVoter::maxVotesPerAsker / 2;
+    // Batches between their first vote and their removal. A voter keeps the first votes of slightly more.
+    static constexpr size_t maxOpenBatches = ReapVoter::maxVotesPerAsker - 2;
 
     TombstoneReaper(Ports ports, ReapVoter::Callbacks callbacks, ReapRules rules);
 
@@ -54,7 +54,7 @@ public:
     void handle(NodeId from, const wire::ReapCheckReply& reply);
 
     bool isEnabled() const { return m_rules.after > Duration{0}; }
-    quint64 watched() const { return static_cast<quint64>(m_watched.size()); }
+    const TombstoneScan& scan() const { return m_scan; }
     quint64 reapedCount() const { return m_reaped; }
     // Why the last check could not remove its tombstones; empty if nothing was in the way.
     const QString& waitsFor() const { return m_waitsFor; }
@@ -65,58 +65,53 @@ public:
 
 private:
     using Item = ReapVoter::Item;
-    struct Agreed {
-        MonoTime when; // when the last first vote arrived
-        wire::RequestId check;
-        quint64 round = 0; // for the second check
-    };
-    struct Watched {
-        quint64 hash = 0;
-        MonoTime since;
-        std::optional<Agreed> agreed;
-        quint64 pass = 0; // the last scan that found it
-    };
-    struct Check {
-        wire::ReapCheckRequest request;
+    enum class Stage : quint8 { Filling, Filled, FirstCheck, Proposing, Quiet, SecondCheck, Ended };
+    // Tombstones that go through both checks together.
+    struct Batch {
+        Stage stage = Stage::Filling;
+        wire::ReapCheckRequest request; // has the items that no earlier check has excluded
+        qsizetype keyBytes = 0;
+        MonoTime due;    // of the youngest item
+        MonoTime agreed; // when the last first vote arrived
+
+        // Of the running check:
         std::vector<bool> clear;
         std::set<NodeId> waitingFor; // members that have not voted, including this node
         QString objection;           // why some items are not clear
         quint64 highestRound = 0;    // that a voter knows
-        bool isSecond() const { return !request.firstId.isNone(); }
+        TimerId replyTimer;
     };
 
-    void scanAfter(Duration pause, int steps);
-    void rehearseScanStep(StoreReader& reader) const;
-    bool scanStep();
-    bool isScanned(Slot slot) const;
-    bool leads(Slot slot) const;
-    void watchIfTombstone(const ObjectRecord& record);
-    void endPass();
-    void startNextCheck();
-    std::vector<Item> itemsForSecondVote(Agreed& first) const;
-    std::vector<Item> itemsForFirstVote() const;
-    void ask(std::vector<Item> items, const Agreed& first);
+    bool take(const ObjectRecord& tombstone, MonoTime due);
+    bool hasRoom() const;
+    void scanRests();
+    // Starts the checks that are due. Only this removes batches, so no callback of a check may call it.
+    void advance();
+    void advanceSoon();
+    MonoTime endOfQuiet(const Batch& batch) const;
+    // Returns null unless this check is running.
+    Batch* batchOf(wire::RequestId check);
+    void ask(Batch& batch, Stage check);
     void vote(NodeId asker, const wire::ReapCheckRequest& request, const ReapVoter::VoteDone& done);
-    void castOwnVote();
+    void castOwnVote(const wire::ReapCheckRequest& request);
     quint64 nextRound(quint64 highestOfVoters) const;
-    void proposeRound(quint64 round);
+    void proposeRound(Batch& batch);
     void voted(NodeId member, wire::RequestId check, const ReapVoter::Vote& vote);
-    void concludeCheck();
+    void concludeCheck(Batch& batch);
     void reapEverywhere(const wire::ReapRequest& request);
-    void abandonCheck(const QString& waitsFor);
-    void endCheck(const QString& waitsFor);
+    void abandon(Batch& batch, const QString& waitsFor);
+    void end(Batch& batch);
     void removeLocally(const wire::ReapRequest& request);
 
     Ports m_ports;
     Preloader m_preloader{m_ports.store};
     ReapRules m_rules;
     ReapVoter m_voter;
-    std::map<Key, Watched> m_watched;
-    ObjectCursor m_next; // of the scan
-    quint64 m_pass = 1;
-    std::optional<Check> m_check;
-    TimerId m_replyTimer;
-    quint64 m_proposedRound = 0; // the last one that is durable
+    TombstoneScan m_scan;
+    // Oldest first. An ended batch keeps its place until all older ones have ended, as its votes do at the
+    // voters.
+    std::deque<Batch> m_batches;
+    QSet<Key> m_taken; // the keys of all batches
     quint64 m_reaped = 0;
     QString m_waitsFor;
 };
