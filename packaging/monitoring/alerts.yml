@@ -116,6 +116,23 @@ groups:
           summary: '{{ $labels.instance }} still keeps hints for {{ $labels.peer }}, which is reachable.'
           description: 'The member may be refusing writes, or be too slow to take them.'
 
+      # A large store is scanned slowly while few of its records are due, so a small backlog may be old.
+      - alert: RingmasterReapingBehind
+        expr: ringmaster_reaper_overdue_seconds > 600 and ringmaster_reaper_backlog > 0.1 * ringmaster_keys
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Tombstones pile up on {{ $labels.instance }}.'
+          description: 'Reaping needs every member. "ringctl status" shows the backlog and what it waits for.'
+
+      - alert: RingmasterExpiryBehind
+        expr: ringmaster_expiry_overdue_seconds > 600
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Expired values stay on the disk of {{ $labels.instance }}.'
+          description: 'Reads do not return them. "ringctl status" shows the backlog and what it waits for.'
+
       - alert: RingmasterRepairSkipsKeys
         expr: ringmaster_repair_skipped_keys > 0
         for: 30m

@@ -48,6 +48,14 @@ tests:
         values: 0x60 1x60
       - series: 'ringmaster_store_rebuilds_total{cluster="c", instance="n1"}'
         values: 0x60 1x60
+      - series: 'ringmaster_keys{cluster="c", instance="n1"}'
+        values: 1000000x120
+      - series: 'ringmaster_reaper_backlog{cluster="c", instance="n1"}'
+        values: 500x60 200000x60
+      - series: 'ringmaster_reaper_overdue_seconds{cluster="c", instance="n1"}'
+        values: 900x120
+      - series: 'ringmaster_expiry_overdue_seconds{cluster="c", instance="n1"}'
+        values: 1x60 60+60x59
       - series: 'ringmaster_repair_skipped_keys{cluster="c", instance="n1"}'
         values: 0x60 1x60
       - series: 'ringmaster_siblings_warnings_total{cluster="c", instance="n1"}'
@@ -99,6 +107,8 @@ tests:
           - {labels: '{alertname="RingmasterStoreDamaged"}', value: 1}
           - {labels: '{alertname="RingmasterStoreRebuilt"}', value: 1}
           - {labels: '{alertname="RingmasterHintsStuck"}', value: 1}
+          - {labels: '{alertname="RingmasterReapingBehind"}', value: 1}
+          - {labels: '{alertname="RingmasterExpiryBehind"}', value: 1}
           - {labels: '{alertname="RingmasterRepairSkipsKeys"}', value: 1}
           - {labels: '{alertname="RingmasterManySiblings"}', value: 1}
           - {labels: '{alertname="RingmasterRingsDiffer"}', value: 1}

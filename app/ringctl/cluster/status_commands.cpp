@@ -29,6 +29,7 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
                         .progress = progressOfAll(in).value_or(QList<ClientProgress>()),
                         .security = SecurityReport::of(stats),
                         .integrations = {stats},
+                        .backlogs = {stats},
                         .stores = StoreReport::of(snapshot->members),
                         .network = NetworkReport::of(*snapshot, stats),
                         .builds = buildsOf(stats)};

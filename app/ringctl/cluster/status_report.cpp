@@ -111,6 +111,7 @@ QString StatusReport::text(bool showDeparted) const
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());
     parts += integrations.lines();
+    parts += backlogs.lines();
     if (const QString upgrade = versions ? upgradeText(*versions) : QString(); !upgrade.isEmpty())
         parts.append(upgrade);
     if (const QString transfers = transfersText(progress); !transfers.isEmpty())
@@ -140,6 +141,7 @@ QJsonObject StatusReport::json() const
             entry.insert(field::build, builds.value(member.name));
         addProtocols(entry, versions, member.name);
         integrations.addTo(entry, member.name);
+        backlogs.addTo(entry, member.name);
         stores.addTo(entry, member.name);
         network.addTo(entry, member.name);
         members.append(entry);
@@ -178,6 +180,7 @@ QString StatusReport::fingerprint() const
 {
     QStringList parts{snapshot.cluster, snapshot.refusedByMembers, availability.sentence,
                       integrations.fingerprint(), network.fingerprint()};
+    parts += backlogs.fingerprint();
     parts += indexedPrefixesLine(snapshot.indexed);
     parts += stores.lines();
     parts += security.lines(QDateTime::currentSecsSinceEpoch());

@@ -2,6 +2,7 @@
 // The report of "ringctl status": the nodes, and whether every key can be read and written.
 #pragma once
 
+#include "app/ringctl/cluster/backlog_report.h"
 #include "app/ringctl/cluster/integration_report.h"
 #include "app/ringctl/cluster/network_report.h"
 #include "app/ringctl/cluster/security_report.h"
@@ -21,6 +22,7 @@ struct StatusReport {
     QList<ClientProgress> progress; // from every node that answers
     SecurityReport security = {};
     IntegrationReport integrations = {};
+    BacklogReport backlogs = {};
     StoreReport stores = {};
     NetworkReport network = {};
     std::optional<ClusterVersions> versions = {}; // nothing from an older node

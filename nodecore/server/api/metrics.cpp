@@ -2,6 +2,7 @@
 #include "nodecore/server/api/metrics.h"
 
 #include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/words/backlog_words.h"
 #include "nodecore/protocol/words/error_word.h"
 #include "nodecore/protocol/words/field.h"
 
@@ -160,6 +161,13 @@ const Metric table[] = {
      [](const Figures& f) { return whole(f.node.reaper.waiting); }},
     {"reaper", field::reaped, Kind::Counter, "reaper_reaped_total", "", "Reaped tombstones.",
      [](const Figures& f) { return whole(f.node.reaper.reaped); }},
+    {"reaper", backlog_word::items, Kind::Gauge, "reaper_backlog", "",
+     "Tombstones that this node is to reap, and that its latest pass found old enough.",
+     [](const Figures& f) { return whole(f.node.reaper.backlog.items); }},
+    {"reaper", backlog_word::overdueMs, Kind::Gauge, "reaper_overdue_seconds", "",
+     "How long the oldest tombstone of the backlog had been due.",
+     [](const Figures& f) { return whole(f.node.reaper.backlog.overdue / std::chrono::milliseconds(1)); },
+     milli},
 
     {"change_log", "capacity_bytes", Kind::Gauge, "change_log_capacity_bytes", "",
      "Size limit of the change log; 0: the log is off.",
@@ -182,6 +190,13 @@ const Metric table[] = {
     {"expiry", field::waiting, Kind::Gauge, "expiry_waiting", "",
      "1 while this node cannot delete expired values, else 0.",
      [](const Figures& f) { return qint64{f.node.expiry.waitsFor.isEmpty() ? 0 : 1}; }},
+    {"expiry", backlog_word::items, Kind::Gauge, "expiry_backlog", "",
+     "Keys that this node is to delete, and that its latest pass found expired.",
+     [](const Figures& f) { return whole(f.node.expiry.backlog.items); }},
+    {"expiry", backlog_word::overdueMs, Kind::Gauge, "expiry_overdue_seconds", "",
+     "How long the oldest key of the backlog had been due.",
+     [](const Figures& f) { return whole(f.node.expiry.backlog.overdue / std::chrono::milliseconds(1)); },
+     milli},
 
     {"siblings", "warn_above", Kind::Gauge, "siblings_warned_of", "",
      "Number of siblings of a key above which the node logs a warning.",

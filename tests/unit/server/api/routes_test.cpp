@@ -410,7 +410,7 @@ void ApiRoutesTest::describesItself()
                    "busy skipped_keys skipped"));
     QCOMPARE(namesOf(at(stats, "hints").toObject()), words("count owed"));
     const QJsonObject reaper = at(stats, "reaper").toObject();
-    QCOMPARE(namesOf(reaper), words("enabled held waiting reaped waits_for"));
+    QCOMPARE(namesOf(reaper), words("enabled held waiting reaped backlog overdue_ms waits_for"));
     QVERIFY(at(reaper, "enabled").toBool());
     QCOMPARE(at(reaper, "held").toInt(), 1);
     const QJsonObject siblings = at(stats, "siblings").toObject();
