@@ -32,6 +32,23 @@ std::optional<Error> whyTooWeak(const RequestOptions& options, size_t primaries)
             .arg(primaries)};
 }
 
+// True if no other voter can remember the numbers that this node has promised.
+bool votesAlone(const Membership& membership)
+{
+    return membership.table().ringMembers().size() <= 1 || membership.settings().now.replicas == 1;
+}
+
+// Returns a number above all that a node may have forgotten. The margin suffices after one loss. The clock
+// only raises the result, for the case that the record of an earlier skip is lost too.
+quint64 versionAfterLoss(quint64 highestKnown, WallTime now)
+{
+    constexpr quint64 margin = 1'000'000'000'000; // three years of 10 000 writes a second
+    constexpr quint64 versionsPerMs = 100;
+    constexpr qint64 latestMs = qint64{1} << 42U; // in the year 2109
+    const auto ms = static_cast<quint64>(std::clamp<qint64>(now.msSinceEpoch, 0, latestMs));
+    return std::max(highestKnown + margin + ms, versionsPerMs * ms);
+}
+
 } // namespace
 
 template <class Message>
@@ -74,6 +91,10 @@ void StrictKeys::start(bool isIntact)
     const bool hasPromises = m_voter.promises.load();
     const Result<QByteArrayList> damaged = m_voter.votes.load();
     const bool isSound = hasHistory && hasPromises && damaged && damaged->isEmpty();
+    // The store reports its loss until it has a new actor, and that write follows this one.
+    if ((!hasPromises || m_ports.store.hasLostWrites()) && votesAlone(m_ports.membership))
+        skipVersions(versionAfterLoss(m_voter.promises.highest(), m_ports.clock.wallNow()),
+                     [](const Result<void>&) {});
     if (!isSound || (!isIntact && !m_voter.electorate.history().isEmpty()))
         votesMayBeLost();
     if (damaged && !damaged->isEmpty()) {

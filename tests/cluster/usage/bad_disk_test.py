@@ -46,6 +46,23 @@ class BadDisk(Usage):
             outcomes[outcome] += 1
         print(dict(outcomes))
 
+    def test_a_single_node_that_has_lost_commits_repeats_no_version(self):
+        node = self.serve()
+        self.box.ctl("strict", "add", "lock/")
+        versions = []
+        for run in range(3):
+            mark = f"<mark {run}>".encode()
+            node.write(b"mark", mark)
+            versions += [node.api(f"kv/lock/a{PATIENT}&overwrite=true", "PUT", b"held")["version"] for _ in range(3)]
+            node.stop(signal.SIGKILL)
+            log = node.data / "ringmaster.db-wal"
+            self.assertIn(mark, log.read_bytes())
+            log.write_bytes(log.read_bytes().replace(mark, mark.upper()))
+            node.start()
+            settle([node])
+        # Whether the lost commits held a promise depends on timing, so the size of each skip is checked.
+        self.assertGreater(min(versions[3] - versions[2], versions[6] - versions[5]), 10**9)
+
     def survive_damage(self, run):
         victim, witness, absent = self.chance.sample(self.nodes, 3)
         if self.chance.random() < 0.3:
