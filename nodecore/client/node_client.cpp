@@ -4,6 +4,7 @@
 #include "nodecore/client/batch/batch_json.h"
 #include "nodecore/client/call_options.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/route.h"
@@ -304,12 +305,13 @@ ClientError unstorableType()
     return error;
 }
 
+// The tools write a whole set or map in order to copy it or to put it back.
 NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& value,
                          const QByteArray& ringContext, const ClientOptions& options)
 {
     NodeRequest request{method, keyTarget(key, options, true, value.ttl), {}, value.bytes};
     if (!value.contentType.isEmpty())
-        request.headers.emplaceBack("Content-Type", value.contentType);
+        request.headers.emplaceBack("Content-Type", crdt::asCopy(value.contentType));
     else if (!value.bytes.isEmpty())
         request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
     if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field

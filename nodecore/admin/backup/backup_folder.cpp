@@ -198,6 +198,8 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
         return badFile(last, counts.error().message);
     if (segment.counts.merging == 0) // an earlier release may have saved the segment
         counts->merging = 0;
+    if (segment.counts.sealed == 0)
+        counts->sealed = 0;
     if (*counts != segment.counts)
         return badFile(last, u"it does not have the keys that the manifest counts"_s);
     return contents;

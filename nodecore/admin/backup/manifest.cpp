@@ -20,7 +20,16 @@ namespace {
 
 // Earlier releases read only the first format. They would restore the state of a counter as its value.
 constexpr int plainManifestFormat = 1;
-constexpr int manifestFormat = 2;
+constexpr int mergingManifestFormat = 2;
+// Release 0.2.0 would take a sealed state for an empty value.
+constexpr int manifestFormat = 3;
+
+int manifestFormatFor(const BackupCounts& counts)
+{
+    if (counts.sealed > 0)
+        return manifestFormat;
+    return counts.merging > 0 ? mergingManifestFormat : plainManifestFormat;
+}
 constexpr qsizetype maxFilesOfSegment = 1000;
 
 QByteArray checksumLineOf(const QByteArray& json)
@@ -34,6 +43,8 @@ QJsonObject countsJson(const BackupCounts& counts)
         {u"keys"_s, counts.keys}, {u"siblings"_s, counts.siblings}, {u"reserved_keys"_s, counts.reserved}};
     if (counts.merging > 0)
         json.insert("merging_keys"_L1, counts.merging);
+    if (counts.sealed > 0)
+        json.insert("sealed_keys"_L1, counts.sealed);
     return json;
 }
 
@@ -53,7 +64,8 @@ SavedSegment savedSegmentFrom(JsonReader& from)
     segment.counts = {.keys = from.integerOr("keys"_L1, 0),
                       .siblings = from.integerOr("siblings"_L1, 0),
                       .reserved = from.integerOr("reserved_keys"_L1, 0),
-                      .merging = from.integerOr("merging_keys"_L1, 0)};
+                      .merging = from.integerOr("merging_keys"_L1, 0),
+                      .sealed = from.integerOr("sealed_keys"_L1, 0)};
     from.each("files"_L1, maxFilesOfSegment, [&](JsonReader& file) {
         segment.files.append({file.requiredText("sha256"_L1, maxNameLength), file.integerOr("bytes"_L1, 0)});
         if (!isSha256(segment.files.last().sha256)) // it becomes a part of a path
@@ -166,7 +178,7 @@ QByteArray Manifest::encoded() const
     for (const SavedSegment& segment : segments)
         saved.append(segmentJson(segment));
     QJsonObject json = summary();
-    json.insert("format"_L1, counts().merging > 0 ? manifestFormat : plainManifestFormat);
+    json.insert("format"_L1, manifestFormatFor(counts()));
     json.insert("ring"_L1, ring);
     json.insert("segments"_L1, saved);
     const QByteArray line = QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';

@@ -6,6 +6,7 @@
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
@@ -285,7 +286,8 @@ Result<bool> refusesMergingValues(ClusterPort& port, const SourceSurvey& target,
 {
     if (saved.counts().merging == 0)
         return false;
-    return askForProtocol(port, target).map([](int inUse) { return inUse < firstVersionWithCrdts; });
+    const int needed = saved.counts().sealed > 0 ? crdt::firstVersionWithSeals : firstVersionWithCrdts;
+    return askForProtocol(port, target).map([needed](int inUse) { return inUse < needed; });
 }
 
 } // namespace ringmaster

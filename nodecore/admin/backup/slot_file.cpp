@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/sibling_set.h"
 
@@ -22,6 +23,7 @@ BackupCounts& BackupCounts::operator+=(const BackupCounts& other)
     siblings += other.siblings;
     reserved += other.reserved;
     merging += other.merging;
+    sealed += other.sealed;
     return *this;
 }
 
@@ -51,7 +53,8 @@ Result<BackupCounts> countsOf(const SegmentContents& contents)
             else if (set->hasValue())
                 counts += {.keys = 1,
                            .siblings = static_cast<qint64>(set->siblingCount()),
-                           .merging = crdt::showsJoined(*set) ? 1 : 0};
+                           .merging = crdt::showsJoined(*set) ? 1 : 0,
+                           .sealed = crdt::hasSeal(*set) ? 1 : 0};
         }
     }
     return counts;

@@ -21,6 +21,7 @@ struct BackupCounts {
     qint64 siblings = 0; // of these keys, tombstones beside values included
     qint64 reserved = 0; // keys with a value in which the cluster keeps its own records
     qint64 merging = 0;  // keys with a counter, a set or a map; earlier releases do not count them
+    qint64 sealed = 0;   // keys with a state that needs crdt::firstVersionWithSeals
     BackupCounts& operator+=(const BackupCounts& other);
     friend bool operator==(const BackupCounts&, const BackupCounts&) = default;
 };

@@ -8,6 +8,7 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/node_client.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/limit_words.h"
 
@@ -24,11 +25,13 @@ QString ImportLimits::refusalOf(const Record& record) const
     if (rights && rights->roleFor(record.key) < UserRole::Writer)
         return u"You may not write this key."_s;
     qsizetype bytes = 0;
-    for (const QByteArray& value : record.values) {
-        if (maxValueBytes && value.size() > *maxValueBytes)
-            return u"The value has %1 bytes; this cluster takes up to %2."_s.arg(value.size())
-                .arg(*maxValueBytes);
-        bytes += value.size();
+    for (qsizetype at = 0; at < record.values.size(); ++at) {
+        const WholeValue value = record.whole(at);
+        const qsizetype most = crdt::maxBytesOf(crdt::asCopy(value.contentType), maxValueBytes.value_or(0));
+        if (maxValueBytes && value.bytes.size() > most)
+            return u"The value has %1 bytes; this cluster takes up to %2."_s.arg(value.bytes.size())
+                .arg(most);
+        bytes += value.bytes.size();
     }
     if (record.values.size() > 1 && (std::cmp_greater(record.values.size(), Replica::maxSiblingsWritten) ||
                                      bytes > Replica::maxSiblingBytesWritten))

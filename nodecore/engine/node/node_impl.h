@@ -23,6 +23,7 @@
 #include "nodecore/engine/repair/reaping/tombstone_reaper.h"
 #include "nodecore/engine/repair/record_healer.h"
 #include "nodecore/engine/repair/scrubber.h"
+#include "nodecore/engine/repair/subtotal_folder.h"
 #include "nodecore/engine/repair/tree_check.h"
 #include "nodecore/engine/request/coordinator.h"
 #include "nodecore/engine/request/key_turns.h"
@@ -173,6 +174,8 @@ public:
     RecordHealer m_healer;
     Scrubber m_scrubber;
     GiveBack m_giveBack;
+    SubtotalFolder m_folder{{m_timers, m_ports.store, m_coordinator, [this] { return membersThatMayHold(); }},
+                            m_config.reap};
     Preloader m_preloader{m_ports.store};
     RequestReads m_reads{.replica = m_replica,
                          .hints = m_hints,

@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/request_bounds.h"
 
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 
 std::optional<Error> beyondBounds(const PutRequest& request, qsizetype maxValueBytes)
 {
-    if (request.content && request.content->size() > maxValueBytes)
+    // The limit of a value applies to the result of an update, and not to the update's encoding.
+    const qsizetype mostBytes =
+        request.isUpdate ? SiblingSet::maxValueBytes : crdt::maxBytesOf(request.contentType, maxValueBytes);
+    if (request.content && request.content->size() > mostBytes)
         return Error{
             ErrorCode::TooLarge,
             QStringLiteral("The value has %1 bytes; this cluster takes up to %2. Nothing was written.")
                 .arg(request.content->size())
-                .arg(maxValueBytes)};
+                .arg(mostBytes)};
     if (request.idempotencyId.size() > wire::maxIdempotencyIdBytes)
         return Error{ErrorCode::Malformed,
                      QStringLiteral("The idempotency id has %1 bytes; the limit is %2. Nothing was written.")

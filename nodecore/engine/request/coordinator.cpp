@@ -171,6 +171,14 @@ Edit editOf(const PutRequest& request)
 
 } // namespace
 
+Edit Coordinator::preparedEditOf(const PutRequest& request) const
+{
+    Edit edit = editOf(request);
+    if (edit.isUpdate && m_prepareUpdate)
+        m_prepareUpdate(request.key, edit);
+    return edit;
+}
+
 void Coordinator::beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier)
 {
     if (!m_ports.peers.isOrdinary(write.request.key.bytes()))
@@ -198,17 +206,18 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<Replica::Minted
     else if (const std::optional<NodeId> owner = kept.hintOwner())
         m_ports.replica.mintAsHint(*owner, request.key, editOf(request), origin, minted);
     else
-        m_ports.replica.mint(request.key, editOf(request), minted);
+        m_ports.replica.mint(request.key, preparedEditOf(request), minted);
 }
 
 void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
 {
     const PutRequest& request = BatchedWrites::requestOf(ticket);
-    m_ports.replica.mint(request.key, editOf(request), [this, ticket](Result<Replica::Minted> result) {
-        if (const PutRequest& write = BatchedWrites::requestOf(ticket); !write.idempotencyId.isEmpty())
-            m_remembered.mintFinished({write.idempotencyId, write.key}, result, m_ports.clock.now());
-        m_batchedWrites.minted(ticket, std::move(result));
-    });
+    m_ports.replica.mint(
+        request.key, preparedEditOf(request), [this, ticket](Result<Replica::Minted> result) {
+            if (const PutRequest& write = BatchedWrites::requestOf(ticket); !write.idempotencyId.isEmpty())
+                m_remembered.mintFinished({write.idempotencyId, write.key}, result, m_ports.clock.now());
+            m_batchedWrites.minted(ticket, std::move(result));
+        });
 }
 
 void Coordinator::handle(NodeId from, const wire::ReadReply& reply)

@@ -75,6 +75,12 @@ public:
     // A request was long on its way, or a silent peer is heard again.
     void noticeDelay() { m_lateOverwrites.noticeDelay(); }
 
+    // prepare: may add to the edit of each counter, set or map that this node is about to mint.
+    void beforeEachUpdate(std::function<void(const Key&, Edit&)> prepare)
+    {
+        m_prepareUpdate = std::move(prepare);
+    }
+
     // For each key: whether a read or write coordinated by this node is still in flight. Such a request may
     // still send old versions to replicas.
     std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
@@ -147,6 +153,7 @@ private:
     // again.
     void beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier);
     void mintForBatch(BatchedWrites::Ticket ticket);
+    Edit preparedEditOf(const PutRequest& request) const;
 
     // Runs a PriorReadOperation, and calls next or fails the write.
     void readBefore(const std::shared_ptr<PendingWrite>& write, const CatchUp& need,
@@ -174,6 +181,7 @@ private:
     Table<PlacementOperation> m_placements;
     Forwarder m_forwarder;
     ForwardService m_forwardService;
+    std::function<void(const Key&, Edit&)> m_prepareUpdate;
 };
 
 } // namespace ringmaster

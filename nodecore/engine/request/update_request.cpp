@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/update_request.h"
 
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/wire/hello.h"
 
@@ -29,7 +30,9 @@ Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 ver
                  : crdt::Update::decode(*write.content);
     if (!update)
         return tl::make_unexpected(update.error());
-    update->maxValueBytes = maxValueBytes;
+    if (update->changes.size() > crdt::maxItems && !crdt::isCopy(write.contentType))
+        return tl::make_unexpected(crdt::tooManyItems());
+    update->maxValueBytes = crdt::maxBytesOf(write.contentType, maxValueBytes);
     update->original = std::exchange(write.originalState, {});
     setUpdate(write, *update);
     return {};

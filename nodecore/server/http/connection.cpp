@@ -276,7 +276,7 @@ bool HttpConnection::beginBody()
     m_deadline = HttpListener::now() + m_listener.options().bodyTimeout;
     if (judged.isChunked) {
         const HttpLimits& limits = m_listener.options().limits;
-        m_chunks.emplace(limits.bodyBytes, limits.headBytes);
+        m_chunks.emplace(m_guard.maxBodyBytes(), limits.headBytes);
     } else {
         const qsizetype here = std::min(m_in.size(), static_cast<qsizetype>(judged.contentLength));
         m_body = m_in.first(here);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/http/guard.h"
 
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/server/http/fields.h"
 
 #include <algorithm>
@@ -258,6 +259,13 @@ bool HttpGuard::noteTransferEncoding(QByteArrayView value)
     return true;
 }
 
+qsizetype HttpGuard::maxBodyBytes() const
+{
+    if (m_request.method != "PUT" || !m_request.path.startsWith("/api/v1/kv"))
+        return m_limits.bodyBytes;
+    return crdt::maxBytesOf(m_request.field("Content-Type").value_or(QByteArrayView()), m_limits.bodyBytes);
+}
+
 bool HttpGuard::finish()
 {
     if (m_hosts > 1 || (m_hosts == 0 && m_minorVersion > 0)) {
@@ -280,10 +288,10 @@ bool HttpGuard::finish()
                                  "that contradicts it."));
         return false;
     }
-    if (m_request.contentLength > m_limits.bodyBytes) {
+    if (m_request.contentLength > m_limits.bodyBytes && m_request.contentLength > maxBodyBytes()) {
         refuse(ErrorWord::TooLarge,
                QStringLiteral("The body is larger than this node's limit of %1 bytes. Nothing was stored.")
-                   .arg(m_limits.bodyBytes));
+                   .arg(maxBodyBytes()));
         return false;
     }
     m_request.keepAlive = m_minorVersion > 0 && !m_saidClose;

@@ -39,6 +39,8 @@ public:
     HttpRequest& request() { return m_request; }
     const HttpRequest& request() const { return m_request; }
     qsizetype headBytes() const { return m_headBytes; } // includes the empty line at the end
+    // The limit for the body of request(). A copy of a set or a map may exceed HttpLimits::bodyBytes.
+    qsizetype maxBodyBytes() const;
     const HttpRefusal& refusal() const { return m_refusal; }
 
 private:

@@ -111,7 +111,7 @@ class OneNode(Commands):
 
     def test_a_refused_update_changes_nothing(self) -> None:
         for prefix in PREFIXES:
-            for line in f"counter add {{}}c {2**63 - 1}", "set add {}s a", "map set {}m a x", "put {}p 1":
+            for line in f"counter add {{}}c {2**63 - 1}", "set add {}s " + "a" * 20, "map set {}m a x", "put {}p 1":
                 self.ctl(line.format(prefix))
             for line, code, text in (("set add {}c a", 6, "a counter, not a set"), ("counter add {}p 1", 6, "plain value"),
                                      ("map remove {}s a", 6, "a set, not a map"), ("counter add {}c 1", 6, "overflow"),
@@ -121,7 +121,7 @@ class OneNode(Commands):
                                ("map/{}m", {"set": {"b": {}}}), ("map/{}m", {"set": {"b": "y"}, "add": {"n": 0.5}}),
                                ("map/{}m", {"add": {"n": 2**63}}), ("counter/{}c?by=x", None), ("counter/{}c", b"-1")):
                 self.assertEqual(self.node.call("POST", "/api/v1/" + path.format(prefix), body).status, 400, body)
-            self.assertEqual([values(self.node, prefix + key) for key in "csmp"], [[2**63 - 1], [["a"]], [{"a": "x"}], [1]])
+            self.assertEqual([values(self.node, prefix + key) for key in "csmp"], [[2**63 - 1], [["a" * 20]], [{"a": "x"}], [1]])
 
     def test_a_wrong_command_line_is_explained(self) -> None:
         for line, text in (("counter add k -1.5", "whole number"), (f"counter add k {2**63}", "64 bits"), ("set add k", "MEMBER"),

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/decimal.h"
 #include "nodecore/base/json_document.h"
+#include "nodecore/engine/version/crdt/limits.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -88,7 +89,7 @@ Result<Value> itemsInJson(Type type, const QJsonValue& json, const Error& malfor
 {
     const QJsonObject fields = json.toObject();
     const QJsonArray items = json.toArray();
-    if (std::cmp_greater(fields.size() + items.size(), maxItems))
+    if (std::cmp_greater(fields.size() + items.size(), maxCopyItems))
         return tl::make_unexpected(tooManyItems());
     Value value{type};
     bool isValid = json.isArray() || (json.isObject() && type == Type::Map);

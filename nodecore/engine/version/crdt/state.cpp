@@ -47,6 +47,11 @@ std::string_view State::keep(QByteArray bytes)
     return bytes.isEmpty() ? std::string_view() : viewOf(m_bytes.emplace_back(std::move(bytes)));
 }
 
+bool State::isSealed(const Entry& entry) const
+{
+    return entry.kind == Entry::Kind::Subtotal && m_folding.sealed.covers(entry.dot);
+}
+
 Entry State::joined(Entry mine, const Entry& theirs)
 {
     if (mine.payload == theirs.payload || isMutant(Mutant::JoinKeepsOwnSubtotal))
@@ -82,6 +87,9 @@ void State::join(State other)
         keepIfUnseen(*mine, other.m_seen);
     m_entries = std::move(both);
     m_seen.merge(other.m_seen);
+    m_folding.sealed.merge(other.m_folding.sealed);
+    m_folding.folded.merge(other.m_folding.folded);
+    m_folding.absorbed.merge(other.m_folding.absorbed);
     std::ranges::move(other.m_bytes, std::back_inserter(m_bytes));
 }
 
@@ -94,7 +102,7 @@ bool State::removeFrom(Entries& entries, const VersionVector& seen)
     for (Entry& entry : entries) {
         if (!seen.covers(entry.dot) || !entry.isLive())
             continue;
-        const auto [added, removed] = entry.subtotal();
+        const auto [added, removed, absorbed] = entry.subtotal();
         const quint64 upTo = std::min(seen.counterOf(entry.dot.actor), m_seen.counterOf(entry.dot.actor));
         if (added.upTo <= upTo)
             entry.payload = keep(Subtotal{added, {upTo, added.sum}}.encoded());
@@ -106,7 +114,70 @@ bool State::removeFrom(Entries& entries, const VersionVector& seen)
 
 bool State::remove(const VersionVector& seen)
 {
-    return removeFrom(m_entries, seen);
+    const bool hasSeenAbsorbed = seen.descends(m_folding.absorbed);
+    const auto isSealedAndUnseen = [&](const Entry& entry) {
+        return isSealed(entry) && entry.isLive() &&
+               !(hasSeenAbsorbed && seen.covers({entry.dot.actor, entry.subtotal().added.upTo}));
+    };
+    return std::ranges::none_of(m_entries, isSealedAndUnseen) && removeFrom(m_entries, seen);
+}
+
+State State::asOriginal() const
+{
+    State original = *this;
+    original.clear();
+    original.m_folding = {};
+    for (Entry& entry : original.m_entries) {
+        if (const Subtotal subtotal = entry.subtotal(); subtotal.absorbed.upTo > 0)
+            entry.payload = original.keep(Subtotal{subtotal.added, subtotal.removed}.encoded());
+    }
+    return original;
+}
+
+qsizetype State::foldableBytes(ActorId except) const
+{
+    constexpr qsizetype headBytes = 4;
+    qsizetype bytes = 0;
+    const Entry* kept = nullptr;
+    for (const Entry& entry : m_entries) {
+        if (entry.kind != Entry::Kind::Subtotal || entry.dot.actor == except)
+            continue;
+        if ((kept != nullptr && kept->place() == entry.place()) || !entry.isLive())
+            bytes += headBytes + std::ssize(entry.name) + std::ssize(entry.payload);
+        else
+            kept = &entry;
+    }
+    return bytes;
+}
+
+void State::seal(ActorId except)
+{
+    for (const VersionVector::Entry& last : m_seen.entries()) {
+        if (last.actor != except)
+            m_folding.sealed.raise(last.actor, last.counter);
+    }
+}
+
+// The first subtotal of an item absorbs the others, so concurrent folds make the same choice.
+void State::fold()
+{
+    Entries next;
+    std::optional<size_t> first; // in `next`
+    for (const Entry& entry : m_entries) {
+        if (!isSealed(entry)) {
+            next.push_back(entry);
+        } else if (entry.isLive() && first && next[*first].place() == entry.place()) {
+            Subtotal sum = next[*first].subtotal();
+            sum.absorb(entry.subtotal());
+            next[*first].payload = keep(sum.encoded());
+            m_folding.absorbed.raise(entry.dot.actor, entry.subtotal().added.upTo);
+        } else if (entry.isLive()) {
+            first = next.size();
+            next.push_back(entry);
+        }
+    }
+    m_entries = std::move(next);
+    m_folding.folded = m_folding.sealed;
 }
 
 Result<void> State::increment(Entries& item, qint64 by, Entry fresh)
@@ -120,8 +191,9 @@ Result<void> State::increment(Entries& item, qint64 by, Entry fresh)
     if (static_cast<Sum>(clamped(after)) != after && (by < 0) == (clamped(after) < 0))
         return failure(ErrorCode::Conflict, u"The sum would overflow 64 bits. Nothing was written."_s);
     fresh.kind = Entry::Kind::Subtotal;
-    const auto found = std::ranges::find_if(item, [&fresh](const Entry& entry) {
-        return entry.kind == fresh.kind && entry.dot.actor == fresh.dot.actor && entry.isLive();
+    const auto found = std::ranges::find_if(item, [&](const Entry& entry) {
+        return entry.kind == fresh.kind && entry.dot.actor == fresh.dot.actor && entry.isLive() &&
+               !isSealed(entry);
     });
     Entry& own = found != item.end() ? *found : item.emplace_back(fresh);
     Subtotal subtotal = own.subtotal();

@@ -13,11 +13,22 @@
 
 namespace ringmaster::crdt {
 
+// How far the subtotals of a state are folded; see README.md. Each vector only grows.
+struct Folding {
+    VersionVector sealed = {};   // the subtotals that it covers take no more increments
+    VersionVector folded = {};   // the seal at the time of the last fold
+    VersionVector absorbed = {}; // covers the increments that were moved to another subtotal
+
+    bool isPending() const { return !folded.descends(sealed); }
+};
+
 class State {
 public:
     // The bytes may come from anybody. Returns nothing if they are no state.
     static std::optional<State> decode(const QByteArray& bytes);
     QByteArray encoded() const;
+    // Reads only the head of an encoded state.
+    static Folding foldingIn(QByteArrayView bytes);
 
     // Commutative, associative and idempotent.
     void join(State other);
@@ -26,9 +37,19 @@ public:
     // nothing, if an increment overflows or meets bytes that are no number.
     // REQUIRES: the state has seen every earlier update by the dot's actor.
     [[nodiscard]] Result<void> apply(const Update& update, Dot dot);
-    // Removes what the vector covers. Returns false if it covers only a part of a subtotal, which then stays.
+    // Removes what the vector covers. Returns false if it covers only a part of a subtotal, or not all sealed
+    // subtotals. The state must not be used then.
     [[nodiscard]] bool remove(const VersionVector& seen);
-    void clear() { (void)remove(m_seen); }
+    void clear() { removeFrom(m_entries, m_seen); }
+    // Returns the state for Update::original: cleared, and without a trace of folding.
+    State asOriginal() const;
+
+    // Returns about how many bytes fold() would save after seal() with this actor.
+    qsizetype foldableBytes(ActorId except) const;
+    void seal(ActorId except);
+    // Drops the sealed subtotals that are removed, and adds up the other sealed ones of each item.
+    // REQUIRES: a complete FoldProof for the seal.
+    void fold();
 
     // True if it has seen no update.
     bool isNew() const { return m_seen.isEmpty(); }
@@ -37,11 +58,16 @@ public:
     Value value(Type type) const;
     std::optional<Item> item(Type type, QByteArrayView name) const;
     size_t itemCount(Type type) const;
+    const VersionVector& seen() const { return m_seen; }
+    const Folding& folding() const { return m_folding; }
+    // Ascending by identity.
+    std::span<const Entry> entries() const { return m_entries; }
 
 private:
     using Entries = std::vector<Entry>;
 
     std::string_view keep(QByteArray bytes);
+    bool isSealed(const Entry& entry) const;
     Entry joined(Entry mine, const Entry& theirs);
     bool removeFrom(Entries& entries, const VersionVector& seen);
     // item: the entries of the change's name. fresh: has the type and the dot of the update.
@@ -49,6 +75,7 @@ private:
     Result<void> increment(Entries& item, qint64 by, Entry fresh);
 
     VersionVector m_seen;
+    Folding m_folding;
     Entries m_entries;               // ascending by identity
     std::vector<QByteArray> m_bytes; // to which the entries refer
 };

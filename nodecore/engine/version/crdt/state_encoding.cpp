@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// state = format:u8, [actor:u64, counter:var], [entry]
+// state = format:u8, three vectors of its Folding (only in format 2), vector, [entry]
+// vector = [actor:u64, counter:var]
 // entry = (16 × the actor's index + 4 × type + kind):var, the actor's counter − the dot's:var, name:bytes,
 //         payload:bytes (not in a set)
 #include "nodecore/engine/version/crdt/state.h"
@@ -12,6 +13,16 @@ namespace ringmaster::crdt {
 namespace {
 
 constexpr quint8 stateFormat = 1;
+constexpr quint8 sealedStateFormat = 2;
+
+void writeSeen(ByteWriter& to, const VersionVector& seen)
+{
+    to.varint(seen.entries().size());
+    for (const VersionVector::Entry& last : seen.entries()) {
+        to.u64(last.actor.value);
+        to.varint(last.counter);
+    }
+}
 
 VersionVector readSeen(ByteReader& from)
 {
@@ -23,6 +34,17 @@ VersionVector readSeen(ByteReader& from)
         seen.raise(last.actor, last.counter);
     }
     return seen;
+}
+
+Folding readFolding(ByteReader& from)
+{
+    const quint8 format = from.u8();
+    if (format == stateFormat)
+        return {};
+    Folding folding{.sealed = readSeen(from), .folded = readSeen(from), .absorbed = readSeen(from)};
+    if (format != sealedStateFormat || folding.sealed.isEmpty())
+        from.fail();
+    return folding;
 }
 
 bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
@@ -43,13 +65,21 @@ bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
 
 } // namespace
 
+Folding State::foldingIn(QByteArrayView bytes)
+{
+    ByteReader from(bytes);
+    const Folding folding = readFolding(from);
+    return from.failed() ? Folding() : folding;
+}
+
 std::optional<State> State::decode(const QByteArray& bytes)
 {
     State state;
     ByteReader from(state.keep(bytes));
-    if (from.u8() != stateFormat)
-        return std::nullopt;
+    state.m_folding = readFolding(from);
     state.m_seen = readSeen(from);
+    if (from.failed() || !state.m_seen.descends(state.m_folding.sealed))
+        return std::nullopt;
     const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
     Entries& entries = state.m_entries;
     entries.reserve(std::min<size_t>(count, maxItems));
@@ -68,12 +98,13 @@ QByteArray State::encoded() const
     for (const Entry& entry : m_entries)
         likelyBytes += 6 + entry.name.size() + entry.payload.size();
     ByteWriter to(static_cast<qsizetype>(likelyBytes));
-    to.u8(stateFormat);
-    to.varint(actors.size());
-    for (const VersionVector::Entry& last : actors) {
-        to.u64(last.actor.value);
-        to.varint(last.counter);
+    to.u8(m_folding.sealed.isEmpty() ? stateFormat : sealedStateFormat);
+    if (!m_folding.sealed.isEmpty()) {
+        writeSeen(to, m_folding.sealed);
+        writeSeen(to, m_folding.folded);
+        writeSeen(to, m_folding.absorbed);
     }
+    writeSeen(to, m_seen);
     to.varint(m_entries.size());
     for (const Entry& entry : m_entries) {
         const auto last = std::ranges::lower_bound(actors, entry.dot.actor, {}, &VersionVector::Entry::actor);

@@ -29,38 +29,58 @@ struct Subtotal {
         quint64 upTo = 0;
         Sum sum = 0;
         friend auto operator<=>(const Mark&, const Mark&) = default;
+
+        void write(ByteWriter& to) const
+        {
+            const Sum zigzag = (sum << 1U) ^ -(sum >> 127U);
+            to.varint(upTo);
+            to.varint(static_cast<quint64>(zigzag));
+            to.varint(static_cast<quint64>(zigzag >> 64U));
+        }
+        static Mark read(ByteReader& from)
+        {
+            const quint64 counter = from.varint();
+            Sum zigzag = from.varint();
+            zigzag |= Sum{from.varint()} << 64U;
+            return {counter, (zigzag >> 1U) ^ -(zigzag & 1U)};
+        }
     };
     Mark added = {};
     Mark removed = {};
+    // The subtotals that were folded into this one. Here `upTo` is their number.
+    Mark absorbed = {};
 
     bool isLive() const { return removed.upTo < added.upTo; }
-    Sum rest() const { return added.sum - removed.sum; }
+    Sum rest() const { return added.sum - removed.sum + (isLive() ? absorbed.sum : 0); }
     Subtotal joined(const Subtotal& other) const
     {
-        return {std::max(added, other.added), std::max(removed, other.removed)};
+        return {std::max(added, other.added), std::max(removed, other.removed),
+                std::max(absorbed, other.absorbed)};
+    }
+    void absorb(const Subtotal& other)
+    {
+        absorbed.upTo += 1 + other.absorbed.upTo;
+        absorbed.sum += other.rest();
     }
 
     QByteArray encoded() const
     {
         ByteWriter to;
-        for (const Mark& mark : {added, removed}) {
-            const Sum zigzag = (mark.sum << 1U) ^ -(mark.sum >> 127U);
-            to.varint(mark.upTo);
-            to.varint(static_cast<quint64>(zigzag));
-            to.varint(static_cast<quint64>(zigzag >> 64U));
-        }
+        added.write(to);
+        removed.write(to);
+        if (absorbed != Mark())
+            absorbed.write(to);
         return to.take();
     }
 
     static std::optional<Subtotal> decode(QByteArrayView bytes)
     {
         ByteReader from(bytes);
-        Subtotal subtotal;
-        for (Mark* mark : {&subtotal.added, &subtotal.removed}) {
-            mark->upTo = from.varint();
-            Sum zigzag = from.varint();
-            zigzag |= Sum{from.varint()} << 64U;
-            mark->sum = (zigzag >> 1U) ^ -(zigzag & 1U);
+        Subtotal subtotal{Mark::read(from), Mark::read(from)};
+        if (from.remaining() > 0) {
+            subtotal.absorbed = Mark::read(from);
+            if (subtotal.absorbed == Mark())
+                return std::nullopt;
         }
         return from.finished() ? std::optional(subtotal) : std::nullopt;
     }

@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/crdt/value.h"
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/engine/version/crdt/limits.h"
 
 #include <QList>
 
@@ -90,7 +91,7 @@ Result<Update> Update::decode(QByteArrayView bytes)
     ByteReader from(bytes);
     Update update{.type = Type{from.u8()}, .scope = Scope{from.u8()}, .maxValueBytes = from.u32()};
     const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
-    if (count > maxItems)
+    if (count > maxCopyItems)
         return tl::make_unexpected(tooManyItems());
     update.changes.resize(count);
     for (Change& change : update.changes) {

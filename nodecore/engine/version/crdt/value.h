@@ -14,7 +14,7 @@ namespace ringmaster::crdt {
 
 enum class Type : quint8 { Counter, Set, Map }; // stored
 
-// No write takes a value beyond this many members or fields. A join may.
+// No write takes a value beyond this many members or fields. A join or a copy may; see limits.h.
 inline constexpr size_t maxItems = 100'000;
 
 // "counter", "set" or "map".
@@ -67,7 +67,7 @@ struct Update {
     bool removes() const;
 
     QByteArray encoded() const;
-    // Returns Malformed also if a change does not suit the type, and TooLarge for more than maxItems changes.
+    // Returns Malformed also if a change does not suit the type, and TooLarge above maxCopyItems changes.
     [[nodiscard]] static Result<Update> decode(QByteArrayView bytes);
     friend bool operator==(const Update&, const Update&) = default;
 };

@@ -2,7 +2,8 @@
 #include "nodecore/engine/version/crdt/writing.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/crdt/folding.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/version/crdt/notes.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/crdt/unknown_expiry.h"
@@ -221,24 +222,12 @@ Result<QByteArray> updated(State& state, const Update& update, Dot dot)
                 .arg(nameOf(held[0]), nameOf(held[1])));
     if (!held.empty() && held.front() != update.type)
         return tl::make_unexpected(wrongType(held.front(), update.type));
+    const State before = state;
     if (const Result<void> applied = state.apply(update, dot); !applied)
         return tl::make_unexpected(applied.error());
     QByteArray encoded = state.encoded();
-    const auto isRemoval = [](const Change& change) { return change.verb == Change::Verb::Remove; };
-    if (std::ranges::all_of(update.changes, isRemoval))
-        return encoded;
-    if (std::cmp_greater(encoded.size(), maxItems) && state.itemCount(update.type) > maxItems)
-        return tl::make_unexpected(tooManyItems());
-    // The JSON has to fit too, so that an export can be imported. It takes at most seven times the bytes.
-    qsizetype bytes = encoded.size() - update.original.size();
-    if (bytes <= update.maxValueBytes && 7 * bytes > update.maxValueBytes)
-        bytes = toJson(state.value(update.type)).size();
-    if (bytes > update.maxValueBytes)
-        return failure(ErrorCode::TooLarge,
-                       u"The %1 would have %2 bytes; this cluster takes up to %3. Nothing was written."_s
-                           .arg(nameOf(update.type))
-                           .arg(bytes)
-                           .arg(update.maxValueBytes));
+    if (const Result<void> fits = checkGrowth(before, state, encoded.size(), update); !fits)
+        return tl::make_unexpected(fits.error());
     return encoded;
 }
 
@@ -255,6 +244,7 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
             u"No node has a sound copy of the key's value. Nothing was written. Delete or restore the key."_s);
     if (const Result<void> reaches = checkReach(edit, set); !reaches)
         return tl::make_unexpected(reaches.error());
+    const std::optional<FoldOrder> foldOrder = takeFoldOrder(edit);
     Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key);
     if (!base)
         return tl::make_unexpected(base.error());
@@ -268,6 +258,8 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
         SiblingSet trial = set; // the state needs the dot before the version exists
         written.dot = apply({.content = {}, .context = edit.context, .replaces = edit.replaces}, trial, key,
                             actor, now, floor);
+        if (foldOrder)
+            carryOut(*foldOrder, base->state, written.dot.actor);
         if (const Result<void> resolved = resolve(edit, *update, *base, written); !resolved)
             return tl::make_unexpected(resolved.error());
     } else if (!base->state.isNew()) {

@@ -29,8 +29,8 @@ using ChooseMinter = std::function<SpareActors::Minter(const VersionVector&)>;
 // set also forgets that it has replaced those.
 void takeBack(SiblingSet& set, ActorId actor, const SiblingSet& other);
 
-// State::apply() within the update's type and limits. Returns the encoded state. After an error the state
-// must not be used. A value that a join has taken beyond a limit still takes removals.
+// State::apply() within the update's type and limits.h. Returns the encoded state. After an error the state
+// must not be used.
 [[nodiscard]] Result<QByteArray> updated(State& state, const Update& update, Dot dot);
 
 } // namespace ringmaster::crdt

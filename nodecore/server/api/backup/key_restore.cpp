@@ -2,6 +2,7 @@
 #include "nodecore/server/api/backup/key_restore.h"
 
 #include "nodecore/engine/node/request_bounds.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/api/backup/strict_restore.h"
@@ -115,7 +116,11 @@ private:
     std::optional<Error> valueBeyondBounds() const
     {
         for (const Sibling& version : m_saved.siblings()) {
-            const PutRequest request{.key = m_key, .content = version.value, .context = {}, .options = {}};
+            const PutRequest request{.key = m_key,
+                                     .content = version.value,
+                                     .context = {},
+                                     .options = {},
+                                     .contentType = crdt::asCopy(contentTypeIn(version.metadata))};
             if (std::optional<Error> why = beyondBounds(request, m_ports.node.config().maxValueBytes))
                 return why;
         }
@@ -140,12 +145,9 @@ private:
                            .idempotencyId = name,
                            .precondition = edit.precondition,
                            .ttl = ttlIn(edit.metadata),
-                           .contentType = contentTypeIn(edit.metadata)};
-        if (crdt::typeOfContent(request.contentType)) {
-            crdt::State original = crdt::joinedState(m_saved);
-            original.clear();
-            request.originalState = original.encoded();
-        }
+                           .contentType = crdt::asCopy(contentTypeIn(edit.metadata))};
+        if (crdt::typeOfContent(request.contentType))
+            request.originalState = crdt::joinedState(m_saved).asOriginal().encoded();
         if (request.ttl != noTtl)
             request.endsAt = WallTime{now.msSinceEpoch + request.ttl.count()};
         m_ports.keys.put(std::move(request),

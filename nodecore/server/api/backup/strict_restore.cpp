@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/backup/strict_restore.h"
 
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <QDateTime>
@@ -36,7 +37,7 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
                         .context = edit->context,
                         .options = {},
                         .ttl = ttl,
-                        .contentType = contentTypeIn(edit->metadata),
+                        .contentType = crdt::asCopy(contentTypeIn(edit->metadata)),
                         .endsAt = ttl == noTtl ? std::nullopt : std::optional(end)},
                        [done](const RequestResult<PutResponse>& written) {
                            if (written)

@@ -2,6 +2,7 @@
 // Counters, sets and maps against a model that keeps all operations. An operation counts on a replica that
 // knows it, unless the replica also knows a removal that had seen it.
 #include "nodecore/base/decimal.h"
+#include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/crdt/writing.h"
@@ -23,6 +24,7 @@ struct CrdtReplica {
     SiblingSet set = {};
     std::set<size_t> known = {}; // the model: indices of operations
     std::set<size_t> removed = {};
+    std::optional<crdt::FoldProof> proof = {}; // nothing: the replica does not fold
 
     bool write(const Edit& edit)
     {
@@ -32,7 +34,10 @@ struct CrdtReplica {
     bool write(crdt::Update update)
     {
         update.maxValueBytes = 1'000'000;
-        return write(Edit{.content = update.encoded(), .replacesAll = true, .isUpdate = true});
+        Edit edit{.content = update.encoded(), .replacesAll = true, .isUpdate = true};
+        if (proof)
+            crdt::addFoldOrder(edit, {.leastBytes = 1, .provenSeal = proof->provenSealOf(set)});
+        return write(edit);
     }
     void learn(const CrdtReplica& other)
     {
@@ -64,6 +69,25 @@ public:
         else
             replica.actor.value += m_replicas.size();
         return m_past.emplace_back(replica);
+    }
+    // Each replica has its own proof, so folds are concurrent with each other and with all other operations.
+    void advanceFolding()
+    {
+        if (below(5) == 0) {
+            CrdtReplica& first = m_replicas.at(below(m_replicas.size()));
+            for (const CrdtReplica& other : std::array(m_replicas))
+                first.learn(other);
+            update(first);
+            for (CrdtReplica& other : m_replicas)
+                other.learn(CrdtReplica(first));
+        }
+        for (CrdtReplica& replica : m_replicas) {
+            crdt::FoldProof proof = replica.proof.value_or(crdt::FoldProof());
+            if (proof.provenSealOf(replica.set) != 0)
+                continue;
+            const bool holds = proof.addRound({m_replicas[0].set, m_replicas[1].set, m_replicas[2].set});
+            replica.proof = holds ? proof : crdt::FoldProof();
+        }
     }
     const CrdtReplica& recent()
     {
@@ -159,10 +183,12 @@ QByteArray joinOfStates(const QByteArray& one, const QByteArray& other)
 template <class Check>
 void afterEachCrdtStep(Check check)
 {
-    const auto seeds = static_cast<unsigned>(std::max(150, qEnvironmentVariableIntValue("RINGMASTER_SEEDS")));
+    const auto seeds = static_cast<unsigned>(std::max(300, qEnvironmentVariableIntValue("RINGMASTER_SEEDS")));
     for (unsigned seed = 0; seed < seeds; ++seed) {
         CrdtHistory history(static_cast<crdt::Type>(seed % 3), seed);
         for (int step = 0; step < 80; ++step) {
+            if (seed % 2 == 1)
+                history.advanceFolding();
             check(history, history.step());
             QVERIFY2(!QTest::currentTestFailed(),
                      qPrintable(QStringLiteral("seed %1, step %2").arg(seed).arg(step)));
@@ -197,6 +223,15 @@ private Q_SLOTS:
             QCOMPARE(joinOfStates(a, b), joinOfStates(b, a));
             QCOMPARE(joinOfStates(joinOfStates(a, b), c), joinOfStates(a, joinOfStates(b, c)));
         });
+    }
+
+    void theHistoriesHaveFolds()
+    {
+        int folded = 0;
+        afterEachCrdtStep([&folded](CrdtHistory&, const CrdtReplica& replica) {
+            folded += crdt::joinedState(replica.set).folding().absorbed.isEmpty() ? 0 : 1;
+        });
+        QCOMPARE_GT(folded, 1000);
     }
 
     void aVersionThatIsTakenBackFreesTheStatesThatItCarried()
