@@ -4,10 +4,13 @@
 #include "nodecore/engine/membership/records/identity.h"
 #include "nodecore/engine/strict/promises.h"
 #include "nodecore/engine/strict/register.h"
+#include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/not_finalized.h"
+#include "nodecore/engine/version/crdt/overlap.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/strict_margin.h"
 #include "nodecore/server/api/side_by_side.h"
+#include "nodecore/server/host/stores/counter_check.h"
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include <QPointer>
@@ -24,6 +27,7 @@ namespace {
 
 constexpr qsizetype sourceCacheBytes = qsizetype{1024} * 1024;
 constexpr size_t strictKeysAtOnce = 32;
+constexpr size_t countersAtOnce = 8;
 
 } // namespace
 
@@ -90,7 +94,7 @@ void SetAsideMerge::mergeNext()
         std::ranges::partition(m_sets, [this](const Replica::Received& one) { return !needsDecision(one); });
     std::ranges::move(decided, std::back_inserter(m_strictSets));
     m_sets.erase(decided.begin(), decided.end());
-    if (m_protocol.inUse() < firstVersionWithCrdts)
+    if (m_protocol.inUse() < crdt::firstVersionWithSeals)
         skipStates();
     if (!m_sets.empty())
         return mergeOrdinary();
@@ -101,10 +105,37 @@ void SetAsideMerge::mergeNext()
     Result<SetAsideReader::Page> page = m_reader->next();
     if (!page)
         return finish(tl::make_unexpected(page.error()));
-    m_sets = std::move(page->sets);
     m_strictSets = std::move(page->votes);
     m_progress.skipped += page->unreadable;
-    continueLater();
+    checkPage(std::move(page->sets));
+}
+
+// Moves the sets that are to be merged to m_sets.
+void SetAsideMerge::checkPage(std::vector<Replica::Received> sets)
+{
+    const QPointer<QObject> alive(&m_timers);
+    const size_t size = sets.size();
+    const auto checkOne = [this, alive, sets = std::move(sets)](size_t index,
+                                                                std::function<void()> finished) {
+        const Replica::Received& saved = sets[index];
+        const auto checked = [this, alive, saved,
+                              finished = std::move(finished)](const std::optional<KeyMerge>& outcome) {
+            if (alive && outcome)
+                count(saved.key, *outcome);
+            else if (alive)
+                m_sets.push_back(saved);
+            finished();
+        };
+        SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
+        if (alive && crdt::mayOverlap(set) && !needsDecision(saved))
+            checkCounters(m_node, saved.key, std::move(set), checked);
+        else
+            checked(std::nullopt);
+    };
+    runSideBySide(size, countersAtOnce, checkOne, [this, alive] {
+        if (alive)
+            continueLater();
+    });
 }
 
 // A key that is strict only in a store of this cluster has been made ordinary on purpose.
@@ -133,10 +164,12 @@ void SetAsideMerge::mergeOrdinary()
 void SetAsideMerge::skipStates()
 {
     std::erase_if(m_sets, [this](const Replica::Received& saved) {
-        const bool hasStates = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet()).hasStates();
-        if (hasStates)
+        const SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
+        const bool isTooNew =
+            m_protocol.inUse() < firstVersionWithCrdts ? set.hasStates() : crdt::hasSeal(set);
+        if (isTooNew)
             count(saved.key, KeyMerge{crdt::notFinalized().message});
-        return hasStates;
+        return isTooNew;
     });
 }
 

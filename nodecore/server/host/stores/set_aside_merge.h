@@ -3,7 +3,7 @@
 //
 // Keys and hints are merged as repair merges them, so no later write is replaced, and merging twice does no
 // harm. But a value whose delete has been reaped returns. Users and tokens are left out: a revoked token must
-// not return. Strict keys go through strict_merge.h. The
+// not return. Strict keys go through strict_merge.h, and counters and maps through counter_check.h. The
 // folder is kept, and marked as merged if nothing was skipped.
 //
 // Runs on the node's thread.
@@ -57,6 +57,7 @@ private:
     void continueLater();
     void mergeNext();
     bool needsDecision(const Replica::Received& saved) const;
+    void checkPage(std::vector<Replica::Received> sets);
     void mergeOrdinary();
     void skipStates();
     void mergeStrict();

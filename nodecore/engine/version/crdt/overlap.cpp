@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/engine/version/crdt/overlap.h"
+
+#include "nodecore/engine/version/crdt/reading.h"
+
+#include <algorithm>
+#include <iterator>
+#include <vector>
+
+namespace ringmaster::crdt {
+
+namespace {
+
+auto entriesAt(const State& state, Type type, std::string_view name)
+{
+    const std::span<const Entry> all = state.entries();
+    return std::span(std::ranges::lower_bound(all, std::tuple(type, name), {}, &Entry::place),
+                     std::ranges::upper_bound(all, std::tuple(type, name), {}, &Entry::place));
+}
+
+bool shareAnOrigin(const SiblingSet& one, const SiblingSet& other)
+{
+    const std::vector<Sibling> others = other.allSiblings();
+    return std::ranges::any_of(one.allSiblings(), [&others](const Sibling& version) {
+        const std::optional<Label> label = labelIn(version.metadata);
+        return label && std::ranges::any_of(
+                            others, [label](const Sibling& each) { return labelIn(each.metadata) == label; });
+    });
+}
+
+// True if `later` certainly has a dot of `earlier`. A greater counter proves nothing, because an actor
+// continues above its old counters after the key was reaped.
+bool remembers(const State& later, const State& earlier)
+{
+    const auto isEarlier = [&](const VersionVector::Entry& last) {
+        return earlier.seen().covers({last.actor, last.counter});
+    };
+    const auto isEarlierEntry = [&](const Entry& entry) { return earlier.seen().covers(entry.dot); };
+    return std::ranges::any_of(later.seen().entries(), isEarlier) ||
+           std::ranges::any_of(later.entries(), isEarlierEntry);
+}
+
+// True if a join would add subtotals of `original` to a number that may be their sum.
+bool mayBeCopyOf(const State& copy, const State& original)
+{
+    const auto meetsNumber = [&](const Entry& entry) {
+        return entry.kind == Entry::Kind::Subtotal && entry.isLive() && !copy.seen().covers(entry.dot) &&
+               std::ranges::count(entriesAt(copy, entry.type, entry.name), Entry::Kind::Number,
+                                  &Entry::kind) > 0;
+    };
+    return !remembers(copy, original) && std::ranges::any_of(original.entries(), meetsNumber);
+}
+
+// True if the state has each item, not counting its own increments.
+bool beganWith(const State& state, const Value& value)
+{
+    return std::ranges::all_of(value.items, [&](const Item& item) {
+        std::vector<Entry> written;
+        std::ranges::remove_copy(entriesAt(state, value.type, viewOf(item.name)), std::back_inserter(written),
+                                 Entry::Kind::Subtotal, &Entry::kind);
+        return itemOf(written) == item;
+    });
+}
+
+// True if `other` has added to a folded subtotal, or may have removed only a part of a folded sum.
+bool disturbsFoldOf(const State& other, const State& state)
+{
+    const Folding& folding = state.folding();
+    const auto hasGrown = [&](const Entry& entry) {
+        return entry.kind == Entry::Kind::Subtotal && folding.folded.covers(entry.dot) &&
+               !state.seen().covers({entry.dot.actor, entry.subtotal().added.upTo});
+    };
+    const auto isKnown = [&](const VersionVector::Entry& last) {
+        return other.seen().counterOf(last.actor) > 0;
+    };
+    const bool knowsAll = other.seen().descends(folding.folded) && other.seen().descends(folding.absorbed);
+    const bool knowsPart = !knowsAll && std::ranges::any_of(folding.folded.entries(), isKnown);
+    return (knowsPart && !folding.absorbed.isEmpty()) || std::ranges::any_of(other.entries(), hasGrown);
+}
+
+} // namespace
+
+bool mayOverlap(const SiblingSet& saved)
+{
+    return saved.hasStates() && soleTypeOf(saved) != Type::Set;
+}
+
+Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live)
+{
+    if (live.context().descends(saved.context()) || saved.context().descends(live.context()))
+        return Overlap::Known;
+    const State theirs = joinedState(saved);
+    const State ours = joinedState(live);
+    if (!shareAnOrigin(saved, live)) {
+        if (mayBeCopyOf(ours, theirs)) {
+            const std::optional<Type> type = soleTypeOf(saved);
+            return type && beganWith(ours, theirs.value(*type)) ? Overlap::Copied : Overlap::MaybeCopied;
+        }
+        if (mayBeCopyOf(theirs, ours))
+            return Overlap::MaybeCopied;
+    }
+    return disturbsFoldOf(theirs, ours) || disturbsFoldOf(ours, theirs) ? Overlap::Folded : Overlap::Known;
+}
+
+} // namespace ringmaster::crdt
