@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every kind of value goes through every tool. It arrives whole, or the tool names what it cannot carry.
+// Afterwards it takes a further write.
 // A new kind or a new tool is one more row. every_value/table.h explains the columns.
 //
 // With RINGMASTER_OUTSIDE_TOOLS set, the test runs the tools that need the browser or Node.js instead.
@@ -16,11 +17,25 @@ using enum Fact;
 
 namespace {
 
+// Leaves room for what the tools add, and for the rest of a web form.
+constexpr int nearlyFull = ObservedCluster::maxValueBytes * 9 / 10;
+
+// Returns the JSON of a set or a map. suffix: follows each name.
+QByteArray nearlyFullOfItems(char open, const QByteArray& suffix, char close)
+{
+    QByteArray json(1, open);
+    for (int number = 100; json.size() < nearlyFull; ++number)
+        json += "\"f" + QByteArray::number(number) + '"' + suffix + ',';
+    json.back() = close;
+    return json;
+}
+
 // clang-format off
 const std::vector<Kind> kinds{
     {.name = "text",                .writes = {{"Grüße, \"all\"\r\nof you"}}},
     {.name = "binary",              .writes = {{"\x89PNG\0\xff"_ba}}},
     {.name = "empty",               .writes = {{""}}},
+    {.name = "nearly full",         .writes = {{QByteArray(nearlyFull, 'x')}}},
     {.name = "typed",               .writes = {{"p {}", "text/css; charset=utf-8"}}},
     {.name = "expiring",            .writes = {{"ann", "", 2h}}},
     {.name = "typed and expiring",  .writes = {{"<svg/>", "image/svg+xml", 2h}}},
@@ -38,6 +53,10 @@ const std::vector<Kind> mergingKinds{
     {.name = "expiring set",   .writes = {{R"(["tea",{"base64":"/w=="}])",
                                            "application/vnd.ringmaster.set+json", 2h}}},
     {.name = "map",            .writes = {{R"({"a":"1","b":2})", "application/vnd.ringmaster.map+json"}}},
+    {.name = "large set",      .writes = {{nearlyFullOfItems('[', "", ']'),
+                                           "application/vnd.ringmaster.set+json"}}},
+    {.name = "large map",      .writes = {{nearlyFullOfItems('{', ":1", '}'),
+                                           "application/vnd.ringmaster.map+json"}}},
     {.name = "strict counter", .writes = {{"-3", "application/vnd.ringmaster.counter+json", 2h}},
      .isStrict = true},
 };

@@ -16,6 +16,7 @@ FIRST = {"counter": 10, "set": {"add": ["milk", BINARY]}, "map": {"set": {"name"
 SECOND = {"counter": 7, "set": {"add": ["tea"]}, "map": {"add": {"n": 7}}}
 BOTH = {"counter": 17, "set": ["milk", "tea", BINARY], "map": {"n": 17, "name": BINARY}}
 LATER = {"counter": 1, "set": {"remove": ["tea"]}, "map": {"remove": ["name"]}}
+FURTHER = {"counter": 1, "set": {"add": ["a"]}, "map": {"add": {"n": 1}}}
 KEYS = [f"{kind}/{name}" for kind in ("ordinary", "strict", "expiring", "unjoined", "beside") for name in BOTH]
 SOLE = [key for key in KEYS if not key.startswith("beside")]
 PLAIN = ("", "plain", False)
@@ -50,6 +51,15 @@ def whole(keys: list[str] = KEYS) -> dict[str, Shown]:
     return {key: [PLAIN] * ("beside" in key) + [(content_type(key), BOTH[type_of(key)], "expiring" in key)] for key in keys}
 
 
+def further(value: Any) -> Any:
+    """Returns what FURTHER makes of a sibling's value."""
+    if isinstance(value, dict):
+        return value | {"n": value["n"] + 1}
+    if isinstance(value, list):
+        return ["a"] + [member for member in value if member != "a"]
+    return value + 1 if isinstance(value, int) else value
+
+
 @contextmanager
 def busy(node: Node, key: str) -> Iterator[None]:
     """Other clients add 1 to the counter meanwhile."""
@@ -72,6 +82,12 @@ def busy(node: Node, key: str) -> Iterator[None]:
 
 class Kinds(Usage):
     maxDiff = None
+
+    def assert_takes_updates(self, node: Node, keys: list[str] = KEYS) -> None:
+        for key, siblings in held(node, keys).items():
+            update(node, key, FURTHER)
+            wanted = [(kind, further(value), expires) for kind, value, expires in siblings]
+            self.assertEqual(held(node, [key]), {key: wanted})
 
     def filled(self, *options: object, prefixes: tuple[str, ...] = ("",)) -> list[Node]:
         """Returns two nodes that hold all keys. The unjoined ones have a state from each side of a split."""

@@ -25,15 +25,18 @@ class Copies(Kinds):
         self.assertEqual([self.restore(), self.restore(), held(new)], [len(KEYS), 0, whole()])
         for node in new, own:
             self.box.environment["RINGCTL_URL"] = node.url
+            self.assert_takes_updates(node)
             for key in KEYS:
                 update(node, key, LATER)
             later = held(node)
             self.assertEqual([self.restore(), self.restore("--undelete"), held(node)], [0, 0, later])
             self.assertEqual([self.restore("--replace"), self.restore("--replace"), held(node)], [len(KEYS), 0, whole()])
+            self.assert_takes_updates(node)
             for key in KEYS:
                 node.write(key.encode(), None, query="?overwrite=true")
             self.assertEqual(self.restore("--prefix", "unjoined"), 0)
             self.assertEqual([self.restore("--undelete"), self.restore("--undelete"), held(node)], [len(KEYS), 0, whole()])
+            self.assert_takes_updates(node)
 
     def test_a_saved_plain_value_replaces_a_counter_and_keeps_the_first_format(self) -> None:
         node = self.serve()
@@ -64,11 +67,37 @@ class Copies(Kinds):
             shutil.copytree(old.data, node.data / f"set-aside-{number}")
             self.box.ctl("cluster", "merge", "m1", "--yes")
             self.assertEqual(held(node, keys), whole(keys))
+        self.assert_takes_updates(node, keys)
         older = self.serve("--offer-protocol", 10, name="o1")
         shutil.copytree(old.data, older.data / "set-aside-1")
         for code, command in (1, "restore saved --yes"), (1, "cluster merge o1 --yes"), (6, "import all.jsonl"):
             self.assertIn("need a finalized cluster", self.said(code, *command.split()))
         self.assertEqual(older.api("keys")["keys"], [])
+
+    def test_a_merge_adds_no_increment_to_its_own_copy(self) -> None:
+        old = self.serve()
+        same, changed = ["same/counter", "same/map"], ["changed/counter", "changed/map"]
+        for key in same + changed:
+            update(old, key, FIRST)
+        self.box.ctl("export", "all.jsonl")
+        for key in changed:
+            update(old, key, LATER)
+            update(old, key, SECOND)
+        saved = held(old, changed)
+        old.stop()
+        node = self.serve("--reap-after", 1, "--reap-quiet", 1, name="m1")
+        self.box.ctl("import", "all.jsonl")
+        for key in same + changed:
+            update(node, key, SECOND)
+        shutil.copytree(old.data, node.data / "set-aside-1")
+        said = self.said(1, "cluster", "merge", "m1", "--yes")
+        self.assertEqual([key for key in same + changed if f"{key}: A number was written whole" in said], changed)
+        self.assertEqual(held(node, same + changed), whole(same + changed))
+        self.box.ctl("delete", "--prefix", "changed/", "--yes")  # as the message says
+        wait_for("the keys are reaped", lambda: node.api("stats")["tombstones"] == 0)
+        self.box.ctl("cluster", "merge", "m1", "--yes")
+        self.assertEqual(held(node, same + changed), whole(same) | saved)
+        self.assert_takes_updates(node, same + changed)
 
     def test_each_tool_names_the_two_types_of_a_conflict(self) -> None:
         nodes = one, other = self.cluster("--history", 4, size=2)
@@ -105,11 +134,70 @@ class Copies(Kinds):
         self.box.ctl("export", "some.jsonl", "--prefix", "ordinary")
         self.box.ctl("import", "some.jsonl", "--on-conflict", "sibling")
         self.assertEqual(held(new), whole())
+        self.assert_takes_updates(new)
         old.stop()
         merged = self.serve("--strict", "strict/", name="o1")
         shutil.copytree(old.data, merged.data / "set-aside-1")
         self.box.ctl("cluster", "merge", "o1", "--yes")
         self.assertEqual(held(merged), whole())
+        self.assert_takes_updates(merged)
+
+
+class Limits(Kinds):
+    OPTIONS = "--max-value-bytes", 4096, "--strict", "strict/", "--history", 4
+    NEAR = [f"{kind}/{name}" for kind in ("near", "strict") for name in BOTH]
+    PAST = ["past/set", "past/map"]
+
+    def fill(self, node: Node, keys: list[str], letter: str, query: str = "") -> None:
+        """Adds about 4000 bytes of JSON. FURTHER does not make these values longer."""
+        names = [f"{letter}{number:03}" for number in range(570)]
+        for key in keys:
+            for half in 0, 1:  # one request would be too large
+                update(node, key, {"counter": 2**62 - 50, "set": {"add": ["a", *names[half::2]]},
+                                   "map": {"add": {"n": 5} | dict.fromkeys(names[half:445:2], 1)}}, query)
+
+    def test_each_tool_puts_back_values_near_and_past_their_limits(self) -> None:
+        nodes = own, other = self.cluster(*self.OPTIONS, size=2)
+        self.fill(own, self.NEAR, "x")
+        with self.split(nodes):
+            self.fill(own, self.PAST, "x", "w=1")
+            self.fill(other, self.PAST, "y", "w=1")
+        keys = self.NEAR + self.PAST
+        wait_for("both replicas have both halves", lambda: held(own, keys) and all(
+            len(node.api(f"history/{key}")["siblings"][0]["value"]) > 7000 for key in self.PAST for node in nodes))
+        saved = held(own, keys)
+
+        def check(node: Node, *commands: str) -> None:
+            for command in commands:
+                self.box.ctl(*command.split(), "--url", node.url)
+            self.assertEqual(held(node, keys), saved, commands)
+            self.assert_takes_updates(node, keys)
+            for key in "near/set", "past/set":
+                self.assertEqual(node.call("POST", f"/api/v1/set/{key}", {"add": ["z" * 200]}).status, 413)
+
+        deletes = [f"delete --prefix {kind}/ --yes --receipt {kind}" for kind in ("near", "strict", "past")]
+        check(own, "backup saved", "export all.jsonl", *deletes,
+              *(f"undo --yes --receipt {each.split()[-1]}" for each in deletes))
+        check(own, "restore saved --yes --replace")
+        check(own, *(f"delete {key}" for key in keys), "restore saved --yes --undelete")
+        check(own, "import all.jsonl --dry-run", "import all.jsonl")
+        check(own, "import all.jsonl", *(f"{verb} {key}" for key in self.PAST for verb in ("delete", "undo --yes")))
+        check(self.serve(*self.OPTIONS, name="m1"), "restore saved --yes")
+        saved = held(own, keys)
+        own.stop()
+        merged = self.serve(*self.OPTIONS, name="o1")
+        shutil.copytree(own.data, merged.data / "set-aside-1")
+        check(merged, "cluster merge o1 --yes")
+
+    def test_only_a_copy_may_exceed_the_limits(self) -> None:
+        small, large = self.serve(*self.OPTIONS), self.serve(name="m1")
+        for node, members, statuses in (small, 1000, [413, 200]), (small, 20_000, [413, 413]), (large, 100_001, [413, 200]):
+            body = [str(number) for number in range(members)]
+            answers = [node.call("PUT", "/api/v1/kv/set?overwrite=true&timeout_ms=60000", body,
+                                 {"Content-Type": content_type("set") + more}) for more in ("", "; copy=true")]
+            self.assertEqual([answer.status for answer in answers], statuses)
+        self.assertEqual([large.call("POST", "/api/v1/set/set", {"add": [member]}).status for member in "7x"], [200, 413])
+        self.assertEqual(small.call("PUT", "/api/v1/kv/text", bytes(5000), {"Content-Type": "a/b; copy=true"}).status, 413)
 
 
 class Views(Kinds):
@@ -150,12 +238,14 @@ class Changes(Kinds):
         self.assertFalse(any(held(node, keys).values()))
         self.box.ctl("undo", "--receipt", "receipt", "--yes")
         self.assertEqual(held(node, keys), whole(keys))
+        self.assert_takes_updates(node, keys)
         self.said(3, "undo", "one/unjoined/counter", "--yes")  # no value lacks only the last write
         keys = ["one/" + key for key in SOLE if "strict" not in key]
         for key in keys:
             update(node, key, LATER)
             self.box.ctl("undo", key, "--yes")
         self.assertEqual(held(node, keys), whole(keys))
+        self.assert_takes_updates(node, keys)
 
     def test_a_change_of_the_ttl_undoes_no_concurrent_removal(self) -> None:
         nodes = one, other = self.filled("--read-quorum", 1)
@@ -166,6 +256,7 @@ class Changes(Kinds):
             self.assertEqual(held(one, [key])[key], [(content_type(key), value, True)])
             one.api(f"ttl/{key}", "DELETE")
             self.assertEqual(held(one, [key])[key], [(content_type(key), value, False)])
+        self.assert_takes_updates(one, SOLE)
         keys = ["ordinary/set", "unjoined/set"]
         with self.split(nodes):
             one.api("ttl/ordinary/set?ttl_s=9000&w=1", "PUT")

@@ -46,6 +46,7 @@ inline QByteArray exchange(const QString& address, const QByteArray& request)
 class ObservedCluster {
 public:
     static constexpr QLatin1StringView strictPrefix{"strict/"};
+    static constexpr int maxValueBytes = 4096;
     enum class Prefixes { Strict, None };
 
     // Each of the nodes holds every key.
@@ -102,6 +103,22 @@ public:
         write("PUT", key, version, contextOf(key));
     }
     void remove(const QString& key) const { write("DELETE", key, {}, contextOf(key)); }
+    // Makes the update of becomes::updatedWith(). held: the JSON of the key's counter, set or map.
+    void update(const QString& key, const QByteArray& held, const QByteArray& digits) const
+    {
+        QString path = u"counter/%1?by="_s.arg(key) + QString::fromLatin1(digits) + u'&';
+        QByteArray body;
+        if (held.startsWith('[')) {
+            path = u"set/%1?"_s.arg(key);
+            body = R"({"add":[")" + digits + R"("]})";
+        } else if (held.startsWith('{')) {
+            path = u"map/%1?"_s.arg(key);
+            body = R"({"set":{")" + digits + R"(":")" + digits + R"("}})";
+        }
+        const QJsonObject answer =
+            ask(m_nodes.front(), "POST", path + u"timeout_ms=%1"_s.arg(patienceMs), {}, body);
+        require(answer.contains(u"dot"), u"Updating %1: %2"_s.arg(key, answer[u"message"].toString()));
+    }
 
 private:
     struct Member {
@@ -113,9 +130,10 @@ private:
     {
         const QString name = u"n%1"_s.arg(++m_launched);
         const QString common =
-            u"--replicas %1 --durability relaxed --history 4 --change-log 8M --redis 127.0.0.1:0"_s;
+            u"--replicas %1 --max-value-bytes %2 --durability relaxed --history 4 --change-log 8M --redis 127.0.0.1:0"_s;
         auto node = std::make_unique<RingnodeProcess>(RingnodeProcess::alone(name, m_folder.filePath(name)) +
-                                                      common.arg(m_replicas).split(u' ') + options);
+                                                      common.arg(m_replicas).arg(maxValueBytes).split(u' ') +
+                                                      options);
         require(node->waitUntilServing(), node->log());
         m_nodes.push_back({name, std::move(node)});
     }

@@ -157,6 +157,21 @@ inline void judge(const Tool& tool, const Cell& cell, const Value& before, const
     require(outcome.exitCode.value_or(0) == 0, u"The tool has failed."_s);
 }
 
+// Whatever a tool has left under the key must take the next write.
+inline void writeFurther(const ObservedCluster& cluster, const QString& key)
+{
+    const QByteArray digits = "41";
+    const Value left = cluster.read(key);
+    if (left.has(Fact::Merging)) {
+        cluster.update(key, left.versions.first().bytes, digits);
+        requireValue(cluster.read(key), becomes::updatedWith(left, digits));
+    } else {
+        const Version next{.bytes = digits};
+        cluster.replace(key, next);
+        requireValue(cluster.read(key), {{next}, left.isStrict});
+    }
+}
+
 // Sends the planted value through the tool. Returns what is wrong; empty if nothing is.
 inline QString problemOf(const Tool& tool, const Cell& cell)
 {
@@ -167,6 +182,9 @@ inline QString problemOf(const Tool& tool, const Cell& cell)
         const Value before = cell.bench.destination.read(cell.key);
         outcome = tool.send(cell);
         judge(tool, cell, before, outcome);
+        writeFurther(cell.bench.destination, cell.key);
+        if (!outcome.newKey.isEmpty())
+            writeFurther(cell.bench.destination, outcome.newKey);
     } catch (const std::runtime_error& problem) {
         return u"%1: %2 The tool said: %3"_s.arg(
             QString::fromUtf8(cell.kind.name), QString::fromUtf8(problem.what()), outcome.said.simplified());

@@ -156,16 +156,21 @@ inline Value incremented(const Value& sent)
     return withBytes(sent, QByteArray::number(merged(sent).bytes.toInt() + 1));
 }
 
-// The typed bytes are an amount, a member, or a field and its value. They sort before all other names.
-inline Value updated(const Value& sent)
+// The digits are an amount, a member, or a field and its value. They sort before all other names.
+inline Value updatedWith(const Value& sent, const QByteArray& digits)
 {
     QByteArray json = merged(sent).bytes;
-    const QByteArray quoted = '"' + typedBytes + '"';
+    const QByteArray quoted = '"' + digits + '"';
     if (json.startsWith('['))
         return withBytes(sent, json.insert(1, QByteArray(quoted + ',')));
     if (json.startsWith('{'))
         return withBytes(sent, json.insert(1, QByteArray(quoted + ':' + quoted + ',')));
-    return withBytes(sent, QByteArray::number(json.toInt() + typedBytes.toInt()));
+    return withBytes(sent, QByteArray::number(json.toInt() + digits.toInt()));
+}
+
+inline Value updated(const Value& sent)
+{
+    return updatedWith(sent, typedBytes);
 }
 
 // The siblings are JSON arrays, and the last one has the elements of all.
