@@ -174,7 +174,8 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     for ring in rings.values():
         load.fill(ring.url(), ring.put(), load.FILLED, measures.KEYS)
     loads = {"GET": measures.over_http(lambda ring: str(ring.get(2)), "random"),
-             "PUT": measures.over_http(servers.Ring.put, "fresh")}
+             "PUT": measures.over_http(servers.Ring.put, "fresh"),
+             "overwrite": measures.over_http(lambda ring: str(ring.put()).replace("?w=2", "?overwrite=true"), "random")}
     for name, each in loads.items():
         series = run.measure({name: dict.fromkeys(rings, each)}, rings)[name]
         yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
