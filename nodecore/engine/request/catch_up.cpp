@@ -5,6 +5,7 @@
 #include "nodecore/engine/request/admission.h"
 #include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <optional>
@@ -64,15 +65,19 @@ CatchUp needOfStates(const OperationPorts& ports, const PutRequest& write)
     return {.step = wouldRefuse ? CompareClocks : None};
 }
 
+bool isAnyImpaired(const PeerDirectory& peers, const std::vector<NodeId>& primaries)
+{
+    return std::ranges::any_of(primaries, [&peers](NodeId node) {
+        return !peers.isReachable(node) || !peers.takesValues(node) || peers.isUnfilled(node);
+    });
+}
+
 bool hasSignsOfFailure(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write,
                        const std::vector<NodeId>& primaries)
 {
     const PeerDirectory& peers = ports.peers;
-    const auto keepsUp = [&peers](NodeId node) {
-        return peers.isReachable(node) && peers.takesValues(node) && !peers.isUnfilled(node);
-    };
     return write.forwarder.distrustsCoordinator || peers.rings().isChanging() ||
-           missed.mayHaveMissedHere(peers.self(), primaries) || !std::ranges::all_of(primaries, keepsUp);
+           missed.mayHaveMissedHere(peers.self(), primaries) || isAnyImpaired(peers, primaries);
 }
 
 // True if the only reachable nodes are N - W + 1 complete primaries.
@@ -103,6 +108,23 @@ bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, co
     return hasSignsOfFailure(ports, missed, write, primaries) && !isOverlapEveryone(ports.peers, primaries);
 }
 
+bool mustAskEveryone(const OperationPorts& ports, const Key& key)
+{
+    const std::vector<NodeId>& primaries = primariesOf(ports, key);
+    return isAnyImpaired(ports.peers, primaries) && !isOverlapEveryone(ports.peers, primaries);
+}
+
+bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,
+                              const PutRequest& write)
+{
+    if (!isUnconditionalOverwrite(write) || !write.context.isEmpty())
+        return false;
+    const NodeId first = primariesOf(ports, write.key).front();
+    return missed.mayHaveMissedAt(first, ports.clock.now()) && first != ports.peers.self() &&
+           ports.peers.isReachable(first) &&
+           (ports.transport.termsWith(first).capabilities & ProtocolOffer::catchesUp) == 0;
+}
+
 CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
 {
     using enum CatchUp::Step;
@@ -118,18 +140,18 @@ CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, cons
     if (!isCalm && !isOverlapEveryone(ports.peers, primaries))
         return read;
     const RingView& rings = ports.peers.rings();
-    int needed = overlappingPrimaries(primaries.size(), rings.replication());
-    if (isCalm && need.step == None) // a client that asks for a small W waits for no more nodes than that
-        needed = std::min(needed, answersNeeded(rings, write.options, &Replication::writeQuorum).current);
-    if (needed == 1 && std::ranges::count(primaries, ports.peers.self()) > 0)
+    const bool waitsForNobody = isCalm && need.step == None &&
+                                answersNeeded(rings, write.options, &Replication::writeQuorum).current == 1;
+    const int needed = waitsForNobody ? 1 : overlappingPrimaries(primaries.size(), rings.replication());
+    const bool isWitnessed =
+        write.forwarder.clockDigest && write.origin && std::ranges::count(primaries, write.origin->node) > 0;
+    if (isCalm && needed == 1 && !isWitnessed)
         return {};
 
     const std::optional<quint64> own = ownClockDigest(ports, write.key, ports.replica.actor());
-    const bool isWitnessed =
-        write.forwarder.clockDigest && write.origin && std::ranges::count(primaries, write.origin->node) > 0;
     if (!own || (isWitnessed && write.forwarder.clockDigest != own))
         return read;
-    if (isWitnessed && needed == 2)
+    if (needed <= (isWitnessed ? 2 : 1))
         return {};
     return {.step = CompareClocks, .isRequired = need.isRequired, .primaries = needed, .clockDigest = *own};
 }

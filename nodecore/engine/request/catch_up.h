@@ -34,6 +34,12 @@ CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, cons
 
 // True if the fastest N - W + 1 primaries may lack a write that another reachable node has.
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
+// The same for a read on any node.
+bool mustAskEveryone(const OperationPorts& ports, const Key& key);
+// True if the first primary may have missed writes, and is too old to be told so. Its overwrites then need
+// the context of a read.
+bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,
+                              const PutRequest& write);
 
 wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWrites& missed,
                                     const PutRequest& write, NodeId coordinator);

@@ -37,6 +37,9 @@ struct GetRequest {
     TraceId trace = {}; // set by the node that receives the request
     // Asks all replicas at once, and waits briefly for those beyond the quorum.
     bool asksAll = false;
+    // The answer decides what a write replaces, or that there is nothing to write. While a primary is
+    // impaired, such a read uses the copies of all reachable nodes.
+    bool decidesWrite = false;
 };
 
 struct GetResponse {
@@ -45,6 +48,7 @@ struct GetResponse {
     // With asksAll: false if so few of the primaries that answered hold all of it that the next read may
     // return less.
     bool isSettled = true;
+    bool mayLackWrites = false; // with decidesWrite: too few complete primaries have answered
 };
 
 // The node that has forwarded a write, and its id of the request.

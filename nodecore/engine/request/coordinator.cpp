@@ -44,6 +44,9 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
 
 void Coordinator::get(GetRequest request, GetCallback done)
 {
+    if (request.decidesWrite && !validateQuorums(m_ports.peers, request.options, "r") &&
+        mustAskEveryone(m_ports, request.key))
+        return getFromEveryone(std::move(request), std::move(done));
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
     const OperationTime limits = timeLimitsOf(request.options, m_ports.clock.now());
     if (m_largeReads.isSmall(request.key, 0, limits.began) &&
@@ -103,6 +106,8 @@ void Coordinator::coordinateOrForward(PendingWrite&& write)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, write.request.options, "w"))
         write.fail(std::move(*refused));
+    else if (mustReadBeforeForwarding(m_ports, m_missed, write.request))
+        readAndForward(std::move(write));
     else if (isCoordinatedAtOnce(m_ports, write.request))
         coordinate(std::move(write));
     else

@@ -144,7 +144,6 @@ private:
     // A retry gets the first attempt's result, or completes the first attempt.
     void coordinate(PendingWrite&& write);
     void checkAndWrite(PendingWrite&& write);
-    void readAndCheck(const std::shared_ptr<PendingWrite>& write, std::shared_ptr<const SiblingSet> known);
     void writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present);
     void catchUpAndWrite(PendingWrite&& write);
     void readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need);
@@ -155,9 +154,12 @@ private:
     void mintForBatch(BatchedWrites::Ticket ticket);
     Edit preparedEditOf(const PutRequest& request) const;
 
-    // Runs a PriorReadOperation, and calls next or fails the write.
-    void readBefore(const std::shared_ptr<PendingWrite>& write, const CatchUp& need,
-                    std::function<void(const PriorRead&)> next);
+    void readAndForward(PendingWrite&& write);
+    // Runs PriorReadOperations until one succeeds, or the write's deadline is near.
+    void askEveryone(const PriorReadOperation::Request& request, MonoTime deadline);
+    // Like get(), with the copies of all reachable nodes.
+    void getFromEveryone(GetRequest request, GetCallback done);
+    void passToMint(PutRequest& write, const GetResponse& read);
 
     OperationPorts m_ports;
     Timers& m_timers;

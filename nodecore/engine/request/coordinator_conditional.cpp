@@ -50,31 +50,19 @@ void Coordinator::checkAndWrite(PendingWrite&& write)
         m_missed.suspectOwnCopies(m_timers.lastStall(m_ports.clock.now()));
     if (write.request.precondition == Precondition::None)
         return catchUpAndWrite(std::move(write));
+    GetRequest read{write.request.key, {.sloppy = write.request.options.sloppy}};
+    read.options.timeout = write.time.deadline - m_ports.clock.now();
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    if (!mustAskEveryone(m_ports, m_missed, waiting->request))
-        return readAndCheck(waiting, nullptr);
-    readBefore(waiting, {}, [this, waiting](const PriorRead& read) {
-        if (read.hasReadQuorum)
-            writeIfMet(waiting, {read.siblings, read.quorum});
+    const auto check = [this, waiting](const RequestResult<GetResponse>& present) {
+        if (present)
+            writeIfMet(waiting, *present);
         else
-            readAndCheck(waiting, m_priorReads.add(waiting->request.key, read.siblings));
-    });
-}
-
-// known: null, or what the read of all reachable nodes has found.
-void Coordinator::readAndCheck(const std::shared_ptr<PendingWrite>& write,
-                               std::shared_ptr<const SiblingSet> known)
-{
-    GetRequest read{write->request.key, {.sloppy = write->request.options.sloppy}};
-    read.options.timeout = write->time.deadline - m_ports.clock.now();
-    get(std::move(read), [this, write, known = std::move(known)](RequestResult<GetResponse> present) {
-        if (!present)
-            return write->fail(notRead(present.error()));
-        const bool knewMore = known && present->siblings.merge(*known);
-        if (knewMore && known->shownAt())
-            present->siblings.hideExpired(*known->shownAt());
-        writeIfMet(write, *present);
-    });
+            waiting->fail(notRead(present.error()));
+    };
+    if (mustAskEveryone(m_ports, m_missed, waiting->request))
+        getFromEveryone(std::move(read), check);
+    else
+        get(std::move(read), check);
 }
 
 // The write keeps its permit through all attempts.
@@ -90,7 +78,7 @@ void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const G
     // Values that were written here since the read meet this condition too, so they are replaced as well.
     if (request.precondition == Precondition::Present && request.context.isEmpty())
         attempt.replacesAll = true;
-    attempt.priorRead = m_priorReads.add(request.key, present.siblings);
+    passToMint(attempt, present);
     const auto written = [this, write](const RequestResult<PutResponse>& result) {
         if (result || result.error().error.code != ErrorCode::PreconditionFailed)
             return write->done(result);

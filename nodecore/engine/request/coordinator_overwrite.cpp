@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: takes the steps by which a write learns what it must replace. catch_up.h chooses them.
 #include "nodecore/engine/request/running_operations.h"
+#include "nodecore/engine/version/read_view.h"
 #include "nodecore/engine/wire/hello.h"
 
+#include <algorithm>
 #include <chrono>
+#include <limits>
 #include <memory>
 #include <utility>
 
@@ -13,6 +16,7 @@ namespace {
 
 // With less time left, a write does not read again.
 constexpr Duration leastTimeToReadAgain = std::chrono::milliseconds(100);
+constexpr Duration pauseBeforeReadingAgain = std::chrono::milliseconds(2);
 
 RequestFailure notCaughtUp(RequestFailure ofRead)
 {
@@ -28,6 +32,15 @@ RequestFailure caughtUpTooLate()
         {.error = {ErrorCode::DeadlinePassed, QStringLiteral("The deadline passed.")}, .quorum = {}});
 }
 
+// Such a primary could acknowledge the write while it holds what the write should have replaced.
+bool hasPrimaryReturned(const QuorumReport& ofRead, const PeerDirectory& peers)
+{
+    return std::ranges::any_of(ofRead.missing, [&peers](const QuorumReport::Missing& each) {
+        return each.role == ReplicaRole::Primary && each.reason == MissingReason::Unreachable &&
+               peers.isReachable(each.node);
+    });
+}
+
 } // namespace
 
 // The answer to an overwrite holds little more than its value, so the size of the own copy does not matter.
@@ -35,7 +48,8 @@ bool Coordinator::tryForwardOverwrite(PendingWrite& write)
 {
     const PutRequest& request = write.request;
     return request.replacesAll && request.precondition == Precondition::None && write.hasSmallBody() &&
-           !validateQuorums(m_ports.peers, request.options, "w") && m_forwarder.tryForwardAtOnce(write);
+           !validateQuorums(m_ports.peers, request.options, "w") &&
+           !mustReadBeforeForwarding(m_ports, m_missed, request) && m_forwarder.tryForwardAtOnce(write);
 }
 
 void Coordinator::catchUpAndWrite(PendingWrite&& write)
@@ -60,38 +74,100 @@ void Coordinator::catchUpAndWrite(PendingWrite&& write)
 
 void Coordinator::readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need)
 {
-    readBefore(write, need, [this, write](const PriorRead& read) {
-        const quint16 inUse = m_ports.transport.versionInUse().value_or(protocolVersion);
-        write->request.priorRead = m_priorReads.add(write->request.key, read.siblings);
-        write->request.mayLackWrites = !read.isComplete && inUse >= firstVersionWithUnknownExpiry;
-        writeIfAwaited(std::move(*write));
-    });
+    const auto done = [this, write, need](const RequestResult<PriorRead>& read) {
+        if (!read)
+            return write->fail(notCaughtUp(read.error()));
+        if (m_ports.clock.now() >= write->time.deadline)
+            return write->fail(caughtUpTooLate());
+        passToMint(write->request, read->found);
+        if (!read->found.mayLackWrites)
+            return writeIfAwaited(std::move(*write));
+        m_forwardService.proceedIfAwaited(
+            std::move(*write), [this, need, heard = read->found.quorum](PendingWrite&& awaited) {
+                if (!hasPrimaryReturned(heard, m_ports.peers))
+                    return beginWrite(std::move(awaited), std::nullopt);
+                const auto again = std::make_shared<PendingWrite>(std::move(awaited));
+                m_timers.startAt(m_ports.clock.now() + pauseBeforeReadingAgain,
+                                 [this, again, need] { readAndWrite(again, need); });
+            });
+    };
+    askEveryone({.key = write->request.key,
+                 .ofWrite = write->request.options,
+                 .isRequired = need.isRequired,
+                 .done = done},
+                write->time.deadline);
+}
+
+void Coordinator::passToMint(PutRequest& write, const GetResponse& read)
+{
+    write.priorRead = m_priorReads.add(write.key, read.siblings);
+    write.mayLackWrites = read.mayLackWrites && m_ports.transport.versionInUse().value_or(protocolVersion) >=
+                                                    firstVersionWithUnknownExpiry;
+}
+
+void Coordinator::readAndForward(PendingWrite&& write)
+{
+    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
+    const auto done = [this, waiting](const RequestResult<PriorRead>& read) {
+        if (!read)
+            return waiting->fail(notCaughtUp(read.error()));
+        // Nobody is shown the siblings, so their size does not matter.
+        const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
+        waiting->request.context = readView(read->found.siblings, limits).context;
+        m_forwarder.forward(std::move(*waiting));
+    };
+    askEveryone({.key = waiting->request.key, .ofWrite = waiting->request.options, .done = done},
+                waiting->time.deadline);
+}
+
+// Unless R complete primaries have answered, an ordinary read decides whether the request has its quorum.
+void Coordinator::getFromEveryone(GetRequest request, GetCallback done)
+{
+    const MonoTime deadline = timeLimitsOf(request.options, m_ports.clock.now()).deadline;
+    request.decidesWrite = false;
+    const auto asked = [this, request, deadline,
+                        done = std::move(done)](const RequestResult<PriorRead>& read) mutable {
+        if (!read)
+            return done(tl::make_unexpected(read.error()));
+        if (read->hasReadQuorum && !request.options.quorum && !request.options.primaryQuorum)
+            return done(read->found);
+        const auto known = m_priorReads.add(request.key, read->found.siblings);
+        request.options.timeout = deadline - m_ports.clock.now();
+        get(request,
+            [done, known, mayLackWrites = read->found.mayLackWrites](RequestResult<GetResponse> got) {
+                if (got) {
+                    const bool knewMore = got->siblings.merge(*known);
+                    if (knewMore && known->shownAt())
+                        got->siblings.hideExpired(*known->shownAt());
+                    got->mayLackWrites = mayLackWrites;
+                }
+                done(std::move(got));
+            });
+    };
+    askEveryone({.key = request.key, .ofWrite = request.options, .done = asked}, deadline);
 }
 
 // The write may go on without silent nodes, so each attempt gets half of the time that is left.
-void Coordinator::readBefore(const std::shared_ptr<PendingWrite>& write, const CatchUp& need,
-                             std::function<void(const PriorRead&)> next)
+void Coordinator::askEveryone(const PriorReadOperation::Request& request, MonoTime deadline)
 {
-    const auto done = [this, write, need, next = std::move(next)](const RequestResult<PriorRead>& read) {
-        const Duration left = write->time.deadline - m_ports.clock.now();
-        if (read)
-            return left > Duration::zero() ? next(*read) : write->fail(caughtUpTooLate());
-        if (read.error().error.code == ErrorCode::DeadlinePassed && left >= leastTimeToReadAgain)
-            return readBefore(write, need, next);
-        write->fail(notCaughtUp(read.error()));
+    PriorReadOperation::Request attempt = request;
+    attempt.done = [this, request, deadline](RequestResult<PriorRead> read) {
+        const bool wasTooSlow = !read && read.error().error.code == ErrorCode::DeadlinePassed;
+        if (wasTooSlow && deadline - m_ports.clock.now() >= leastTimeToReadAgain)
+            askEveryone(request, deadline);
+        else
+            request.done(std::move(read));
     };
-    const auto begin = [this, write, need, done](std::optional<LargeRequests::Permit> permit) {
-        if (!permit)
-            return write->fail(
-                {.error = tooManyLargeRequests(QStringLiteral("Nothing was written.")), .quorum = {}});
+    auto begin = [this, attempt = std::move(attempt),
+                  deadline](std::optional<LargeRequests::Permit> permit) mutable {
+        if (!permit) {
+            const Error why = tooManyLargeRequests(QStringLiteral("Nothing was read."));
+            return attempt.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+        }
         const MonoTime now = m_ports.clock.now();
-        beginPriorRead({.key = write->request.key,
-                        .ofWrite = write->request.options,
-                        .isRequired = need.isRequired,
-                        .done = done},
-                       now + (write->time.deadline - now) / 2, std::move(*permit));
+        beginPriorRead(std::move(attempt), now + (deadline - now) / 2, std::move(*permit));
     };
-    m_largeReads.admit(write->request.key, 0, write->time.deadline, begin);
+    m_largeReads.admit(request.key, 0, deadline, std::move(begin));
 }
 
 void Coordinator::beginPriorRead(PriorReadOperation::Request request, MonoTime deadline,

@@ -115,6 +115,8 @@ bool PriorReadOperation::replied(NodeId from, const wire::ReadReply& reply)
 {
     if (!m_tally.isWaiting(from) || !isAbout(reply.to, wire::subjectOf(key())))
         return false;
+    if (isAnswered())
+        return m_tally.markMissing(from, MissingReason::NoAnswer);
     if (reply.clock)
         m_earliestClock = std::min(*reply.clock, m_earliestClock.value_or(*reply.clock));
     if (reply.error)
@@ -151,31 +153,35 @@ void PriorReadOperation::giveUp(const Error& why)
                       nullptr)(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
 }
 
-SiblingSet PriorReadOperation::shown() const
+bool PriorReadOperation::needsMoreAnswers(const SiblingSet& shown) const
 {
-    return shownByEarliestClock(m_merged, m_ports.clock, m_earliestClock);
+    // A value has expired only by the clocks of all reachable replicas.
+    const auto isAwaited = [this](NodeId node) { return m_tally.isWaiting(node); };
+    if (std::ranges::any_of(m_replicas, isAwaited) && (!isComplete() || shown.hidesValue()))
+        return true;
+    // While a primary is away, any other node may have the only value.
+    const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
+    return !m_hasHeardPrimary || (!shown.hasValue() && !std::ranges::all_of(m_replicas, isReachable));
 }
 
 void PriorReadOperation::conclude()
 {
-    if (isAnswered())
+    const bool isWaiting = m_tally.waitingCount() > 0;
+    if (isAnswered() || (isWaiting && !m_isHedged))
         return;
-    const bool isComplete = m_tally.verdict() == QuorumTally::Verdict::Met;
-    if (m_tally.waitingCount() > 0 && !(isComplete && m_isHedged))
+    SiblingSet siblings = shownByEarliestClock(m_merged, m_ports.clock, m_earliestClock);
+    if (isWaiting && needsMoreAnswers(siblings))
         return;
-    SiblingSet siblings = shown();
-    const auto isAwaited = [this](NodeId node) { return m_tally.isWaiting(node); };
-    if (siblings.hidesValue() && std::ranges::any_of(m_replicas, isAwaited))
-        return; // a value has expired only by the clocks of all reachable replicas
+    m_merged = {};
     const auto done = std::exchange(m_request.done, nullptr);
-    if (std::optional<RequestFailure> why = isComplete ? std::nullopt : whyNotToWriteUninformed())
+    if (std::optional<RequestFailure> why = isComplete() ? std::nullopt : whyNotToWriteUninformed())
         return done(tl::make_unexpected(std::move(*why)));
     const RequestOptions ofRead = withOwnQuorum({}, m_ports.peers, &Replication::readQuorum);
     const QuorumTally::Needed readQuorum =
         answersNeeded(m_ports.peers.rings(), ofRead, &Replication::readQuorum);
-    done(PriorRead{.siblings = std::move(siblings),
-                   .quorum = completedReport(m_tally, n(), m_ports.peers),
-                   .isComplete = isComplete,
+    done(PriorRead{.found = {.siblings = std::move(siblings),
+                             .quorum = completedReport(m_tally, n(), m_ports.peers),
+                             .mayLackWrites = !isComplete()},
                    .hasReadQuorum = m_tally.verdict(readQuorum) == QuorumTally::Verdict::Met});
 }
 
@@ -186,22 +192,28 @@ std::optional<RequestFailure> PriorReadOperation::whyNotToWriteUninformed()
         (m_request.isRequired || needsSilentNodes(report)))
         return deadlinePassed(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
     const bool isPrimaryBusy = m_isPrimaryBusy || primariesMissing(report, MissingReason::Overloaded) > 0;
-    if (isPrimaryBusy || (m_request.isRequired && (m_isPrimaryUnreadable || !m_hasHeardPrimary)))
+    const bool hasHeardAllReachable = m_hasHeardPrimary && !isPrimaryBusy && !m_isPrimaryUnreadable;
+    if (m_request.isRequired ? !hasHeardAllReachable : isPrimaryBusy && writeQuorum() > 1)
         return quorumNotMet(m_tally, n(), m_ports.peers, RequestEffect::OnlyRead);
     return std::nullopt;
 }
 
-// True if only a silent node could complete the write's quorum. To wait for its copy then costs no
-// availability.
+int PriorReadOperation::writeQuorum() const
+{
+    return answersNeeded(m_ports.peers.rings(), m_request.ofWrite, &Replication::writeQuorum).most();
+}
+
+// True if the write's quorum needs a silent node, or a replica that is being refilled.
 bool PriorReadOperation::needsSilentNodes(const QuorumReport& report) const
 {
-    const int away = primariesMissing(report, MissingReason::Unreachable);
-    const auto heard = std::ssize(m_replicas) - away - primariesMissing(report, MissingReason::NoAnswer);
+    const auto complete = std::ranges::count_if(report.answered, [this](const QuorumReport::Answer& answer) {
+        return answer.role == ReplicaRole::Primary && !m_ports.peers.isUnfilled(answer.node);
+    });
     const auto fallbacks =
         std::ranges::count(report.answered, ReplicaRole::Fallback, &QuorumReport::Answer::role);
+    const int away = primariesMissing(report, MissingReason::Unreachable);
     const auto standIns = m_request.ofWrite.sloppy ? std::min<ptrdiff_t>(away, fallbacks) : 0;
-    return heard + standIns <
-           answersNeeded(m_ports.peers.rings(), m_request.ofWrite, &Replication::writeQuorum).most();
+    return complete + standIns < writeQuorum();
 }
 
 } // namespace ringmaster

@@ -2,9 +2,9 @@
 // The read before a write whose coordinator may be behind (catch_up.h). It asks every reachable node that may
 // hold the key: the replicas, and the fallbacks that follow them on the ring.
 //
-// Unlike a client's read it has no quorum, and uses every answer. It ends when all have answered, or after
-// the hedge delay if N - W + 1 complete primaries have. Without these the write is concurrent with what
-// unreachable nodes hold, and usually goes on.
+// Unlike a client's read it has no quorum, and uses every answer. After the hedge delay it waits only for
+// answers that it cannot do without. If fewer than N - W + 1 complete primaries answer, the write is
+// concurrent with what unreachable nodes hold, and usually goes on.
 #pragma once
 
 #include "nodecore/engine/request/operation.h"
@@ -17,10 +17,8 @@
 namespace ringmaster {
 
 struct PriorRead {
-    SiblingSet siblings; // hides what has expired
-    QuorumReport quorum;
-    bool isComplete = false;    // has every write that W primaries have acknowledged
-    bool hasReadQuorum = false; // R complete primaries have answered
+    GetResponse found;
+    bool hasReadQuorum = false; // lacks no writes, and R complete primaries have answered
 };
 
 class PriorReadOperation {
@@ -54,7 +52,9 @@ private:
     void ask(NodeId node);
     void addReply(NodeId from, const Result<QByteArray>& held);
     void conclude();
-    SiblingSet shown() const;
+    bool needsMoreAnswers(const SiblingSet& shown) const;
+    bool isComplete() const { return m_tally.verdict() == QuorumTally::Verdict::Met; }
+    int writeQuorum() const;
     std::optional<RequestFailure> whyNotToWriteUninformed();
     bool needsSilentNodes(const QuorumReport& report) const;
     bool isReplica(NodeId node) const;

@@ -187,6 +187,7 @@ void WriteOperation::addFallbackFor(NodeId fallback, NodeId primary)
 void WriteOperation::minted(const Result<Replica::Minted>& minted)
 {
     const NodeId self = m_ports.peers.self();
+    m_request.priorRead.reset(); // it may be large
     if (!minted) {
         m_tally.markMissing(self, MissingReason::Refused, minted.error().message);
         m_isStopped = true;

@@ -4,6 +4,7 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/engine/storage/history_index.h"
 #include "nodecore/engine/version/crdt/past.h"
+#include "nodecore/engine/version/crdt/unknown_expiry.h"
 
 #include <algorithm>
 #include <set>
@@ -88,8 +89,14 @@ std::vector<Sibling> rememberedStates(const Key& key, std::vector<Sibling> super
 {
     std::erase_if(before,
                   [&key](const Sibling& version) { return checksumOf(key, version) != version.checksum; });
-    for (Sibling& version : superseded)
+    before = crdt::withInheritedExpiries(std::move(before));
+    for (Sibling& version : superseded) {
+        if (crdt::hasUnknownExpiry(version.metadata)) {
+            version.metadata = crdt::inheritedMetadata(version.written, version.metadata, before);
+            version.checksum = checksumOf(key, version);
+        }
         version = crdt::asRemembered(std::move(version), before, now);
+    }
     std::stable_partition(superseded.begin(), superseded.end(), [&key](const Sibling& version) {
         return version.tombstone || checksumOf(key, version) == version.checksum;
     });

@@ -65,6 +65,7 @@ void BatchedWrites::handOverMinting(Ticket ticket)
 void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
 {
     Write& write = *ticket;
+    write.request.priorRead.reset(); // it may be large
     if (!minted || write.isHandedOver() || minted->encoded.size() > 2 * LargeRequests::Limits().smallBelow) {
         if (!write.isHandedOver())
             handOverMinting(ticket);

@@ -35,7 +35,7 @@ void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, 
                          .options = options,
                          .ttl = ttl},
                         std::move(done));
-    GetRequest read{key, options};
+    GetRequest read{.key = key, .options = options, .decidesWrite = true};
     keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options, ttl,
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {
         if (!seen)

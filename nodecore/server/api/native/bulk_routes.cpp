@@ -84,7 +84,7 @@ public:
 private:
     void read(size_t i)
     {
-        m_keys.get({m_entries[i].key, m_terms.options},
+        m_keys.get({.key = m_entries[i].key, .options = m_terms.options, .decidesWrite = true},
                    [self = shared_from_this(), i](const RequestResult<GetResponse>& found) {
                        if (found)
                            self->m_results[i] = self->resultOf(self->m_entries[i].key, found->siblings);

@@ -150,6 +150,69 @@ private Q_SLOTS:
         QCOMPARE(expiryIn(last), expiryIn(first->siblings));
     }
 
+    void aReadThatDecidesAWriteWaitsForTheSlowPrimary()
+    {
+        Shop shop(4);
+        QVERIFY(shop.put(1, overwrite("first")));
+        shop.cluster.runFor(100ms);
+        shop.cluster.network().clog(shop.address(1), shop.address(0));
+        shop.cluster.network().clog(shop.address(2), shop.address(0));
+        QVERIFY(shop.put(1, plain("second")));
+        shop.cluster.crash(shop.walk[2]);
+        QVERIFY(shop.reaches(0, 3));
+        QCOMPARE(valuesOf(shop.cluster.get(shop.walk[0], "k")->siblings), QByteArrayList{"first"});
+        QByteArrayList found;
+        shop.cluster.node(shop.walk[0])
+            .get({.key = keyOf("k"), .options = {}, .decidesWrite = true},
+                 [&found](const RequestResult<GetResponse>& read) {
+                     found = valuesOf(read.value().siblings);
+                 });
+        shop.cluster.touched(shop.walk[0]);
+        shop.cluster.runFor(200ms);
+        shop.healed();
+        QCOMPARE(found, (QByteArrayList{"first", "second"}));
+    }
+
+    void aPrimaryThatReturnsDuringTheReadIsAsked()
+    {
+        Shop shop(4);
+        shop.cluster.crash(shop.walk[0]);
+        PutRequest first = overwrite("first");
+        first.options.sloppy = false;
+        QVERIFY(shop.reaches(1, 3) && shop.put(1, first));
+        shop.cluster.crash(shop.walk[1]);
+        shop.cluster.crash(shop.walk[2]);
+        shop.cluster.start(shop.walk[0]);
+        shop.cluster.runFor(10s);
+        shop.cluster.network().clog(shop.address(3), shop.address(0)); // the read waits for this fallback
+        shop.cluster.start(shop.walk[1]);
+        shop.cluster.network().tamper([&shop](int, int, QByteArray&) {
+            if (std::ranges::count_if(shop.cluster.node(shop.walk[0]).reach(), &MemberReach::isUp) == 3)
+                shop.cluster.network().unclog(shop.address(3), shop.address(0));
+        });
+        QVERIFY(shop.put(0, overwrite("last")));
+        shop.cluster.network().tamper({});
+        QCOMPARE(valuesOf(shop.healed()), QByteArrayList{"last"});
+    }
+
+    void anOlderFirstPrimaryGetsTheContextOfWhatItHasMissed()
+    {
+        VersionVector forwarded;
+        Shop shop(3, ProtocolOffer::catchesUp);
+        shop.cluster.crash(shop.walk[0]);
+        QVERIFY(shop.reaches(1, 2));
+        const Dot missed = shop.put(1, overwrite("missed")).value().dot;
+        shop.cluster.start(shop.walk[0]);
+        shop.cluster.runFor(5s);
+        shop.cluster.network().watch([&forwarded](int, int, auto, QByteArrayView bytes, MonoTime) {
+            const wire::Message message = wire::decode(bytes).value();
+            if (const auto* write = std::get_if<wire::ForwardRequest>(&message))
+                forwarded = write->context;
+        });
+        QVERIFY(shop.put(1, overwrite("last")));
+        QVERIFY(forwarded.covers(missed));
+    }
+
     void oneFullDiskStopsNoConditionalDelete()
     {
         Shop shop(3);
@@ -170,7 +233,9 @@ private Q_SLOTS:
         Shop shop(5);
         const auto first = shop.put(0, setField("a", "1", 100s));
         QVERIFY(first && shop.cutOffFallbacks());
-        QVERIFY(shop.put(3, setField("b", "2")) && shop.put(4, setField("c", "3")));
+        PutRequest conditional = setField("c", "3");
+        conditional.precondition = Precondition::Present;
+        QVERIFY(shop.put(3, setField("b", "2")) && shop.put(4, conditional));
         const SiblingSet merged = shop.healed();
         QCOMPARE(valuesOf(merged), QByteArrayList{R"({"a":"1","b":"2","c":"3"})"});
         QCOMPARE(expiryIn(merged), expiryIn(first->siblings));

@@ -167,7 +167,7 @@ void deleteKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
     if (const auto refused = refusedWithoutSecret(ports.keys.secrets()))
         return reply.fail(*refused);
     const RequestOptions options = optionsOf(request, ports);
-    ports.keys.get({request.key, options},
+    ports.keys.get({.key = request.key, .options = options, .decidesWrite = true},
                    [reply, ports, options, key = request.key](const RequestResult<GetResponse>& seen) {
                        if (!seen)
                            return refuse(reply, seen.error().error);

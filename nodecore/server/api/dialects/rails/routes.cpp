@@ -59,12 +59,13 @@ void put(const ClientKeys& keys, PutRequest write, PutCallback done)
 {
     if (!isAssignment(write) || keys.isStrict(write.key))
         return keys.put(std::move(write), std::move(done));
-    keys.get({write.key, write.options}, [keys, write, done](const RequestResult<GetResponse>& read) {
-        if (read)
-            keys.put(completeAssignment(write, read->siblings), done);
-        else
-            done(tl::make_unexpected(read.error()));
-    });
+    keys.get({.key = write.key, .options = write.options, .decidesWrite = true},
+             [keys, write, done](const RequestResult<GetResponse>& read) {
+                 if (read)
+                     keys.put(completeAssignment(write, read->siblings), done);
+                 else
+                     done(tl::make_unexpected(read.error()));
+             });
 }
 
 void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& reply)

@@ -96,7 +96,9 @@ void CellUpdates::beginNext(const Key& key)
 void CellUpdates::read(const RoundPtr& round)
 {
     const CellUpdate& first = round->updates.front();
-    first.keys.get({round->key.value_or(Key::placeholder()), readOptionsOf(first)},
+    first.keys.get({.key = round->key.value_or(Key::placeholder()),
+                    .options = readOptionsOf(first),
+                    .decidesWrite = first.isWrite},
                    [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
                        if (self && found)
                            self->compute(round, found->siblings);
