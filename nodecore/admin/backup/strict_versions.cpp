@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/strict_versions.h"
 
+#include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/protocol/route.h"
-#include "nodecore/protocol/strict_margin.h"
+
+#include <QDateTime>
 
 #include <algorithm>
 #include <chrono>
@@ -13,8 +15,9 @@ using namespace Qt::StringLiterals;
 
 Result<void> skipStrictVersions(ClusterPort& port, const SourceSurvey& target, qint64 highest)
 {
-    const QByteArray path = QByteArray(route::strictSkip.data()) + "?up_to=" +
-                            QByteArray::number(static_cast<quint64>(highest) + strictVersionMargin);
+    const quint64 upTo = strict::versionAfterTakeover(static_cast<quint64>(highest),
+                                                      WallTime{QDateTime::currentMSecsSinceEpoch()});
+    const QByteArray path = QByteArray(route::strictSkip.data()) + "?up_to=" + QByteArray::number(upTo);
     QStringList failures = target.missing.values();
     for (const auto& [name, url] : target.sources) {
         if (const auto answer = answeredBody(

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/strict_keys.h"
 
+#include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -36,17 +37,6 @@ std::optional<Error> whyTooWeak(const RequestOptions& options, size_t primaries)
 bool votesAlone(const Membership& membership)
 {
     return membership.table().ringMembers().size() <= 1 || membership.settings().now.replicas == 1;
-}
-
-// Returns a number above all that a node may have forgotten. The margin suffices after one loss. The clock
-// only raises the result, for the case that the record of an earlier skip is lost too.
-quint64 versionAfterLoss(quint64 highestKnown, WallTime now)
-{
-    constexpr quint64 margin = 1'000'000'000'000; // three years of 10 000 writes a second
-    constexpr quint64 versionsPerMs = 100;
-    constexpr qint64 latestMs = qint64{1} << 42U; // in the year 2109
-    const auto ms = static_cast<quint64>(std::clamp<qint64>(now.msSinceEpoch, 0, latestMs));
-    return std::max(highestKnown + margin + ms, versionsPerMs * ms);
 }
 
 } // namespace

@@ -50,6 +50,8 @@ class BadDisk(Usage):
         node = self.serve()
         self.box.ctl("strict", "add", "lock/")
         versions = []
+        node.write(b"lock/a", b"held", query="?overwrite=true")
+        self.box.ctl("backup", "saved")
         for run in range(3):
             mark = f"<mark {run}>".encode()
             node.write(b"mark", mark)
@@ -62,6 +64,10 @@ class BadDisk(Usage):
             settle([node])
         # Whether the lost commits held a promise depends on timing, so the size of each skip is checked.
         self.assertGreater(min(versions[3] - versions[2], versions[6] - versions[5]), 10**9)
+        node.stop()
+        successor = self.serve(name="m1")
+        self.box.ctl("restore", "saved", "--yes")
+        self.assertGreater(successor.api(f"kv/lock/a{PATIENT}&overwrite=true", "PUT", b"held")["version"], versions[-1])
 
     def survive_damage(self, run):
         victim, witness, absent = self.chance.sample(self.nodes, 3)

@@ -4,11 +4,11 @@
 #include "nodecore/engine/membership/records/identity.h"
 #include "nodecore/engine/strict/promises.h"
 #include "nodecore/engine/strict/register.h"
+#include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/version/crdt/overlap.h"
 #include "nodecore/engine/wire/hello.h"
-#include "nodecore/protocol/strict_margin.h"
 #include "nodecore/server/api/side_by_side.h"
 #include "nodecore/server/host/stores/counter_check.h"
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
@@ -223,7 +223,7 @@ bool SetAsideMerge::mustSkipVersionsFor(const Replica::Received& saved)
         return false;
     const bool isForeign = m_origin == StoreOrigin::OtherCluster;
     const quint64 highest = isForeign ? std::max(version, m_sourceCeiling) : version;
-    if (m_node.highestStrictVersion() >= highest + (isForeign ? strictVersionMargin : 0))
+    if (m_node.highestStrictVersion() >= highest + (isForeign ? strict::versionMargin : 0))
         return false;
     m_progress.strictVersion = std::max(m_progress.strictVersion, highest);
     return true;

@@ -36,7 +36,7 @@ public:
         quint64 skipped = 0; // the folder may have their only copy
         std::vector<SkippedKey> firstSkipped;
         // Not 0: strict keys were skipped until the cluster has skipped the numbers up to this one, and
-        // strictVersionMargin more.
+        // strict::versionMargin more.
         quint64 strictVersion = 0;
         QString problem; // why the merge stopped
     };
