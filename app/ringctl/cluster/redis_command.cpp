@@ -28,7 +28,7 @@ ExitCode reportDatabases(const Invocation& in, bool areOn)
     return ExitCode::Ok;
 }
 
-// Returns the members that still answer with the other state.
+// Returns the members that do not answer, or still have the other state.
 QStringList membersBeforeSwitch(const Members& members, bool areOn)
 {
     const auto ask = [](NodeClient& client, QObject* context, ClientCallback<ClusterSnapshot> done) {
@@ -36,10 +36,26 @@ QStringList membersBeforeSwitch(const Members& members, bool areOn)
     };
     QStringList names;
     for (const auto& [name, answer] : askMembers<ClusterSnapshot>(members, ask)) {
-        if (answer && answer->hasRedisDatabases != areOn)
+        if (!answer || answer->hasRedisDatabases != areOn)
             names.append(name);
     }
     return names;
+}
+
+ExitCode awaitSwitch(const Invocation& in, Members members, bool areOn)
+{
+    members.removeIf(hasLeftRing);
+    for (const QDeadlineTimer deadline(std::chrono::seconds(10));; pauseFor(std::chrono::milliseconds(50))) {
+        const QStringList late = membersBeforeSwitch(members, areOn);
+        if (late.isEmpty())
+            return reportDatabases(in, areOn);
+        if (deadline.hasExpired())
+            return fail(
+                ExitCode::Failed, u"unavailable"_s,
+                u"The switch is not confirmed by %1. Look for a dead node, a full disk or a split in \"ringctl status\", then repeat the command."_s
+                    .arg(late.join(u", ")),
+                in.json);
+    }
 }
 
 ExitCode switchDatabases(const Invocation& in, Members members, bool areOn)
@@ -56,18 +72,7 @@ ExitCode switchDatabases(const Invocation& in, Members members, bool areOn)
             in.json);
     if (!begun)
         return fail(begun.error(), in.json);
-    members.removeIf(hasLeftRing);
-    for (const QDeadlineTimer deadline(std::chrono::seconds(10));; pauseFor(std::chrono::milliseconds(50))) {
-        const QStringList late = membersBeforeSwitch(members, areOn);
-        if (late.isEmpty())
-            return reportDatabases(in, areOn);
-        if (deadline.hasExpired())
-            return fail(
-                ExitCode::Failed, u"unavailable"_s,
-                u"Not switched yet: %1. Look for a full disk or a split in \"ringctl status\", then repeat the command."_s
-                    .arg(late.join(u", ")),
-                in.json);
-    }
+    return awaitSwitch(in, std::move(members), areOn);
 }
 
 ExitCode showOrSwitchDatabases(const Invocation& in)
@@ -78,8 +83,10 @@ ExitCode showOrSwitchDatabases(const Invocation& in)
     const auto cluster = snapshotOf(in);
     if (!cluster)
         return fail(cluster.error(), in.json);
-    if (in.arguments.isEmpty() || cluster->hasRedisDatabases == areOn)
+    if (in.arguments.isEmpty())
         return reportDatabases(in, cluster->hasRedisDatabases);
+    if (cluster->hasRedisDatabases == areOn)
+        return awaitSwitch(in, cluster->members, areOn);
     if (!in.json)
         print(
             areOn

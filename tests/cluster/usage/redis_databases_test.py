@@ -73,6 +73,7 @@ class Databases(Usage):
         nodes[2].stop()
         wait_for("n1 notices", lambda: "n3" not in nodes[0].reaches())
         self.assertIn("n3 is unreachable", self.box.run("ringctl", "redis", "databases", "on", "--yes").stderr)
+        self.assertIn("not confirmed by n3", self.box.run("ringctl", "redis", "databases", "off").stderr)
         nodes[2].start(nodes)
         settle(nodes)
         self.said(0, "redis", "databases", "on", "--yes")
