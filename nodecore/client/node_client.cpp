@@ -305,13 +305,13 @@ ClientError unstorableType()
     return error;
 }
 
-// The tools write a whole set or map in order to copy it or to put it back.
 NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& value,
                          const QByteArray& ringContext, const ClientOptions& options)
 {
     NodeRequest request{method, keyTarget(key, options, true, value.ttl), {}, value.bytes};
     if (!value.contentType.isEmpty())
-        request.headers.emplaceBack("Content-Type", crdt::asCopy(value.contentType));
+        request.headers.emplaceBack("Content-Type",
+                                    options.isNewValue ? value.contentType : crdt::asCopy(value.contentType));
     else if (!value.bytes.isEmpty())
         request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
     if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field

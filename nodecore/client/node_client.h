@@ -142,6 +142,8 @@ struct ClientOptions {
     bool ifUnchanged = false;
     // Only for put() and remove(): replace whatever the key holds by now. Takes no context and no condition.
     bool overwrites = false;
+    // For put(): the value was never in a cluster, so a set or a map does not get the limits of a copy.
+    bool isNewValue = false;
     bool isStale = false; // for get(): one replica is enough, also for a strict key
     // For reads of values that are written again or exported: see NodeClient::addContentType().
     bool needsContentTypes = false;

@@ -262,6 +262,7 @@ ExitCode put(const Invocation& in)
                     in.json);
     ClientOptions options = call->options;
     options.ifAbsent = in.isSet(u"if-absent"_s);
+    options.isNewValue = true;
     NodeClient client(in.nodes);
     if (const auto refused = refuseEmptyCondition(in, client, *call))
         return *refused;

@@ -35,6 +35,7 @@ void SubtotalFolder::prepare(const Key& key, Edit& update)
     if (stored.size() < order.leastBytes)
         return;
     const SiblingSet own = SiblingSet::decode(key, stored).value_or(SiblingSet());
+    order.leastBytes += crdt::foldBytesPerActor * std::ssize(own.context().entries());
     const bool awaitsFold = crdt::awaitsFold(own);
     if (awaitsFold)
         order.provenSeal = m_complete.value(key).provenSealOf(own);

@@ -99,6 +99,25 @@ class Copies(Kinds):
         self.assertEqual(held(node, same + changed), whole(same) | saved)
         self.assert_takes_updates(node, same + changed)
 
+    def test_a_merge_after_a_restore_adds_only_what_no_import_has_brought(self) -> None:
+        old = self.serve()
+        keys = restored, same, changed, reset = [f"{name}/counter" for name in ("restored", "same", "changed", "reset")]
+        for key in keys:
+            update(old, key, FIRST)
+        self.box.ctl("backup", "saved")
+        for key in keys:
+            update(old, key, FIRST)
+        update(old, changed, SECOND)
+        old.stop()
+        node = self.serve(name="m1")
+        self.box.ctl("restore", "saved", "--yes")
+        for key, number in (same, 20), (changed, 20), (reset, 0):  # as an import writes them
+            self.box.ctl("put", key, number, "--replace", "--content-type", content_type(key))
+        shutil.copytree(old.data, node.data / "set-aside-1")
+        said = self.said(1, "cluster", "merge", "m1", "--yes")
+        self.assertEqual([key for key in keys if f"{key}: A number was written whole" in said], [changed])
+        self.assertEqual([held(node, [key])[key][0][1] for key in (restored, same, changed, reset)], [20, 20, 20, 10])
+
     def test_each_tool_names_the_two_types_of_a_conflict(self) -> None:
         nodes = one, other = self.cluster("--history", 4, size=2)
         with self.split(nodes):
@@ -197,6 +216,9 @@ class Limits(Kinds):
                                  {"Content-Type": content_type("set") + more}) for more in ("", "; copy=true")]
             self.assertEqual([answer.status for answer in answers], statuses)
         self.assertEqual([large.call("POST", "/api/v1/set/set", {"add": [member]}).status for member in "7x"], [200, 413])
+        put = "ringctl", "put", "typed", json.dumps([str(number) for number in range(1000)]), "--url", small.url
+        done = [self.box.run(*put, "--content-type", content_type("set") + more) for more in ("", "; copy=true")]
+        self.assertEqual([each.returncode == 0 for each in done], [False, True])
         self.assertEqual(small.call("PUT", "/api/v1/kv/text", bytes(5000), {"Content-Type": "a/b; copy=true"}).status, 413)
 
 

@@ -14,6 +14,8 @@ namespace ringmaster::crdt {
 inline constexpr quint16 firstVersionWithSeals = 12;
 // A fold must save at least this much.
 inline constexpr qsizetype leastFoldedBytes = qsizetype{8} * 1024;
+// What a fold may add to the state's vectors.
+inline constexpr qsizetype foldBytesPerActor = 30;
 
 // Allows an update to seal, and to fold a seal that is proven.
 struct FoldOrder {

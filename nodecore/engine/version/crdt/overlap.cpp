@@ -40,15 +40,38 @@ bool remembers(const State& later, const State& earlier)
            std::ranges::any_of(later.entries(), isEarlierEntry);
 }
 
-// True if a join would add subtotals of `original` to a number that may be their sum.
+Sum sumAt(const State& state, const Entry& entry)
+{
+    return sumOf(entriesAt(state, entry.type, entry.name)).value_or(0);
+}
+
+// A copy that remembers a part of the original, as after a restore, lacks only the later increments. True if
+// a number that was written whole has already moved in their direction. A reset moves the other way.
+bool anticipatesIncrements(const State& copy, const State& original)
+{
+    State joined = copy;
+    joined.join(original);
+    return std::ranges::any_of(copy.entries(), [&](const Entry& entry) {
+        if (entry.kind != Entry::Kind::Number || original.seen().covers(entry.dot))
+            return false;
+        const Sum unseen = sumAt(joined, entry) - sumAt(copy, entry);
+        const Sum remembered = sumAt(original, entry) - unseen;
+        const qint64 moved = clamped(sumOf({&entry, 1}).value_or(0) - remembered);
+        return unseen != 0 && moved != 0 && (moved > 0) == (clamped(unseen) > 0);
+    });
+}
+
+// True if a join would add subtotals of `original` to a number that may contain them.
 bool mayBeCopyOf(const State& copy, const State& original)
 {
+    if (remembers(copy, original))
+        return anticipatesIncrements(copy, original);
     const auto meetsNumber = [&](const Entry& entry) {
         return entry.kind == Entry::Kind::Subtotal && entry.isLive() && !copy.seen().covers(entry.dot) &&
                std::ranges::count(entriesAt(copy, entry.type, entry.name), Entry::Kind::Number,
                                   &Entry::kind) > 0;
     };
-    return !remembers(copy, original) && std::ranges::any_of(original.entries(), meetsNumber);
+    return std::ranges::any_of(original.entries(), meetsNumber);
 }
 
 // True if the state has each item, not counting its own increments.
