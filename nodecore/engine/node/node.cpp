@@ -217,8 +217,12 @@ void Node::put(PutRequest request, PutCallback done)
             return done(tl::make_unexpected(unanswered(whyVersionMayBeStale().value_or(*refusal))));
     }
     const quint16 inUse = m_impl->m_transport.versionInUse().value_or(protocolVersion);
-    if (const Result<void> admitted = admitUpdate(request, m_impl->m_config.maxValueBytes, inUse); !admitted)
-        return done(tl::make_unexpected(unanswered(whyVersionMayBeStale().value_or(admitted.error()))));
+    if (const Result<void> admitted = admitUpdate(request, m_impl->m_config.maxValueBytes, inUse);
+        !admitted) {
+        const std::optional<Error> stale =
+            inUse < firstVersionWithCrdts ? whyVersionMayBeStale() : std::nullopt;
+        return done(tl::make_unexpected(unanswered(stale.value_or(admitted.error()))));
+    }
     if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;

@@ -95,6 +95,21 @@ bool isUnconditionalOverwrite(const PutRequest& write)
     return write.replacesAll && write.precondition == Precondition::None;
 }
 
+// A cluster with W = 1 has chosen that no write waits for another node.
+bool waitsForNobody(const RingView& rings, const RequestOptions& ofWrite)
+{
+    return rings.replication().writeQuorum == 1 &&
+           answersNeeded(rings, ofWrite, &Replication::writeQuorum).current == 1;
+}
+
+// True if a read may have its quorum without any primary of an acknowledged write.
+bool isQuorumTooSmall(const RingView& rings, const RequestOptions& ofRead, size_t primaries)
+{
+    return rings.replication().writeQuorum > 1 &&
+           answersNeeded(rings, ofRead, &Replication::readQuorum).current <
+               overlappingPrimaries(primaries, rings.replication());
+}
+
 } // namespace
 
 int overlappingPrimaries(size_t primaries, const Replication& replication)
@@ -105,13 +120,15 @@ int overlappingPrimaries(size_t primaries, const Replication& replication)
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
 {
     const std::vector<NodeId>& primaries = primariesOf(ports, write.key);
-    return hasSignsOfFailure(ports, missed, write, primaries) && !isOverlapEveryone(ports.peers, primaries);
+    return isQuorumTooSmall(ports.peers.rings(), {}, primaries.size()) ||
+           (hasSignsOfFailure(ports, missed, write, primaries) && !isOverlapEveryone(ports.peers, primaries));
 }
 
-bool mustAskEveryone(const OperationPorts& ports, const Key& key)
+bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read)
 {
-    const std::vector<NodeId>& primaries = primariesOf(ports, key);
-    return isAnyImpaired(ports.peers, primaries) && !isOverlapEveryone(ports.peers, primaries);
+    const std::vector<NodeId>& primaries = primariesOf(ports, read.key);
+    return isQuorumTooSmall(ports.peers.rings(), read.options, primaries.size()) ||
+           (isAnyImpaired(ports.peers, primaries) && !isOverlapEveryone(ports.peers, primaries));
 }
 
 bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,
@@ -140,9 +157,8 @@ CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, cons
     if (!isCalm && !isOverlapEveryone(ports.peers, primaries))
         return read;
     const RingView& rings = ports.peers.rings();
-    const bool waitsForNobody = isCalm && need.step == None &&
-                                answersNeeded(rings, write.options, &Replication::writeQuorum).current == 1;
-    const int needed = waitsForNobody ? 1 : overlappingPrimaries(primaries.size(), rings.replication());
+    const bool isAlone = isCalm && need.step == None && waitsForNobody(rings, write.options);
+    const int needed = isAlone ? 1 : overlappingPrimaries(primaries.size(), rings.replication());
     const bool isWitnessed =
         write.forwarder.clockDigest && write.origin && std::ranges::count(primaries, write.origin->node) > 0;
     if (isCalm && needed == 1 && !isWitnessed)
@@ -162,7 +178,8 @@ wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWri
     if (!write.replacesAll && write.precondition == Precondition::None)
         return {};
     wire::ForwarderView view{.distrustsCoordinator = missed.mayHaveMissedAt(coordinator, ports.clock.now()) ||
-                                                     ports.hints.holds(write.key)};
+                                                     ports.hints.holds(write.key),
+                             .asksOnlyForRepeat = write.forwarder.asksOnlyForRepeat};
     if (isUnconditionalOverwrite(write))
         view.clockDigest = ownClockDigest(ports, write.key, ports.peers.actorOf(coordinator));
     return view;

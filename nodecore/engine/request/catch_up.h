@@ -32,10 +32,10 @@ struct CatchUp {
 };
 CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 
-// True if the fastest N - W + 1 primaries may lack a write that another reachable node has.
+// True if an ordinary read of the write's key may miss a write that a reachable node has.
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 // The same for a read on any node.
-bool mustAskEveryone(const OperationPorts& ports, const Key& key);
+bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read);
 // True if the first primary may have missed writes, and is too old to be told so. Its overwrites then need
 // the context of a read.
 bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,

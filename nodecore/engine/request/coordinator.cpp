@@ -45,7 +45,7 @@ Coordinator::Coordinator(OperationPorts ports, Timers& timers, Store& store, wir
 void Coordinator::get(GetRequest request, GetCallback done)
 {
     if (request.decidesWrite && !validateQuorums(m_ports.peers, request.options, "r") &&
-        mustAskEveryone(m_ports, request.key))
+        mustAskEveryone(m_ports, request))
         return getFromEveryone(std::move(request), std::move(done));
     request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
     const OperationTime limits = timeLimitsOf(request.options, m_ports.clock.now());
@@ -126,6 +126,14 @@ RequestFailure firstAttemptInProgress()
             true};
 }
 
+RequestFailure leftToPrimaryWithRoom()
+{
+    return {.error = {ErrorCode::ReadOnly,
+                      QStringLiteral("This node's disk is full, so another primary decides this write. "
+                                     "Nothing was written.")},
+            .quorum = {}};
+}
+
 } // namespace
 
 void Coordinator::coordinate(PendingWrite&& write)
@@ -146,6 +154,8 @@ void Coordinator::coordinate(PendingWrite&& write)
     };
     if (auto* earlier = std::get_if<RememberedWrites::Minted>(&known))
         beginWrite(std::move(write), std::move(earlier->minted));
+    else if (write.request.forwarder.asksOnlyForRepeat)
+        write.fail(leftToPrimaryWithRoom());
     else
         checkAndWrite(std::move(write));
 }

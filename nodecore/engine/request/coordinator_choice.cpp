@@ -28,14 +28,19 @@ bool mustAskFullPrimary(const PutRequest& request)
     return !request.idempotencyId.isEmpty() && !request.isNewToFullPrimary;
 }
 
+// A full disk takes a delete. But a delete with a condition, or one that overwrites, has to meet the writes
+// of values at one node.
+bool followsValues(const PutRequest& request)
+{
+    return request.content || request.precondition != Precondition::None || request.replacesAll;
+}
+
 // Returns why a primary does not coordinate the write even if it is reachable.
 std::optional<QString> whyPassedOver(const OperationPorts& ports, NodeId primary, const PutRequest& request)
 {
     if (primary == ports.peers.self() && !ports.replica.canMint(request.key))
         return copyIsDamaged();
-    // A full disk takes a delete, but one with a condition has to meet the writes of values at one node.
-    const bool followsValues = request.content || isForFirstPrimary(request);
-    if (followsValues && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
+    if (followsValues(request) && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
         hasPrimaryWithRoom(primariesOf(ports, request.key), ports.peers))
         return QStringLiteral("its disk is full");
     return std::nullopt;
@@ -120,7 +125,7 @@ bool hasAblePrimary(const OperationPorts& ports, const PutRequest& request,
 
 bool goesToFullPrimary(const OperationPorts& ports, const PutRequest& request)
 {
-    if (!mustAskFullPrimary(request) || !request.content)
+    if (!mustAskFullPrimary(request) || !followsValues(request))
         return false;
     const PeerDirectory& peers = ports.peers;
     const std::vector<NodeId>& primaries = primariesOf(ports, request.key);

@@ -107,11 +107,13 @@ void Forwarder::beginAnewIfRefusedAsFull(PendingWrite& write)
         if (first || first.error().error.code != ErrorCode::ReadOnly || first.error().mayExist)
             return done(first);
         request.isNewToFullPrimary = true;
+        request.forwarder = {};
         // Not at once: the operation that has failed may still be on the stack.
         m_ports.timers.startAt(now(), [this, request, time, done] {
             admitWrite(m_ports.largeWrites, now(), {request, time, done}, m_ports.beginAnew);
         });
     };
+    write.request.forwarder.asksOnlyForRepeat = true;
 }
 
 // A stopping primary still acknowledges what was forwarded before its notice. If the next primary decided

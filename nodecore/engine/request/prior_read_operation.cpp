@@ -5,6 +5,7 @@
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
+#include <span>
 
 namespace ringmaster {
 
@@ -58,6 +59,7 @@ void PriorReadOperation::addNearestFallbacks()
         if (isReplica(node) || !peers.isReachable(node) || (wanted <= 0 && node != peers.self()))
             continue;
         m_tally.addCandidate(node, ReplicaRole::Fallback, QuorumTally::Rings::Neither);
+        m_fallbacks.push_back(node);
         --wanted;
     }
 }
@@ -159,9 +161,15 @@ bool PriorReadOperation::needsMoreAnswers(const SiblingSet& shown) const
     const auto isAwaited = [this](NodeId node) { return m_tally.isWaiting(node); };
     if (std::ranges::any_of(m_replicas, isAwaited) && (!isComplete() || shown.hidesValue()))
         return true;
-    // While a primary is away, any other node may have the only value.
-    const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
-    return !m_hasHeardPrimary || (!shown.hasValue() && !std::ranges::all_of(m_replicas, isReachable));
+    if (!m_hasHeardPrimary)
+        return true;
+    if (shown.hasValue())
+        return false;
+    // The fallback of an absent primary may have the only value. If too few primaries answer, any node may.
+    const auto isAway = [this](NodeId node) { return !m_ports.peers.isReachable(node); };
+    const auto away = std::ranges::count_if(m_replicas, isAway);
+    const auto standIns = std::span(m_fallbacks).first(std::min(size_t(away), m_fallbacks.size()));
+    return isComplete() ? std::ranges::any_of(standIns, isAwaited) : away > 0;
 }
 
 void PriorReadOperation::conclude()

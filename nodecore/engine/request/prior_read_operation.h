@@ -67,7 +67,8 @@ private:
     Slot m_slot;
     quint64 m_ringDigest;
     std::vector<NodeId> m_replicas;
-    QuorumTally m_tally; // only complete primaries count
+    std::vector<NodeId> m_fallbacks; // in the order of the walk
+    QuorumTally m_tally;             // only complete primaries count
     SiblingSet m_merged;
     std::optional<WallTime> m_earliestClock; // in the replies of other nodes
     bool m_hasHeardPrimary = false;          // one that is complete, or has a value

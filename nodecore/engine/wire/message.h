@@ -92,6 +92,9 @@ struct WriteReply {
 // What the node that forwards a write knows about the writes that the coordinator may have missed.
 struct ForwarderView {
     bool distrustsCoordinator = false;
+    // The coordinator's disk is full. Unless it remembers the idempotency id, it refuses the write, which
+    // then goes to a primary with room.
+    bool asksOnlyForRepeat = false;
     std::optional<quint64> clockDigest = {}; // of its own copy, if it is a complete primary
     friend bool operator==(const ForwarderView&, const ForwarderView&) = default;
 };

@@ -197,6 +197,7 @@ void readEdit(ByteReader& from, ForwardRequest& m)
 void writeForwarderView(ByteWriter& to, const ForwarderView& view)
 {
     to.u8(view.distrustsCoordinator ? 1 : 0);
+    to.u8(view.asksOnlyForRepeat ? 1 : 0);
     to.u8(view.clockDigest ? 1 : 0);
     if (view.clockDigest)
         to.u64(*view.clockDigest);
@@ -204,7 +205,7 @@ void writeForwarderView(ByteWriter& to, const ForwarderView& view)
 
 ForwarderView readForwarderView(ByteReader& from)
 {
-    ForwarderView view{.distrustsCoordinator = readFlag(from)};
+    ForwarderView view{.distrustsCoordinator = readFlag(from), .asksOnlyForRepeat = readFlag(from)};
     if (readFlag(from))
         view.clockDigest = from.u64();
     if (view == ForwarderView())

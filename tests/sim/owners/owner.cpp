@@ -95,6 +95,8 @@ void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& 
                        .timeout = m_ports.scenario.timeout};
     if (m_random.chance(0.1))
         request.idempotencyId = QByteArray::number(m_random.next());
+    if (mayUseOneDisk(owned) && m_random.chance(0.3))
+        request.options.quorum = 1;
     m_written = &owned;
     m_outset = m_ports.exceptions.outsetOf(owned.key, owned.latest);
     m_mustSucceed = write.verb == OwnedWrite::Verb::Delete && isOnlyOneDiskFull();
@@ -109,6 +111,12 @@ void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& 
         pause();
     };
     askAnyNode([&](Node& node) { node.put(request, answered); });
+}
+
+// A later write may miss one that only one disk has, and a lost disk takes it along.
+bool Owner::mayUseOneDisk(const OwnedKey& owned) const
+{
+    return owned.writesLeft == 1 && !owned.isStrict() && !m_ports.scenario.losesStore();
 }
 
 // A disk refuses all that is pending at the moment when it fills, so that moment has to be over.

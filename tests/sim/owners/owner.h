@@ -61,6 +61,7 @@ private:
     void send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& context);
     void acknowledged(OwnedKey& owned, const OwnedWrite& write, const PutResponse& response);
     void refused(OwnedKey& owned, const OwnedWrite& write, const RequestFailure& failure);
+    bool mayUseOneDisk(const OwnedKey& owned) const;
     bool isOnlyOneDiskFull() const;
     NamedException exceptionFor(const OwnedKey& owned, const QuorumReport& report);
     void note(OwnedKey& owned, const QString& what);

@@ -111,6 +111,8 @@ Scenario ownersScenarioFrom(const Scenario& ordinary)
     scenario.thinkTime = scenario.faultyFor / 25;
     scenario.timeout = random.between(1500ms, 3s);
     addFaults(scenario, ordinary, random);
+    if (random.chance(0.25))
+        scenario.readQuorum = 1;
     return scenario;
 }
 

@@ -38,9 +38,13 @@ PutRequest setField(const QByteArray& name, const QByteArray& value, Ttl ttl = n
 // A settled cluster. Its nodes are named by their place on the walk of the key "k".
 struct Shop {
     explicit Shop(int nodes, quint64 withheld = 0, quint16 version = protocolVersion)
-        : cluster({.nodes = nodes})
+        : Shop({.nodes = nodes}, withheld, version)
+    {}
+
+    explicit Shop(const VirtualClusterConfig& config, quint64 withheld = 0, quint16 version = protocolVersion)
+        : cluster(config)
     {
-        for (int node = 0; node < nodes; ++node)
+        for (int node = 0; node < config.nodes; ++node)
             cluster.configOf(node).transferBytesPerSecond = 4000;
         cluster.network().withhold(withheld);
         cluster.network().useVersion(version);
@@ -117,6 +121,49 @@ private Q_SLOTS:
         QVERIFY(shop.put(1, setField("state", "pending", noTtl, Scope::Whole)));
         QVERIFY(shop.put(size_t(through), setField("state", "done")));
         QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"state":"done"})"});
+    }
+
+    void aWriteThatNeedsOneDiskStillLearnsWhatItReplaces()
+    {
+        Shop shop(3);
+        shop.cluster.network().clog(shop.address(1), shop.address(0));
+        QVERIFY(shop.put(1, setField("state", "pending", noTtl, Scope::Whole)));
+        PutRequest later = setField("state", "done");
+        later.options.quorum = 1;
+        QVERIFY(shop.put(0, later));
+        QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"state":"done"})"});
+    }
+
+    void aSmallReadQuorumDecidesNoWrite()
+    {
+        VirtualClusterConfig config;
+        config.node.readQuorum = 1;
+        Shop shop(config);
+        shop.cluster.network().clog(shop.address(1), shop.address(0));
+        QVERIFY(shop.put(1, plain("text")));
+        std::optional<QByteArrayList> found;
+        shop.cluster.node(shop.walk[0])
+            .get({.key = keyOf("k"), .options = {}, .decidesWrite = true},
+                 [&found](const RequestResult<GetResponse>& read) {
+                     found = valuesOf(read.value().siblings);
+                 });
+        shop.cluster.touched(shop.walk[0]);
+        QVERIFY(shop.cluster.runUntil([&found] { return found.has_value(); }));
+        QCOMPARE(found.value_or(QByteArrayList()), QByteArrayList{"text"});
+        PutRequest create = plain("second");
+        create.precondition = Precondition::Absent;
+        QVERIFY(!shop.put(0, create));
+    }
+
+    void aSlowNodeThatStandsInForNobodyDelaysNoWrite()
+    {
+        Shop shop(5);
+        shop.cluster.crash(shop.walk[2]);
+        QVERIFY(shop.reaches(0, 4));
+        shop.cluster.network().clog(shop.address(4), shop.address(0));
+        const MonoTime began = shop.cluster.queue().now();
+        QVERIFY(shop.put(0, overwrite("text")));
+        QVERIFY(shop.cluster.queue().now() - began < 200ms);
     }
 
     void aValueMadeAfterADeleteHasNoOldTtl()
@@ -228,6 +275,29 @@ private Q_SLOTS:
         }
     }
 
+    void conditionsMeetAtOneNodeBesideAFullDisk()
+    {
+        Shop shop(3);
+        shop.cluster.disk(shop.walk[0]).becomeReadOnly(QStringLiteral("The disk is full."));
+        shop.cluster.runFor(10s);
+        for (Duration lead = 0us; lead < 5ms; lead += 250us) {
+            const VersionVector context = shop.put(1, overwrite("text")).value().siblings.context();
+            int acknowledged = 0;
+            for (const size_t through : {1U, 2U}) {
+                PutRequest write = plain(through == 1 ? SiblingSet::Content("next") : std::nullopt, context);
+                write.precondition = Precondition::Unchanged;
+                write.idempotencyId = QByteArray::number(lead.count() + qint64(through));
+                shop.cluster.node(shop.walk[through]).put(write, [&acknowledged](const auto& result) {
+                    acknowledged += result ? 1 : 0;
+                });
+                shop.cluster.touched(shop.walk[through]);
+                shop.cluster.runFor(lead);
+            }
+            shop.cluster.runFor(1s);
+            QCOMPARE(acknowledged, 1);
+        }
+    }
+
     void updatesThroughAFallbackKeepTheExpiry()
     {
         Shop shop(5);
@@ -250,6 +320,7 @@ private Q_SLOTS:
     {
         Shop shop(5);
         QVERIFY(shop.put(0, setField("a", "1", 5s)));
+        shop.cluster.runFor(100ms);       // so no fallback gets a hint of it
         shop.cluster.crash(shop.walk[2]); // so the expired value stays on the disks
         QVERIFY(shop.cutOffFallbacks());
         shop.cluster.runFor(5s);
