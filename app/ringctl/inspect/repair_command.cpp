@@ -24,6 +24,8 @@ struct NodeRepair {
     bool busy = true;
     ClientRepair before;
     ClientRepair after;
+    QStringList unreached = {}; // members that answer this command, but not the node
+    bool isFull = false;
 
     qint64 given() const { return after.objectsGiven - before.objectsGiven; }
     qint64 taken() const { return after.objectsTaken - before.objectsTaken; }
@@ -69,6 +71,27 @@ public:
         return true;
     }
 
+    // A node compares its data only with the members that it reaches.
+    void noteObstacles()
+    {
+        const auto note = [this](NodeRepair& node, const ClusterSnapshot& view) {
+            for (const MemberSnapshot& member : view.members) {
+                const bool isAsked =
+                    std::ranges::count(std::as_const(m_asked), member.id, &MemberSnapshot::id) > 0;
+                if (member.name == node.node)
+                    node.isFull = !member.takesWrites;
+                else if (isAsked && !member.reachable)
+                    node.unreached.append(member.name);
+            }
+        };
+        askRemaining<ClusterSnapshot>(
+            m_asked, m_nodes,
+            [](NodeClient& client, QObject* context, ClientCallback<ClusterSnapshot> done) {
+                askForMembers(client, context, std::move(done));
+            },
+            note);
+    }
+
     const QList<NodeRepair>& nodes() const { return m_nodes; }
 
 private:
@@ -101,6 +124,8 @@ struct RepairSum {
     qint64 taken = 0;
     qint64 divergentSlots = 0; // the largest number that a node found in its last round
     bool isWhole = true;       // every member took part
+    bool isSplit = false;
+    QStringList full = {};
 };
 
 RepairSum sumOf(const QList<NodeRepair>& nodes)
@@ -110,6 +135,9 @@ RepairSum sumOf(const QList<NodeRepair>& nodes)
         sum.isWhole = sum.isWhole && node.problem.isEmpty();
         if (!node.problem.isEmpty())
             continue;
+        sum.isSplit = sum.isSplit || !node.unreached.isEmpty();
+        if (node.isFull)
+            sum.full.append(node.node);
         sum.given += node.given();
         sum.taken += node.taken();
         sum.divergentSlots = qMax(sum.divergentSlots, node.after.divergentSlots);
@@ -129,6 +157,7 @@ QJsonObject repairJson(const QList<NodeRepair>& nodes, const RepairSum& sum, boo
             object.insert(u"objects_given"_s, node.given());
             object.insert(u"objects_taken"_s, node.taken());
             object.insert(u"divergent_slots"_s, node.after.divergentSlots);
+            object.insert(u"unreached"_s, QJsonArray::fromStringList(node.unreached));
         }
         list.append(object);
     }
@@ -144,8 +173,10 @@ void printRepair(const QList<NodeRepair>& nodes, const RepairSum& sum)
     QList<QStringList> rows;
     for (const NodeRepair& node : nodes) {
         if (node.problem.isEmpty())
-            rows.append({node.node, QString::number(node.peers), QString::number(node.given()),
-                         QString::number(node.taken())});
+            rows.append(
+                {node.node, QString::number(node.peers), QString::number(node.given()),
+                 QString::number(node.taken()),
+                 node.unreached.isEmpty() ? QString() : u"cannot reach "_s + node.unreached.join(u", ")});
         else
             rows.append({node.node, u"-"_s, u"-"_s, u"-"_s, node.problem});
     }
@@ -153,7 +184,13 @@ void printRepair(const QList<NodeRepair>& nodes, const RepairSum& sum)
     print(u"%1 sent, %2 received; %3 left"_s.arg(counted(sum.given, u"object"_s))
               .arg(sum.taken)
               .arg(counted(sum.divergentSlots, u"divergent slot"_s)));
-    if (sum.divergentSlots > 0)
+    if (sum.isSplit)
+        print(u"Nodes that cannot reach each other were not compared, and may differ. Mend the network, then "
+              "run the command again."_s);
+    if (sum.divergentSlots > 0 && !sum.full.isEmpty())
+        print(u"The disk of %1 takes no writes. Make room there, then run the command again."_s.arg(
+            sum.full.join(u", ")));
+    else if (sum.divergentSlots > 0)
         print(u"Writes during the repair make replicas differ for a moment. If the number stays above 0, run "
               "the command again."_s);
     if (!sum.isWhole)
@@ -192,6 +229,8 @@ ExitCode repair(const Invocation& in)
     bool isIdle = true;
     for (int pass = 0; pass < 2 && isIdle; ++pass) {
         run.begin();
+        if (pass == 1)
+            run.noteObstacles();
         isIdle = run.waitUntilIdle(clock, qint64{1000} * *seconds);
     }
     const RepairSum sum = sumOf(run.nodes());
@@ -202,7 +241,7 @@ ExitCode repair(const Invocation& in)
     if (!isIdle && !in.json)
         note(u"The nodes are still repairing after %1 and continue in the background."_s.arg(
             counted(*seconds, u"second"_s)));
-    return isIdle && sum.isWhole && sum.divergentSlots == 0 ? ExitCode::Ok : ExitCode::Failed;
+    return isIdle && sum.isWhole && !sum.isSplit && sum.divergentSlots == 0 ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace
@@ -215,7 +254,7 @@ QList<Command> repairCommands()
          0,
          u"Compare all replicas now and repair the differences."_s,
          u"Nodes do this regularly in the background. This command starts it on all nodes and waits for the "
-         "end. Exit code 1 if differences are left or a node did not take part."_s,
+         "end. Exit code 1 if differences are left, a node did not take part, or two nodes cannot reach each other."_s,
          {{u"slot"_s,
            u"Compare only this slot (0 to 65535), key by key; \"ringctl placement\" shows a key's slot."_s,
            u"N"_s},

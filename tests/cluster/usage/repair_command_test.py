@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""A node that has left, and runs again from an old copy of its folder, delays no maintenance."""
+"""ringctl repair waits for no former member, and reports no success for replicas that it has not compared."""
 
 import json
 import shutil
@@ -8,8 +8,8 @@ import unittest
 from usage import Usage, settle, wait_for
 
 
-class FormerMember(Usage):
-    def test_repair_and_scrub_end(self):
+class RepairCommand(Usage):
+    def test_a_former_member_with_an_old_folder_delays_no_repair_or_scrub(self):
         nodes = one, _, former = self.cluster("--replicas", 2, "--reap-after", 1, "--reap-quiet", 1)
         contexts = {key: one.write(key, b"v")["context"] for key in (b"%d" % number for number in range(20))}
         former.stop()
@@ -27,6 +27,15 @@ class FormerMember(Usage):
         report = json.loads(self.box.ctl("repair", "--timeout", 30, "--json"))
         self.assertEqual([each["node"] for each in report["nodes"]], ["n1", "n2"])
         self.said(0, "scrub", "--timeout", 30)
+
+    def test_a_split_is_a_failure(self):
+        nodes = one, other = self.cluster(size=2)
+        self.cut(one, [other])
+        wait_for("n1 is alone", lambda: one.reaches() == {"n1"})
+        self.assertRegex(self.said(1, "repair"), r"n1 .*cannot reach n2")
+        self.cut(one, [])
+        settle(nodes)
+        self.said(0, "repair")
 
 
 if __name__ == "__main__":
