@@ -118,6 +118,23 @@ class Copies(Kinds):
         self.assertEqual([key for key in keys if f"{key}: A number was written whole" in said], [changed])
         self.assertEqual([held(node, [key])[key][0][1] for key in (restored, same, changed, reset)], [20, 20, 20, 10])
 
+    def test_a_merge_of_what_was_restored_undoes_no_later_ttl_or_delete(self) -> None:
+        old = self.serve()
+        expiring, deleted = ([f"{kind}/{name}" for name in BOTH] for kind in ("expiring", "deleted"))
+        for key in expiring + deleted:
+            update(old, key, FIRST)
+        self.box.ctl("backup", "saved")
+        old.stop()
+        node = self.serve(name="m1")
+        self.box.ctl("restore", "saved", "--yes")
+        for key in expiring:
+            node.api(f"ttl/{key}?ttl_s=9000", "PUT")
+        self.box.ctl("delete", "--prefix", "deleted/", "--yes")
+        later = held(node, expiring + deleted)
+        shutil.copytree(old.data, node.data / "set-aside-1")
+        self.box.ctl("cluster", "merge", "m1", "--yes")
+        self.assertEqual(held(node, expiring + deleted), later)
+
     def test_each_tool_names_the_two_types_of_a_conflict(self) -> None:
         nodes = one, other = self.cluster("--history", 4, size=2)
         with self.split(nodes):

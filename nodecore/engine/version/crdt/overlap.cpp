@@ -101,9 +101,16 @@ bool disturbsFoldOf(const State& other, const State& state)
     return (knowsPart && !folding.absorbed.isEmpty()) || std::ranges::any_of(other.entries(), hasGrown);
 }
 
+// A delete or a plain value leaves no dot in a state.
+bool holdsOnlyStates(const SiblingSet& set)
+{
+    return std::ranges::all_of(set.allSiblings(),
+                               [](const Sibling& version) { return labelIn(version.metadata).has_value(); });
+}
+
 } // namespace
 
-bool mayOverlap(const SiblingSet& saved)
+bool mayCountTwice(const SiblingSet& saved)
 {
     return saved.hasStates() && soleTypeOf(saved) != Type::Set;
 }
@@ -114,6 +121,10 @@ Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live)
         return Overlap::Known;
     const State theirs = joinedState(saved);
     const State ours = joinedState(live);
+    // After a restore in another cluster only the states know each other. Beside a later write, the saved
+    // version would bring back its expiry, or an emptied value after a delete.
+    if (holdsOnlyStates(saved) && !theirs.isNew() && ours.seen().descends(theirs.seen()))
+        return Overlap::Copied;
     if (!shareAnOrigin(saved, live)) {
         if (mayBeCopyOf(ours, theirs)) {
             const std::optional<Type> type = soleTypeOf(saved);

@@ -14,8 +14,8 @@ enum class Overlap : quint8 {
     Folded,      // one side has folded subtotals that the other side has changed
 };
 
-// False if overlapOf() is Known for any live set.
-bool mayOverlap(const SiblingSet& saved);
+// False if the saved value has no increments, so that a join is harmless without a check.
+bool mayCountTwice(const SiblingSet& saved);
 // Both sets should hide what has expired.
 Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live);
 

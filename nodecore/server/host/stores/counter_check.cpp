@@ -58,7 +58,7 @@ void checkCounters(Node& node, const Key& key, SiblingSet saved,
                 replica.isDamaged || (replica.reachable && isUnfilled(node, replica.node));
             unheard += hasNothing ? 0 : 1;
         }
-        if (unheard >= node.settings().now.writeQuorum)
+        if (unheard >= node.settings().now.writeQuorum && crdt::mayCountTwice(saved))
             return done(KeyMerge{
                 u"Too few replicas of this counter or map have answered. Start or remove the nodes that are down, and merge again."_s});
         live.hideExpired(placement.at);

@@ -127,7 +127,7 @@ void SetAsideMerge::checkPage(std::vector<Replica::Received> sets)
             finished();
         };
         SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
-        if (alive && crdt::mayOverlap(set) && !needsDecision(saved))
+        if (alive && set.hasStates() && !needsDecision(saved))
             checkCounters(m_node, saved.key, std::move(set), checked);
         else
             checked(std::nullopt);
