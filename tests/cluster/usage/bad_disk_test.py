@@ -92,8 +92,14 @@ class BadDisk(Usage):
         log_begins = victim.log.stat().st_size
         absent.start(self.nodes)
         needs_operator = self.start_as_told(victim)
-        wait_for("the two nodes meet", lambda: victim.name in absent.reaches())
-        self.try_to_break_promises(self.chance.choice([victim, absent]), lock, cart)
+
+        def is_outdated():  # The damage has taken the record of its last start. It serves nothing until it is refilled.
+            return b"is older than the one that it ran with last" in victim.log.read_bytes()[log_begins:]
+
+        wait_for("the two nodes meet", lambda: is_outdated() or victim.name in absent.reaches())
+        asked = self.chance.choice([victim, absent])
+        if not is_outdated():
+            self.try_to_break_promises(asked, lock, cart)
 
         witness.start(self.nodes)
         self.await_whole_cluster()

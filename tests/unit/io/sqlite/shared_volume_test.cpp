@@ -71,6 +71,8 @@ private Q_SLOTS:
     {
         m_harness->options().reserveBytes = qint64{1} << 20; // the log gets 64 pages of it
         m_harness->options().recoveryInterval = std::chrono::hours(1);
+        // A store that notices a pause folds, and would free blocks while the volume is being filled.
+        m_harness->options().now = [now = std::chrono::steady_clock::now()] { return now; };
         QVERIFY(storeValues());
         takeWhatIsFree();
         constexpr quint16 deletes = 200;

@@ -109,11 +109,14 @@ void MatrixTest::everyRouteAnswersAsItsPermissionSays()
     const QSslConfiguration configuration = m_cluster->pki.clientConfiguration(files);
     // A refused credential ends its connection.
     std::vector<std::unique_ptr<HttpRawClient>> clients(isRefused ? routes.size() : 1);
-    for (auto& client : clients)
-        client = dial(way, configuration);
-    for (size_t i = 0; i < routes.size(); ++i)
-        clients[i % clients.size()]->send(probeOf(routes[i], fields));
-    for (size_t i = 0; i < routes.size(); ++i) {
+    // With all handshakes at once, a busy machine would let the first connections time out.
+    constexpr size_t ahead = 16;
+    for (size_t i = 0, sent = 0; i < routes.size(); ++i) {
+        for (; sent < std::min(i + ahead, routes.size()); ++sent) {
+            if (sent < clients.size())
+                clients[sent] = dial(way, configuration);
+            clients[sent % clients.size()]->send(probeOf(routes[sent], fields));
+        }
         const Permission needed = routes[i].permission;
         int expected = holdersOf[static_cast<int>(needed)][rank] == 'x' ? 400 : 403;
         if (isRefused || (way == "TLS" && needed != Permission::None))
