@@ -32,7 +32,7 @@ ringmaster_group(server HEADERS network USES ringmaster_io ringmaster_protocol Q
     HOT api http+access+host api/resp+api/backup
     COLD .+api/accounts api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
 
-ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Qt6::WebSockets
+ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Qt6::WebSockets PRIVATELY dtl::dtl
     HOT batch+listing+merge+watch+call_options.cpp+client_json.cpp+node_client.cpp
     COLD .)
 

@@ -402,11 +402,12 @@ private Q_SLOTS:
 
     void aDifferenceHasTheChangedLines()
     {
-        QCOMPARE(differenceOf(R"({"a":1,"b":2})", R"({"a":1,"b":3})").join(u'|'),
-                 uR"(  {|    "a": 1,|-   "b": 2|+   "b": 3|  })"_s);
+        QCOMPARE(differenceOf(R"({"a":1,"b":2})", R"({"a":1,"b":3})").join(u'|'), u"- b: 2|+ b: 3"_s);
+        QCOMPARE(differenceOf(R"([{"id":1},{"id":2,"n":1}])", R"([{"id":2,"n":5}])").join(u'|'),
+                 uR"(- [1]: {"id":1}|- [2].n: 1|+ [2].n: 5)"_s);
         QCOMPARE(differenceOf(std::nullopt, "x"), {u"+ x"_s});
         const QByteArray rest = QByteArray("1,2,3,").repeated(50'000) + "4]";
-        QCOMPARE(differenceOf("[" + rest, "[0," + rest).mid(0, 3).join(u'|'), u"  [|+   0,|    1,"_s);
+        QCOMPARE(differenceOf("[" + rest, "[0," + rest), {u"+ [#1]: 0"_s});
     }
 };
 

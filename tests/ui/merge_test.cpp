@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The merge as a person uses it, and the clocks beside it.
-#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/causality/sibling_clocks.h"
 #include "ui/widgets/merge/merge_view.h"
@@ -9,6 +9,7 @@
 #include "ui/widgets/values/value_view.h"
 
 #include <QBuffer>
+#include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QRandomGenerator>
@@ -41,6 +42,26 @@ MergeVersions carts()
     return versionsOf({R"({"id":1.10,"ship":{"city":"Bergen"},"off":5,"milk":3,"jam":2})",
                        R"({"id":1.10,"ship":{"city":"Oslo"},"milk":2,"tea":1})"},
                       R"({"id":1.10,"ship":{"city":"Oslo"},"off":5,"milk":1})");
+}
+
+QByteArray itemOf(const QByteArray& sku, int quantity, int line)
+{
+    return "{\"sku\":\"" + sku + "\",\"qty\":" + QByteArray::number(quantity) +
+           ",\"line\":" + QByteArray::number(line) + '}';
+}
+
+QByteArray orderWith(const QByteArray& items, const QByteArray& position, int stock)
+{
+    return "{\"items\":[" + items + "],\"position\":[" + position +
+           "],\"stock\":" + QByteArray::number(stock) + '}';
+}
+
+MergeVersions orders()
+{
+    const QByteArray second = ',' + itemOf("B-220", 1, 2);
+    return versionsOf({orderWith(itemOf("A-100", 2, 1) + second + ',' + itemOf("C-017", 1, 3), "60.4,5.3", 9),
+                       orderWith(itemOf("A-100", 3, 1), "63.4,10.4", 9)},
+                      orderWith(itemOf("A-100", 1, 1) + second, "59.9,10.7", 10));
 }
 
 // A double would lose the last digits of these numbers.
@@ -221,10 +242,65 @@ private Q_SLOTS:
         typeInto(1, u"d"_s);
         QCOMPARE(result(), "a\nd\n");
         m_view->clear();
-        m_view->setVersions(versionsOf({"[2,3]", "[1,2,4]"}, "[1,2]"));
+        m_view->setVersions(versionsOf({"[1,3,4]", "[1,5]"}, "[1,2]"));
         QCOMPARE(result(), "open");
-        click(1, 4);
-        QCOMPARE(result(), "[2,3,4]");
+        QCOMPARE(rowText(2), u"item 2|2|3|5|3,5|Choose, or type"_s);
+        click(2, 4);
+        QCOMPARE(result(), "[1,3,5,4]");
+    }
+
+    void anOrderIsMergedItemByItem()
+    {
+        m_view->setVersions(orders());
+        QCOMPARE(rowText(1), u"items|3 items, matched by sku ▾||||"_s);
+        QCOMPARE(rowText(2), u"A-100 › qty|1|2|3||Choose, or type"_s);
+        QVERIFY(rowText(3).startsWith(u"B-220|") && rowText(3).endsWith(u"|removed✓||removed"));
+        QVERIFY(rowText(4).startsWith(u"C-017|–|"));
+        QCOMPARE(rowText(5), u"position|[59.9,10.7]|[60.4,5.3]|[63.4,10.4]||Choose, or type"_s);
+        QCOMPARE(rowText(6), u"stock|10|9✓|9✓|8|9"_s);
+        QVERIFY(MergeWords::progress(draft()).contains(u"changed stock from 10 to 9"));
+        click(2, 3);
+        click(5, 2);
+        click(6, 4);
+        QCOMPARE(result(), orderWith(itemOf("A-100", 3, 1) + ',' + itemOf("C-017", 1, 3), "60.4,5.3", 8));
+    }
+
+    void anotherFieldCanIdentifyTheItems()
+    {
+        m_view->setVersions(orders());
+        click(5, 2);
+        click(1, 1);
+        QAction* byLine = table()->findChild<QMenu*>()->actions().at(1);
+        QCOMPARE(byLine->text(), u"Match by line"_s);
+        byLine->trigger();
+        QVERIFY(rowText(1).contains(u"matched by line") && rowText(2).startsWith(u"1 › qty|"));
+        QCOMPARE(draft().openParts(), 1);
+        press(u"mergeUndo"_s);
+        QVERIFY(rowText(1).contains(u"matched by sku"));
+    }
+
+    void equalVersionsStillShowANumberThatBothChanged()
+    {
+        m_view->setVersions(versionsOf({"{\"a\":{\"n\":9}}", "{\"a\":{\"n\":9}}"}, "{\"a\":{\"n\":10}}"));
+        QCOMPARE(rowText(1), u"a.n|10|9✓|9✓|8|9"_s);
+        QVERIFY(MergeWords::progress(MergeDraft(versionsOf({"9", "9"}, "10"))).contains(u"make it 8"));
+    }
+
+    void aLongTextShowsWhereItDiffers()
+    {
+        const auto note = [](const char* door, const char* drink) -> QByteArray {
+            return QByteArray("Ring twice. ").repeated(9) + "Use the " + door + " door, and bring some " +
+                   drink;
+        };
+        const QByteArrayList all{note("front", "tea"), note("back", "tea"), note("front", "coffee")};
+        QStringList shown;
+        for (const QByteArray& text : all) {
+            for (Excerpt line : excerptsOf(text, all, 20))
+                shown += line.text.insert(line.markEnd, u'>').insert(line.markBegin, u'<');
+        }
+        QCOMPARE(shown,
+                 (QStringList{u"…Use the <front> door…"_s, u"…ng some <tea>"_s, u"…Use the <back> door,…"_s,
+                              u"…Use the <front door>…"_s, u"…ng some <coffee>"_s}));
     }
 
     void jsonKeepsItsStyle()

@@ -1,60 +1,94 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/merge/common_parts.h"
 
+#include <QHash>
+
+#include <algorithm>
+#include <dtl/dtl.hpp>
+#include <span>
 #include <vector>
 
 namespace ringmaster {
 
 namespace {
 
-// Of the middle parts: a from `begin` to `aEnd`, b from `begin` to `bEnd`.
-void addMiddle(const QStringList& a, const QStringList& b, int begin, int aEnd, int bEnd,
-               QList<CommonPart>& to)
-{
-    const int rows = aEnd - begin;
-    const int columns = bEnd - begin;
-    if (rows == 0 || columns == 0)
-        return;
-    // longest[i][j]: of what follows a[begin + i] and b[begin + j].
-    std::vector<int> longest(size_t(rows + 1) * size_t(columns + 1));
-    const auto at = [&](int i, int j) -> int& {
-        return longest[size_t(i) * size_t(columns + 1) + size_t(j)];
-    };
-    for (int i = rows - 1; i >= 0; --i) {
-        for (int j = columns - 1; j >= 0; --j)
-            at(i, j) =
-                a.at(begin + i) == b.at(begin + j) ? at(i + 1, j + 1) + 1 : qMax(at(i + 1, j), at(i, j + 1));
+// dtl searches in rounds of bounded size. Longer lists get only one round, which bounds the time.
+constexpr size_t mostSearchedWhole = 100'000;
+
+// An element that the other list lacks is in no common subsequence, and would only prolong the search.
+struct SharedElements {
+    std::vector<int> elements;
+    std::vector<int> places; // in the whole list
+
+    SharedElements(std::span<const int> list, std::span<const int> other, int firstPlace)
+    {
+        std::vector<bool> isInOther(other.empty() ? 0 : size_t(std::ranges::max(other)) + 1);
+        for (const int element : other)
+            isInOther[size_t(element)] = true;
+        for (int place = firstPlace; const int element : list) {
+            if (size_t(element) < isInOther.size() && isInOther[size_t(element)]) {
+                elements.push_back(element);
+                places.push_back(place);
+            }
+            ++place;
+        }
     }
-    for (int i = 0, j = 0; i < rows && j < columns;) {
-        if (a.at(begin + i) == b.at(begin + j))
-            to.append({begin + i++, begin + j++});
-        else if (at(i + 1, j) >= at(i, j + 1))
-            ++i;
-        else
-            ++j;
+};
+
+void addMiddle(const SharedElements& a, const SharedElements& b, QList<CommonPart>& to)
+{
+    if (a.elements.empty())
+        return;
+    dtl::Diff<int> diff(a.elements, b.elements);
+    if (a.elements.size() + b.elements.size() > mostSearchedWhole)
+        diff.enableTrivial();
+    diff.compose();
+    size_t inA = 0;
+    size_t inB = 0;
+    for (const auto& [element, step] : diff.getSes().getSequence()) {
+        if (step.type == dtl::SES_COMMON)
+            to.append({a.places[inA], b.places[inB]});
+        inA += step.type != dtl::SES_ADD ? 1 : 0;
+        inB += step.type != dtl::SES_DELETE ? 1 : 0;
     }
 }
 
 } // namespace
 
-QList<CommonPart> commonParts(const QStringList& a, const QStringList& b, qint64 mostComparisons)
+QList<CommonPart> commonParts(const std::vector<int>& a, const std::vector<int>& b)
 {
     const int aSize = static_cast<int>(a.size());
     const int bSize = static_cast<int>(b.size());
-    int begin = 0;
-    while (begin < aSize && begin < bSize && a.at(begin) == b.at(begin))
-        ++begin;
-    int same = 0; // at the end
-    while (same < aSize - begin && same < bSize - begin && a.at(aSize - 1 - same) == b.at(bSize - 1 - same))
-        ++same;
+    const int begin = static_cast<int>(std::ranges::mismatch(a, b).in1 - a.begin());
+    const int same = static_cast<int>( // at the end
+        std::mismatch(a.rbegin(), a.rend() - begin, b.rbegin(), b.rend() - begin).first - a.rbegin());
     QList<CommonPart> parts;
     for (int i = 0; i < begin; ++i)
         parts.append({i, i});
-    if (qint64(aSize - same - begin) * (bSize - same - begin) <= mostComparisons)
-        addMiddle(a, b, begin, aSize - same, bSize - same, parts);
+    const std::span<const int> aMiddle(a.begin() + begin, a.end() - same);
+    const std::span<const int> bMiddle(b.begin() + begin, b.end() - same);
+    addMiddle({aMiddle, bMiddle, begin}, {bMiddle, aMiddle, begin}, parts);
     for (int i = same; i > 0; --i)
         parts.append({aSize - i, bSize - i});
     return parts;
+}
+
+QList<CommonPart> commonParts(const QStringList& a, const QStringList& b)
+{
+    QHash<QStringView, int> numbers;
+    const auto numbered = [&numbers](const QStringList& texts) {
+        std::vector<int> list;
+        list.reserve(size_t(texts.size()));
+        for (const QString& text : texts) {
+            int& number = numbers[text];
+            if (number == 0)
+                number = static_cast<int>(numbers.size());
+            list.push_back(number - 1);
+        }
+        return list;
+    };
+    const std::vector<int> first = numbered(a);
+    return commonParts(first, numbered(b));
 }
 
 } // namespace ringmaster

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The longest common subsequence of two lists of texts, by dynamic programming (Wagner, Fischer 1974). Equal
-// beginnings and ends are taken off first, which is most of what two siblings have.
+// A common subsequence of two lists, by the library dtl (Wu, Manber, Myers, "An O(NP) sequence comparison
+// algorithm"). It is the longest one unless thousands of the elements that both lists have are out of order.
 #pragma once
 
 #include <QList>
 #include <QString>
+
+#include <vector>
 
 namespace ringmaster {
 
@@ -13,12 +15,8 @@ struct CommonPart {
     int b = 0; // and in the second
 };
 
-// They take a few milliseconds.
-inline constexpr qint64 usualComparisons = 4'000'000;
-
-// Ascending in both. Lists that would need more comparisons have only their equal beginnings and ends in
-// common.
-QList<CommonPart> commonParts(const QStringList& a, const QStringList& b,
-                              qint64 mostComparisons = usualComparisons);
+// Ascending in both. REQUIRES: the numbers count up from 0, as indexes into a table of the distinct elements.
+QList<CommonPart> commonParts(const std::vector<int>& a, const std::vector<int>& b);
+QList<CommonPart> commonParts(const QStringList& a, const QStringList& b);
 
 } // namespace ringmaster

@@ -2,12 +2,12 @@
 #include "nodecore/client/merge/json_merge.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/client/merge/json_members.h"
+#include "nodecore/client/merge/json_spacing.h"
 
 #include <QCoreApplication>
 #include <QHash>
-#include <QJsonArray>
 #include <QList>
-#include <QSet>
 
 #include <algorithm>
 #include <limits>
@@ -16,162 +16,66 @@ namespace ringmaster {
 
 namespace {
 
-// For splitJson(). Each level reads its objects again, and each field has a content for each version.
+// For splitJson(). Each level reads its members again, and each member has a content for each version.
 constexpr qsizetype mostFieldDepth = 32;
 constexpr qsizetype mostFieldContents = 1'000'000;
 
-struct JsonMember {
-    QByteArray name; // as it stands, with its quotes; empty in an array
-    QByteArray value;
-};
-using Members = QList<JsonMember>;
-
-// The parts of a compact object or array between its commas.
-Members membersOf(const QByteArray& compact)
+// An object or an array that one version has removed or replaced stays whole, so that this change is one
+// choice. So do rival items.
+bool hasMembersToCompare(const MergePart& part, char bracket)
 {
-    Members members;
-    JsonMember member;
-    int depth = 0;
-    bool inString = false;
-    const auto end = [&] {
-        if (!member.value.isEmpty())
-            members.append(std::exchange(member, {}));
+    const auto hasBracket = [bracket](const PartContent& content) {
+        return viewOfContent(content).starts_with(bracket);
     };
-    for (qsizetype at = 1; at < compact.size() - 1; ++at) {
-        const char c = compact.at(at);
-        if (!inString && depth == 0 && c == ',') {
-            end();
-            continue;
-        }
-        if (!inString && depth == 0 && c == ':') {
-            member.name = std::exchange(member.value, {});
-            continue;
-        }
-        member.value += c;
-        if (inString && c == '\\')
-            member.value += compact.at(++at);
-        else if (c == '"')
-            inString = !inString;
-        else if (!inString)
-            depth += c == '{' || c == '[' ? 1 : c == '}' || c == ']' ? -1 : 0;
-    }
-    end();
-    return members;
-}
-
-Members membersIf(char bracket, const PartContent& content)
-{
-    return content && content->startsWith(bracket) ? membersOf(*content) : Members();
-}
-
-// One writer may escape a character of a name that another writes as it is.
-QString unquotedName(const QByteArray& name)
-{
-    return name.contains('\\') ? documentFrom('[' + name + ']').array().at(0).toString()
-                               : textFromUtf8(name.mid(1, name.size() - 2));
-}
-
-QSet<QByteArray> arrayElements(const PartContent& content)
-{
-    QSet<QByteArray> elements;
-    for (const JsonMember& element : membersIf('[', content))
-        elements.insert(element.value);
-    return elements;
-}
-
-// Returns true if the readers of a fork disagree on an element that the fork has added or removed.
-bool hasDisputedElement(const MergePart& part)
-{
-    return std::ranges::any_of(part.forks, [&](const MergeFork& fork) {
-        const QSet<QByteArray> before = arrayElements(part.before);
-        const QSet<QByteArray> after = arrayElements(fork.content);
-        const QSet<QByteArray> changed = (before - after) + (after - before);
-        const auto keptBy = [&](int reader) { return arrayElements(part.versions.at(reader)) & changed; };
-        return std::ranges::adjacent_find(fork.readers, std::not_equal_to(), keptBy) != fork.readers.end();
-    });
-}
-
-// Returns the array with what any version added, and without what any removed; nothing unless all are sets.
-PartContent unitedArrays(const MergePart& part)
-{
-    if (hasDisputedElement(part))
-        return std::nullopt;
-    const Members before = membersIf('[', part.before);
-    QHash<QByteArray, qsizetype> keptBy; // the ancestor's elements
-    for (const JsonMember& element : before)
-        keptBy.insert(element.value, 0);
-    const QList<PartContent> changes = part.changes();
-    QSet<QByteArray> listed;
-    QByteArrayList elements;
-    for (const PartContent& change : changes) {
-        if (!change || !change->startsWith('[') || keptBy.size() < before.size())
-            return std::nullopt;
-        QSet<QByteArray> own;
-        for (const auto& [_, element] : membersOf(*change)) {
-            if (own.contains(element))
-                return std::nullopt;
-            own.insert(element);
-            if (keptBy.contains(element))
-                ++keptBy[element];
-            if (!listed.contains(element))
-                elements.append(element);
-        }
-        listed += own;
-    }
-    elements.removeIf(
-        [&](const QByteArray& element) { return keptBy.value(element, changes.size()) < changes.size(); });
-    return '[' + elements.join(',') + ']';
-}
-
-// An object that one version has removed or replaced stays whole, so that this change is one choice.
-bool hasFieldsToCompare(const MergePart& part)
-{
-    const auto isObject = [](const PartContent& content) { return content && content->startsWith('{'); };
+    if (part.combined)
+        return false;
+    if (part.state == MergePart::State::Same) // a number within may have been changed alike
+        return part.before != part.proposal && hasBracket(part.before) && hasBracket(part.proposal);
     const bool onlyChangesCount = part.state == MergePart::State::Clash && !part.hasDisputedRevert();
-    return part.state != MergePart::State::Same &&
-           std::ranges::all_of(onlyChangesCount ? part.changes() : part.versions, isObject);
+    return std::ranges::all_of(onlyChangesCount ? part.changes() : part.versions, hasBracket);
 }
 
 // Returns the fields of an object in the order of their first appearance; none if there are more than `most`.
-// Of equal names in one version the last one counts, as for every reader of JSON. For comparedField().
+// Of equal names in one version the last one counts, as for every reader of JSON. For comparedMember().
 QList<MergePart> fieldsOf(const MergePart& object, qsizetype most)
 {
     QList<MergePart> fields;
     QHash<QString, qsizetype> places;
     for (qsizetype version = 0; version < object.versions.size(); ++version) {
         for (const JsonMember& member : membersIf('{', object.versions.at(version))) {
-            const QString name = unquotedName(member.name);
+            const QString name = unquoted(member.name);
             const qsizetype place = places.value(name, fields.size());
             if (place >= most)
                 return {};
             if (place == fields.size()) {
                 places.insert(name, place);
-                fields.append(
-                    {.versions = QList<PartContent>(object.versions.size()), .path = {member.name}});
+                fields.append({.versions = QList<PartContent>(object.versions.size()),
+                               .path = {bytesOfText(member.name)}});
             }
-            fields[place].versions[version] = member.value;
+            fields[place].versions[version] = bytesOfText(member.value);
         }
     }
     for (const JsonMember& member : membersIf('{', object.before)) {
-        if (const qsizetype place = places.value(unquotedName(member.name), -1); place >= 0)
-            fields[place].before = member.value;
+        if (const qsizetype place = places.value(unquoted(member.name), -1); place >= 0)
+            fields[place].before = bytesOfText(member.value);
     }
     for (const MergeFork& fork : object.forks) {
         for (MergePart& field : fields)
             field.forks.append({.readers = fork.readers});
         for (const JsonMember& member : membersIf('{', fork.content)) {
-            if (const qsizetype place = places.value(unquotedName(member.name), -1); place >= 0)
-                fields[place].forks.last().content = member.value;
+            if (const qsizetype place = places.value(unquoted(member.name), -1); place >= 0)
+                fields[place].forks.last().content = bytesOfText(member.value);
         }
     }
     return fields;
 }
 
-// Gives the field its state and its whole path.
-MergePart comparedField(const MergePart& object, const MergePart& field)
+// Gives a field or an item its state and its whole path.
+MergePart comparedMember(const MergePart& container, const MergePart& member)
 {
-    MergePart part = MergePart::of(field.before, field.versions, field.forks);
-    part.path = object.path + field.path;
+    MergePart part = MergePart::of(member.before, member.versions, member.forks);
+    part.path = container.path + member.path;
+    part.combined = member.combined;
     return part;
 }
 
@@ -188,97 +92,165 @@ MergePart comparedDocuments(const PartContent& ancestor, const QByteArrayList& v
     return MergePart::of(ancestor ? compactJson(*ancestor) : PartContent(), contents, forks);
 }
 
+PartContent unitedJson(const MergePart& part, QStringList& clashes);
+
+QByteArray unitedContainer(const MergePart& container, const QList<MergePart>& members, QStringList& clashes)
+{
+    QByteArrayList texts;
+    for (const MergePart& member : members) {
+        const QByteArray& step = member.path.last();
+        if (const PartContent content = unitedJson(comparedMember(container, member), clashes))
+            texts.append(isItemStep(step) ? *content : step + ':' + *content);
+    }
+    return texts.join(',');
+}
+
 PartContent unitedJson(const MergePart& part, QStringList& clashes)
 {
     if (part.state != MergePart::State::Clash)
         return part.proposal;
-    if (!hasFieldsToCompare(part)) {
-        PartContent united = unitedArrays(part);
-        if (!united)
-            clashes += fieldName(part);
-        return united;
+    PartContent united;
+    if (hasMembersToCompare(part, '{')) {
+        united =
+            '{' + unitedContainer(part, fieldsOf(part, std::numeric_limits<qsizetype>::max()), clashes) + '}';
+    } else if (!part.combined && hasPlainMembers(part)) {
+        united = unitedMembers(part);
+    } else if (hasMembersToCompare(part, '[')) {
+        if (const std::optional<ArrayItems> items = splitArray(part, std::nullopt))
+            united = '[' + unitedContainer(part, items->parts, clashes) + ']';
     }
-    QByteArrayList members;
-    for (const MergePart& field : fieldsOf(part, std::numeric_limits<qsizetype>::max())) {
-        if (const PartContent content = unitedJson(comparedField(part, field), clashes))
-            members.append(field.path.last() + ':' + *content);
-    }
-    return '{' + members.join(',') + '}';
+    if (!united)
+        clashes += fieldName(part.path);
+    return united;
 }
 
-// room: the number of fields that may still be made.
-void addJsonParts(MergePart part, qsizetype& room, QList<MergePart>& parts)
-{
-    const bool maySplit = part.path.size() < mostFieldDepth && hasFieldsToCompare(part);
-    const QList<MergePart> fields = maySplit ? fieldsOf(part, room) : QList<MergePart>();
-    room -= fields.size();
-    for (const MergePart& inner : fields)
-        addJsonParts(comparedField(part, inner), room, parts);
-    if (!fields.isEmpty())
-        return;
-    if (part.state == MergePart::State::Clash)
-        part.combined = unitedArrays(part);
-    parts.append(std::move(part));
-}
+class JsonSplitter {
+public:
+    // room: the number of members that may be made.
+    JsonSplitter(const ChosenFields& chosen, qsizetype room)
+        : m_chosen(chosen)
+        , m_room(room)
+    {}
+
+    void add(MergePart part)
+    {
+        const QList<MergePart> members =
+            part.path.size() < mostFieldDepth ? membersOf(part) : QList<MergePart>();
+        m_room -= members.size();
+        for (const MergePart& member : members)
+            add(comparedMember(part, member));
+        if (!members.isEmpty())
+            return;
+        if (part.state == MergePart::State::Clash && !part.combined && hasPlainMembers(part))
+            part.combined = unitedMembers(part);
+        markNumberChangedAlike(part);
+        m_split.parts.append(std::move(part));
+    }
+
+    const JsonParts& result() const { return m_split; }
+
+private:
+    QList<MergePart> membersOf(const MergePart& part)
+    {
+        if (hasMembersToCompare(part, '{'))
+            return fieldsOf(part, m_room);
+        if (!hasMembersToCompare(part, '['))
+            return {};
+        const auto chosen = m_chosen.find(part.path);
+        const std::optional<ArrayItems> items =
+            splitArray(part, chosen == m_chosen.end() ? std::nullopt : std::optional(*chosen));
+        if (!items || items->parts.size() > m_room || hidesDifference(part, items->parts))
+            return {};
+        m_split.arrays.insert(part.path, items->matching);
+        return items->parts;
+    }
+
+    // True if the arrays differ only in their order.
+    static bool hidesDifference(const MergePart& array, const QList<MergePart>& items)
+    {
+        const auto isSame = [](const MergePart& item) {
+            return item.versions.count(item.versions.first()) == item.versions.size();
+        };
+        return array.state != MergePart::State::Same && std::ranges::all_of(items, isSame);
+    }
+
+    const ChosenFields& m_chosen;
+    qsizetype m_room;
+    JsonParts m_split;
+};
 
 } // namespace
 
-QByteArray compactJson(const QByteArray& json)
+JsonParts splitJson(const PartContent& ancestor, const QByteArrayList& versions,
+                    const QList<MergeFork>& forks, const ChosenFields& chosen)
 {
-    QByteArray compact;
-    compact.reserve(json.size());
-    bool inString = false;
-    for (qsizetype at = 0; at < json.size(); ++at) {
-        const char c = json.at(at);
-        if (!inString && (c == ' ' || c == '\t' || c == '\n' || c == '\r'))
-            continue;
-        compact += c;
-        if (inString && c == '\\' && at + 1 < json.size())
-            compact += json.at(++at);
-        else if (c == '"')
-            inString = !inString;
-    }
-    return compact;
-}
-
-QList<MergePart> splitJson(const PartContent& ancestor, const QByteArrayList& versions,
-                           const QList<MergeFork>& forks)
-{
-    QList<MergePart> parts;
-    qsizetype room = mostFieldContents / (versions.size() + forks.size());
-    addJsonParts(comparedDocuments(ancestor, versions, forks), room, parts);
-    return parts;
+    JsonSplitter splitter(chosen, mostFieldContents / (versions.size() + forks.size()));
+    splitter.add(comparedDocuments(ancestor, versions, forks));
+    return splitter.result();
 }
 
 QByteArray joinJson(const QList<MergePart>& parts, const QList<PartContent>& contents)
 {
     if (parts.first().path.isEmpty())
         return contents.first().value_or(QByteArray());
-    QByteArray json = "{";
-    const auto add = [&json](const QByteArray& name, const QByteArray& text) {
-        json += (json.endsWith('{') ? "" : ",") + name + ':' + text;
+    QByteArray json;
+    QByteArray closers; // of the open containers
+    const auto add = [&json](const QByteArray& step, const QByteArray& text) {
+        const bool isFirst = json.isEmpty() || json.endsWith('{') || json.endsWith('[');
+        json += (isFirst ? "" : ",") + (step.isEmpty() || isItemStep(step) ? text : step + ':' + text);
     };
-    QByteArrayList open; // the path of the innermost open object
+    QByteArrayList previous;
     for (qsizetype at = 0; at < parts.size(); ++at) {
         const QByteArrayList& path = parts.at(at).path;
-        for (; open != path.mid(0, open.size()); open.removeLast())
-            json += '}';
-        while (open.size() < path.size() - 1)
-            add(open.emplace_back(path.at(open.size())), "{");
+        const qsizetype shared = std::ranges::mismatch(previous, path).in2 - path.begin();
+        for (; closers.size() > shared + 1; closers.chop(1))
+            json += closers.back();
+        while (closers.size() < path.size()) {
+            const bool isArray = isItemStep(path.at(closers.size()));
+            add(path.value(closers.size() - 1), isArray ? "[" : "{");
+            closers += isArray ? ']' : '}';
+        }
         if (contents.at(at))
             add(path.last(), *contents.at(at));
+        previous = path;
     }
-    return json + QByteArray(open.size() + 1, '}');
+    std::ranges::reverse(closers);
+    return json + closers;
 }
 
-QString fieldName(const MergePart& part)
+QString fieldName(const QByteArrayList& path)
 {
-    QStringList names;
-    for (const QByteArray& quoted : part.path) {
-        const QString name = textFromUtf8(quoted);
-        names += name.size() == 2 || name.contains(u'.') ? name : name.mid(1, name.size() - 2);
+    QString whole;
+    for (const QByteArray& step : path) {
+        const QString name = textFromUtf8(step);
+        if (!whole.isEmpty() && !isItemStep(step))
+            whole += u'.';
+        const bool isPlain =
+            !isItemStep(step) && name.size() > 2 && !name.contains(u'.') && !name.contains(u'[');
+        whole += isPlain ? name.mid(1, name.size() - 2) : name;
     }
-    return names.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : names.join(u'.');
+    return path.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : whole;
+}
+
+void markNumberChangedAlike(MergePart& part)
+{
+    const auto isNumber = [](const PartContent& content) {
+        bool isParsed = false;
+        (void)content.value_or(QByteArray()).toDouble(&isParsed);
+        return isParsed && isJsonNumber(viewOfContent(content));
+    };
+    if (part.state != MergePart::State::Same || part.versions.size() < 2 || part.before == part.proposal ||
+        !isNumber(part.before) || !isNumber(part.proposal))
+        return;
+    part.state = MergePart::State::Alike;
+    bool wasInteger = false;
+    bool isInteger = false;
+    const qint64 before = part.before->toLongLong(&wasInteger);
+    qint64 sum = part.proposal->toLongLong(&isInteger);
+    // After a fork, several versions may have inherited one change.
+    if (wasInteger && isInteger && part.forks.isEmpty() && !qSubOverflow(sum, before, &sum) &&
+        !qMulOverflow(sum, qint64(part.versions.size()), &sum) && !qAddOverflow(sum, before, &sum))
+        part.combined = QByteArray::number(sum);
 }
 
 JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions,

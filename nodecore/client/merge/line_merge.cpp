@@ -39,17 +39,11 @@ PartContent unlessEmpty(const QByteArray& lines)
     return lines.isEmpty() ? PartContent() : lines;
 }
 
-qint64 comparisonsForEach(const QList<QStringList>& versions)
-{
-    return 2 * usualComparisons / versions.size();
-}
-
 QStringList linesOfAll(const QList<QStringList>& versions)
 {
     QStringList shared = versions.first();
     for (const QStringList& version : versions.sliced(1)) {
-        for (const CommonPart& part :
-             commonParts(std::exchange(shared, {}), version, comparisonsForEach(versions)))
+        for (const CommonPart& part : commonParts(std::exchange(shared, {}), version))
             shared.append(version.at(part.b));
     }
     return shared;
@@ -85,7 +79,7 @@ std::vector<Hunk> hunksOf(const QStringList& base, const QList<QStringList>& ver
     std::vector<Hunk> hunks;
     for (int version = 0; version < versions.size(); ++version) {
         const QStringList& lines = versions.at(version);
-        QList<CommonPart> common = commonParts(base, lines, comparisonsForEach(versions));
+        QList<CommonPart> common = commonParts(base, lines);
         common.append({static_cast<int>(base.size()), static_cast<int>(lines.size())});
         const size_t first = hunks.size();
         CommonPart next;

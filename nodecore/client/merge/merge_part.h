@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// One place in which the versions of a value are compared: a field, some lines, or the whole value. Pure.
+// One place in which the versions of a value are compared: a field, an item, some lines, or the whole value.
+// Pure.
 #pragma once
 
 #include <QByteArrayList>
@@ -23,6 +24,7 @@ struct MergeFork {
 struct MergePart {
     enum class State {
         Same,    // in all versions
+        Alike,   // a number that each version has changed in the same way, so two changes look like one
         Changed, // all versions that changed the part agree
         Clash,   // a person must choose
     };
@@ -40,8 +42,8 @@ struct MergePart {
     QList<MergeFork> forks = {};
     State state = State::Same;
     PartContent proposal = {}; // unless it is a clash
-    PartContent combined = {}; // for a clash of lists or of added lines: the changes of all versions
-    QByteArrayList path = {};  // of a field: the names with their quotes, the outermost first
+    PartContent combined = {}; // the changes of all versions, where a person may want them together
+    QByteArrayList path = {};  // within JSON, the outermost step first; see isItemStep()
     int line = 0;              // of lines: where they begin in the first version, counted from 1
 };
 

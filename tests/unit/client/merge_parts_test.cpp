@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Cutting versions into fields or lines, and joining what was chosen.
 #include "nodecore/admin/bulk/merge_rule.h"
+#include "nodecore/base/json_tokens.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/merge/line_merge.h"
 
@@ -51,10 +52,9 @@ struct Tokens {
                           "-0.0",
                           "null",
                           "\"x, }\\\\\"",
-                          "[]",
                           "[0.10,2]",
                           "[2,0.10]",
-                          "[{\"a\":9007199254740993}]"};
+                          "[2,9007199254740993.0]"};
 
     static QByteArray take(QByteArray& json, const QByteArrayList& tokens)
     {
@@ -187,7 +187,8 @@ private Q_SLOTS:
             const QByteArray story =
                 "seed " + QByteArray::number(seed) + ": " + jsonOf(before) + " → " + texts.join(" | ");
 
-            const QList<MergePart> parts = splitJson(isOriginKnown ? jsonOf(origin) : PartContent(), texts);
+            const QList<MergePart> parts =
+                splitJson(isOriginKnown ? jsonOf(origin) : PartContent(), texts).parts;
             QMap<QByteArrayList, int> choices;
             QList<PartContent> contents;
             for (const MergePart& part : parts) {
@@ -243,8 +244,40 @@ private Q_SLOTS:
             versions[field % 100] += ",\"" + QByteArray::number(field) + "\":1";
         for (QByteArray& version : versions)
             version += '}';
-        QCOMPARE(splitJson({}, versions).size(), 1);
+        QCOMPARE(splitJson({}, versions).parts.size(), 1);
         QCOMPARE(mergeJson({}, versions).json.count(':'), 20001);
+    }
+
+    void longTextsAreComparedToTheirEnds()
+    {
+        QByteArrayList texts(4); // the ancestor, two versions and their merge
+        for (int line = 0; line < 30'000; ++line) {
+            for (int text = 0; text < 4; ++text) {
+                const bool isChanged =
+                    (line % 10 == 2 && (text & 1) != 0) || (line % 10 == 7 && (text & 2) != 0);
+                texts[text] += (isChanged ? "new " : "") + QByteArray::number(line) + '\n';
+            }
+        }
+        const LineParts split = splitLines(texts[0], texts.mid(1, 2));
+        QList<PartContent> proposals;
+        for (const MergePart& part : split.parts)
+            proposals += part.proposal;
+        QVERIFY(joinLines(proposals, split.lineEnd) == texts[3]);
+    }
+
+    void theTokensOfAnyBytesAreThoseBytes()
+    {
+        const QByteArray bytes = "{}[],:\"\\ \na1\xff";
+        for (quint32 seed = 1; seed <= 1000; ++seed) {
+            QRandomGenerator random(seed);
+            QByteArray text;
+            while (random.bounded(12) > 0)
+                text += bytes.at(random.bounded(bytes.size()));
+            QByteArray joined;
+            for (JsonTokens tokens(text); const std::optional<JsonToken> token = tokens.next();)
+                joined += token->text;
+            QCOMPARE(joined, text);
+        }
     }
 
     void linesAreMerged_data()
@@ -353,6 +386,25 @@ void MergePartsTest::jsonIsMerged_data()
     row("arrays are sets", R"([1,2])", R"([2,3])", R"([1,2,4])", R"([2,3,4])");
     row("arrays with equal elements are no sets", "[5]", "[5,7]", "[5,5]", "",
         {QStringLiteral("the whole value")});
+    row("plain members that replace the same one", R"(["a"])", R"(["b"])", R"(["c"])", R"(["b","c"])");
+    row("ids without an ancestor", "", "[1,2]", "[1,3]", "[1,2,3]");
+    row("two positions", "[59.9,10.7]", "[60.4,5.3]", "[63.4,10.4]", "", {u"the whole value"_s});
+    row("two positions without an ancestor", "", R"({"a":[60.4,5],"pos":[1,2]})",
+        R"({"a":[63.4,9],"pos":[3,4]})", "", {u"a"_s, u"pos"_s});
+    row("a row of a table", R"(["tea",1])", R"(["tea",2])", R"(["tea",3])", "", {u"the whole value"_s});
+    row("a long vector", "[0,0,0,0,0]", "[1,0,0,0,0]", "[0,0,0,2,0]", "[1,0,0,2,0]");
+    row("both changed an item", R"([{"sku":"a","qty":1}])", R"([{"sku":"a","qty":2}])",
+        R"([{"sku":"a","qty":3}])", "", {uR"(["a"].qty)"_s});
+    row("the same without an ancestor", "", R"([{"sku":"a","qty":2}])", R"([{"sku":"a","qty":3}])", "",
+        {uR"(["a"].qty)"_s});
+    row("the same without an id", R"([{"qty":1}])", R"([{"qty":2}])", R"([{"qty":3}])", "", {u"[#1].qty"_s});
+    row("the same without either", "", R"([{"a":"x","qty":2}])", R"([{"a":"x","qty":3}])", "", {u"[#1]"_s});
+    row("both renamed an item", R"([{"id":1}])", R"([{"id":2}])", R"([{"id":3}])", "", {u"[1]"_s});
+    row("each added an item", R"([{"id":1}])", R"([{"id":1},{"id":2}])", R"([{"id":3},{"id":1},{"id":4}])",
+        R"([{"id":3},{"id":1},{"id":2},{"id":4}])");
+    row("one sorted what the other changed", R"([{"id":2},{"id":1}])", R"([{"id":1},{"id":2}])",
+        R"([{"id":2,"n":1},{"id":1}])", R"([{"id":1},{"id":2,"n":1}])");
+    row("two new orders", "[[1],[2],[3]]", "[[2],[1],[3]]", "[[1],[3],[2]]", "", {u"the whole value"_s});
     row("nothing is known of before", "", R"({"a":1,"b":2})", R"({"b":2,"c":3})", R"({"a":1,"b":2,"c":3})");
     row("blanks do not matter", R"({"a": 1})", "{ \"a\" : 1 }", R"({"a":1,"b":"x y"})",
         R"({"a":1,"b":"x y"})");

@@ -12,6 +12,8 @@
 #include "ui/theme/text_table.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/updates/update_words.h"
+#include "ui/widgets/values/diff_view.h"
+#include "ui/widgets/values/excerpts.h"
 
 #include <QBoxLayout>
 #include <QDateTime>
@@ -82,6 +84,21 @@ QString presentText(const ClusterFacts& facts, const ClientValue& present)
     return parts.isEmpty() ? UndoPrompt::tr("(The key has no value.)") : parts.join(QStringLiteral("\n\n"));
 }
 
+std::optional<QByteArray> soleValueOf(const ClientValue& present)
+{
+    const bool hasOne = present.siblings.size() == 1 && !present.siblings.first().deleted;
+    return hasOne ? std::optional(present.siblings.first().value) : std::nullopt;
+}
+
+// Versions of a document usually begin alike, so a row shows where its value differs from the present one.
+QString rowText(const QByteArray& value, const std::optional<QByteArray>& present)
+{
+    constexpr int room = 48;
+    if (!present || !isUtf8(value) || !isUtf8(*present))
+        return visibleBytes(value.left(bytesInRow));
+    return excerptsOf(value, {*present}, room).first().text;
+}
+
 } // namespace
 
 UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* parent)
@@ -92,10 +109,11 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     , m_problem(makeLabel({}, QStringLiteral("warning"), this))
     , m_versions(
           new TextTable(theme, {{tr("Version"), 110}, {tr("Written"), 160}, {tr("Earlier value")}}, this))
+    , m_difference(new DiffView(theme, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("History and undo"));
-    resize(720, 520);
+    resize(720, 640);
     auto* title = new ElidedLabel(QStringLiteral("title"), this);
     title->setWhole(visibleBytes(m_key.bytes()));
     m_state->setObjectName(QStringLiteral("undoState"));
@@ -112,6 +130,8 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     layout->addWidget(m_state);
     layout->addWidget(m_versions, 1);
     layout->addLayout(buildValues(), 1);
+    layout->addWidget(makeLabel(tr("WHAT WOULD CHANGE"), QStringLiteral("section"), this));
+    layout->addWidget(m_difference, 1);
     layout->addWidget(m_problem);
     layout->addLayout(buildButtons());
     connect(m_versions, &TextTable::chosen, this, &UndoPrompt::showChoice);
@@ -215,7 +235,7 @@ void UndoPrompt::showPast()
         rows.append({version.dot.toUtf8(),
                      {{dotWords(facts, version.dot), FontRole::Strong},
                       {writtenWords(version.writtenMs), FontRole::Secondary},
-                      {visibleBytes(version.value.left(bytesInRow)), FontRole::Mono}}});
+                      {rowText(version.value, soleValueOf(m_past->present)), FontRole::Mono}}});
     m_versions->setRows(rows);
     m_versions->setEmptyText(tr("The history has no earlier value."));
     const auto last = lastReplacedValue(*m_past);
@@ -251,6 +271,11 @@ void UndoPrompt::showChoice()
     const std::optional<ClientVersion> earlier = chosenVersion();
     m_written->setPlainText(earlier ? typeLine(earlier->contentType) + undoValueText(earlier->value)
                                     : QString());
+    m_difference->clear();
+    if (earlier && m_past->present.siblings.size() <= 1)
+        m_difference->setValues(soleValueOf(m_past->present), earlier->value);
+    else if (earlier)
+        m_difference->setPlainText(tr("All siblings would be replaced."));
     m_write->setText(earlier && earlier->ttl.count() > 0
                          ? tr("Write the earlier value, for %1").arg(ttlText(earlier->ttl))
                          : tr("Write the earlier value"));

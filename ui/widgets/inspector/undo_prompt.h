@@ -16,6 +16,7 @@ class QPushButton;
 
 namespace ringmaster {
 
+class DiffView;
 class TextTable;
 
 class UndoPrompt : public QDialog {
@@ -47,6 +48,7 @@ private:
     QLabel* m_state;
     QLabel* m_problem;
     TextTable* m_versions;
+    DiffView* m_difference;
     QPlainTextEdit* m_undone = nullptr;
     QPlainTextEdit* m_written = nullptr;
     QPushButton* m_write = nullptr;

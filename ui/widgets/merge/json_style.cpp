@@ -2,7 +2,7 @@
 #include "ui/widgets/merge/json_style.h"
 
 #include "nodecore/base/utf8.h"
-#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "nodecore/client/merge/line_merge.h"
 #include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/value_text.h"

@@ -2,7 +2,7 @@
 #include "ui/widgets/merge/merge_draft.h"
 
 #include "nodecore/base/utf8.h"
-#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "nodecore/client/merge/line_merge.h"
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
@@ -46,8 +46,6 @@ MergeDraft::MergeDraft(MergeVersions versions)
     , m_hasDelete(std::ranges::any_of(m_versions.siblings, &ClientSibling::deleted))
 {
     split();
-    if (m_hasDelete)
-        addDeletes();
 }
 
 QByteArrayList MergeDraft::values() const
@@ -77,12 +75,11 @@ void MergeDraft::split()
     // A counter, a set or a map is in conflict only with another kind, and a person has to choose the kind.
     const bool mixesKinds = std::ranges::any_of(
         m_versions.siblings, [](const ClientSibling& each) { return each.crdtType().has_value(); });
-    const bool maySplit = !mixesKinds && !isTooLargeToSplit() && all.count(all.first()) < all.size();
-    if (maySplit && std::ranges::all_of(all, hasFields)) {
+    const bool maySplit = !mixesKinds && !isTooLargeToSplit();
+    const bool differ = all.count(all.first()) < all.size();
+    if (maySplit && std::ranges::all_of(all, hasFields) && splitFields()) {
         m_form = Form::Fields;
-        m_parts =
-            splitJson(ancestor && hasFields(*ancestor) ? ancestor : std::nullopt, all, m_versions.forks);
-    } else if (maySplit && std::ranges::all_of(all, isPlainText) &&
+    } else if (maySplit && differ && std::ranges::all_of(all, isPlainText) &&
                std::ranges::any_of(all, hasSeveralLines)) {
         const LineParts lines = splitLines(ancestor, all, m_versions.forks);
         m_form = Form::Lines;
@@ -92,6 +89,50 @@ void MergeDraft::split()
         m_parts = {MergePart::of(ancestor, {all.begin(), all.end()}, m_versions.forks)};
         if (mixesKinds)
             m_parts.first().state = MergePart::State::Clash;
+        markNumberChangedAlike(m_parts.first());
+    }
+    if (m_hasDelete)
+        addDeletes();
+}
+
+// Returns false if the versions are equal, and there is nothing to say about their fields.
+bool MergeDraft::splitFields()
+{
+    const QByteArrayList all = values();
+    const PartContent& ancestor = m_versions.ancestor;
+    JsonParts split = splitJson(ancestor && hasFields(*ancestor) ? ancestor : std::nullopt, all,
+                                m_versions.forks, m_chosenFields);
+    if (all.count(all.first()) == all.size() &&
+        std::ranges::count(split.parts, MergePart::State::Alike, &MergePart::state) == 0)
+        return false;
+    m_parts = std::move(split.parts);
+    m_arrays = std::move(split.arrays);
+    return true;
+}
+
+std::optional<ItemMatching> MergeDraft::matchingOf(const QByteArrayList& path) const
+{
+    const auto found = m_arrays.find(path);
+    return found == m_arrays.end() ? std::nullopt : std::optional(*found);
+}
+
+void MergeDraft::matchItems(const QByteArrayList& path, const QByteArray& field)
+{
+    const MergeDraft old = *this;
+    m_chosenFields.insert(path, field);
+    split();
+    m_choices.parts.clear();
+    m_choices.invalidParts.clear();
+    for (auto choice = old.m_choices.parts.begin(); choice != old.m_choices.parts.end(); ++choice) {
+        const QByteArrayList& chosenPath = old.m_parts.at(choice.key()).path;
+        const auto found = std::ranges::find(std::as_const(m_parts), chosenPath, &MergePart::path);
+        const bool isWithin = chosenPath.mid(0, path.size()) == path && !decidesDelete(choice.key());
+        if (isWithin || found == m_parts.cend())
+            continue;
+        const int part = static_cast<int>(found - m_parts.cbegin());
+        m_choices.parts.insert(part, choice.value());
+        if (old.m_choices.invalidParts.contains(choice.key()))
+            m_choices.invalidParts.append(part);
     }
 }
 
@@ -150,7 +191,7 @@ std::optional<QString> MergeDraft::textOf(int part) const
 bool MergeDraft::hasSameChoices(const MergeDraft& other) const
 {
     return !typed() && !other.typed() && m_choices.version == other.m_choices.version &&
-           m_choices.parts == other.m_choices.parts;
+           m_choices.parts == other.m_choices.parts && m_chosenFields == other.m_chosenFields;
 }
 
 std::optional<int> MergeDraft::takenVersion() const

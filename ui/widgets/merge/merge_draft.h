@@ -3,7 +3,7 @@
 // copy: undo keeps earlier drafts.
 #pragma once
 
-#include "nodecore/client/merge/merge_part.h"
+#include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/node_client.h"
 #include "ui/widgets/values/editable_text.h"
 
@@ -35,7 +35,12 @@ public:
     const QList<MergePart>& parts() const { return m_parts; }
     // With a delete among the versions, the first part decides whether the key stays.
     bool decidesDelete(int part) const { return m_hasDelete && part == 0; }
+    // Returns nothing unless the array at this path is cut into items.
+    std::optional<ItemMatching> matchingOf(const QByteArrayList& path) const;
+    const ChosenFields& chosenFields() const { return m_chosenFields; }
 
+    // Cuts the array at this path anew, and forgets the choices within it. field: see ItemMatching.
+    void matchItems(const QByteArrayList& path, const QByteArray& field);
     // Replaces all earlier choices by one version, with its content type and expiry.
     void take(int version);
     // Both replace a typed value.
@@ -75,12 +80,15 @@ private:
 
     QByteArrayList values() const; // without the deletes
     void split();
+    bool splitFields();
     void addDeletes();
     QByteArray bytes() const;
 
     MergeVersions m_versions;
     Form m_form = Form::Whole;
     QList<MergePart> m_parts;
+    QMap<QByteArrayList, ItemMatching> m_arrays;
+    ChosenFields m_chosenFields;
     QByteArray m_lineEnd; // for Form::Lines
     bool m_hasDelete = false;
     Choices m_choices;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/merge/merge_words.h"
 
+#include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merge/json_merge.h"
 #include "nodecore/client/rewrite.h"
@@ -41,6 +42,20 @@ QString mergeResultWords(const MergeDraft& draft)
     return MergeWords::tr("Nothing is left to choose.");
 }
 
+// About the first number that every version has changed alike, while the merge counts that change once.
+QString alikeWords(const MergeDraft& draft)
+{
+    for (int at = 0; at < draft.parts().size() && !draft.typed(); ++at) {
+        const MergePart& part = draft.parts().at(at);
+        if (part.state != MergePart::State::Alike || !part.combined || draft.contentOf(at) != part.proposal)
+            continue;
+        return MergeWords::tr("Each version changed %1 from %2 to %3. If each change counts, make it %4.")
+            .arg(MergeWords::partName(draft, at), QString::fromLatin1(*part.before),
+                 QString::fromLatin1(*part.proposal), QString::fromLatin1(*part.combined));
+    }
+    return {};
+}
+
 } // namespace
 
 QString MergeWords::partName(const MergeDraft& draft, int part)
@@ -48,18 +63,53 @@ QString MergeWords::partName(const MergeDraft& draft, int part)
     if (draft.decidesDelete(part))
         return tr("the key");
     const MergePart& named = draft.parts().at(part);
-    return draft.form() == MergeDraft::Form::Lines ? tr("line %1").arg(named.line)
-                                                   : visibleText(fieldName(named).right(longestPartName));
+    return draft.form() == MergeDraft::Form::Lines
+               ? tr("line %1").arg(named.line)
+               : visibleText(fieldName(named.path).right(longestPartName));
+}
+
+QString MergeWords::label(const QByteArrayList& steps)
+{
+    if (!isItemStep(steps.first()))
+        return visibleText(fieldName(steps).right(longestPartName));
+    const QByteArray id = steps.first().sliced(1).chopped(1);
+    QString name = id.startsWith('#')
+                       ? tr("item %1").arg(id.sliced(1).toInt())
+                       : textFromUtf8(id.startsWith('"') && id.size() > 2 ? id.sliced(1).chopped(1) : id);
+    if (steps.size() > 1)
+        name += QStringLiteral(" › ") + fieldName(steps.sliced(1));
+    return visibleText(name.right(longestPartName));
+}
+
+QString MergeWords::matchedBy(const QByteArray& field)
+{
+    return field.isEmpty() ? tr("by content and place") : tr("by %1").arg(label({field}));
+}
+
+QString MergeWords::matching(const MergeDraft& draft, const ItemMatching& array)
+{
+    const QString words =
+        tr("%1, matched %2").arg(counted(array.items, tr("item"), tr("items")), matchedBy(array.field));
+    if (!array.reorderedBy)
+        return words;
+    QStringList names; // of the versions that were compared
+    for (qsizetype at = 0; at < draft.versions().names.size(); ++at) {
+        if (!draft.versions().siblings.at(at).deleted)
+            names.append(draft.versions().names.at(at));
+    }
+    return tr("%1, in the new order of %2").arg(words, names.at(*array.reorderedBy));
 }
 
 QString MergeWords::sameParts(const MergeDraft& draft)
 {
     const bool areLines = draft.form() == MergeDraft::Form::Lines;
     qsizetype same = 0;
+    bool hasItems = false;
     for (const MergePart& part : draft.parts()) {
         if (part.state != MergePart::State::Same || !part.proposal)
             continue;
         same += areLines ? part.proposal->count('\n') : 1;
+        hasItems = hasItems || (!part.path.isEmpty() && isItemStep(part.path.last()));
         // A text that ends with a line end has no line after it.
         const QByteArray end = ('\n' + *part.proposal).right(3);
         if (areLines && &part == &draft.parts().last() && (end.endsWith("\n\n") || end == "\n\r\n"))
@@ -67,9 +117,13 @@ QString MergeWords::sameParts(const MergeDraft& draft)
     }
     if (same == 0)
         return {};
+    QString parts = counted(same, tr("field is"), tr("fields are"));
+    if (areLines)
+        parts = counted(same, tr("line is"), tr("lines are"));
+    else if (hasItems)
+        parts = counted(same, tr("item is"), tr("fields and items are"));
     return (draft.versions().siblings.size() == 2 ? tr("%1 the same in both") : tr("%1 the same in all"))
-        .arg(areLines ? counted(same, tr("line is"), tr("lines are"))
-                      : counted(same, tr("field is"), tr("fields are")));
+        .arg(parts);
 }
 
 QString MergeWords::progress(const MergeDraft& draft)
@@ -87,6 +141,8 @@ QString MergeWords::progress(const MergeDraft& draft)
     QStringList sentences{isComplete ? mergeResultWords(draft) : openPartsWords(draft)};
     if (isComplete && draft.decidesDelete(0))
         sentences += tr("That undoes the delete.");
+    if (const QString alike = alikeWords(draft); !alike.isEmpty())
+        sentences += alike;
     if (!draft.versions().ancestor && draft.form() != MergeDraft::Form::Whole && !draft.typed() &&
         !draft.takenVersion())
         sentences += tr("No earlier version is known, so nothing counts as removed.");

@@ -19,6 +19,8 @@ namespace {
 
 constexpr int partLineHeight = 18;
 constexpr qsizetype mostPartLines = 8;
+constexpr int partIndent = 12;
+constexpr int mostPartDepth = 6;
 constexpr QMargins aroundPartBox{1, 5, 12, 6};
 constexpr QMargins insidePartBox{8, 5, 8, 5};
 
@@ -35,6 +37,13 @@ int PartsDelegate::heightFor(qsizetype lines)
     const QMargins margins = aroundPartBox + insidePartBox;
     return margins.top() + static_cast<int>(std::min(lines, mostPartLines)) * partLineHeight +
            margins.bottom();
+}
+
+int PartsDelegate::roomIn(int width) const
+{
+    const QMargins margins = aroundPartBox + insidePartBox;
+    const int forText = width - margins.left() - margins.right() - partLineHeight; // the last is the tick's
+    return static_cast<int>(forText / QFontMetricsF(m_theme.font(FontRole::Mono)).horizontalAdvance(u'0'));
 }
 
 void PartsDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
@@ -62,7 +71,9 @@ void PartsDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(box, 6, 6);
     }
-    paintText(*painter, box - insidePartBox, cell);
+    paintText(*painter,
+              box - insidePartBox - QMargins(std::min(cell.depth, mostPartDepth) * partIndent, 0, 0, 0),
+              cell);
     painter->restore();
 }
 
@@ -80,11 +91,31 @@ void PartsDelegate::paintText(QPainter& painter, QRect box, const PartCell& cell
     painter.setPen(cell.kind == PartCell::Kind::Link ? palette.accentText
                    : cell.isFaint                    ? palette.secondary
                                                      : palette.text);
+    if (!cell.excerpts.isEmpty())
+        return paintExcerpts(painter, box, cell);
     QStringList lines = cell.text.split(u'\n');
+    if (lines.size() == 1 && !cell.isRemark) // names often differ at their ends
+        lines.first() = painter.fontMetrics().elidedText(lines.first(), Qt::ElideMiddle, box.width());
     if (lines.size() > mostPartLines)
         lines = lines.first(mostPartLines - 1) << u"…"_s;
     for (const QString& line : std::as_const(lines)) {
         paintCut(painter, box, Qt::AlignLeft, line);
+        box.translate(0, partLineHeight);
+    }
+}
+
+// The last lines tell the most similar versions apart.
+void PartsDelegate::paintExcerpts(QPainter& painter, QRect box, const PartCell& cell) const
+{
+    const Palette& palette = m_theme.palette();
+    const QFontMetrics metrics = painter.fontMetrics();
+    for (const Excerpt& line : cell.excerpts.last(std::min(cell.excerpts.size(), mostPartLines))) {
+        const int left = box.left() + metrics.horizontalAdvance(line.text.first(line.markBegin));
+        const int right = box.left() + metrics.horizontalAdvance(line.text.first(line.markEnd));
+        if (!cell.isFaint && left < right)
+            painter.fillRect(box & QRect(left, box.top(), right - left, box.height()),
+                             mixed(palette.warning, palette.panel, 0.4));
+        painter.drawText(box, Qt::AlignLeft | Qt::AlignVCenter | Qt::TextSingleLine, line.text);
         box.translate(0, partLineHeight);
     }
 }

@@ -18,6 +18,8 @@ public:
 
     // The height of a row whose longest cell has so many lines.
     static int heightFor(qsizetype lines);
+    // The number of characters that fit into a column of this width.
+    int roomIn(int width) const;
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override;
@@ -29,6 +31,7 @@ public:
 
 private:
     void paintText(QPainter& painter, QRect box, const PartCell& cell) const;
+    void paintExcerpts(QPainter& painter, QRect box, const PartCell& cell) const;
 
     const PartsModel& m_model;
     const Theme& m_theme;

@@ -16,28 +16,29 @@ namespace {
 
 constexpr qsizetype mostCellBytes = 2000;
 
+QByteArray withoutLineEnd(const QByteArray& text)
+{
+    if (!text.endsWith('\n'))
+        return text;
+    return text.chopped(text.endsWith("\r\n") ? 2 : 1);
+}
+
 } // namespace
 
 void PartsModel::reset(const MergeDraft& draft)
 {
     beginResetModel();
     m_draft = draft;
-    m_parts.clear();
-    m_hasCombined = false;
-    const QList<MergePart>& parts = m_draft.parts();
-    for (int part = 0; part < parts.size(); ++part) {
-        if (m_showsSameParts || parts.at(part).state != MergePart::State::Same)
-            m_parts.append(part);
-        m_hasCombined = m_hasCombined || parts.at(part).combined;
-    }
-    if (m_draft.form() == MergeDraft::Form::Fields)
-        std::ranges::stable_partition(
-            m_parts, [&](int part) { return parts.at(part).state == MergePart::State::Clash; });
+    m_rows = rowsOf(m_draft, m_showsSameParts ? SameParts::Shown : SameParts::Hidden);
+    m_hasCombined =
+        std::ranges::any_of(m_draft.parts(), [](const MergePart& part) { return part.combined.has_value(); });
     endResetModel();
 }
 
 void PartsModel::showChoices(const MergeDraft& draft)
 {
+    if (draft.chosenFields() != m_draft.chosenFields())
+        return reset(draft);
     m_draft = draft;
     Q_EMIT dataChanged(index(0, 0), index(rowCount() - 1, columnCount() - 1));
 }
@@ -50,7 +51,7 @@ void PartsModel::setShowsSameParts(bool shows)
 
 int PartsModel::rowCount(const QModelIndex& parent) const
 {
-    return parent.isValid() ? 0 : 1 + static_cast<int>(m_parts.size());
+    return parent.isValid() ? 0 : 1 + static_cast<int>(m_rows.size());
 }
 
 int PartsModel::columnCount(const QModelIndex& parent) const
@@ -91,6 +92,39 @@ QVariant PartsModel::headerData(int section, Qt::Orientation orientation, int ro
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? titleOf(section) : QVariant();
 }
 
+// Returns the part's contents without their line ends; none if a content has several lines.
+QByteArrayList PartsModel::singleLinesOf(int part) const
+{
+    const MergePart& all = m_draft.parts().at(part);
+    QByteArrayList lines;
+    for (const PartContent& content :
+         all.versions + QList{all.before, all.combined, m_draft.contentOf(part)}) {
+        if (content)
+            lines.append(withoutLineEnd(*content));
+    }
+    const auto hasSeveral = [](const QByteArray& text) { return text.contains('\n'); };
+    return std::ranges::any_of(lines, hasSeveral) ? QByteArrayList() : lines;
+}
+
+std::optional<ItemMatching> PartsModel::matchingAt(int row) const
+{
+    return row > 0 && !hasPart(row) ? m_draft.matchingOf(m_rows.at(row - 1).path) : std::nullopt;
+}
+
+PartCell PartsModel::headingCell(const QModelIndex& index) const
+{
+    const PartRow& row = m_rows.at(index.row() - 1);
+    if (index.column() == 0)
+        return {.text = row.label, .isRemark = row.path.isEmpty(), .depth = row.depth};
+    const std::optional<ItemMatching> array = matchingAt(index.row());
+    if (!array || index.column() > 1)
+        return {};
+    const QString words = MergeWords::matching(m_draft, *array);
+    if (array->candidates.isEmpty())
+        return {.text = words, .isRemark = true, .isFaint = true};
+    return {.kind = PartCell::Kind::Link, .text = words + u" ▾"_s, .isRemark = true};
+}
+
 PartCell PartsModel::contentCell(int part, const PartContent& content) const
 {
     if (m_draft.decidesDelete(part))
@@ -102,7 +136,18 @@ PartCell PartsModel::contentCell(int part, const PartContent& content) const
         return {.text = tr("an empty line"), .isRemark = true};
     if (content->size() > mostCellBytes)
         text += u'…';
-    return {.text = visibleLines(text.endsWith(u'\n') ? text.chopped(1) : text)};
+    PartCell cell{.text = visibleLines(text.endsWith(u'\n') ? text.chopped(1) : text)};
+    if (const QByteArrayList lines = singleLinesOf(part); !lines.isEmpty())
+        cell.excerpts = excerptsOf(withoutLineEnd(*content), lines, m_room);
+    return cell;
+}
+
+PartCell PartsModel::beforeCell(int part) const
+{
+    PartCell cell =
+        m_draft.decidesDelete(part) ? PartCell() : contentCell(part, m_draft.parts().at(part).before);
+    cell.isFaint = true;
+    return cell;
 }
 
 PartCell PartsModel::choiceCell(int part, const PartContent& content) const
@@ -142,15 +187,16 @@ PartCell PartsModel::cellAt(const QModelIndex& index) const
         return column == Column::Version
                    ? PartCell{.kind = PartCell::Kind::Link, .text = tr("Take all"), .isRemark = true}
                    : PartCell();
+    if (!hasPart(index.row()))
+        return headingCell(index);
     const int at = partAt(index.row());
     const MergePart& part = m_draft.parts().at(at);
+    const PartRow& row = m_rows.at(index.row() - 1);
     switch (column) {
     case Column::Name:
-        return {.text = MergeWords::partName(m_draft, at), .isRemark = part.path.isEmpty()};
+        return {.text = row.label, .isRemark = part.path.isEmpty(), .depth = row.depth};
     case Column::Before:
-        return m_draft.decidesDelete(at)
-                   ? PartCell()
-                   : PartCell{.text = contentCell(at, part.before).text, .isFaint = true};
+        return beforeCell(at);
     case Column::Version:
         if (m_draft.versions().siblings.at(versionAt(index.column())).deleted && !m_draft.decidesDelete(at))
             return {};
@@ -165,23 +211,33 @@ PartCell PartsModel::cellAt(const QModelIndex& index) const
 
 bool PartsModel::needsAttention(int row) const
 {
-    return row > 0 && (m_draft.isOpen(partAt(row)) || m_draft.isInvalid(partAt(row)));
+    return hasPart(row) && (m_draft.isOpen(partAt(row)) || m_draft.isInvalid(partAt(row)));
 }
 
 qsizetype PartsModel::mostLinesIn(int row) const
 {
-    const MergePart& part = m_draft.parts().at(partAt(row));
-    qsizetype lines = 1;
+    if (!hasPart(row))
+        return 1;
+    const int at = partAt(row);
+    const MergePart& part = m_draft.parts().at(at);
+    const bool hasTwoContents =
+        part.state != MergePart::State::Clash && m_draft.contentOf(at) == part.proposal;
+    if (m_draft.form() == MergeDraft::Form::Fields && hasTwoContents)
+        return 1;
+    qsizetype most = 1;
+    const QByteArrayList lines = singleLinesOf(at);
+    for (const QByteArray& line : lines)
+        most = std::max(most, excerptsOf(line, lines, m_room).size());
     for (const PartContent& content :
-         part.versions + QList{part.before, part.combined, m_draft.contentOf(partAt(row))})
-        lines = std::max(lines, content.value_or(QByteArray()).count('\n'));
-    return lines;
+         part.versions + QList{part.before, part.combined, m_draft.contentOf(at)})
+        most = std::max(most, content.value_or(QByteArray()).count('\n'));
+    return most;
 }
 
 void PartsModel::choose(const QModelIndex& index)
 {
     const PartCell::Kind kind = cellAt(index).kind;
-    if (kind != PartCell::Kind::Link && kind != PartCell::Kind::Choice)
+    if (kind != (index.row() == 0 ? PartCell::Kind::Link : PartCell::Kind::Choice))
         return;
     MergeDraft next = m_draft;
     if (kind == PartCell::Kind::Link) {
@@ -190,6 +246,13 @@ void PartsModel::choose(const QModelIndex& index)
         const MergePart& part = m_draft.parts().at(partAt(index.row()));
         next.choose(partAt(index.row()), part.versions.value(versionAt(index.column()), part.combined));
     }
+    Q_EMIT chosen(next);
+}
+
+void PartsModel::matchItems(const QByteArrayList& path, const QByteArray& field)
+{
+    MergeDraft next = m_draft;
+    next.matchItems(path, field);
     Q_EMIT chosen(next);
 }
 
@@ -206,6 +269,8 @@ QString PartsModel::spokenText(const QModelIndex& index) const
     const QString text = cellAt(index).text;
     if (index.row() == 0)
         return text.isEmpty() ? text : tr("Take all of %1").arg(titleOf(index.column()));
+    if (!hasPart(index.row()))
+        return text;
     const QString name = MergeWords::partName(m_draft, partAt(index.row()));
     const QString spoken =
         index.column() == 0
@@ -221,6 +286,8 @@ QVariant PartsModel::data(const QModelIndex& index, int role) const
         return cell.text;
     if (role == Qt::AccessibleTextRole && index.isValid())
         return spokenText(index);
+    if (role == Qt::ToolTipRole && index.column() == 0 && hasPart(index.row()))
+        return plainToolTip(MergeWords::partName(m_draft, partAt(index.row())));
     if (role == Qt::ToolTipRole && !cell.isRemark && !cell.text.isEmpty())
         return plainToolTip(cell.text);
     if (role == Qt::CheckStateRole && cell.kind == PartCell::Kind::Choice)

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/merge/parts_table.h"
 
+#include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/merge/parts_delegate.h"
 #include "ui/widgets/merge/parts_model.h"
 
 #include <QAccessible>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QMenu>
+
+#include <algorithm>
 
 namespace ringmaster {
 
@@ -20,12 +24,13 @@ constexpr int takeAllHeight = 31;
 PartsTable::PartsTable(PartsModel& model, const Theme& theme, QWidget* parent)
     : QTableView(parent)
     , m_model(model)
+    , m_delegate(new PartsDelegate(model, theme, this))
 {
     setObjectName(QStringLiteral("mergeParts"));
     setAccessibleName(tr("Where the versions differ"));
     setAccessibleDescription(tr("Space chooses a cell. In the last column you can type."));
     setModel(&model);
-    setItemDelegate(new PartsDelegate(model, theme, this));
+    setItemDelegate(m_delegate);
     setSelectionMode(NoSelection);
     setEditTriggers(EditKeyPressed | AnyKeyPressed);
     setShowGrid(false);
@@ -39,8 +44,7 @@ PartsTable::PartsTable(PartsModel& model, const Theme& theme, QWidget* parent)
     horizontalHeader()->setMinimumSectionSize(leastPartWidth);
     connect(this, &QTableView::clicked, this, &PartsTable::activate);
     connect(&model, &PartsModel::dataChanged, this, &PartsTable::fitRows);
-    connect(&model, &PartsModel::modelReset, this, &PartsTable::fitRows);
-    connect(&model, &PartsModel::modelReset, this, &PartsTable::showFirstChoice);
+    connect(&model, &PartsModel::modelReset, this, &PartsTable::showRows);
 }
 
 void PartsTable::finishTyping()
@@ -65,9 +69,47 @@ void PartsTable::activate(const QModelIndex& index)
         edit(index, AllEditTriggers, nullptr);
         return;
     }
+    if (m_model.matchingAt(index.row()))
+        return offerMatchings(index);
     m_model.choose(index);
     if (QAccessible::isActive()) // Qt tells screen readers only of a new current cell
         currentChanged(index, {});
+}
+
+void PartsTable::offerMatchings(const QModelIndex& heading)
+{
+    const ItemMatching array = *m_model.matchingAt(heading.row());
+    if (array.candidates.isEmpty())
+        return;
+    auto* menu = new QMenu(this);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    connect(&m_model, &PartsModel::modelAboutToBeReset, menu, &QWidget::close);
+    for (const QByteArray& field : array.candidates + QByteArrayList{QByteArray()}) {
+        QAction* action = menu->addAction(
+            tr("Match %1").arg(MergeWords::matchedBy(field)).replace(u'&', QStringLiteral("&&")), this,
+            [this, path = array.path, field] { m_model.matchItems(path, field); });
+        action->setCheckable(true);
+        action->setChecked(field == array.field);
+    }
+    menu->popup(viewport()->mapToGlobal(visualRect(heading.siblingAtColumn(1)).bottomLeft()));
+}
+
+void PartsTable::resizeEvent(QResizeEvent* event)
+{
+    QTableView::resizeEvent(event);
+    if (event->size().width() != event->oldSize().width())
+        fitRows();
+}
+
+void PartsTable::showRows()
+{
+    clearSpans();
+    for (int row = 1; row < m_model.rowCount(); ++row) {
+        if (m_model.matchingAt(row))
+            setSpan(row, 1, 1, m_model.columnCount() - 1);
+    }
+    fitRows();
+    showFirstChoice();
 }
 
 void PartsTable::showFirstChoice()
@@ -82,11 +124,15 @@ void PartsTable::fitRows()
 {
     setRowHeight(0, takeAllHeight);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    const MergeDraft& draft = m_model.draft();
-    if (draft.form() != MergeDraft::Form::Lines)
-        return;
-    horizontalHeader()->setSectionResizeMode(0, QHeaderView::Fixed);
-    setColumnWidth(0, leastPartWidth);
+    const bool hasLines = m_model.draft().form() == MergeDraft::Form::Lines;
+    if (hasLines) {
+        horizontalHeader()->setSectionResizeMode(0, QHeaderView::Fixed);
+        setColumnWidth(0, leastPartWidth);
+    }
+    // The header stretches its columns only later.
+    const int fixed = hasLines ? 1 : 0;
+    const int width = (viewport()->width() - fixed * leastPartWidth) / (m_model.columnCount() - fixed);
+    m_model.setRoom(m_delegate->roomIn(std::max(width, leastPartWidth)));
     for (int row = 1; row < m_model.rowCount(); ++row)
         setRowHeight(row, PartsDelegate::heightFor(m_model.mostLinesIn(row)));
 }

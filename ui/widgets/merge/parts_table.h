@@ -6,6 +6,7 @@
 
 namespace ringmaster {
 
+class PartsDelegate;
 class PartsModel;
 class Theme;
 
@@ -21,13 +22,17 @@ public:
 
 protected:
     void keyPressEvent(QKeyEvent* event) override;
+    void resizeEvent(QResizeEvent* event) override;
 
 private:
     void activate(const QModelIndex& index);
+    void offerMatchings(const QModelIndex& heading);
+    void showRows();
     void showFirstChoice();
     void fitRows();
 
     PartsModel& m_model;
+    PartsDelegate* m_delegate;
 };
 
 } // namespace ringmaster

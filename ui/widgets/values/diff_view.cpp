@@ -3,8 +3,10 @@
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merge/common_parts.h"
+#include "nodecore/client/merge/json_merge.h"
 #include "ui/session/words.h"
 #include "ui/theme/theme.h"
+#include "ui/widgets/values/excerpts.h"
 #include "ui/widgets/values/value_text.h"
 
 #include <QSyntaxHighlighter>
@@ -59,6 +61,42 @@ void addEqualLines(const QStringList& lines, qsizetype head, qsizetype tail, QSt
     addLines(u"  "_s, lines.last(tail), to);
 }
 
+// Returns nothing unless both are JSON, and differ in fields or items.
+QStringList changedFields(const QByteArray& before, const QByteArray& after)
+{
+    constexpr int room = 120;
+    if (before.size() + after.size() > 2 * mostComparedBytes)
+        return {};
+    QStringList lines;
+    const JsonParts split = splitJson(before, {before, after});
+    for (const MergePart& part : split.parts) {
+        if (part.state == MergePart::State::Same || part.path.isEmpty() || lines.size() > mostDiffLines)
+            continue;
+        const QString name = visibleText(fieldName(part.path).right(room));
+        const QByteArray old = part.versions.first().value_or(QByteArray());
+        const QByteArray now = part.versions.last().value_or(QByteArray());
+        const auto add = [&](const QString& mark, const QByteArray& text) {
+            const int width = old.isEmpty() || now.isEmpty() ? int(longestDiffLine) : room;
+            if (!text.isEmpty())
+                lines += mark + name + u": "_s + excerptsOf(text, {old, now}, width).first().text;
+        };
+        add(u"- "_s, old);
+        add(u"+ "_s, now);
+    }
+    for (const ItemMatching& array : split.arrays) {
+        if (array.reorderedBy)
+            lines +=
+                u"  "_s +
+                DiffView::tr("%1: the order has changed").arg(visibleText(fieldName(array.path).right(room)));
+    }
+    return lines;
+}
+
+QStringList shortened(const QStringList& lines)
+{
+    return lines.mid(0, mostDiffLines) << u"  "_s + DiffView::tr("… the rest is too long to be shown");
+}
+
 class DiffColours : public QSyntaxHighlighter {
 public:
     DiffColours(const Theme& theme, QTextDocument* parent)
@@ -86,6 +124,10 @@ private:
 QStringList differenceOf(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after)
 {
     const ValueKind kind = commonKind(before, after);
+    if (kind == ValueKind::Json && before && after) {
+        if (const QStringList fields = changedFields(*before, *after); !fields.isEmpty())
+            return fields.size() > mostDiffLines ? shortened(fields) : fields;
+    }
     const ShownText oldText = comparableText(before, kind);
     const ShownText newText = comparableText(after, kind);
     const QStringList a = before ? oldText.text.split(u'\n') : QStringList();
@@ -100,8 +142,6 @@ QStringList differenceOf(const std::optional<QByteArray>& before, const std::opt
         if (part.a > next.a || part.b > next.b) {
             addEqualLines(std::exchange(equal, {}), lines.isEmpty() ? 0 : linesAroundChange,
                           linesAroundChange, lines);
-            if (std::min(part.a - next.a, part.b - next.b) > mostDiffLines)
-                lines += u"  "_s + DiffView::tr("… too many lines to match; some below may be unchanged");
             addLines(u"- "_s, a.mid(next.a, part.a - next.a), lines);
             addLines(u"+ "_s, b.mid(next.b, part.b - next.b), lines);
         }
@@ -110,10 +150,7 @@ QStringList differenceOf(const std::optional<QByteArray>& before, const std::opt
         next = {part.a + 1, part.b + 1};
     }
     addEqualLines(equal, linesAroundChange, 0, lines);
-    if (oldText.isCut || newText.isCut || lines.size() > mostDiffLines)
-        lines = lines.mid(0, mostDiffLines)
-                << u"  "_s + DiffView::tr("… the rest is too long to be compared");
-    return lines;
+    return oldText.isCut || newText.isCut || lines.size() > mostDiffLines ? shortened(lines) : lines;
 }
 
 DiffView::DiffView(const Theme& theme, QWidget* parent)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows how a value differs from an earlier one, line by line. JSON is indented first, and bytes that are no
-// text are compared as hex. Long runs of equal lines are left out.
+// Shows how a value differs from an earlier one: JSON by its fields and items, as the merge compares it, and
+// anything else line by line. Bytes that are no text are compared as hex. Long runs of equal lines are left
+// out.
 #pragma once
 
 #include <QPlainTextEdit>

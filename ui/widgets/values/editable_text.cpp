@@ -2,8 +2,9 @@
 #include "ui/widgets/values/editable_text.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/base/json_tokens.h"
 #include "nodecore/base/utf8.h"
-#include "nodecore/client/merge/json_merge.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "ui/session/words.h"
 #include "ui/widgets/values/value_text.h"
 
@@ -21,42 +22,32 @@ struct EditWords {
     Q_DECLARE_TR_FUNCTIONS(EditableText)
 };
 
-// One line with a blank after each comma and colon, as Python writes it.
-QByteArray spacedJson(const QByteArray& compact)
+// Qt's parser accepts control characters and unknown escapes in strings, which other parsers refuse.
+QJsonParseError errorInString(QByteArrayView string)
 {
-    QByteArray spaced;
-    bool isInString = false;
-    bool isEscaped = false;
-    for (const char c : compact) {
-        spaced += c;
-        if (!isInString && (c == ',' || c == ':'))
-            spaced += ' ';
-        if (c == '"' && !isEscaped)
-            isInString = !isInString;
-        isEscaped = c == '\\' && !isEscaped;
+    for (int at = 0; at < string.size(); ++at) {
+        if (static_cast<uchar>(string[at]) < 0x20)
+            return {at, QJsonParseError::UnterminatedString};
+        if (string[at] == '\\' && !QByteArrayView("\"\\/bfnrtu").contains(string[++at]))
+            return {at, QJsonParseError::IllegalEscapeSequence};
     }
-    return spaced;
+    return {};
 }
 
-// Qt's parser accepts control characters and unknown escapes in strings, which other parsers refuse.
 bool isStrictJson(const QByteArray& json, QJsonParseError& error)
 {
     error = jsonErrorIn(json);
-    if (error.error != QJsonParseError::NoError)
-        return false;
-    bool isInString = false;
-    for (error.offset = 0; error.offset < json.size(); ++error.offset) {
-        const char c = json.at(error.offset);
-        if (isInString && static_cast<uchar>(c) < 0x20)
-            error.error = QJsonParseError::UnterminatedString;
-        else if (c == '\\' &&
-                 !QLatin1StringView("\"\\/bfnrtu").contains(QLatin1Char(json.at(++error.offset))))
-            error.error = QJsonParseError::IllegalEscapeSequence;
-        if (error.error != QJsonParseError::NoError)
-            return false;
-        isInString = isInString != (c == '"');
+    JsonTokens tokens(json);
+    while (error.error == QJsonParseError::NoError) {
+        const std::optional<JsonToken> token = tokens.next();
+        if (!token)
+            return true;
+        if (token->kind != JsonToken::Kind::String)
+            continue;
+        error = errorInString(token->text);
+        error.offset += static_cast<int>(token->text.data() - json.constData());
     }
-    return true;
+    return false;
 }
 
 // A text document turns these into line ends, or shows nothing that could be edited.
@@ -157,7 +148,7 @@ Result<QByteArray> EditableText::valueOf(const QString& edited) const
                                .arg(error.errorString()));
         }
         if (m_style != JsonStyle::AsTyped)
-            value = m_style == JsonStyle::Compact ? compactJson(value) : spacedJson(compactJson(value));
+            value = m_style == JsonStyle::Compact ? compactJson(value) : spacedJson(value);
     }
     return value;
 }

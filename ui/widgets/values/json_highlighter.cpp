@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/values/json_highlighter.h"
 
+#include "nodecore/base/json_tokens.h"
 #include "ui/theme/theme.h"
-
-#include <QRegularExpression>
 
 namespace ringmaster {
 
@@ -16,17 +15,20 @@ JsonHighlighter::JsonHighlighter(const Theme& theme, QObject* parent)
 
 void JsonHighlighter::highlightBlock(const QString& line)
 {
-    static const QRegularExpression token(
-        QStringLiteral(R"(("(?:[^"\\]++|\\.)*+")(\s*:)?|-?\d[\d.eE+-]*|true|false|null)"));
     const Palette& colours = m_theme.palette();
-    for (const QRegularExpressionMatch& match : token.globalMatch(line)) {
-        const bool isString = match.capturedLength(1) > 0;
-        const bool isName = match.capturedLength(2) > 0;
-        setFormat(static_cast<int>(match.capturedStart()),
-                  static_cast<int>(match.capturedLength(isString ? 1 : 0)),
-                  isName     ? colours.accentText
-                  : isString ? colours.goodText
-                             : colours.warningText);
+    const QByteArray text = line.toLatin1(); // one byte for each place in the line
+    const auto colour = [&](const JsonToken& token, const QColor& with) {
+        setFormat(static_cast<int>(token.text.data() - text.constData()), static_cast<int>(token.text.size()),
+                  with);
+    };
+    JsonToken previous;
+    for (JsonTokens tokens(text); const std::optional<JsonToken> token = tokens.next();) {
+        if (token->isScalar())
+            colour(*token, token->kind == JsonToken::Kind::String ? colours.goodText : colours.warningText);
+        else if (token->kind == JsonToken::Kind::Colon && previous.kind == JsonToken::Kind::String)
+            colour(previous, colours.accentText);
+        if (token->kind != JsonToken::Kind::Blanks)
+            previous = *token;
     }
 }
 

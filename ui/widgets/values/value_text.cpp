@@ -3,6 +3,7 @@
 
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/utf8.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "ui/session/words.h"
 #include "ui/widgets/values/raster_reader.h"
 
@@ -15,7 +16,6 @@ namespace {
 
 constexpr qsizetype mostParsed = 16 * 1024 * 1024;
 constexpr int bytesALine = 16;
-constexpr int indent = 2;
 
 bool looksLikeJson(const QByteArray& value)
 {
@@ -23,80 +23,6 @@ bool looksLikeJson(const QByteArray& value)
     return (start.startsWith('{') || start.startsWith('[')) && value.size() <= mostParsed &&
            !documentFrom(value).isNull();
 }
-
-bool isBlank(char c)
-{
-    return c == ' ' || c == '\t' || c == '\n' || c == '\r';
-}
-
-// Writes the tokens of valid JSON again, with line ends and blanks of its own.
-class Indenter {
-public:
-    explicit Indenter(const QByteArray& json)
-        : m_json(json)
-    {}
-
-    // Ends early once there are more than `most` bytes.
-    QByteArray run(qsizetype most)
-    {
-        while (m_at < m_json.size() && m_out.size() <= most)
-            step(m_json.at(m_at++));
-        return m_out;
-    }
-
-private:
-    void step(char c)
-    {
-        if (m_inString) {
-            m_out += c;
-            if (c == '\\' && m_at < m_json.size())
-                m_out += m_json.at(m_at++);
-            m_inString = c != '"';
-            return;
-        }
-        if (isBlank(c))
-            return;
-        if (c == '{' || c == '[')
-            return open(c);
-        if (c == '}' || c == ']') {
-            m_depth -= indent;
-            startLine();
-        }
-        m_out += c;
-        m_inString = c == '"';
-        if (c == ',')
-            startLine();
-        else if (c == ':')
-            m_out += ' ';
-    }
-
-    // An empty object or array stays on its line.
-    void open(char c)
-    {
-        m_out += c;
-        while (m_at < m_json.size() && isBlank(m_json.at(m_at)))
-            ++m_at;
-        const char next = m_at < m_json.size() ? m_json.at(m_at) : '\0';
-        if (next == '}' || next == ']') {
-            m_out += m_json.at(m_at++);
-            return;
-        }
-        m_depth += indent;
-        startLine();
-    }
-
-    void startLine()
-    {
-        m_out += '\n';
-        m_out += QByteArray(m_depth, ' ');
-    }
-
-    const QByteArray& m_json;
-    QByteArray m_out;
-    qsizetype m_at = 0;
-    qsizetype m_depth = 0;
-    bool m_inString = false;
-};
 
 ShownText shownOf(const QByteArray& utf8)
 {
@@ -131,13 +57,13 @@ ShownText plainText(const QByteArray& value)
 
 std::optional<QByteArray> indentedWithin(const QByteArray& json, qsizetype mostBytes)
 {
-    const QByteArray lines = Indenter(json).run(mostBytes);
+    const QByteArray lines = indentJson(json, mostBytes);
     return lines.size() <= mostBytes ? std::optional(lines) : std::nullopt;
 }
 
 ShownText indentedJson(const QByteArray& json)
 {
-    return shownOf(Indenter(json).run(mostValueShown));
+    return shownOf(indentJson(json, mostValueShown));
 }
 
 ShownText hexDump(const QByteArray& value)

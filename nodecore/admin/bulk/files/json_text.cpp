@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/files/json_text.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/client/merge/json_spacing.h"
 #include "nodecore/protocol/json_writer.h"
 
 #include <QJsonArray>
@@ -87,12 +88,7 @@ std::optional<QByteArray> bytesOf(QByteArrayView value)
         const QString text = documentFrom('[' + value.toByteArray() + ']').array().at(0).toString();
         return text.isValidUtf16() ? std::optional(text.toUtf8()) : std::nullopt;
     }
-    QByteArray compact;
-    for (qsizetype at = 0, end = 0; at < value.size(); at = end) {
-        end = value[at] == '"' ? endOfString(value, at) : at + 1;
-        compact.append(value.sliced(at, end - at).trimmed());
-    }
-    return compact;
+    return compactJson(value);
 }
 
 QByteArray quoted(QByteArrayView utf8)
