@@ -135,6 +135,29 @@ class Copies(Kinds):
         self.box.ctl("cluster", "merge", "m1", "--yes")
         self.assertEqual(held(node, expiring + deleted), later)
 
+    def test_a_merge_after_a_restore_names_the_later_changes_that_it_cannot_join(self) -> None:
+        old = self.serve()
+        keys = field, member, expiry, grown = "field/map", "member/set", "expiry/counter", "grown/set"
+        for key in keys:
+            update(old, key, FIRST)
+        self.box.ctl("backup", "saved")
+        old.api(f"map/{field}", "POST", {"set": {"name": "later"}})
+        old.api(f"set/{member}", "POST", {"remove": ["milk"]})
+        old.api(f"ttl/{expiry}?ttl_s=9000", "PUT")
+        update(old, grown, SECOND)
+        saved = held(old, list(keys))
+        old.stop()
+        node = self.serve("--reap-after", 1, "--reap-quiet", 1, name="m1")
+        self.box.ctl("restore", "saved", "--yes")
+        shutil.copytree(old.data, node.data / "set-aside-1")
+        said = self.said(1, "cluster", "merge", "m1", "--yes")
+        self.assertEqual([key for key in keys if f"{key}: The key was restored" in said], [field, member, expiry])
+        for key in field, member, expiry:  # as the message says
+            self.box.ctl("delete", key)
+        wait_for("the keys are reaped", lambda: node.api("stats")["tombstones"] == 0)
+        self.box.ctl("cluster", "merge", "m1", "--yes")
+        self.assertEqual(held(node, list(keys)), saved)
+
     def test_each_tool_names_the_two_types_of_a_conflict(self) -> None:
         nodes = one, other = self.cluster("--history", 4, size=2)
         with self.split(nodes):

@@ -2,8 +2,10 @@
 #include "nodecore/engine/version/crdt/overlap.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/expiry.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <vector>
 
@@ -101,6 +103,52 @@ bool disturbsFoldOf(const State& other, const State& state)
     return (knowsPart && !folding.absorbed.isEmpty()) || std::ranges::any_of(other.entries(), hasGrown);
 }
 
+// True if the state knows writes of the folder only from a restore, and not as versions of this cluster.
+bool isRestoredFrom(const State& ours, const SiblingSet& live, const State& theirs)
+{
+    return std::ranges::any_of(ours.seen().entries(), [&](const VersionVector::Entry& last) {
+        return theirs.seen().counterOf(last.actor) > 0 && live.context().counterOf(last.actor) < last.counter;
+    });
+}
+
+// A join would choose between two values of a field by their bytes.
+bool disagreeOnField(const State& ours, const State& theirs)
+{
+    return std::ranges::any_of(theirs.entries(), [&](const Entry& entry) {
+        const auto isRival = [&](const Entry& own) {
+            return own.kind != Entry::Kind::Subtotal && !theirs.seen().covers(own.dot) &&
+                   own.payload != entry.payload;
+        };
+        return entry.kind != Entry::Kind::Subtotal && !ours.seen().covers(entry.dot) &&
+               std::ranges::any_of(entriesAt(ours, entry.type, entry.name), isRival);
+    });
+}
+
+// A restore writes each item anew, so a join keeps the items that the folder has removed since.
+bool lacksRestoredItem(const State& theirs, const State& ours, const SiblingSet& live)
+{
+    const std::vector<Sibling> versions = live.allSiblings();
+    return std::ranges::any_of(ours.entries(), [&](const Entry& entry) {
+        const auto isOfCreation = [&entry](const Sibling& version) {
+            return labelIn(version.metadata) == Label{entry.type, originOf(entry.dot)};
+        };
+        return std::ranges::none_of(entriesAt(theirs, entry.type, entry.name), &Entry::isLive) &&
+               entry.kind != Entry::Kind::Subtotal && std::ranges::any_of(versions, isOfCreation);
+    });
+}
+
+// Values of two origins expire one by one, which would leave a part of the join.
+bool endTogether(const SiblingSet& saved, const SiblingSet& live)
+{
+    constexpr qint64 toleranceMs = 2000; // a restore counts the time left anew
+    if (!saved.hasValue() || !live.hasValue())
+        return saved.hasValue() == live.hasValue();
+    const std::optional<WallTime> theirs = expiryOf(saved.siblings().front());
+    const std::optional<WallTime> ours = expiryOf(live.siblings().front());
+    return theirs && ours ? std::abs(theirs->msSinceEpoch - ours->msSinceEpoch) <= toleranceMs
+                          : theirs == ours;
+}
+
 // A delete or a plain value leaves no dot in a state.
 bool holdsOnlyStates(const SiblingSet& set)
 {
@@ -109,11 +157,6 @@ bool holdsOnlyStates(const SiblingSet& set)
 }
 
 } // namespace
-
-bool mayCountTwice(const SiblingSet& saved)
-{
-    return saved.hasStates() && soleTypeOf(saved) != Type::Set;
-}
 
 Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live)
 {
@@ -126,12 +169,17 @@ Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live)
     if (holdsOnlyStates(saved) && !theirs.isNew() && ours.seen().descends(theirs.seen()))
         return Overlap::Copied;
     if (!shareAnOrigin(saved, live)) {
+        if (isRestoredFrom(ours, live, theirs) &&
+            (lacksRestoredItem(theirs, ours, live) || !endTogether(saved, live)))
+            return Overlap::Diverged;
         if (mayBeCopyOf(ours, theirs)) {
             const std::optional<Type> type = soleTypeOf(saved);
             return type && beganWith(ours, theirs.value(*type)) ? Overlap::Copied : Overlap::MaybeCopied;
         }
         if (mayBeCopyOf(theirs, ours))
             return Overlap::MaybeCopied;
+        if (disagreeOnField(ours, theirs))
+            return Overlap::Diverged;
     }
     return disturbsFoldOf(theirs, ours) || disturbsFoldOf(ours, theirs) ? Overlap::Folded : Overlap::Known;
 }

@@ -11,11 +11,10 @@ enum class Overlap : quint8 {
     Known,       // the join counts each increment once
     Copied,      // the cluster's value began as a copy of exactly the saved one, so there is nothing to add
     MaybeCopied, // a number was written whole, and may contain increments of the other side
+    Diverged,    // the value was written anew, and a join could undo a later change of either side
     Folded,      // one side has folded subtotals that the other side has changed
 };
 
-// False if the saved value has no increments, so that a join is harmless without a check.
-bool mayCountTwice(const SiblingSet& saved);
 // Both sets should hide what has expired.
 Overlap overlapOf(const SiblingSet& saved, const SiblingSet& live);
 

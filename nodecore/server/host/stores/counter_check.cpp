@@ -23,7 +23,11 @@ std::optional<KeyMerge> outcomeOfOverlap(crdt::Overlap overlap)
         return KeyMerge{};
     case crdt::Overlap::MaybeCopied:
         return KeyMerge{
-            u"A number was written whole, as by an undo or an import, so a merge could count increments twice."_s +
+            u"A number was written whole, as by a restore, an undo or an import, so a merge could count increments twice."_s +
+            remedy};
+    case crdt::Overlap::Diverged:
+        return KeyMerge{
+            u"The key was restored or written anew, and the folder has other fields, members or another expiry. A merge could undo the later change."_s +
             remedy};
     case crdt::Overlap::Folded:
         return KeyMerge{
@@ -58,9 +62,9 @@ void checkCounters(Node& node, const Key& key, SiblingSet saved,
                 replica.isDamaged || (replica.reachable && isUnfilled(node, replica.node));
             unheard += hasNothing ? 0 : 1;
         }
-        if (unheard >= node.settings().now.writeQuorum && crdt::mayCountTwice(saved))
+        if (unheard >= node.settings().now.writeQuorum)
             return done(KeyMerge{
-                u"Too few replicas of this counter or map have answered. Start or remove the nodes that are down, and merge again."_s});
+                u"Too few replicas of this counter, set or map have answered. Start or remove the nodes that are down, and merge again."_s});
         live.hideExpired(placement.at);
         saved.hideExpired(placement.at);
         done(outcomeOfOverlap(crdt::overlapOf(saved, live)));
