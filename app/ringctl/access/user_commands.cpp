@@ -70,12 +70,13 @@ ExitCode changePasswordCommand(const Invocation& in)
 }
 
 // "user set" needs an admin, but anybody may change their own password.
-bool setsOnlyOwnPassword(const Invocation& in)
+ClientResult<bool> setsOnlyOwnPassword(const Invocation& in)
 {
     if (in.isSet(u"role"_s) || in.isSet(u"no-password"_s))
         return false;
-    const auto self = parsedAnswer(getJson(in, route::whoAmI), identityFrom);
-    return self && self->user == in.arguments.first() && self->role != UserRole::Admin;
+    return parsedAnswer(getJson(in, route::whoAmI), identityFrom).map([&in](const auto& self) {
+        return self.user == in.arguments.first() && self.role != UserRole::Admin;
+    });
 }
 
 ExitCode putUser(const Invocation& in, UserAct act)
@@ -87,7 +88,10 @@ ExitCode putUser(const Invocation& in, UserAct act)
                     in.json);
     if (act == UserAct::Set && passwordOptions == 0 && !in.isSet(u"role"_s))
         return fail(ExitCode::Usage, u"usage"_s, u"Give --role, or an option for the password."_s, in.json);
-    if (act == UserAct::Set && setsOnlyOwnPassword(in))
+    const ClientResult<bool> isOwn = act == UserAct::Set ? setsOnlyOwnPassword(in) : false;
+    if (!isOwn)
+        return fail(isOwn.error(), in.json);
+    if (*isOwn)
         return changePasswordCommand(in);
     UserRequest request{.act = act, .name = in.arguments.first()};
     if (act == UserAct::Add || in.isSet(u"role"_s)) {
