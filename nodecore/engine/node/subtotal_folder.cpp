@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/engine/repair/subtotal_folder.h"
+#include "nodecore/engine/node/subtotal_folder.h"
 
 #include <algorithm>
 #include <utility>
