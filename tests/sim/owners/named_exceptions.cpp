@@ -53,8 +53,8 @@ bool NamedExceptions::isPrimary(int node, const Key& key) const
 
 NamedExceptions::Outset NamedExceptions::outsetOf(const Key& key, const std::vector<EarlierWrite>& earlier)
 {
+    Outset outset{m_cluster.queue().now()}; // before the look, which takes a moment of virtual time
     look();
-    Outset outset{m_cluster.queue().now()};
     const std::vector<Copy> copies = durableCopies(m_cluster, key);
     if (copies.empty()) // the key is new, or has been reaped
         return outset;
