@@ -32,11 +32,13 @@ function(ringmaster_test name)
     ringmaster_schedule(${name} ${labels})
     if("long" IN_LIST labels)
         set_tests_properties(${name} PROPERTIES TIMEOUT 1800)
-        # Qt 6.4 can apply this limit to all functions of a test together.
-        set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1780000)
     elseif("unit" IN_LIST labels)
         set_tests_properties(${name} PROPERTIES TIMEOUT 300)
     endif()
+    # Qt 6.4 can apply its limit for a function to all functions of a test together.
+    get_test_property(${name} TIMEOUT seconds)
+    math(EXPR milliseconds "(${seconds} - 20) * 1000")
+    set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=${milliseconds})
 endfunction()
 
 # ringmaster_python_test(NAME SCRIPT LABELS [ARGUMENT...]): a script of unittest. RINGMASTER_BIN_DIR names the programs.

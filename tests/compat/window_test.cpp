@@ -71,7 +71,9 @@ private Q_SLOTS:
         QVERIFY(theme.mode() == ThemeMode::Dark);
         QVERIFY(theme.isMotionReduced());
 
-        FakeSource source;
+        struct : FakeSource { // later releases remember a page for each cluster
+            QString place() const override { return StoredWindowTest::place(); }
+        } source;
         MainWindow window(source, theme);
         window.restoreLayout(QSettings(file, QSettings::IniFormat));
         QSettings saved(m_home.filePath(u"saved.ini"_s), QSettings::IniFormat);

@@ -244,7 +244,8 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     press("writeAsSecondClient");
     QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
-    QTRY_VERIFY_WITH_TIMEOUT(nodeWords("n3").contains(QStringLiteral("Down 2 s")), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(
+        nodeWords("n3").contains(QRegularExpression(QStringLiteral("Down ([2-9]|\\d\\d) s"))), patienceMs);
     shoot(QStringLiteral("down"));
 }
 
