@@ -103,6 +103,25 @@ bool areIndependent(const RandomEdit& a, const RandomEdit& b)
     return !isWithin(a, b) && !isWithin(b, a);
 }
 
+int valuesWithin(const JsonTree& tree)
+{
+    int count = 0;
+    tree.walk([&count](const JsonTree::Way& way) { count += way.back()->isContainer() ? 0 : 1; });
+    return count;
+}
+
+// An item without an id can be recognised only while it keeps more than half of its values.
+bool keepsMostOf(const JsonTree& item, const std::vector<RandomEdit>& edits)
+{
+    int changed = 0;
+    for (const RandomEdit& edit : edits) {
+        const bool insertsItem = edit.kind == RandomEdit::Kind::Insert && !edit.target().members.empty();
+        if (edit.passes(&item))
+            changed += 1 + valuesWithin(insertsItem ? edit.target().members.front() : edit.target());
+    }
+    return 2 * changed < valuesWithin(item);
+}
+
 // One document with the edits of two writers.
 struct Trial {
     JsonTree original;
@@ -140,7 +159,31 @@ struct Trial {
         if (!std::ranges::all_of(edits[0], isIndependent) || !std::ranges::all_of(edits[1], isIndependent))
             return false;
         edits.at(writer).push_back(edit);
-        return true;
+        if (areSharedItemsKept())
+            return true;
+        edits.at(writer).pop_back();
+        return false;
+    }
+
+    bool areSharedItemsKept() const
+    {
+        const QByteArray sku = "\"sku\"";
+        const auto editsId = [&sku](const RandomEdit& edit) { return edit.target().name == sku; };
+        const bool keepsIds =
+            std::ranges::none_of(edits[0], editsId) && std::ranges::none_of(edits[1], editsId);
+        const auto isKept = [&](const JsonTree* item) {
+            const auto passes = [item](const RandomEdit& edit) { return edit.passes(item); };
+            const bool hasId = keepsIds && std::ranges::count(item->members, sku, &JsonTree::name) > 0;
+            return hasId || !item->isContainer() || std::ranges::none_of(edits[1], passes) ||
+                   (keepsMostOf(*item, edits[0]) && keepsMostOf(*item, edits[1]));
+        };
+        return std::ranges::all_of(edits[0], [&isKept](const RandomEdit& edit) {
+            for (size_t step = 1; step < edit.way.size(); ++step) {
+                if (edit.way[step - 1]->isArray() && !isKept(edit.way[step]))
+                    return false;
+            }
+            return true;
+        });
     }
 
     JsonTree editedBy(const std::vector<size_t>& writers) const
@@ -265,12 +308,19 @@ private Q_SLOTS:
     {
         int clashes = 0;
         forEachTrial([&clashes](Trial& trial, QRandomGenerator& random) {
-            RandomEdit clash = trial.draw(random, 8);
-            if (clash.kind != RandomEdit::Kind::Change || !trial.tryToAdd(clash, 0))
+            RandomEdit clash;
+            bool isAdded = false;
+            for (int attempt = 0; attempt < 20 && !isAdded; ++attempt) {
+                clash = trial.draw(random, 8);
+                isAdded = clash.kind == RandomEdit::Kind::Change && trial.tryToAdd(clash, 0);
+            }
+            if (!isAdded)
                 return;
             const QByteArray expected = comparable(trial.editedBy({0, 1})).json();
             clash.mark = "=<9>";
             trial.edits[1].push_back(clash);
+            if (!trial.areSharedItemsKept())
+                return;
             MergeDraft draft(trial.versions());
             QCOMPARE(draft.openParts(), 1);
             for (const int room : {10, 24})

@@ -295,12 +295,12 @@ private Q_SLOTS:
         const QByteArrayList all{note("front", "tea"), note("back", "tea"), note("front", "coffee")};
         QStringList shown;
         for (const QByteArray& text : all) {
-            for (Excerpt line : excerptsOf(text, all, 20))
+            for (Excerpt line : excerptsOf(text, all, 20, all.first()))
                 shown += line.text.insert(line.markEnd, u'>').insert(line.markBegin, u'<');
         }
         QCOMPARE(shown,
-                 (QStringList{u"…Use the <front> door…"_s, u"…ng some <tea>"_s, u"…Use the <back> door,…"_s,
-                              u"…Use the <front door>…"_s, u"…ng some <coffee>"_s}));
+                 (QStringList{u"<>…Use the front door…"_s, u"<>…ng some tea"_s, u"…Use the <back> door,…"_s,
+                              u"<>…Use the front door…"_s, u"…ng some <coffee>"_s}));
     }
 
     void jsonKeepsItsStyle()

@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
+#include <numeric>
 #include <tuple>
 #include <unordered_map>
 
@@ -65,6 +66,11 @@ std::vector<std::string_view> textsAt(const ItemSequence& sequence, const std::v
 
 } // namespace
 
+bool areMostlyEqual(std::string_view a, std::string_view b)
+{
+    return shareOfEqualValues(valuesIn(a), valuesIn(b)) > 0.5;
+}
+
 std::optional<std::vector<std::pair<size_t, size_t>>>
 similarPairs(const std::vector<std::string_view>& a, const std::vector<std::string_view>& b, Likeness least)
 {
@@ -100,11 +106,13 @@ ItemAlignment::ItemAlignment(const ItemSequence& earlier, const ItemSequence& la
     : m_earlierSize(static_cast<int>(earlier.items.size()))
     , m_origins(later.items.size(), none)
 {
-    if (keys == Keys::RepeatedTexts)
+    if (keys == Keys::Places)
+        std::iota(m_origins.begin(), m_origins.end(), 0);
+    else if (keys == Keys::RepeatedTexts)
         matchInOrder(earlier, later);
     else
         matchUniqueKeys(earlier, later);
-    if (keys != Keys::Ids)
+    if (keys == Keys::UniqueTexts || keys == Keys::RepeatedTexts)
         matchEdits(earlier, later, keys);
 }
 
@@ -141,22 +149,20 @@ void ItemAlignment::matchInOrder(const ItemSequence& earlier, const ItemSequence
 void ItemAlignment::matchEdits(const ItemSequence& earlier, const ItemSequence& later, Keys keys)
 {
     const auto matchSimilar = [&](const Gap& gap, Likeness least) {
-        if (const auto pairs =
-                similarPairs(textsAt(earlier, gap.removed), textsAt(later, gap.added), least)) {
-            for (const auto& [removed, added] : *pairs)
-                m_origins[size_t(gap.added[added])] = gap.removed[removed];
-        }
+        const auto pairs = similarPairs(textsAt(earlier, gap.removed), textsAt(later, gap.added), least);
+        if (!pairs)
+            return false;
+        for (const auto& [removed, added] : *pairs)
+            m_origins[size_t(gap.added[added])] = gap.removed[removed];
+        return true;
     };
     for (const auto& [anchor, gap] : gaps())
         matchSimilar(gap, Likeness::Half);
-    Gap all;
+    matchSimilar(allGaps(), Likeness::Half);
     for (const auto& [anchor, gap] : gaps()) {
-        std::ranges::copy(gap.removed, std::back_inserter(all.removed));
-        std::ranges::copy(gap.added, std::back_inserter(all.added));
+        if (!matchSimilar(gap, Likeness::Any) && gap.removed.size() != gap.added.size())
+            m_hasGivenUp = true;
     }
-    matchSimilar(all, Likeness::Half);
-    for (const auto& [anchor, gap] : gaps())
-        matchSimilar(gap, Likeness::Any);
     for (const auto& [anchor, gap] : gaps()) {
         for (size_t at = 0; gap.removed.size() == gap.added.size() && at < gap.added.size(); ++at) {
             const std::string_view old = earlier.items[size_t(gap.removed[at])].value;
@@ -189,6 +195,16 @@ std::map<int, ItemAlignment::Gap> ItemAlignment::gaps() const
             gaps[anchor].removed.push_back(index);
     }
     return gaps;
+}
+
+ItemAlignment::Gap ItemAlignment::allGaps() const
+{
+    Gap all;
+    for (const auto& [anchor, gap] : gaps()) {
+        std::ranges::copy(gap.removed, std::back_inserter(all.removed));
+        std::ranges::copy(gap.added, std::back_inserter(all.added));
+    }
+    return all;
 }
 
 bool ItemAlignment::isReordered() const

@@ -15,6 +15,7 @@ public:
     static constexpr int none = -1;
 
     enum class Keys : quint8 {
+        Places,       // of tuples with one length
         Ids,          // an item with another key is another item
         UniqueTexts,  // an object or an array with another key may be an edited item
         RepeatedTexts // so may a plain value, and only its place tells equal items apart
@@ -31,7 +32,10 @@ public:
     const std::vector<int>& origins() const { return m_origins; }
     // By the earlier index of the item that has stayed; none stands for the array's beginning.
     std::map<int, Gap> gaps() const;
+    Gap allGaps() const;
     bool isReordered() const;
+    // True if too many items have gone and come in one place to tell which of them were edited.
+    bool hasGivenUp() const { return m_hasGivenUp; }
 
 private:
     void matchUniqueKeys(const ItemSequence& earlier, const ItemSequence& later);
@@ -40,7 +44,11 @@ private:
 
     int m_earlierSize;
     std::vector<int> m_origins;
+    bool m_hasGivenUp = false;
 };
+
+// True if two objects or arrays share more than half of their values.
+bool areMostlyEqual(std::string_view a, std::string_view b);
 
 // How many of their values two items must share.
 enum class Likeness : quint8 { Half, Any };

@@ -4,8 +4,6 @@
 #include <QStringList>
 
 #include <algorithm>
-#include <deque>
-#include <string>
 #include <unordered_map>
 
 namespace ringmaster {
@@ -16,19 +14,16 @@ namespace {
 
 constexpr size_t mostFieldsTried = 32;
 
-// Gives equal texts equal numbers, also if they are strings that differ only in their escapes.
+// Gives equal texts equal numbers, from 0 up.
 class IdNumbers {
 public:
     int numberOf(std::string_view text)
     {
-        if (text.starts_with('"') && text.find('\\') != std::string_view::npos)
-            text = m_unescaped.emplace_back('"' + unquoted(text).toStdString() + '"');
         return m_numbers.try_emplace(text, static_cast<int>(m_numbers.size())).first->second;
     }
 
 private:
     std::unordered_map<std::string_view, int> m_numbers;
-    std::deque<std::string> m_unescaped;
 };
 
 // Returns nothing unless the field is a string or a number.
@@ -65,10 +60,11 @@ std::optional<qsizetype> rankOfName(const QString& name)
     const QString lower = name.toLower();
     if (certain.contains(lower))
         return certain.indexOf(lower);
-    if (lower.endsWith(u"_id") || lower.endsWith(u"-id") || name.endsWith(u"Id") || name.endsWith(u"ID"))
-        return certain.size();
     if (usual.contains(lower))
-        return certain.size() + 1 + usual.indexOf(lower);
+        return certain.size() + usual.indexOf(lower);
+    // Such a field may also refer to something else.
+    if (lower.endsWith(u"_id") || lower.endsWith(u"-id") || name.endsWith(u"Id") || name.endsWith(u"ID"))
+        return certain.size() + usual.size();
     return std::nullopt;
 }
 

@@ -5,9 +5,19 @@
 #include <iterator>
 #include <list>
 #include <set>
+#include <span>
 #include <utility>
 
 namespace ringmaster {
+
+namespace {
+
+bool haveSameFields(std::string_view a, std::string_view b)
+{
+    return std::ranges::equal(membersIf('{', a), membersIf('{', b), {}, &JsonMember::name, &JsonMember::name);
+}
+
+} // namespace
 
 std::optional<ItemTable> ItemTable::of(const std::vector<ItemSequence>& sequences, size_t versions,
                                        ItemAlignment::Keys keys, bool isAncestorKnown)
@@ -16,12 +26,13 @@ std::optional<ItemTable> ItemTable::of(const std::vector<ItemSequence>& sequence
     if (!isAncestorKnown && keys == RepeatedTexts)
         return std::nullopt;
     ItemTable table(sequences, versions, keys);
-    if (!table.agreesOnOrder())
+    if (table.hasLostTrack(keys) || !table.agreesOnOrder())
         return std::nullopt;
     if (isAncestorKnown)
         table.joinReplacements();
     else if (keys != Ids && !table.joinSimilarAdditions())
         return std::nullopt;
+    table.markDoubtfulRows(keys, isAncestorKnown);
     return table;
 }
 
@@ -67,19 +78,89 @@ void ItemTable::move(size_t column, int from, int to)
     m_movedTo[{column, from}] = to;
 }
 
-void ItemTable::joinReplacements()
+// An item that only forks have may have been edited by each of their readers.
+bool ItemTable::hasLostTrack(ItemAlignment::Keys keys) const
 {
-    std::map<int, std::map<size_t, int>>
-        successors; // of a removed item: in each version, the row in its place
+    const auto isOnlyInForks = [this](const Row& row) {
+        return std::ranges::all_of(std::span(row.contents).first(1 + m_versions), &std::string_view::empty) &&
+               std::ranges::any_of(row.contents, isJsonContainer);
+    };
+    return std::ranges::any_of(m_alignments, &ItemAlignment::hasGivenUp) ||
+           (keys != ItemAlignment::Keys::Ids && std::ranges::any_of(m_rows, isOnlyInForks));
+}
+
+// Returns the row of the new item that begins and ends most like the removed one, or else has its place.
+int ItemTable::successorInGap(size_t column, const ItemAlignment::Gap& gap, size_t removed) const
+{
+    constexpr size_t reach = 8;
+    const std::string_view old = m_rows[size_t(gap.removed[removed])].contents.front();
+    const auto rowAt = [&](size_t added) { return m_columns[column][size_t(gap.added[added])]; };
+    const auto likenessAt = [&](size_t added) {
+        const std::string_view now = m_rows[size_t(rowAt(added))].contents[column];
+        return (std::ranges::mismatch(old, now).in1 - old.begin()) +
+               (std::mismatch(old.rbegin(), old.rend(), now.rbegin(), now.rend()).first - old.rbegin());
+    };
+    const size_t place = std::min(removed, gap.added.size() - 1);
+    size_t best = place;
+    for (size_t added = place - std::min(place, reach); added < std::min(place + reach, gap.added.size());
+         ++added) {
+        if (gap.added.size() > gap.removed.size() && likenessAt(added) > likenessAt(best))
+            best = added;
+    }
+    return rowAt(best);
+}
+
+// For each removed item and each version: the row of a similar new item, or else of the one in its place.
+std::map<int, std::map<size_t, int>> ItemTable::successorsOfRemoved() const
+{
+    std::map<int, std::map<size_t, int>> successors;
     for (size_t column = 1; column <= m_versions; ++column) {
+        const std::vector<int>& rows = m_columns[column];
         for (const auto& [anchor, gap] : m_alignments[column].gaps()) {
-            for (size_t at = 0; at < gap.removed.size() && !gap.added.empty(); ++at) {
-                const int item = gap.added[std::min(at, gap.added.size() - 1)];
-                successors[gap.removed[at]][column] = m_columns[column][size_t(item)];
-            }
+            for (size_t at = 0; at < gap.removed.size() && !gap.added.empty(); ++at)
+                successors[gap.removed[at]][column] = successorInGap(column, gap, at);
+        }
+        const ItemAlignment::Gap all = m_alignments[column].allGaps();
+        std::vector<std::string_view> removed;
+        std::vector<std::string_view> added;
+        std::ranges::transform(all.removed, std::back_inserter(removed),
+                               [this](int row) { return m_rows[size_t(row)].contents.front(); });
+        std::ranges::transform(all.added, std::back_inserter(added),
+                               [&](int item) { return m_rows[size_t(rows[size_t(item)])].contents[column]; });
+        if (const auto pairs = similarPairs(removed, added, Likeness::Half)) {
+            for (const auto& [old, now] : *pairs)
+                successors[all.removed[old]][column] = rows[size_t(all.added[now])];
         }
     }
-    for (auto& [removed, rowInColumn] : successors) {
+    return successors;
+}
+
+// Where several versions have changed a row, their changes are combined only if it certainly is one item.
+void ItemTable::markDoubtfulRows(ItemAlignment::Keys keys, bool isAncestorKnown)
+{
+    for (Row& row : m_rows) {
+        const std::string_view before = row.contents.front();
+        const auto versions = std::span(row.contents).subspan(1, m_versions);
+        std::set<std::string_view> changes;
+        std::ranges::copy_if(
+            versions, std::inserter(changes, changes.end()),
+            [before](std::string_view text) { return isJsonContainer(text) && text != before; });
+        if (changes.size() < 2)
+            continue;
+        const auto keepsMost = [before](std::string_view text) { return areMostlyEqual(before, text); };
+        const auto hasUsualFields = [&](std::string_view text) {
+            return haveSameFields(text, versions.front());
+        };
+        const bool isOneItem =
+            before.empty() ? !isAncestorKnown && std::ranges::all_of(versions, hasUsualFields)
+                           : keys == ItemAlignment::Keys::Ids || std::ranges::all_of(changes, keepsMost);
+        row.hasRivals = row.hasRivals || !isOneItem;
+    }
+}
+
+void ItemTable::joinReplacements()
+{
+    for (auto& [removed, rowInColumn] : successorsOfRemoved()) {
         const std::vector<std::string_view>& contents = m_rows[size_t(removed)].contents;
         // A successor is no rival if it has moved already, or if a version has it beside the removed item.
         std::erase_if(rowInColumn, [&, all = rowInColumn](const auto& entry) {

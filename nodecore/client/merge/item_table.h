@@ -2,8 +2,8 @@
 // The items of all versions of a JSON array side by side: a row for each item, in the order of the merge.
 // Pure.
 //
-// No item is doubled silently. If a version has put another item in the place of one that a second version
-// has changed or replaced too, the candidates share one row, because they may be one item.
+// Items that may or may not be the same are *rivals*. They share a row that stays whole, so that a merge
+// neither doubles an item nor applies an edit to another one without a question.
 #pragma once
 
 #include "nodecore/client/merge/item_alignment.h"
@@ -38,7 +38,11 @@ private:
     ItemTable(const std::vector<ItemSequence>& sequences, size_t versions, ItemAlignment::Keys keys);
     void addColumn(size_t column, const ItemSequence& sequence, ItemAlignment::Keys keys);
     void move(size_t column, int from, int to);
+    std::map<int, std::map<size_t, int>> successorsOfRemoved() const;
+    int successorInGap(size_t column, const ItemAlignment::Gap& gap, size_t removed) const;
     void joinReplacements();
+    void markDoubtfulRows(ItemAlignment::Keys keys, bool isAncestorKnown);
+    bool hasLostTrack(ItemAlignment::Keys keys) const;
     bool joinSimilarAdditions();
     bool agreesOnOrder() const;
     std::vector<int> orderOfRows() const;

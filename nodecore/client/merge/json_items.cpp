@@ -9,7 +9,7 @@
 
 #include <algorithm>
 #include <functional>
-#include <span>
+#include <unordered_map>
 
 namespace ringmaster {
 
@@ -62,34 +62,50 @@ bool hasItem(const std::vector<ItemSequence>& sequences, Predicate isWanted)
     });
 }
 
-// In a tuple, the place gives a value its meaning. Returns 0 unless all arrays have the same length and only
-// plain values, of which some are no strings.
-size_t lengthOfTuple(const MergePart& array, const std::vector<ItemSequence>& sequences)
+// Such numbers are more often ids than a tuple.
+bool mayBeIds(const MergePart& array, const std::vector<ItemSequence>& sequences)
 {
-    QSet<size_t> lengths;
-    for (size_t at = 0; const PartContent& content : QList{array.before} + array.versions) {
-        if (viewOfContent(content).starts_with('['))
-            lengths.insert(sequences[at].items.size());
-        ++at;
-    }
-    const bool isTuple = lengths.size() == 1 && *lengths.begin() > 1 &&
-                         !hasItem(sequences, isJsonContainer) &&
-                         hasItem(sequences, [](std::string_view item) { return !item.starts_with('"'); });
-    return isTuple ? *lengths.begin() : 0;
-}
-
-// Nothing tells two sets of equally many ids from two tuples, except the field's name.
-bool mayBeSetsOfIds(const MergePart& array, const std::vector<ItemSequence>& sequences)
-{
-    static const QRegularExpression nameOfTuple(
-        QStringLiteral(
-            "pos(ition)?\"|coord|loc(ation)?\"|point\"|cent(er|re)|xy|size|rgb|colou?r\"|range|box\""),
-        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression nameOfTuple(QStringLiteral(
+        "(?:\\b|_|(?=[A-Z]))(?i:pos|position|coords?|coordinates?|loc|location|point|center|centre|xyz?|size|"
+        "rgba?|colou?r|range|b?box)\"$"));
     const auto isNoInteger = [](std::string_view item) {
         return item.find_first_not_of("-0123456789") != std::string_view::npos;
     };
-    return !isAncestorKnown(array) && !hasItem(sequences, isNoInteger) &&
+    return !hasItem(sequences, isNoInteger) &&
            !QString::fromUtf8(array.path.value(array.path.size() - 1)).contains(nameOfTuple);
+}
+
+// True if the ancestor has no value twice, and a version has one of them in another place.
+bool hasMovedValue(const std::vector<ItemSequence>& sequences)
+{
+    std::unordered_map<std::string_view, size_t> places;
+    for (const JsonMember& item : sequences.front().items) {
+        if (!places.emplace(item.value, places.size()).second)
+            return false;
+    }
+    return std::ranges::any_of(sequences, [&places](const ItemSequence& sequence) {
+        for (size_t place = 0; const JsonMember& item : sequence.items) {
+            if (const auto old = places.find(item.value); old != places.end() && old->second != place)
+                return true;
+            ++place;
+        }
+        return false;
+    });
+}
+
+// In a tuple, the place gives a value its meaning. Returns 0 unless the arrays that are not empty have the
+// same length and only plain values, of which some are no strings.
+size_t lengthOfTuple(const MergePart& array, const std::vector<ItemSequence>& sequences)
+{
+    QSet<size_t> lengths;
+    for (const ItemSequence& sequence : sequences)
+        lengths.insert(sequence.items.size());
+    lengths.remove(0);
+    const auto isNoString = [](std::string_view item) { return !item.starts_with('"'); };
+    if (lengths.size() != 1 || *lengths.begin() == 1 || hasItem(sequences, isJsonContainer) ||
+        !hasItem(sequences, isNoString))
+        return 0;
+    return mayBeIds(array, sequences) && hasMovedValue(sequences) ? 0 : *lengths.begin();
 }
 
 PartContent contentOfItem(std::string_view text)
@@ -124,15 +140,18 @@ std::optional<ArrayItems> splitArray(const MergePart& array, const std::optional
     using enum ItemAlignment::Keys;
     std::vector<ItemSequence> sequences = sequencesOf(array);
     const size_t tuple = lengthOfTuple(array, sequences);
-    if (tuple > 0 && (tuple <= longestWholeTuple || !isAncestorKnown(array)))
+    const auto isEmpty = [](const ItemSequence& sequence) { return sequence.items.empty(); };
+    if (tuple > 0 && (tuple <= longestWholeTuple || std::ranges::any_of(sequences, isEmpty)))
         return std::nullopt;
     ItemMatching matching{.path = array.path, .candidates = identifyingFields(sequences)};
     const bool isChosen = field && (field->isEmpty() || matching.candidates.contains(*field));
     matching.field = isChosen ? *field : likelyIdentifier(matching.candidates);
     const bool areUnique = assignKeys(sequences, matching.field);
-    const ItemAlignment::Keys keys = !matching.field.isEmpty() ? Ids
-                                     : areUnique               ? UniqueTexts
-                                                               : RepeatedTexts;
+    ItemAlignment::Keys keys = areUnique ? UniqueTexts : RepeatedTexts;
+    if (tuple > 0)
+        keys = Places;
+    else if (!matching.field.isEmpty())
+        keys = Ids;
     const std::optional<ItemTable> table =
         ItemTable::of(sequences, size_t(array.versions.size()), keys, isAncestorKnown(array));
     if (!table)
@@ -149,7 +168,8 @@ bool hasPlainMembers(const MergePart& array)
 {
     const std::vector<ItemSequence> sequences = sequencesOf(array);
     return !hasItem(sequences, isJsonContainer) &&
-           (lengthOfTuple(array, sequences) == 0 || mayBeSetsOfIds(array, sequences));
+           (lengthOfTuple(array, sequences) == 0 ||
+            (sequences.front().items.empty() && mayBeIds(array, sequences)));
 }
 
 PartContent unitedMembers(const MergePart& array)

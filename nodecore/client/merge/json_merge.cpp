@@ -2,6 +2,7 @@
 #include "nodecore/client/merge/json_merge.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/client/merge/json_escapes.h"
 #include "nodecore/client/merge/json_members.h"
 #include "nodecore/client/merge/json_spacing.h"
 
@@ -11,12 +12,13 @@
 
 #include <algorithm>
 #include <limits>
+#include <vector>
 
 namespace ringmaster {
 
 namespace {
 
-// For splitJson(). Each level reads its members again, and each member has a content for each version.
+// Each level reads its members again, and each member has a content for each version.
 constexpr qsizetype mostFieldDepth = 32;
 constexpr qsizetype mostFieldContents = 1'000'000;
 
@@ -82,14 +84,23 @@ MergePart comparedMember(const MergePart& container, const MergePart& member)
 MergePart comparedDocuments(const PartContent& ancestor, const QByteArrayList& versions,
                             QList<MergeFork> forks)
 {
-    QList<PartContent> contents;
-    for (const QByteArray& version : versions)
-        contents.append(compactJson(version));
+    QList<PartContent> contents(versions.begin(), versions.end());
+    PartContent before = ancestor;
+    std::vector<QByteArray*> texts;
+    for (PartContent& content : contents)
+        texts.push_back(&*content);
+    if (before)
+        texts.push_back(&*before);
     for (MergeFork& fork : forks) {
-        const QByteArray json = fork.content.value_or(QByteArray());
-        fork.content = documentFrom(json).isNull() ? PartContent() : compactJson(json);
+        if (documentFrom(fork.content.value_or(QByteArray())).isNull())
+            fork.content.reset();
+        else
+            texts.push_back(&*fork.content);
     }
-    return MergePart::of(ancestor ? compactJson(*ancestor) : PartContent(), contents, forks);
+    for (QByteArray* text : texts)
+        *text = compactJson(*text);
+    unifyEscapes(texts);
+    return MergePart::of(before, contents, forks);
 }
 
 PartContent unitedJson(const MergePart& part, QStringList& clashes);
@@ -115,7 +126,7 @@ PartContent unitedJson(const MergePart& part, QStringList& clashes)
             '{' + unitedContainer(part, fieldsOf(part, std::numeric_limits<qsizetype>::max()), clashes) + '}';
     } else if (!part.combined && hasPlainMembers(part)) {
         united = unitedMembers(part);
-    } else if (hasMembersToCompare(part, '[')) {
+    } else if (part.path.size() < mostFieldDepth && hasMembersToCompare(part, '[')) {
         if (const std::optional<ArrayItems> items = splitArray(part, std::nullopt))
             united = '[' + unitedContainer(part, items->parts, clashes) + ']';
     }

@@ -37,8 +37,9 @@ struct JsonMerge {
     QStringList clashes; // as fieldName()
 };
 
-// Merges without a person, at any depth and number of fields. Arrays of plain members count as sets, unless
-// one has equal members. Arguments as for splitJson().
+// Merges without a person, at any depth and number of fields, and into arrays within the bound of
+// splitJson(). Arrays of plain members count as sets, unless one has equal members. Arguments as for
+// splitJson().
 JsonMerge mergeJson(const PartContent& ancestor, const QByteArrayList& versions,
                     const QList<MergeFork>& forks = {});
 

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/bench/window/large_merge.h"
 #include "tests/bench/window/live_cluster.h"
 #include "tests/bench/window/long_replay.h"
 #include "tests/bench/window/many_keys.h"
@@ -178,11 +179,11 @@ int main(int argc, char* argv[])
     const QApplication application(argc, argv);
     const QStringList wanted = QCoreApplication::arguments().mid(1);
     const QList<std::pair<QString, void (*)()>> all{
-        {QStringLiteral("start"), measureStart},       {QStringLiteral("nodes"), measureRealNodes},
-        {QStringLiteral("ring"), measureRing},         {QStringLiteral("zoom"), measureZoom},
-        {QStringLiteral("keys"), measureKeys},         {QStringLiteral("events"), measureEvents},
-        {QStringLiteral("replay"), measureReplay},     {QStringLiteral("live"), measureLive},
-        {QStringLiteral("editor"), measureLargeValues}};
+        {QStringLiteral("start"), measureStart},        {QStringLiteral("nodes"), measureRealNodes},
+        {QStringLiteral("ring"), measureRing},          {QStringLiteral("zoom"), measureZoom},
+        {QStringLiteral("keys"), measureKeys},          {QStringLiteral("events"), measureEvents},
+        {QStringLiteral("replay"), measureReplay},      {QStringLiteral("live"), measureLive},
+        {QStringLiteral("editor"), measureLargeValues}, {QStringLiteral("merge"), measureMerge}};
     std::puts("| what | measured | wanted |\n|---|--:|--:|");
     for (const auto& [name, measure] : all) {
         if (wanted.isEmpty() || wanted.contains(name))

@@ -229,6 +229,23 @@ private Q_SLOTS:
         QCOMPARE(unionAfterFork({"[1]", "[1,2]", "[1,2,3]", "[1,2,4]", "[5]"}), "[5,2,4,3]");
     }
 
+    void aUnionDoublesNoItemOfAFork()
+    {
+        QCOMPARE(unionAfterFork({"[]", "[[\"tea\",1]]", "[[\"tea\",2]]", "[[\"tea\",3]]", "[[0]]"}),
+                 "the siblings disagree on the whole value");
+    }
+
+    void aRemovalAmongManyEditedItemsIsNotUndone()
+    {
+        QByteArrayList before;
+        for (int item = 0; item < 120; ++item)
+            before += "{\"n\":" + QByteArray::number(item) + '}';
+        const QByteArray edited = before.join(',').replace('}', ",\"new\":1}") + ",{}";
+        const QByteArray ancestor = '[' + before.join(',') + ']';
+        before.removeAt(5);
+        QCOMPARE(mergeJson(ancestor, {'[' + edited + ']', '[' + before.join(',') + ']'}).clashes.size(), 1);
+    }
+
     void aUnionReachesAnyDepth()
     {
         const auto deep = [](const QByteArray& members) -> QByteArray {
@@ -397,8 +414,26 @@ void MergePartsTest::jsonIsMerged_data()
         R"([{"sku":"a","qty":3}])", "", {uR"(["a"].qty)"_s});
     row("the same without an ancestor", "", R"([{"sku":"a","qty":2}])", R"([{"sku":"a","qty":3}])", "",
         {uR"(["a"].qty)"_s});
-    row("the same without an id", R"([{"qty":1}])", R"([{"qty":2}])", R"([{"qty":3}])", "", {u"[#1].qty"_s});
+    row("the same without an id", R"([{"qty":1}])", R"([{"qty":2}])", R"([{"qty":3}])", "", {u"[#1]"_s});
     row("the same without either", "", R"([{"a":"x","qty":2}])", R"([{"a":"x","qty":3}])", "", {u"[#1]"_s});
+    row("an edit beside a replacement", R"([{"a":"milk","ok":0}])", R"([{"a":"eggs","ok":0}])",
+        R"([{"a":"milk","ok":1}])", "", {u"[#1]"_s});
+    row("two edits of an item without an id", R"([{"a":1,"b":1,"c":1}])", R"([{"a":2,"b":1,"c":1}])",
+        R"([{"a":1,"b":3,"c":1}])", R"([{"a":2,"b":3,"c":1}])");
+    row("a name before a reference", R"([{"to_id":1,"name":"a"},{"to_id":2,"name":"b"}])",
+        R"([{"to_id":2,"name":"a"},{"to_id":1,"name":"b"}])",
+        R"([{"to_id":1,"name":"a","n":1},{"to_id":2,"name":"b"}])",
+        R"([{"to_id":2,"name":"a","n":1},{"to_id":1,"name":"b"}])");
+    row("two new items with one reference", "[]", R"([{"to_id":2,"a":1}])", R"([{"to_id":2,"b":1}])", "",
+        {u"[2]"_s});
+    row("two new names in a sorted list", R"([{"name":"b","n":1},{"name":"m"}])",
+        R"([{"name":"m"},{"name":"x","n":1}])", R"([{"name":"m"},{"name":"y","n":1}])", "", {uR"(["b"])"_s});
+    row("equal new values in a vector", "[1,2,3,4,5]", "[0,2,3,4,5]", "[1,2,3,4,0]", "[0,2,3,4,0]");
+    row("two first positions", "[]", "[52.5,13.4]", "[48.1,11.6]", "", {u"the whole value"_s});
+    row("ids that have moved up", "[1,2]", "[2,3]", "[1,4]", "[3,4]");
+    row("a name that only ends like a tuple's", "", R"({"inbox":[1,2]})", R"({"inbox":[1,3]})",
+        R"({"inbox":[1,2,3]})");
+    row("an escaped member", R"(["é","a/b"])", R"(["a/b"])", R"(["\u00e9","a\/b","c"])", R"(["a\/b","c"])");
     row("both renamed an item", R"([{"id":1}])", R"([{"id":2}])", R"([{"id":3}])", "", {u"[1]"_s});
     row("each added an item", R"([{"id":1}])", R"([{"id":1},{"id":2}])", R"([{"id":3},{"id":1},{"id":4}])",
         R"([{"id":3},{"id":1},{"id":2},{"id":4}])");

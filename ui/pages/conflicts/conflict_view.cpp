@@ -25,6 +25,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int leastWidthWithRemarks = 800;
+constexpr qsizetype mostPartsBelowGraph = 6;
 
 QStringList siblingLetters(qsizetype count)
 {
@@ -64,6 +65,7 @@ void nameVertex(CausalGraph& graph, const QString& dot, const QString& name)
 ConflictView::ConflictView(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_why(makeLabel({}, u"body"_s, this))
+    , m_graphSwitch(new QPushButton(this))
     , m_graph(new CausalityView(theme))
     , m_graphArea(new CausalityArea(m_graph, this))
     , m_clocks(new ClockTable(theme, this))
@@ -84,6 +86,10 @@ ConflictView::ConflictView(const Theme& theme, QWidget* parent)
     connect(m_merge, &MergeView::said, this, &ConflictView::said);
     connect(m_soleValue, &ValueView::said, this, &ConflictView::said);
     connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
+    connect(m_graphSwitch, &QPushButton::clicked, this, [this] {
+        m_wantsGraph = m_graphArea->isHidden();
+        showGraph();
+    });
     clear();
 }
 
@@ -91,6 +97,8 @@ void ConflictView::layOut()
 {
     m_why->setObjectName(u"conflictWhy"_s);
     m_why->setWordWrap(true);
+    m_graphSwitch->setObjectName(u"conflictGraphSwitch"_s);
+    m_graphSwitch->setProperty("kind", u"link"_s);
     m_soleValue->setCaption(tr("The value"));
     m_write->setObjectName(u"writeMerge"_s);
     m_write->setProperty("kind", u"primary"_s);
@@ -115,13 +123,16 @@ void ConflictView::layOut()
 QWidget* ConflictView::makeScrolledPart()
 {
     auto* body = new QWidget;
+    auto* sentence = new QHBoxLayout;
+    sentence->addWidget(m_why, 1);
+    sentence->addWidget(m_graphSwitch, 0, Qt::AlignTop);
     auto* reasons = new QHBoxLayout;
     reasons->addWidget(m_graphArea, 1);
     reasons->addWidget(m_clocks, 0, Qt::AlignVCenter);
     auto* layout = new QVBoxLayout(body);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
-    layout->addWidget(m_why);
+    layout->addLayout(sentence);
     layout->addLayout(reasons);
     layout->addWidget(m_soleValue, 1);
     layout->addWidget(m_merge, 1);
@@ -150,7 +161,7 @@ void ConflictView::clear()
 
 void ConflictView::showMerging(bool isMerging)
 {
-    for (QWidget* part : std::initializer_list<QWidget*>{m_clocks, m_merge, m_write, m_foot})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_graphSwitch, m_clocks, m_merge, m_write, m_foot})
         part->setVisible(isMerging);
     if (!isMerging)
         m_merge->clear();
@@ -187,6 +198,20 @@ void ConflictView::showValue(const ClientValue& value, const QList<ClientVersion
     m_graphArea->show();
     m_soleValue->setVisible(siblings.size() == 1);
     showMerging(isConflict);
+    if (isConflict)
+        showGraph();
+}
+
+// The graph folds away when the document needs the room.
+void ConflictView::showGraph()
+{
+    const QList<MergePart>& parts = m_merge->draft().parts();
+    const qsizetype differing =
+        parts.size() - std::ranges::count(parts, MergePart::State::Same, &MergePart::state);
+    const bool isShown = m_wantsGraph.value_or(differing <= mostPartsBelowGraph);
+    m_graphArea->setVisible(isShown);
+    m_clocks->setVisible(isShown);
+    m_graphSwitch->setText(isShown ? tr("Hide the graph") : tr("Show the graph"));
 }
 
 void ConflictView::showUnread(const QString& reason)

@@ -8,6 +8,8 @@
 
 #include <QWidget>
 
+#include <optional>
+
 class QLabel;
 class QPushButton;
 
@@ -49,13 +51,16 @@ private:
     void layOut();
     QWidget* makeScrolledPart();
     void showMerging(bool isMerging);
+    void showGraph();
     void showFoot();
 
     QString m_refusal;
     QString m_failure;
     bool m_isBusy = false;
     bool m_hidesTypes = false;
+    std::optional<bool> m_wantsGraph; // nothing: the user has not chosen
     QLabel* m_why;
+    QPushButton* m_graphSwitch;
     CausalityView* m_graph;
     CausalityArea* m_graphArea;
     ClockTable* m_clocks;

@@ -138,7 +138,8 @@ PartCell PartsModel::contentCell(int part, const PartContent& content) const
         text += u'…';
     PartCell cell{.text = visibleLines(text.endsWith(u'\n') ? text.chopped(1) : text)};
     if (const QByteArrayList lines = singleLinesOf(part); !lines.isEmpty())
-        cell.excerpts = excerptsOf(withoutLineEnd(*content), lines, m_room);
+        cell.excerpts = excerptsOf(withoutLineEnd(*content), lines, m_room,
+                                   withoutLineEnd(m_draft.parts().at(part).before.value_or(QByteArray())));
     return cell;
 }
 

@@ -64,7 +64,7 @@ void addEqualLines(const QStringList& lines, qsizetype head, qsizetype tail, QSt
 // Returns nothing unless both are JSON, and differ in fields or items.
 QStringList changedFields(const QByteArray& before, const QByteArray& after)
 {
-    constexpr int room = 120;
+    constexpr qsizetype longestName = 200;
     if (before.size() + after.size() > 2 * mostComparedBytes)
         return {};
     QStringList lines;
@@ -72,22 +72,21 @@ QStringList changedFields(const QByteArray& before, const QByteArray& after)
     for (const MergePart& part : split.parts) {
         if (part.state == MergePart::State::Same || part.path.isEmpty() || lines.size() > mostDiffLines)
             continue;
-        const QString name = visibleText(fieldName(part.path).right(room));
+        const QString name = visibleText(fieldName(part.path).right(longestName));
         const QByteArray old = part.versions.first().value_or(QByteArray());
         const QByteArray now = part.versions.last().value_or(QByteArray());
         const auto add = [&](const QString& mark, const QByteArray& text) {
-            const int width = old.isEmpty() || now.isEmpty() ? int(longestDiffLine) : room;
             if (!text.isEmpty())
-                lines += mark + name + u": "_s + excerptsOf(text, {old, now}, width).first().text;
+                lines +=
+                    mark + name + u": "_s + excerptsOf(text, {old, now}, int(longestDiffLine)).first().text;
         };
         add(u"- "_s, old);
         add(u"+ "_s, now);
     }
     for (const ItemMatching& array : split.arrays) {
         if (array.reorderedBy)
-            lines +=
-                u"  "_s +
-                DiffView::tr("%1: the order has changed").arg(visibleText(fieldName(array.path).right(room)));
+            lines += u"  "_s + DiffView::tr("%1: the order has changed")
+                                   .arg(visibleText(fieldName(array.path).right(longestName)));
     }
     return lines;
 }

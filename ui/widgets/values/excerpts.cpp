@@ -94,22 +94,26 @@ Excerpt excerptAround(const QByteArray& text, qsizetype begin, qsizetype end, qs
 } // namespace
 
 // Where a line begins depends only on bytes before the difference, so both texts show the same place.
-QList<Excerpt> excerptsOf(const QByteArray& text, const QByteArrayList& all, int room)
+QList<Excerpt> excerptsOf(const QByteArray& text, const QByteArrayList& all, int room,
+                          const QByteArray& original)
 {
     const int width = std::max(room, 8) - 2; // without the two …
     const auto fits = [room](const QByteArray& each) { return placeAfter(each, 0, room) == each.size(); };
     const bool allFit = fits(text) && std::ranges::all_of(all, fits);
     const QMap<qsizetype, qsizetype> differences = differencesOf(text, all);
+    const qsizetype firstChange = differencesOf(text, {original}).keys().value(0, text.size() + 1);
     QList<Excerpt> lines;
-    qsizetype shownUpTo = -1; // a difference up to here is visible in the last line
-    for (auto each = differences.begin(); each != differences.end(); ++each) {
-        if (each.key() <= shownUpTo)
-            continue;
-        const bool isNearBeginning = allFit || each.key() <= placeAfter(text, 0, width - 4);
-        const qsizetype begin = isNearBeginning ? 0 : placeBefore(text, each.key(), width / 2 - 1);
+    for (auto first = differences.begin(); first != differences.end();) {
+        const bool isNearBeginning = allFit || first.key() <= placeAfter(text, 0, width - 4);
+        const qsizetype begin = isNearBeginning ? 0 : placeBefore(text, first.key(), width / 2 - 1);
         const qsizetype end = fits(text) ? text.size() : placeAfter(text, begin, width);
-        lines.append(excerptAround(text, begin, end, each.key(), each.value()));
-        shownUpTo = allFit ? text.size() : placeAfter(text, begin, width - 2);
+        const qsizetype shownUpTo = std::max(first.key(), allFit ? end : placeAfter(text, begin, width - 2));
+        const auto marked = differences.lowerBound(std::max(first.key(), firstChange));
+        if (marked != differences.end() && marked.key() <= shownUpTo)
+            lines.append(excerptAround(text, begin, end, marked.key(), marked.value()));
+        else
+            lines.append({.text = excerptAround(text, begin, end, begin, begin).text});
+        first = differences.upperBound(shownUpTo);
     }
     if (lines.isEmpty()) {
         const qsizetype end = fits(text) ? text.size() : placeAfter(text, 0, width + 1);

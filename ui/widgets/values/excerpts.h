@@ -15,6 +15,8 @@ struct Excerpt {
 
 // Returns one line for each place at which the text parts from one of the others, and at least one. Two texts
 // of one list that differ have lines that differ. room: the width of a line, in Latin characters.
-QList<Excerpt> excerptsOf(const QByteArray& text, const QByteArrayList& all, int room);
+// original: no words are marked before the text parts from this one.
+QList<Excerpt> excerptsOf(const QByteArray& text, const QByteArrayList& all, int room,
+                          const QByteArray& original = {});
 
 } // namespace ringmaster
