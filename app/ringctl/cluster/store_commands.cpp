@@ -59,10 +59,15 @@ QString problemOfMerge(const QJsonObject& merge)
 
 void noteSkippedKeys(const QJsonObject& merge)
 {
-    for (const QJsonValue skipped : merge.value(store_word::firstSkipped).toArray())
+    const QJsonArray named = merge.value(store_word::firstSkipped).toArray();
+    for (const QJsonValue skipped : named)
         note(
             u"ringctl: %1: %2"_s.arg(shown(bytesField(skipped.toObject(), field::key).value_or(QByteArray())),
                                      skipped[field::message].toString()));
+    if (const qint64 rest = merge.value(store_word::skipped).toInteger() - named.size();
+        rest > 0 && !named.isEmpty())
+        note(u"ringctl: %1 more were skipped. Settle the keys above, and the next merge names further ones."_s
+                 .arg(rest));
 }
 
 // The node leaves strict keys out until all members have skipped their version numbers, as for a restore.

@@ -29,7 +29,7 @@ public:
         QString why;
     };
     struct Progress {
-        static constexpr size_t mostListed = 10;
+        static constexpr size_t mostListed = 1000;
         QString folder; // its name; empty before the first merge
         bool isRunning = false;
         quint64 merged = 0;  // keys and hints
