@@ -67,7 +67,7 @@ bool mayBeIds(const MergePart& array, const std::vector<ItemSequence>& sequences
 {
     static const QRegularExpression nameOfTuple(QStringLiteral(
         "(?:\\b|_|(?=[A-Z]))(?i:pos|position|coords?|coordinates?|loc|location|point|center|centre|xyz?|size|"
-        "rgba?|colou?r|range|b?box)\"$"));
+        "rgba?|colou?r|range|b?box|date|time|version)\"$"));
     const auto isNoInteger = [](std::string_view item) {
         return item.find_first_not_of("-0123456789") != std::string_view::npos;
     };
@@ -75,22 +75,28 @@ bool mayBeIds(const MergePart& array, const std::vector<ItemSequence>& sequences
            !QString::fromUtf8(array.path.value(array.path.size() - 1)).contains(nameOfTuple);
 }
 
-// True if the ancestor has no value twice, and a version has one of them in another place.
-bool hasMovedValue(const std::vector<ItemSequence>& sequences)
+// True if values of the ancestor have moved and kept their order, as when a member before them is removed.
+bool hasShiftedValues(const std::vector<ItemSequence>& sequences)
 {
     std::unordered_map<std::string_view, size_t> places;
     for (const JsonMember& item : sequences.front().items) {
         if (!places.emplace(item.value, places.size()).second)
             return false;
     }
-    return std::ranges::any_of(sequences, [&places](const ItemSequence& sequence) {
+    bool hasMoved = false;
+    for (const ItemSequence& sequence : sequences) {
+        std::vector<size_t> oldPlaces;
         for (size_t place = 0; const JsonMember& item : sequence.items) {
-            if (const auto old = places.find(item.value); old != places.end() && old->second != place)
-                return true;
+            if (const auto old = places.find(item.value); old != places.end()) {
+                oldPlaces.push_back(old->second);
+                hasMoved = hasMoved || old->second != place;
+            }
             ++place;
         }
-        return false;
-    });
+        if (!std::ranges::is_sorted(oldPlaces))
+            return false;
+    }
+    return hasMoved;
 }
 
 // In a tuple, the place gives a value its meaning. Returns 0 unless the arrays that are not empty have the
@@ -105,7 +111,7 @@ size_t lengthOfTuple(const MergePart& array, const std::vector<ItemSequence>& se
     if (lengths.size() != 1 || *lengths.begin() == 1 || hasItem(sequences, isJsonContainer) ||
         !hasItem(sequences, isNoString))
         return 0;
-    return mayBeIds(array, sequences) && hasMovedValue(sequences) ? 0 : *lengths.begin();
+    return mayBeIds(array, sequences) && hasShiftedValues(sequences) ? 0 : *lengths.begin();
 }
 
 PartContent contentOfItem(std::string_view text)

@@ -430,6 +430,7 @@ void MergePartsTest::jsonIsMerged_data()
         R"([{"name":"m"},{"name":"x","n":1}])", R"([{"name":"m"},{"name":"y","n":1}])", "", {uR"(["b"])"_s});
     row("equal new values in a vector", "[1,2,3,4,5]", "[0,2,3,4,5]", "[1,2,3,4,0]", "[0,2,3,4,0]");
     row("two first positions", "[]", "[52.5,13.4]", "[48.1,11.6]", "", {u"the whole value"_s});
+    row("a day and a month swapped", "[2027,1,4]", "[2027,4,1]", "[2027,1,5]", "", {u"the whole value"_s});
     row("ids that have moved up", "[1,2]", "[2,3]", "[1,4]", "[3,4]");
     row("a name that only ends like a tuple's", "", R"({"inbox":[1,2]})", R"({"inbox":[1,3]})",
         R"({"inbox":[1,2,3]})");
