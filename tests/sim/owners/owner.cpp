@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/sim/owners/owner.h"
 
+#include "nodecore/engine/version/expiry.h"
 #include "tests/sim/convergence.h"
 #include "tests/sim/owners/owners_scenario.h"
 
@@ -13,6 +14,16 @@ namespace ringmaster::sim {
 using namespace Qt::StringLiterals;
 
 using namespace std::chrono_literals;
+
+namespace {
+
+bool hasTombstoneOfExpiry(const RequestFailure& failure)
+{
+    return std::ranges::any_of(failure.present.value_or(SiblingSet()).allSiblings(),
+                               [](const Sibling& version) { return hasExpiredMark(version.metadata); });
+}
+
+} // namespace
 
 Owner::Owner(Ports ports, int number)
     : m_ports(ports)
@@ -153,8 +164,9 @@ void Owner::refused(OwnedKey& owned, const OwnedWrite& write, const RequestFailu
 {
     const ErrorCode code = failure.error.code;
     const bool blamesValue = code == ErrorCode::PreconditionFailed || code == ErrorCode::Conflict;
-    // A tombstone may have been reaped since the context was read.
-    const bool mayBeOutdated = write.way == OwnedWrite::Way::Context;
+    // Since the context was read, a tombstone may have been reaped, or an earlier value deleted as expired.
+    const bool mayBeOutdated = write.way == OwnedWrite::Way::Context ||
+                               (write.way == OwnedWrite::Way::IfUnchanged && hasTombstoneOfExpiry(failure));
     if (blamesValue && !mayBeOutdated && exceptionFor(owned, failure.quorum) == NamedException::None)
         object(17, owned, u"refuses a write that suits its value"_s);
     else if (m_mustSucceed && !blamesValue)
