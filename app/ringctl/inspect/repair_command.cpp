@@ -77,7 +77,7 @@ public:
         const auto note = [this](NodeRepair& node, const ClusterSnapshot& view) {
             for (const MemberSnapshot& member : view.members) {
                 const bool isAsked =
-                    std::ranges::count(std::as_const(m_asked), member.id, &MemberSnapshot::id) > 0;
+                    std::ranges::count(std::as_const(m_asked), member.name, &MemberSnapshot::name) > 0;
                 if (member.name == node.node)
                     node.isFull = !member.takesWrites;
                 else if (isAsked && !member.reachable)
