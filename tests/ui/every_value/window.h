@@ -12,6 +12,7 @@
 #include "ui/widgets/forms/forms_panel.h"
 #include "ui/widgets/forms/request_button.h"
 
+#include <QAction>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPlainTextEdit>
@@ -151,6 +152,10 @@ public:
         auto* write = partOf<QPushButton>(page, "writeMerge");
         waitUntil("the page offers a merge", [write] { return write->isVisible(); });
         partOf<QPushButton>(page, "mergeWhole")->click();
+        for (QAction* action : page.findChildren<QAction*>()) {
+            if (action->text() == u"Edit as text") // a proposed merge is edited as JSON
+                action->trigger();
+        }
         typeOver(partOf<QPlainTextEdit>(page, "mergeText"), QString::fromLatin1(typedBytes));
         write->click();
         waitUntil("the merge is written", [&said] { return !said.isEmpty(); });
