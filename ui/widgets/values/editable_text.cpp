@@ -28,7 +28,10 @@ QJsonParseError errorInString(QByteArrayView string)
     for (int at = 0; at < string.size(); ++at) {
         if (static_cast<uchar>(string[at]) < 0x20)
             return {at, QJsonParseError::UnterminatedString};
-        if (string[at] == '\\' && !QByteArrayView("\"\\/bfnrtu").contains(string[++at]))
+        if (string[at] != '\\')
+            continue;
+        ++at;
+        if (!QByteArrayView("\"\\/bfnrtu").contains(string[at]))
             return {at, QJsonParseError::IllegalEscapeSequence};
     }
     return {};
