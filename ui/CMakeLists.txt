@@ -4,7 +4,6 @@ ringmaster_library(ringmaster_ui FOLDER . HEADERS window USES ringmaster_lab Qt6
     COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets
          session/servers+flows/servers pages/servers widgets/slides+flows/present+pages/stories)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
-target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:Qt6::Svg>)
 
 set(manual "${CMAKE_SOURCE_DIR}/resources/manual")
 file(GLOB_RECURSE chapters CONFIGURE_DEPENDS RELATIVE "${manual}" "${manual}/*.md")
@@ -12,4 +11,5 @@ list(TRANSFORM chapters REPLACE "^(.+)$" "<file alias=\"\\1\">${manual}/\\1</fil
 list(JOIN chapters "\n" chapters)
 file(CONFIGURE OUTPUT manual.qrc
     CONTENT "<RCC><qresource prefix=\"/ringmaster/manual\">\n@chapters@\n</qresource></RCC>" @ONLY)
-ringmaster_add_resources(ringmaster_ui ../resources/images/resources.qrc "${CMAKE_CURRENT_BINARY_DIR}/manual.qrc")
+ringmaster_add_resources(ringmaster_ui ../resources/images/resources.qrc ../resources/present/present.qrc
+    "${CMAKE_CURRENT_BINARY_DIR}/manual.qrc")

@@ -77,7 +77,8 @@ void addOptions(QCommandLineParser& parser)
         {QStringLiteral("present"),
          QStringLiteral(
              "Shows a story or a .ring file on the full screen, on a temporary cluster; \"live\" shows the "
-             "cluster. With --screenshot present, a story is saved: to a PDF with a page for each step, or "
+             "cluster. With --screenshot present, a story is saved: to an HTML file that steps through it in "
+             "a browser, to a PDF with a page for each step, or "
              "the step of --select to an SVG or PNG file, or with --frames each message."),
          QStringLiteral("story")},
     });

@@ -22,14 +22,19 @@ Result<void> saveFrames(const SlideDeck& deck, const Theme& theme, const Screens
 
 Result<void> saveSteps(const SlideDeck& deck, Theme& theme, const Screenshot& wanted)
 {
-    const QList<Slide> steps = deck.stepEnds();
-    const PicturePages pages =
-        pagesOf(wanted.select.isEmpty() ? steps : steps.mid(wanted.select.toInt() - 1, 1), theme);
+    const auto saveAs = [&](const QString& file) -> Result<void> {
+        if (!wanted.select.isEmpty())
+            return savePictures(pagesOf(deck.stepEnds().mid(wanted.select.toInt() - 1, 1), theme), file);
+        return saveStoryFile(deck, theme, file).map([](const QString& note) {
+            if (!note.isEmpty())
+                std::fprintf(stderr, "ringmaster: %s\n", qPrintable(note));
+        });
+    };
     if (!wanted.inBothThemes)
-        return savePictures(pages, wanted.file);
-    return savePictures(pages, wanted.fileWith(QStringLiteral("light"))).and_then([&] {
+        return saveAs(wanted.file);
+    return saveAs(wanted.fileWith(QStringLiteral("light"))).and_then([&] {
         theme.setMode(ThemeMode::Dark);
-        return savePictures(pages, wanted.fileWith(QStringLiteral("dark")));
+        return saveAs(wanted.fileWith(QStringLiteral("dark")));
     });
 }
 
@@ -53,7 +58,11 @@ int presentStory(const scenario::Script& story, const Theme& theme)
 
 int saveStory(const scenario::Script& story, Theme& theme, const Screenshot& wanted)
 {
-    if (const Result<void> named = validatePictureName(wanted.file); !named)
+    const bool isHtml = isHtmlName(wanted.file);
+    if (isHtml && (wanted.frames > 0 || !wanted.select.isEmpty()))
+        return storyNotSaved(
+            QStringLiteral("an HTML file holds the whole story. Leave out --select and --frames."));
+    if (const Result<void> named = validatePictureName(wanted.file); !named && !isHtml)
         return storyNotSaved(named.error().message);
     const cli::Interrupt interrupt;
     SlideDeck deck;

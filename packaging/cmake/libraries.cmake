@@ -1,6 +1,6 @@
 # Finds the libraries. All that are missing are named in one message.
 set(missing)
-set(qt_modules Core Gui Widgets Network Sql Svg Charts HttpServer WebSockets Test)
+set(qt_modules Core Gui Widgets Network Sql Charts HttpServer WebSockets Test)
 find_package(Qt6 6.4.2 QUIET OPTIONAL_COMPONENTS ${qt_modules})
 foreach(module IN LISTS qt_modules)
     if(NOT TARGET Qt6::${module})

@@ -2,6 +2,7 @@
 // A headless Chromium with one page, driven by the DevTools protocol. The destructor ends it.
 #pragma once
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QProcess>
@@ -74,6 +75,20 @@ public:
         return QByteArray::fromBase64(result.value(QStringLiteral("data")).toString().toLatin1());
     }
 
+    // Any method of the DevTools protocol. Returns its result.
+    QJsonObject call(const QString& method, const QJsonObject& parameters)
+    {
+        QJsonObject message{{QStringLiteral("id"), ++m_id},
+                            {QStringLiteral("method"), method},
+                            {QStringLiteral("params"), parameters}};
+        if (!m_session.isEmpty())
+            message.insert(QStringLiteral("sessionId"), m_session);
+        m_socket.sendTextMessage(QString::fromUtf8(QJsonDocument(message).toJson()));
+        (void)QTest::qWaitFor([this] { return m_answer.value(QStringLiteral("id")).toInt() == m_id; },
+                              deadlineMs);
+        return m_answer.value(QStringLiteral("result")).toObject();
+    }
+
 private:
     QString debuggerAddress()
     {
@@ -103,19 +118,6 @@ private:
                             .toString();
         }
         return !m_session.isEmpty();
-    }
-
-    QJsonObject call(const QString& method, const QJsonObject& parameters)
-    {
-        QJsonObject message{{QStringLiteral("id"), ++m_id},
-                            {QStringLiteral("method"), method},
-                            {QStringLiteral("params"), parameters}};
-        if (!m_session.isEmpty())
-            message.insert(QStringLiteral("sessionId"), m_session);
-        m_socket.sendTextMessage(QString::fromUtf8(QJsonDocument(message).toJson()));
-        (void)QTest::qWaitFor([this] { return m_answer.value(QStringLiteral("id")).toInt() == m_id; },
-                              deadlineMs);
-        return m_answer.value(QStringLiteral("result")).toObject();
     }
 
     QTemporaryDir m_profile;

@@ -2,6 +2,7 @@
 #include "ui/flows/present/picture_files.h"
 
 #include "nodecore/io/files/durable_file.h"
+#include "ui/flows/present/svg_recorder.h"
 #include "ui/widgets/slides/slide_painter.h"
 
 #include <QBuffer>
@@ -9,7 +10,6 @@
 #include <QFileDialog>
 #include <QFileInfo>
 #include <QPdfWriter>
-#include <QtSvg/QSvgGenerator>
 
 namespace ringmaster {
 namespace {
@@ -37,17 +37,19 @@ void writePdf(const PicturePages& pictures, QIODevice& out)
     }
 }
 
-// Qt 6.4 does not escape a title, and later versions do, so the file gets a fixed one.
 void writeSvg(const PicturePages& pictures, QIODevice& out)
 {
-    QSvgGenerator svg;
-    svg.setOutputDevice(&out);
-    svg.setTitle(QStringLiteral("Ringmaster"));
-    svg.setResolution(dotsPerInch);
-    svg.setSize(pictures.size);
-    svg.setViewBox(QRect({}, pictures.size));
-    QPainter painter(&svg);
-    pictures.pages.last()(painter);
+    SvgRecorder recorder(SvgRecorder::Text::Searchable);
+    const QByteArrayList elements = recorder.record(pictures.size, pictures.pages.last());
+    out.write(QStringLiteral(
+                  R"(<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" )"
+                  R"(width="%1" height="%2" viewBox="0 0 %1 %2">)")
+                  .arg(pictures.size.width())
+                  .arg(pictures.size.height())
+                  .toLatin1());
+    const QString title = pictures.title.isEmpty() ? QStringLiteral("Ringmaster") : pictures.title;
+    out.write("\n<title>" + markupText(title) + "</title>\n<defs>\n" + recorder.definitions() + "</defs>\n" +
+              elements.join('\n') + "\n</svg>\n");
 }
 
 void writePng(const PicturePages& pictures, QIODevice& out)
@@ -82,9 +84,10 @@ PicturePages pagesOf(const QList<Slide>& slides, const Theme& theme)
 Result<void> validatePictureName(const QString& path)
 {
     if (writerFor(path) == nullptr)
-        return failure(
-            ErrorCode::Malformed,
-            PictureText::tr("%1 was not written: its name must end with .pdf, .svg or .png.").arg(path));
+        return failure(ErrorCode::Malformed,
+                       PictureText::tr("%1 was not written: its name must end with .pdf, .svg or .png, or "
+                                       "for a whole story with .html.")
+                           .arg(path));
     return {};
 }
 
@@ -101,15 +104,43 @@ Result<void> savePictures(const PicturePages& pictures, const QString& path)
     return writeDurably(QFileInfo(path).absoluteFilePath(), bytes.data());
 }
 
+bool isHtmlName(const QString& path)
+{
+    const QString suffix = QFileInfo(path).suffix().toLower();
+    return suffix == u"html" || suffix == u"htm";
+}
+
+Result<QString> saveStoryFile(const SlideDeck& deck, const Theme& theme, const QString& path,
+                              qsizetype mostBytes)
+{
+    QString note;
+    if (!isHtmlName(path))
+        return savePictures(pagesOf(deck.stepEnds(), theme), path).map([&] { return note; });
+    std::optional<QByteArray> page = storyHtml(deck.slides(), theme, note, mostBytes);
+    if (!page) {
+        note = PictureText::tr("The story is long, so the file shows only the end of each step.");
+        page = storyHtml(deck.slides().first(1) + deck.stepEnds(), theme, note, mostBytes);
+    }
+    if (!page)
+        return failure(ErrorCode::TooLarge,
+                       PictureText::tr("%1 was not written: even the ends of the steps need more than 2 MB. "
+                                       "Divide the story, or save it as PDF.")
+                           .arg(path));
+    return writeDurably(QFileInfo(path).absoluteFilePath(), *page).map([&] { return note; });
+}
+
 void choosePictureFile(QWidget* parent, PictureFormats formats, const QString& name,
                        const std::function<void(const QString& path)>& chosen)
 {
-    const bool isPdf = formats == PictureFormats::Pdf;
-    auto* dialog = new QFileDialog(
-        parent->window(), isPdf ? PictureText::tr("Save the story") : PictureText::tr("Save the picture"), {},
-        isPdf ? QStringLiteral("PDF (*.pdf)") : QStringLiteral("SVG (*.svg);;PNG (*.png)"));
+    const bool isStory = formats != PictureFormats::SvgOrPng;
+    auto* dialog =
+        new QFileDialog(parent->window(),
+                        isStory ? PictureText::tr("Save the story") : PictureText::tr("Save the picture"), {},
+                        formats == PictureFormats::Pdf    ? QStringLiteral("PDF (*.pdf)")
+                        : formats == PictureFormats::Html ? QStringLiteral("HTML (*.html)")
+                                                          : QStringLiteral("SVG (*.svg);;PNG (*.png)"));
     const auto takeFilter = [dialog](const QString& filter) {
-        dialog->setDefaultSuffix(filter.left(3).toLower());
+        dialog->setDefaultSuffix(filter.section(u' ', 0, 0).toLower());
     };
     takeFilter(dialog->selectedNameFilter());
     dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -124,6 +155,13 @@ QString saveAndTell(const PicturePages& pictures, const QString& path)
 {
     const Result<void> saved = savePictures(pictures, path);
     return saved ? PictureText::tr("Saved %1.").arg(QFileInfo(path).fileName()) : saved.error().message;
+}
+
+QString saveStoryAndTell(const SlideDeck& deck, const Theme& theme, const QString& path)
+{
+    const Result<QString> note = saveStoryFile(deck, theme, path);
+    return note ? PictureText::tr("Saved %1. %2").arg(QFileInfo(path).fileName(), *note).trimmed()
+                : note.error().message;
 }
 
 } // namespace ringmaster

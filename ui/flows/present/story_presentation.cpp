@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/present/story_presentation.h"
 
-#include "ui/flows/present/picture_files.h"
-
 #include <QAction>
 
 namespace ringmaster {
@@ -10,7 +8,8 @@ namespace ringmaster {
 StoryPresentation::StoryPresentation(scenario::Script script, const Theme& theme, QWidget* parent)
     : PresentWindow(theme, parent)
     , m_script(std::move(script))
-    , m_saveStory(addAct(tr("Save PDF"), Qt::Key_P, [this] { saveStory(); }))
+    , m_savePdf(addAct(tr("Save PDF"), Qt::Key_P, [this] { saveStory(PictureFormats::Pdf); }))
+    , m_saveHtml(addAct(tr("Save HTML"), Qt::Key_H, [this] { saveStory(PictureFormats::Html); }))
 {
     addAct(tr("Reset"), Qt::Key_R, [this] { reset(); });
     reset();
@@ -25,16 +24,16 @@ void StoryPresentation::reset()
     showProgress();
 }
 
-void StoryPresentation::saveStory()
+void StoryPresentation::saveStory(PictureFormats format)
 {
-    const PicturePages steps = pagesOf(deck().stepEnds(), theme());
-    choosePictureFile(this, PictureFormats::Pdf, steps.title,
-                      [this, steps](const QString& path) { say(saveAndTell(steps, path)); });
+    choosePictureFile(this, format, deck().current().title,
+                      [this](const QString& path) { say(saveStoryAndTell(deck(), theme(), path)); });
 }
 
 void StoryPresentation::showProgress()
 {
-    m_saveStory->setEnabled(isRecorded());
+    m_savePdf->setEnabled(isRecorded());
+    m_saveHtml->setEnabled(isRecorded());
     if (deck().slidesAhead() > 0)
         setNextWords(tr("Space: Next"));
     else

@@ -2,6 +2,7 @@
 // Presents a story, on a temporary cluster of its own.
 #pragma once
 
+#include "ui/flows/present/picture_files.h"
 #include "ui/flows/present/present_window.h"
 #include "ui/flows/present/story_teller.h"
 
@@ -16,11 +17,12 @@ public:
 
 private:
     void reset();
-    void saveStory();
+    void saveStory(PictureFormats format);
     void showProgress();
 
     const scenario::Script m_script;
-    QAction* m_saveStory;
+    QAction* m_savePdf;
+    QAction* m_saveHtml;
     std::unique_ptr<StoryRecording> m_recording;
 };
 

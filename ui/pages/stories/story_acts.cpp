@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/story_acts.h"
 
-#include "ui/flows/present/picture_files.h"
 #include "ui/flows/present/story_presentation.h"
 
 #include <QAction>
@@ -15,16 +14,28 @@ StoryActs::StoryActs(const PageContext& context, const scenario::Script& chosen,
     , m_chosen(chosen)
     , m_shown(shown)
     , m_page(page)
-    , m_saveStory(page.addAction(tr("Save the story as PDF…")))
+    , m_saveHtml(page.addAction(tr("Save the story as HTML…"), this,
+                                [this] { askAndSaveStory(PictureFormats::Html); }))
+    , m_savePdf(page.addAction(tr("Save the story as PDF…"), this,
+                               [this] { askAndSaveStory(PictureFormats::Pdf); }))
     , m_savePicture(
           page.addAction(tr("Save the story's picture as SVG or PNG…"), this, &StoryActs::savePicture))
 {
     page.addAction(tr("Present the story"), QKeySequence(tr("F11")), this, &StoryActs::present);
-    m_saveStory->setObjectName(QStringLiteral("saveStory"));
-    connect(m_saveStory, &QAction::triggered, this, [this] {
-        choosePictureFile(&m_page, PictureFormats::Pdf, m_shown.current().title,
-                          [this](const QString& path) { saveStory(path); });
-    });
+    m_savePdf->setObjectName(QStringLiteral("saveStory"));
+    m_saveHtml->setObjectName(QStringLiteral("saveStoryAsHtml"));
+}
+
+void StoryActs::askAndSaveStory(PictureFormats format)
+{
+    choosePictureFile(&m_page, format, m_shown.current().title,
+                      [this](const QString& path) { saveStory(path); });
+}
+
+void StoryActs::allowSavingStory(bool isAllowed)
+{
+    m_saveHtml->setEnabled(isAllowed);
+    m_savePdf->setEnabled(isAllowed);
 }
 
 void StoryActs::present()
@@ -37,18 +48,17 @@ void StoryActs::present()
 
 void StoryActs::saveStory(const QString& path)
 {
-    if (const QList<Slide> shown = m_shown.stepEnds(); shown.size() == m_chosen.steps.size())
-        return m_context.say(saveAndTell(pagesOf(shown, m_context.theme), path));
-    m_saveStory->setEnabled(false);
+    if (m_shown.stepEnds().size() == m_chosen.steps.size())
+        return m_context.say(saveStoryAndTell(m_shown, m_context.theme, path));
+    allowSavingStory(false);
     m_context.say(tr("The story runs on a cluster of its own, and is saved when it has ended."));
     m_recording = std::make_unique<StoryRecording>(m_chosen, m_recorded);
     connect(m_recording.get(), &StoryRecording::finished, this, [this, path] {
-        m_saveStory->setEnabled(true);
+        allowSavingStory(true);
         const QString& problem = m_recording->problem();
-        const Result<void> saved = problem.isEmpty()
-                                       ? savePictures(pagesOf(m_recorded.stepEnds(), m_context.theme), path)
-                                       : failure(ErrorCode::Unavailable, problem);
-        m_context.say(saved ? tr("The story is saved.")
+        const Result<QString> saved = problem.isEmpty() ? saveStoryFile(m_recorded, m_context.theme, path)
+                                                        : failure(ErrorCode::Unavailable, problem);
+        m_context.say(saved ? tr("The story is saved. %1").arg(*saved).trimmed()
                             : tr("The story was not saved. %1").arg(saved.error().message));
         if (const auto proceed = std::exchange(m_whenSaved, nullptr); proceed && saved)
             proceed();

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Presents the chosen story, and saves it or its picture. A presentation runs the story on a temporary
-// cluster, and so does a PDF unless the page has played all steps. GUI thread.
+// cluster, and so does a saved story unless the page has played all steps. GUI thread.
 #pragma once
 
+#include "ui/flows/present/picture_files.h"
 #include "ui/flows/present/story_teller.h"
 #include "ui/pages/page.h"
 
@@ -17,12 +18,14 @@ public:
     // page.
     StoryActs(const PageContext& context, const scenario::Script& chosen, const SlideDeck& shown, Page& page);
 
-    QList<QAction*> saveActions() const { return {m_saveStory, m_savePicture}; }
+    QList<QAction*> saveActions() const { return {m_saveHtml, m_savePdf, m_savePicture}; }
     void present();
     // Returns true if a story is being saved, and then calls `saved` when its file is written.
     bool waitForSave(const std::function<void()>& saved);
 
 private:
+    void askAndSaveStory(PictureFormats format);
+    void allowSavingStory(bool isAllowed);
     void saveStory(const QString& path);
     void savePicture();
 
@@ -30,7 +33,8 @@ private:
     const scenario::Script& m_chosen;
     const SlideDeck& m_shown;
     Page& m_page;
-    QAction* m_saveStory;
+    QAction* m_saveHtml;
+    QAction* m_savePdf;
     QAction* m_savePicture;
     QPointer<QWidget> m_presentation;
     std::function<void()> m_whenSaved;
