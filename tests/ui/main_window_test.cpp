@@ -370,10 +370,10 @@ void MainWindowTest::closingAsksAboutUnsentInput()
     QTest::keyClicks(m_window->findChild<QWidget*>(QStringLiteral("writeValue")), QStringLiteral("milk"));
     m_window->close();
     QVERIFY(m_window->isVisible());
-    auto* prompt = m_window->findChild<LeavePrompt*>();
+    auto* prompt = m_window->findChild<QDialog*>(QStringLiteral("unsavedPrompt"));
     QVERIFY(prompt);
-    QVERIFY(prompt->findChildren<QLabel*>().last()->text().contains(u"was not sent"));
-    auto* close = prompt->findChild<QPushButton*>(QStringLiteral("leaveRunning"));
+    QVERIFY(prompt->findChild<QLabel*>()->text().contains(u"Write form"));
+    auto* close = prompt->findChild<QPushButton*>(QStringLiteral("discard"));
     QVERIFY(!close->isDefault());
     close->click();
     QVERIFY(!m_window->isVisible());

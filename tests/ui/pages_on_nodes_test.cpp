@@ -262,12 +262,12 @@ void PagesOnNodesTest::anEditedMergeIsDiscardedOnlyAfterAQuestion()
     press("mergeWhole");
     QTest::keyClicks(merge, QStringLiteral("mine"));
     m_window->findChild<ConflictsPage*>()->showSubject(QStringLiteral("another key"));
-    auto* question = m_window->findChild<DangerPrompt*>();
+    auto* question = part<QDialog>("unsavedPrompt");
     QVERIFY(question);
     QVERIFY(merge->toPlainText().contains(u"mine"));
-    question->accept();
+    question->findChild<QPushButton*>(QStringLiteral("discard"))->click();
     QVERIFY(!merge->toPlainText().contains(u"mine"));
-    QTRY_VERIFY(!m_window->findChild<DangerPrompt*>());
+    QTRY_VERIFY(!part<QDialog>("unsavedPrompt"));
 }
 
 void PagesOnNodesTest::aRequestShowsHowItReachedItsQuorum()

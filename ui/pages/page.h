@@ -43,7 +43,8 @@ public:
 
     // Called before the window closes, while its nodes still run; the pages are asked in the order of
     // their list. Returns false to keep it open: the page then cleans up or asks the user what to do, and
-    // calls proceed later, unless the user cancels. The window then asks the next page.
+    // calls proceed later, unless the user cancels. The window then asks the next page. Typed input
+    // needs no code here: give its editor a DraftGuard.
     virtual bool mayClose(const std::function<void()>& proceed)
     {
         Q_UNUSED(proceed);

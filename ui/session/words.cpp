@@ -125,6 +125,13 @@ bool isUtf8(const QByteArray& bytes)
     return bytes.isValidUtf8();
 }
 
+QString briefBytes(const QByteArray& bytes)
+{
+    constexpr qsizetype most = 48; // characters, of up to four bytes
+    const QString text = visibleBytes(bytes.left(4 * most + 4));
+    return text.size() > most ? text.left(most) + u'…' : text;
+}
+
 QString visibleBytes(const QByteArray& bytes)
 {
     if (isUtf8(bytes))

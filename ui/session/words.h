@@ -28,6 +28,8 @@ QString visibleText(const QString& text);
 // The same, but keeps line ends and tabs, for text in a block of its own.
 QString visibleLines(const QString& text);
 QString visibleBytes(const QByteArray& bytes);
+// The beginning of visibleBytes(), short enough to name a key or an item within a sentence.
+QString briefBytes(const QByteArray& bytes);
 bool isUtf8(const QByteArray& bytes);
 
 } // namespace ringmaster

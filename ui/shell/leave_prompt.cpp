@@ -18,8 +18,7 @@ QStringList firstLooseEnds(const QStringList& all)
     constexpr int mostLetters = 60;
     QStringList names;
     for (const QString& name : all.mid(0, mostNamed))
-        names.append(name.isEmpty() ? LeavePrompt::tr("a key without a name")
-                                    : visibleText(name.left(mostLetters)));
+        names.append(visibleText(name.left(mostLetters)));
     if (all.size() > mostNamed)
         names.append(LeavePrompt::tr("%1 more").arg(all.size() - mostNamed));
     return names;
@@ -47,10 +46,7 @@ LeavePrompt::LeavePrompt(const LooseEnds& ends, QWidget* parent)
         addText(tr("If they keep running, the window finds them the next time. If they stop, they keep their "
                    "data and start again with the window."),
                 QStringLiteral("secondary"));
-    if (!ends.unsentKeys.isEmpty())
-        addText(tr("What you typed into the Write form for %1 was not sent, and is discarded.")
-                    .arg(listed(firstLooseEnds(ends.unsentKeys), tr("and"))),
-                QStringLiteral("warning"));
+
     if (!ends.faults.isEmpty()) {
         addText(tr("Still broken: %1.").arg(firstLooseEnds(ends.faults).join(QStringLiteral("; "))),
                 QStringLiteral("warning"));
@@ -92,9 +88,8 @@ QLayout* LeavePrompt::buildButtons(const LooseEnds& ends)
         buttons->addWidget(usual);
     }
     usual->setProperty("kind", QStringLiteral("primary"));
-    QPushButton* onReturn = ends.unsentKeys.isEmpty() ? usual : cancel; // Return discards no input
-    onReturn->setDefault(true);
-    onReturn->setFocus();
+    usual->setDefault(true);
+    usual->setFocus();
     return buttons;
 }
 

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The question before the window closes: whether its nodes stop, and whether faults are healed. It also names
-// input that would be lost.
+// The question before the window closes: whether its nodes stop, and whether faults are healed.
 #pragma once
 
 #include <QDialog>
@@ -12,9 +11,8 @@ namespace ringmaster {
 struct LooseEnds {
     QStringList runningNodes = {}; // that the window can stop
     QStringList faults = {};       // a line for each
-    QStringList unsentKeys = {};   // of the Write form
 
-    bool isEmpty() const { return runningNodes.isEmpty() && faults.isEmpty() && unsentKeys.isEmpty(); }
+    bool isEmpty() const { return runningNodes.isEmpty() && faults.isEmpty(); }
 };
 
 // What becomes of the cluster when the window closes.

@@ -109,6 +109,7 @@ private:
     void addReset(QMenu& menu);
     bool mayReset(); // says why not
     void resetCluster(LocalSource& source);
+    bool mayLeaveCluster(); // otherwise asks, and closes the window later
     void checkFaultsAndAsk();
     void askToLeave();
     void leave(Leaving leaving);

@@ -6,7 +6,7 @@
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
 #include "ui/shell/status_line.h"
-#include "ui/widgets/forms/forms_panel.h"
+#include "ui/widgets/confirm/draft_guard.h"
 
 #include <QCloseEvent>
 
@@ -48,12 +48,22 @@ void MainWindow::closeEvent(QCloseEvent* event)
     event->ignore();
     if (m_source.phase() == ClusterSource::Phase::Stopping || m_isCheckingFaults)
         return;
+    const auto leaveCluster = [this] {
+        if (mayLeaveCluster())
+            closeNow();
+    };
+    event->setAccepted(DraftGuard::mayDropAll(*this, leaveCluster) && mayLeaveCluster());
+}
+
+bool MainWindow::mayLeaveCluster()
+{
     if (m_session.faults().anyMemberHas(Injection::Enabled))
         checkFaultsAndAsk();
-    else if (looseEnds().isEmpty())
-        event->setAccepted(askPages(m_deck, [this] { closeNow(); }));
-    else
+    else if (!looseEnds().isEmpty())
         askToLeave();
+    else
+        return askPages(m_deck, [this] { closeNow(); });
+    return false;
 }
 
 // Another program may have injected a fault since the members were last asked.
@@ -72,8 +82,7 @@ LooseEnds MainWindow::looseEnds() const
 {
     const auto* faults = findChild<FaultsPage*>();
     return {.runningNodes = m_source.isLocal() ? runningNames(m_source.processes()) : QStringList(),
-            .faults = faults != nullptr ? faults->brokenWords() : QStringList(),
-            .unsentKeys = m_forms->writeForm()->unsentKeys()};
+            .faults = faults != nullptr ? faults->brokenWords() : QStringList()};
 }
 
 void MainWindow::askToLeave()

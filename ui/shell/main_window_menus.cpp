@@ -10,6 +10,7 @@
 #include "ui/shell/status_line.h"
 #include "ui/shell/theme_button.h"
 #include "ui/shell/top_bar.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/forms/forms_panel.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
@@ -99,6 +100,8 @@ void MainWindow::fillClusterMenu(QMenu& menu)
 {
     menu.setObjectName(QStringLiteral("clusterMenu"));
     act(menu, tr("&Write a key"), tr("Ctrl+S"), [this] {
+        if (DraftGuard::saveVisible(*this))
+            return;
         showForms();
         m_forms->showTab(FormsPanel::Tab::Write);
         m_forms->writeForm()->focusKey();

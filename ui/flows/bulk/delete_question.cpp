@@ -15,18 +15,11 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype keyBytesInQuestion = 48;
 constexpr int mostDeleteCommands = 200;
 
 struct DeleteWords {
     Q_DECLARE_TR_FUNCTIONS(DeleteQuestion)
 };
-
-QString keyInQuestion(const QByteArray& key)
-{
-    const QString text = visibleBytes(key);
-    return text.size() > keyBytesInQuestion ? text.left(keyBytesInQuestion) + u'…' : text;
-}
 
 QString undoPromise(const HistoryAnswers& histories)
 {
@@ -75,11 +68,11 @@ Danger deleteQuestion(const KeyChoice& choice, const ChosenKeys& keys, const His
 {
     const QString count = counted(keys.count(), DeleteWords::tr("key"), DeleteWords::tr("keys"));
     const QString question =
-        keys.count() == 1 ? DeleteWords::tr("Delete %1?").arg(keyInQuestion(ChosenKeys(keys).next()))
+        keys.count() == 1 ? DeleteWords::tr("Delete %1?").arg(briefBytes(ChosenKeys(keys).next()))
         : choice.keys     ? DeleteWords::tr("Delete these %1?").arg(count)
         : choice.prefix.isEmpty()
             ? DeleteWords::tr("Delete all %1 of the cluster?").arg(count)
-            : DeleteWords::tr("Delete the %1 with the prefix “%2”?").arg(count, keyInQuestion(choice.prefix));
+            : DeleteWords::tr("Delete the %1 with the prefix “%2”?").arg(count, briefBytes(choice.prefix));
     return {.question = question,
             .consequence =
                 DeleteWords::tr(

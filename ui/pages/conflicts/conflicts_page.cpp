@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/conflicts/conflicts_page.h"
 
+#include "nodecore/client/key_edit.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/conflicts/conflict_view.h"
 #include "ui/session/words.h"
@@ -8,7 +9,7 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
-#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/confirm/draft_guard.h"
 
 #include <QAction>
 #include <QHBoxLayout>
@@ -45,6 +46,7 @@ ConflictsPage::ConflictsPage(const PageContext& context, QWidget* parent)
     , m_context(context)
     , m_scan(context.session)
     , m_model(new ConflictModel(this))
+    , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); }}, this))
 {
     build();
     connectParts();
@@ -207,17 +209,17 @@ void ConflictsPage::showConflicts()
         m_list->setCurrentIndex(m_model->index(0));
 }
 
+QString ConflictsPage::draftName() const
+{
+    return m_view->isEdited() ? tr("your merge of %1").arg(briefBytes(m_key->bytes())) : QString();
+}
+
 void ConflictsPage::askToOpen(const Key& key)
 {
-    if (!m_view->isEdited())
+    if (m_guard->mayDrop([this, key] { open(key); }))
         return open(key);
     // The list shows the open key again, after the click that has chosen the other one.
     QMetaObject::invokeMethod(this, &ConflictsPage::listConflicts, Qt::QueuedConnection);
-    DangerPrompt::ask(
-        {tr("Discard your merge?"),
-         tr("You have edited the merge of %1 and have not written it.").arg(visibleBytes(m_key->bytes())),
-         tr("Discard the merge")},
-        {}, this, [this, key] { open(key); });
 }
 
 void ConflictsPage::open(const Key& key)
@@ -238,16 +240,18 @@ void ConflictsPage::open(const Key& key)
 
 void ConflictsPage::readAgain()
 {
-    m_reading = m_context.session.source().port().read({.key = *m_key},
-                                                       [this](const ClientResult<ClientValue>& value) {
-                                                           finish(m_reading);
-                                                           m_right->setCurrentIndex(1);
-                                                           if (!value)
-                                                               return showUnread(value.error());
-                                                           take(*value);
-                                                           showConflict();
-                                                           askHistories();
-                                                       });
+    const auto show = [this](const ClientResult<ClientValue>& value) {
+        finish(m_reading);
+        m_right->setCurrentIndex(1);
+        if (!value)
+            return showUnread(value.error());
+        if (m_view->isEdited() && !haveSameVersions(*value, *m_value))
+            return; // the user has begun to merge during the read
+        take(*value);
+        showConflict();
+        askHistories();
+    };
+    m_reading = m_context.session.source().port().read({.key = *m_key}, show);
 }
 
 // Another client may have resolved the open conflict, or made a new one. An edited merge stays.

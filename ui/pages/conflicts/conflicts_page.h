@@ -18,6 +18,7 @@ namespace ringmaster {
 
 class ConflictModel;
 class ConflictView;
+class DraftGuard;
 class ElidedLabel;
 class MergeDraft;
 
@@ -42,6 +43,7 @@ private:
 
     void showConflicts();
     void listConflicts();
+    QString draftName() const;
     void askToOpen(const Key& key); // asks only if a merge was edited
     void open(const Key& key);
     void readAgain();
@@ -62,6 +64,7 @@ private:
     const PageContext m_context;
     ConflictScan m_scan;
     ConflictModel* m_model;
+    DraftGuard* m_guard;
     bool m_isListing = false; // rows come and go; that chooses no key
     std::optional<Key> m_key;
     std::optional<ClientValue> m_value;  // siblings in the order in which they were written

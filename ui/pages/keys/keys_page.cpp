@@ -270,11 +270,7 @@ void KeysPage::showSubject(const QString& subject)
 
 bool KeysPage::mayClose(const std::function<void()>& proceed)
 {
-    const auto askAboutJob = [this, proceed] {
-        if (m_bulk->mayClose(proceed))
-            proceed();
-    };
-    return m_editor->mayLeave(askAboutJob) && m_bulk->mayClose(proceed);
+    return m_bulk->mayClose(proceed);
 }
 
 void KeysPage::showEvent(QShowEvent* event)

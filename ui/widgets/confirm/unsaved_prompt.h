@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Asks what becomes of unsaved changes before the user leaves them.
+// The question of a DraftGuard. Return never discards.
 #pragma once
 
 #include <QDialog>
@@ -9,8 +9,8 @@ namespace ringmaster {
 class UnsavedPrompt : public QDialog {
     Q_OBJECT
 public:
-    // key: safe to display. Call open(); the prompt deletes itself.
-    UnsavedPrompt(const QString& key, bool canSave, QWidget* parent);
+    // draft: its name, safe to display. Call open(); the prompt deletes itself.
+    UnsavedPrompt(const QString& draft, bool canSave, QWidget* parent);
 
 Q_SIGNALS:
     void saveAsked();

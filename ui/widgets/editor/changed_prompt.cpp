@@ -5,7 +5,7 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/confirm/danger_prompt.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/merge/merge_view.h"
 #include "ui/widgets/merge/merge_words.h"
 
@@ -40,6 +40,9 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
     , m_versions(versions)
     , m_merge(new MergeView(theme, this))
     , m_progress(makeLabel({}, u"secondary"_s, this))
+    , m_guard(new DraftGuard(
+          {.unsaved = [this] { return isVisible() && m_merge->isEdited() ? tr("your merge") : QString(); }},
+          this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"changedPrompt"_s);
@@ -118,11 +121,7 @@ void ChangedPrompt::goOn()
 
 void ChangedPrompt::reject()
 {
-    if (!m_merge->isEdited())
-        return QDialog::reject();
-    DangerPrompt::ask({tr("Discard your merge?"), tr("The editor keeps the text that you tried to save."),
-                       tr("Discard the merge")},
-                      {}, this, [this] { QDialog::reject(); });
+    m_guard->whenDropped([this] { QDialog::reject(); });
 }
 
 } // namespace ringmaster

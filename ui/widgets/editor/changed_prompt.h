@@ -11,6 +11,7 @@ class QLabel;
 
 namespace ringmaster {
 
+class DraftGuard;
 class MergeView;
 class Theme;
 
@@ -43,6 +44,7 @@ private:
     const Versions m_versions;
     MergeView* m_merge;
     QLabel* m_progress;
+    DraftGuard* m_guard;
     QPushButton* m_goOn = nullptr;
 };
 

@@ -9,7 +9,6 @@
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/updates/choice_row.h"
 #include "ui/widgets/updates/merging_editor.h"
-#include "ui/widgets/updates/update_fields.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 
@@ -118,7 +117,7 @@ void EditControls::showKind(std::optional<crdt::Type> kind) const
 
 void EditControls::focusValue(Qt::FocusReason reason) const
 {
-    merging->isHidden() ? value->setFocus(reason) : merging->fields().focusFirst();
+    merging->isHidden() ? value->setFocus(reason) : merging->focusFirst();
 }
 
 void EditControls::layOut(const CommandLink::Script& command)

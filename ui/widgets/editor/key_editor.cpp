@@ -9,9 +9,9 @@
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/editor/changed_prompt.h"
 #include "ui/widgets/editor/edit_command.h"
-#include "ui/widgets/editor/unsaved_prompt.h"
 #include "ui/widgets/inspector/placement_table.h"
 #include "ui/widgets/inspector/undo_prompt.h"
 #include "ui/widgets/updates/choice_row.h"
@@ -33,6 +33,10 @@ KeyEditor::KeyEditor(Session& session, const Theme& theme, QWidget* parent)
     , m_theme(theme)
     , m_controls(
           theme, [this] { return command(); }, this)
+    , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); },
+                              .save = [this](const auto& then) { saveAll(then); },
+                              .canSave = [this] { return canSaveAll(); }},
+                             this))
 {
     setObjectName(u"keyEditor"_s);
     setAccessibleName(tr("Editor"));
@@ -88,7 +92,9 @@ void KeyEditor::connectControls()
 
 void KeyEditor::connectUpdates()
 {
-    connect(m_controls.merging, &MergingEditor::updateAsked, this, &KeyEditor::send);
+    connect(m_controls.merging, &MergingEditor::updateAsked, this,
+            [this](const crdt::Update& update) { send(update); });
+    connect(&m_controls.merging->fields(), &UpdateFields::changed, this, &KeyEditor::showState);
     connect(m_controls.merging, &MergingEditor::inputRefused, this, &KeyEditor::showProblem);
     connect(m_controls.kinds, &ChoiceRow::chosen, this, [this](int index) {
         m_draft.newKind = index == 0 ? std::nullopt : std::optional(static_cast<crdt::Type>(index - 1));
@@ -96,7 +102,7 @@ void KeyEditor::connectUpdates()
     });
 }
 
-// Outside the editor, the window uses the keys of Save for the Write form.
+// Within the editor, the keys of Save never open the Write form.
 bool KeyEditor::event(QEvent* event)
 {
     if (event->type() == QEvent::Resize)
@@ -105,7 +111,7 @@ bool KeyEditor::event(QEvent* event)
     if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Save))
         return QWidget::event(event);
     if (event->type() == QEvent::KeyPress)
-        save();
+        saveAll([] {});
     event->accept();
     return true;
 }
@@ -122,9 +128,9 @@ bool KeyEditor::focusNextPrevChild(bool isNext)
 void KeyEditor::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    if (isUnsaved() && m_draft.key)
+    if (holdsDraft() && m_draft.key)
         m_session.select(*m_draft.key);
-    else if (isUnsaved())
+    else if (holdsDraft())
         m_session.clearSelection();
     followSelection();
 }
@@ -151,7 +157,7 @@ void KeyEditor::followSelection()
         return;
     const std::optional<Key> selected = m_session.selectedKey();
     const std::optional<ClientValue>& answer = m_session.keyAnswers().value();
-    if (selected != m_draft.key && !isUnsaved()) {
+    if (selected != m_draft.key && !holdsDraft()) {
         open(selected, answer);
     } else if (selected != m_draft.key) {
         const auto select = [this](const std::optional<Key>& key) {
@@ -163,7 +169,8 @@ void KeyEditor::followSelection()
         if (m_draft.exists() && m_draft.kind() && m_draft.kind() == commonCrdtType(answer->siblings)) {
             m_draft.opened = answer; // updates disturb no input
             takeFields();
-        } else if (!isUnsaved()) {
+        } else if (!isUnsaved() && (!holdsItem() || answer->siblings.isEmpty() ||
+                                    m_draft.kind() == commonCrdtType(answer->siblings))) {
             open(selected, answer);
         }
     }
@@ -230,6 +237,7 @@ void KeyEditor::beginNaming(KeyDraft::Purpose purpose, const QString& name)
 
 void KeyEditor::discard()
 {
+    m_controls.merging->clearInput();
     open(m_draft.key, m_session.keyAnswers().value());
 }
 
@@ -259,23 +267,36 @@ bool KeyEditor::isUnsaved()
     return m_draft.isUnsaved();
 }
 
+bool KeyEditor::holdsItem() const
+{
+    return m_draft.kind() && m_controls.merging->fields().holdsDraft();
+}
+
+QString KeyEditor::draftName()
+{
+    if (!holdsDraft())
+        return {};
+    return m_draft.key ? tr("your changes to %1").arg(briefBytes(m_draft.key->bytes())) : tr("the new key");
+}
+
+bool KeyEditor::canSaveAll() const
+{
+    const bool canSendItem =
+        m_draft.purpose != KeyDraft::Purpose::Rename && m_controls.merging->fields().update(0);
+    return m_draft.edit() && whyNotSave().isEmpty() && (!holdsItem() || canSendItem);
+}
+
 bool KeyEditor::mayLeave(const std::function<void()>& proceed)
 {
-    if (!isUnsaved())
-        return true;
-    if (m_saving) {
+    if (m_saving && isUnsaved()) {
         m_afterSave = proceed;
-    } else if (!m_question || !m_question->isVisible()) {
-        const QString name = m_draft.key ? visibleBytes(m_draft.key->bytes()) : visibleText(m_draft.name);
-        m_question = new UnsavedPrompt(name, m_draft.edit() && whyNotSave().isEmpty(), window());
-        connect(m_question, &UnsavedPrompt::saveAsked, this, [this, proceed] { save(proceed); });
-        connect(m_question, &UnsavedPrompt::discardAsked, this, [this, proceed] {
-            discard();
-            proceed();
-        });
-        m_question->open();
+        return false;
     }
-    return false;
+    return m_guard->mayDrop([this, proceed] {
+        if (holdsDraft())
+            discard();
+        proceed();
+    });
 }
 
 QString KeyEditor::whyNotSave() const
@@ -293,7 +314,7 @@ void KeyEditor::showState()
         return;
     const bool isNaming = m_draft.purpose != KeyDraft::Purpose::Edit;
     const bool isUnsaved = m_draft.isUnsaved();
-    const bool hasBody = isNaming || isUnsaved || (m_draft.key && m_chosen <= 1);
+    const bool hasBody = isNaming || isUnsaved || holdsItem() || (m_draft.key && m_chosen <= 1);
     m_controls.nothing->setText(m_chosen > 1 ? tr("%1 keys are selected.").arg(grouped(m_chosen))
                                              : tr("Select a key to see its value.\n"
                                                   "A double click or Return edits it."));
@@ -333,7 +354,8 @@ void KeyEditor::showKind()
     const auto chosen = kind ? kind : crdt::typeOfContent(m_draft.contentType.toLatin1()); // of a duplicate
     m_controls.kinds->choose(chosen ? static_cast<int>(*chosen) + 1 : 0);
     m_controls.kinds->setVisible(m_draft.opened && !m_draft.exists());
-    m_controls.kinds->setEnabled(m_draft.value == QByteArray() && m_draft.contentType.isEmpty());
+    m_controls.kinds->setEnabled(m_draft.value == QByteArray() && m_draft.contentType.isEmpty() &&
+                                 !holdsItem());
 }
 
 void KeyEditor::showActs()
@@ -352,7 +374,7 @@ void KeyEditor::showActs()
                isEditable && (isNaming || m_draft.isUnsaved()) && m_draft.edit() &&
                    (m_draft.exists() || !m_draft.kind()));
     m_controls.merging->allowUpdates(reason, isEditable && m_draft.purpose != KeyDraft::Purpose::Rename);
-    m_controls.discard->setEnabled(!m_saving && (isNaming || m_draft.isUnsaved()));
+    m_controls.discard->setEnabled(!m_saving && (isNaming || m_draft.isUnsaved() || holdsItem()));
     setAllowed(m_controls.merge, keyReason);
     setAllowed(m_controls.remove, keyReason, m_draft.exists() && !m_saving);
     setAllowed(m_controls.rename, keyReason, m_draft.exists() && isEditable && isUtf8(m_draft.key->bytes()));
@@ -387,6 +409,25 @@ void KeyEditor::showAnnouncement()
                                                               : u"secondary"_s);
 }
 
+void KeyEditor::saveAll(const std::function<void()>& then)
+{
+    if (m_saving) {
+        m_afterSave = then;
+        return;
+    }
+    if (!holdsItem() || m_draft.purpose == KeyDraft::Purpose::Rename || !whyNotSave().isEmpty())
+        return save(then);
+    const Result<crdt::Update> update = m_controls.merging->fields().update(0);
+    if (!update)
+        return showProblem(update.error().message);
+    send(*update, [this, then] {
+        if (isUnsaved())
+            save(then);
+        else if (!holdsItem())
+            then();
+    });
+}
+
 void KeyEditor::save(const std::function<void()>& then)
 {
     const bool isWanted = isUnsaved() || (m_draft.purpose == KeyDraft::Purpose::Create && !m_draft.kind());
@@ -419,7 +460,7 @@ void KeyEditor::save(const std::function<void()>& then)
                     if (!m_problem.isEmpty())
                         Q_EMIT said(m_problem);
                     followSelection();
-                    if (proceed && !isUnsaved())
+                    if (proceed && !holdsDraft())
                         proceed();
                 });
     showState();
@@ -437,6 +478,7 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
         return offerMerge(outcome.value);
     const Key written = edit.newName.value_or(edit.key);
     const bool isStillSelected = m_session.selectedKey() == m_draft.key;
+    m_draft.key = written; // a typed item stays through a rename
     open(written, outcome.value);
     if (isStillSelected)
         m_session.selectRead(written, outcome.value);
@@ -446,14 +488,18 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
     Q_EMIT keyWritten(written);
 }
 
-void KeyEditor::send(const crdt::Update& update)
+void KeyEditor::send(const crdt::Update& update, const std::function<void()>& then)
 {
     const Result<UpdateOrder> order = m_draft.orderOf(update);
     showProblem(order ? QString() : order.error().message);
     if (!order)
         return m_controls.merging->takeOutcome(update, m_problem);
     sendUpdate(clientFor(order->key, m_session.source(), m_session.facts()), *order, this,
-               std::bind_front(&KeyEditor::takeUpdate, this, *order));
+               [this, order = *order, then](const ClientResult<ClientValue>& result) {
+                   takeUpdate(order, result);
+                   if (result && then)
+                       then();
+               });
 }
 
 // The editor may show another key by now, so a failure also goes to the status line.

@@ -13,16 +13,15 @@
 #include "ui/widgets/editor/key_draft.h"
 
 #include <QElapsedTimer>
-#include <QPointer>
 #include <QWidget>
 
 #include <functional>
 
 namespace ringmaster {
 
+class DraftGuard;
 class Session;
 class Theme;
-class UnsavedPrompt;
 
 class KeyEditor : public QWidget {
     Q_OBJECT
@@ -69,12 +68,17 @@ private:
     void showActs();
     void showAnnouncement();
     void save(const std::function<void()>& then = {});
+    void saveAll(const std::function<void()>& then); // also sends a typed member or field
     void takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome);
-    void send(const crdt::Update& update);
+    void send(const crdt::Update& update, const std::function<void()>& then = {});
     void takeUpdate(const UpdateOrder& order, const ClientResult<ClientValue>& result);
     void showProblem(const QString& problem);
     void offerMerge(const ClientValue& present);
     bool isUnsaved();
+    bool holdsItem() const; // a member or a field was typed, and not sent
+    bool holdsDraft() { return isUnsaved() || holdsItem(); }
+    QString draftName();
+    bool canSaveAll() const;
     QString whyNotSave() const;
     QString command() const;
     std::chrono::seconds timeLeft() const; // of the selected key; 0: it does not expire
@@ -82,6 +86,7 @@ private:
     Session& m_session;
     const Theme& m_theme;
     EditControls m_controls;
+    DraftGuard* m_guard;
     KeyDraft m_draft;
     QString m_problem; // of the last save or update, until the next change
     qint64 m_chosen = 0;
@@ -89,7 +94,7 @@ private:
     std::optional<KeyEdit> m_unanswered; // the last save of this draft that may have been carried out
     PendingCall m_saving;
     std::function<void()> m_afterSave; // if it succeeds
-    QPointer<UnsavedPrompt> m_question;
+
     // The session's latest answer tells the time left when it was read, and is not read again while it holds.
     ClientValue m_answer;
     QElapsedTimer m_sinceAnswer;

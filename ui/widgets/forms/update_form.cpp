@@ -4,6 +4,7 @@
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/access/permissions.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/updates/choice_row.h"
 #include "ui/widgets/updates/update_fields.h"
@@ -40,6 +41,10 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     , m_kinds(new ChoiceRow(UpdateWords::kindTitles(), this))
     , m_acts(new ChoiceRow(UpdateFields::actsOn(crdt::Type::Map), this))
     , m_fields(new UpdateFields(u"update"_s, this))
+    , m_guard(new DraftGuard(
+          {.unsaved =
+               [this] { return holdsInput() ? tr("what you typed into the Update form") : QString(); }},
+          this))
 {
     m_acts->setTexts(UpdateFields::actsOn(m_fields->type()));
     grid().addField(tr("Kind"), u"updateKind"_s, m_kinds);
@@ -52,8 +57,7 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
     m_send->setObjectName(u"sendUpdate"_s);
     m_send->setEnabled(false);
     addButton(m_send, tr("The value after the update"));
-    connect(m_kinds, &ChoiceRow::chosen, this,
-            [this](int index) { setKind(static_cast<crdt::Type>(index)); });
+    connect(m_kinds, &ChoiceRow::chosen, this, &UpdateForm::chooseKind);
     connect(m_fields, &UpdateFields::submitted, this, &UpdateForm::submit);
     connect(keyField(), &QLineEdit::textChanged, this, &UpdateForm::dropExpiryOfOtherKey);
     connect(keyField(), &QLineEdit::textChanged, this, &UpdateForm::followKey);
@@ -77,6 +81,25 @@ void UpdateForm::focusChange()
     m_fields->focusFirst();
 }
 
+bool UpdateForm::holdsInput() const
+{
+    return m_fields->holdsDraft();
+}
+
+void UpdateForm::take(const KeyAnswer& /*answer*/)
+{
+    m_fields->markSent(m_sent);
+}
+
+// Another kind empties the fields.
+void UpdateForm::chooseKind(int index)
+{
+    const auto kind = static_cast<crdt::Type>(index);
+    m_kinds->choose(static_cast<int>(m_fields->type()));
+    if (kind != m_fields->type())
+        m_guard->whenDropped([this, kind] { setKind(kind); });
+}
+
 void UpdateForm::setKind(crdt::Type kind)
 {
     if (kind == m_fields->type())
@@ -89,7 +112,7 @@ void UpdateForm::setKind(crdt::Type kind)
 
 void UpdateForm::followKey()
 {
-    if (knowsKind())
+    if (knowsKind() && !holdsInput())
         setKind(m_offered->second);
     followFacts(false);
 }
@@ -130,6 +153,7 @@ RequestForm::Send UpdateForm::prepare(const Key& key, std::optional<int> quorum)
         return {};
     }
     m_ttl->setModified(false);
+    m_sent = *update;
     return sending(expiringAfter(*typedTtl, {.key = key, .update = *update, .quorum = quorum}));
 }
 

@@ -9,6 +9,7 @@
 namespace ringmaster {
 
 class ChoiceRow;
+class DraftGuard;
 class UpdateFields;
 
 class UpdateForm : public RequestForm {
@@ -24,6 +25,7 @@ public:
     void focusChange();
 
 private:
+    void chooseKind(int index);
     void setKind(crdt::Type kind);
     void followKey();
     void dropExpiryOfOtherKey();
@@ -32,11 +34,15 @@ private:
 
     Send prepare(const Key& key, std::optional<int> quorum) override;
     QString command(const Key& key, const QStringList& options) const override;
+    bool holdsInput() const override;
+    void take(const KeyAnswer& answer) override;
     void followFacts(bool isChoice) override;
 
     ChoiceRow* m_kinds;
     ChoiceRow* m_acts;
     UpdateFields* m_fields;
+    DraftGuard* m_guard;
+    crdt::Update m_sent; // the last one
     QLineEdit* m_ttl = nullptr;
     RequestButton* m_send = nullptr;
     std::optional<std::pair<Key, crdt::Type>> m_offered;

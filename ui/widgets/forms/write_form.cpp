@@ -10,6 +10,7 @@
 #include "ui/theme/accessibility.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/forms/clock_parser.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
@@ -73,6 +74,20 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     setTabOrder(m_useKeysClock, fileLink);
     connectFields();
     announce();
+    new DraftGuard({.unsaved = [this] { return draftName(); }}, this);
+}
+
+QString WriteForm::draftName() const
+{
+    constexpr qsizetype mostNamed = 5;
+    const QStringList keys = unsentKeys();
+    QStringList names;
+    for (const QString& key : keys.mid(0, mostNamed))
+        names += key.isEmpty() ? tr("a key without a name") : briefBytes(key.toUtf8());
+    if (keys.size() > mostNamed)
+        names += tr("%1 more").arg(keys.size() - mostNamed);
+    return keys.isEmpty() ? QString()
+                          : tr("what you typed into the Write form for %1").arg(listed(names, tr("and")));
 }
 
 void WriteForm::addActs()

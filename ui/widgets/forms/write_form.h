@@ -54,6 +54,7 @@ public:
 private:
     enum class Act { Write, WriteAsSecondClient, Increment };
 
+    QString draftName() const;
     void addActs();
     void submitAs(Act act);
     QPushButton* makeLink(const QString& text, const char* name, const QString& toolTip);

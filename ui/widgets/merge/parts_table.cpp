@@ -8,7 +8,9 @@
 #include <QAccessible>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QLineEdit>
 #include <QMenu>
+#include <QPlainTextEdit>
 
 #include <algorithm>
 
@@ -53,6 +55,18 @@ void PartsTable::finishTyping()
         commitData(editor);
         closeEditor(editor, QAbstractItemDelegate::NoHint);
     }
+}
+
+// Escape ends the typing and keeps the text. Undo takes it back.
+void PartsTable::closeEditor(QWidget* editor, QAbstractItemDelegate::EndEditHint hint)
+{
+    const auto* line = qobject_cast<QLineEdit*>(editor);
+    const auto* lines = qobject_cast<QPlainTextEdit*>(editor);
+    const bool isTyped =
+        line != nullptr ? line->isModified() : lines != nullptr && lines->document()->isModified();
+    if (hint == QAbstractItemDelegate::RevertModelCache && isTyped)
+        commitData(editor);
+    QTableView::closeEditor(editor, hint);
 }
 
 void PartsTable::keyPressEvent(QKeyEvent* event)

@@ -2,8 +2,10 @@
 #include "ui/widgets/updates/item_prompt.h"
 
 #include "nodecore/base/decimal.h"
+#include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/value_editor.h"
 
@@ -19,6 +21,7 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     , m_subject(std::move(subject))
     , m_value(new ValueEditor(theme, this))
     , m_problem(makeLabel({}, u"warning"_s, this))
+    , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); }}, this))
 {
     const crdt::Item& item = m_subject.item;
     const bool isMember = m_subject.type == crdt::Type::Set;
@@ -28,7 +31,7 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     auto* title = new ElidedLabel(u"headline"_s, this);
     title->setWhole(isMember ? windowTitle() : UpdateWords::beginning(item.name));
     m_value->setNames(tr("Value"), u"itemText"_s);
-    m_value->setValue(isMember ? item.name : item.number ? QByteArray::number(*item.number) : item.bytes);
+    m_value->setValue(openedBytes());
     m_value->setReadOnly(m_subject.isReadOnly);
     m_problem->setWordWrap(true);
     auto* cancel = new QPushButton(tr("Cancel"), this);
@@ -50,6 +53,28 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     connect(save, &QPushButton::clicked, this, &ItemPrompt::save);
     connect(m_value, &ValueEditor::said, m_problem, &QLabel::setText);
     m_value->setFocus();
+}
+
+QByteArray ItemPrompt::openedBytes() const
+{
+    const crdt::Item& item = m_subject.item;
+    if (m_subject.type == crdt::Type::Set)
+        return item.name;
+    return item.number ? QByteArray::number(*item.number) : item.bytes;
+}
+
+QString ItemPrompt::draftName() const
+{
+    if (!isVisible() || m_value->value() == openedBytes())
+        return {};
+    return m_subject.type == crdt::Type::Set
+               ? tr("your changes to the member")
+               : tr("your changes to the field “%1”").arg(briefBytes(m_subject.item.name));
+}
+
+void ItemPrompt::reject()
+{
+    m_guard->whenDropped([this] { QDialog::reject(); });
 }
 
 void ItemPrompt::save()

@@ -11,6 +11,7 @@ class QLabel;
 
 namespace ringmaster {
 
+class DraftGuard;
 class Theme;
 class ValueEditor;
 
@@ -28,16 +29,20 @@ public:
 
     // Closes the prompt if there is no problem. Otherwise the input stays.
     void takeOutcome(const QString& problem);
+    void reject() override; // asks first if the value was edited
 
 Q_SIGNALS:
     void updateAsked(const ringmaster::crdt::Update& update);
 
 private:
+    QByteArray openedBytes() const;
+    QString draftName() const;
     void save();
 
     Subject m_subject;
     ValueEditor* m_value;
     QLabel* m_problem;
+    DraftGuard* m_guard;
 };
 
 } // namespace ringmaster

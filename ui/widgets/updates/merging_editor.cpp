@@ -12,7 +12,9 @@
 
 #include <QBoxLayout>
 #include <QHeaderView>
+#include <QKeyEvent>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QShortcut>
 
@@ -44,12 +46,16 @@ MergingEditor::MergingEditor(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_heading(makeLabel({}, u"section"_s, this))
+    , m_search(new QLineEdit(this))
     , m_count(makeLabel({}, u"secondary"_s, this))
     , m_number(makeLabel({}, u"figure"_s, this))
     , m_table(new TextTable(theme, {{tr("Name")}, {tr("Value")}}, this))
     , m_fields(new UpdateFields(u"editor"_s, this))
     , m_open(new QPushButton(tr("Open…"), this))
 {
+    m_search->setObjectName(u"editorItemSearch"_s);
+    m_search->setAccessibleName(tr("Search"));
+    m_search->setPlaceholderText(m_search->accessibleName());
     m_count->setObjectName(u"editorCount"_s);
     m_number->setObjectName(u"editorNumber"_s);
     m_number->setAlignment(Qt::AlignCenter);
@@ -57,7 +63,9 @@ MergingEditor::MergingEditor(const Theme& theme, QWidget* parent)
     m_table->setObjectName(u"editorItems"_s);
     m_table->horizontalHeader()->hide();
     auto* head = new QHBoxLayout;
-    head->addWidget(m_heading, 1);
+    head->setSpacing(12);
+    head->addWidget(m_heading);
+    head->addWidget(m_search, 1);
     head->addWidget(m_count);
     auto* card = new QFrame(this);
     card->setProperty("card", u"panel"_s);
@@ -74,6 +82,7 @@ MergingEditor::MergingEditor(const Theme& theme, QWidget* parent)
     layout->addWidget(m_fields);
     layout->addLayout(makeActs());
     connectTable();
+    connectSearch();
     showType();
 }
 
@@ -100,20 +109,58 @@ QLayout* MergingEditor::makeActs()
 
 void MergingEditor::connectTable()
 {
-    const auto takeName = [this](const QByteArray& id) { m_fields->setName(id.mid(1)); };
+    const auto takeName = [this](const QByteArray& id) {
+        if (!m_fields->holdsDraft() || !m_fields->hasTypedName())
+            m_fields->setName(id.mid(1));
+    };
     connect(m_table, &TextTable::chosen, this, takeName);
     connect(m_table, &TextTable::opened, this, takeName);
     connect(m_table, &TextTable::opened, this, &MergingEditor::openItem);
-    connect(m_fields, &UpdateFields::nameTyped, this, [this](const QString& text) {
-        m_filter = text.toUtf8();
-        m_table->choose({});
-        showItems();
-    });
+    connect(m_fields, &UpdateFields::nameTyped, this, [this] { m_table->choose({}); });
     const auto removeRow = [this] {
         if (m_table->currentIndex().isValid() && m_acts.first()->isEnabled())
             Q_EMIT updateAsked({m_value.type, {{crdt::Change::Verb::Remove, {m_table->chosenId().mid(1)}}}});
     };
     new QShortcut(QKeySequence::Delete, m_table, this, removeRow, Qt::WidgetShortcut);
+}
+
+void MergingEditor::connectSearch()
+{
+    connect(m_search, &QLineEdit::textChanged, this, [this] {
+        m_table->choose({});
+        showItems();
+    });
+    const auto goToRows = [this] {
+        m_table->setFocus();
+        m_table->selectRow(0);
+    };
+    connect(m_search, &QLineEdit::returnPressed, this, goToRows);
+    new QShortcut(Qt::Key_Down, m_search, this, goToRows, Qt::WidgetShortcut);
+}
+
+// Outside the editor, the page uses the keys of Find for its own search.
+bool MergingEditor::event(QEvent* event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Find) || m_search->isHidden())
+        return QWidget::event(event);
+    m_search->setFocus(Qt::ShortcutFocusReason);
+    event->accept();
+    return true;
+}
+
+void MergingEditor::focusFirst()
+{
+    if (m_value.type == crdt::Type::Set && !m_value.items.empty())
+        m_search->setFocus(Qt::ShortcutFocusReason);
+    else
+        m_fields->focusFirst();
+}
+
+// The name in the fields differs from the chosen row only while it is part of a draft.
+Result<QByteArray> MergingEditor::chosenName() const
+{
+    return m_table->chosenId().isEmpty() ? m_fields->name() : m_table->chosenId().mid(1);
 }
 
 void MergingEditor::setValue(crdt::Type type, const QByteArray& json)
@@ -139,7 +186,7 @@ void MergingEditor::allowUpdates(const QString& reason, bool isPossible)
 void MergingEditor::clearInput()
 {
     m_fields->setType(m_value.type);
-    m_filter.clear();
+    m_search->clear();
     m_table->choose({});
     showItems();
 }
@@ -149,6 +196,7 @@ void MergingEditor::showType()
     const bool isCounter = m_value.type == crdt::Type::Counter;
     m_heading->setText(UpdateWords::kind(m_value.type).toUpper());
     m_number->setVisible(isCounter);
+    m_search->setVisible(!isCounter);
     m_count->setVisible(!isCounter);
     m_open->setVisible(!isCounter);
     m_table->setVisible(!isCounter);
@@ -167,9 +215,10 @@ void MergingEditor::showItems()
     const QString amount = UpdateWords::amount(m_value);
     if (m_value.type == crdt::Type::Counter)
         return m_number->setText(amount);
+    const QByteArray filter = m_search->text().toUtf8();
     QList<TextRow> rows;
     for (const crdt::Item& item : m_value.items) {
-        if (rows.size() < mostRows && (m_filter.isEmpty() || item.name.contains(m_filter)))
+        if (rows.size() < mostRows && (filter.isEmpty() || item.name.contains(filter)))
             rows += rowOfItem(item);
     }
     m_table->setRows(rows);
@@ -180,15 +229,17 @@ void MergingEditor::showItems()
 
 void MergingEditor::ask(int act)
 {
-    if (const Result<crdt::Update> update = m_fields->update(act))
-        Q_EMIT updateAsked(*update);
-    else
-        Q_EMIT inputRefused(update.error().message);
+    Result<crdt::Update> update = m_fields->update(act);
+    if (!update)
+        return Q_EMIT inputRefused(update.error().message);
+    if (update->removes())
+        update->changes.front().item.name = *chosenName();
+    Q_EMIT updateAsked(*update);
 }
 
 void MergingEditor::openItem()
 {
-    const Result<QByteArray> name = m_fields->name();
+    const Result<QByteArray> name = chosenName();
     if (!name && m_value.type == crdt::Type::Map) {
         Q_EMIT inputRefused(name.error().message);
         return;
@@ -215,19 +266,22 @@ void MergingEditor::openItem()
     prompt->open();
 }
 
-// An amount stays for the next increment, and so does a name that was typed meanwhile.
+// An amount stays for the next increment, and so does all that the update has not sent.
 void MergingEditor::takeOutcome(const crdt::Update& update, const QString& problem)
 {
     if (const QPointer<ItemPrompt> prompt = std::exchange(m_saving, nullptr))
         prompt->takeOutcome(problem);
-    const crdt::Change& change = update.changes.front();
-    if (!problem.isEmpty() || m_fields->name() != change.item.name)
+    if (!problem.isEmpty())
         return;
-    if (change.verb != crdt::Change::Verb::Increment)
-        return clearInput();
-    if (std::ssize(m_value.items) < mostRows) // the field has a row without the filter
-        m_filter.clear();
-    showItems();
+    m_fields->markSent(update);
+    const crdt::Change& change = update.changes.front();
+    if (!update.removes() && !change.item.name.contains(m_search->text().toUtf8()))
+        m_search->clear(); // it would hide the item
+    if (change.verb == crdt::Change::Verb::Increment || m_fields->name() != change.item.name ||
+        m_fields->holdsDraft())
+        return;
+    m_fields->setType(m_value.type);
+    m_table->choose({});
 }
 
 } // namespace ringmaster

@@ -9,6 +9,7 @@
 #include <QWidget>
 
 class QLabel;
+class QLineEdit;
 class QPushButton;
 
 namespace ringmaster {
@@ -21,7 +22,7 @@ class UpdateFields;
 class MergingEditor : public QWidget {
     Q_OBJECT
 public:
-    static constexpr qsizetype mostRows = 500; // a typed name finds the others
+    static constexpr qsizetype mostRows = 500; // the search finds the others
 
     // theme: must outlive the editor.
     MergingEditor(const Theme& theme, QWidget* parent);
@@ -31,6 +32,8 @@ public:
     // reason: see setAllowed().
     void allowUpdates(const QString& reason, bool isPossible);
     void clearInput();
+    // Puts the cursor where typing changes nothing by itself: for a set with members, into the search.
+    void focusFirst();
     UpdateFields& fields() const { return *m_fields; }
     // Call this for each updateAsked(). problem: empty after a success.
     void takeOutcome(const crdt::Update& update, const QString& problem);
@@ -39,9 +42,14 @@ Q_SIGNALS:
     void updateAsked(const ringmaster::crdt::Update& update);
     void inputRefused(const QString& problem);
 
+protected:
+    bool event(QEvent* event) override;
+
 private:
     QLayout* makeActs();
     void connectTable();
+    void connectSearch();
+    Result<QByteArray> chosenName() const;
     void showType();
     void showItems();
     void ask(int act);
@@ -50,8 +58,9 @@ private:
     const Theme& m_theme;
     QByteArray m_json;
     crdt::Value m_value;
-    QByteArray m_filter;
+
     QLabel* m_heading;
+    QLineEdit* m_search;
     QLabel* m_count;
     QLabel* m_number;
     TextTable* m_table;

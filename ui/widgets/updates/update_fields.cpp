@@ -57,9 +57,15 @@ UpdateFields::UpdateFields(const QString& prefix, QWidget* parent)
         else
             Q_EMIT submitted();
     });
-    connect(m_name, &QLineEdit::textEdited, this, [this](const QString& text) {
+    connect(m_name, &QLineEdit::textEdited, this, [this] {
         m_givenName.reset();
-        Q_EMIT nameTyped(text);
+        m_isSent = m_isSent && m_type == crdt::Type::Map;
+        Q_EMIT nameTyped();
+        Q_EMIT changed();
+    });
+    connect(m_value, &QLineEdit::textEdited, this, [this] {
+        m_isSent = false;
+        Q_EMIT changed();
     });
     setType(m_type);
 }
@@ -76,10 +82,11 @@ void UpdateFields::setType(crdt::Type type)
 {
     const bool isCounter = type == crdt::Type::Counter;
     m_type = type;
+    m_isSent = false;
     m_givenName.reset();
     m_name->setText({});
     m_name->setVisible(!isCounter);
-    m_name->setAccessibleName(type == crdt::Type::Set ? tr("Member") : tr("Field"));
+    m_name->setAccessibleName(type == crdt::Type::Set ? tr("New member") : tr("Field"));
     m_value->setText(isCounter ? u"1"_s : QString());
     m_value->setVisible(type != crdt::Type::Set);
     m_value->setAccessibleName(isCounter ? tr("Amount") : tr("Value"));
@@ -121,6 +128,27 @@ Result<crdt::Update> UpdateFields::update(int act) const
         item.bytes = m_value->text().toUtf8();
     }
     return crdt::Update{m_type, {{chosen.verb, item}}};
+}
+
+bool UpdateFields::hasTypedName() const
+{
+    return !m_givenName && !m_name->text().isEmpty();
+}
+
+bool UpdateFields::holdsDraft() const
+{
+    if (m_isSent || m_type == crdt::Type::Counter)
+        return false;
+    return m_type == crdt::Type::Set ? hasTypedName() : !m_value->text().isEmpty();
+}
+
+void UpdateFields::markSent(const crdt::Update& sent)
+{
+    for (int act = 0; act < actsOn(m_type).size(); ++act) {
+        const bool leavesValue = m_type == crdt::Type::Map && sent.removes();
+        if (!leavesValue && update(act) == sent)
+            m_isSent = true;
+    }
 }
 
 void UpdateFields::focusFirst()

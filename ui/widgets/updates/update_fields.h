@@ -28,16 +28,23 @@ public:
     [[nodiscard]] Result<QByteArray> name() const;
     // act: an index of actsOn(). Returns Malformed with what is missing.
     [[nodiscard]] Result<crdt::Update> update(int act) const;
+    // True if a member, or the value of a field, was typed and not sent. Names and amounts are no drafts.
+    bool holdsDraft() const;
+    bool hasTypedName() const;
+    // The cluster has taken this update. If the fields still show it, they hold no draft.
+    void markSent(const crdt::Update& sent);
     // Selects the first field, so that typing replaces it.
     void focusFirst();
 
 Q_SIGNALS:
     void submitted(); // by Return
-    void nameTyped(const QString& text);
+    void nameTyped();
+    void changed();
 
 private:
     crdt::Type m_type = crdt::Type::Counter;
     std::optional<QByteArray> m_givenName;
+    bool m_isSent = false;
     QLineEdit* m_name;
     QLineEdit* m_value;
 };
