@@ -18,6 +18,17 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+// Without the number of answers that were needed: the error's message says which of these count.
+QString answersOfFailure(const ClientQuorum& quorum)
+{
+    QStringList answered;
+    for (const ClientQuorum::Answer& answer : quorum.answered)
+        answered.append(
+            u"%1 (%2) %3 ms"_s.arg(answer.node, answer.role.text(), QString::number(answer.ms, 'f', 1)));
+    return u"%1; coordinated by %2"_s.arg(answered.isEmpty() ? u"no node"_s : answered.join(u", "_s),
+                                          quorum.coordinator);
+}
+
 QString escaped(QChar c)
 {
     switch (c.unicode()) {
@@ -205,7 +216,7 @@ ExitCode fail(const ClientError& fromNode, bool json)
     }
     note(u"ringctl: "_s + error.message);
     if (error.quorum) {
-        note(u"  answered: "_s + quorumText(*error.quorum));
+        note(u"  answered: "_s + answersOfFailure(*error.quorum));
         for (const ClientQuorum::Missing& missing : error.quorum->missing)
             note(u"  missing:  %1 (%2): %3"_s.arg(missing.node, missing.role.text(), missing.reason));
     }

@@ -2,6 +2,7 @@
 #include "nodecore/client/timeline/redecision.h"
 
 #include "nodecore/engine/request/quorum_tally.h"
+#include "nodecore/engine/request/shortage.h"
 
 #include <QSet>
 
@@ -39,12 +40,15 @@ public:
         std::optional<double> refusedMs;
         for (const ClientTraceStep& step : m_timeline.request.steps) {
             take(step);
-            if (m_tally.verdict() == QuorumTally::Verdict::Met)
+            if (m_tally.verdict() == QuorumTally::Verdict::Met && !lacksProof())
                 return answered(step.ms);
             const bool isImpossible = m_tally.verdict() == QuorumTally::Verdict::Impossible;
             if (isImpossible && !refusedMs && m_nodes.size() >= m_rules.quorum)
                 refusedMs = step.ms; // go on: the words name all replicas that answer
         }
+        if (m_tally.verdict() == QuorumTally::Verdict::Met)
+            return {Verdict::Refused, m_timeline.request.ms, m_by,
+                    u"No value was found, and too few primaries answered to prove that there is none."_s};
         if (refusedMs)
             return {Verdict::Refused, *refusedMs, m_by, refusedWords()};
         if (m_nodes.size() < m_rules.quorum || m_tally.waitingCount() == 0)
@@ -55,6 +59,15 @@ public:
 
 private:
     NodeId idOf(const QString& node) const { return NodeId{static_cast<quint64>(m_nodes.indexOf(node)) + 1}; }
+
+    // Only primaries can prove that a key has no value.
+    bool lacksProof() const
+    {
+        const ClientTrace& request = m_timeline.request;
+        const bool hasNoValue = m_seen.isEmpty() || shortageIn(request.error) == Shortage::Proof;
+        return request.op == RequestTrace::Kind::Get && hasNoValue &&
+               m_tally.verdict(m_rules.quorum) != QuorumTally::Verdict::Met;
+    }
 
     void addCandidate(const ClientTraceStep& step)
     {

@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/operation.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/shortage.h"
 
 #include <QStringList>
 
@@ -21,25 +22,7 @@ std::vector<NodeId> OperationPorts::nodesWithHints() const
 
 QString describeQuorum(const QuorumReport& report, const PeerDirectory& peers)
 {
-    QStringList names;
-    for (const QuorumReport::Answer& answer : report.answered)
-        names << peers.nameOf(answer.node);
-    const bool hasTooFew = report.needed > report.n;
-    QString text =
-        QStringLiteral("%1 replicas had to answer%2; %3 did%4.")
-            .arg(hasTooFew ? QString::number(report.needed)
-                           : QStringLiteral("%1 of %2").arg(report.needed).arg(report.n))
-            .arg(peers.rings().isChanging() ? QStringLiteral(" in both the current and the next ring")
-                                            : QString())
-            .arg(report.answered.size())
-            .arg(names.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(names.join(QLatin1String(", "))));
-    if (hasTooFew)
-        text += QStringLiteral(" The ring has only %1: add nodes, or ask for a smaller quorum.")
-                    .arg(report.n == 1 ? QStringLiteral("1 node") : QStringLiteral("%1 nodes").arg(report.n));
-    for (const QuorumReport::Missing& missing : report.missing)
-        text += QStringLiteral(" %1 %2.").arg(peers.nameOf(missing.node),
-                                              describeMissing(missing.reason, missing.detail));
-    return text;
+    return describeShortage(Shortage::Replicas, report, peers);
 }
 
 namespace {
@@ -58,14 +41,21 @@ QString describe(RequestEffect effect)
     return {};
 }
 
-RequestFailure failed(ErrorCode code, const QString& what, const QuorumTally& tally, int n,
+Shortage shortageOf(const QuorumTally& tally)
+{
+    if (tally.verdict() == QuorumTally::Verdict::Met)
+        return Shortage::Others;
+    return tally.verdict() == tally.verdict(0) ? Shortage::Replicas : Shortage::Primaries;
+}
+
+RequestFailure failed(ErrorCode code, const QString& what, Shortage shortage, const QuorumTally& tally, int n,
                       const PeerDirectory& peers, RequestEffect effect)
 {
     RequestFailure failure;
     failure.quorum = completedReport(tally, n, peers);
     failure.mayExist = effect == RequestEffect::MayBeWritten;
     failure.error.code = code;
-    failure.error.message = what + describeQuorum(failure.quorum, peers) + describe(effect);
+    failure.error.message = what + describeShortage(shortage, failure.quorum, peers) + describe(effect);
     return failure;
 }
 
@@ -211,8 +201,8 @@ RequestFailure quorumNotMet(const QuorumTally& tally, int n, const PeerDirectory
 {
     QuorumTally concluded = tally;
     concluded.markUnaskedMissing();
-    return failed(ErrorCode::QuorumNotMet, QStringLiteral("The quorum was not met: "), concluded, n, peers,
-                  effect);
+    return failed(ErrorCode::QuorumNotMet, QStringLiteral("The quorum was not met: "), shortageOf(tally),
+                  concluded, n, peers, effect);
 }
 
 RequestFailure mintFailed(const Error& why, const QuorumTally& tally, int n, const PeerDirectory& peers)
@@ -231,18 +221,14 @@ RequestFailure mintFailed(const Error& why, const QuorumTally& tally, int n, con
 
 RequestFailure absenceNotProven(const QuorumTally& tally, int n, const PeerDirectory& peers)
 {
-    return failed(
-        ErrorCode::QuorumNotMet,
-        QStringLiteral("No value was found, but too few primaries answered to prove that the key does not "
-                       "exist. "),
-        tally, n, peers, RequestEffect::OnlyRead);
+    return failed(ErrorCode::QuorumNotMet, {}, Shortage::Proof, tally, n, peers, RequestEffect::OnlyRead);
 }
 
 RequestFailure deadlinePassed(QuorumTally& tally, int n, const PeerDirectory& peers, RequestEffect effect)
 {
     tally.markUnansweredMissing();
-    return failed(ErrorCode::DeadlinePassed, QStringLiteral("The deadline passed: "), tally, n, peers,
-                  effect);
+    return failed(ErrorCode::DeadlinePassed, QStringLiteral("The deadline passed: "), shortageOf(tally),
+                  tally, n, peers, effect);
 }
 
 RequestFailure hintsUnheard(const std::vector<NodeId>& silent, QuorumReport report,

@@ -178,6 +178,11 @@ void ReadOperation::deadlineReached()
     if (m_tally.verdict() == QuorumTally::Verdict::Met) {
         if (SiblingSet merged = shownReplies(); merged.hasValue() || isAbsenceProven())
             return answer(std::move(merged));
+        m_tally.markUnansweredMissing();
+        RequestFailure failure = absenceNotProven(m_tally, m_n, m_ports.peers);
+        failure.error = {ErrorCode::DeadlinePassed,
+                         QStringLiteral("The deadline passed: ") + failure.error.message};
+        return fail(std::move(failure));
     }
     fail(deadlinePassed(m_tally, m_n, m_ports.peers, RequestEffect::OnlyRead));
 }

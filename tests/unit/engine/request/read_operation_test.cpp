@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a ReadOperation needs before it reports a key as absent. The test delivers each message itself.
 #include "nodecore/engine/request/read_operation.h"
+#include "nodecore/engine/request/shortage.h"
 #include "nodecore/engine/storage/memory_store.h"
 #include "tests/support/virtual_time.h"
 
@@ -92,6 +93,7 @@ public:
     {
         return answer && !*answer && answer->error().error.code == ErrorCode::QuorumNotMet;
     }
+    QString message() const { return answer && !*answer ? answer->error().error.message : QString(); }
 
     Peers peers;
     Sent sent;
@@ -123,6 +125,8 @@ private Q_SLOTS:
     void reportsAbsenceAtDeadlineIfOnlyFallbackIsMissing();
     void failsAtDeadlineWithTooFewPrimaries();
     void failsWithoutProofOfAbsenceAndNamesMissingNodes();
+    void aFailureNamesWhatWasMissing();
+    void aFailureNeverCountsEnoughAnswers();
     void asksAllCandidatesBeforeFailing();
     void tombstoneOnFallbackDoesNotProveAbsence();
     void absenceNeedsPrimariesOfBothRings();
@@ -217,6 +221,66 @@ void ReadOperationTest::failsWithoutProofOfAbsenceAndNamesMissingNodes()
     QCOMPARE(failure.quorum.missing.size(), size_t(2));
     QVERIFY(failure.error.message.contains(QStringLiteral("n2 is unreachable")));
     QVERIFY(failure.error.message.contains(QStringLiteral("n3 is unreachable")));
+}
+
+void ReadOperationTest::aFailureNamesWhatWasMissing()
+{
+    Reading unproven({a, b, c, coordinator});
+    unproven.begin();
+    unproven.replied(d, {});
+    unproven.replied(e, {});
+    QVERIFY2(unproven.message().contains(
+                 u"2 of 3 primaries had to answer; 0 did. The fallbacks n4, n5 answered, but do not count."),
+             qPrintable(unproven.message()));
+    QCOMPARE(shortageIn(unproven.message()), Shortage::Proof);
+
+    Reading late({c});
+    late.begin();
+    late.askEveryone();
+    late.replied(a, {});
+    late.replied(d, {});
+    late.deadlineReached();
+    QVERIFY2(late.message().contains(u"2 of 3 primaries had to answer; 1 did (n1)."),
+             qPrintable(late.message()));
+    QVERIFY(late.message().endsWith(u"n2 did not answer in time."));
+
+    Reading allPrimaries({}, 3);
+    allPrimaries.begin();
+    allPrimaries.replied(a, oneValue());
+    allPrimaries.replied(b, oneValue());
+    allPrimaries.linkLost(c);
+    QCOMPARE(allPrimaries.message(),
+             QStringLiteral("The quorum was not met: the request asks for more primaries. Of 3, 2 answered "
+                            "(n1, n2). n3 is unreachable."));
+    QCOMPARE(shortageIn(allPrimaries.message()), Shortage::Primaries);
+
+    Reading silent({});
+    silent.begin();
+    silent.deadlineReached();
+    QCOMPARE(shortageIn(silent.message()), Shortage::Replicas);
+    QCOMPARE(shortageIn(describeFailed(Precondition::Absent)), Shortage::None);
+}
+
+// Tries each fate of three primaries and a fallback, with each quorum.
+void ReadOperationTest::aFailureNeverCountsEnoughAnswers()
+{
+    const Peers peers;
+    const QRegularExpression numbers(QStringLiteral(R"((\d) of 3 \w+ had to answer; (\d) did)"));
+    for (int each = 0; each < 16 * 3 * 4; ++each) {
+        QuorumTally tally(1 + each / 16 % 3, each / 48);
+        for (const NodeId primary : {a, b, c})
+            tally.addCandidate(primary, ReplicaRole::Primary);
+        tally.addFallbackFor(d, c);
+        for (const NodeId node : {a, b, c, d}) {
+            tally.markAsked(node);
+            if ((each >> (node.value - 1)) % 2 == 1)
+                tally.markAnswered(node, {});
+        }
+        const QString message = deadlinePassed(tally, 3, peers, RequestEffect::MayBeWritten).error.message;
+        const QRegularExpressionMatch said = numbers.match(message);
+        QVERIFY2(!said.hasMatch() || said.captured(2) < said.captured(1), qPrintable(message));
+        QVERIFY2(shortageIn(message) != Shortage::None, qPrintable(message));
+    }
 }
 
 void ReadOperationTest::asksAllCandidatesBeforeFailing()
