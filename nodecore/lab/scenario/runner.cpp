@@ -33,11 +33,11 @@ Runner::Runner(Looks looks)
 
 Runner::~Runner() = default;
 
-void Runner::start(const Script& script, ClusterPort& port)
+void Runner::start(const Script& script, ClusterPort& port, const std::optional<Key>& key)
 {
     if (m_run.isActive())
         return;
-    m_stage = std::make_unique<Stage>(port, script);
+    m_stage = std::make_unique<Stage>(port, script, key);
     m_run = {};
     m_run.script = script;
     m_run.key = m_stage->key().bytes();

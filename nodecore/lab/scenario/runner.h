@@ -54,8 +54,8 @@ public:
     bool isPlaying() const { return m_isPlaying; }
 
     // Prepares a new run, which then waits for step() or play(). Does nothing while a run is active. port:
-    // must stay valid until finished().
-    void start(const Script& script, ClusterPort& port);
+    // must stay valid until finished(). key: see Stage.
+    void start(const Script& script, ClusterPort& port, const std::optional<Key>& key = {});
     // Allows one more step, and ends play().
     void step();
     // Runs all further steps; each begins `pace` after the one before has ended.

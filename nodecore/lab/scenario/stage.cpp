@@ -40,11 +40,12 @@ Key keyBeside(const Key& key, const QByteArray& stem, const ClusterSnapshot& clu
 
 } // namespace
 
-Stage::Stage(ClusterPort& port, Script script)
+Stage::Stage(ClusterPort& port, Script script, const std::optional<Key>& key)
     : m_port(port)
     , m_script(std::move(script))
-    , m_key(unusedKey())
-    , m_load(m_key.bytes() + '-', [this, turn = qsizetype(0)]() mutable {
+    , m_stem(unusedKey())
+    , m_key(key.value_or(m_stem))
+    , m_load(m_stem.bytes() + '-', [this, turn = qsizetype(0)]() mutable {
         QStringList nodes = runningNodes();
         nodes.removeAll(m_cast.filled(newRole())); // it may not listen yet
         return nodes.isEmpty() ? nullptr : &client(nodes.at(turn++ % nodes.size()));
@@ -129,9 +130,9 @@ void Stage::readRing(const Done& done)
         const Partitioner partitioner = partitionerNamed(m_cluster.partitioner).value_or(Partitioner::Md5);
         if (m_script.has(Verb::Lock))
             m_lock =
-                keyBeside(m_key, m_cluster.strict.all().value(0) + m_key.bytes(), m_cluster, partitioner);
+                keyBeside(m_key, m_cluster.strict.all().value(0) + m_stem.bytes(), m_cluster, partitioner);
         if (m_script.has(Verb::Add))
-            m_counter = keyBeside(m_key, m_key.bytes() + "-likes", m_cluster, partitioner);
+            m_counter = keyBeside(m_key, m_stem.bytes() + "-likes", m_cluster, partitioner);
         for (const int member : ClusterRing(m_cluster).walk(slotOf(partitioner, m_key)))
             addMember(m_cluster.members.at(member));
         for (const MemberSnapshot& member : ringMembers(m_cluster))
@@ -224,7 +225,9 @@ void Stage::cleanUp(const Done& done)
                         left.append(u"Not everything was healed. %1"_s.arg(healed.remark));
                     if (!deleted.isOk)
                         left.append(u"Keys that begin with %1 may be left. %2"_s.arg(
-                            QString::fromLatin1(m_key.bytes()), deleted.remark));
+                            QString::fromLatin1(m_stem.bytes()), deleted.remark));
+                    if (m_key != m_stem && !m_contexts.isEmpty())
+                        left.append(u"The key %1 is left."_s.arg(QString::fromLatin1(m_key.bytes())));
                     done({left.isEmpty(), left.join(u' ')});
                 });
     });
@@ -252,7 +255,16 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
 // verifies.
 void Stage::deleteKeys(const Done& done)
 {
-    QList<Key> keys = m_hasWritten ? QList<Key>{m_key} : QList<Key>();
+    if (m_key != m_stem && !m_contexts.isEmpty()) {
+        return m_anyNode.remove(m_key, m_contexts.first(), fromAllReplicas(), this,
+                                [=, this](const Answer& answer) {
+                                    if (!answer)
+                                        return done({false, answer.error().message});
+                                    m_contexts.erase(m_contexts.begin());
+                                    deleteKeys(done);
+                                });
+    }
+    QList<Key> keys = m_hasWritten && m_key == m_stem ? QList<Key>{m_key} : QList<Key>();
     if (!m_lockContexts.isEmpty())
         keys.append(m_lock);
     if (m_hasAdded)

@@ -26,8 +26,9 @@ public:
     // How long an action may be retried, and each part of the cleaning up.
     static constexpr std::chrono::seconds patience{30};
 
-    // port: must outlive the stage.
-    Stage(ClusterPort& port, Script script);
+    // port: must outlive the stage. key: replaces the random name of the script's key. Others may write such
+    // a key too, so cleanUp() deletes only the versions that the script's clients have written or read.
+    Stage(ClusterPort& port, Script script, const std::optional<Key>& key = {});
 
     const Key& key() const { return m_key; }
     const Cast& cast() const { return m_cast; }
@@ -112,6 +113,7 @@ private:
 
     ClusterPort& m_port;
     const Script m_script;
+    const Key m_stem; // random; begins the names of the run's keys
     const Key m_key;
     Key m_counter = Key::placeholder();
     Key m_lock = Key::placeholder();
