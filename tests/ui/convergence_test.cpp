@@ -196,7 +196,9 @@ void ConvergenceTest::itRemembersSinceWhen()
     QCOMPARE(log.sinceMs(), start + 35'000);
     QCOMPARE(log.stretches().size(), size_t{3});
     QCOMPARE(log.stretches().at(1).span, (TimeSpan{start + 1000, start + 35'000}));
+    QCOMPARE(log.summary(), QStringLiteral("differed for 34 s of the 40 s seen"));
     log.add(State::Equal, start + 2 * FigureHistory::keptMs, 3 * FigureHistory::keptMs);
+    QCOMPARE(log.summary(), QStringLiteral("no difference in the 1 h seen"));
     QCOMPARE(log.stretches().size(), size_t{1});
 }
 

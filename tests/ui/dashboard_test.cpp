@@ -86,6 +86,7 @@ private Q_SLOTS:
     void ofManyNodesTheBusiestGetACurve();
     void fourChartsHaveRoomAndTheOthersComeOnDemand();
     void errorsAreNoneOnlyIfTheTimeShownHasNone();
+    void aPauseOfTheWritesIsSaidWithItsLength();
     void wordsAreOnlyAboutTheVisibleTime();
 };
 
@@ -397,7 +398,25 @@ void DashboardTest::errorsAreNoneOnlyIfTheTimeShownHasNone()
     QCOMPARE(errors->words(calm, {calm}, false).value, QStringLiteral("none"));
     const ChartWords words = errors->words(calm, {failed, calm}, false);
     QCOMPARE(words.value, QStringLiteral("0/s"));
-    QCOMPARE(words.notes.join(u' '), QStringLiteral("in the time shown: 1 quorum not met"));
+    QCOMPARE(words.notes.join(u' '), QStringLiteral("in the 1 s seen: 1 quorum not met"));
+}
+
+void DashboardTest::aPauseOfTheWritesIsSaidWithItsLength()
+{
+    const QList<ChartSpec> specs = chartSpecs();
+    const auto writes = std::ranges::find(specs, QStringLiteral("writeLatency"), &ChartSpec::id);
+    QList<FigurePoint> points(20);
+    for (qsizetype second = 0; second < points.size(); ++second) {
+        points[second].span = {start + 1000 * second, start + 1000 * (second + 1)};
+        points[second].writeP99 = second == 6 ? 2.5 : std::nan("");
+    }
+    const auto notesAt = [&](int second) {
+        return writes->words(points.at(second), points, false).notes.join(u'|');
+    };
+    QCOMPARE(notesAt(19), QStringLiteral("no write for 13 s|before that, p99 2.5 ms"));
+    QCOMPARE(notesAt(3), QStringLiteral("no write for 4 s"));
+    points[15].followsGap = true;
+    QCOMPARE(notesAt(19), QStringLiteral("no write for 5 s"));
 }
 
 QTEST_MAIN(DashboardTest)

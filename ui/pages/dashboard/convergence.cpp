@@ -251,6 +251,26 @@ Convergence convergenceOf(const ClusterFacts& facts, const std::map<QString, Sta
     return Judge(facts, answers, differences).judge();
 }
 
+QString ConvergenceLog::summary() const
+{
+    const auto tr = [](const char* text) { return QCoreApplication::translate("ConvergenceLog", text); };
+    std::optional<qint64> seenMs;
+    std::optional<qint64> differedMs;
+    for (const Stretch& stretch : m_stretches) {
+        const qint64 oldestMs = m_stretches.back().span.toMs - FigureHistory::keptMs;
+        const qint64 ms = stretch.span.toMs - std::max(stretch.span.fromMs, oldestMs);
+        if (stretch.state != State::Unknown)
+            seenMs = seenMs.value_or(0) + ms;
+        if (stretch.state == State::Differing)
+            differedMs = differedMs.value_or(0) + ms;
+    }
+    if (!seenMs)
+        return tr("nothing seen yet");
+    const auto words = [](qint64 ms) { return durationWords(std::max<qint64>(ms, 1000)); };
+    return differedMs ? tr("differed for %1 of the %2 seen").arg(words(*differedMs), words(*seenMs))
+                      : tr("no difference in the %1 seen").arg(words(*seenMs));
+}
+
 void ConvergenceLog::add(State state, qint64 nowMs, qint64 longestMs)
 {
     const qint64 lastMs = m_stretches.empty() ? nowMs : m_stretches.back().span.toMs;

@@ -65,6 +65,8 @@ public:
     void add(Convergence::State state, qint64 nowMs, qint64 longestMs);
     // The oldest first; each begins where the one before it ends.
     const std::deque<Stretch>& stretches() const { return m_stretches; }
+    // For example "no difference in the 13 s seen". Counts only the time in which the state was known.
+    QString summary() const;
     qint64 sinceMs() const { return m_stretches.empty() ? 0 : m_stretches.back().span.fromMs; }
 
 private:

@@ -29,14 +29,6 @@ Health healthOf(State state)
                                        : Health::Unknown;
 }
 
-qint64 timeIn(const ConvergenceLog& log, State state)
-{
-    qint64 ms = 0;
-    for (const ConvergenceLog::Stretch& stretch : log.stretches())
-        ms += stretch.state == state ? stretch.span.length() : 0;
-    return ms;
-}
-
 } // namespace
 
 ConvergenceStrip::ConvergenceStrip(const Theme& theme, QWidget* parent)
@@ -157,11 +149,7 @@ void ConvergenceCard::showState(const Convergence& now, const ConvergenceLog& lo
     m_reasons->setToolTip(now.reasons.size() > mostReasons ? plainToolTip(now.reasons.join(QLatin1Char('\n')))
                                                            : QString());
     m_strip->showLog(log, nowMs);
-    const qint64 differedMs = timeIn(log, State::Differing);
-    m_hour->setText(
-        differedMs == 0 && now.state != State::Differing
-            ? tr("last hour: no difference seen")
-            : tr("last hour: differed for %1").arg(durationWords(std::max<qint64>(differedMs, 1000))));
+    m_hour->setText(log.summary());
 }
 
 } // namespace ringmaster

@@ -51,12 +51,29 @@ ChartWords describeRequests(const FigurePoint& now, const QList<FigurePoint>&, b
              chartText("╌ writes %1/s").arg(rateWords(now.writes))}};
 }
 
-ChartWords describeLatency(double p50, double p99, const QString& none)
+ChartWords describeLatency(double p50, double p99)
 {
-    if (std::isnan(p99))
-        return {QStringLiteral("–"), {none}};
     return {latencyWords(p99),
             {chartText("━ p99, 1 in 100 is slower"), chartText("╌ p50 %1").arg(latencyWords(p50))}};
+}
+
+// Says for how long before `now` no request was seen, and the latency before that.
+ChartWords describePause(const FigurePoint& now, const QList<FigurePoint>& all, double FigurePoint::*p99,
+                         const QString& noneFor)
+{
+    const FigurePoint* first = &now;
+    QStringList notes;
+    for (auto point = all.rbegin(); point != all.rend() && !first->followsGap; ++point) {
+        if (point->span.fromMs >= now.span.fromMs)
+            continue;
+        if (!std::isnan((*point).*p99)) {
+            notes.append(chartText("before that, p99 %1").arg(latencyWords((*point).*p99)));
+            break;
+        }
+        first = &*point;
+    }
+    notes.prepend(noneFor.arg(durationWords(std::max<qint64>(1000, now.span.toMs - first->span.fromMs))));
+    return {QStringLiteral("–"), notes};
 }
 
 ChartWords describeFailures(const FigurePoint& now, const QList<FigurePoint>& all, bool)
@@ -72,11 +89,14 @@ ChartWords describeFailures(const FigurePoint& now, const QList<FigurePoint>& al
             notes.append(chartText("%1 %2").arg(grouped(static_cast<qint64>(failures.at(kind))),
                                                 failureWords(FailureKind(kind))));
     }
+    qint64 seenMs = 0; // the chart may reach back to before the first figures
+    for (const FigurePoint& point : all)
+        seenMs += point.span.length();
+    const QString seen = chartText("in the %1 seen").arg(durationWords(std::max<qint64>(1000, seenMs)));
     if (notes.isEmpty())
-        return {chartText("none"), {chartText("in the time shown")}};
+        return {chartText("none"), {seen}};
     // The rate is that of one moment, and may be 0.
-    return {perSecondWords(now.failed),
-            {chartText("in the time shown: %1").arg(notes.join(QStringLiteral(", ")))}};
+    return {perSecondWords(now.failed), {chartText("%1: %2").arg(seen, notes.join(QStringLiteral(", ")))}};
 }
 
 ChartWords describeHints(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
@@ -176,8 +196,10 @@ QList<ChartSpec> chartSpecs()
          .curves = {{&P::readP50, true}, {&P::readP99}},
          .axisWords = latencyMark,
          .words =
-             [](const P& now, const QList<P>&, bool) {
-                 return describeLatency(now.readP50, now.readP99, chartText("no read was answered"));
+             [](const P& now, const QList<P>& all, bool) {
+                 return std::isnan(now.readP99)
+                            ? describePause(now, all, &P::readP99, chartText("no read for %1"))
+                            : describeLatency(now.readP50, now.readP99);
              }},
         {.id = QStringLiteral("writeLatency"),
          .title = chartText("Write latency"),
@@ -185,8 +207,10 @@ QList<ChartSpec> chartSpecs()
          .curves = {{&P::writeP50, true}, {&P::writeP99}},
          .axisWords = latencyMark,
          .words =
-             [](const P& now, const QList<P>&, bool) {
-                 return describeLatency(now.writeP50, now.writeP99, chartText("no write was answered"));
+             [](const P& now, const QList<P>& all, bool) {
+                 return std::isnan(now.writeP99)
+                            ? describePause(now, all, &P::writeP99, chartText("no write for %1"))
+                            : describeLatency(now.writeP50, now.writeP99);
              }},
         {.id = QStringLiteral("hints"),
          .title = chartText("Hints owed"),
