@@ -74,6 +74,8 @@ private Q_SLOTS:
     void productionIsOfferedNothing();
     void trafficRemovesItsKeys();
     void theTourShowsFailoverAndLeavesNothing();
+    void theTourKeepsTheKeysOfTheUser();
+    void aFailedReadShowsItsKeyAndWhatWasMissing();
     void theClusterIsPresentedMessageByMessage();
     void failoverWithTheMouse();
     void failoverWithTheKeyboard();
@@ -81,6 +83,7 @@ private Q_SLOTS:
     void aConflictWithTheKeyboard();
     void aConflictOfOnesOwnKey();
     void everyDrawnMessageIsAStepOfATrace();
+    void aNodeIsAddedWithOneClick(); // last, because the node stays
 
 private:
     QPushButton* button(const QString& name) const;
@@ -104,6 +107,9 @@ private:
         return session().keyAnswers().value().value_or(ClientValue()).siblings.size();
     }
     int keysWith(const QByteArray& prefix);
+    QByteArrayList valuesOf(const QByteArray& key);
+    bool write(const QByteArray& key, const QByteArray& value);
+    QString sentence() const { return m_window->findChild<QLabel*>(u"liveSentence"_s)->text(); }
 
     QTemporaryDir m_folder;
     Theme m_theme{ThemeMode::Light};
@@ -135,7 +141,7 @@ void LiveOnNodesTest::initTestCase()
     });
     connect(&m_view->player(), &ScenePlayer::moved, this, [this] {
         for (const Playing& each : m_view->player().playing()) {
-            if (each.play->trace.isEmpty())
+            if (each.play->trace.isEmpty() && !each.play->flights.isEmpty())
                 m_hintsDrawn.insert(each.play->flights.first().from + u'>' + each.play->flights.first().to);
         }
     });
@@ -175,7 +181,8 @@ qint64 LiveOnNodesTest::hintsFor(const QString& owner) const
 bool LiveOnNodesTest::hintsFlyTo(const QString& owner) const
 {
     return std::ranges::any_of(m_view->player().playing(), [&](const Playing& each) {
-        return each.play->flights.last().kind == Flight::Kind::Hint && each.play->flights.last().to == owner;
+        const Flight last = each.play->flights.value(each.play->flights.size() - 1);
+        return last.kind == Flight::Kind::Hint && last.to == owner;
     });
 }
 
@@ -204,6 +211,84 @@ int LiveOnNodesTest::keysWith(const QByteArray& prefix)
     return count;
 }
 
+QByteArrayList LiveOnNodesTest::valuesOf(const QByteArray& key)
+{
+    std::optional<ClientResult<ClientValue>> read;
+    QObject call;
+    m_source->client().get(*Key::fromBytes(key), {.quorum = 3}, &call, [&](auto answer) { read = answer; });
+    if (!QTest::qWaitFor([&] { return read.has_value(); }, patienceMs) || !*read)
+        return {};
+    QByteArrayList values;
+    for (const ClientSibling& sibling : (*read)->siblings) {
+        if (!sibling.deleted)
+            values.append(sibling.value);
+    }
+    return values;
+}
+
+bool LiveOnNodesTest::write(const QByteArray& key, const QByteArray& value)
+{
+    std::optional<bool> isWritten;
+    QObject call;
+    m_source->client().put(*Key::fromBytes(key), {.bytes = value}, {}, {.quorum = 3}, &call,
+                           [&](const auto& answer) { isWritten = answer.has_value(); });
+    return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
+}
+
+void LiveOnNodesTest::theTourKeepsTheKeysOfTheUser()
+{
+    QVERIFY(write("cart", "mine"));
+    m_window->findChild<QAction*>(u"showFailover"_s)->trigger();
+    SOON(button(u"nextInTour"_s));
+    QCOMPARE(m_view->marks().key->label, u"cart2"_s);
+    QVERIFY2(sentence().contains(u"cart2"), qPrintable(sentence()));
+    QVERIFY(write("cart2", "mine too"));
+    click(u"liveOffer"_s);
+    SOON(m_window->findChild<QAction*>(u"showFailover"_s)->isEnabled());
+    QCOMPARE(valuesOf("cart"), QByteArrayList{"mine"});
+    QCOMPARE(valuesOf("cart2"), QByteArrayList{"mine too"});
+}
+
+void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()
+{
+    session().select(*Key::fromBytes("cart"));
+    QStringList primaries;
+    for (const int member : primariesOf(session().facts(), *Key::fromBytes("unknown")))
+        primaries.append(session().facts().snapshot.members.at(member).name);
+    for (const QString& node : std::as_const(primaries))
+        m_source->killNode(node);
+    SOON(session().facts().availability.membersUp == 2);
+    m_window->findChild<QLineEdit*>(u"readKey"_s)->setText(u"unknown"_s);
+    press(Qt::Key_R, Qt::ControlModifier);
+    press(Qt::Key_Return);
+    QTRY_VERIFY2_WITH_TIMEOUT(sentence().contains(u"It takes 2 primaries"), qPrintable(sentence()),
+                              patienceMs);
+    QCOMPARE(m_view->marks().key->label, u"unknown"_s);
+    for (const QString& node : std::as_const(primaries))
+        m_source->restartNode(node);
+}
+
+void LiveOnNodesTest::aNodeIsAddedWithOneClick()
+{
+    m_window->openPage(u"live"_s);
+    session().setMark({.name = u"shop"_s, .hue = 0, .production = true});
+    click(u"addNode"_s);
+    SOON(button(u"planProceed"_s));
+    QCOMPARE(m_source->processes().size(), 5);
+    click(u"planDismiss"_s);
+    session().setMark({});
+    m_window->openPage(u"live"_s);
+    click(u"addNode"_s);
+    const auto movesRanges = [](const Playing& each) {
+        return !each.play->moves.isEmpty() && each.play->moves.first().to == u"n6";
+    };
+    SOON(std::ranges::any_of(m_view->player().playing(), movesRanges));
+    QVERIFY(m_view->isVisible());
+    SOON(m_window->findChild<QAction*>(u"addNodeNow"_s)->isEnabled() &&
+         scene().node(u"n6"_s)->state == NodeState::Up);
+    QVERIFY2(sentence().contains(u"of the ring, have moved from"), qPrintable(sentence()));
+}
+
 void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()
 {
     SOON(button(u"addSamplesButton"_s) && button(u"toggleTrafficButton"_s));
@@ -213,6 +298,7 @@ void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()
     SOON(button(u"nextInTour"_s));
     QVERIFY2(dead() == scene().nodes.end(), "the tour waits");
     QCOMPARE(m_view->marks().key->label, u"cart"_s);
+    QCOMPARE(valuesOf("cart"), QByteArrayList{"milk"});
     click(u"nextInTour"_s);
     SOON(dead() != scene().nodes.end());
     const QString name = dead()->name;
@@ -381,6 +467,8 @@ void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
     }
     QVERIFY(!m_hintsDrawn.isEmpty() && m_hintsReturned.contains(m_hintsDrawn));
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
+    session().faults().healCuts();
+    m_source->restartNode(u"n4"_s);
 }
 
 void LiveOnNodesTest::trafficRemovesItsKeys()

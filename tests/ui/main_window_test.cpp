@@ -284,7 +284,7 @@ void MainWindowTest::theButtonsAskForWhatTheySay()
     pause->trigger();
     QCOMPARE(m_source->asked.mid(4), QStringList({QStringLiteral("pause n2"), QStringLiteral("resume n2")}));
     m_source->nowProcesses[1].isPaused = false;
-    QTest::mouseClick(button("addNodeButton"), Qt::LeftButton);
+    m_window->openPage(QStringLiteral("plan"), QStringLiteral("join"));
     QVERIFY(button("planProceed")->isVisible());
     QVERIFY(m_window->findChild<PlanPage*>()->editor().draft().orderOf(QStringLiteral("n4")));
     m_window->openPage(QStringLiteral("live"));

@@ -97,8 +97,9 @@ bool RingChangesTest::ask(const QString& node, const char* action)
 void RingChangesTest::aNodeJoins()
 {
     QTest::mouseClick(m_window->findChild<QPushButton*>(QStringLiteral("addNodeButton")), Qt::LeftButton);
-    QVERIFY(commitPlan(*m_window, patienceMs));
     QTRY_VERIFY_WITH_TIMEOUT(member(QStringLiteral("n5")).tokens > 0, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(m_window->findChild<QAction*>(QStringLiteral("addNodeNow"))->isEnabled(),
+                             patienceMs);
     QCOMPARE(member(QStringLiteral("n5")).tokens, member(QStringLiteral("n1")).tokens);
 }
 

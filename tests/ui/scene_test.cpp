@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The picture of a cluster on made-up facts and traces: its places, its plays, its time, and its gestures.
+#include "nodecore/client/timeline/redecision.h"
 #include "tests/ui/sample_scenes.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/live/scene_news.h"
 #include "ui/widgets/ring/key_stops.h"
+#include "ui/widgets/scene/range_moves.h"
 #include "ui/widgets/scene/scene_view.h"
 
 #include <QSignalSpy>
@@ -26,6 +28,20 @@ QStringList waysOf(const ScenePlay& play)
     for (const Flight& flight : play.flights)
         ways.append(flight.from + (flight.kind == Flight::Kind::Missing ? u'x' : u'>') + flight.to);
     return ways;
+}
+
+// R = 2. The primary n1 and the fallback n4 answer that they hold nothing.
+Timeline emptyReadWithFallback(const QString& error)
+{
+    ClientTrace read = failoverWrite().request;
+    read.op = RequestTrace::Kind::Get;
+    read.outcome = RequestTrace::Outcome::Failed;
+    read.error = error;
+    read.steps = {
+        step(0.1, TraceEvent::Missing, u"n2"_s),         step(0.1, TraceEvent::Missing, u"n3"_s),
+        step(0.2, TraceEvent::Answered, u"n1"_s),        step(0.2, TraceEvent::Asked, u"n4"_s, u"n2"_s),
+        step(3, TraceEvent::Answered, u"n4"_s, u"n2"_s), step(3, TraceEvent::Failed)};
+    return {read, u"n1"_s};
 }
 
 ClusterScene headed(const QString& headline)
@@ -159,7 +175,7 @@ private Q_SLOTS:
     {
         Timeline failed = failoverWrite();
         failed.request.outcome = RequestTrace::Outcome::Failed;
-        failed.request.error = u"Too few."_s;
+        failed.request.error = u"The quorum was not met: 2 of 3 replicas had to answer; 1 did (n5)."_s;
         failed.request.steps = failed.request.steps.mid(0, 4)
                                << step(3, TraceEvent::Missing, u"n2"_s) << step(3, TraceEvent::Failed);
         const ScenePlay play = playOf(failed, ScenePlay::Weight::Whole);
@@ -171,6 +187,63 @@ private Q_SLOTS:
             (RingLine{
                 u"The write of cart:4711 failed: it needs 2 nodes, and n2 and n3 did not answer. The copy on n5 stays, and may spread."_s,
                 Health::Bad}));
+    }
+
+    void aFailureWithEnoughAnswersNamesWhatWasMissing_data()
+    {
+        QTest::addColumn<QString>("error");
+        QTest::addColumn<QString>("note");
+        QTest::addColumn<QString>("reason");
+        QTest::newRow("no proof")
+            << u"No value was found, but too few primaries answered to prove that the key does not exist."_s
+            << u"1 of 2 primaries"_s
+            << u"no value was found. It takes 2 primaries to prove that there is none, and n2 and n3 did not answer. n4 is only a fallback."_s;
+        QTest::newRow("PR")
+            << u"The quorum was not met: the request asks for more primaries."_s << u"too few primaries"_s
+            << u"it asks for more primaries, and n2 and n3 did not answer. n4 is only a fallback."_s;
+        QTest::newRow("no quorum's fault")
+            << u"The key is too large."_s << u"failed"_s << u"The key is too large."_s;
+    }
+
+    void aFailureWithEnoughAnswersNamesWhatWasMissing()
+    {
+        QFETCH(QString, error);
+        QFETCH(QString, note);
+        QFETCH(QString, reason);
+        const ScenePlay play = playOf(emptyReadWithFallback(error), ScenePlay::Weight::Whole);
+        QCOMPARE(play.notes.last().words.text, u"✕ %1, 3.1 ms"_s.arg(note));
+        QCOMPARE(play.sentence.text, u"The read of cart:4711 failed: "_s + reason);
+        QVERIFY2(play.validAnswers < play.needed, "the arc is not full");
+    }
+
+    void otherRulesCannotProveAbsenceWithFallbacks()
+    {
+        const Timeline read = emptyReadWithFallback(u"Failed."_s);
+        QCOMPARE(redecide(read, {2, true, {}}).verdict, Redecision::Verdict::Refused);
+        QCOMPARE(redecide(read, {1, true, {}}).verdict, Redecision::Verdict::Answered);
+    }
+
+    void exactlyTheSlotsThatChangeTheirOwnerMove()
+    {
+        const RingPicture before = ringPicture(sample::facts(clusterOf(4)));
+        const RingPicture now = ringPicture(sample::facts(clusterOf(5)));
+        const auto ownerIn = [](const RingPicture& picture, Slot slot) {
+            return picture.members.at(picture.spans.at(picture.spanAt(slot)).member).name;
+        };
+        int changed = 0;
+        for (int value = 0; value < slotCount; ++value) {
+            const Slot slot{static_cast<quint16>(value)};
+            changed += ownerIn(before, slot) != ownerIn(now, slot) ? 1 : 0;
+        }
+        int moved = 0;
+        for (const RangeMove& move : rangesPlay(before, now).moves) {
+            moved += move.range.slots();
+            for (const Slot slot : {move.range.first, move.range.last})
+                QVERIFY(move.from == ownerIn(before, slot) && move.to == ownerIn(now, slot));
+        }
+        QVERIFY(changed > 0);
+        QCOMPARE(moved, changed);
+        QVERIFY(rangesPlay(now, now).moves.isEmpty() && rangesPlay({}, now).moves.isEmpty());
     }
 
     void timeCanBePausedAndTurnedBack()

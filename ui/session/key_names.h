@@ -6,11 +6,8 @@
 
 namespace ringmaster {
 
-// The key of a story or of the tour has a long random name, so that it touches nobody's data. This stands for
+// The key of a story has a long random name, so that it touches nobody's data. This stands for
 // it.
 QString storyKeyName();
-
-// Returns storyKeyName() for such a key, and visibleBytes() of any other.
-QString shownKeyName(const QByteArray& key);
 
 } // namespace ringmaster

@@ -214,6 +214,10 @@ void MainWindow::connectForms()
         m_selection = key; // the form stays in front
         m_session.selectRead(key, value);
     });
+    connect(m_forms, &FormsPanel::keyMissed, this, [this](const Key& key) {
+        m_selection = key;
+        m_session.select(key);
+    });
 }
 
 void MainWindow::addPalette()

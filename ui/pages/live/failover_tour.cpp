@@ -2,7 +2,9 @@
 #include "ui/pages/live/failover_tour.h"
 
 #include "nodecore/lab/scenario/parser.h"
+#include "ui/flows/scenarios/free_key.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/session/words.h"
 
 namespace ringmaster {
 namespace {
@@ -16,18 +18,20 @@ struct TourStep {
     const char* statements;
 };
 
-// The sleeps let the picture catch up.
-QList<TourStep> tourSteps()
+// The sleeps let the picture catch up. The script never reads its key, so its writes replace only its own.
+QList<TourStep> tourSteps(const QString& key)
 {
     return {
-        {FailoverTour::tr("A client writes the key cart through {B}…"),
+        {FailoverTour::tr("A client writes the key %1 through {B}…").arg(key),
          FailoverTour::tr(
-             "{B} has sent the cart to its replicas, and has answered when enough of them had stored it."),
+             "{B} has sent %1 to its replicas, and has answered when enough of them had stored it.")
+             .arg(key),
          "put \"milk\" via B\nsleep 1800ms"},
         {FailoverTour::tr("Now {A} gets killed, without warning…"),
-         FailoverTour::tr("{A} is dead, and its ranges are hatched. It is one of the cart's replicas."),
+         FailoverTour::tr("{A} is dead, and its ranges are hatched. It is one of the replicas of %1.")
+             .arg(key),
          "kill A\nwait B sees A down\nwait C sees A down\nsleep 1s"},
-        {FailoverTour::tr("The client writes the cart again…"),
+        {FailoverTour::tr("The client writes %1 again…").arg(key),
          FailoverTour::tr("The write has succeeded. Another node keeps the copy for {A} as a hint."),
          "put \"milk, tea\" via B\nsleep 1800ms"},
         {FailoverTour::tr("More clients write…"),
@@ -35,7 +39,7 @@ QList<TourStep> tourSteps()
          "load start\nwait 100 more writes succeed\nload stop\nsleep 500ms"},
         {FailoverTour::tr("{A} starts again…"),
          FailoverTour::tr("The hints have flown home, and {A} has the writes that it missed."),
-         "restart A\nwait no hints are left\nwait A holds \"milk, tea\"\nsleep 2s"},
+         "restart A\nwait no hints are left\nsleep 2s"},
         {FailoverTour::tr("The tour reads all its keys back, and removes them…"),
          {},
          "expect no write is lost"},
@@ -45,7 +49,7 @@ QList<TourStep> tourSteps()
 scenario::Script tourScript()
 {
     QByteArray text;
-    for (const TourStep& step : tourSteps())
+    for (const TourStep& step : tourSteps(QStringLiteral("its key")))
         text += "> " + step.doing.toUtf8() + '\n' + step.statements + '\n';
     return scenario::parseScript(text, QStringLiteral("failover")).value_or(scenario::Script());
 }
@@ -91,8 +95,20 @@ void FailoverTour::start(Pace pace)
     if (isRunning() || !whyNot().isEmpty())
         return;
     m_pace = pace;
-    m_runner.start(tourScript(), m_cluster);
-    m_runner.step();
+    m_naming = std::make_unique<QObject>();
+    Q_EMIT changed();
+    findFreeKey(m_session, "cart", m_naming.get(), [this](const std::optional<Key>& key) {
+        m_naming.release()->deleteLater();
+        m_runner.start(tourScript(), m_cluster, key);
+        m_runner.step();
+    });
+}
+
+void FailoverTour::stop()
+{
+    m_runner.stop();
+    if (std::exchange(m_naming, nullptr) != nullptr)
+        Q_EMIT changed();
 }
 
 bool FailoverTour::isWaiting() const
@@ -113,7 +129,7 @@ QString FailoverTour::narration() const
         return {};
     if (run.outcome == scenario::Run::Outcome::Stopped || run.outcome == scenario::Run::Outcome::Failed)
         return runWords(run).text;
-    const TourStep step = tourSteps().at(run.steps.size() - 1);
+    const TourStep step = tourSteps(visibleBytes(run.key)).at(run.steps.size() - 1);
     return run.cast.filled(run.phase == scenario::Run::Phase::BeforeStep ? step.done : step.doing);
 }
 

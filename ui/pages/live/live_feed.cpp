@@ -6,8 +6,8 @@
 #include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
+#include "ui/widgets/scene/range_moves.h"
 #include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
@@ -70,13 +70,30 @@ void LiveFeed::showFacts()
             if (before != nullptr && before->isRunning() && !node.isRunning())
                 m_homecomings.remove(node.name); // each outage counts its own hints
         }
-        for (const SceneMark& mark : newsBetween(std::exchange(m_latest, scene), scene)) {
-            m_player.mark(mark.label, mark.sentence);
-            if (mark.sentence.tone == Health::Good)
-                tellOfHints();
-        }
+        tellOfChanges(std::exchange(m_latest, scene));
     }
     m_player.show(scene);
+}
+
+void LiveFeed::tellOfChanges(const ClusterScene& before)
+{
+    QList<SceneMark> news = newsBetween(before, m_latest);
+    if (const ScenePlay moved = rangesPlay(before.ring, m_latest.ring); !moved.moves.isEmpty()) {
+        m_player.play(moved);
+        m_movedRanges = moved.sentence.text;
+        m_rangesAreNews.setRemainingTime(moved.lengthMs());
+        if (news.isEmpty())
+            news.append({tr("ranges"), {}});
+    }
+    // The new state of the node is often seen a moment after the new ring.
+    if (!news.isEmpty() && !m_rangesAreNews.hasExpired())
+        news.last().sentence.text =
+            QStringList{news.last().sentence.text, m_movedRanges}.join(u' ').trimmed();
+    for (const SceneMark& mark : std::as_const(news)) {
+        m_player.mark(mark.label, mark.sentence);
+        if (mark.sentence.tone == Health::Good)
+            tellOfHints();
+    }
 }
 
 void LiveFeed::followCause()
@@ -147,7 +164,7 @@ void LiveFeed::tellOfKey()
     const KeyProbe& answers = m_session.keyAnswers();
     if (versionCaptions(answers) != m_captions)
         showFacts();
-    const QString key = answers.key() ? shownKeyName(answers.key()->bytes()) : QString();
+    const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
     if (const std::optional<crdt::Type> kind = mergingKindOf(answers))
         return tellOfJoin(key, *kind);
     m_joiningKey.clear();
@@ -194,7 +211,7 @@ void LiveFeed::takeEvent(const QJsonObject& event)
     // Hints go home in many batches. While one flock is in the air, it stands for the next ones too.
     const bool isInTheAir =
         std::ranges::any_of(m_player.history().playingAt(m_player.nowMs()), [&](const Playing& each) {
-            if (each.play->weight != ScenePlay::Weight::Aside)
+            if (each.play->weight != ScenePlay::Weight::Aside || each.play->flights.isEmpty())
                 return false;
             const Flight& last = each.play->flights.last();
             return last.from == keeper && last.to == owner && each.ms < last.beginsMs;

@@ -28,6 +28,7 @@ private:
     };
 
     void showFacts();
+    void tellOfChanges(const ClusterScene& before);
     void followCause();
     void addStreams(ClusterScene& scene);
     void addVersions(ClusterScene& scene) const;
@@ -46,6 +47,8 @@ private:
     QMap<QString, QString> m_captions; // see versionCaptions()
     QString m_joiningKey;              // a merging value that has differed between the sides
     QString m_conflictKey;             // the selected key, while it has several versions
+    QString m_movedRanges;             // the sentence about the latest change of the ring
+    QDeadlineTimer m_rangesAreNews;
     TransferCause m_cause;
     bool m_wasCopying = false;
     bool m_awaitsProgress = false;           // the answer may name the cause

@@ -8,7 +8,6 @@
 #include "ui/pages/live/scene_buttons.h"
 #include "ui/pages/live/time_bar.h"
 #include "ui/pages/live/zoom_buttons.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -60,6 +59,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     , m_zoom(new ZoomButtons(*m_view, m_view))
     , m_feed(context.session, m_view->player())
     , m_acts(m_context, *this)
+    , m_addition(context.session)
     , m_density(context.session)
 {
     m_view->setObjectName(QStringLiteral("livePicture"));
@@ -121,17 +121,7 @@ void LivePage::buildTools()
     m_traffic->setMenu(m_acts.makeTrafficMenu(m_traffic));
     row->addWidget(m_traffic);
     addButtonFor(m_acts.splitAction(), tr("Split…"), m_tools);
-    const bool isOnServers = m_session.source().isOnServers();
-    m_add = new QPushButton(isOnServers ? tr("Add server…") : tr("Add node"), m_tools);
-    m_add->setObjectName(QStringLiteral("addNode"));
-    m_add->setToolTip(tr("Plans another node for the cluster (Ctrl+N)"));
-    connect(m_add, &QPushButton::clicked, this, [this, isOnServers] {
-        if (isOnServers)
-            m_context.askJob({.kind = JobKind::Add});
-        else
-            m_context.openPage(QStringLiteral("plan"), QStringLiteral("join"));
-    });
-    row->addWidget(m_add);
+    buildAddNode();
     QAction* present =
         addAction(tr("Present the cluster"), QKeySequence(tr("F11")), this, &LivePage::present);
     present->setObjectName(QStringLiteral("presentCluster"));
@@ -139,6 +129,29 @@ void LivePage::buildTools()
     addButtonFor(present, tr("Present"), m_tools);
     addAction(tr("Save the cluster's picture as SVG or PNG…"), this, &LivePage::savePicture)
         ->setProperty("clusterMenu", true);
+}
+
+void LivePage::buildAddNode()
+{
+    m_addNow = addAction(tr("Add a node now"), this,
+                         [this] { m_context.openPage(livePage().id, QStringLiteral(":add")); });
+    m_addNow->setObjectName(QStringLiteral("addNodeNow"));
+    m_addNow->setProperty("clusterMenu", true);
+    m_add = new QPushButton(m_tools);
+    m_add->setObjectName(QStringLiteral("addNode"));
+    m_tools->layout()->addWidget(m_add);
+    connect(m_add, &QPushButton::clicked, this, [this] {
+        if (m_session.source().isOnServers())
+            m_context.askJob({.kind = JobKind::Add});
+        else
+            m_addition.start();
+    });
+    connect(&m_addition, &NodeAddition::changed, this, &LivePage::showActs);
+    connect(&m_addition, &NodeAddition::said, this, m_context.say);
+    // Queued, because the window shows this page after showSubject() has returned.
+    connect(
+        &m_addition, &NodeAddition::planNeeded, this,
+        [this] { m_context.openPage(QStringLiteral("plan"), QStringLiteral("join")); }, Qt::QueuedConnection);
 }
 
 void LivePage::present()
@@ -185,6 +198,8 @@ void LivePage::showSubject(const QString& subject)
         m_acts.tour().start(FailoverTour::Pace::Film);
     else if (subject == u":present")
         present();
+    else if (subject == u":add")
+        m_addition.start();
 }
 
 bool LivePage::mayClose(const std::function<void()>& proceed)
@@ -218,7 +233,7 @@ void LivePage::showSelection()
 {
     RingMarks marks;
     if (const std::optional<Key>& key = m_session.selectedKey())
-        marks.key = MarkedKey{shownKeyName(key->bytes()), positionIn(m_session.facts(), *key)};
+        marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key)};
     if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
         marks.node = node->name;
     else if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))
@@ -231,7 +246,16 @@ void LivePage::showActs()
     const int rate = m_acts.trafficRate();
     m_traffic->setText(rate > 0 ? tr("Traffic: %1/s").arg(grouped(rate)) : tr("Traffic: off"));
     m_traffic->setHidden(m_session.mark().production && rate == 0);
+    const bool isOneClick = m_addition.isOneClick();
     m_add->setHidden(!m_session.facts().managesProcesses);
+    m_add->setText(m_session.source().isOnServers() ? tr("Add server…")
+                   : isOneClick                     ? tr("Add node")
+                                                    : tr("Add node…"));
+    m_add->setToolTip(isOneClick
+                          ? tr("Starts another node, which joins the ring. Ctrl+N shows the plan first.")
+                          : tr("Plans another node for the cluster (Ctrl+N)"));
+    m_addNow->setVisible(isOneClick);
+    m_addNow->setEnabled(isOneClick && !m_addition.isRunning());
     m_time->setOffer(m_acts.offer());
     const FailoverTour& tour = m_acts.tour();
     m_time->setNext(tour.isWaiting()   ? TimeBar::Next::Enabled

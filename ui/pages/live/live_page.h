@@ -2,6 +2,7 @@
 // The Live page: the picture of the cluster with its buttons, and the time below it.
 #pragma once
 
+#include "ui/flows/changes/node_addition.h"
 #include "ui/pages/live/key_density.h"
 #include "ui/pages/live/live_acts.h"
 #include "ui/pages/live/live_feed.h"
@@ -25,7 +26,8 @@ public:
     ~LivePage() override;
 
     QWidget* tools() override { return m_tools; }
-    // The subject ":failover" plays the tour without waiting, and ":present" presents the cluster.
+    // The subject ":failover" plays the tour without waiting, ":present" presents the cluster, and ":add"
+    // adds a node.
     void showSubject(const QString& subject) override;
     bool mayClose(const std::function<void()>& proceed) override;
     // See LiveActs::end().
@@ -38,6 +40,7 @@ protected:
 private:
     void connectPicture();
     void buildTools();
+    void buildAddNode();
     void present();
     void savePicture();
     void buildFirstMinute();
@@ -54,8 +57,10 @@ private:
     QWidget* m_zoom;
     QPushButton* m_traffic = nullptr;
     QPushButton* m_add = nullptr;
+    QAction* m_addNow = nullptr;
     LiveFeed m_feed;
     LiveActs m_acts;
+    NodeAddition m_addition;
     KeyDensity m_density;
     QPointer<QWidget> m_presentation;
 };

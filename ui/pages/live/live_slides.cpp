@@ -2,7 +2,6 @@
 #include "ui/pages/live/live_slides.h"
 
 #include "nodecore/client/merging_value.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/widgets/scene/request_words.h"
 #include "ui/widgets/slides/request_slides.h"
@@ -18,7 +17,7 @@ constexpr qsizetype mostNodesWithCards = 6; // of more, only those with a copy o
 
 QString keyOnSlide(const QByteArray& key)
 {
-    return slideValue(shownKeyName(key).toUtf8());
+    return slideValue(visibleBytes(key).toUtf8());
 }
 
 // A placement has only the dots of the copies; the values come from the reads.
@@ -151,7 +150,7 @@ void LiveSlides::tell(const RingLine& sentence)
 
 void LiveSlides::takePlay(const ScenePlay& play)
 {
-    if (play.weight == ScenePlay::Weight::Aside) {
+    if (play.weight == ScenePlay::Weight::Aside && !play.flights.isEmpty()) {
         if (m_hintsAreNews.hasExpired())
             m_hints.clear();
         m_hintsAreNews.setRemainingTime(std::chrono::seconds(3));

@@ -39,7 +39,7 @@ ServerTools::ServerTools(const PageContext& context, Page* page)
         addJobButton(tr("Upgrade…"), "upgradeButton",
                      addJob(tr("Upgrade the nodes…"), "upgradeNodes", JobKind::Upgrade));
     } else {
-        addButton(tr("Add node"), "addNodeButton", [this] { m_context.openPage(u"plan"_s, u"join"_s); });
+        addButton(tr("Add node"), "addNodeButton", [this] { m_context.openPage(u"live"_s, u":add"_s); });
     }
     addJobButton(tr("Settings…"), "configureButton",
                  addJob(tr("Change the settings of all nodes…"), "configureNodes", JobKind::Configure));

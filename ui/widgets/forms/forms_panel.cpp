@@ -78,6 +78,8 @@ void FormsPanel::connectForms()
     connect(m_read, &ReadForm::answered, m_write, &WriteForm::takeRead);
     connect(m_read, &ReadForm::answered, this, &FormsPanel::keyShown);
     connect(m_update, &UpdateForm::answered, this, &FormsPanel::keyShown);
+    for (RequestForm* form : std::initializer_list<RequestForm*>{m_write, m_read, m_update})
+        connect(form, &RequestForm::missedQuorum, this, &FormsPanel::keyMissed);
     // Each form takes over the other one's key when a request is sent. When the answer arrives, the user may
     // already have typed something else.
     connect(m_write, &WriteForm::asked, m_read, &ReadForm::setKey);

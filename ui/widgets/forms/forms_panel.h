@@ -42,6 +42,7 @@ public:
 Q_SIGNALS:
     // A request has returned the content of a key.
     void keyShown(const ringmaster::Key& key, const ringmaster::ClientValue& value);
+    void keyMissed(const ringmaster::Key& key); // the cluster could not serve a request for it
     void throughAsked(const QString& node);
 
 protected:

@@ -17,7 +17,8 @@ QString quorumWords(const char* text)
 
 QuorumText quorumText(QChar letter, const ClientQuorum& quorum, double tookMs)
 {
-    return {quorumWords("%1 %2 of %3 in %4")
+    const bool hasMore = quorum.answered.size() > quorum.needed;
+    return {(hasMore ? quorumWords("%1 %3, %2 answers in %4") : quorumWords("%1 %2 of %3 in %4"))
                 .arg(letter)
                 .arg(quorum.answered.size())
                 .arg(quorum.needed)

@@ -354,6 +354,8 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
     const QString otherKey = holdsKey(key) ? QString() : m_shownKey;
     if (!result) {
         m_outcome->showFailed(result.error(), otherKey);
+        if (result.error().status >= 500)
+            Q_EMIT missedQuorum(key);
         return takeFailure(key, result.error());
     }
     m_outcome->showDone(m_kind.verb, m_kind.letter, *result, otherKey);

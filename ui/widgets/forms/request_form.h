@@ -48,6 +48,7 @@ public:
 Q_SIGNALS:
     void asked(const QString& key); // A request was sent.
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
+    void missedQuorum(const ringmaster::Key& key);
     void updateTraced(const QString& id); // see UserPort::traced()
                                           // The user wants to write with the clock of this row.
     void clockTaken(const ringmaster::KeyAnswer& answer, const ringmaster::SiblingClock& clock);

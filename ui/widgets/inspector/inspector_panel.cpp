@@ -4,7 +4,6 @@
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
 #include "ui/session/faults/fault_watch.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/ownership_bars.h"
@@ -152,7 +151,7 @@ void InspectorPanel::showSelection()
     m_range->setVisible(std::holds_alternative<SelectedRange>(selection));
     m_back->setVisible(m_session.selectedKey().has_value());
     if (const std::optional<Key>& key = m_session.selectedKey(); key && shown == m_aside) {
-        QString name = fontMetrics().elidedText(shownKeyName(key->bytes()), Qt::ElideMiddle, backLinkWidth);
+        QString name = fontMetrics().elidedText(visibleBytes(key->bytes()), Qt::ElideMiddle, backLinkWidth);
         m_back->setText(tr("‹ Back to %1").arg(name.replace(u'&', QStringLiteral("&&"))));
     }
     setCurrentWidget(shown);

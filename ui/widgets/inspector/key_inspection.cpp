@@ -3,7 +3,6 @@
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/merging_value.h"
-#include "ui/session/key_names.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/widgets/updates/update_words.h"
@@ -166,7 +165,7 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides)
 {
     KeyInspection inspection;
-    inspection.key = shownKeyName(key.bytes());
+    inspection.key = visibleBytes(key.bytes());
     inspection.position = positionIn(facts, key);
     inspection.slot = slotOf(inspection.position);
     inspection.isStrict = isStrict(facts, key);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/motion_painter.h"
 
+#include "ui/widgets/scene/range_moves.h"
 #include "ui/widgets/scene/scene_painter.h"
 #include "ui/widgets/scene/scene_signs.h"
 
@@ -213,7 +214,8 @@ private:
         const bool hasFailed = play.failsMs >= 0 && ms >= play.failsMs;
         const double each = sweep / play.needed;
         for (int part = 0; part < play.needed; ++part) {
-            const bool isFilled = part < play.answersMs.size() && ms >= play.answersMs.at(part);
+            const bool isFilled = hasFailed ? part < play.validAnswers
+                                            : part < play.answersMs.size() && ms >= play.answersMs.at(part);
             const QColor colour = isFilled    ? m_palette.good
                                   : hasFailed ? m_palette.bad
                                               : mixed(m_palette.faint, m_palette.background, 0.45);
@@ -283,7 +285,9 @@ void paintMotion(QPainter& painter, const SceneMoment& moment, const Theme& them
     for (const SceneStream& stream : moment.scene.streams)
         motion.stream(stream);
     for (const Playing& playing : moment.playing) {
-        if (playing.play->weight != ScenePlay::Weight::Faint)
+        if (!playing.play->moves.isEmpty())
+            paintRangeMoves(painter, moment, playing, theme);
+        else if (playing.play->weight != ScenePlay::Weight::Faint)
             motion.clear(playing);
         else if (!theme.isMotionReduced())
             motion.faint(playing);

@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/request_words.h"
 
-#include "ui/session/key_names.h"
+#include "nodecore/engine/request/shortage.h"
 #include "ui/session/words.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
 #include <QCoreApplication>
+
+#include <algorithm>
 
 namespace ringmaster {
 namespace {
@@ -18,7 +20,8 @@ struct RequestText {
 
 // The nodes of a trace by what they have done.
 struct Parts {
-    QStringList counted; // have answered before the client was answered
+    QStringList counted;   // have answered before the client was answered
+    QStringList fallbacks; // of those
     QStringList missing;
     QStringList repaired;
     QStringList keepers; // of hints
@@ -36,6 +39,8 @@ Parts partsIn(const Timeline& timeline)
         isAnswered = isAnswered || step.event == TraceEvent::QuorumMet || step.event == TraceEvent::Failed;
         if ((step.event == TraceEvent::Minted || step.event == TraceEvent::Answered) && !isAnswered) {
             parts.counted.append(node);
+            if (step.role == ReplicaRole::Fallback)
+                parts.fallbacks.append(node);
         } else if (step.event == TraceEvent::Missing) {
             parts.missing.append(node);
         } else if (step.event == TraceEvent::Repaired) {
@@ -46,7 +51,7 @@ Parts partsIn(const Timeline& timeline)
         }
     }
     for (QStringList* names :
-         {&parts.counted, &parts.missing, &parts.repaired, &parts.keepers, &parts.owners})
+         {&parts.counted, &parts.fallbacks, &parts.missing, &parts.repaired, &parts.keepers, &parts.owners})
         names->removeDuplicates();
     for (QStringList* names : {&parts.missing, &parts.repaired, &parts.keepers, &parts.owners})
         names->sort();
@@ -58,25 +63,48 @@ QString byNumber(const QStringList& names, const QString& one, const QString& ma
     return (names.size() == 1 ? one : many).arg(groupWords(names));
 }
 
+// Returns an empty text if the trace does not show what was missing; the node's message then has to tell.
+QString shortageWords(const ClientTrace& request, const Parts& parts)
+{
+    if (hasRounds(request) || parts.missing.isEmpty())
+        return {};
+    const QString missing = groupWords(parts.missing);
+    const qsizetype primaries = parts.counted.size() - parts.fallbacks.size();
+    const Shortage shortage = shortageIn(request.error);
+    if (shortage == Shortage::Replicas && parts.counted.size() < request.needed)
+        return RequestText::tr("it needs %1, and %2 did not answer.")
+            .arg(counted(request.needed, RequestText::tr("node"), RequestText::tr("nodes")), missing);
+    if (shortage == Shortage::Primaries)
+        return RequestText::tr("it asks for more primaries, and %1 did not answer.").arg(missing);
+    if (shortage == Shortage::Proof && primaries < request.needed)
+        return RequestText::tr(
+                   "no value was found. It takes %1 to prove that there is none, and %2 did not answer.")
+            .arg(counted(request.needed, RequestText::tr("primary"), RequestText::tr("primaries")), missing);
+    return {};
+}
+
+QString failureReason(const ClientTrace& request, const Parts& parts)
+{
+    QString reason = shortageWords(request, parts);
+    if (reason.isEmpty())
+        return visibleText(request.error);
+    if (shortageIn(request.error) != Shortage::Replicas && !parts.fallbacks.isEmpty())
+        reason += byNumber(parts.fallbacks, RequestText::tr(" %1 is only a fallback."),
+                           RequestText::tr(" %1 are only fallbacks."));
+    const auto isMinted = [](const ClientTraceStep& step) { return step.event == TraceEvent::Minted; };
+    if (std::ranges::any_of(request.steps, isMinted) && !parts.counted.isEmpty())
+        reason += RequestText::tr(" The copy on %1 stays, and may spread.").arg(groupWords(parts.counted));
+    return reason;
+}
+
 QString outcomeWords(const ClientTrace& request, const Parts& parts)
 {
-    QString key = shownKeyName(request.key);
+    QString key = visibleBytes(request.key);
     if (key.size() > mostKeyInSentence)
         key = key.left(mostKeyInSentence) + QChar(0x2026);
-    const bool lacksQuorum =
-        !hasRounds(request) && parts.counted.size() < request.needed && !parts.missing.isEmpty();
-    if (request.outcome != RequestTrace::Outcome::Ok && lacksQuorum)
-        return RequestText::tr("The %1 of %2 failed: it needs %3, and %4 did not answer.")
-                   .arg(requestNoun(request), key,
-                        counted(request.needed, RequestText::tr("node"), RequestText::tr("nodes")),
-                        groupWords(parts.missing)) +
-               (request.op == RequestTrace::Kind::Get || parts.counted.isEmpty()
-                    ? QString()
-                    : RequestText::tr(" The copy on %1 stays, and may spread.")
-                          .arg(groupWords(parts.counted)));
     if (request.outcome != RequestTrace::Outcome::Ok)
         return RequestText::tr("The %1 of %2 failed: %3")
-            .arg(requestNoun(request), key, visibleText(request.error));
+            .arg(requestNoun(request), key, failureReason(request, parts));
     const QString time = latencyWords(request.ms);
     if (parts.counted.isEmpty())
         return RequestText::tr("The %1 of %2 was answered after %3.").arg(requestNoun(request), key, time);

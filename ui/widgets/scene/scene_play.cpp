@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/scene_play.h"
 
+#include "nodecore/engine/request/shortage.h"
 #include "ui/session/words.h"
 #include "ui/widgets/scene/request_words.h"
 
@@ -123,6 +124,7 @@ private:
         }
         if (!m_isConcluded) {
             m_play.answersMs.append(m_now);
+            m_primaries += step.role == ReplicaRole::Fallback ? 0 : 1;
             m_play.notes.append({m_holder, m_now, {quorumWords()}});
         }
     }
@@ -142,7 +144,25 @@ private:
     {
         if (!m_round.isEmpty())
             return PlayText::tr("%1: %2 of %3").arg(m_round).arg(m_play.answersMs.size()).arg(m_play.needed);
-        return PlayText::tr("%1 of %2 needed").arg(m_play.answersMs.size()).arg(m_play.needed);
+        const QString words = m_play.answersMs.size() > m_play.needed ? PlayText::tr("%1 answers, %2 needed")
+                                                                      : PlayText::tr("%1 of %2 needed");
+        return words.arg(m_play.answersMs.size()).arg(m_play.needed);
+    }
+
+    // What the failed request lacked, and how many of its answers were of that kind.
+    std::pair<QString, int> lack() const
+    {
+        const Shortage shortage = shortageIn(m_request.error);
+        const int answers = static_cast<int>(m_play.answersMs.size());
+        if (shortage == Shortage::Proof && m_primaries < m_play.needed)
+            return {PlayText::tr("%1 of %2 primaries").arg(m_primaries).arg(m_play.needed), m_primaries};
+        if ((shortage == Shortage::Replicas || !m_round.isEmpty()) && answers < m_play.needed)
+            return {quorumWords(), answers};
+        if (shortage == Shortage::None)
+            return {PlayText::tr("failed"), 0};
+        return {shortage == Shortage::Replicas ? PlayText::tr("too few replicas")
+                                               : PlayText::tr("too few primaries"),
+                0};
     }
 
     void miss(const QString& node)
@@ -160,7 +180,9 @@ private:
             return;
         const bool isOk = m_request.outcome == RequestTrace::Outcome::Ok;
         const QString time = latencyWords(m_request.ms);
-        const QString words = m_play.needed > 0 ? PlayText::tr("%1, %2").arg(quorumWords(), time) : time;
+        const auto [result, validAnswers] = isOk ? std::pair(quorumWords(), 0) : lack();
+        const QString words = m_play.needed > 0 ? PlayText::tr("%1, %2").arg(result, time) : time;
+        m_play.validAnswers = validAnswers;
         m_play.notes.append({m_holder, m_now,
                              isOk ? RingLine{PlayText::tr("✓ %1").arg(words), Health::Good}
                                   : RingLine{PlayText::tr("✕ %1").arg(words), Health::Bad}});
@@ -179,7 +201,8 @@ private:
     int m_now = 0;
     int m_arrived = 0;
     int m_forwardsMs = 0;
-    QString m_round; // of a strict key
+    int m_primaries = 0; // that have answered
+    QString m_round;     // of a strict key
     bool m_isConcluded = false;
 };
 
@@ -187,7 +210,7 @@ private:
 
 int ScenePlay::lastFlightMs() const
 {
-    int last = 0;
+    int last = moves.isEmpty() ? 0 : moves.last().endsMs;
     for (const Flight& flight : flights)
         last = std::max(last, flight.endsMs);
     return last;
@@ -195,7 +218,7 @@ int ScenePlay::lastFlightMs() const
 
 int ScenePlay::lengthMs() const
 {
-    return lastFlightMs() + (weight == Weight::Whole ? lingerMs : 0);
+    return lastFlightMs() + (weight == Weight::Whole || !moves.isEmpty() ? lingerMs : 0);
 }
 
 ScenePlay playOf(const Timeline& timeline, ScenePlay::Weight weight)

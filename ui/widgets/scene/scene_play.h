@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Something that has happened, slowed so that it can be watched: a request, or hints that go home. Plain
-// values; times are milliseconds since the play began.
+// Something that has happened, slowed so that it can be watched: a request, hints that go home, or ranges
+// that change their owner. Plain values; times are milliseconds since the play began.
 #pragma once
 
 #include "nodecore/client/timeline/timeline.h"
@@ -37,6 +37,16 @@ struct PlayNote {
     RingLine words;
 };
 
+// A range of the ring that has got another owner.
+struct RangeMove {
+    SlotRange range;
+    QString from;
+    QString to;
+    int fromHue = 0; // the former owner may have left the picture
+    int beginsMs = 0;
+    int endsMs = 0;
+};
+
 struct ScenePlay {
     enum class Weight {
         Faint, // a sample of the traffic: only dots
@@ -44,7 +54,8 @@ struct ScenePlay {
         Aside, // clear, but beside whatever else is shown
     };
     Weight weight = Weight::Whole;
-    QList<Flight> flights; // by their beginning
+    QList<Flight> flights;  // by their beginning
+    QList<RangeMove> moves; // by their beginning; a play with moves has no flights
     QList<PlayNote> notes;
     RingLine sentence;
     bool stays = false; // a whole play does not fade, and is drawn until the next one
@@ -58,6 +69,7 @@ struct ScenePlay {
     int needed = 0;       // R or W
     QList<int> answersMs; // when each replica's answer counts
     int failsMs = -1;     // when the quorum is given up; -1: it is met
+    int validAnswers = 0; // after the failure: how many answers were of the kind that it needed
 
     int lastFlightMs() const;
     // The play is drawn until then.

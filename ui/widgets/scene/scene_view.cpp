@@ -119,7 +119,8 @@ void SceneView::paintStanding(QPainter& painter)
 
 void SceneView::paintMoving(QPainter& painter) const
 {
-    const SceneGeometry places = placesNow();
+    SceneGeometry places = placesNow();
+    places.layout = layoutNow();
     paintMotion(painter,
                 {.scene = m_scene,
                  .geometry = places,
