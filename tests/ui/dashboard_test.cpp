@@ -413,10 +413,10 @@ void DashboardTest::aPauseOfTheWritesIsSaidWithItsLength()
     const auto notesAt = [&](int second) {
         return writes->words(points.at(second), points, false).notes.join(u'|');
     };
-    QCOMPARE(notesAt(19), QStringLiteral("no write for 13 s|before that, p99 2.5 ms"));
-    QCOMPARE(notesAt(3), QStringLiteral("no write for 4 s"));
+    QCOMPARE(notesAt(19), QStringLiteral("no write succeeded for 13 s|before that, p99 2.5 ms"));
+    QCOMPARE(notesAt(3), QStringLiteral("no write succeeded for 4 s"));
     points[15].followsGap = true;
-    QCOMPARE(notesAt(19), QStringLiteral("no write for 5 s"));
+    QCOMPARE(notesAt(19), QStringLiteral("no write succeeded for 5 s"));
 }
 
 QTEST_MAIN(DashboardTest)

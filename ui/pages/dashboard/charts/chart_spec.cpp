@@ -57,7 +57,7 @@ ChartWords describeLatency(double p50, double p99)
             {chartText("━ p99, 1 in 100 is slower"), chartText("╌ p50 %1").arg(latencyWords(p50))}};
 }
 
-// Says for how long before `now` no request was seen, and the latency before that.
+// Says for how long before `now` no request has succeeded, and the latency before that.
 ChartWords describePause(const FigurePoint& now, const QList<FigurePoint>& all, double FigurePoint::*p99,
                          const QString& noneFor)
 {
@@ -198,7 +198,7 @@ QList<ChartSpec> chartSpecs()
          .words =
              [](const P& now, const QList<P>& all, bool) {
                  return std::isnan(now.readP99)
-                            ? describePause(now, all, &P::readP99, chartText("no read for %1"))
+                            ? describePause(now, all, &P::readP99, chartText("no read succeeded for %1"))
                             : describeLatency(now.readP50, now.readP99);
              }},
         {.id = QStringLiteral("writeLatency"),
@@ -209,7 +209,7 @@ QList<ChartSpec> chartSpecs()
          .words =
              [](const P& now, const QList<P>& all, bool) {
                  return std::isnan(now.writeP99)
-                            ? describePause(now, all, &P::writeP99, chartText("no write for %1"))
+                            ? describePause(now, all, &P::writeP99, chartText("no write succeeded for %1"))
                             : describeLatency(now.writeP50, now.writeP99);
              }},
         {.id = QStringLiteral("hints"),
