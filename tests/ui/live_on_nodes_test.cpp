@@ -126,7 +126,7 @@ void LiveOnNodesTest::initTestCase()
     spec.folder = m_folder.filePath(u"cluster"_s);
     spec.nodes = 5;
     spec.basePort = spec.peerBasePort = 0;
-    spec.extraArguments = {u"--tokens"_s, u"8"_s};
+    spec.extraArguments = {u"--tokens"_s, u"8"_s, u"--strict"_s, u"cart2"_s};
     spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
@@ -235,18 +235,19 @@ bool LiveOnNodesTest::write(const QByteArray& key, const QByteArray& value)
     return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
 }
 
+// cart is taken, cart2 is strict, and the user writes cart3 while the tour runs.
 void LiveOnNodesTest::theTourKeepsTheKeysOfTheUser()
 {
     QVERIFY(write("cart", "mine"));
     m_window->findChild<QAction*>(u"showFailover"_s)->trigger();
     SOON(button(u"nextInTour"_s));
-    QCOMPARE(m_view->marks().key->label, u"cart2"_s);
-    QVERIFY2(sentence().contains(u"cart2"), qPrintable(sentence()));
-    QVERIFY(write("cart2", "mine too"));
+    QCOMPARE(m_view->marks().key->label, u"cart3"_s);
+    QVERIFY2(sentence().contains(u"cart3"), qPrintable(sentence()));
+    QVERIFY(write("cart3", "mine too"));
     click(u"liveOffer"_s);
     SOON(m_window->findChild<QAction*>(u"showFailover"_s)->isEnabled());
     QCOMPARE(valuesOf("cart"), QByteArrayList{"mine"});
-    QCOMPARE(valuesOf("cart2"), QByteArrayList{"mine too"});
+    QCOMPARE(valuesOf("cart3"), QByteArrayList{"mine too"});
 }
 
 void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()

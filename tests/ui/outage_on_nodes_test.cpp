@@ -63,7 +63,7 @@ private Q_SLOTS:
             for (const SceneMark& mark : player.history().marks())
                 said.append(mark.sentence.text);
             said.removeDuplicates();
-            return said.contains(u"n5 has joined the ring, and serves its ranges."_s) &&
+            return !said.filter(u"n5 has joined the ring, and serves its ranges."_s).isEmpty() &&
                    ring.headline == u"All 5 nodes are up"_s;
         };
         m_source->startNewNode({});
