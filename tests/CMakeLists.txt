@@ -62,6 +62,7 @@ ringmaster_test(ui_every_value_outside_test LABELS slow NEEDS ui_every_value_tes
     COMMAND env RINGMASTER_OUTSIDE_TOOLS=1 "${CMAKE_BINARY_DIR}/tests/ui_every_value_test")
 ringmaster_suites(ui_pictures ${window_suite} FILES ui/picture_*_test.cpp ui/present_test.cpp ui/scene_test.cpp
     ui/stories_*_test.cpp ui/live_*_test.cpp)
+ringmaster_suites(ui_slips ${window_suite} FILES ui/slips*_test.cpp)
 ringmaster_suites(ui_a_to_e ${window_suite} FILES ui/[a-e]*_test.cpp)
 ringmaster_suites(ui_f_to_m ${window_suite} FILES ui/[f-m]*_test.cpp)
 ringmaster_suites(ui_n_to_r ${window_suite} FILES ui/[n-q]*_test.cpp ui/r[a-e]*_test.cpp)

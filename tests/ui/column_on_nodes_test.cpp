@@ -114,7 +114,7 @@ class ColumnOnNodesTest : public QObject {
         url.setPort(relay.serverPort());
         NodeClient client(QList<QUrl>{url});
         const PendingCall call = m_column->findChild<StrictActs*>()->increment(
-            client, {.key = *Key::fromBytes(key)}, [](const auto&) {});
+            session().writer(), client, {.key = *Key::fromBytes(key)}, [](const auto&) {});
         return comesTrue([&] { return node.canReadLine(); }) && node.readLine().contains(" 200");
     }
 

@@ -5,6 +5,7 @@
 #include "ui/flows/bulk/job_bar.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/session/local_source.h"
+#include "ui/session/writes/key_writer.h"
 
 #include <QProcess>
 #include <QPushButton>
@@ -34,6 +35,7 @@ ChosenKeys allOf(const QByteArrayList& keys)
 
 PageContext contextSayingTo(QString& said, Theme& theme, Session& session)
 {
+    QObject::connect(&session.writer(), &KeyWriter::wrote, [&said](const QString& report) { said = report; });
     return {.theme = theme,
             .session = session,
             .openPage = {},
@@ -184,7 +186,7 @@ void DataLossTest::aChosenDeleteRemovesOnlyTheSiblingsShown()
     write->click();
     QTRY_VERIFY_WITH_TIMEOUT(!said.isEmpty(), patienceMs);
     QCOMPARE(valuesOf("cart"), writtenMeanwhile);
-    QCOMPARE(said == u"The key is deleted.", writtenMeanwhile.isEmpty());
+    QCOMPARE(said == u"Deleted cart.", writtenMeanwhile.isEmpty());
 }
 
 void DataLossTest::theTimeOfMergingDoesNotExtendTheExpiry()

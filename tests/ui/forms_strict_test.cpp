@@ -2,6 +2,7 @@
 // The forms with strict keys and content types.
 #include "tests/ui/fake_source.h"
 #include "tests/ui/forms_fixture.h"
+#include "ui/session/session.h"
 
 #include <QPushButton>
 
@@ -27,6 +28,7 @@ class FormsStrictTest : public QObject, private FormsFixture {
     Q_OBJECT
 
     FakeSource m_source;
+    Session m_session{m_source};
 
 private Q_SLOTS:
     void init()
@@ -94,7 +96,7 @@ private Q_SLOTS:
     {
         QFETCH(QString, key);
         QFETCH(bool, hasExpiry);
-        m_forms->writeForm()->setSource(m_source);
+        m_forms->writeForm()->setSession(m_session);
         type("writeKey", key);
         type("writeTtl", hasExpiry ? u"1h"_s : QString());
         click("writeData");
@@ -111,7 +113,7 @@ private Q_SLOTS:
 
     void onlyIfAbsentIgnoresTheClock()
     {
-        m_forms->writeForm()->setSource(m_source);
+        m_forms->writeForm()->setSession(m_session);
         auto* condition = find<QAbstractButton>("onlyIfAbsent");
         readOne(u"lock/door"_s, sibling("alice", 1, 4));
         QVERIFY(condition->isVisible());

@@ -6,6 +6,7 @@
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/text_table.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/updates/item_prompt.h"
 #include "ui/widgets/updates/merging_editor.h"
-#include "ui/widgets/updates/update_order.h"
 #include "ui/widgets/values/value_view.h"
 
 #include <QDateTime>
@@ -262,7 +262,7 @@ private Q_SLOTS:
         });
         NodeClient client({QUrl(u"http://127.0.0.1:%1"_s.arg(hangsUp.serverPort()))});
         const auto answer = answerTo<ClientValue>([&](QObject* context, auto done) {
-            sendUpdate(client, {keyOf("k"), adding(1)}, context, done);
+            session().writer().update(client, {keyOf("k"), adding(1)}, context, done);
         });
         QVERIFY(!answer && answer.error().message.startsWith(u"It may have counted"));
         QCOMPARE(attempts, 1);

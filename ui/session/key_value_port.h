@@ -21,6 +21,8 @@ struct WriteOrder {
     std::optional<int> quorum = {};
     QByteArray idempotencyId = {}; // identifies this write; a retry uses the same id
     bool ifAbsent = false;         // fails with PreconditionFailed if the key has a value
+    // The values that the context covers, for the question and the undo of KeyWriter; nothing: not known.
+    std::optional<QList<WholeValue>> replaced = {};
     friend bool operator==(const WriteOrder&, const WriteOrder&) = default;
 };
 

@@ -3,6 +3,7 @@
 
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/servers/job_keeper.h"
+#include "ui/session/writes/key_writer.h"
 
 namespace ringmaster {
 
@@ -10,7 +11,8 @@ Session::Session(ClusterSource& source, QObject* parent)
     : QObject(parent)
     , m_source(source)
     , m_probe(source, m_facts)
-    , m_port(source)
+    , m_writer(std::make_unique<KeyWriter>(*this))
+    , m_port(source, *m_writer)
     , m_jobs(std::make_unique<JobKeeper>(source))
 {
     connect(&m_source, &ClusterSource::changed, this, &Session::takeFacts);

@@ -16,6 +16,7 @@ namespace ringmaster {
 
 class FaultWatch;
 class JobKeeper;
+class KeyWriter;
 
 class Session : public QObject {
     Q_OBJECT
@@ -31,6 +32,8 @@ public:
     const std::optional<Key>& selectedKey() const { return m_probe.key(); }
     // For the reads and writes that a person makes.
     UserPort& port() { return m_port; }
+    // For every write of a key. The writes of port() go through it too.
+    KeyWriter& writer() const { return *m_writer; }
     // What is broken on purpose; also breaks and heals.
     FaultWatch& faults() const { return *m_faults; }
     // The job on the cluster's servers that this window has started.
@@ -65,6 +68,7 @@ private:
     Selection m_selection;
     ClusterMark m_mark;
     KeyProbe m_probe;
+    std::unique_ptr<KeyWriter> m_writer;
     UserPort m_port;
     std::unique_ptr<FaultWatch> m_faults;
     std::unique_ptr<JobKeeper> m_jobs;

@@ -2,6 +2,7 @@
 #include "ui/session/user_port.h"
 
 #include "ui/session/cluster_source.h"
+#include "ui/session/writes/key_writer.h"
 
 namespace ringmaster {
 
@@ -13,7 +14,7 @@ void UserPort::setThrough(const QString& node)
 
 PendingCall UserPort::write(const WriteOrder& order, ClientCallback<ClientValue> done)
 {
-    return chosen().write(order, reportingTrace(std::move(done)));
+    return m_writer.write(chosen(), order, reportingTrace(std::move(done)));
 }
 
 PendingCall UserPort::read(const ReadOrder& order, ClientCallback<ClientValue> done)

@@ -10,13 +10,15 @@
 namespace ringmaster {
 
 class ClusterSource;
+class KeyWriter;
 
 class UserPort : public QObject, public KeyValuePort {
     Q_OBJECT
 public:
-    // source: must outlive the port.
-    explicit UserPort(ClusterSource& source)
+    // source and writer: must outlive the port.
+    UserPort(ClusterSource& source, KeyWriter& writer)
         : m_source(source)
+        , m_writer(writer)
     {}
 
     // The node that takes the requests; empty: any node that answers.
@@ -37,6 +39,7 @@ private:
     ClientCallback<ClientValue> reportingTrace(ClientCallback<ClientValue> done);
 
     ClusterSource& m_source;
+    KeyWriter& m_writer;
     QString m_through;
     std::optional<NodeClientPort> m_throughPort;
 };

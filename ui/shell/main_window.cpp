@@ -5,6 +5,7 @@
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/page_deck.h"
 #include "ui/shell/section_rail.h"
@@ -76,6 +77,7 @@ void MainWindow::makeParts()
     orderTabsAsLaidOut(centralWidget());
     connectParts();
     connectForms();
+    followWrites();
     followJobs();
     addPalette();
     addMenus();
@@ -89,6 +91,7 @@ void MainWindow::deleteParts()
     m_session.disconnect(this);
     m_session.port().disconnect(this);
     m_session.jobs().disconnect(this);
+    m_session.writer().disconnect(this);
     qDeleteAll(findChildren<QDialog*>(Qt::FindDirectChildrenOnly));
     delete m_palette;
     delete takeCentralWidget();

@@ -77,6 +77,7 @@ private:
     bool showSignIn(); // returns false if the user need not sign in
     void connectParts();
     void connectForms();
+    void followWrites();
     void followJobs();
     void openJob(const JobRequest& request);
     void addPalette();

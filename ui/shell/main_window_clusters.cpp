@@ -14,6 +14,7 @@
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/trial_source.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
 #include "ui/shell/status_line.h"
@@ -94,6 +95,7 @@ bool MainWindow::showSignIn()
     if (m_whole->currentWidget() != m_signIn) {
         m_whole->setCurrentWidget(m_signIn);
         m_signIn->begin();
+        m_session.writer().forgetUndos();
         m_session.clearSelection(); // the next user may not be allowed to read the selected key
     }
     return true;
@@ -118,6 +120,28 @@ void MainWindow::openJob(const JobRequest& request)
 {
     if (const Result<void> opened = askJob(request, m_session, m_theme, this); !opened)
         m_status->refuse(opened.error().message);
+}
+
+void MainWindow::followWrites()
+{
+    const KeyWriter* writer = &m_session.writer();
+    const auto ask = [this](const WriteQuestion& question, const std::function<void(bool)>& answer) {
+        // A question stands above the dialog that writes, and beside any other question.
+        QWidget* parent = this;
+        for (QDialog* dialog : findChildren<QDialog*>()) {
+            if (dialog->isVisible() && qobject_cast<DangerPrompt*>(dialog) == nullptr)
+                parent = dialog;
+        }
+        const Danger danger{question.question, question.losses.join(u' '), question.act};
+        DangerPrompt::ask(danger, m_session.mark(), parent, std::bind_front(answer, true),
+                          std::bind_front(answer, false));
+    };
+    connect(writer, &KeyWriter::consentNeeded, this, ask);
+    connect(writer, &KeyWriter::wrote, this, [this](const QString& report, bool canUndo) {
+        canUndo ? m_status->sayWithUndo(report) : m_status->say(report);
+    });
+    connect(writer, &KeyWriter::undoFailed, m_status, &StatusLine::refuse);
+    connect(m_status, &StatusLine::undoAsked, writer, &KeyWriter::undo);
 }
 
 void MainWindow::followJobs()
@@ -186,6 +210,7 @@ void MainWindow::resetCluster(LocalSource& source)
     m_session.clearSelection();
     m_session.port().setThrough({});
     m_session.jobs().dismiss();
+    m_session.writer().forgetUndos();
     deleteParts();
     makeParts();
 }

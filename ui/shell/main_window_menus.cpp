@@ -3,6 +3,7 @@
 #include "nodecore/admin/servers/job_request.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/flows/bulk/file_drops.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/shell/help_sheets.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/node_acts.h"
@@ -116,6 +117,7 @@ void MainWindow::fillClusterMenu(QMenu& menu)
         m_forms->showTab(FormsPanel::Tab::Update);
         m_forms->updateForm()->focusKey();
     });
+    act(menu, tr("Undo the last write"), tr("Ctrl+Alt+Z"), [this] { m_session.writer().undo(); });
     act(menu, tr("History of the selected key, and &undo…"), tr("Ctrl+Shift+H"),
         [this] { m_inspector->openHistory(); });
     menu.addSeparator();

@@ -31,6 +31,7 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     , m_theme(theme)
     , m_words(makeLabel({}, QStringLiteral("body"), this))
     , m_more(new QPushButton(tr("More"), this))
+    , m_undo(new QPushButton(tr("Undo"), this))
     , m_figures(makeLabel({}, QStringLiteral("secondary"), this))
     , m_marks(new NodeMarks(theme, this))
 {
@@ -44,11 +45,18 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     m_more->setProperty("kind", QStringLiteral("link"));
     m_more->hide();
     connect(m_more, &QPushButton::clicked, this, &StatusLine::showWholeText);
+    m_undo->setObjectName(QStringLiteral("statusUndo"));
+    m_undo->setProperty("kind", QStringLiteral("link"));
+    m_undo->setToolTip(tr("Takes back this write (Ctrl+Alt+Z)"));
+    m_undo->hide();
+    connect(m_undo, &QPushButton::clicked, this, &StatusLine::undoAsked);
+
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(34, 0, 12, 0);
     layout->setSpacing(16);
     layout->addWidget(m_words, 1);
     layout->addWidget(m_more);
+    layout->addWidget(m_undo);
     layout->addWidget(m_figures);
     layout->addWidget(m_marks);
     m_messageTime.setSingleShot(true);
@@ -94,6 +102,13 @@ void StatusLine::say(const QString& message)
     showMessage(message, QStringLiteral("strong"));
 }
 
+void StatusLine::sayWithUndo(const QString& message)
+{
+    say(message);
+    m_undo->show();
+    showWords();
+}
+
 void StatusLine::refuse(const QString& message)
 {
     showMessage(message, QStringLiteral("bad"));
@@ -103,6 +118,7 @@ void StatusLine::showMessage(const QString& message, const QString& role)
 {
     m_message = message.trimmed().left(mostStatusLetters);
     m_messageRole = role;
+    m_undo->hide();
     m_messageTime.start();
     showWords();
 }
@@ -133,7 +149,10 @@ void StatusLine::showWords()
     m_words->ensurePolished();
     m_marks->setRows(m_nodes, width() * 45 / 100);
     const int gap = layout()->spacing();
-    const int room = rect().marginsRemoved(layout()->contentsMargins()).width() - m_marks->width() - gap;
+    if (m_message.isEmpty())
+        m_undo->hide();
+    const int taken = m_marks->width() + gap + (m_undo->isHidden() ? 0 : m_undo->sizeHint().width() + gap);
+    const int room = rect().marginsRemoved(layout()->contentsMargins()).width() - taken;
     m_figures->setVisible(
         m_words->fontMetrics().horizontalAdvance(text) + gap + m_figures->sizeHint().width() < room);
     if (text != m_fitted || room != m_fittedRoom)

@@ -26,10 +26,14 @@ public:
     void setFacts(const ClusterFacts& facts);
     // Both for a few seconds, in place of the sentence.
     void say(const QString& message);
-    void refuse(const QString& message); // something could not be done
+    void sayWithUndo(const QString& message); // beside a button that emits undoAsked()
+    void refuse(const QString& message);      // something could not be done
     QString sentence() const;
     Health health() const { return m_health; }
     NodeMarks* marks() const { return m_marks; }
+
+Q_SIGNALS:
+    void undoAsked();
 
 protected:
     void paintEvent(QPaintEvent* event) override;
@@ -52,6 +56,7 @@ private:
     int m_fittedRoom = 0;
     QLabel* m_words;
     QPushButton* m_more;
+    QPushButton* m_undo;
     QLabel* m_figures;
     NodeMarks* m_marks;
     QList<NodeRow> m_nodes;

@@ -124,8 +124,7 @@ QList<Agreement> agreementsOfTheWindow()
     return {
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/values"),
          QStringLiteral("the inspector shows the values of a key")},
-        {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/confirm"),
-         QStringLiteral("an undo in a production cluster is confirmed")},
+
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/causality"),
          QStringLiteral("the inspector shows how the versions of a key came about")},
         {QStringLiteral("ui/widgets/forms"), QStringLiteral("ui/widgets/values"),

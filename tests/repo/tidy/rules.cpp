@@ -175,6 +175,38 @@ Findings checkQtTraps(const SourceFile& file)
     return matches(file, file.codeLines(), traps + readersForbiddenIn(file));
 }
 
+Findings checkWindowWrites(const SourceFile& file)
+{
+    // The writer and the ports below it; the Write form, whose port is the session's; and the samples, which
+    // write only keys of their own.
+    static const QRegularExpression writers(QStringLiteral(
+        R"(^ui/(session/(writes/|key_value_port\.)|widgets/forms/write_form\.|flows/samples/))"));
+    if (!file.isCpp() || !file.path.startsWith(QLatin1String("ui/")) || writers.match(file.path).hasMatch()) {
+        return {};
+    }
+    static const QRegularExpression write(QStringLiteral(
+        R"re([cC]lient\w*(\((?:[^()]++|(?1))*\))?\s*(\.|->)(put|remove|update|increment|batch)\()re"
+        R"re(|(?<![sS]ession\.)(?<![sS]ession\(\)\.)\b(m_)?(\w*Port|port)(\(\))?\s*(\.|->)write\()re"
+        R"re(|\b(saveKeyEdit|writeUndo|rewrite)\()re"));
+    // A job on many keys has its own requests, and must be permitted in the file that makes it.
+    static const QRegularExpression job(QStringLiteral(
+        R"re((new |make_unique<)(DeleteJob|ImportJob|ConflictResolver|KeyRemover|Importer)\b)re"));
+    const QString code = file.codeLines().join(QLatin1Char('\n'));
+    Findings findings;
+    const auto find = [&](const QRegularExpression& pattern) {
+        for (const QRegularExpressionMatch& match : pattern.globalMatch(code)) {
+            findings.append(
+                {file.path, static_cast<int>(code.first(match.capturedEnd()).count(u'\n')) + 1,
+                 QStringLiteral("this write ignores the production mark; use Session::writer()")});
+        }
+    };
+    find(write);
+    if (!code.contains(QLatin1String("permitJob("))) {
+        find(job);
+    }
+    return findings;
+}
+
 Findings checkHeading(const SourceFile& file)
 {
     static const QString licence = QStringLiteral("SPDX-License-Identifier: GPL-3.0-or-later");

@@ -20,6 +20,8 @@ Findings checkLinuxCalls(const SourceFile& file);
 Findings checkWaits(const SourceFile& file);
 // No QSaveFile, no focus proxy and nothing of the user's locale; the findings say why.
 Findings checkQtTraps(const SourceFile& file);
+// The window writes keys only through KeyWriter, which knows the production mark.
+Findings checkWindowWrites(const SourceFile& file);
 // The licence in the first line (the second of a script); #pragma once in a header.
 Findings checkHeading(const SourceFile& file);
 // Nothing left for later, and no path of somebody's machine.

@@ -53,6 +53,7 @@ private Q_SLOTS:
     void findsFilesThatAFullDiskTakes();
     void findsTheUsersLocale();
     void findsReadersOfQt();
+    void findsWritesBesideTheWriter();
     void findsAMissingLicence();
     void findsAMissingPragma();
     void findsWhatIsLeftForLater_data();
@@ -297,6 +298,18 @@ void RulesTest::findsReadersOfQt()
     QCOMPARE(linesOf(checkQtTraps(file("nodecore/base/json_document.h", json))), QString());
     const char* pictures = "QImageReader a;\nRasterReader b;\nc.loadFromData(d);\n";
     QCOMPARE(linesOf(checkQtTraps(file("ui/a.cpp", pictures))), QStringLiteral("1 3"));
+}
+
+void RulesTest::findsWritesBesideTheWriter()
+{
+    const char* bad =
+        "source.client().put(k);\nclientFor(k, s.source(), f)\n.remove(k);\nm_client->update(k);\n"
+        "source().port().write(o);\nsaveKeyEdit(c);\nnew DeleteJob(n);\n";
+    QCOMPARE(linesOf(checkWindowWrites(file("ui/pages/a.cpp", bad))), QStringLiteral("1 3 4 5 6 7"));
+    QVERIFY(checkWindowWrites(file("ui/session/writes/a.cpp", bad)).isEmpty());
+    const char* good = "client.get(k);\nm_keys.remove(k);\nm_session.port().write(o);\nm_file.write(b);\n"
+                       "writer.update(client, o);\nwriter.permitJob(q, this, [] { new DeleteJob(n); });\n";
+    QVERIFY(checkWindowWrites(file("ui/pages/a.cpp", good)).isEmpty());
 }
 
 void RulesTest::findsAMissingLicence()

@@ -68,6 +68,7 @@ private Q_SLOTS:
     void callsThatOnlyLinuxHasStandInOneModule() { expectNone(checkLinuxCalls); }
     void nothingWaitsAFixedTime() { expectNone(checkWaits); }
     void knownTrapsOfQtAreAvoided() { expectNone(checkQtTraps); }
+    void theWindowWritesThroughItsWriter() { expectNone(checkWindowWrites); }
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
     void nothingIsLeftForLater() { expectNone(checkWords); }
     void filesAndFunctionsAreShort() { expectNone(checkLength); }

@@ -7,6 +7,7 @@
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/session/remote_source.h"
 #include "ui/session/session.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/forms/forms_panel.h"
@@ -147,6 +148,8 @@ public:
                             .commandNode = {},
                             .showNodeMenu = {}},
                            nullptr);
+        QObject::connect(&m_session.writer(), &KeyWriter::wrote, &page,
+                         [&said](const QString& report) { said = report; });
         page.show();
         page.showSubject(cell.key);
         auto* write = partOf<QPushButton>(page, "writeMerge");

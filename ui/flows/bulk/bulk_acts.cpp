@@ -8,11 +8,13 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QFileDialog>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QVBoxLayout>
 
 namespace ringmaster {
@@ -161,7 +163,14 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
 void BulkActs::keepReceipt(const QByteArray& receipt)
 {
     m_receipt = receipt;
-    m_bar->offerUndo(receipt.count('\n'));
+    const qint64 keys = receipt.count('\n');
+    m_bar->offerUndo(keys);
+    const std::function<void()> undoJob = [acts = QPointer(this)] {
+        if (acts)
+            acts->undo();
+    };
+    m_session.writer().setUndoOfJob(tr("Deleted %1.").arg(counted(keys, tr("key"), tr("keys"))),
+                                    keys > 0 ? undoJob : nullptr);
 }
 
 void BulkActs::undo()
@@ -234,12 +243,11 @@ void BulkActs::importFrom(const ReadOptions& file, OnConflict onConflict)
             m_bar->run(new ImportJob(reachableNodes(m_session), options, file),
                        {tr("Importing"), tr("Imported"), true});
     };
-    if (!m_session.mark().production || onConflict != OnConflict::Replace)
-        return run();
-    DangerPrompt::ask({tr("Import and replace?"),
-                       tr("Each key in %1 loses its present value.").arg(visibleText(file.fileName)),
-                       tr("Import and replace")},
-                      m_session.mark(), m_page, run);
+    WriteQuestion question{
+        .question = tr("Import and replace?"), .losses = {}, .act = tr("Import and replace")};
+    if (onConflict == OnConflict::Replace)
+        question.losses += tr("Each key in %1 loses its present value.").arg(visibleText(file.fileName));
+    m_session.writer().permitJob(question, this, run);
 }
 
 } // namespace ringmaster

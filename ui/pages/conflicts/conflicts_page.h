@@ -58,7 +58,7 @@ private:
     void askForRule();
     QStringList mergeArguments() const;
     void write(const MergeDraft& draft);
-    void deleteKey(const WriteOrder& order);
+
     void wrote(const ClientResult<ClientValue>& answer);
 
     const PageContext m_context;

@@ -8,6 +8,7 @@
 #include "ui/pages/conflicts/rule_dialog.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/merge/merge_draft.h"
 
@@ -79,21 +80,16 @@ void ConflictsPage::write(const MergeDraft& draft)
     m_order = order;
     order.value.ttl = m_sentTtl;
     m_view->setBusy(true);
-    if (draft.deletesKey())
-        return deleteKey(order);
-    m_writing = m_context.session.source().port().write(
-        order, [this](const ClientResult<ClientValue>& answer) { wrote(answer); });
-}
-
-void ConflictsPage::deleteKey(const WriteOrder& order)
-{
-    // The suffix keeps the delete from passing as a retry of the write of an empty value.
-    ClientOptions options;
-    options.idempotencyId = order.idempotencyId + "-delete";
-    m_writing = std::make_unique<QObject>();
-    m_context.session.source().client().remove(
-        order.key, order.context, options, m_writing.get(),
-        [this](const ClientResult<ClientValue>& answer) { wrote(answer); });
+    order.replaced = wholeValuesOf(m_value->siblings, std::chrono::milliseconds(m_sinceValue.elapsed()));
+    const auto take = [this](const ClientResult<ClientValue>& answer) { wrote(answer); };
+    Session& session = m_context.session;
+    if (draft.deletesKey()) {
+        order.idempotencyId +=
+            "-delete"; // so that it does not pass as a retry of the write of an empty value
+        m_writing = session.writer().remove(order, take);
+    } else {
+        m_writing = session.writer().write(session.source().port(), order, take);
+    }
 }
 
 void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
@@ -109,11 +105,7 @@ void ConflictsPage::wrote(const ClientResult<ClientValue>& answer)
                 .arg(answer.error().message));
     m_order.reset();
     take(*answer);
-    m_context.say(
-        m_value->siblings.size() > 1
-            ? tr("The merge is written. Somebody wrote the key meanwhile, so there is another sibling.")
-        : m_value->siblings.isEmpty() ? tr("The key is deleted.")
-                                      : tr("The merge is written; the key has one value again."));
+
     m_context.session.selectRead(*m_key, *m_value);
     showConflict();
     askHistories();

@@ -7,9 +7,9 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
-#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QBoxLayout>
 #include <QComboBox>
@@ -199,13 +199,11 @@ void RuleDialog::askToApply()
         m_resolver->apply();
         showState();
     };
-    if (!m_session.mark().production)
-        return apply();
-    DangerPrompt::ask({.question = tr("Resolve the %1 that the preview has decided?")
-                                       .arg(keyCountWords(m_resolver->count(RuleState::Decided))),
-                       .consequence = aboutRule(rule()),
-                       .act = m_apply->text()},
-                      m_session.mark(), this, apply);
+    const QString keys = keyCountWords(m_resolver->count(RuleState::Decided));
+    m_session.writer().permitJob({.question = tr("Resolve the %1 that the preview has decided?").arg(keys),
+                                  .losses = {aboutRule(rule())},
+                                  .act = m_apply->text()},
+                                 this, apply);
 }
 
 void RuleDialog::reject()

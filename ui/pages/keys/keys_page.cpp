@@ -10,6 +10,7 @@
 #include "ui/pages/keys/search_bar.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/editor/key_editor.h"
@@ -242,10 +243,12 @@ void KeysPage::connectEditor()
         if (selected && selected->bytes() == m_table->currentKey())
             m_editor->edit();
     });
-    connect(m_editor, &KeyEditor::keyWritten, this, [this](const Key& key) {
+    const auto checkRow = [this](const Key& key) {
         m_written.insert(key.bytes());
         m_details.check(key);
-    });
+    };
+    connect(m_editor, &KeyEditor::keyWritten, this, checkRow);
+    connect(&m_context.session.writer(), &KeyWriter::keyRestored, this, checkRow);
     connect(m_editor, &KeyEditor::deleteAsked, this,
             [this](const Key& key) { m_bulk->askDelete(KeyChoice::named(QList{key.bytes()})); });
     connect(m_editor, &KeyEditor::mergeAsked, this, [this](const Key& key) { m_acts->merge(key.bytes()); });

@@ -12,10 +12,12 @@
 namespace ringmaster {
 
 void DangerPrompt::ask(const Danger& danger, const ClusterMark& cluster, QWidget* parent,
-                       std::function<void()> act)
+                       std::function<void()> act, std::function<void()> declined)
 {
     auto* prompt = new DangerPrompt(danger, cluster, parent);
     connect(prompt, &QDialog::accepted, parent, std::move(act));
+    if (declined)
+        connect(prompt, &QDialog::rejected, parent, std::move(declined));
     prompt->open();
 }
 

@@ -24,9 +24,9 @@ class DangerPrompt : public QDialog {
     Q_OBJECT
 public:
     // Opens the dialog without blocking; it deletes itself. Calls act if the user agrees before `parent` is
-    // destroyed.
+    // destroyed, and otherwise `declined`, if it is set.
     static void ask(const Danger& danger, const ClusterMark& cluster, QWidget* parent,
-                    std::function<void()> act);
+                    std::function<void()> act, std::function<void()> declined = {});
 
 private:
     DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWidget* parent);

@@ -8,6 +8,7 @@
 #include "ui/session/words.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/updates/update_words.h"
+#include "ui/widgets/values/picture_type.h"
 
 namespace ringmaster {
 namespace {
@@ -54,6 +55,17 @@ QByteArray KeyDraft::openedValue() const
 QString KeyDraft::openedType() const
 {
     return opened ? QString::fromLatin1(keptValueOf(opened->siblings).contentType) : QString();
+}
+
+QString KeyDraft::suitingType() const
+{
+    return QString::fromLatin1(typeAfterEdit(original, value.value_or(original.bytes)));
+}
+
+bool KeyDraft::hasTypedType() const
+{
+    const bool followsValue = contentType == suitingType() && contentType.toLatin1() != original.contentType;
+    return contentType != openedType() && !followsValue;
 }
 
 bool KeyDraft::isUnsaved() const
@@ -132,17 +144,6 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
         sentences += planned->ttl->count() > 0 ? tr("It expires in %1.").arg(ttlText(*planned->ttl))
                                                : tr("It never expires.");
     return sentences.join(u' ');
-}
-
-QString savedWords(const KeyEdit& edit, const KeyEditOutcome& outcome)
-{
-    const QString name = visibleBytes(edit.newName.value_or(edit.key).bytes());
-    if (outcome.kind == KeyEditOutcome::Kind::OldKeyLeft)
-        return KeyDraft::tr("Saved %1, but the old key could not be deleted, or has changed.").arg(name);
-    if (outcome.value.siblings.size() > 1)
-        return KeyDraft::tr("Saved %1, but another write has made a conflict.").arg(name);
-    return edit.newName ? KeyDraft::tr("Renamed %1 to %2.").arg(visibleBytes(edit.key.bytes()), name)
-                        : KeyDraft::tr("Saved %1.").arg(name);
 }
 
 } // namespace ringmaster

@@ -26,6 +26,7 @@ public:
     QString contentType = {};               // as the field shows it; empty: none
     bool isMerging = false;                 // the user has seen the opened siblings, and replaces them
     std::optional<crdt::Type> newKind = {}; // of a key that has no value yet
+    WholeValue original = {}; // what the editor has put into the value and the type before any typing
 
     // Nothing for a plain value, and for a conflict.
     std::optional<crdt::Type> kind() const { return exists() ? commonCrdtType(opened->siblings) : newKind; }
@@ -33,6 +34,9 @@ public:
     QByteArray openedValue() const;
     // The content type that a save keeps.
     QString openedType() const;
+    // The content type that suits the present value, unless the user types another.
+    QString suitingType() const;
+    bool hasTypedType() const;
     // The key has siblings, which the editor leaves to the page Conflicts.
     bool isConflict() const { return opened && areInConflict(opened->siblings) && !isMerging; }
     bool exists() const { return opened && !opened->siblings.isEmpty(); }
@@ -44,8 +48,5 @@ public:
     // Says what Save does. REQUIRES: opened.
     QString announcement(const ClusterFacts& facts) const;
 };
-
-// Says what a save has done. REQUIRES: it has written the value.
-QString savedWords(const KeyEdit& edit, const KeyEditOutcome& outcome);
 
 } // namespace ringmaster

@@ -7,6 +7,7 @@
 #include "ui/session/session.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
@@ -66,8 +67,7 @@ void KeyEditor::connectControls()
             [this] { beginNaming(KeyDraft::Purpose::Rename, textFromUtf8(m_draft.key->bytes())); });
     onClick(m_controls.history, [this] {
         auto* prompt = new UndoPrompt(*m_draft.key, m_session, m_theme, window());
-        connect(prompt, &UndoPrompt::said, this, &KeyEditor::said);
-        connect(prompt, &UndoPrompt::said, this, [this, key = *m_draft.key] { Q_EMIT keyWritten(key); });
+        connect(prompt, &QDialog::accepted, this, [this, key = *m_draft.key] { Q_EMIT keyWritten(key); });
         prompt->open();
     });
     const auto takeChange = [this] {
@@ -75,6 +75,7 @@ void KeyEditor::connectControls()
         takeFields();
         showState();
     };
+    connect(m_controls.value, &ValueEditor::edited, this, &KeyEditor::followValue);
     connect(m_controls.value, &ValueEditor::edited, this, takeChange);
     connect(m_controls.value, &ValueEditor::said, this, &KeyEditor::said);
     connect(m_controls.name, &QLineEdit::textChanged, this, takeChange);
@@ -187,9 +188,8 @@ void KeyEditor::open(const std::optional<Key>& key, const std::optional<ClientVa
     m_problem.clear();
     if (!kind)
         m_controls.merging->clearInput();
-    m_controls.value->setValue(m_draft.kind() ? QByteArray() : m_draft.openedValue());
+    showValue(m_draft.kind() ? QByteArray() : m_draft.openedValue(), m_draft.openedType());
     m_controls.expiry->clear();
-    showType(m_draft.openedType());
     takeFields();
     showState();
 }
@@ -219,9 +219,8 @@ void KeyEditor::duplicate()
     const QString type = m_draft.openedType();
     const std::chrono::seconds ttl = timeLeft();
     createKey(m_draft.key->bytes() + "-copy");
-    m_controls.value->setValue(value);
+    showValue(value, type);
     m_controls.expiry->setText(ttl.count() > 0 ? ttlText(ttl) : QString());
-    showType(type);
     takeFields();
     showState();
 }
@@ -245,6 +244,22 @@ void KeyEditor::setChosenCount(qint64 count)
 {
     m_chosen = count;
     showState();
+}
+
+void KeyEditor::showValue(const QByteArray& value, const QString& type)
+{
+    m_draft.original = {value, type.toLatin1()};
+    m_followedType = type;
+    m_controls.value->setValue(value);
+    showType(type);
+}
+
+void KeyEditor::followValue()
+{
+    takeFields();
+    const QString before = std::exchange(m_followedType, m_draft.suitingType());
+    if (!m_draft.kind() && m_followedType != before && m_draft.contentType == before)
+        showType(m_followedType);
 }
 
 void KeyEditor::showType(const QString& type)
@@ -443,26 +458,28 @@ void KeyEditor::save(const std::function<void()>& then)
     const std::optional<ClientValue> latest = m_session.keyAnswers().value();
     if (m_draft.key && !m_draft.exists() && !edit->isRetry && latest && !latest->siblings.isEmpty())
         return offerMerge(*latest);
+    if (edit->opened.siblings.size() == 1 && latest &&
+        haveSameVersions(*latest, edit->opened)) // an undo restores the time that is left now
+        edit->opened.siblings.first().ttl = timeLeft();
     m_afterSave = then;
     m_saving = std::make_unique<QObject>();
-    saveKeyEdit(clientFor(edit->key, m_session.source(), m_session.facts()), *edit, m_saving.get(),
-                [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
-                    finish(m_saving);
-                    if (!outcome && outcome.error().mayExist)
-                        m_unanswered = edit;
-                    if (outcome)
-                        takeOutcome(edit, *outcome);
-                    else
-                        m_problem =
-                            (outcome.error().mayExist ? tr("Perhaps not saved: %1") : tr("Not saved: %1"))
+    m_session.writer().save(
+        *edit, m_saving.get(), [this, edit = *edit](const ClientResult<KeyEditOutcome>& outcome) {
+            finish(m_saving);
+            if (!outcome && outcome.error().mayExist)
+                m_unanswered = edit;
+            if (outcome)
+                takeOutcome(edit, *outcome);
+            else
+                m_problem = (outcome.error().mayExist ? tr("Perhaps not saved: %1") : tr("Not saved: %1"))
                                 .arg(outcome.error().message);
-                    const std::function<void()> proceed = std::exchange(m_afterSave, {});
-                    if (!m_problem.isEmpty())
-                        Q_EMIT said(m_problem);
-                    followSelection();
-                    if (proceed && !holdsDraft())
-                        proceed();
-                });
+            const std::function<void()> proceed = std::exchange(m_afterSave, {});
+            if (!m_problem.isEmpty())
+                Q_EMIT said(m_problem);
+            followSelection();
+            if (proceed && !holdsDraft())
+                proceed();
+        });
     showState();
 }
 
@@ -482,7 +499,7 @@ void KeyEditor::takeOutcome(const KeyEdit& edit, const KeyEditOutcome& outcome)
     open(written, outcome.value);
     if (isStillSelected)
         m_session.selectRead(written, outcome.value);
-    Q_EMIT said(savedWords(edit, outcome));
+
     if (edit.newName)
         Q_EMIT keyWritten(edit.key);
     Q_EMIT keyWritten(written);
@@ -494,12 +511,12 @@ void KeyEditor::send(const crdt::Update& update, const std::function<void()>& th
     showProblem(order ? QString() : order.error().message);
     if (!order)
         return m_controls.merging->takeOutcome(update, m_problem);
-    sendUpdate(clientFor(order->key, m_session.source(), m_session.facts()), *order, this,
-               [this, order = *order, then](const ClientResult<ClientValue>& result) {
-                   takeUpdate(order, result);
-                   if (result && then)
-                       then();
-               });
+    m_session.writer().update(clientFor(order->key, m_session.source(), m_session.facts()), *order, this,
+                              [this, order = *order, then](const ClientResult<ClientValue>& result) {
+                                  takeUpdate(order, result);
+                                  if (result && then)
+                                      then();
+                              });
 }
 
 // The editor may show another key by now, so a failure also goes to the status line.
@@ -542,17 +559,16 @@ void KeyEditor::offerMerge(const ClientValue& present)
                            .theirs = present.siblings,
                            .yours = *m_draft.value,
                            .yourType = m_draft.contentType,
-                           .isTypeEdited = m_draft.contentType != m_draft.openedType()},
+                           .isTypeEdited = m_draft.hasTypedType()},
                           m_theme, window());
     connect(prompt, &ChangedPrompt::theirsChosen, this, &KeyEditor::discard);
     connect(prompt, &ChangedPrompt::chosen, this,
             [this, present](const QByteArray& value, const QString& type) {
                 m_draft.opened = present;
-                showType(type);
                 m_draft.isMerging = present.siblings.size() != 1;
                 if (!m_draft.exists())
                     m_draft.purpose = KeyDraft::Purpose::Edit; // there is no key left to rename
-                m_controls.value->setValue(value);
+                showValue(value, type);
                 takeFields();
                 edit();
             });

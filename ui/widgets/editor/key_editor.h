@@ -61,7 +61,9 @@ private:
     void beginNaming(KeyDraft::Purpose purpose, const QString& name);
     void duplicate();
     void discard();
+    void showValue(const QByteArray& value, const QString& type);
     void showType(const QString& type);
+    void followValue();
     void takeFields();
     void showState();
     void showKind();
@@ -88,7 +90,8 @@ private:
     EditControls m_controls;
     DraftGuard* m_guard;
     KeyDraft m_draft;
-    QString m_problem; // of the last save or update, until the next change
+    QString m_problem;      // of the last save or update, until the next change
+    QString m_followedType; // the latest suitingType(); a field that shows it follows the value
     qint64 m_chosen = 0;
     bool m_wantsFocus = false;
     std::optional<KeyEdit> m_unanswered; // the last save of this draft that may have been carried out

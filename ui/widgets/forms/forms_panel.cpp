@@ -97,9 +97,9 @@ void FormsPanel::connectForms()
 
 void FormsPanel::follow(Session& session)
 {
-    m_write->setSource(session.source());
-    m_read->setSource(session.source());
-    m_update->setSource(session.source());
+    m_write->setSession(session);
+    m_read->setSession(session);
+    m_update->setSession(session);
     connect(m_write, &WriteForm::updateTraced, &session.port(), &UserPort::traced);
     connect(m_update, &UpdateForm::updateTraced, &session.port(), &UserPort::traced);
     connect(&session, &Session::selectionChanged, this, [this, &session] {

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/request_form.h"
 
-#include "ui/session/cluster_source.h"
+#include "ui/session/session.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/form_checks.h"
@@ -12,7 +13,6 @@
 #include "ui/widgets/forms/request_button.h"
 #include "ui/widgets/forms/sibling_list.h"
 #include "ui/widgets/forms/write_effect.h"
-#include "ui/widgets/updates/update_order.h"
 
 #include <QGridLayout>
 #include <QKeyEvent>
@@ -140,9 +140,10 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
     followFacts(isChoice);
 }
 
-void RequestForm::setSource(ClusterSource& source)
+void RequestForm::setSession(Session& session)
 {
-    m_source = &source;
+    m_source = &session.source();
+    m_writer = &session.writer();
     m_command->show();
     followFacts(false);
 }
@@ -157,12 +158,12 @@ RequestForm::Send RequestForm::sending(const UpdateOrder& order)
 {
     return [this, order](const ClientCallback<ClientValue>& done) {
         auto call = std::make_unique<QObject>();
-        sendUpdate(m_through.isEmpty() ? m_source->client() : m_source->clientOf(m_through), order,
-                   call.get(), [this, done](const ClientResult<ClientValue>& result) {
-                       if (const QString id = traceIdOf(result); !id.isEmpty())
-                           Q_EMIT updateTraced(id);
-                       done(result);
-                   });
+        m_writer->update(m_through.isEmpty() ? m_source->client() : m_source->clientOf(m_through), order,
+                         call.get(), [this, done](const ClientResult<ClientValue>& result) {
+                             if (const QString id = traceIdOf(result); !id.isEmpty())
+                                 Q_EMIT updateTraced(id);
+                             done(result);
+                         });
         return call;
     };
 }

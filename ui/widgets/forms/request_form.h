@@ -22,9 +22,11 @@ class QLineEdit;
 namespace ringmaster {
 
 class ClusterSource;
+class KeyWriter;
 class MessageArea;
 class OutcomeView;
 class RequestButton;
+class Session;
 class SiblingList;
 struct UpdateOrder;
 
@@ -36,8 +38,9 @@ public:
     // through: the node that takes the requests; empty for any node. While its side of a split is too small
     // for the default quorum, an empty quorum field gets the size of the side, unless the key is strict.
     void setFacts(const ClusterFacts& facts, const QString& through);
-    // Lets the form show its ringctl command and the user's rights. source: must outlive the form.
-    void setSource(ClusterSource& source);
+    // Lets the form send updates, and show its ringctl command and the user's rights. session: must outlive
+    // the form.
+    void setSession(Session& session);
     void setKey(const QString& key);
     // Takes over the key, unless the form holds something that the user has typed and not sent.
     void offerKey(const QString& key);
@@ -83,6 +86,7 @@ protected:
     bool holdsKey(const Key& key) const;
     std::optional<Key> strictKey() const;              // the key in the field, if it is strict
     ClusterSource* source() const { return m_source; } // may be null
+    KeyWriter& writer() const { return *m_writer; }    // REQUIRES: source()
     const QString& through() const { return m_through; }
     const ClusterFacts& facts() const { return m_facts; }
     // The key of the displayed or expected result; empty: none.
@@ -129,6 +133,7 @@ private:
 
     Kind m_kind;
     ClusterSource* m_source = nullptr;
+    KeyWriter* m_writer = nullptr;
     ClusterFacts m_facts;
     QString m_through;
     QString m_lowered; // the quorum that fits the side of m_through; empty if the default fits

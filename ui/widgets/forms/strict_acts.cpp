@@ -4,6 +4,7 @@
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/decimal.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/writes/key_writer.h"
 
 #include <QCheckBox>
 #include <QHBoxLayout>
@@ -115,7 +116,7 @@ void StrictActs::showState()
     m_startAnew->setVisible(repeats);
 }
 
-PendingCall StrictActs::increment(NodeClient& client, const IncrementOrder& order,
+PendingCall StrictActs::increment(KeyWriter& writer, NodeClient& client, const IncrementOrder& order,
                                   ClientCallback<ClientValue> done)
 {
     const QByteArray key = order.key.bytes();
@@ -136,7 +137,7 @@ PendingCall StrictActs::increment(NodeClient& client, const IncrementOrder& orde
         showState();
         done(std::move(sum));
     };
-    client.increment(order.key, order.by, order.ttl,
+    writer.increment(client, order.key, order.by, order.ttl,
                      {.idempotencyId = m_open.constFind(key)->idempotencyId, .trace = true}, call.get(),
                      take);
     return call;

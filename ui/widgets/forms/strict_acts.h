@@ -17,6 +17,8 @@ class QLineEdit;
 
 namespace ringmaster {
 
+class KeyWriter;
+
 struct IncrementOrder {
     Key key;
     qint64 by = 1;
@@ -42,7 +44,7 @@ public:
 
     // order: from order().
     // REQUIRES: the call is deleted before this widget.
-    [[nodiscard]] PendingCall increment(NodeClient& client, const IncrementOrder& order,
+    [[nodiscard]] PendingCall increment(KeyWriter& writer, NodeClient& client, const IncrementOrder& order,
                                         ClientCallback<ClientValue> done);
 
 Q_SIGNALS:

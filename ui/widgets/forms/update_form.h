@@ -15,7 +15,7 @@ class UpdateFields;
 class UpdateForm : public RequestForm {
     Q_OBJECT
 public:
-    // theme: must outlive the form. It can send only after setSource().
+    // theme: must outlive the form. It can send only after setSession().
     explicit UpdateForm(const Theme& theme, QWidget* parent = nullptr);
 
     // The window has learned what the selected key holds. If that is this form's key, it takes the kind once.

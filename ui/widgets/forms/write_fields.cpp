@@ -4,6 +4,7 @@
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/rewrite.h"
 #include "ui/widgets/forms/write_effect.h"
+#include "ui/widgets/values/picture_type.h"
 
 #include <QLineEdit>
 
@@ -45,6 +46,8 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
         m_type->setText(m_filled.contentType);
         m_type->setCursorPosition(0);
     }
+    if (keepsValue && !keepsType)
+        m_type->setText(QString::fromLatin1(typeAfterEdit(kept, m_value->bytes())));
     if (!keepsTtl) {
         m_filled.ttl = kept.ttl;
         m_filled.ttlSince = answer.received;
@@ -109,6 +112,16 @@ bool WriteFields::restore(const QString& key)
     m_type->setText(draft.contentType);
     m_clock->setText(draft.clock);
     return true;
+}
+
+void WriteFields::followValue()
+{
+    const WholeValue filled{m_filled.value, m_filled.contentType.toLatin1()};
+    const QString type = QString::fromLatin1(typeAfterEdit(filled, m_value->bytes()));
+    const QString shown = m_type->text();
+    if (shown != type && !m_type->isModified() && (shown == m_filled.contentType || shown == m_followedType))
+        m_type->setText(type);
+    m_followedType = type;
 }
 
 void WriteFields::dropClock()

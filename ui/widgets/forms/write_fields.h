@@ -53,6 +53,8 @@ public:
     // Brings back the input that was kept for the key. Returns false if there is none, or if the fields hold
     // input.
     bool restore(const QString& key);
+    // Call this when the value has changed. A type that the user has not typed follows a picture's format.
+    void followValue();
     void dropClock();
     void countDown(); // updates the text of a TTL that came with the clock
 
@@ -104,7 +106,8 @@ private:
     QLineEdit* m_type;
     QLineEdit* m_clock;
     Filled m_filled;
-    QList<Draft> m_drafts; // the latest is first
+    QString m_followedType; // what followValue() has last put into the field
+    QList<Draft> m_drafts;  // the latest is first
 };
 
 } // namespace ringmaster

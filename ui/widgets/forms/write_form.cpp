@@ -118,6 +118,7 @@ void WriteForm::connectFields()
     connect(m_value, &ValueEdit::textChanged, this, [this] {
         if (!grid().error(m_value).isEmpty())
             grid().setError(m_value, {});
+        m_fields->followValue();
         announce();
     });
     connect(keyField(), &QLineEdit::textChanged, this, &WriteForm::changeKey);
@@ -408,7 +409,8 @@ RequestForm::Send WriteForm::prepareIncrement()
         return refuse(m_strict->stepField(), tr("A whole number of 64 bits, such as 5 or -1."));
     m_unanswered.reset();
     return [this, order](ClientCallback<ClientValue> done) {
-        return m_strict->increment(through().isEmpty() ? source()->client() : source()->clientOf(through()),
+        return m_strict->increment(writer(),
+                                   through().isEmpty() ? source()->client() : source()->clientOf(through()),
                                    *order, std::move(done));
     };
 }
@@ -447,6 +449,7 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
                      .quorum = quorum,
                      .ifAbsent = strictKey() && context->isEmpty()};
     order = m_unanswered.begin(order, m_fields->keepsExpiry());
+    order.replaced = plan.replaced();
     m_owner = keyField()->text();
     if (const std::optional<crdt::Type> kind = plan.keptKind())
         return sending({.key = key, .update = expiryUpdate(*kind), .ttl = *ttl, .quorum = quorum});

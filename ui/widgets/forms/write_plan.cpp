@@ -3,6 +3,7 @@
 
 #include "nodecore/client/merging_value.h"
 #include "ui/session/strict_sides.h"
+#include "ui/session/writes/key_change.h"
 #include "ui/widgets/forms/form_checks.h"
 
 #include <algorithm>
@@ -63,6 +64,17 @@ Result<QByteArray> WritePlan::context() const
     if (const WriteFields::Carried* carried = fields.carried())
         return carried->context;
     return checkClock(fields.clockText(), key, seen, facts);
+}
+
+std::optional<QList<WholeValue>> WritePlan::replaced() const
+{
+    if (fields.clockText().isEmpty() || ignoresClock)
+        return isKnownAbsent() ? std::optional(QList<WholeValue>()) : std::nullopt;
+    const WriteFields::Carried* carried = fields.carried();
+    if (carried == nullptr || !carried->answer)
+        return std::nullopt;
+    const QList<ClientSibling> live = liveSiblings(carried->answer->value.siblings, carried->answer->age());
+    return wholeValuesOf(coveredSiblings(live, carried->clock));
 }
 
 PlannedWrite WritePlan::write() const

@@ -37,6 +37,8 @@ struct WritePlan {
     // what others have removed meanwhile.
     std::optional<crdt::Type> keptKind() const;
     [[nodiscard]] Result<QByteArray> context() const;
+    // Returns the values that context() covers; nothing if the form has not seen them.
+    std::optional<QList<WholeValue>> replaced() const;
     WriteEffect effect() const;
 
 private:

@@ -111,7 +111,7 @@ void InspectorPanel::openHistory()
         return;
     }
     auto* prompt = new UndoPrompt(*key, m_session, m_theme, window());
-    connect(prompt, &UndoPrompt::said, this, &InspectorPanel::said);
+
     prompt->open();
 }
 

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/undo_prompt.h"
 
-#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
-#include "ui/widgets/confirm/danger_prompt.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/diff_view.h"
 #include "ui/widgets/values/excerpts.h"
@@ -172,7 +171,7 @@ QLayout* UndoPrompt::buildButtons()
     close->setAutoDefault(false);
     m_write->setAutoDefault(false);
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_write, &QPushButton::clicked, this, &UndoPrompt::confirm);
+    connect(m_write, &QPushButton::clicked, this, &UndoPrompt::write);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(close);
     buttons->addStretch(1);
@@ -283,42 +282,26 @@ void UndoPrompt::showChoice()
                earlier && m_past->present.siblingsLeft == 0);
 }
 
-void UndoPrompt::confirm()
+void UndoPrompt::write()
 {
     // The shortcut clicks after a short delay, even if the button was disabled meanwhile.
     const std::optional<ClientVersion> earlier = chosenVersion();
     if (!earlier)
         return;
-    if (!m_session.mark().production)
-        return write(*earlier);
-    DangerPrompt::ask({tr("Write the earlier value?"), tr("It replaces the present value for all clients."),
-                       tr("Write it")},
-                      m_session.mark(), this, [this, earlier] { write(*earlier); });
-}
 
-void UndoPrompt::write(const ClientVersion& earlier)
-{
     const KeyPast past = *std::exchange(m_past, std::nullopt);
     m_write->setEnabled(false);
     m_state->setText(tr("Writing…"));
     showProblem({});
-    ClientOptions options;
-    options.idempotencyId = newWriteName();
-    writeUndo(clientFor(m_key, m_session.source(), m_session.facts()), m_key, past, earlier, options, this,
-              [this](const ClientResult<ClientValue>& written) {
-                  if (written) {
-                      Q_EMIT said(written->siblingCount > 1
-                                      ? tr("The earlier value is written. Another client wrote at the same "
-                                           "time; its value is a sibling.")
-                                      : tr("The earlier value is written, as a new version."));
-                      return accept();
-                  }
-                  showProblem(written.error().word == ErrorWord::PreconditionFailed
-                                  ? tr("The key has changed meanwhile, so nothing was written. Look at its "
-                                       "present value first.")
-                                  : visibleText(written.error().message));
-                  read();
-              });
+    m_session.writer().restore(m_key, past, *earlier, this, [this](const ClientResult<ClientValue>& written) {
+        if (written)
+            return accept();
+        showProblem(written.error().word == ErrorWord::PreconditionFailed
+                        ? tr("The key has changed meanwhile, so nothing was written. Look at its "
+                             "present value first.")
+                        : visibleText(written.error().message));
+        read();
+    });
 }
 
 void UndoPrompt::showProblem(const QString& problem)

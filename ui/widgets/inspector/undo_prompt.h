@@ -22,11 +22,9 @@ class TextTable;
 class UndoPrompt : public QDialog {
     Q_OBJECT
 public:
-    // Call open(); the prompt deletes itself. session and theme must outlive it.
+    // Call open(); the prompt deletes itself, and is accepted after its write.
+    // session and theme must outlive it.
     UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* parent);
-
-Q_SIGNALS:
-    void said(const QString& message); // after the write, for the status line
 
 private:
     QLayout* buildValues();
@@ -36,8 +34,7 @@ private:
     void showPast();
     void showChoice();
     std::optional<ClientVersion> chosenVersion() const;
-    void confirm();
-    void write(const ClientVersion& earlier);
+    void write();
     void showProblem(const QString& problem);
 
     const Key m_key;

@@ -7,6 +7,7 @@
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
 #include "ui/widgets/merge/json_style.h"
+#include "ui/widgets/values/picture_type.h"
 #include "ui/widgets/values/value_text.h"
 
 #include <algorithm>
@@ -256,6 +257,12 @@ WholeValue MergeDraft::keptFacts() const
     // A proposed picture must not get the type of the picture that it replaces.
     if (const std::optional<int> taken = takenVersion(); taken && !siblings.at(*taken).contentType.isEmpty())
         kept.contentType = siblings.at(*taken).contentType;
+    const std::optional<int> source = takenVersion() ? takenVersion() : chosen;
+    const bool isOwnType = source && siblings.at(*source).contentType == kept.contentType;
+    const auto owner = isOwnType ? siblings.begin() + *source
+                                 : std::ranges::find(siblings, kept.contentType, &ClientSibling::contentType);
+    if ((typed() || m_form == Form::Whole) && owner != siblings.end() && isComplete() && !deletesKey())
+        kept.contentType = typeAfterEdit(owner->whole(), bytes());
     kept.bytes.clear();
     return kept;
 }

@@ -1,34 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/updates/update_order.h"
 
-#include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/base/utf8.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
-#include "ui/widgets/updates/update_words.h"
-
-#include <algorithm>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
-
-void sendUpdate(NodeClient& client, const UpdateOrder& order, QObject* context,
-                ClientCallback<ClientValue> done)
-{
-    const ClientOptions options{
-        .quorum = order.quorum, .idempotencyId = newWriteName(), .trace = true, .ifAbsent = order.ifAbsent};
-    const auto take = [doubt = UpdateWords::doubt(order.update),
-                       done = std::move(done)](ClientResult<ClientValue> result) {
-        if (!result && result.error().mayExist)
-            result.error().message.prepend(doubt + u' ');
-        // The last item is gone. A read would not show the tombstone either.
-        if (result && std::ranges::all_of(result->siblings, &ClientSibling::deleted))
-            result->siblings.clear();
-        done(std::move(result));
-    };
-    client.update(order.key, order.update, order.ttl, options, context, take);
-}
 
 QString updateCommand(const UpdateOrder& order, const QStringList& options, ClusterSource& source)
 {

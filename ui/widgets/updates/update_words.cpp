@@ -5,8 +5,6 @@
 #include "nodecore/engine/version/crdt/json.h"
 #include "ui/session/words.h"
 
-#include <algorithm>
-
 namespace ringmaster {
 
 QString UpdateWords::kind(crdt::Type type)
@@ -54,16 +52,6 @@ QString UpdateWords::failure(const ClientError& error)
     if (error.word == ErrorWord::PreconditionFailed)
         return tr("Not created: a key with this name exists.");
     return (error.mayExist ? tr("Not confirmed. %1") : tr("Not updated: %1")).arg(visibleText(error.message));
-}
-
-QString UpdateWords::doubt(const crdt::Update& update)
-{
-    const auto counts = [](const crdt::Change& change) {
-        return change.verb == crdt::Change::Verb::Increment && change.item.number != 0;
-    };
-    return std::ranges::any_of(update.changes, counts)
-               ? tr("It may have counted, so sending it again may count twice.")
-               : tr("It may have taken effect. You can send it again.");
 }
 
 } // namespace ringmaster

@@ -19,8 +19,6 @@ struct UpdateWords {
     static QString amount(const crdt::Value& value);
     static QString amount(const ClientSibling& sibling); // empty for a plain value
     static QString failure(const ClientError& error);
-    // Says whether an update whose outcome is unknown can be sent again.
-    static QString doubt(const crdt::Update& update);
 
     Q_DECLARE_TR_FUNCTIONS(UpdateWords)
 };

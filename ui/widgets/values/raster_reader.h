@@ -13,6 +13,7 @@ public:
     explicit RasterReader(const QByteArray& value);
 
     bool canRead() const { return m_reader.canRead(); }
+    QByteArray format() const { return m_reader.format(); } // "png", "jpeg" and so on
     QSize size() const { return m_reader.size(); }
     // Returns a null image if the value is damaged, or has another format.
     QImage read() { return m_reader.read(); }

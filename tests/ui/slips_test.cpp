@@ -1,0 +1,245 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Single slips in a window on a real node: what the window asks, what it says, and what its undo brings back.
+#include "tests/ui/production_window.h"
+#include "ui/session/writes/key_writer.h"
+#include "ui/theme/text_table.h"
+#include "ui/widgets/editor/key_editor.h"
+#include "ui/widgets/forms/forms_panel.h"
+#include "ui/widgets/merge/merge_draft.h"
+#include "ui/widgets/values/value_editor.h"
+
+#include <QBuffer>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTemporaryFile>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+class SlipsTest : public QObject {
+    Q_OBJECT
+
+    template <class T = QPushButton>
+    T* part(const char* name) const
+    {
+        return m_shop->part<T>(name);
+    }
+    MainWindow& window() const { return m_shop->window(); }
+
+    bool edit(const QByteArray& key, const WholeValue& value)
+    {
+        if (!m_shop->store(key, {value}))
+            return false;
+        window().openPage(u"keys"_s);
+        window().session().select(ProductionWindow::keyOf(key));
+        part<KeyEditor>("keyEditor")->edit();
+        return comesTrue([this] { return part("editorRename")->isEnabled(); });
+    }
+    // Types into the widget that has the cursor; a line end is Return.
+    void type(const QByteArray& keys) const
+    {
+        for (const char key : keys)
+            QTest::keyClick(window().focusWidget(), key == '\n' ? '\r' : key);
+    }
+    void typeInto(const char* field, const QByteArray& keys) const
+    {
+        part<QWidget>(field)->setFocus();
+        QTest::keySequence(window().focusWidget(), QKeySequence::SelectAll);
+        type(keys);
+    }
+    void deleteFirstItem() const
+    {
+        auto* items = part<TextTable>("editorItems");
+        items->setFocus();
+        items->selectRow(0);
+        QTest::keyClick(items, Qt::Key_Delete);
+    }
+    bool says(const QString& words) const
+    {
+        return comesTrue([&] { return part<QLabel>("statusWords")->text().startsWith(words); });
+    }
+    bool holds(const QByteArray& key, const QList<WholeValue>& values) const
+    {
+        return comesTrue(
+            [&] { return std::ranges::is_permutation(wholeValuesOf(m_shop->read(key).siblings), values); });
+    }
+    bool undoes() const
+    {
+        QSignalSpy undone(&window().session().writer(), &KeyWriter::wrote);
+        QTest::keyClick(&window(), Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
+        return undone.wait(30'000) && says(u"Undone: "_s);
+    }
+    static QByteArray picture(const char* format)
+    {
+        QImage image(4, 4, QImage::Format_RGB32);
+        image.fill(Qt::red);
+        QBuffer bytes;
+        return image.save(&bytes, format) ? bytes.data() : QByteArray();
+    }
+
+    const WholeValue m_map = ProductionWindow::mapOf(R"({"city":"Rome","visits":3})");
+    std::unique_ptr<ProductionWindow> m_shop;
+
+private Q_SLOTS:
+    void initTestCase() { m_shop = std::make_unique<ProductionWindow>(); }
+    void init() { QVERIFY(m_shop->open(false)); }
+    void cleanupTestCase() { m_shop.reset(); }
+
+    void productionRemovesAFieldOnlyAfterItsName()
+    {
+        QVERIFY(m_shop->open(true) && edit("ada", m_map));
+        deleteFirstItem();
+        QVERIFY(comesTrue([this] { return part<QDialog>("dangerPrompt") != nullptr; }));
+        QVERIFY(!part("agree")->isEnabled() && holds("ada", {m_map}));
+        part<QLineEdit>("clusterName")->setText(u"shop"_s);
+        part("agree")->click();
+        QVERIFY(says(u"Removed “city” from ada."_s));
+        QVERIFY(holds("ada", {ProductionWindow::mapOf(R"({"visits":3})")}));
+    }
+
+    void productionAddsAndSavesUnasked()
+    {
+        QVERIFY(m_shop->open(true) && edit("ada", m_map));
+        type("zip\n00100\n");
+        QVERIFY(says(u"Set “zip” of ada to “00100”."_s));
+        QVERIFY(edit("note", {"old"}));
+        typeInto("editorValue", "new");
+        part("editorSave")->click();
+        QVERIFY(says(u"Saved note."_s));
+    }
+
+    void undoBringsBackOneFieldAfterTheOther()
+    {
+        QVERIFY(edit("ada", m_map));
+        deleteFirstItem();
+        QVERIFY(says(u"Removed “city”"_s) && part("statusUndo")->isVisible());
+        deleteFirstItem();
+        QVERIFY(says(u"Removed “visits”"_s) && holds("ada", {}));
+        QVERIFY(undoes() && undoes() && holds("ada", {m_map}));
+    }
+
+    void undoBringsBackAKeyThatHasExpired_data()
+    {
+        QTest::addColumn<WholeValue>("value");
+        QTest::newRow("text") << WholeValue{"milk", "text/plain"};
+        QTest::newRow("map") << m_map;
+    }
+    void undoBringsBackAKeyThatHasExpired()
+    {
+        QFETCH(WholeValue, value);
+        QVERIFY(edit("brief", value));
+        typeInto("editorExpiry", "1\n");
+        QVERIFY(says(u"Saved brief. The key expires in 1s."_s) && holds("brief", {}));
+        QVERIFY(undoes() && holds("brief", {value}));
+    }
+
+    void undoSparesTheWriteOfAnotherClient()
+    {
+        QVERIFY(edit("note", {"old"}));
+        typeInto("editorValue", "mine");
+        part("editorSave")->click();
+        QVERIFY(says(u"Saved"_s) && m_shop->store("note", {{"theirs"}}));
+        part("statusUndo")->click();
+        QVERIFY(says(u"note stays as it is"_s) && holds("note", {{"theirs"}}));
+    }
+
+    void undoTakesBackARename()
+    {
+        QVERIFY(edit("from", {"milk"}));
+        part("editorRename")->click();
+        typeInto("editorName", "to\n");
+        QVERIFY(says(u"Renamed from to to."_s));
+        QVERIFY(undoes() && holds("from", {{"milk"}}) && holds("to", {}));
+    }
+
+    void undoOfAMergeBringsBackTheSiblings()
+    {
+        const QList<WholeValue> siblings{{"one"}, {"two", "text/plain"}};
+        QVERIFY(m_shop->store("cart", siblings));
+        window().openPage(u"conflicts"_s, u"cart"_s);
+        QVERIFY(comesTrue([this] { return part("writeMerge")->isVisible(); }));
+        typeInto("mergeText", "both");
+        part("writeMerge")->click();
+        QVERIFY(says(u"Merged"_s) && undoes() && holds("cart", siblings));
+    }
+
+    void undoOfABlindWriteLeavesTheOtherSibling()
+    {
+        QVERIFY(m_shop->store("blind", {{"theirs"}}));
+        typeInto("writeKey", "blind");
+        typeInto("writeValue", "mine\n");
+        QVERIFY(says(u"Wrote blind, which has 2 siblings"_s) && undoes());
+        QVERIFY(holds("blind", {{"theirs"}}));
+    }
+
+    void undoOfAnIncrementKeepsThoseOfOthers()
+    {
+        const QByteArray counter = crdt::contentTypeOf(crdt::Type::Counter);
+        QVERIFY(edit("hits", {"7", counter}));
+        type("500\n");
+        QVERIFY(says(u"Added 500 to hits."_s) && m_shop->store("hits", {{"508", counter}}));
+        QVERIFY(undoes() && holds("hits", {{"8", counter}}));
+    }
+
+    void searchingASetAddsNoMember()
+    {
+        const WholeValue set = ProductionWindow::setOf(R"(["jam","tea"])");
+        QVERIFY(edit("tags", set));
+        type("te\n");
+        QCOMPARE(part<TextTable>("editorItems")->chosenId(), "=tea"_ba);
+        typeInto("editorItemName", "oil\n");
+        QVERIFY(holds("tags", {ProductionWindow::setOf(R"(["jam","oil","tea"])")}));
+    }
+
+    void aNumberStaysANumber()
+    {
+        QVERIFY(edit("ada", m_map));
+        type("visits\n4\n");
+        QVERIFY(holds("ada", {ProductionWindow::mapOf(R"({"city":"Rome","visits":4})")}));
+    }
+
+    void theSaveKeyWorksOutsideTheEditor()
+    {
+        QVERIFY(edit("ada", m_map));
+        type("zip\nA1");
+        QTest::keyClick(window().focusWidget(), Qt::Key_Escape);
+        QVERIFY(!part<KeyEditor>("keyEditor")->isAncestorOf(window().focusWidget()));
+        QTest::keyClick(window().focusWidget(), Qt::Key_S, Qt::ControlModifier);
+        QVERIFY(says(u"Set “zip”"_s));
+    }
+
+    void aJpegInPlaceOfAPngGetsItsOwnType()
+    {
+        const WholeValue png{picture("png"), "image/png"};
+        const WholeValue jpeg{picture("jpeg"), "image/jpeg"};
+        QTemporaryFile file;
+        QVERIFY(file.open() && file.write(jpeg.bytes) > 0 && file.flush());
+
+        QVERIFY(edit("logo", png));
+        part<KeyEditor>("keyEditor")->findChild<ValueEditor*>()->loadFile(file.fileName());
+        part("editorSave")->click();
+        QVERIFY(says(u"Saved"_s) && holds("logo", {jpeg}));
+
+        QVERIFY(edit("icon", png));
+        window().openPage(u"live"_s);
+        QVERIFY(comesTrue([this] { return part<QLineEdit>("writeType")->text() == u"image/png"; }));
+        QVERIFY(part<ValueEdit>("writeValue")->loadFile(file.fileName()));
+        part("writeData")->click();
+        QVERIFY(holds("icon", {jpeg}));
+
+        MergeVersions versions{.names = {u"A"_s, u"B"_s}};
+        versions.siblings.resize(2);
+        versions.siblings[0].value = png.bytes;
+        versions.siblings[0].contentType = png.contentType;
+        MergeDraft merge(versions);
+        merge.type({{}, {}, jpeg.bytes});
+        QCOMPARE(merge.value(), jpeg);
+    }
+};
+
+QTEST_MAIN(SlipsTest)
+#include "slips_test.moc"

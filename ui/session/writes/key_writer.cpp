@@ -1,0 +1,284 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/session/writes/key_writer.h"
+
+#include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/base/decimal.h"
+#include "nodecore/client/merging_value.h"
+#include "nodecore/client/rewrite.h"
+#include "ui/session/session.h"
+#include "ui/session/strict_sides.h"
+#include "ui/session/words.h"
+
+#include <QPointer>
+
+#include <algorithm>
+#include <utility>
+
+namespace ringmaster {
+
+namespace {
+
+// A node stores a counter, a set or a map in its own spelling.
+KeyReplacement asStored(KeyReplacement change, const ClientValue& answer)
+{
+    if (change.after && answer.siblings.size() == 1 && answer.siblings.first().crdtType())
+        change.after->bytes = answer.siblings.first().value;
+    return change;
+}
+
+KeyUpdate keepingNumbers(KeyUpdate change)
+{
+    if (change.order.update.type != crdt::Type::Map)
+        return change;
+    const crdt::Value before = itemsOf(change.before, crdt::Type::Map);
+    for (auto& [verb, item] : change.order.update.changes) {
+        const std::optional<crdt::Item> old = itemNamed(before, item.name);
+        const std::optional<qint64> number = exactDecimal(item.bytes.trimmed());
+        if (verb == crdt::Change::Verb::Put && old && old->number && number)
+            item = {.name = item.name, .number = number};
+    }
+    return change;
+}
+
+// The read of a key that is in conflict does not tell what an update meets.
+std::optional<WholeValue> valueBeforeUpdate(const ClientResult<ClientValue>& read)
+{
+    if (!read || read->siblings.size() > 1)
+        return std::nullopt;
+    return read->siblings.value(0).whole();
+}
+
+QList<UndoStep> undoStepsOfEdit(const KeyEdit& edit, const KeyEditOutcome& outcome)
+{
+    const WholeValue kept = keptValueOf(edit.opened.siblings);
+    const WholeValue after = edit.change().appliedTo(kept);
+    const std::optional<crdt::Type> kind = commonCrdtType(edit.opened.siblings);
+    if (kind && !edit.newName && after.bytes == kept.bytes && after.contentType == kept.contentType)
+        return undoStepsOf(KeyUpdate{{edit.key, expiryUpdate(*kind), after.ttl}, kept});
+    const QList<WholeValue> before = wholeValuesOf(edit.opened.siblings);
+    if (!edit.newName)
+        return undoStepsOf(asStored({edit.key, before, after}, outcome.value));
+    // The old name comes back first, so that a failure in between loses nothing.
+    QList<UndoStep> steps;
+    if (outcome.kind == KeyEditOutcome::Kind::Saved)
+        steps = undoStepsOf(KeyReplacement{edit.key, before});
+    return steps + undoStepsOf(asStored({*edit.newName, QList<WholeValue>(), after}, outcome.value));
+}
+
+template <class T>
+std::function<void(const ClientError&)> failing(const ClientCallback<T>& done)
+{
+    return [done](const ClientError& error) { done(tl::unexpected(error)); };
+}
+
+} // namespace
+
+KeyWriter::KeyWriter(Session& session)
+    : m_session(session)
+{}
+
+NodeClient& KeyWriter::clientOf(const Key& key) const
+{
+    return clientFor(key, m_session.source(), m_session.facts());
+}
+
+void KeyWriter::ask(const WriteQuestion& question, QObject* context, const std::function<void()>& agreed,
+                    const std::function<void(const ClientError&)>& declined)
+{
+    if (question.losses.isEmpty() || !m_session.mark().production)
+        return agreed();
+    Q_EMIT consentNeeded(question, [waiting = QPointer(context), agreed, declined](bool isAgreed) {
+        if (!waiting)
+            return;
+        if (isAgreed)
+            return agreed();
+        ClientError error;
+        error.message = tr("You have cancelled the write.");
+        declined(error);
+    });
+}
+
+void KeyWriter::permitJob(const WriteQuestion& question, QObject* context, const std::function<void()>& begin)
+{
+    ask(question, context, begin, [](const ClientError&) {});
+}
+
+void KeyWriter::replace(const KeyReplacement& change, QObject* context, const Send& send,
+                        ClientCallback<ClientValue> done)
+{
+    const auto take = [this, change, done](const ClientResult<ClientValue>& answer) {
+        if (answer)
+            remember(WriteWords::report(change, *answer), undoStepsOf(asStored(change, *answer)));
+        done(answer);
+    };
+    ask(
+        WriteWords::question(change), context, [send, take] { send(take); }, failing(done));
+}
+
+PendingCall KeyWriter::write(KeyValuePort& port, const WriteOrder& order, ClientCallback<ClientValue> done)
+{
+    // Without a context a write replaces nothing, unless it joins a counter, a set or a map.
+    const bool onlyAdds =
+        order.ifAbsent || (order.context.isEmpty() && !crdt::typeOfContent(order.value.contentType));
+    const KeyReplacement change{order.key, onlyAdds ? QList<WholeValue>() : order.replaced, order.value};
+    auto call = std::make_unique<QObject>();
+    const auto send = [&port, order, owner = call.get()](const ClientCallback<ClientValue>& take) {
+        port.write(order, take).release()->setParent(owner);
+    };
+    replace(change, call.get(), send, std::move(done));
+    return call;
+}
+
+PendingCall KeyWriter::remove(const WriteOrder& order, ClientCallback<ClientValue> done)
+{
+    auto call = std::make_unique<QObject>();
+    const auto send = [this, order, owner = call.get()](const ClientCallback<ClientValue>& take) {
+        clientOf(order.key).remove(order.key, order.context, {.idempotencyId = order.idempotencyId}, owner,
+                                   take);
+    };
+    replace({order.key, order.replaced}, call.get(), send, std::move(done));
+    return call;
+}
+
+void KeyWriter::restore(const Key& key, const KeyPast& past, const ClientVersion& earlier, QObject* context,
+                        ClientCallback<ClientValue> done)
+{
+    const auto send = [=, this](const ClientCallback<ClientValue>& take) {
+        writeUndo(clientOf(key), key, past, earlier, {.idempotencyId = newWriteName()}, context, take);
+    };
+    replace({key, wholeValuesOf(past.present.siblings), earlier.whole()}, context, send, std::move(done));
+}
+
+void KeyWriter::save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEditOutcome> done)
+{
+    const auto take = [this, edit, done](const ClientResult<KeyEditOutcome>& outcome) {
+        using Kind = KeyEditOutcome::Kind;
+        if (outcome && (outcome->kind == Kind::Saved || outcome->kind == Kind::OldKeyLeft))
+            remember(WriteWords::report(edit, *outcome), undoStepsOfEdit(edit, *outcome));
+        done(outcome);
+    };
+    const auto send = [=, this] { saveKeyEdit(clientOf(edit.key), edit, context, take); };
+    ask(WriteWords::question(edit), context, send, failing(done));
+}
+
+void KeyWriter::update(NodeClient& client, const UpdateOrder& order, QObject* context,
+                       ClientCallback<ClientValue> done)
+{
+    const std::vector<crdt::Change>& changes = order.update.changes;
+    const bool onlyCounts = std::ranges::count(changes, crdt::Change::Verb::Increment, &crdt::Change::verb) ==
+                            std::ssize(changes);
+    if (order.ifAbsent)
+        return sendUpdate(client, {order, WholeValue()}, context, std::move(done));
+    if (onlyCounts && !order.setsExpiry())
+        return sendUpdate(client, {order}, context, std::move(done));
+    // The question, the report and the undo need the items that the update meets.
+    auto* reading = new QObject(context);
+    const auto take = [=, this, &client](const ClientResult<ClientValue>& read) {
+        reading->deleteLater();
+        sendUpdate(client, keepingNumbers({order, valueBeforeUpdate(read)}), context, done);
+    };
+    NodeClientPort port(client);
+    BackgroundReads& reads = m_session.source().backgroundReads();
+    reads.read(port, {.key = order.key, .quorum = order.quorum}, take).release()->setParent(reading);
+}
+
+void KeyWriter::sendUpdate(NodeClient& client, const KeyUpdate& change, QObject* context,
+                           ClientCallback<ClientValue> done)
+{
+    const auto take = [this, change, done](ClientResult<ClientValue> result) {
+        if (!result && result.error().mayExist)
+            result.error().message.prepend(WriteWords::doubt(change.order.update) + u' ');
+        // The last item is gone. A read would not show the tombstone either.
+        if (result && std::ranges::all_of(result->siblings, &ClientSibling::deleted))
+            result->siblings.clear();
+        if (result)
+            remember(WriteWords::report(change), undoStepsOf(change));
+        done(std::move(result));
+    };
+    const auto send = [&client, order = change.order, context, take] {
+        const ClientOptions options{.quorum = order.quorum,
+                                    .idempotencyId = newWriteName(),
+                                    .trace = true,
+                                    .ifAbsent = order.ifAbsent};
+        client.update(order.key, order.update, order.ttl, options, context, take);
+    };
+    ask(WriteWords::question(change), context, send, failing(done));
+}
+
+void KeyWriter::increment(NodeClient& client, const Key& key, qint64 by, std::chrono::seconds ttl,
+                          const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
+{
+    client.increment(key, by, ttl, options, context,
+                     [this, key, by, done = std::move(done)](const ClientResult<ClientValue>& sum) {
+                         if (sum)
+                             remember(WriteWords::reportOfIncrement(key, by), undoStepsOfIncrement(key, by));
+                         done(sum);
+                     });
+}
+
+void KeyWriter::remember(const QString& report, const QList<UndoStep>& steps)
+{
+    if (!steps.isEmpty()) {
+        m_undos.append({.report = report, .steps = steps});
+        m_undos.last().age.start();
+    }
+    if (m_undos.size() > mostUndos)
+        m_undos.removeFirst();
+    Q_EMIT wrote(report, !steps.isEmpty());
+}
+
+void KeyWriter::setUndoOfJob(const QString& report, const std::function<void()>& undo)
+{
+    m_undos.removeIf([](const Undo& each) { return each.job != nullptr; });
+    if (undo)
+        m_undos.append({.report = report, .job = undo});
+}
+
+void KeyWriter::forgetUndos()
+{
+    m_undos.clear();
+    m_undoing.reset();
+}
+
+void KeyWriter::undo()
+{
+    if (m_undoing)
+        return;
+    if (m_undos.isEmpty())
+        return Q_EMIT undoFailed(tr("There is no write to undo."));
+    const QString report = m_undos.last().report;
+    permitJob({tr("Undo this write for all clients?"), {report}, tr("Undo the write")}, this, [this, report] {
+        if (m_undos.isEmpty() ||
+            m_undos.last().report != report) // a slow write was answered during the question
+            return Q_EMIT undoFailed(tr("Nothing was undone, because another write has ended meanwhile."));
+        if (const std::function<void()> job = m_undos.last().job)
+            return job();
+        m_undoing = std::make_unique<QObject>();
+        continueUndo(m_undos.takeLast());
+    });
+}
+
+void KeyWriter::continueUndo(Undo undo)
+{
+    const UndoStep step = undo.steps.first();
+    const std::chrono::milliseconds age(undo.age.elapsed());
+    const auto take = [this, undo = std::move(undo)](const ClientResult<ClientValue>& answer) {
+        const Key key = undo.steps.first().key;
+        Q_EMIT keyRestored(key);
+        if (answer && undo.steps.size() > 1)
+            return continueUndo({.report = undo.report, .steps = undo.steps.sliced(1), .age = undo.age});
+        finish(m_undoing);
+        if (answer)
+            return Q_EMIT wrote(tr("Undone: %1").arg(undo.report), false);
+        // Another attempt at an increment that may have counted would count twice.
+        const ClientError& error = answer.error();
+        if (error.word != ErrorWord::PreconditionFailed && !error.mayExist)
+            m_undos.append(undo);
+        Q_EMIT undoFailed(
+            (error.mayExist ? tr("The undo of %1 is not confirmed: %2") : tr("%1 stays as it is: %2"))
+                .arg(briefBytes(key.bytes()), visibleText(error.message)));
+    };
+    step.run(clientOf(step.key), age, m_undoing.get(), take);
+}
+
+} // namespace ringmaster
