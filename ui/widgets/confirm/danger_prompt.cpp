@@ -54,6 +54,9 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
         why->setWordWrap(true);
         layout->addWidget(why);
         layout->addWidget(name);
+        setTabOrder(name, cancel);
+        setTabOrder(cancel, m_agree);
+        name->setFocus();
         m_agree->setEnabled(false);
         connect(name, &QLineEdit::textChanged, this, [this, wanted = cluster.name](const QString& typed) {
             m_agree->setEnabled(typed == wanted);
