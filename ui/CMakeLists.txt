@@ -11,5 +11,14 @@ list(TRANSFORM chapters REPLACE "^(.+)$" "<file alias=\"\\1\">${manual}/\\1</fil
 list(JOIN chapters "\n" chapters)
 file(CONFIGURE OUTPUT manual.qrc
     CONTENT "<RCC><qresource prefix=\"/ringmaster/manual\">\n@chapters@\n</qresource></RCC>" @ONLY)
+
+# packaging/story-pictures makes these.
+set(story_pictures "${CMAKE_SOURCE_DIR}/resources/images/story_pictures")
+file(GLOB pictures CONFIGURE_DEPENDS RELATIVE "${story_pictures}" "${story_pictures}/*.png")
+list(TRANSFORM pictures REPLACE "^(.+)$" "<file alias=\"\\1\">${story_pictures}/\\1</file>")
+list(JOIN pictures "\n" pictures)
+file(CONFIGURE OUTPUT story_pictures.qrc
+    CONTENT "<RCC><qresource prefix=\"/ringmaster/story_pictures\">\n@pictures@\n</qresource></RCC>" @ONLY)
+
 ringmaster_add_resources(ringmaster_ui ../resources/images/resources.qrc ../resources/present/present.qrc
-    "${CMAKE_CURRENT_BINARY_DIR}/manual.qrc")
+    "${CMAKE_CURRENT_BINARY_DIR}/manual.qrc" "${CMAKE_CURRENT_BINARY_DIR}/story_pictures.qrc")

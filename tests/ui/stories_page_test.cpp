@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Stories page by keyboard alone, and the scenarios of the Faults page, on real ringnode processes.
+#include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
+#include "ui/pages/stories/script_text.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/slides/slide_view.h"
 
 #include <QApplication>
@@ -15,6 +18,7 @@
 #include <QPushButton>
 #include <QRadioButton>
 #include <QTemporaryDir>
+#include <QTextBlock>
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
@@ -31,9 +35,12 @@ private Q_SLOTS:
     void initTestCase();
     void cleanupTestCase();
 
+    void everyStoryHasItsPictures();
     void aStoryIsSteppedAndPlayed();
     void aStoryIsRepeatedUntilItIsStopped();
     void aFileIsOpenedAndItsFalseCheckIsShown();
+    void aCopyIsEditedAndSaved();
+    void anUnsavedScriptIsNotDroppedUnasked();
     void aProductionClusterIsNotTouched();
     void faultsAreRecordedAndPlayedAgain();
     void theWindowHealsBeforeItCloses();
@@ -48,8 +55,12 @@ private:
     // Presses Tab until the widget has the focus.
     bool tabTo(const char* name);
     bool press(const char* name);
+    bool showGallery();
     bool chooseStory(const QString& title);
     bool chooseFile(const QString& path);
+    // Presses a button of the question about unsaved changes.
+    bool answer(const char* button);
+    ScriptText* script() const { return part<ScriptText>("scriptText"); }
     bool statusBecomes(const QString& beginning, const char* label = "storyStatus");
     QString status() const { return part<QLabel>("storyStatus")->text(); }
     // What the nodes in the picture hold, as "old,old,old,".
@@ -113,15 +124,21 @@ bool StoriesPageTest::press(const char* name)
 
 bool StoriesPageTest::chooseStory(const QString& title)
 {
-    if (!tabTo("storyList"))
+    if (!showGallery() || !tabTo("storyList"))
         return false;
     const auto isChosen = [&] {
         return part<QListView>("storyList")->currentIndex().data().toString().startsWith(title);
     };
     key(Qt::Key_Home);
     for (int i = 0; i < 20 && !isChosen(); ++i)
-        key(Qt::Key_Down);
-    return isChosen();
+        key(Qt::Key_Right);
+    key(Qt::Key_Return);
+    return isChosen() && part<QWidget>("storyPicture")->isVisible();
+}
+
+bool StoriesPageTest::showGallery()
+{
+    return part<QWidget>("storyList")->isVisible() || press("allStories");
 }
 
 bool StoriesPageTest::chooseFile(const QString& path)
@@ -133,6 +150,19 @@ bool StoriesPageTest::chooseFile(const QString& path)
     name->setText(path); // typing would open the popup of Qt's completer, which takes the keys
     QTest::keyClick(name, Qt::Key_Return);
     const bool isClosed = QTest::qWaitFor([&] { return !dialog; }, patienceMs);
+    if (part<QDialog>("unsavedPrompt"))
+        return isClosed;
+    m_window->activateWindow();
+    return isClosed && QTest::qWaitForWindowActive(m_window.get());
+}
+
+bool StoriesPageTest::answer(const char* button)
+{
+    const QPointer<QDialog> prompt = part<QDialog>("unsavedPrompt");
+    if (!prompt)
+        return false;
+    QTest::mouseClick(prompt->findChild<QPushButton*>(QLatin1String(button)), Qt::LeftButton);
+    const bool isClosed = QTest::qWaitFor([&] { return !prompt; }, patienceMs);
     m_window->activateWindow();
     return isClosed && QTest::qWaitForWindowActive(m_window.get());
 }
@@ -173,10 +203,21 @@ void StoriesPageTest::shoot(const QString& name)
     keepScreenshot(*m_window, name + u"-1440"_s);
 }
 
+// If this fails for a new story, run packaging/story-pictures.
+void StoriesPageTest::everyStoryHasItsPictures()
+{
+    for (const scenario::Story& story : scenario::stories()) {
+        for (const QString& theme : {u"light"_s, u"dark"_s})
+            QVERIFY2(!QImage(u":/ringmaster/story_pictures/%1-%2.png"_s.arg(story.name, theme)).isNull(),
+                     qPrintable(story.name));
+    }
+}
+
 void StoriesPageTest::aStoryIsSteppedAndPlayed()
 {
     key(Qt::Key_F1);
     QTRY_VERIFY(part<QListView>("storyList")->hasFocus());
+    shoot(u"stories-gallery"_s);
     QVERIFY(chooseStory(u"A stale read"_s));
     QVERIFY(part<QRadioButton>("onOpenCluster")->isChecked());
     shoot(u"stories-idle"_s);
@@ -208,8 +249,7 @@ void StoriesPageTest::aStoryIsRepeatedUntilItIsStopped()
     QVERIFY(chooseStory(u"Failover"_s));
     QTRY_VERIFY_WITH_TIMEOUT(part<QRadioButton>("onOpenCluster")->isChecked(), patienceMs);
     QVERIFY(press("repeatStory"));
-    QVERIFY(tabTo("storyList"));
-    key(Qt::Key_Return);
+    QVERIFY(press("playStory"));
     QTRY_VERIFY_WITH_TIMEOUT(status().startsWith(u"Run "_s) && held() == ",milk,milk", patienceMs);
     key(Qt::Key_F5, Qt::ShiftModifier);
     QTRY_VERIFY_WITH_TIMEOUT(status().endsWith(u"Stopped. Everything is cleaned up."_s), patienceMs);
@@ -221,14 +261,68 @@ void StoriesPageTest::aFileIsOpenedAndItsFalseCheckIsShown()
     QFile file(m_folder.filePath(u"mine.ring"_s));
     QVERIFY(file.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
     file.write("> One write.\nput \"x\" via n1 w=3\nexpect n2 holds");
-    QVERIFY(press("openStory") && chooseFile(file.fileName()));
-    QCOMPARE(status(),
-             u"mine.ring:3:16: expected a value in double quotes, 'no', 'a' or 'keys', but the line ends."_s);
-    file.write(" \"y\"");
-    QVERIFY(press("openStory") && chooseFile(file.fileName()));
+    QVERIFY(showGallery() && press("openStory") && chooseFile(file.fileName()));
+    QVERIFY(statusBecomes(u"Line 3: expected a value in"_s, "scriptVerdict"));
+    QCOMPARE(script()->markedLine(), 3);
+    shoot(u"stories-error"_s);
+    key(Qt::Key_F5);
+    QVERIFY(!part<QPushButton>("stopStory")->isEnabled());
+    QVERIFY(script()->hasFocus()); // at the error
+    QTest::keyClicks(script(), u" \"y\""_s);
+    QTRY_COMPARE(script()->markedLine(), 0);
     key(Qt::Key_Return);
+    QTest::keyClicks(script(), u"get as heal"_s);
+    key(Qt::Key_F5);
     QVERIFY(statusBecomes(uR"(Failed. Line 3: expected that n2 holds "y", but n2 holds "x".)"_s));
+    QCOMPARE(script()->markedLine(), 3);
     shoot(u"stories-failed"_s);
+    QStringList keywords;
+    const QTextBlock line = script()->document()->lastBlock();
+    for (const QTextLayout::FormatRange& range : line.layout()->formats())
+        keywords.append(line.text().mid(range.start, range.length));
+    QCOMPARE(keywords, (QStringList{u"get"_s, u"as"_s}));
+    key(Qt::Key_S, Qt::ControlModifier);
+    QFile saved(file.fileName());
+    QVERIFY(saved.open(QIODevice::ReadOnly));
+    QVERIFY(saved.readAll().endsWith("holds \"y\"\nget as heal"));
+}
+
+void StoriesPageTest::aCopyIsEditedAndSaved()
+{
+    QVERIFY(chooseStory(u"Failover"_s) && press("editStory"));
+    QVERIFY(script()->hasFocus());
+    QTest::keyClicks(script(), u"# mine"_s);
+    key(Qt::Key_Return);
+    key(Qt::Key_S, Qt::ControlModifier);
+    QVERIFY(chooseFile(m_folder.filePath(u"copy"_s)));
+    QFile file(m_folder.filePath(u"copy.ring"_s));
+    QVERIFY(file.open(QIODevice::ReadWrite));
+    QCOMPARE(file.readAll(), "# mine\n" + scenario::storyNamed(u"failover"_s)->source);
+    file.write("# from another program\n");
+    file.close();
+    key(Qt::Key_S, Qt::ControlModifier);
+    const QPointer<QFileDialog> whereElse = m_window->findChild<QFileDialog*>();
+    QVERIFY(whereElse);
+    whereElse->reject();
+    QTRY_VERIFY(!whereElse);
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
+    QVERIFY(file.open(QIODevice::ReadOnly) && file.readAll().endsWith("program\n"));
+}
+
+void StoriesPageTest::anUnsavedScriptIsNotDroppedUnasked()
+{
+    QVERIFY(tabTo("scriptText"));
+    QTest::keyClicks(script(), u"# typed"_s);
+    QVERIFY(showGallery() && press("newStory") && answer("cancel"));
+    QVERIFY(press("openStory") && chooseFile(m_folder.filePath(u"mine.ring"_s)) && answer("cancel"));
+    QVERIFY(chooseStory(u"Swizzle"_s) && press("editStory") && answer("cancel"));
+    QVERIFY(!DraftGuard::mayDropAll(*m_window, [] { QFAIL("the window closes"); }) && answer("cancel"));
+    QVERIFY(script()->toPlainText().contains(u"# typed"));
+    QVERIFY(showGallery() && press("newStory") && answer("discard"));
+    QVERIFY(script()->toPlainText().startsWith(u"title My story"));
+    key(Qt::Key_F5);
+    QVERIFY(statusBecomes(u"Passed: 2 checks held."_s));
 }
 
 void StoriesPageTest::aProductionClusterIsNotTouched()
@@ -276,7 +370,7 @@ void StoriesPageTest::faultsAreRecordedAndPlayedAgain()
 void StoriesPageTest::theWindowHealsBeforeItCloses()
 {
     key(Qt::Key_F1);
-    QTRY_VERIFY(part<QListView>("storyList")->hasFocus());
+    QTRY_VERIFY(part<QPushButton>("playStory")->hasFocus());
     QVERIFY(chooseStory(u"Why last-write-wins"_s));
     QTRY_VERIFY_WITH_TIMEOUT(part<QRadioButton>("onOpenCluster")->isChecked(), patienceMs);
     key(Qt::Key_F10);

@@ -6,7 +6,7 @@
 namespace ringmaster {
 
 void chooseScriptFile(QWidget* parent, QFileDialog::AcceptMode mode,
-                      const std::function<void(const QString& path)>& chosen)
+                      const std::function<void(const QString& path)>& chosen, const QString& offered)
 {
     const bool opens = mode == QFileDialog::AcceptOpen;
     auto* dialog = new QFileDialog(
@@ -17,6 +17,8 @@ void chooseScriptFile(QWidget* parent, QFileDialog::AcceptMode mode,
     dialog->setFileMode(opens ? QFileDialog::ExistingFile : QFileDialog::AnyFile);
     if (!opens)
         dialog->setDefaultSuffix(QStringLiteral("ring"));
+    if (!offered.isEmpty())
+        dialog->selectFile(offered);
     QObject::connect(dialog, &QFileDialog::fileSelected, parent, chosen);
     dialog->open();
 }

@@ -9,7 +9,8 @@
 namespace ringmaster {
 
 // Opens the dialog without blocking; it deletes itself. Calls chosen unless the user cancels.
+// offered: the name or path that the dialog begins with.
 void chooseScriptFile(QWidget* parent, QFileDialog::AcceptMode mode,
-                      const std::function<void(const QString& path)>& chosen);
+                      const std::function<void(const QString& path)>& chosen, const QString& offered = {});
 
 } // namespace ringmaster

@@ -1,30 +1,44 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/stories_page.h"
 
-#include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "nodecore/protocol/route.h"
 #include "ui/flows/present/story_words.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/pages/stories/script_editor.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_acts.h"
-#include "ui/pages/stories/story_delegate.h"
+#include "ui/pages/stories/story_gallery.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
-#include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
 #include "ui/widgets/slides/slide_view.h"
 
+#include <QAction>
 #include <QBoxLayout>
 #include <QCheckBox>
-#include <QListWidget>
+#include <QKeyEvent>
+#include <QLabel>
+#include <QListView>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QStackedWidget>
 
 namespace ringmaster {
 
 using scenario::Run;
+
+namespace {
+
+// The failed statement is the last one with a verdict. Returns 0 if there is none.
+int failedLine(const Run& run)
+{
+    const qsizetype step = run.steps.size() - 1;
+    return run.script.steps.value(step).statements.value(run.steps.value(step).verdicts.size() - 1).line;
+}
+
+} // namespace
 
 PageSpec storiesPage()
 {
@@ -45,16 +59,28 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     , m_teller(m_picture->deck())
     , m_runner(m_teller.runner())
     , m_steps(new StepList(this))
+    , m_stories(new StoryGallery(context.theme, this))
+    , m_editor(new ScriptEditor(context.theme, this))
+    , m_views(new QStackedWidget(this))
 {
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(24, 14, 24, 8);
-    columns->setSpacing(20);
-    columns->addWidget(buildChoice());
-    columns->addLayout(buildStory(), 1);
+    m_stories->setObjectName(QStringLiteral("storyList"));
+    m_views->addWidget(m_stories);
+    m_views->addWidget(buildStory());
+    auto* layout = new QHBoxLayout(this);
+    layout->setContentsMargins(16, 6, 16, 4);
+    layout->addWidget(m_views);
+    buildScriptActions();
     buildTools();
-    forwardFocus(this, m_stories);
+    installEventFilter(this);
+    m_tools->installEventFilter(this);
+    connect(m_stories, &QListWidget::currentRowChanged, this, &StoriesPage::choose);
+    connect(m_stories, &StoryGallery::opened, this, &StoriesPage::showStory);
+    connect(m_editor, &ScriptEditor::replaced, this, &StoriesPage::takeOwnScript);
+    connect(m_editor, &ScriptEditor::edited, this, &StoriesPage::takeEdit);
+    connect(m_editor, &ScriptEditor::written, this, &StoriesPage::showOwnScriptInGallery);
+    connect(m_editor, &ScriptEditor::said, this, context.say);
     for (const scenario::Story& story : scenario::stories())
-        addScript(story.script);
+        m_stories->setStory(m_stories->count(), story.script, story.name, storyText(story.script.about));
     m_stories->setCurrentRow(0);
     connect(&m_runner, &scenario::Runner::changed, this, &StoriesPage::showNow);
     connect(&m_runner, &scenario::Runner::finished, this, &StoriesPage::takeEnd);
@@ -71,13 +97,29 @@ void StoriesPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
     showPlace();
-    if (m_stories->isEnabled())
-        m_stories->setFocus();
+    focusView();
     const auto take = [this](const ClientResult<QJsonObject>& answer) {
         m_injection = injectionIn(answer);
         showPlace();
     };
     m_context.session.source().client().json(route::faults, this, take);
+}
+
+void StoriesPage::focusInEvent(QFocusEvent* /*event*/)
+{
+    focusView();
+}
+
+// With the own script, the keys of Save never open the Write form, also if nothing has changed.
+bool StoriesPage::eventFilter(QObject* watched, QEvent* event)
+{
+    const bool isKey = event->type() == QEvent::ShortcutOverride || event->type() == QEvent::KeyPress;
+    if (!isKey || !isOwnScriptChosen() || !static_cast<QKeyEvent*>(event)->matches(QKeySequence::Save))
+        return Page::eventFilter(watched, event);
+    if (event->type() == QEvent::KeyPress)
+        m_editor->save();
+    event->accept();
+    return true;
 }
 
 void StoriesPage::showSubject(const QString& subject)
@@ -86,6 +128,7 @@ void StoriesPage::showSubject(const QString& subject)
     if (story == nullptr || m_runner.run().isActive())
         return;
     m_stories->setCurrentRow(int(story - scenario::stories().constData()));
+    showStory();
     const qsizetype steps = std::min<qsizetype>(subject.section(u':', 1).toInt(), story->script.steps.size());
     for (qsizetype i = 0; i < steps; ++i) {
         m_wantsOwn = true;
@@ -113,40 +156,115 @@ bool StoriesPage::mayClose(const std::function<void()>& proceed)
     return false;
 }
 
-void StoriesPage::addScript(const scenario::Script& script)
+bool StoriesPage::isOwnScriptChosen() const
 {
-    m_scripts.append(script);
-    m_stories->addItem(storyText(script.title));
-    // Only as high as its rows, so that the rest of the column follows directly.
-    m_stories->setMaximumHeight(m_stories->count() * m_stories->sizeHintForRow(0) + 4);
+    return m_stories->currentRow() == scenario::stories().size();
 }
 
-// A file replaces the one that was opened before.
-void StoriesPage::openFile(const QString& path)
+void StoriesPage::showOwnScriptInGallery()
 {
-    const Result<scenario::Script> script = scenario::readScript(path);
-    m_fileProblem = script ? QString() : script.error().message;
-    if (!script || m_runner.run().isActive())
-        return showNow();
-    if (m_scripts.size() > scenario::stories().size()) {
-        m_stories->setCurrentRow(0);
-        m_scripts.removeLast();
-        delete m_stories->takeItem(int(m_scripts.size()));
-    }
-    addScript(*script);
+    const QString about =
+        m_editor->hasUnsavedChanges() ? tr("Your script %1, with unsaved changes.") : tr("Your script %1.");
+    m_stories->setStory(int(scenario::stories().size()), m_editor->script(), {},
+                        about.arg(visibleText(m_editor->name())));
+}
+
+void StoriesPage::takeOwnScript()
+{
+    takeEdit();
+    if (m_runner.run().isActive()) // a repetition has begun while the user chose a file
+        return;
     m_stories->setCurrentRow(m_stories->count() - 1);
-    m_stories->setFocus();
+    m_edit->setChecked(true);
+    showStory();
+}
+
+// The slides of the last run are no longer those of the script.
+void StoriesPage::takeEdit()
+{
+    showOwnScriptInGallery();
+    m_stories->setPassed(m_stories->count() - 1, std::nullopt);
+    if (isOwnScriptChosen() && !m_runner.run().isActive())
+        choose(m_stories->currentRow());
+}
+
+void StoriesPage::edit()
+{
+    if (isOwnScriptChosen())
+        return showStory();
+    const scenario::Story& story = scenario::stories().at(m_stories->currentRow());
+    m_editor->start(story.name + QStringLiteral(".ring"), QString::fromUtf8(story.source));
+}
+
+// Returns false, and shows the error, if the chosen script cannot run.
+bool StoriesPage::checkScript()
+{
+    m_editor->finishTyping();
+    if (!isOwnScriptChosen() || m_editor->isValid())
+        return true;
+    m_context.openPage(storiesPage().id, {});
+    m_context.say(tr("The script has an error. Correct the marked line first."));
+    m_edit->setChecked(true);
+    showStory();
+    return false;
 }
 
 void StoriesPage::choose(int row)
 {
     if (row < 0)
         return;
-    m_chosen.script = m_scripts.at(row);
+    m_chosen.script = isOwnScriptChosen() ? m_editor->script() : scenario::stories().at(row).script;
     m_showsRunner = false;
-    m_fileProblem.clear();
     m_picture->deck().restart(titleSlide(m_chosen.script));
     showNow();
+}
+
+void StoriesPage::showGallery()
+{
+    m_editor->finishTyping();
+    m_views->setCurrentWidget(m_stories);
+    focusView();
+    choose(m_stories->currentRow());
+}
+
+void StoriesPage::showStory()
+{
+    m_views->setCurrentIndex(1);
+    showTools();
+    focusView();
+}
+
+void StoriesPage::focusView()
+{
+    if (m_views->currentWidget() == m_stories)
+        m_stories->setFocus();
+    else if (!m_editor->isHidden())
+        m_editor->focusText();
+    else
+        m_play->setFocus();
+}
+
+void StoriesPage::showTools()
+{
+    const bool isActive = m_runner.run().isActive();
+    const bool isOwn = isOwnScriptChosen();
+    const bool isGallery = m_views->currentWidget() == m_stories;
+    m_galleryTools->setVisible(isGallery);
+    m_storyTools->setVisible(!isGallery);
+    m_back->setEnabled(!isActive);
+    m_back->setToolTip(isActive ? tr("Stop the story first") : QString());
+    m_newScript->setEnabled(!isActive);
+    m_openScript->setEnabled(!isActive);
+    m_saveScript->setVisible(isOwn);
+    m_saveScriptAs->setVisible(isOwn);
+    m_edit->setText(isOwn ? tr("Edit") : tr("Edit a copy"));
+    m_edit->setEnabled(isOwn || !isActive);
+    if (m_edit->isCheckable() != isOwn) {
+        m_edit->setCheckable(isOwn);
+        m_edit->setChecked(isOwn);
+    }
+    m_editor->setVisible(m_edit->isChecked());
+    m_editor->setRunning(isOwn && isActive);
 }
 
 // Empty if the chosen script may run on the open cluster.
@@ -183,8 +301,10 @@ void StoriesPage::startUnlessActive()
     m_runsOnOwn = m_elsewhere->isChecked();
     m_showsRunner = true;
     m_round = 1;
-    m_fileProblem.clear();
-    m_play->setFocus(); // the list and the choice of the cluster are about to be disabled
+    if (m_views->currentWidget() == m_stories)
+        showStory();
+    if (!m_editor->isAncestorOf(window()->focusWidget()))
+        m_play->setFocus(); // some buttons and the choice of the cluster are about to be disabled
     startRun();
 }
 
@@ -195,6 +315,8 @@ void StoriesPage::startRun()
 
 void StoriesPage::step()
 {
+    if (!checkScript())
+        return;
     const bool hadFocus = m_step->hasFocus();
     SlideDeck& deck = m_picture->deck();
     if (!m_runner.run().isActive() && deck.slidesAhead() > 0)
@@ -210,6 +332,8 @@ void StoriesPage::step()
 // The user has asked for the slide after the last one.
 void StoriesPage::goOn()
 {
+    if (!checkScript())
+        return;
     if (!m_showsRunner) {
         startUnlessActive();
         m_picture->setFocus();
@@ -227,6 +351,8 @@ bool StoriesPage::isPlaying() const
 
 void StoriesPage::playOrPause()
 {
+    if (!checkScript())
+        return;
     SlideDeck& deck = m_picture->deck();
     if (isPlaying()) {
         deck.goTo(deck.index());
@@ -265,7 +391,7 @@ void StoriesPage::takeEnd()
     const Run& run = m_runner.run();
     const bool hasPassed = run.outcome == Run::Outcome::Passed && run.leftovers.isEmpty();
     if (hasPassed || run.outcome == Run::Outcome::Failed)
-        m_stories->currentItem()->setData(StoryDelegate::passedRole, hasPassed);
+        m_stories->setPassed(m_stories->currentRow(), hasPassed);
     if (const auto proceed = std::exchange(m_closeWhenClean, nullptr)) {
         if (run.leftovers.isEmpty())
             return proceed();
@@ -273,12 +399,18 @@ void StoriesPage::takeEnd()
         return askAboutLeftovers(run.leftovers + u'\n' + keyRemovalWords(QLatin1String(storyKeyPrefix)), this,
                                  proceed);
     }
-    if (run.outcome == Run::Outcome::Failed)
+    if (run.outcome == Run::Outcome::Failed && isOwnScriptChosen()) {
+        m_edit->setChecked(true);
+        showTools();
+        m_editor->showFailure(failedLine(run), run.problem);
+    } else if (run.outcome == Run::Outcome::Failed) {
         m_script->setChecked(true);
+    }
     if (!hasPassed || !m_repeat->isChecked())
         return;
     // The last step has ended, but its slides have not been seen yet.
     QTimer::singleShot(timeToSee(), this, [this, round = m_round] {
+        m_editor->finishTyping();
         if (round != m_round || !m_showsRunner || !m_repeat->isChecked() || m_runner.run().isActive() ||
             (!m_runsOnOwn && m_context.session.mark().production))
             return;
@@ -298,16 +430,13 @@ void StoriesPage::showNow()
     const Run& run = shownRun();
     setBadge(
         {run.isActive() ? tr("%1 of %2").arg(run.steps.size()).arg(run.script.steps.size()) : QString()});
-    m_stories->setEnabled(!run.isActive());
-    m_openFile->setEnabled(!run.isActive());
+    showTools();
     m_stop->setEnabled(run.isActive());
     RunWords words = runWords(run);
     if (run.phase == Run::Phase::Idle)
         words.text = tr("It uses only keys of its own, and heals what it breaks.");
     else if (m_round > 1)
         words.text = tr("Run %1 · %2").arg(m_round).arg(words.text);
-    if (!m_fileProblem.isEmpty())
-        words = {m_fileProblem, QStringLiteral("bad")};
     m_status->setText(words.text);
     setLook(m_status, "role", words.role);
     showPlace();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Stories page: plays a built-in story or a .ring file step by step, as slides.
+// The Stories page: opens with a gallery, and plays a built-in story or the user's own script step by step,
+// as slides.
 //
 // A story runs on the open cluster, or on a temporary one that the page starts and that ends with the window.
 // It never runs on a cluster that is marked as production.
@@ -12,15 +13,17 @@
 class QCheckBox;
 class QLabel;
 class QListView;
-class QListWidget;
 class QPushButton;
 class QRadioButton;
+class QStackedWidget;
 
 namespace ringmaster {
 
+class ScriptEditor;
 class SlideView;
 class StepList;
 class StoryActs;
+class StoryGallery;
 
 PageSpec storiesPage();
 
@@ -29,7 +32,7 @@ class StoriesPage : public Page {
 public:
     StoriesPage(const PageContext& context, QWidget* parent);
 
-    // subject: the name of a story, which is chosen. "read-repair:3" also plays its first three steps, on a
+    // subject: the name of a story, which is opened. "read-repair:3" also plays its first three steps, on a
     // cluster of its own.
     void showSubject(const QString& subject) override;
     // A story on the open cluster cleans up before the window closes.
@@ -39,19 +42,30 @@ public:
 
 protected:
     void showEvent(QShowEvent* event) override;
+    void focusInEvent(QFocusEvent* event) override;
+    bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
     // stories_page_layout.cpp
-    QWidget* buildChoice();
-    QLayout* buildStory();
+    QWidget* buildStory();
+    QLayout* buildPlace();
     QLayout* buildControls();
     void buildTools();
+    void buildScriptActions();
     QPushButton* makeControl(const QString& name, const QString& description, const QKeySequence& shortcut,
                              void (StoriesPage::*act)());
 
-    void addScript(const scenario::Script& script);
-    void openFile(const QString& path);
+    bool isOwnScriptChosen() const;
+    void showOwnScriptInGallery();
+    void takeOwnScript();
+    void takeEdit();
+    void edit();
+    bool checkScript();
     void choose(int row);
+    void showGallery();
+    void showStory();
+    void showTools();
+    void focusView();
     QString whyNotHere() const;
     scenario::ClusterPort& port();
     void startRun();
@@ -76,21 +90,28 @@ private:
     scenario::TemporaryCluster m_own;
     SlideView* m_picture;
     StoryTeller m_teller;
-    scenario::Runner& m_runner;        // the teller's
-    QList<scenario::Script> m_scripts; // parallel to the rows of m_stories; a file comes last
-    scenario::Run m_chosen;            // the chosen script as a run that has not started
-    bool m_showsRunner = false;        // the runner's run is of the chosen script
-    bool m_wantsOwn = false;           // the user's choice, where there is one
-    bool m_runsOnOwn = false;          // of the latest run
+    scenario::Runner& m_runner; // the teller's
+    scenario::Run m_chosen;     // the chosen script as a run that has not started
+    bool m_showsRunner = false; // the runner's run is of the chosen script
+    bool m_wantsOwn = false;    // the user's choice, where there is one
+    bool m_runsOnOwn = false;   // of the latest run
     Injection m_injection = Injection::Unknown;
     int m_round = 0;                     // counts repeated runs from 1
     std::chrono::milliseconds m_pace{0}; // the time to read the sentence of a step
-    QString m_fileProblem;
     std::function<void()> m_closeWhenClean;
 
     StepList* m_steps;
-    QListWidget* m_stories = nullptr;
-    QPushButton* m_openFile = nullptr;
+    StoryGallery* m_stories; // the built-in ones, and then the editor's script
+    ScriptEditor* m_editor;
+    QStackedWidget* m_views; // the gallery, and the chosen story
+    QAction* m_newScript = nullptr;
+    QAction* m_openScript = nullptr;
+    QAction* m_saveScript = nullptr;
+    QAction* m_saveScriptAs = nullptr;
+    QWidget* m_galleryTools = nullptr;
+    QWidget* m_storyTools = nullptr;
+    QPushButton* m_back = nullptr;
+    QPushButton* m_edit = nullptr;
     QRadioButton* m_here = nullptr;
     QRadioButton* m_elsewhere = nullptr;
     QLabel* m_placeNote = nullptr;

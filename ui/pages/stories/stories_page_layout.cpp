@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // StoriesPage: its widgets.
-#include "ui/flows/scenarios/script_dialog.h"
+#include "ui/pages/stories/script_editor.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/stories_page.h"
 #include "ui/pages/stories/story_acts.h"
-#include "ui/pages/stories/story_delegate.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/slides/slide_view.h"
 
@@ -12,17 +11,16 @@
 #include <QBoxLayout>
 #include <QButtonGroup>
 #include <QCheckBox>
-#include <QListWidget>
+#include <QLabel>
+#include <QListView>
 #include <QMenu>
 #include <QPushButton>
 #include <QRadioButton>
-#include <QShortcut>
 
 namespace ringmaster {
 
 namespace {
 
-constexpr int choiceWidth = 204;
 constexpr int leastStepsWidth = 220;
 
 QLabel* makeParagraph(const QString& name, QWidget* parent)
@@ -33,31 +31,30 @@ QLabel* makeParagraph(const QString& name, QWidget* parent)
     return label;
 }
 
+QWidget* makeToolRow(QWidget* parent)
+{
+    auto* row = new QWidget(parent);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    return row;
+}
+
+QPushButton* addTool(QWidget* row, const QString& text, const char* name)
+{
+    auto* button = new QPushButton(text, row);
+    button->setObjectName(QLatin1String(name));
+    row->layout()->addWidget(button);
+    return button;
+}
+
 } // namespace
 
-QWidget* StoriesPage::buildChoice()
+QLayout* StoriesPage::buildPlace()
 {
-    auto* part = new QWidget(this);
-    part->setFixedWidth(choiceWidth);
-    m_stories = new QListWidget(part);
-    m_stories->setObjectName(QStringLiteral("storyList"));
-    m_stories->setAccessibleName(tr("Stories; Return plays one"));
-    m_stories->setItemDelegate(new StoryDelegate(m_context.theme, m_stories));
-    m_stories->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    connect(m_stories, &QListWidget::currentRowChanged, this, &StoriesPage::choose);
-    connect(m_stories, &QListWidget::doubleClicked, this, &StoriesPage::playOrPause);
-    // Not activated(): on some desktops a single click activates a row.
-    for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter})
-        new QShortcut(
-            key, m_stories, this, [this] { playOrPause(); }, Qt::WidgetShortcut);
-    m_openFile = new QPushButton(tr("Open a file…"), part);
-    m_openFile->setObjectName(QStringLiteral("openStory"));
-    connect(m_openFile, &QPushButton::clicked, this, [this] {
-        chooseScriptFile(this, QFileDialog::AcceptOpen, [this](const QString& path) { openFile(path); });
-    });
-    m_here = new QRadioButton(tr("This cluster"), part);
+    m_here = new QRadioButton(tr("This cluster"), this);
     m_here->setObjectName(QStringLiteral("onOpenCluster"));
-    m_elsewhere = new QRadioButton(tr("Its own cluster"), part);
+    m_elsewhere = new QRadioButton(tr("Its own cluster"), this);
     m_elsewhere->setObjectName(QStringLiteral("onOwnCluster"));
     for (QRadioButton* button : {m_here, m_elsewhere}) {
         connect(button, &QRadioButton::clicked, this, [this] {
@@ -65,23 +62,17 @@ QWidget* StoriesPage::buildChoice()
             showPlace();
         });
     }
-    m_placeNote = makeParagraph(QStringLiteral("storyPlace"), part);
-    auto* layout = new QVBoxLayout(part);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(4);
-    layout->addWidget(m_stories, 1);
-    layout->addSpacing(4);
-    layout->addWidget(m_openFile);
-    layout->addSpacing(8);
-    layout->addWidget(makeLabel(tr("RUNS ON"), QStringLiteral("section"), part));
-    layout->addWidget(m_here);
-    layout->addWidget(m_elsewhere);
-    layout->addWidget(m_placeNote);
-    layout->addStretch(0);
-    return part;
+    m_placeNote = makeParagraph(QStringLiteral("storyPlace"), this);
+    auto* row = new QHBoxLayout;
+    row->setSpacing(8);
+    row->addWidget(makeLabel(tr("RUNS ON"), QStringLiteral("section"), this));
+    row->addWidget(m_here);
+    row->addWidget(m_elsewhere);
+    row->addWidget(m_placeNote, 1);
+    return row;
 }
 
-QLayout* StoriesPage::buildStory()
+QWidget* StoriesPage::buildStory()
 {
     m_picture->setObjectName(QStringLiteral("storyPicture"));
     QLayout* controls = buildControls();
@@ -101,37 +92,69 @@ QLayout* StoriesPage::buildStory()
     m_stepView->setMinimumWidth(leastStepsWidth);
 
     auto* columns = new QHBoxLayout;
-    columns->addWidget(m_picture, 2);
-    columns->addWidget(m_stepView, 1);
-    auto* layout = new QVBoxLayout;
+    columns->setSpacing(12);
+    columns->addWidget(m_editor, 4);
+    columns->addWidget(m_picture, 6);
+    columns->addWidget(m_stepView, 3);
+    auto* story = new QWidget(this);
+    auto* layout = new QVBoxLayout(story);
+    layout->setContentsMargins(8, 4, 0, 4);
     layout->setSpacing(4);
     layout->addLayout(columns, 1);
     layout->addLayout(controls);
+    layout->addLayout(buildPlace());
     layout->addWidget(m_status);
-    return layout;
+    return story;
+}
+
+// The command palette triggers them from any page.
+void StoriesPage::buildScriptActions()
+{
+    const auto add = [this](const QString& text, const std::function<void()>& act) {
+        return addAction(text, this, [this, act] {
+            m_context.openPage(storiesPage().id, {});
+            act();
+        });
+    };
+    m_newScript = add(tr("Write a new story"), [this] { m_editor->startNew(); });
+    m_openScript = add(tr("Open a story's script…"), [this] { m_editor->askAndOpen(); });
+    m_saveScript = add(tr("Save the story's script"), [this] { m_editor->save(); });
+    m_saveScriptAs = add(tr("Save the story's script as…"), [this] { m_editor->saveAs(); });
 }
 
 void StoriesPage::buildTools()
 {
-    m_acts = new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this);
+    m_acts =
+        new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this, [this] { return checkScript(); });
     m_tools = new QWidget(this);
-    m_script = new QPushButton(tr("Script"), m_tools);
-    m_script->setObjectName(QStringLiteral("showScript"));
-    m_script->setProperty("kind", QStringLiteral("choice"));
+    m_galleryTools = makeToolRow(m_tools);
+    m_storyTools = makeToolRow(m_tools);
+    auto* rows = new QHBoxLayout(m_tools);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->addWidget(m_galleryTools);
+    rows->addWidget(m_storyTools);
+    connect(addTool(m_galleryTools, tr("New story"), "newStory"), &QPushButton::clicked, m_newScript,
+            &QAction::trigger);
+    connect(addTool(m_galleryTools, tr("Open a file…"), "openStory"), &QPushButton::clicked, m_openScript,
+            &QAction::trigger);
+
+    m_back = addTool(m_storyTools, tr("All stories"), "allStories");
+    connect(m_back, &QPushButton::clicked, this, &StoriesPage::showGallery);
+    m_edit = addTool(m_storyTools, {}, "editStory");
+    connect(m_edit, &QPushButton::clicked, this, &StoriesPage::edit);
+    m_script = addTool(m_storyTools, tr("Steps"), "showScript");
     m_script->setCheckable(true);
     connect(m_script, &QPushButton::toggled, m_stepView, &QWidget::setVisible);
-    auto* save = new QPushButton(tr("Save"), m_tools);
+    for (QPushButton* button : {m_edit, m_script})
+        button->setProperty("kind", QStringLiteral("choice"));
+    QPushButton* save = addTool(m_storyTools, tr("Save"), "storySaveMenu");
     save->setMenu(new QMenu(save));
+    save->menu()->addActions({m_saveScript, m_saveScriptAs});
+    save->menu()->addSeparator();
     save->menu()->addActions(m_acts->saveActions());
-    auto* present = new QPushButton(tr("Present"), m_tools);
-    present->setObjectName(QStringLiteral("presentStory"));
+    QPushButton* present = addTool(m_storyTools, tr("Present"), "presentStory");
     present->setToolTip(tr("Shows the story on the full screen, message by message (F11)"));
     connect(present, &QPushButton::clicked, m_acts, &StoryActs::present);
-    auto* row = new QHBoxLayout(m_tools);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(8);
-    for (QPushButton* button : {m_script, save, present})
-        row->addWidget(button);
 }
 
 QLayout* StoriesPage::buildControls()

@@ -8,12 +8,13 @@
 namespace ringmaster {
 
 StoryActs::StoryActs(const PageContext& context, const scenario::Script& chosen, const SlideDeck& shown,
-                     Page& page)
+                     Page& page, std::function<bool()> checkScript)
     : QObject(&page)
     , m_context(context)
     , m_chosen(chosen)
     , m_shown(shown)
     , m_page(page)
+    , m_checkScript(std::move(checkScript))
     , m_saveHtml(page.addAction(tr("Save the story as HTML…"), this,
                                 [this] { askAndSaveStory(PictureFormats::Html); }))
     , m_savePdf(page.addAction(tr("Save the story as PDF…"), this,
@@ -28,6 +29,8 @@ StoryActs::StoryActs(const PageContext& context, const scenario::Script& chosen,
 
 void StoryActs::askAndSaveStory(PictureFormats format)
 {
+    if (!m_checkScript())
+        return;
     choosePictureFile(&m_page, format, m_shown.current().title,
                       [this](const QString& path) { saveStory(path); });
 }
@@ -40,6 +43,8 @@ void StoryActs::allowSavingStory(bool isAllowed)
 
 void StoryActs::present()
 {
+    if (!m_checkScript())
+        return;
     delete m_presentation;
     auto* window = new StoryPresentation(m_chosen, m_context.theme, &m_page);
     m_presentation = window;

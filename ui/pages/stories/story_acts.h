@@ -15,8 +15,9 @@ class StoryActs : public QObject {
     Q_OBJECT
 public:
     // Adds the actions to the page, which becomes the parent. The other arguments must live as long as the
-    // page.
-    StoryActs(const PageContext& context, const scenario::Script& chosen, const SlideDeck& shown, Page& page);
+    // page. checkScript: brings `chosen` up to date, or shows its error and returns false.
+    StoryActs(const PageContext& context, const scenario::Script& chosen, const SlideDeck& shown, Page& page,
+              std::function<bool()> checkScript);
 
     QList<QAction*> saveActions() const { return {m_saveHtml, m_savePdf, m_savePicture}; }
     void present();
@@ -33,6 +34,7 @@ private:
     const scenario::Script& m_chosen;
     const SlideDeck& m_shown;
     Page& m_page;
+    const std::function<bool()> m_checkScript;
     QAction* m_saveHtml;
     QAction* m_savePdf;
     QAction* m_savePicture;
