@@ -370,10 +370,10 @@ void MainWindowTest::closingAsksAboutUnsentInput()
     QTest::keyClicks(m_window->findChild<QWidget*>(QStringLiteral("writeValue")), QStringLiteral("milk"));
     m_window->close();
     QVERIFY(m_window->isVisible());
-    auto* prompt = m_window->findChild<QDialog*>(QStringLiteral("unsavedPrompt"));
+    auto* prompt = m_window->findChild<LeavePrompt*>();
     QVERIFY(prompt);
-    QVERIFY(prompt->findChild<QLabel*>()->text().contains(u"Write form"));
-    auto* close = prompt->findChild<QPushButton*>(QStringLiteral("discard"));
+    QVERIFY(prompt->findChildren<QLabel*>().last()->text().contains(u"typed into the Write form"));
+    auto* close = prompt->findChild<QPushButton*>(QStringLiteral("leaveRunning"));
     QVERIFY(!close->isDefault());
     close->click();
     QVERIFY(!m_window->isVisible());

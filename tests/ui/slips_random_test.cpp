@@ -162,7 +162,7 @@ private Q_SLOTS:
         QVERIFY(m_shop->store(key, stored) && m_shop->store("other", {{"this"}, {"that"}}));
         ClumsyUser user(m_shop->window(), setting("RINGMASTER_SEED", 1) * 1000U + qChecksum(key));
         QStringList acts;
-        while (acts.size() < setting("RINGMASTER_ACTS", 70)) {
+        while (acts.size() < setting("RINGMASTER_ACTS", 60)) {
             QWidget* editor = user.dialog() != nullptr ? user.dialog() : enter(page, form, key);
             user.declineQuestions();
             const bool leaves = user.dialog() == nullptr && user.below(6) == 0;

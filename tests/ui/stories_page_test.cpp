@@ -317,7 +317,7 @@ void StoriesPageTest::anUnsavedScriptIsNotDroppedUnasked()
     QVERIFY(showGallery() && press("newStory") && answer("cancel"));
     QVERIFY(press("openStory") && chooseFile(m_folder.filePath(u"mine.ring"_s)) && answer("cancel"));
     QVERIFY(chooseStory(u"Swizzle"_s) && press("editStory") && answer("cancel"));
-    QVERIFY(!DraftGuard::mayDropAll(*m_window, [] { QFAIL("the window closes"); }) && answer("cancel"));
+    QVERIFY(!DraftGuard::askToSave(*m_window, [] { QFAIL("the window closes"); }) && answer("cancel"));
     QVERIFY(script()->toPlainText().contains(u"# typed"));
     QVERIFY(showGallery() && press("newStory") && answer("discard"));
     QVERIFY(script()->toPlainText().startsWith(u"title My story"));

@@ -248,7 +248,9 @@ void TextsTest::everyPromptSpeaksTheLanguageOfTheUser_data()
     QTest::newRow("keys") << Open([this] { showShortcuts({}, m_window.get()); });
     QTest::newRow("about") << Open([this] { showAbout(m_window.get()); });
     QTest::newRow("close") << Open([this] {
-        (new LeavePrompt({{QStringLiteral("n1")}, {QStringLiteral("n2")}}, m_window.get()))->open();
+        (new LeavePrompt({{QStringLiteral("n1")}, {QStringLiteral("n2")}, {QStringLiteral("k")}},
+                         m_window.get()))
+            ->open();
     });
     QTest::newRow("danger") << Open([this] {
         DangerPrompt::ask({}, {QStringLiteral("demo"), 0, true}, m_window.get(), [] {});

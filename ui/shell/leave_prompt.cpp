@@ -46,7 +46,8 @@ LeavePrompt::LeavePrompt(const LooseEnds& ends, QWidget* parent)
         addText(tr("If they keep running, the window finds them the next time. If they stop, they keep their "
                    "data and start again with the window."),
                 QStringLiteral("secondary"));
-
+    for (const QString& draft : ends.drafts)
+        addText(tr("Closing discards %1.").arg(draft), QStringLiteral("warning"));
     if (!ends.faults.isEmpty()) {
         addText(tr("Still broken: %1.").arg(firstLooseEnds(ends.faults).join(QStringLiteral("; "))),
                 QStringLiteral("warning"));
@@ -88,8 +89,9 @@ QLayout* LeavePrompt::buildButtons(const LooseEnds& ends)
         buttons->addWidget(usual);
     }
     usual->setProperty("kind", QStringLiteral("primary"));
-    usual->setDefault(true);
-    usual->setFocus();
+    QPushButton* onReturn = ends.drafts.isEmpty() ? usual : cancel; // Return discards no input
+    onReturn->setDefault(true);
+    onReturn->setFocus();
     return buttons;
 }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The question before the window closes: whether its nodes stop, and whether faults are healed.
+// The question before the window closes: whether its nodes stop, and whether faults are healed. It also names
+// input that would be lost.
 #pragma once
 
 #include <QDialog>
@@ -11,8 +12,9 @@ namespace ringmaster {
 struct LooseEnds {
     QStringList runningNodes = {}; // that the window can stop
     QStringList faults = {};       // a line for each
+    QStringList drafts = {};       // see DraftGuard::namesWithoutSave()
 
-    bool isEmpty() const { return runningNodes.isEmpty() && faults.isEmpty(); }
+    bool isEmpty() const { return runningNodes.isEmpty() && faults.isEmpty() && drafts.isEmpty(); }
 };
 
 // What becomes of the cluster when the window closes.

@@ -52,7 +52,7 @@ void MainWindow::closeEvent(QCloseEvent* event)
         if (mayLeaveCluster())
             closeNow();
     };
-    event->setAccepted(DraftGuard::mayDropAll(*this, leaveCluster) && mayLeaveCluster());
+    event->setAccepted(DraftGuard::askToSave(*this, leaveCluster) && mayLeaveCluster());
 }
 
 bool MainWindow::mayLeaveCluster()
@@ -82,7 +82,8 @@ LooseEnds MainWindow::looseEnds() const
 {
     const auto* faults = findChild<FaultsPage*>();
     return {.runningNodes = m_source.isLocal() ? runningNames(m_source.processes()) : QStringList(),
-            .faults = faults != nullptr ? faults->brokenWords() : QStringList()};
+            .faults = faults != nullptr ? faults->brokenWords() : QStringList(),
+            .drafts = DraftGuard::namesWithoutSave(*this)};
 }
 
 void MainWindow::askToLeave()

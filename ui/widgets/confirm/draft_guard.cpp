@@ -35,10 +35,22 @@ void DraftGuard::whenDropped(const Proceed& proceed)
         proceed();
 }
 
-bool DraftGuard::mayDropAll(const QWidget& window, const Proceed& proceed)
+bool DraftGuard::askToSave(const QWidget& window, const Proceed& proceed)
 {
-    const QList<DraftGuard*> guards = window.findChildren<DraftGuard*>();
+    QList<DraftGuard*> guards = window.findChildren<DraftGuard*>();
+    guards.removeIf([](const DraftGuard* guard) { return !guard->m_draft.save; });
     return mayDropEach({guards.begin(), guards.end()}, proceed);
+}
+
+QStringList DraftGuard::namesWithoutSave(const QWidget& window)
+{
+    QStringList names;
+    for (const DraftGuard* guard : window.findChildren<DraftGuard*>()) {
+        if (!guard->m_draft.save)
+            names += guard->m_draft.unsaved();
+    }
+    names.removeAll(QString());
+    return names;
 }
 
 bool DraftGuard::mayDropEach(QList<QPointer<DraftGuard>> guards, const Proceed& proceed)

@@ -10,7 +10,7 @@
 
 #include <QObject>
 #include <QPointer>
-#include <QString>
+#include <QStringList>
 
 #include <functional>
 
@@ -41,8 +41,10 @@ public:
     // The same, but also calls `proceed` if there is no draft.
     void whenDropped(const Proceed& proceed);
 
-    // mayDrop() for all editors of the window, one after the other.
-    static bool mayDropAll(const QWidget& window, const Proceed& proceed);
+    // Before the window closes: mayDrop() for each of its editors that can save, one after the other.
+    static bool askToSave(const QWidget& window, const Proceed& proceed);
+    // Names the drafts of the other editors, for the one question with which the window closes.
+    static QStringList namesWithoutSave(const QWidget& window);
     // Saves the draft of a visible editor. Returns false if no such editor has a draft and a way to save it.
     static bool saveVisible(const QWidget& window);
 
