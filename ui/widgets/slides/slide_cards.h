@@ -4,7 +4,7 @@
 
 #include "ui/theme/theme.h"
 #include "ui/widgets/slides/slide.h"
-#include "ui/widgets/slides/text_card.h"
+#include "ui/theme/text_card.h"
 
 namespace ringmaster {
 

@@ -9,7 +9,7 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/scene/scene_geometry.h"
 #include "ui/widgets/slides/slide.h"
-#include "ui/widgets/slides/text_card.h"
+#include "ui/theme/text_card.h"
 
 #include <QTransform>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/slides/text_card.h"
+#include "ui/theme/text_card.h"
 
 #include <QPainter>
 #include <QTextLayout>
