@@ -308,6 +308,8 @@ void Importer::lookForNext(const JobPtr& job)
     m_keys.get(*Key::fromBytes(job->record.key), [this, job](const ClientResult<ClientValue>& found) {
         if (!found)
             retryOrFail(job, found.error());
+        else if (job->next == 0 && found->context == *job->context)
+            retryOrFail(job, notConfirmed()); // only a replica that this read has not asked has the change
         else if (job->isUnnamed)
             completeUnnamed(job, *found);
         else if (showsValue(*found, job->nextValue()))

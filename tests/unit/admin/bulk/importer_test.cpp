@@ -218,6 +218,28 @@ private Q_SLOTS:
         QVERIFY2(told->message.contains(QStringLiteral("may be stored")), qPrintable(told->message));
     }
 
+    // The dead coordinator had the first attempt on its disk, and a read of two other replicas misses it.
+    void aRetryWaitsForAReadThatShowsWhatItsConditionMet()
+    {
+        m_client->get(path);
+        const QByteArray absent = m_client->last.body;
+        int writes = 0;
+        int staleReads = 3;
+        FakeNode proxy([&](const FakeRequest& request) {
+            if (request.method == "GET" && request.path == path && staleReads-- > 0)
+                return FakeAnswer{FakeAnswer::Kind::Answer, 404, absent};
+            const FakeAnswer answer = forward(request);
+            return request.method == "PUT" && writes++ == 0 ? FakeAnswer{FakeAnswer::Kind::HangUp, 0, {}}
+                                                            : answer;
+        });
+        Importer importer({proxy.url()}, {});
+        importer.add({"k", {"v"}, 0});
+        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QCOMPARE(importer.written(), 1);
+        QVERIFY(staleReads < 0);
+        QCOMPARE(at(m_client->get(path), "siblings").toArray().size(), 1);
+    }
+
     void theConditionOfARetryTravelsInABatchToo()
     {
         m_client->ask("DELETE", path);
