@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The merge as a person uses it, and the clocks beside it.
+// The merge as a person uses it.
 #include "nodecore/client/merge/json_spacing.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/causality/sibling_clocks.h"
 #include "ui/widgets/merge/merge_view.h"
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/values/picture_view.h"
@@ -81,14 +80,6 @@ QByteArray pictureOf(Qt::GlobalColor colour)
     QBuffer buffer;
     image.save(&buffer, "PNG");
     return buffer.data();
-}
-
-QStringList printed(const SiblingClocks& clocks)
-{
-    QStringList rows;
-    for (const ClockRow& row : clocks.rows)
-        rows += row.counters.join(u'|');
-    return rows;
 }
 
 } // namespace
@@ -438,28 +429,6 @@ private Q_SLOTS:
         }
         QCOMPARE(shown, (QList<QColor>{Qt::red, Qt::blue, Qt::blue}));
         QCOMPARE(result(), pictureOf(Qt::blue));
-    }
-
-    void clocksShowWhyNoVersionReplacesAnother()
-    {
-        MergeVersions two = versionsOf({"x", "y"});
-        two.siblings[0].dot = u"a:3"_s;
-        two.siblings[0].clock = {{u"a"_s, 3}};
-        two.siblings[1].dot = u"b:1"_s;
-        two.siblings[1].clock = {{u"a"_s, 2}, {u"b"_s, 1}};
-        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
-                 (QStringList{u"3|0"_s, u"≤ 2|1"_s, u"3|1"_s}));
-        two.siblings[1].dot = u"a:4"_s;
-        two.siblings[1].clock = {{u"a"_s, 4}};
-        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {}, {})),
-                 (QStringList{u"≤ 2, 3"_s, u"≤ 2, 4"_s, u"1–4"_s}));
-        ClientVersion blind;
-        blind.dot = u"a:4"_s;
-        blind.seen.emplace();
-        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {blind}, {})).at(1), u"only 4"_s);
-        ClientVersion informed = blind;
-        informed.seen->insert(u"a"_s, 2);
-        QCOMPARE(printed(siblingClocks(two.siblings, two.names, {informed}, {})).at(1), u"1–2, 4"_s);
     }
 };
 

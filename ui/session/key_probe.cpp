@@ -69,7 +69,10 @@ KeyProbe::KeyProbe(ClusterSource& source, const ClusterFacts& facts, QObject* pa
     : QObject(parent)
     , m_source(source)
     , m_facts(facts)
-{}
+    , m_lineage(source)
+{
+    connect(&m_lineage, &KeyLineage::changed, this, &KeyProbe::changed);
+}
 
 KeyProbe::~KeyProbe() = default;
 
@@ -138,6 +141,7 @@ void KeyProbe::clear()
     m_placement.reset();
     m_versions.clear();
     m_oldCopies.clear();
+    m_lineage.clear();
     m_problem.clear();
 }
 
@@ -313,6 +317,8 @@ void KeyProbe::combine()
     const bool hasNoSiblings = m_key && isStrict(m_facts, *m_key);
     m_versions = hasNoSiblings ? QList<LetteredVersion>() : differingVersions(all);
     m_oldCopies = hasNoSiblings ? replacedCopies(all) : QList<ClientSibling>();
+    if (m_placement && !hasNoSiblings)
+        m_lineage.follow(*m_key, *m_placement);
     Q_EMIT changed();
 }
 

@@ -9,6 +9,7 @@
 #pragma once
 
 #include "ui/session/key_copies.h"
+#include "ui/session/key_lineage.h"
 #include "ui/session/key_value_port.h"
 
 #include <QObject>
@@ -41,6 +42,7 @@ public:
     const std::optional<ClientValue>& value() const { return m_value; }
     // The primaries, then the fallbacks that keep a hint for the key.
     const std::optional<ClientPlacement>& placement() const { return m_placement; }
+    const KeyLineage& lineage() const { return m_lineage; }
     const QString& problem() const { return m_problem; }
 
     bool differsBetweenSides() const { return !m_versions.isEmpty(); }
@@ -78,6 +80,7 @@ private:
     std::optional<ClientPlacement> m_placement;
     QList<LetteredVersion> m_versions;
     QList<ClientSibling> m_oldCopies;
+    KeyLineage m_lineage;
     QString m_problem;
 };
 

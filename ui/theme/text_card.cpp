@@ -4,7 +4,65 @@
 #include <QPainter>
 #include <QTextLayout>
 
+#include <algorithm>
+
 namespace ringmaster {
+
+TextCard TextCard::line(const QString& text, const TextStyle& style)
+{
+    constexpr double unwrapped = 100'000;
+    TextCard card;
+    card.add(text, style, {0, 0}, unwrapped);
+    return card;
+}
+
+TextCard TextCard::row(const QList<TextCard>& parts, double spacing, Qt::AlignmentFlag alignment)
+{
+    TextCard card;
+    for (const TextCard& part : parts)
+        card.growTo({0, part.size().height()});
+    const double share = alignment == Qt::AlignTop ? 0 : alignment == Qt::AlignBottom ? 1 : 0.5;
+    double x = 0;
+    for (const TextCard& part : parts) {
+        card.add(part, {x, (card.size().height() - part.size().height()) * share});
+        x += part.size().width() + spacing;
+    }
+    return card;
+}
+
+TextCard TextCard::column(const QList<TextCard>& parts, double spacing, Qt::AlignmentFlag alignment)
+{
+    TextCard card;
+    for (const TextCard& part : parts)
+        card.growTo({part.size().width(), 0});
+    const double share = alignment == Qt::AlignHCenter ? 0.5 : 0;
+    double y = 0;
+    for (const TextCard& part : parts) {
+        card.add(part, {(card.size().width() - part.size().width()) * share, y});
+        y += part.size().height() + spacing;
+    }
+    return card;
+}
+
+TextCard TextCard::grid(const QList<QList<TextCard>>& rows, QSizeF spacing)
+{
+    QList<double> widths;
+    for (const QList<TextCard>& cells : rows) {
+        widths.resize(std::max(widths.size(), cells.size()));
+        for (qsizetype at = 0; at < cells.size(); ++at)
+            widths[at] = std::max(widths.at(at), cells.at(at).size().width());
+    }
+    QList<TextCard> lines;
+    for (const QList<TextCard>& cells : rows) {
+        QList<TextCard> widened;
+        for (qsizetype at = 0; at < cells.size(); ++at) {
+            widened.emplaceBack().add(cells.at(at), {0, 0});
+            widened.last().growTo({widths.at(at), 0});
+        }
+        lines.append(row(widened, spacing.width()));
+    }
+    return column(lines, spacing.height());
+}
 
 void TextCard::add(const QString& text, const TextStyle& style, QPointF at, double mostWidth)
 {
@@ -27,28 +85,43 @@ void TextCard::add(const QString& text, const TextStyle& style, QPointF at, doub
 
 void TextCard::addBelow(const QString& text, const TextStyle& style, double mostWidth)
 {
-    const double gap = m_lines.isEmpty() ? 0 : style.font.pixelSize() / 4.0;
-    add(text, style, {0, m_content.height() + gap}, mostWidth);
+    const double spacing = m_lines.isEmpty() ? 0 : style.font.pixelSize() / 4.0;
+    add(text, style, {0, m_content.height() + spacing}, mostWidth);
 }
 
-void TextCard::widenTo(double contentWidth)
+void TextCard::add(TextCard part, QPointF at)
 {
-    m_content = m_content.expandedTo({contentWidth, 0});
+    part.moveTo(at);
+    growTo({part.box().right(), part.box().bottom()});
+    m_parts.push_back(std::move(part));
+}
+
+void TextCard::addAround(const TextCard& part, QPointF centre)
+{
+    add(part, centre - QPointF(part.size().width(), part.size().height()) / 2);
 }
 
 void TextCard::paint(QPainter& painter) const
 {
-    painter.setPen(m_ground.frame);
-    painter.setBrush(m_ground.fill);
-    painter.drawRoundedRect(box(), m_ground.corner, m_ground.corner);
+    if (m_ground.frame.style() != Qt::NoPen || m_ground.fill.style() != Qt::NoBrush) {
+        painter.setPen(m_ground.frame);
+        painter.setBrush(m_ground.fill);
+        painter.drawRoundedRect(box(), m_ground.corner, m_ground.corner);
+    }
+    const QTransform outside = painter.transform();
+    painter.translate(m_topLeft + QPointF(m_padding.width(), m_padding.height()));
+    for (const auto& [path, pen] : m_strokes)
+        painter.strokePath(path, pen);
     for (const Line& line : m_lines) {
         const double indent =
             line.style.alignment == Qt::AlignHCenter ? (m_content.width() - line.width) / 2 : 0;
         painter.setFont(line.style.font);
         painter.setPen(line.style.colour);
-        painter.drawText(m_topLeft + line.baseline + QPointF(m_padding.width() + indent, m_padding.height()),
-                         line.text);
+        painter.drawText(line.baseline + QPointF(indent, 0), line.text);
     }
+    for (const TextCard& part : m_parts)
+        part.paint(painter);
+    painter.setTransform(outside);
 }
 
 } // namespace ringmaster

@@ -1,12 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Lines of text with their places, on an optional ground. The card grows with its text, and cuts none of it.
+// Lines of text, strokes and smaller cards with their places, on an optional ground. The card grows with its
+// content, and cuts none of it. A value.
 #pragma once
 
 #include <QColor>
 #include <QFont>
 #include <QList>
+#include <QPainterPath>
 #include <QPen>
 #include <QRectF>
+
+#include <vector>
 
 class QPainter;
 
@@ -30,10 +34,24 @@ public:
         : m_padding(padding)
     {}
 
+    // A card with one line of text, however long.
+    static TextCard line(const QString& text, const TextStyle& style);
+    // alignment: across the row or the column.
+    static TextCard row(const QList<TextCard>& parts, double spacing,
+                        Qt::AlignmentFlag alignment = Qt::AlignVCenter);
+    static TextCard column(const QList<TextCard>& parts, double spacing,
+                           Qt::AlignmentFlag alignment = Qt::AlignLeft);
+    // Each cell stands at the left of its column, and in the middle of its row. Rows may be short.
+    static TextCard grid(const QList<QList<TextCard>>& rows, QSizeF spacing);
+
     // Wraps the text to `mostWidth`. at: from the top left corner of the card's content.
     void add(const QString& text, const TextStyle& style, QPointF at, double mostWidth);
     void addBelow(const QString& text, const TextStyle& style, double mostWidth);
-    void widenTo(double contentWidth);
+    void add(TextCard part, QPointF at);
+    void addAround(const TextCard& part, QPointF centre);
+    // The card does not grow with a stroke.
+    void addStroke(const QPainterPath& path, const QPen& pen) { m_strokes.append({path, pen}); }
+    void growTo(QSizeF content) { m_content = m_content.expandedTo(content); }
     void setGround(const Ground& ground) { m_ground = ground; }
 
     QSizeF contentSize() const { return m_content; }
@@ -56,6 +74,8 @@ private:
     QPointF m_topLeft;
     Ground m_ground;
     QList<Line> m_lines;
+    QList<std::pair<QPainterPath, QPen>> m_strokes;
+    std::vector<TextCard> m_parts;
 };
 
 } // namespace ringmaster

@@ -2,10 +2,11 @@
 #include "ui/pages/conflicts/conflict_view.h"
 
 #include "ui/session/access/permissions.h"
+#include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/causality/causality_area.h"
-#include "ui/widgets/causality/clock_table.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/merge/merge_view.h"
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/values/value_view.h"
@@ -53,11 +54,39 @@ QList<ClientVersion> withSiblings(QList<ClientVersion> history, const QList<Clie
     return history;
 }
 
-void nameVertex(CausalGraph& graph, const QString& dot, const QString& name)
+struct NamedVersion {
+    QString dot;
+    QString name;
+};
+
+CausalGraph withNames(CausalGraph graph, const QList<NamedVersion>& named)
 {
-    const auto vertex = std::ranges::find(graph.vertices, dot, &CausalVertex::dot);
-    if (vertex != graph.vertices.end())
-        vertex->name.prepend(name + u" · "_s);
+    for (const NamedVersion& version : named) {
+        const auto vertex = std::ranges::find(graph.vertices, version.dot, &CausalVertex::dot);
+        if (vertex != graph.vertices.end())
+            vertex->name.prepend(version.name + u" · "_s);
+    }
+    return graph;
+}
+
+CausalGraph withDots(CausalGraph graph, const ClusterFacts& facts)
+{
+    for (CausalVertex& vertex : graph.vertices)
+        vertex.name = dotWords(facts, vertex.dot);
+    return graph;
+}
+
+// "n2*kqa:1, after n1:4".
+QString exactWords(const QString& dot, const QList<ClientVersion>& versions, const ClusterFacts& facts)
+{
+    const auto seen =
+        std::ranges::find(versions, dot, &ClientVersion::dot)->seen.value_or(QMap<QString, quint64>());
+    QList<QPair<QString, quint64>> clock;
+    for (auto entry = seen.begin(); entry != seen.end(); ++entry)
+        clock.append({entry.key(), *entry});
+    return clock.isEmpty()
+               ? dotWords(facts, dot)
+               : ConflictView::tr("%1, after %2").arg(dotWords(facts, dot), clockWords(facts, clock));
 }
 
 } // namespace
@@ -65,10 +94,12 @@ void nameVertex(CausalGraph& graph, const QString& dot, const QString& name)
 ConflictView::ConflictView(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_why(makeLabel({}, u"body"_s, this))
+    , m_details(new DetailsLink(tr("Exact dots and actors"), this))
     , m_graphSwitch(new QPushButton(this))
     , m_graph(new CausalityView(theme))
     , m_graphArea(new CausalityArea(m_graph, this))
     , m_clocks(new ClockTable(theme, this))
+    , m_clockLine(new ClockTable(theme, this))
     , m_soleValue(new ValueView(theme, this))
     , m_merge(new MergeView(theme, this))
     , m_write(new QPushButton(this))
@@ -86,6 +117,7 @@ ConflictView::ConflictView(const Theme& theme, QWidget* parent)
     connect(m_merge, &MergeView::said, this, &ConflictView::said);
     connect(m_soleValue, &ValueView::said, this, &ConflictView::said);
     connect(m_graph, &CausalityView::versionAsked, m_graph, &CausalityView::choose);
+    connect(m_details, &QPushButton::toggled, this, &ConflictView::showDetails);
     connect(m_graphSwitch, &QPushButton::clicked, this, [this] {
         m_wantsGraph = m_graphArea->isHidden();
         showGraph();
@@ -99,6 +131,10 @@ void ConflictView::layOut()
     m_why->setWordWrap(true);
     m_graphSwitch->setObjectName(u"conflictGraphSwitch"_s);
     m_graphSwitch->setProperty("kind", u"link"_s);
+    m_details->setObjectName(u"conflictDetails"_s);
+    m_details->setToolTip(plainToolTip(actorLegend()));
+    m_clocks->setObjectName(u"conflictClocks"_s);
+    m_clockLine->setForm(ClockTable::Form::OneLine);
     m_soleValue->setCaption(tr("The value"));
     m_write->setObjectName(u"writeMerge"_s);
     m_write->setProperty("kind", u"primary"_s);
@@ -125,6 +161,8 @@ QWidget* ConflictView::makeScrolledPart()
     auto* body = new QWidget;
     auto* sentence = new QHBoxLayout;
     sentence->addWidget(m_why, 1);
+    sentence->addWidget(m_clockLine, 0, Qt::AlignTop);
+    sentence->addWidget(m_details, 0, Qt::AlignTop);
     sentence->addWidget(m_graphSwitch, 0, Qt::AlignTop);
     auto* reasons = new QHBoxLayout;
     reasons->addWidget(m_graphArea, 1);
@@ -147,7 +185,8 @@ QWidget* ConflictView::makeScrolledPart()
 void ConflictView::resizeEvent(QResizeEvent* event)
 {
     QWidget::resizeEvent(event);
-    m_clocks->setShowsRemarks(width() >= leastWidthWithRemarks);
+    m_clocks->setForm(width() >= leastWidthWithRemarks ? ClockTable::Form::Whole
+                                                       : ClockTable::Form::WithoutRemarks);
 }
 
 void ConflictView::clear()
@@ -161,31 +200,34 @@ void ConflictView::clear()
 
 void ConflictView::showMerging(bool isMerging)
 {
-    for (QWidget* part : std::initializer_list<QWidget*>{m_graphSwitch, m_clocks, m_merge, m_write, m_foot})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_details, m_graphSwitch, m_clocks, m_clockLine,
+                                                         m_merge, m_write, m_foot})
         part->setVisible(isMerging);
     if (!isMerging)
         m_merge->clear();
 }
 
-void ConflictView::showValue(const ClientValue& value, const QList<ClientVersion>& history,
+void ConflictView::showValue(const Key& key, const ClientValue& value, const QList<ClientVersion>& history,
                              const ClusterFacts& facts)
 {
     const QList<ClientSibling>& siblings = value.siblings;
     const QList<ClientVersion> versions = withSiblings(history, siblings);
     const bool isConflict = siblings.size() > 1;
-    CausalGraph graph = causalGraph(versions, facts);
     m_hidesTypes = value.hidesContentTypes;
+    QList<NamedVersion> named;
+    QMap<QString, QString> letters; // of the siblings, by their dots
     if (isConflict) {
         MergeVersions merged{.siblings = siblings, .names = siblingLetters(siblings.size())};
         if (const ClientVersion* ancestor = commonAncestor(versions); ancestor && !ancestor->deleted) {
             merged.ancestor = ancestor->value;
             merged.forks = forksOf(siblings, versions);
-            nameVertex(graph, ancestor->dot, tr("Before"));
+            named.append({ancestor->dot, tr("Before")});
         }
-        for (qsizetype at = 0; at < siblings.size(); ++at)
-            nameVertex(graph, siblings.at(at).dot, merged.names.at(at));
-        m_why->setText(whySiblings(versions, facts));
-        m_clocks->setClocks(siblingClocks(siblings, merged.names, versions, facts.actors), facts.hues);
+        for (qsizetype at = 0; at < siblings.size(); ++at) {
+            named.append({siblings.at(at).dot, merged.names.at(at)});
+            letters.insert(siblings.at(at).dot, merged.names.at(at));
+        }
+        m_why->setText(whySiblings(versions, letters, facts));
         m_merge->setVersions(merged);
     } else {
         m_why->setText(siblings.isEmpty()
@@ -193,13 +235,36 @@ void ConflictView::showValue(const ClientValue& value, const QList<ClientVersion
                            : tr("There is no conflict: every replica that answered agrees on one value."));
         m_soleValue->setValue(siblings.value(0).value);
     }
-    m_graph->setGraph(graph, isConflict);
-    m_graphArea->updateGeometry();
+    const KeyClocks clocks = clocksOnCluster(key, {.history = versions, .copies = {siblings}}, facts);
+    m_plainClocks.clear();
+    m_exactClocks.clear();
+    for (const auto& [dot, name] : std::as_const(named)) {
+        m_plainClocks.append({name, clocks.of(dot), aheadWords(clocks.of(dot))});
+        m_exactClocks.append({name, clocks.of(dot), exactWords(dot, versions, facts)});
+    }
+    m_clockLine->setRows(m_plainClocks.last(letters.size()));
+    const ClockRow both{letters.size() == 2 ? tr("Both") : tr("All"), clocks.joined(letters.keys()),
+                        tr("what the merge replaces")};
+    m_plainClocks.append(both);
+    m_exactClocks.append(both);
+    const CausalGraph graph = causalGraph(versions, facts);
+    m_plainGraph = withNames(graph, named);
+    m_exactGraph = withNames(withDots(graph, facts), named);
+    showDetails();
     m_graphArea->show();
     m_soleValue->setVisible(siblings.size() == 1);
     showMerging(isConflict);
     if (isConflict)
         showGraph();
+}
+
+void ConflictView::showDetails()
+{
+    const bool isExact = m_details->isChecked();
+    const bool isConflict = m_plainClocks.size() > 1;
+    m_graph->setGraph(isExact ? m_exactGraph : m_plainGraph, isConflict);
+    m_graphArea->updateGeometry();
+    m_clocks->setRows(isExact ? m_exactClocks : m_plainClocks);
 }
 
 // The graph folds away when the document needs the room.
@@ -211,6 +276,8 @@ void ConflictView::showGraph()
     const bool isShown = m_wantsGraph.value_or(differing <= mostPartsBelowGraph);
     m_graphArea->setVisible(isShown);
     m_clocks->setVisible(isShown);
+    m_details->setVisible(isShown);
+    m_clockLine->setVisible(!isShown && width() >= leastWidthWithRemarks);
     m_graphSwitch->setText(isShown ? tr("Hide the graph") : tr("Show the graph"));
 }
 

@@ -5,6 +5,8 @@
 
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_client.h"
+#include "ui/widgets/causality/causal_graph.h"
+#include "ui/widgets/causality/clock_table.h"
 
 #include <QWidget>
 
@@ -17,7 +19,6 @@ namespace ringmaster {
 
 class CausalityArea;
 class CausalityView;
-class ClockTable;
 class MergeDraft;
 class MergeView;
 class Theme;
@@ -33,7 +34,8 @@ public:
     // Drops the merge. Call this before another key is shown.
     void clear();
     // value: with the oldest sibling first. history: as mergedHistory() returns it; may be empty.
-    void showValue(const ClientValue& value, const QList<ClientVersion>& history, const ClusterFacts& facts);
+    void showValue(const Key& key, const ClientValue& value, const QList<ClientVersion>& history,
+                   const ClusterFacts& facts);
     void showUnread(const QString& reason); // what was shown before stays
     void setBusy(bool isBusy);
     void setRefusal(const QString& refusal); // why the user may not write the key; empty: no reason
@@ -52,6 +54,7 @@ private:
     QWidget* makeScrolledPart();
     void showMerging(bool isMerging);
     void showGraph();
+    void showDetails();
     void showFoot();
 
     QString m_refusal;
@@ -60,10 +63,16 @@ private:
     bool m_hidesTypes = false;
     std::optional<bool> m_wantsGraph; // nothing: the user has not chosen
     QLabel* m_why;
+    CausalGraph m_plainGraph;
+    QList<ClockRow> m_plainClocks;
+    CausalGraph m_exactGraph;
+    QList<ClockRow> m_exactClocks;
+    QPushButton* m_details;
     QPushButton* m_graphSwitch;
     CausalityView* m_graph;
     CausalityArea* m_graphArea;
     ClockTable* m_clocks;
+    ClockTable* m_clockLine; // stands in for the table while the graph is folded
     ValueView* m_soleValue;
     MergeView* m_merge;
     QPushButton* m_write;

@@ -310,7 +310,7 @@ void ConflictsPage::showConflict()
                      : siblings.isEmpty() ? tr("deleted")
                                           : tr("✓ one value"));
     setLook(m_state, "role", isConflict ? QStringLiteral("warning") : QStringLiteral("good"));
-    m_view->showValue(*m_value, mergedHistory(m_histories), m_context.session.facts());
+    m_view->showValue(*m_key, *m_value, mergedHistory(m_histories), m_context.session.facts());
 }
 
 } // namespace ringmaster

@@ -7,6 +7,7 @@
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/scene/range_moves.h"
 #include "ui/widgets/updates/update_words.h"
 
@@ -63,6 +64,7 @@ void LiveFeed::showFacts()
         scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
     m_captions = versionCaptions(m_session.keyAnswers());
+    m_clocks = clocksByNode(m_session.keyAnswers(), m_session.facts());
     addVersions(scene);
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
         for (const ShownNode& node : std::as_const(scene.nodes)) {
@@ -135,6 +137,8 @@ void LiveFeed::addVersions(ClusterScene& scene) const
     for (ShownNode& node : scene.nodes) {
         if (m_captions.contains(node.name) && node.isRunning())
             node.caption = {m_captions.value(node.name)};
+        if (node.isRunning())
+            node.clocks = m_clocks.value(node.name);
     }
 }
 
@@ -162,7 +166,7 @@ void LiveFeed::tellOfJoin(const QString& key, crdt::Type kind)
 void LiveFeed::tellOfKey()
 {
     const KeyProbe& answers = m_session.keyAnswers();
-    if (versionCaptions(answers) != m_captions)
+    if (versionCaptions(answers) != m_captions || clocksByNode(answers, m_session.facts()) != m_clocks)
         showFacts();
     const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
     if (const std::optional<crdt::Type> kind = mergingKindOf(answers))

@@ -57,11 +57,17 @@ QString writerOf(const ClusterFacts& facts, const QString& dot)
     return facts.actors.nameOf(dot.section(QLatin1Char(':'), 0, 0)).node;
 }
 
+QString through(const ClientVersion& version, const ClusterFacts& facts)
+{
+    const QString writer = writerOf(facts, version.dot);
+    return writer.isEmpty() ? graphText("through an unknown node") : graphText("through %1").arg(writer);
+}
+
 CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
 {
     CausalVertex vertex;
     vertex.dot = version.dot;
-    vertex.name = dotWords(facts, version.dot);
+    vertex.name = through(version, facts);
     vertex.node = writerOf(facts, version.dot);
     if (!vertex.node.isEmpty())
         vertex.hue = facts.hues.hueOf(vertex.node);
@@ -71,34 +77,27 @@ CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
     return vertex;
 }
 
-QString through(const ClientVersion& version, const ClusterFacts& facts)
-{
-    const QString writer = writerOf(facts, version.dot);
-    return writer.isEmpty() ? graphText("through an unknown node") : graphText("through %1").arg(writer);
-}
-
-QString whyTwo(const ClientVersion& first, const ClientVersion& second, const ClientVersion* ancestor,
+QString whyTwo(const QList<ClientVersion>& versions, const QMap<QString, QString>& names,
                const ClusterFacts& facts)
 {
+    const ClientVersion& first = *presentOf(versions).first();
+    const ClientVersion& second = *presentOf(versions).last();
     const double gapMs = static_cast<double>(second.writtenMs - first.writtenMs);
     const QString later =
         gapMs >= 1 ? graphText("%1 later").arg(latencyWords(gapMs)) : graphText("at the same moment");
-    if (ancestor != nullptr)
-        return graphText(
-                   "Two clients read %1. One wrote %2; %3 the other wrote %4. Neither had read the other's "
-                   "write, so both are kept.")
-            .arg(dotWords(facts, ancestor->dot), through(first, facts), later, through(second, facts));
-    if (second.seen && second.seen->isEmpty())
-        return graphText(
-                   "%1 was written %2. %3 came %4, %5, from a client that had not read the key, so both are "
-                   "kept.")
-            .arg(dotWords(facts, first.dot), through(first, facts), dotWords(facts, second.dot), later,
-                 through(second, facts));
-    return graphText(
-               "%1 was written %2; %3 %4 followed %5. Its writer had not read the first one, so both are "
-               "kept.")
-        .arg(dotWords(facts, first.dot), through(first, facts), later, dotWords(facts, second.dot),
-             through(second, facts));
+    QString text =
+        graphText("%1 was written %2; %3 %4 followed %5. Its writer had not read the first one, so both "
+                  "are kept.");
+    if (commonAncestor(versions) != nullptr)
+        text =
+            graphText("Two clients read the same version. One wrote %1 %2; %3 the other wrote %4 %5. Neither "
+                      "had read the other's write, so both are kept.");
+    else if (second.seen && second.seen->isEmpty())
+        text =
+            graphText("%1 was written %2. %4 came %3, %5, from a client that had not read the key, so both "
+                      "are kept.");
+    return text.arg(names.value(first.dot), through(first, facts), later, names.value(second.dot),
+                    through(second, facts));
 }
 
 } // namespace
@@ -136,13 +135,14 @@ CausalGraph causalGraph(const QList<ClientVersion>& versions, const ClusterFacts
     return graph;
 }
 
-QString whySiblings(const QList<ClientVersion>& versions, const ClusterFacts& facts)
+QString whySiblings(const QList<ClientVersion>& versions, const QMap<QString, QString>& names,
+                    const ClusterFacts& facts)
 {
     const QList<const ClientVersion*> present = presentOf(versions);
     if (present.size() < 2)
         return {};
     if (present.size() == 2)
-        return whyTwo(*present.first(), *present.last(), commonAncestor(versions), facts);
+        return whyTwo(versions, names, facts);
     const bool areBlind = std::all_of(present.begin() + 1, present.end(), [](const ClientVersion* version) {
         return version->seen && version->seen->isEmpty();
     });

@@ -14,7 +14,7 @@ namespace ringmaster {
 
 struct CausalVertex {
     QString dot;  // as in ClientVersion
-    QString name; // "n1:4"
+    QString name; // "through n1"
     QString node; // that took the write; empty: its store is gone
     int hue = 0;
     qint64 writtenMs = 0;
@@ -38,7 +38,9 @@ struct CausalGraph {
 // versions: as mergedHistory() returns them. All siblings, up to mostVertices, and the latest of the others.
 CausalGraph causalGraph(const QList<ClientVersion>& versions, const ClusterFacts& facts);
 
-// Why there are several siblings, in a sentence or two: "Two clients read n1:3. One wrote through n1, ..."
-QString whySiblings(const QList<ClientVersion>& versions, const ClusterFacts& facts);
+// Why there are several siblings, in a sentence or two: "Two clients read the same version. One wrote A
+// through n1, ..." names: of the siblings, by their dots.
+QString whySiblings(const QList<ClientVersion>& versions, const QMap<QString, QString>& names,
+                    const ClusterFacts& facts);
 
 } // namespace ringmaster

@@ -1,107 +1,112 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/causality/clock_table.h"
 
-#include "ui/session/cluster_facts.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/theme/theme.h"
+#include "ui/widgets/causality/clock_card.h"
 
-#include <QBoxLayout>
-#include <QHeaderView>
+#include <QPainter>
 #include <QScrollBar>
-#include <QTableWidget>
+
+#include <algorithm>
 
 namespace ringmaster {
-
-using namespace Qt::StringLiterals;
-
 namespace {
 
-constexpr int clockRowHeight = 26;
-constexpr QSize mostClockRoom{460, 160};
+constexpr QSize mostClockRoom{460, 176};
+constexpr qsizetype mostClocksInLine = 3;
 
 } // namespace
 
+class ClockTable::Sheet : public QWidget {
+public:
+    void setCard(const TextCard& card)
+    {
+        m_card = card;
+        m_card.moveTo({1, 1});
+        resize(card.size().toSize() + QSize(3, 3));
+        update();
+    }
+
+protected:
+    void paintEvent(QPaintEvent* /*event*/) override
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        m_card.paint(painter);
+    }
+
+private:
+    TextCard m_card;
+};
+
 ClockTable::ClockTable(const Theme& theme, QWidget* parent)
-    : QFrame(parent)
+    : QScrollArea(parent)
     , m_theme(theme)
-    , m_table(new QTableWidget(this))
+    , m_sheet(new Sheet)
 {
-    setProperty("card", u"panel"_s);
-    m_table->setObjectName(u"conflictClocks"_s);
-    m_table->setAccessibleName(tr("Vector clocks"));
-    m_table->setToolTip(plainToolTip(tr("Each node counts the writes of this key that it takes. A version "
-                                        "replaces another only if it has all of the other's writes.") +
-                                     u'\n' + actorLegend()));
-    m_table->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_table->setSelectionMode(QAbstractItemView::SingleSelection);
-    m_table->setTabKeyNavigation(false);
-    m_table->setShowGrid(false);
-    m_table->setWordWrap(false);
-    m_table->verticalHeader()->hide();
-    m_table->verticalHeader()->setDefaultSectionSize(clockRowHeight);
-    m_table->horizontalHeader()->setSectionsClickable(false);
-    m_table->horizontalHeader()->setHighlightSections(false);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(8, 4, 8, 4);
-    layout->addWidget(m_table);
+    setWidget(m_sheet);
+    setFrameShape(QFrame::NoFrame);
+    setAccessibleName(tr("Vector clocks"));
+    setToolTip(plainToolTip(clockLegend()));
     connect(&theme, &Theme::changed, this, &ClockTable::fill);
 }
 
-void ClockTable::setClocks(const SiblingClocks& clocks, const NodeHues& hues)
+void ClockTable::setRows(QList<ClockRow> rows)
 {
-    m_clocks = clocks;
-    m_hues = hues;
+    rows.removeIf([](const ClockRow& row) { return row.clock.isEmpty(); });
+    m_rows = rows;
+    QStringList sentences;
+    for (const ClockRow& row : std::as_const(m_rows))
+        sentences.append(QStringLiteral("%1: %2; %3.").arg(row.name, spokenClock(row.clock), row.remark));
+    setAccessibleDescription(sentences.join(u' '));
     fill();
 }
 
-void ClockTable::setShowsRemarks(bool shows)
+void ClockTable::setForm(Form form)
 {
-    if (std::exchange(m_showsRemarks, shows) != shows)
+    if (std::exchange(m_form, form) != form)
         fill();
 }
 
 void ClockTable::fill()
 {
-    QStringList titles{m_table->accessibleName()};
-    for (const ActorName& actor : std::as_const(m_clocks.actors))
-        titles += actor.text;
-    if (m_showsRemarks)
-        titles += QString();
-    m_table->setColumnCount(static_cast<int>(titles.size()));
-    m_table->setHorizontalHeaderLabels(titles);
-    m_table->setRowCount(static_cast<int>(m_clocks.rows.size()));
-    for (int row = 0; row < m_table->rowCount(); ++row)
-        fillRow(row);
-    m_table->resizeColumnsToContents();
-    const QHeaderView* head = m_table->horizontalHeader();
-    QSize size(head->length(), head->sizeHint().height() + m_table->verticalHeader()->length());
-    const int bar = m_table->verticalScrollBar()->sizeHint().width();
-    if (size.boundedTo(mostClockRoom) != size)
-        size = size.boundedTo(mostClockRoom) + QSize(bar, bar);
-    m_table->setFixedSize(size);
+    m_sheet->setCard(m_rows.isEmpty() ? TextCard() : m_form == Form::OneLine ? oneLine() : table());
+    QSize size = m_sheet->size();
+    const bool scrolls = size.boundedTo(mostClockRoom) != size;
+    const int bar = verticalScrollBar()->sizeHint().width();
+    setFixedSize(scrolls ? size.boundedTo(mostClockRoom) + QSize(bar, bar) : size);
+    setFocusPolicy(scrolls ? Qt::StrongFocus : Qt::NoFocus);
 }
 
-void ClockTable::fillRow(int row)
+TextCard ClockTable::nameOf(const ClockRow& row) const
+{
+    return TextCard::line(row.name, {m_theme.font(FontRole::Strong), m_theme.palette().text});
+}
+
+TextCard ClockTable::table() const
 {
     const Palette& palette = m_theme.palette();
-    const ClockRow& clock = m_clocks.rows.at(row);
-    int column = 0;
-    const auto add = [&](const QString& text, FontRole font) {
-        auto* item = new QTableWidgetItem(u" %1 "_s.arg(text));
-        item->setFont(m_theme.font(font));
-        m_table->setItem(row, column++, item);
-        return item;
-    };
-    add(clock.name, FontRole::Strong);
-    for (const QString& counter : clock.counters)
-        add(counter, FontRole::Body)->setTextAlignment(Qt::AlignCenter);
-    if (m_showsRemarks)
-        add(clock.remark, FontRole::Secondary)->setForeground(palette.secondary);
-    if (clock.ownColumn < 0)
-        return;
-    const QString& node = m_clocks.actors.at(clock.ownColumn).node;
-    const QColor hue = node.isEmpty() ? palette.faint : palette.node(m_hues.hueOf(node));
-    m_table->item(row, 1 + clock.ownColumn)->setBackground(mixed(hue, palette.panel, 0.25));
+    const ClockPen pen{.theme = m_theme, .side = 22, .mostCells = m_rows.first().clock.size()};
+    const TextStyle aside{m_theme.font(FontRole::Secondary), palette.secondary};
+    QList<QList<TextCard>> cells{{TextCard::line(accessibleName(), aside), pen.heads(m_rows.first().clock)}};
+    for (const ClockRow& row : m_rows) {
+        cells.append({nameOf(row), pen.cells(row.clock)});
+        if (m_form == Form::Whole)
+            cells.last().append(TextCard::line(row.remark, aside));
+    }
+    TextCard card({12, 8});
+    card.setGround({palette.panel, QPen(palette.hairline, 1), 6});
+    card.add(TextCard::grid(cells, {12, 4}), {0, 0});
+    return card;
+}
+
+TextCard ClockTable::oneLine() const
+{
+    const ClockPen pen{.theme = m_theme};
+    QList<TextCard> parts;
+    for (const ClockRow& row : m_rows.mid(0, mostClocksInLine))
+        parts.append(TextCard::row({nameOf(row), pen.stack({row.clock})}, 4, Qt::AlignBottom));
+    return TextCard::row(parts, 12);
 }
 
 } // namespace ringmaster

@@ -1,36 +1,47 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows SiblingClocks on a card. Each sibling's own write has the hue of its node.
+// Shows named vector clocks on a card, below each other or in one line. Scrolls if they are many.
 #pragma once
 
-#include "ui/session/node_hues.h"
-#include "ui/widgets/causality/sibling_clocks.h"
+#include "ui/theme/text_card.h"
+#include "ui/widgets/causality/shown_clock.h"
 
-#include <QFrame>
-
-class QTableWidget;
+#include <QScrollArea>
 
 namespace ringmaster {
 
 class Theme;
 
-class ClockTable : public QFrame {
+struct ClockRow {
+    QString name;
+    ShownClock clock;
+    QString remark = {};
+};
+
+class ClockTable : public QScrollArea {
     Q_OBJECT
 public:
+    enum class Form { Whole, WithoutRemarks, OneLine };
+
     // theme: must outlive the table.
     ClockTable(const Theme& theme, QWidget* parent);
 
-    void setClocks(const SiblingClocks& clocks, const NodeHues& hues);
-    void setShowsRemarks(bool shows);
+    // Leaves out the rows without a clock.
+    void setRows(QList<ClockRow> rows);
+    const QList<ClockRow>& rows() const { return m_rows; }
+    void setForm(Form form);
 
 private:
+    class Sheet;
+
     void fill();
-    void fillRow(int row);
+    TextCard table() const;
+    TextCard oneLine() const;
+    TextCard nameOf(const ClockRow& row) const;
 
     const Theme& m_theme;
-    SiblingClocks m_clocks;
-    NodeHues m_hues;
-    bool m_showsRemarks = true;
-    QTableWidget* m_table;
+    QList<ClockRow> m_rows;
+    Form m_form = Form::Whole;
+    Sheet* m_sheet;
 };
 
 } // namespace ringmaster

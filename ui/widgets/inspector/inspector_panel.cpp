@@ -6,6 +6,7 @@
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/inspector/ownership_bars.h"
 #include "ui/widgets/inspector/scroll_body.h"
 #include "ui/widgets/inspector/undo_prompt.h"
@@ -134,6 +135,7 @@ void InspectorPanel::showSelection()
         KeyInspection inspection =
             inspectKey(*key, facts, answers.placement(), answers.value(), answers.sideVersions());
         addOldCopies(inspection, answers.oldCopies(), facts);
+        inspection.rows = withClocks(inspection.rows, clocksByNode(answers, facts));
         inspection.canHeal = inspection.differs && !m_session.faults().board().toHealCuts().isEmpty();
         inspection.problem = answers.problem();
         m_key->show(inspection);

@@ -193,6 +193,13 @@ KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
     return inspection;
 }
 
+QList<PlacementRow> withClocks(QList<PlacementRow> rows, const QMap<QString, QList<ShownClock>>& byNode)
+{
+    for (PlacementRow& row : rows)
+        row.clocks = row.versions.isEmpty() ? QList<ShownClock>() : byNode.value(row.node);
+    return rows;
+}
+
 void addOldCopies(KeyInspection& inspection, const QList<ClientSibling>& copies, const ClusterFacts& facts)
 {
     for (const ClientSibling& copy : copies) {

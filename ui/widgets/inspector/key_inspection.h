@@ -6,6 +6,7 @@
 #include "nodecore/client/node_client.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/session/key_copies.h"
+#include "ui/widgets/causality/shown_clock.h"
 
 #include <QList>
 #include <QStringList>
@@ -33,9 +34,10 @@ struct PlacementRow {
     QString role;         // "primary" or "fallback"
     QStringList versions; // for example "n1:4"; newest first
     Standing standing = Standing::Unasked;
-    QString note;    // why it did not answer
-    QString hintFor; // the primary for which it keeps the hint; empty if that may be one of several
-    QString letters; // "A" or "A+B" if the key differs between the sides
+    QString note;             // why it did not answer
+    QString hintFor;          // the primary for which it keeps the hint; empty if that may be one of several
+    QString letters;          // "A" or "A+B" if the key differs between the sides
+    QList<ShownClock> clocks; // of its versions, which they stand in for
     friend bool operator==(const PlacementRow&, const PlacementRow&) = default;
 };
 
@@ -78,6 +80,9 @@ struct KeyInspection {
 KeyInspection inspectKey(const Key& key, const ClusterFacts& facts,
                          const std::optional<ClientPlacement>& placement,
                          const std::optional<ClientValue>& value, const QList<LetteredVersion>& ofSides = {});
+
+// byNode: see clocksByNode().
+QList<PlacementRow> withClocks(QList<PlacementRow> rows, const QMap<QString, QList<ShownClock>>& byNode);
 
 // copies: see KeyProbe::oldCopies().
 void addOldCopies(KeyInspection& inspection, const QList<ClientSibling>& copies, const ClusterFacts& facts);

@@ -119,16 +119,15 @@ QString cardCaption(const VersionCard& card, bool namesDot)
     return parts.join(QStringLiteral(" · "));
 }
 
-// Keeps the dots only if they can be compared at a glance: one for each copy, such as n2:4.
-QList<PlacementRow> briefRows(QList<PlacementRow> rows)
+// Shows the clocks, or else the dots. Without clocks, a dot says something only if it is the version of a
+// strict key.
+QList<PlacementRow> rowsToShow(const KeyInspection& inspection, bool showsDots)
 {
-    const auto isPlain = [](const PlacementRow& row) {
-        const QString dot = row.versions.value(0);
-        return row.versions.size() <= 1 && row.letters.isEmpty() && !dot.contains(u'\'') &&
-               !dot.contains(u'*');
-    };
-    if (!std::ranges::all_of(rows, isPlain)) {
-        for (PlacementRow& row : rows)
+    QList<PlacementRow> rows = inspection.rows;
+    for (PlacementRow& row : rows) {
+        if (showsDots)
+            row.clocks.clear();
+        else if (!inspection.isStrict)
             row.versions.clear();
     }
     return rows;
@@ -249,7 +248,7 @@ void KeyPane::show(const KeyInspection& inspection)
     m_problem->setText(inspection.problem);
     m_problem->setVisible(!inspection.problem.isEmpty());
     m_position->setVisible(m_details->isChecked());
-    m_table->setRows(m_details->isChecked() ? inspection.rows : briefRows(inspection.rows));
+    m_table->setRows(rowsToShow(inspection, m_details->isChecked()));
     if (!m_shown || m_shown->versions != inspection.versions || m_shown->oldCopies != inspection.oldCopies)
         showVersions(inspection.versions.value_or(QList<VersionCard>()) + inspection.oldCopies);
     m_radar->setVisible(hasTombstone(inspection));

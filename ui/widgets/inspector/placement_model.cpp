@@ -1,7 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/inspector/placement_model.h"
 
+#include "ui/theme/style_sheet.h"
+
 namespace ringmaster {
+namespace {
+
+QString spokenClocks(const PlacementRow& row)
+{
+    QStringList clocks;
+    for (const ShownClock& clock : row.clocks)
+        clocks.append(spokenClock(clock));
+    return clocks.join(QStringLiteral(" · "));
+}
+
+} // namespace
 
 void PlacementModel::setRows(const QList<PlacementRow>& rows)
 {
@@ -34,6 +47,8 @@ QVariant PlacementModel::data(const QModelIndex& index, int role) const
     const PlacementRow& row = m_rows.at(index.row());
     if (role == RowRole)
         return QVariant::fromValue(row);
+    if (role == Qt::ToolTipRole && index.column() == Versions && !row.clocks.isEmpty())
+        return plainToolTip(spokenClocks(row) + QStringLiteral("\n\n") + clockLegend());
     if (role == Qt::ToolTipRole && index.column() == Versions && !row.versions.isEmpty())
         return actorLegend();
     if (role != Qt::DisplayRole)
@@ -44,7 +59,7 @@ QVariant PlacementModel::data(const QModelIndex& index, int role) const
     case Role:
         return row.role;
     case Versions:
-        return row.versions.join(QStringLiteral(" · "));
+        return row.clocks.isEmpty() ? row.versions.join(QStringLiteral(" · ")) : spokenClocks(row);
     case Stands:
         return standingWords(row);
     default:

@@ -2,6 +2,7 @@
 #include "ui/widgets/inspector/placement_table.h"
 
 #include "ui/theme/row_painting.h"
+#include "ui/widgets/causality/clock_card.h"
 
 #include <QHeaderView>
 #include <QPainter>
@@ -83,7 +84,10 @@ void PlacementDelegate::paint(QPainter* painter, const QStyleOptionViewItem& opt
         side = Qt::AlignRight;
         painter->setPen(wordColour(palette, row));
     }
-    paintCut(*painter, box, side, index.data().toString());
+    if (index.column() == PlacementModel::Versions && !row.clocks.isEmpty())
+        paintClocksIn(*painter, box, row.clocks, m_theme);
+    else
+        paintCut(*painter, box, side, index.data().toString());
     paintRowFocus(*painter, option, palette);
     painter->restore();
 }

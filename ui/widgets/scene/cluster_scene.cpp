@@ -230,6 +230,8 @@ QString nodeWords(const ShownNode& node)
                       node.zone.isEmpty() ? QString() : SceneText::tr("zone %1").arg(node.zone)};
     for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
         parts.append(keptHintsWords({.name = node.name, .hints = {{owed.key(), owed.value()}}}));
+    for (const ShownClock& clock : node.clocks)
+        parts.append(SceneText::tr("clock (%1)").arg(spokenClock(clock)));
     parts.removeAll(QString());
     return SceneText::tr("%1: %2").arg(node.name, parts.join(QStringLiteral(", ")));
 }

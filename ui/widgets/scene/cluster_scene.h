@@ -4,6 +4,7 @@
 #pragma once
 
 #include "ui/session/cluster_facts.h"
+#include "ui/widgets/causality/shown_clock.h"
 #include "ui/widgets/ring/ring_picture.h"
 
 #include <QMap>
@@ -18,8 +19,9 @@ struct ShownNode {
     RingLine caption = {};            // below the node: its keys, or what is the matter with it
     QMap<QString, qint64> hints = {}; // that it keeps, by their owner
     bool canKill = false;
-    bool canStart = false; // or resume
-    bool hasRanges = true; // see NodeRow
+    bool canStart = false;         // or resume
+    bool hasRanges = true;         // see NodeRow
+    QList<ShownClock> clocks = {}; // of its copy of the selected key
 
     bool isRunning() const;
     friend bool operator==(const ShownNode&, const ShownNode&) = default;

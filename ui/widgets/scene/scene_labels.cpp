@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/scene_labels.h"
 
+#include "ui/widgets/causality/clock_card.h"
+
 #include <QFontMetricsF>
 
 #include <cmath>
@@ -72,20 +74,38 @@ QPointF reserveButtons(const ClusterScene& scene, const SceneGeometry& geometry,
         .center();
 }
 
+TextCard clocksBelow(const ShownNode& node, const Theme& theme)
+{
+    constexpr qsizetype mostClocks = 3;
+    if (node.clocks.isEmpty())
+        return TextCard();
+    QList<TextCard> parts{ClockPen{.theme = theme, .side = 17}.stack(node.clocks.mid(0, mostClocks))};
+    if (node.clocks.size() > mostClocks)
+        parts.append(TextCard::line(QStringLiteral("+%1").arg(node.clocks.size() - mostClocks),
+                                    {SceneLabels::captionFont({}, theme), theme.palette().secondary}));
+    TextCard card({4, 3});
+    card.add(TextCard::row(parts, 4, Qt::AlignBottom), {0, 0});
+    return card;
+}
+
 void placeCaption(SceneLabels& labels, const ShownNode& node, const SceneGeometry& geometry,
                   const Theme& theme)
 {
     QList<RingLine> lines{node.caption, {keptHintsWords(node), Health::Warning}};
     lines.removeIf([](const RingLine& line) { return line.text.isEmpty(); });
-    if (lines.isEmpty())
+    if (lines.isEmpty() && node.clocks.isEmpty())
         return;
-    QSizeF size(0, SceneLabels::captionLine * static_cast<double>(lines.size()));
+    TextCard clocks = clocksBelow(node, theme);
+    QSizeF size = clocks.size() + QSizeF(0, SceneLabels::captionLine * static_cast<double>(lines.size()));
     for (const RingLine& line : std::as_const(lines))
         size.setWidth(
             std::max(size.width(), advanceOf(line.text, SceneLabels::captionFont(line, theme)) + 8));
     const Disc disc{geometry.centres.value(node.name), geometry.radius + 7};
-    if (const auto box = labels.room.place(spotsAround(disc, size, {0, 1}, geometry.hasCaptions ? 40 : 96)))
-        labels.captions.append({node.name, lines, *box});
+    const auto box = labels.room.place(spotsAround(disc, size, {0, 1}, geometry.hasCaptions ? 40 : 96));
+    if (!box)
+        return;
+    clocks.moveTo({box->center().x() - clocks.size().width() / 2, box->bottom() - clocks.size().height()});
+    labels.captions.append({.node = node.name, .lines = lines, .box = *box, .clocks = clocks});
 }
 
 } // namespace
@@ -108,7 +128,7 @@ SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geom
     labels.ring = RingLabels::of(geometry.layout, scene.ring, marks, theme, room);
     labels.heal = reserveButtons(scene, geometry, room);
     for (const ShownNode& node : scene.nodes) {
-        if (geometry.hasCaptions || node.name == marks.node)
+        if (geometry.hasCaptions || node.name == marks.node || !node.clocks.isEmpty())
             placeCaption(labels, node, geometry, theme);
     }
     labels.groups.resize(geometry.groups.size());

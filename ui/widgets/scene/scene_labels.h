@@ -3,6 +3,7 @@
 // no room is left out whole; the tool tips and the status line say the same.
 #pragma once
 
+#include "ui/theme/text_card.h"
 #include "ui/widgets/ring/ring_labels.h"
 #include "ui/widgets/scene/scene_geometry.h"
 
@@ -17,6 +18,7 @@ struct SceneLabels {
         QString node;
         QList<RingLine> lines;
         QRectF box;
+        TextCard clocks; // in the box, below the lines
     };
 
     RingLabels ring;

@@ -284,6 +284,7 @@ void paintCaptions(QPainter& painter, const SceneLabels& labels, const Theme& th
             painter.drawText(row, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, line.text);
             row.translate(0, row.height());
         }
+        caption.clocks.paint(painter);
     }
 }
 

@@ -84,7 +84,7 @@ TextCard SlideCards::client(const SlideClient& client, const Slide& slide, doubl
     for (int pixels = 19;; --pixels) {
         TextCard card(padding);
         card.setGround({palette.panel, isAsking ? QPen(palette.text, 2) : QPen(palette.faint, 1), 10});
-        card.widenTo(width);
+        card.growTo({width, 0});
         card.addBelow(client.name, style(FontRole::Strong, pixels * 1.3, palette.text), width);
         for (const RingLine& answer : client.told) {
             const TextStyle type = style(FontRole::Body, pixels, inkOf(answer.tone));
