@@ -5,7 +5,6 @@ const part = id => document.getElementById(id);
 const slides = [...part('slides').children];
 const elements = [...part('elements').content.firstElementChild.children];
 const upright = window.matchMedia('(orientation: portrait)');
-const leastScale = 0.5; // below this, the picture's own caption is hard to read, so the page repeats it
 const leastSwipe = 40; // pixels
 const mostTap = 10;
 let shown = 0;
@@ -22,7 +21,6 @@ function paint() {
   const shape = upright.matches ? 'upright' : 'wide';
   const picture = part('picture');
   picture.setAttribute('viewBox', picture.dataset[shape]);
-  document.body.classList.toggle('small', window.innerWidth / picture.viewBox.baseVal.width < leastScale);
   picture.textContent = '';
   for (const element of elementsIn(slides[shown].dataset[shape]))
     picture.append(document.importNode(element, true));

@@ -5,7 +5,7 @@ about A new node takes over a part of the ring while a client keeps writing.
   load start
   wait 100 more writes succeed
 
-> A new node, {new}, joins. It chooses its tokens and copies their ranges. Meanwhile, writes to these ranges go to the
+> A new node, {new}, joins. It takes its tokens and copies their ranges. Meanwhile, writes to these ranges go to the
 > old and the new owners.
   join
   wait all nodes are up

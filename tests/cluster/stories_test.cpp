@@ -34,6 +34,26 @@ kill D
 pause C
 )";
 
+// A cluster that stays from run to run, as that of a user does.
+class KeptCluster final : public ClusterPort {
+public:
+    explicit KeptCluster(TemporaryCluster& cluster)
+        : m_cluster(cluster)
+    {}
+
+    Control control() const override { return Control::Members; }
+    Naming naming() const override { return names; }
+    void prepare(const Script& /*script*/, Ready ready) override { ready(nodes); }
+    void act(ProcessAct act, const QString& node) override { m_cluster.act(act, node); }
+    Result<MemberSnapshot> addNode() override { return m_cluster.addNode(); }
+
+    QList<QUrl> nodes;
+    Naming names = Naming::Random;
+
+private:
+    TemporaryCluster& m_cluster;
+};
+
 } // namespace
 
 class StoriesTest : public QObject {
@@ -44,6 +64,8 @@ private Q_SLOTS:
     void aFalseAssertionFailsAndEverythingIsCleanedUp();
     void withoutItsReadTheStaleReplicaIsNotRepaired();
     void aRunIsSteppedAndStopped();
+    void keysOfEveryKindGetShortNamesThatAreFree();
+    void aRequestWaitsUntilTheNodesKnowOfTheSplit();
     void ringctlListsAndShowsTheStories();
     void ringctlRefusesWhatItCannotRun();
     void ringctlAsksBeforeItBreaksAGivenCluster();
@@ -54,13 +76,13 @@ private Q_SLOTS:
     void everyStoryShowsWhatItClaims();
 
 private:
-    void prepareFor(const Script& script);
     const Run& played(const QByteArray& text);
     QString fileWith(const QByteArray& text) const;
     // What is broken, and all keys. Empty for a whole cluster without keys.
     QByteArray leftInCluster() const;
 
-    TemporaryCluster m_cluster{programPath("ringnode")};
+    TemporaryCluster m_nodes{programPath("ringnode")};
+    KeptCluster m_cluster{m_nodes};
     Runner m_runner;
     QString m_url;
     QTemporaryDir m_files;
@@ -68,15 +90,11 @@ private:
 
 void StoriesTest::initTestCase()
 {
-    prepareFor({});
-}
-
-void StoriesTest::prepareFor(const Script& script)
-{
-    m_url.clear();
-    m_cluster.prepare(script, [this](const Result<QList<QUrl>>& nodes) {
-        m_url = nodes ? nodes->first().toString() : nodes.error().message;
-    });
+    m_nodes.prepare(parseScript("key lock/ lock\nlock", u"test"_s).value(),
+                    [this](const Result<QList<QUrl>>& nodes) {
+                        m_cluster.nodes = nodes.value_or(QList<QUrl>());
+                        m_url = nodes ? nodes->first().toString() : nodes.error().message;
+                    });
     QTRY_VERIFY_WITH_TIMEOUT(!m_url.isEmpty(), patienceMs);
     QVERIFY2(m_url.startsWith(u"http"_s), qPrintable(m_url));
 }
@@ -140,8 +158,8 @@ void StoriesTest::aRunIsSteppedAndStopped()
     QTRY_VERIFY_WITH_TIMEOUT(run.steps.size() == 1 && run.phase == Run::Phase::BeforeStep, patienceMs);
     QCOMPARE(leftInCluster(), run.key + '\n');
     QCOMPARE(run.steps.size(), 1);
-    QCOMPARE(run.sight.nodes.first().versions.value(0).value, QByteArray("x"));
-    QVERIFY(run.sight.nodes.last().versions.isEmpty());
+    QCOMPARE(run.sight.nodes.first().copies.value("cart").value(0).value, QByteArray("x"));
+    QVERIFY(run.sight.nodes.last().copies.value("cart").isEmpty());
     m_runner.play();
     QTRY_VERIFY_WITH_TIMEOUT(run.steps.value(1).verdicts.size() == 1, patienceMs);
     m_runner.stop();
@@ -149,6 +167,50 @@ void StoriesTest::aRunIsSteppedAndStopped()
     QCOMPARE(run.outcome, Run::Outcome::Stopped);
     QCOMPARE(run.steps.size(), 2);
     QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+}
+
+void StoriesTest::keysOfEveryKindGetShortNamesThatAreFree()
+{
+    QCOMPARE(ringctl({u"put"_s, u"demo:note"_s, u"mine"_s}, {}, m_url).exitCode, 0);
+    m_cluster.names = Naming::Short;
+    const Run& run = played(R"(key note
+key balance counter
+key guests set
+key ada map
+key seat strict
+put '{"a": 1}' w=3
+expect C holds '{"a": 1}'
+add 100 w=3
+add -130 via B w=3
+expect C counts -30
+add "Bo" "Cy" "Bo" w=3
+remove "Bo" w=3
+expect A holds "Cy" on guests
+set "city" to "Rome" w=3
+add 2 to "visits" w=3
+get on ada
+expect answer is "city=Rome" "visits=2"
+delete on ada w=3
+expect B holds no value on ada
+put "Ann" on seat as ann
+get on seat as bob
+put "Ann again" on seat as ann
+put "Bob" on seat as bob
+expect answer is outdated
+)");
+    m_cluster.names = Naming::Random;
+    QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
+    QCOMPARE(run.key, QByteArray("demo:note-2"));
+    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray("demo:note\n"), listingLagMs);
+    QCOMPARE(ringctl({u"get"_s, u"demo:note"_s}, {}, m_url).output.trimmed(), QByteArray("mine"));
+    QCOMPARE(ringctl({u"delete"_s, u"demo:note"_s}, {}, m_url).exitCode, 0);
+}
+
+void StoriesTest::aRequestWaitsUntilTheNodesKnowOfTheSplit()
+{
+    const Run& run = played("add 1 via A w=3\nsplit A B\nexpect C sees A down\nadd 1 via C w=1\nheal\n"
+                            "isolate B\nadd 1 via B w=1\nheal\nwait A counts 3");
+    QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
 }
 
 void StoriesTest::ringctlListsAndShowsTheStories()
@@ -231,7 +293,7 @@ void StoriesTest::ringctlStartsAndEndsAClusterOfItsOwn()
 void StoriesTest::everyStoryShowsWhatItClaims_data()
 {
     QTest::addColumn<QByteArray>("source");
-    for (const bool joins : {false, true}) { // a join comes last, because the cluster is replaced after it
+    for (const bool joins : {false, true}) { // a join comes last, because its node stays
         for (const Story& story : stories()) {
             if (story.script.has(Verb::Join) == joins)
                 QTest::newRow(qPrintable(story.name)) << story.source;
@@ -242,8 +304,6 @@ void StoriesTest::everyStoryShowsWhatItClaims_data()
 void StoriesTest::everyStoryShowsWhatItClaims()
 {
     QFETCH(QByteArray, source);
-    const Script script = parseScript(source, u"test"_s).value();
-    prepareFor(script.has(Verb::Lock) ? script : Script()); // a lock gets a cluster of its own
     const Run& run = played(source);
     QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
     QCOMPARE(run.checksHeld(), source.count("\n  expect ") + source.count("\n  wait "));

@@ -126,7 +126,7 @@ void LiveOnNodesTest::initTestCase()
     spec.folder = m_folder.filePath(u"cluster"_s);
     spec.nodes = 5;
     spec.basePort = spec.peerBasePort = 0;
-    spec.extraArguments = {u"--tokens"_s, u"8"_s, u"--strict"_s, u"cart2"_s};
+    spec.extraArguments = {u"--tokens"_s, u"8"_s, u"--strict"_s, u"demo:cart-2"_s};
     spec.program = programPath("ringnode");
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
@@ -235,19 +235,19 @@ bool LiveOnNodesTest::write(const QByteArray& key, const QByteArray& value)
     return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
 }
 
-// cart is taken, cart2 is strict, and the user writes cart3 while the tour runs.
+// The first name is taken, the second is strict, and the user writes the third while the tour runs.
 void LiveOnNodesTest::theTourKeepsTheKeysOfTheUser()
 {
-    QVERIFY(write("cart", "mine"));
+    QVERIFY(write("demo:cart", "mine"));
     m_window->findChild<QAction*>(u"showFailover"_s)->trigger();
     SOON(button(u"nextInTour"_s));
-    QCOMPARE(m_view->marks().key->label, u"cart3"_s);
-    QVERIFY2(sentence().contains(u"cart3"), qPrintable(sentence()));
-    QVERIFY(write("cart3", "mine too"));
+    QCOMPARE(m_view->marks().key->label, u"demo:cart-3"_s);
+    QVERIFY2(sentence().contains(u"demo:cart-3"), qPrintable(sentence()));
+    QVERIFY(write("demo:cart-3", "mine too"));
     click(u"liveOffer"_s);
     SOON(m_window->findChild<QAction*>(u"showFailover"_s)->isEnabled());
-    QCOMPARE(valuesOf("cart"), QByteArrayList{"mine"});
-    QCOMPARE(valuesOf("cart3"), QByteArrayList{"mine too"});
+    QCOMPARE(valuesOf("demo:cart"), QByteArrayList{"mine"});
+    QCOMPARE(valuesOf("demo:cart-3"), QByteArrayList{"mine too"});
 }
 
 void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()
@@ -298,8 +298,8 @@ void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()
     const auto dead = [&] { return std::ranges::find(scene().nodes, NodeState::Down, &ShownNode::state); };
     SOON(button(u"nextInTour"_s));
     QVERIFY2(dead() == scene().nodes.end(), "the tour waits");
-    QCOMPARE(m_view->marks().key->label, u"cart"_s);
-    QCOMPARE(valuesOf("cart"), QByteArrayList{"milk"});
+    QCOMPARE(m_view->marks().key->label, u"demo:cart"_s);
+    QCOMPARE(valuesOf("demo:cart"), QByteArrayList{"milk"});
     click(u"nextInTour"_s);
     SOON(dead() != scene().nodes.end());
     const QString name = dead()->name;

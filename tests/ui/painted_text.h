@@ -81,22 +81,23 @@ private:
 
 // Returns what is wrong with the slide on a screen of this size; empty if nothing is covered, cut or left
 // out.
-inline QString flawsOfSlide(const Slide& slide, QSize screen, const Theme& theme)
+inline QString flawsOfSlide(const Slide& slide, QSize screen, const Theme& theme,
+                            SlideShape shape = SlideShape::Wide)
 {
-    const SlideLayout layout = SlideLayout::of(slide, QStringLiteral("Space: Next"), theme);
+    const SlideLayout layout = SlideLayout::of(slide, QStringLiteral("Space: Next"), theme, shape);
     const PaintedText text(screen,
                            [&](QPainter& painter) { paintSlide(painter, screen, slide, layout, theme); });
-    QStringList wanted{slide.title, slide.caption.text};
+    QStringList wanted{slide.title, shape == SlideShape::Wide ? slide.caption.text : QString()};
     for (const ShownNode& node : slide.scene.nodes) {
         wanted.append(node.name);
         for (const HeldRow& row : slide.holdings.value(node.name))
             wanted += row.values;
     }
-    for (const SlideClient& client : slide.clients) {
-        for (const RingLine& answer : client.told)
-            wanted.append(answer.text);
-    }
-    return (text.collisions(layout.geometry, SlideLayout::onto(screen)) + text.lacks(wanted)).join(u'\n');
+    for (const SlideClient& client : slide.clients)
+        wanted.append(client.told.value(client.told.size() - 1).text);
+    return (text.collisions(layout.geometry, SlideLayout::onto(screen, layout.frame.canvas)) +
+            text.lacks(wanted))
+        .join(u'\n');
 }
 
 } // namespace ringmaster

@@ -134,11 +134,44 @@ private Q_SLOTS:
         for (const Slide& slide : deck.slides()) {
             QVERIFY(!slide.caption.text.isEmpty() && !slideWords(slide).contains(u"ringmaster-story"));
             QCOMPARE(flawsOfSlide(slide, {960, 540}, m_theme), QString());
+            QCOMPARE(flawsOfSlide(slide, {390, 660}, m_theme, SlideShape::Upright), QString());
         }
         if (name == u"cart-and-lock")
             checkCartAndLock(deck.stepEnds());
         if (name == u"three-answers")
             checkThreeAnswers(deck.stepEnds());
+        if (name == u"vector-clocks")
+            checkFigureThree(deck.stepEnds());
+        if (name == u"placement")
+            checkPlacement(deck.stepEnds());
+        if (name == u"anti-entropy")
+            QCOMPARE(differingLevels(deck.stepEnds()), (QList<qsizetype>{0, 0, 5, 0}));
+        if (name == u"join")
+            checkJoin(deck.stepEnds().last());
+    }
+
+    void aStoryOfOnesOwnHasItsNamesAndIsTheSameInEachRun()
+    {
+        const scenario::Script script =
+            scriptOf("key balance counter\nkey memo\n"
+                     "> Ann pays in.\nadd 100 via A as ann\nput \"<script>\" via B as ann\n"
+                     "> What will Bob see?\n\n"
+                     "> Bob pays out.\nsplit A B\nadd -30 via C as bob w=1\nget on memo via A");
+        std::array<SlideDeck, 2> decks;
+        for (SlideDeck& deck : decks) {
+            StoryRecording recording(script, deck);
+            QVERIFY(QSignalSpy(&recording, &StoryRecording::finished).wait(patienceMs));
+            QCOMPARE(recording.problem(), QString());
+        }
+        const QList<Slide> steps = decks[0].stepEnds();
+        QCOMPARE(heldOn(steps.last(), u"balance"_s), u"100; 100; 70"_s);
+        QVERIFY(steps.at(1).isQuestion && steps.at(1).holdings == steps.at(0).holdings);
+        for (qsizetype step = 0; step < steps.size(); ++step) {
+            QVERIFY(!slideWords(steps.at(step)).contains(u"cart") &&
+                    !slideWords(steps.at(step)).contains(u"like"));
+            QCOMPARE(slideWords(decks[1].stepEnds().at(step)), slideWords(steps.at(step)));
+            QCOMPARE(decks[1].stepEnds().at(step).scene.ring, steps.at(step).scene.ring);
+        }
     }
 
     void aClickerTurnsTheSlides()
@@ -242,7 +275,57 @@ private:
         QStringList toBob;
         for (const RingLine& answer : steps.last().clients.at(1).told)
             toBob += answer.text;
-        QCOMPARE(toBob.join(u"; "), u"read 2 versions; read 17 likes; the lock is taken"_s);
+        QCOMPARE(toBob.join(u"; "), u"read 2 versions of cart; read likes 17; the lock is taken"_s);
+    }
+
+    static void checkFigureThree(const QList<Slide>& steps)
+    {
+        QStringList clocks;
+        for (const FamilyTree::Version& version : std::get<FamilyTree>(steps.last().board).versions)
+            clocks.append(
+                u"%1: %2 <%3"_s.arg(version.value, spokenClock(version.clock)).arg(version.parents.size()));
+        QCOMPARE(clocks, (QStringList{u"D1: n1 1, n2 0, n3 0 <0"_s, u"D2: n1 2, n2 0, n3 0 <1"_s,
+                                      u"D3: n1 2, n2 1, n3 0 <1"_s, u"D4: n1 2, n2 0, n3 1 <1"_s,
+                                      u"D5: n1 3, n2 1, n3 1 <2"_s}));
+        const Slide& question = steps.at(steps.size() - 2);
+        QVERIFY(question.isQuestion && !slideWords(question).contains(u"D5"));
+    }
+
+    static void checkPlacement(const QList<Slide>& steps)
+    {
+        const KeyWalk walk = std::get<KeyWalk>(steps.last().board);
+        QMap<int, QString> listed;
+        for (const KeyWalk::Token& token : walk.tokens)
+            listed.insert(token.copy, token.node);
+        listed.remove(0);
+        QStringList holders = steps.last().holdings.keys();
+        holders.removeIf([&](const QString& node) {
+            return std::ranges::count(steps.last().holdings.value(node), walk.key, &HeldRow::name) == 0;
+        });
+        QCOMPARE(listed.values(), (QStringList{u"n4"_s, u"n2"_s, u"n1"_s}));
+        QCOMPARE(holders, (QStringList{u"n1"_s, u"n2"_s, u"n4"_s}));
+    }
+
+    static QList<qsizetype> differingLevels(const QList<Slide>& steps)
+    {
+        QList<qsizetype> counts;
+        for (const Slide& step : steps)
+            counts.append(
+                std::ranges::count_if(std::get<TreeComparison>(step.board).levels,
+                                      [](const auto& level) { return level.differs.at(level.onPath); }));
+        return counts;
+    }
+
+    // The load has 200 keys, so the new node's keys are near its share.
+    static void checkJoin(const Slide& last)
+    {
+        const RingMoves moves = std::get<RingMoves>(last.board);
+        double share = 0;
+        for (const RingMoves::Giver& giver : moves.givers)
+            share += giver.share;
+        const int keys = last.holdings.value(moves.node).value(0).values.value(0).toInt();
+        QVERIFY2(std::abs(keys - 200 * share) < 35 && share > 0.3,
+                 qPrintable(u"%1 keys, share %2"_s.arg(keys).arg(share)));
     }
 
     QTemporaryDir m_folder;

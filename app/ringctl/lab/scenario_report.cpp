@@ -13,15 +13,20 @@ using scenario::Run;
 
 namespace {
 
-QString holdingText(const scenario::NodeSight& node, bool showsKey)
+// Only the keys after the first one are named.
+QString holdingText(const scenario::NodeSight& node, const QList<scenario::RunKey>& keys)
 {
     if (!node.hasAnswered)
         return u"(away)"_s;
     QStringList parts;
-    for (const scenario::VersionSight& version : node.versions)
-        parts.append(version.isTombstone ? u"tombstone"_s : u"\"%1\""_s.arg(preview(version.value, 40)));
+    for (const scenario::RunKey& key : keys) {
+        const QString name = &key == &keys.first() ? QString() : shown(key.name) + u'=';
+        for (const ClientVersion& version : scenario::presentVersions(node.copies.value(key.name)))
+            parts.append(name +
+                         (version.deleted ? u"tombstone"_s : u"\"%1\""_s.arg(preview(version.value, 40))));
+    }
     if (parts.isEmpty())
-        parts.append(showsKey ? u"-"_s : counted(node.keys, u"key"_s));
+        parts.append(keys.isEmpty() ? counted(node.keys, u"key"_s) : u"-"_s);
     for (auto hints = node.hints.begin(); hints != node.hints.end(); ++hints)
         parts.append(u"(%1 for %2)"_s.arg(counted(*hints, u"hint"_s), hints.key()));
     return parts.join(u' ');
@@ -49,7 +54,7 @@ void printSight(const scenario::Sight& sight)
 {
     QStringList nodes;
     for (const scenario::NodeSight& node : sight.nodes)
-        nodes.append(u"%1: %2"_s.arg(node.name, holdingText(node, sight.showsKey)));
+        nodes.append(u"%1: %2"_s.arg(node.name, holdingText(node, sight.keys)));
     print(u"       | %1 |"_s.arg(nodes.join(u" | "_s)));
 }
 
@@ -116,7 +121,7 @@ QJsonObject runJson(const Run& run)
             {u"checks_held"_s, run.checksHeld()},
             {u"problem"_s, run.problem},
             {u"leftovers"_s, run.leftovers},
-            {u"key"_s, QString::fromLatin1(run.key)},
+            {u"key"_s, QString::fromUtf8(run.key)},
             {u"steps"_s, steps}};
 }
 

@@ -7,6 +7,19 @@ namespace ringmaster::scenario {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+bool writesOrdinaryKey(const Script& script)
+{
+    return std::ranges::any_of(script.statements(), [&](const Statement& statement) {
+        const bool writes = statement.subject == Subject::Request && !isRead(statement.verb) &&
+                            statement.verb != Verb::Delete;
+        return writes && !std::ranges::find(script.keys, statement.key, &ScriptKey::name)->isStrict();
+    });
+}
+
+} // namespace
+
 Result<MemberSnapshot> ClusterPort::addNode()
 {
     return failure(ErrorCode::Unavailable, u"no node can be added to this cluster"_s);
@@ -41,9 +54,10 @@ QString whyNotPlayable(const Script& script, const ClusterSnapshot& cluster, Con
         return u"It injects faults, and the nodes run without --enable-fault-injection."_s;
     if (script.has(Subject::Fault) && injection == Injection::Forbidden)
         return u"It injects faults, which only an admin may do."_s;
-    if (script.has(Verb::Lock) && cluster.strict.isEmpty())
-        return u"It takes a lock, and this cluster has no strict prefix."_s;
-    if ((script.has(Verb::Put) || script.has(Verb::Add)) && cluster.strict.covers(storyKeyPrefix))
+    if (std::ranges::any_of(script.keys, &ScriptKey::isStrict) && cluster.strict.isEmpty())
+        return script.has(Verb::Lock) ? u"It takes a lock, and this cluster has no strict prefix."_s
+                                      : u"It has a strict key, and this cluster has no strict prefix."_s;
+    if (writesOrdinaryKey(script) && cluster.strict.covers(storyKeyPrefix))
         return u"It needs an ordinary key, and this cluster's keys are strict."_s;
     if (members.size() < needed)
         return u"It needs %1 nodes, and this cluster has %2."_s.arg(needed).arg(members.size());

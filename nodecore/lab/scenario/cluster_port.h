@@ -13,6 +13,7 @@
 namespace ringmaster::scenario {
 
 inline constexpr QByteArrayView storyKeyPrefix = "ringmaster-story-";
+inline constexpr QByteArrayView shortKeyPrefix = "demo:";
 
 enum class ProcessAct { Kill, Restart, Pause, Resume };
 
@@ -23,6 +24,13 @@ enum class Control {
     Members,   // addNode() works too: the cluster is temporary, so a join need not be undone
 };
 
+// How a run names its keys in the store.
+enum class Naming {
+    Random,    // storyKeyPrefix and a random number, for programs on clusters with other clients
+    Short,     // shortKeyPrefix and the script's name, with a number if that is taken: for people to read
+    AsWritten, // the cluster is new, and has no other clients
+};
+
 class ClusterPort {
 public:
     using Ready = std::function<void(const Result<QList<QUrl>>& nodes)>;
@@ -30,6 +38,7 @@ public:
     virtual ~ClusterPort() = default;
 
     virtual Control control() const = 0;
+    virtual Naming naming() const { return Naming::Random; }
     // Called before each run. Calls ready once, now or later, with the addresses of some nodes.
     virtual void prepare(const Script& script, Ready ready) = 0;
     // Begins the act; the runner finds out through the API when it has taken effect.

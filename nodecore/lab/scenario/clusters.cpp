@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/scenario/clusters.h"
 
+#include "nodecore/lab/scenario/story_tokens.h"
+
 #include <QDir>
 
 namespace ringmaster::scenario {
@@ -23,6 +25,28 @@ void actOn(NodeProcess* process, ProcessAct act)
     case ProcessAct::Resume:
         return process->resume();
     }
+}
+
+// With a history, each version says what its writer had seen.
+QStringList clusterArguments(const Script& script)
+{
+    QByteArrayList strict;
+    for (const ScriptKey& key : script.keys) {
+        if (key.isStrict())
+            strict.append(key.name);
+    }
+    QStringList arguments{u"--history=16"_s};
+    if (!strict.isEmpty())
+        arguments.append(u"--strict="_s + QString::fromUtf8(strict.join(',')));
+    return arguments;
+}
+
+QStringList tokenArguments(const QList<Slot>& tokens)
+{
+    QStringList numbers;
+    for (const Slot token : tokens)
+        numbers.append(QString::number(token.value));
+    return {u"--token-positions="_s + numbers.join(u',')};
 }
 
 } // namespace
@@ -50,19 +74,13 @@ int TemporaryCluster::nodesFor(const Script& script)
 
 void TemporaryCluster::prepare(const Script& script, Ready ready)
 {
-    const int nodes = nodesFor(script);
-    QStringList arguments{u"--tokens=6"_s}; // few enough to see each range
-    if (script.has(Verb::Lock))
-        arguments.append(u"--strict=lock/"_s);
-    if (!m_cluster || m_cluster->nodes().size() != nodes || arguments != m_arguments) {
-        if (const Result<void> created = create(nodes, arguments); !created)
-            return ready(tl::make_unexpected(created.error()));
-    }
+    if (const Result<void> created = create(script); !created)
+        return ready(tl::make_unexpected(created.error()));
     m_ready = std::move(ready);
     m_cluster->startAll();
 }
 
-Result<void> TemporaryCluster::create(int nodes, const QStringList& arguments)
+Result<void> TemporaryCluster::create(const Script& script)
 {
     discard();
     m_folder = std::make_unique<QTemporaryDir>(QDir::temp().filePath(u"ringmaster-story-XXXXXX"_s));
@@ -72,10 +90,13 @@ Result<void> TemporaryCluster::create(int nodes, const QStringList& arguments)
     LocalClusterSpec spec;
     spec.folder = m_folder->path();
     spec.cluster = QDir(spec.folder).dirName(); // unique, so that it never mixes with another cluster
-    spec.nodes = nodes;
+    spec.nodes = nodesFor(script);
     spec.basePort = 0;
     spec.peerBasePort = 0;
-    spec.extraArguments = m_arguments = arguments;
+    spec.extraArguments = clusterArguments(script);
+    m_tokens = storyTokens(script.keys, spec.nodes);
+    for (const QList<Slot>& tokens : std::as_const(m_tokens))
+        spec.ownArguments.append(tokenArguments(tokens));
     spec.program = m_program;
     auto opened = LocalCluster::open(spec);
     if (!opened)
@@ -101,7 +122,8 @@ Result<MemberSnapshot> TemporaryCluster::addNode()
 {
     if (m_cluster->nodes().size() >= mostNodes)
         return failure(ErrorCode::TooLarge, u"a temporary cluster has at most %1 nodes"_s.arg(mostNodes));
-    return m_cluster->addNode().map([](const NodeProcess* process) {
+    m_tokens.append(joinerTokens(m_tokens));
+    return m_cluster->addNode(tokenArguments(m_tokens.last())).map([](const NodeProcess* process) {
         MemberSnapshot member;
         member.name = process->spec().name;
         member.httpAddress = process->spec().httpAddress;

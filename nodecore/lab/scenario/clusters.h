@@ -33,9 +33,9 @@ private:
     const std::unique_ptr<LocalCluster> m_cluster;
 };
 
-// Starts when it is first needed, in a temporary folder and on free ports. Later runs use the same nodes,
-// unless a run has added a node or needs another number of them. The destructor kills the nodes and removes
-// the folder.
+// Each run gets new nodes, in a temporary folder and on free ports. Their tokens depend only on the script,
+// so every run has the same ring and the same counters. The destructor kills the nodes and removes the
+// folder.
 class TemporaryCluster final : public ClusterPort {
 public:
     static constexpr int leastNodes = 4; // three replicas and a fallback
@@ -51,6 +51,7 @@ public:
     static int nodesFor(const Script& script);
 
     Control control() const override { return Control::Members; }
+    Naming naming() const override { return Naming::AsWritten; }
     void prepare(const Script& script, Ready ready) override;
     void act(ProcessAct act, const QString& node) override;
     [[nodiscard]] Result<MemberSnapshot> addNode() override;
@@ -59,10 +60,10 @@ public:
     void discard();
 
 private:
-    [[nodiscard]] Result<void> create(int nodes, const QStringList& arguments);
+    [[nodiscard]] Result<void> create(const Script& script);
 
     const QString m_program;
-    QStringList m_arguments; // of the present nodes
+    QList<QList<Slot>> m_tokens; // of each node
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LocalCluster> m_cluster;
     Ready m_ready; // waits for the start

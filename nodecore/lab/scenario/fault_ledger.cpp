@@ -5,6 +5,8 @@
 
 #include <QJsonArray>
 
+#include <algorithm>
+
 namespace ringmaster::scenario {
 
 using namespace Qt::StringLiterals;
@@ -53,6 +55,26 @@ void FaultLedger::apply(Verb verb, const QStringList& nodes, double number, cons
     default:
         return;
     }
+}
+
+void FaultLedger::space(const QStringList& members)
+{
+    m_spaced = members;
+    for (const QString& node : members) {
+        for (const QString& peer : members) {
+            if (peer != node)
+                change(node).links.insert(peer, {});
+        }
+    }
+}
+
+// Each delay is over 1.5 times the one before, so that a node does not take two peers for equally fast.
+int FaultLedger::distanceMs(const QString& from, const QString& to) const
+{
+    static const QList<int> delays{0, 0, 15, 35, 65, 110};
+    if (!m_spaced.contains(from) || !m_spaced.contains(to))
+        return 0;
+    return delays.value(m_spaced.indexOf(from) + m_spaced.indexOf(to), delays.last());
 }
 
 void FaultLedger::setProcess(const QString& node, NodeDamage::Process process)
@@ -131,7 +153,7 @@ QJsonObject FaultLedger::requestFor(const QString& node) const
     for (auto link = damage.links.begin(); link != damage.links.end(); ++link) {
         links.append(QJsonObject{{field::peer, link.key()},
                                  {field::cut, link->isCut ? u"out"_s : u"none"_s},
-                                 {field::delayMs, link->delayMs},
+                                 {field::delayMs, std::max(link->delayMs, distanceMs(node, link.key()))},
                                  {field::loss, link->loss}});
     }
     QJsonObject disk;

@@ -37,6 +37,9 @@ public:
     // Applies a statement that injects or heals a fault. nodes: its arguments, as names. members: all nodes
     // of the ring. The caller turns "any" into a node.
     void apply(Verb verb, const QStringList& nodes, double number, const QStringList& members);
+    // Delays the links for good, so that every node has its peers at clearly different distances, the nearest
+    // being the first of `members`. These delays are no damage, and no healing ends them.
+    void space(const QStringList& members);
     void setProcess(const QString& node, NodeDamage::Process process);
 
     NodeDamage of(const QString& node) const { return m_nodes.value(node); }
@@ -57,8 +60,10 @@ private:
     void healNode(const QString& node);
     void healDisk(const QString& node);
     void healAll();
+    int distanceMs(const QString& from, const QString& to) const;
 
     QMap<QString, NodeDamage> m_nodes;
+    QStringList m_spaced;
     QSet<QString> m_isolated;
     QSet<QString> m_unconfirmed;
 };

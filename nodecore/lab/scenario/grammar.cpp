@@ -5,6 +5,7 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
 #include <span>
 
 namespace ringmaster::scenario {
@@ -27,7 +28,11 @@ constexpr Phrase actionPhrases[]{
     {u"delete W-TERMS", Verb::Delete, Subject::Request},
     {u"lock W-TERMS", Verb::Lock, Subject::Request},
     {u"unlock W-TERMS", Verb::Unlock, Subject::Request},
-    {u"add COUNT W-TERMS", Verb::Add, Subject::Request},
+    {u"add AMOUNT W-TERMS", Verb::Add, Subject::Request},
+    {u"add AMOUNT to VALUE W-TERMS", Verb::AddToField, Subject::Request},
+    {u"add VALUES W-TERMS", Verb::AddMembers, Subject::Request},
+    {u"remove VALUES W-TERMS", Verb::RemoveItems, Subject::Request},
+    {u"set VALUE to VALUE W-TERMS", Verb::SetField, Subject::Request},
     {u"count R-TERMS", Verb::GetCounter, Subject::Request},
     {u"cut NODE NODE", Verb::Cut, Subject::Fault},
     {u"cut NODE -> NODE", Verb::CutOneWay, Subject::Fault},
@@ -53,14 +58,21 @@ constexpr Phrase actionPhrases[]{
     {u"load start", Verb::LoadStart, Subject::Load},
     {u"load stop", Verb::LoadStop, Subject::Load},
     {u"sleep TIME", Verb::Sleep, Subject::None},
+    {u"show versions ON", Verb::ShowVersions, Subject::Picture},
+    {u"show hash ON", Verb::ShowHash, Subject::Picture},
+    {u"show tokens ON", Verb::ShowTokens, Subject::Picture},
+    {u"show nodes ON", Verb::ShowNodes, Subject::Picture},
+    {u"show trees NODE NODE ON", Verb::ShowTrees, Subject::Picture},
+    {u"show moves", Verb::ShowMoves, Subject::Picture},
+    {u"show nothing", Verb::ShowNothing, Subject::Picture},
 };
 
 constexpr Phrase conditionPhrases[]{
-    {u"NODE holds VALUES", Verb::Holds, Subject::Copy},
-    {u"NODE holds no value", Verb::HoldsNoValue, Subject::Copy},
-    {u"NODE holds a tombstone", Verb::HoldsTombstone, Subject::Copy},
+    {u"NODE holds VALUES ON", Verb::Holds, Subject::Copy},
+    {u"NODE holds no value ON", Verb::HoldsNoValue, Subject::Copy},
+    {u"NODE holds a tombstone ON", Verb::HoldsTombstone, Subject::Copy},
     {u"NODE holds keys", Verb::HoldsKeys, Subject::None},
-    {u"NODE counts COUNT", Verb::Counts, Subject::Copy},
+    {u"NODE counts AMOUNT ON", Verb::Counts, Subject::Copy},
     {u"NODE sees NODE down", Verb::SeesDown, Subject::None},
     {u"NODE sees NODE up", Verb::SeesUp, Subject::None},
     {u"all nodes are up", Verb::AllUp, Subject::None},
@@ -70,6 +82,7 @@ constexpr Phrase conditionPhrases[]{
     {u"answer is absent", Verb::AnswerAbsent, Subject::Answer},
     {u"answer is refused", Verb::AnswerRefused, Subject::Answer},
     {u"answer is taken", Verb::AnswerTaken, Subject::Answer},
+    {u"answer is outdated", Verb::AnswerTaken, Subject::Answer},
     {u"newest is VALUE", Verb::NewestIs, Subject::Answer},
     {u"NODE stood in for NODE", Verb::StoodIn, Subject::Answer},
     {u"no node stood in", Verb::NoStandIn, Subject::Answer},
@@ -82,28 +95,53 @@ constexpr Phrase conditionPhrases[]{
 constexpr double minuteMs = 60'000;
 constexpr double hourMs = 60 * minuteMs;
 
+constexpr qsizetype mostKeyBytes = 64;
+
+constexpr std::pair<QStringView, KeyKind> kindWords[]{
+    {u"plain", KeyKind::Plain},     {u"strict", KeyKind::Strict}, {u"lock", KeyKind::Lock},
+    {u"counter", KeyKind::Counter}, {u"set", KeyKind::Set},       {u"map", KeyKind::Map}};
+
 struct Token {
     QString text; // without quotes
     qsizetype column = 1;
     bool isQuoted = false;
+    QString source = {};
 
-    QString written() const { return isQuoted ? u"\"%1\""_s.arg(text) : text; }
+    QString written() const { return source; }
 };
 
+// Between single quotes, two of them stand for one.
 tl::expected<QList<Token>, SyntaxError> tokensOf(const QString& line)
 {
-    static const QRegularExpression pattern(uR"re("([^"]*)"|"|#.*|[^\s"#]+)re"_s);
+    static const QRegularExpression pattern(uR"re("([^"]*)"|'((?:[^']|'')*+)'|["']|#.*|[^\s"#]+)re"_s);
     QList<Token> tokens;
     for (const QRegularExpressionMatch& match : pattern.globalMatch(line)) {
         const qsizetype column = match.capturedStart() + 1;
-        if (match.captured() == u'"')
+        const QString source = match.captured();
+        if (source == u'"' || source == u'\'')
             return tl::make_unexpected(SyntaxError{column, u"this quote is not closed"_s});
-        if (match.captured().startsWith(u'#'))
+        if (source.startsWith(u'#'))
             break;
-        const bool isQuoted = match.captured().startsWith(u'"');
-        tokens.append({match.captured(isQuoted ? 1 : 0), column, isQuoted});
+        Token token{.text = source, .column = column, .isQuoted = true, .source = source};
+        if (source.startsWith(u'"'))
+            token.text = match.captured(1);
+        else if (source.startsWith(u'\''))
+            token.text = match.captured(2).replace(u"''"_s, u"'"_s);
+        else
+            token.isQuoted = false;
+        tokens.append(token);
     }
     return tokens;
+}
+
+bool isKeyName(const Token& token)
+{
+    return !token.text.isEmpty() && token.text.toUtf8().size() <= mostKeyBytes;
+}
+
+QString keyNameWanted()
+{
+    return u"a key's name of at most %1 bytes"_s.arg(mostKeyBytes);
 }
 
 bool isRoleWord(const QString& word)
@@ -158,6 +196,10 @@ private:
             return takeNumber(uR"((100|\d\d?(?:\.\d+)?)%)"_s, 0.01, u"a share from 0% to 100%"_s);
         if (part == u"COUNT")
             return takeNumber(uR"(([1-9]\d{0,5}))"_s, 1, u"a count"_s);
+        if (part == u"AMOUNT")
+            return takeNumber(uR"(([+-]?\d{1,15}))"_s, 1, u"a whole number"_s);
+        if (part == u"ON")
+            return !takeWord(u"on") || takeKey();
         if (part.endsWith(u"-TERMS"))
             return takeTerms(part.front().toLower());
         return takeWord(part);
@@ -213,10 +255,19 @@ private:
     bool takeValue()
     {
         const Token token = m_tokens.value(m_at);
-        if (!token.isQuoted)
-            return want(u"a value in double quotes"_s);
-        m_statement.values.append(token.text.toUtf8());
+        const QRegularExpressionMatch hex = bareMatch(u"0x((?:[0-9a-fA-F]{2})+)"_s);
+        if (!token.isQuoted && !hex.hasMatch())
+            return want(u"a value in quotes"_s);
+        m_statement.values.append(token.isQuoted ? token.text.toUtf8()
+                                                 : QByteArray::fromHex(hex.captured(1).toLatin1()));
         return accept(token.written());
+    }
+
+    bool takeKey()
+    {
+        const Token token = m_tokens.value(m_at);
+        m_statement.key = token.text.toUtf8();
+        return isKeyName(token) ? accept(token.written()) : want(keyNameWanted());
     }
 
     bool takeNumber(const QString& pattern, double unit, const QString& what)
@@ -256,6 +307,9 @@ private:
             } else if (terms.client.isEmpty() && takeWord(u"as")) {
                 terms.client = bareWord();
                 if (!(isValidNodeName(terms.client) ? accept(terms.client) : want(u"a client's name"_s)))
+                    return false;
+            } else if (m_statement.key.isEmpty() && takeWord(u"on")) {
+                if (!takeKey())
                     return false;
             } else if (!terms.isStrict && takeWord(u"strict")) {
                 terms.isStrict = true;
@@ -319,6 +373,44 @@ tl::expected<Statement, SyntaxError> statementFrom(const QString& line)
         isAtEnd ? u"the line ends"_s : u"found '%1'"_s.arg(tokens->at(furthest).written().left(40));
     return tl::make_unexpected(SyntaxError{isAtEnd ? line.size() + 1 : tokens->at(furthest).column,
                                            u"expected %1, but %2"_s.arg(alternatives(wanted), found)});
+}
+
+tl::expected<ScriptKey, SyntaxError> keyFrom(const QString& line)
+{
+    auto tokens = tokensOf(line);
+    if (!tokens)
+        return tl::make_unexpected(tokens.error());
+    const auto expected = [&](const QString& what) {
+        return tl::make_unexpected(
+            SyntaxError{tokens->isEmpty() ? line.size() + 1 : tokens->first().column, u"expected "_s + what});
+    };
+    const auto takeWord = [&](QStringView word) {
+        const bool isNext = tokens->value(0).written() == word;
+        tokens->remove(0, isNext ? 1 : 0);
+        return isNext;
+    };
+    if (!takeWord(u"key") || !isKeyName(tokens->value(0)))
+        return expected(keyNameWanted());
+    ScriptKey key{.name = tokens->takeFirst().text.toUtf8()};
+    QStringList wanted;
+    for (const auto& [word, kind] : kindWords) {
+        wanted.append(u"'%1'"_s.arg(word));
+        if (takeWord(word)) {
+            key.kind = kind;
+            wanted.clear();
+            break;
+        }
+    }
+    key.isAnywhere = takeWord(u"anywhere");
+    if (tokens->isEmpty())
+        return key;
+    wanted = key.isAnywhere ? QStringList() : wanted + QStringList{u"'anywhere'"_s};
+    return expected(alternatives(wanted + QStringList{u"the end of the line"_s}));
+}
+
+QString kindWord(KeyKind kind)
+{
+    return std::ranges::find(kindWords, kind, &std::pair<QStringView, KeyKind>::second)->first.toString();
 }
 
 QString nodeWord(const QString& name)

@@ -16,6 +16,11 @@ struct SyntaxError {
 // Parses a line with an action, a "wait" or an "expect". Leaves Statement::line at 0.
 tl::expected<Statement, SyntaxError> statementFrom(const QString& line);
 
+// Parses a line such as "key balance counter".
+tl::expected<ScriptKey, SyntaxError> keyFrom(const QString& line);
+// The word with which a script declares a key of this kind.
+QString kindWord(KeyKind kind);
+
 // Returns the node's name as a script has to write it: in quotes if it would be taken for a role.
 QString nodeWord(const QString& name);
 

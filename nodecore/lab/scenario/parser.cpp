@@ -3,6 +3,7 @@
 
 #include "nodecore/base/typed_text.h"
 #include "nodecore/lab/scenario/grammar.h"
+#include "nodecore/lab/scenario/key_table.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -31,7 +32,7 @@ Objection checkCharacters(const QString& line)
 
 Objection checkRoles(const QString& line)
 {
-    static const QRegularExpression unknown(uR"(\{(?!([A-E]|new)\}))"_s);
+    static const QRegularExpression unknown(uR"(\{([F-Za-z]\}|([A-E]|new)(?![\w}:,="])))"_s);
     if (const qsizetype at = line.indexOf(unknown); at >= 0)
         return SyntaxError{at + 1, u"expected {A} to {E}, or {new}"_s};
     return std::nullopt;
@@ -44,6 +45,8 @@ public:
         const QString content = line.trimmed();
         if (const Objection objection = checkCharacters(line))
             return objection;
+        if (content.isEmpty())
+            m_hasSentenceEnded = true;
         if (content.isEmpty() || content.startsWith(u'#'))
             return std::nullopt;
         m_column = line.indexOf(content.front()) + 1;
@@ -54,6 +57,8 @@ public:
         const QString word = content.simplified().section(u' ', 0, 0);
         if (word == u"title" || word == u"about")
             return addHeading(word == u"title" ? m_script.title : m_script.about, word, content);
+        if (word == u"key")
+            return addKey(line);
         auto statement = statementFrom(line);
         if (!statement)
             return statement.error();
@@ -61,7 +66,12 @@ public:
         return addStatement(*statement);
     }
 
-    const Script& script() const { return m_script; }
+    Script script() const
+    {
+        Script whole = m_script;
+        whole.keys = m_keys.keys();
+        return whole;
+    }
 
 private:
     SyntaxError here(const QString& message) const { return {m_column, message}; }
@@ -74,10 +84,24 @@ private:
         return into.isEmpty() ? Objection(here(u"'%1' needs a text"_s.arg(word))) : std::nullopt;
     }
 
+    Objection addKey(const QString& line)
+    {
+        const auto key = keyFrom(line);
+        if (!key)
+            return key.error();
+        if (!m_script.steps.isEmpty())
+            return here(u"'key' must stand before the first step"_s);
+        const QString problem = m_keys.declare(*key);
+        return problem.isEmpty() ? std::nullopt : Objection(here(problem));
+    }
+
     Objection addSentence(const QString& text)
     {
-        if (m_script.steps.isEmpty() || !m_script.steps.last().statements.isEmpty())
+        const bool hasEnded = std::exchange(m_hasSentenceEnded, false);
+        if (m_script.steps.isEmpty() || !m_script.steps.last().statements.isEmpty() || hasEnded)
             m_script.steps.append(Step());
+        if (m_script.steps.size() > maxStatements)
+            return here(u"a script may have at most %1 steps"_s.arg(maxStatements));
         QString& sentence = m_script.steps.last().sentence;
         sentence = (sentence + u' ' + text).trimmed();
         if (sentence.size() > maxLineLength)
@@ -100,16 +124,20 @@ private:
         if (statement.subject == Subject::Load && statement.verb != Verb::LoadStart &&
             !m_script.has(Verb::LoadStart))
             return u"'load start'"_s;
+        if (statement.verb == Verb::ShowMoves && !m_script.has(Verb::Join))
+            return u"'join'"_s;
         const bool namesNew = statement.nodes.contains(newRole()) || statement.request.via == newRole();
         return namesNew && !m_script.has(Verb::Join) ? u"'join'"_s : QString();
     }
 
-    Objection addStatement(const Statement& statement)
+    Objection addStatement(Statement statement)
     {
         if (++m_statements > maxStatements)
             return here(u"a script may have at most %1 statements"_s.arg(maxStatements));
         if (const QString missing = missingBefore(statement); !missing.isEmpty())
             return here(u"this needs %1 before it"_s.arg(missing));
+        if (const QString problem = m_keys.resolve(statement); !problem.isEmpty())
+            return here(problem);
         if (m_script.steps.isEmpty())
             m_script.steps.append(Step());
         QList<Statement>& statements = m_script.steps.last().statements;
@@ -123,6 +151,8 @@ private:
     }
 
     Script m_script;
+    KeyTable m_keys;
+    bool m_hasSentenceEnded = false; // by an empty line
     qsizetype m_statements = 0;
     qsizetype m_column = 1; // where the current line's content begins
 };
@@ -146,7 +176,7 @@ Result<Script> parseScript(const QByteArray& text, const QString& name)
             return malformed(*objection);
     }
     Script script = builder.script();
-    if (script.steps.isEmpty() || script.steps.last().statements.isEmpty())
+    if (script.statements().isEmpty())
         return malformed({1, u"expected a statement, but the script ends"_s});
     if (script.title.isEmpty())
         script.title = name;

@@ -33,14 +33,15 @@ Runner::Runner(Looks looks)
 
 Runner::~Runner() = default;
 
-void Runner::start(const Script& script, ClusterPort& port, const std::optional<Key>& key)
+void Runner::start(const Script& script, ClusterPort& port)
 {
     if (m_run.isActive())
         return;
-    m_stage = std::make_unique<Stage>(port, script, key);
+    using Runs = Stage::Runs;
+    m_stage =
+        std::make_unique<Stage>(port, script, m_looks == Looks::EachStatement ? Runs::Alike : Runs::Varied);
     m_run = {};
     m_run.script = script;
-    m_run.key = m_stage->key().bytes();
     m_allowedSteps = 0;
     setPhase(Run::Phase::Preparing);
     m_stage->open(later(&Runner::opened));
@@ -104,6 +105,7 @@ void Runner::opened(const Verdict& verdict)
     if (m_run.outcome != Run::Outcome::Open)
         return finish({});
     m_run.cast = m_stage->cast();
+    m_run.key = m_stage->keys().first().stored.bytes();
     if (m_looks == Looks::EachStep)
         return awaitStep();
     m_stage->look([this](const Sight& sight) {

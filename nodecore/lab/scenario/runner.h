@@ -29,7 +29,7 @@ struct Run {
     Phase phase = Phase::Idle;
     Outcome outcome = Outcome::Open; // known before the cleaning up
     Cast cast;
-    QByteArray key;
+    QByteArray key;               // the first key's name in the store; empty until the cluster is prepared
     std::optional<Sight> opening; // before the first step; see Runner::Looks
     QList<StepRecord> steps;      // those that have begun
     Sight sight;                  // at the end of the latest step
@@ -44,7 +44,7 @@ class Runner : public QObject {
     Q_OBJECT
 public:
     // When the runner waits for a look at the nodes. EachStatement also fills Run::opening and
-    // StepRecord::sights, and slows the script a little.
+    // StepRecord::sights, makes the runs alike for slides, and slows the script a little.
     enum class Looks { EachStep, EachStatement };
 
     explicit Runner(Looks looks = Looks::EachStep);
@@ -54,8 +54,8 @@ public:
     bool isPlaying() const { return m_isPlaying; }
 
     // Prepares a new run, which then waits for step() or play(). Does nothing while a run is active. port:
-    // must stay valid until finished(). key: see Stage.
-    void start(const Script& script, ClusterPort& port, const std::optional<Key>& key = {});
+    // must stay valid until finished().
+    void start(const Script& script, ClusterPort& port);
     // Allows one more step, and ends play().
     void step();
     // Runs all further steps; each begins `pace` after the one before has ended.

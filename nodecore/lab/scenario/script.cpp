@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/scenario/script.h"
 
+#include "nodecore/engine/version/crdt/json.h"
+
 #include <algorithm>
 
 namespace ringmaster::scenario {
@@ -18,6 +20,19 @@ bool anyStatement(const Script& script, Predicate matches)
 }
 
 } // namespace
+
+QList<Statement> Script::statements() const
+{
+    QList<Statement> all;
+    for (const Step& step : steps)
+        all += step.statements;
+    return all;
+}
+
+bool Script::usesKeys() const
+{
+    return anyStatement(*this, [](const Statement& each) { return !each.key.isEmpty(); });
+}
 
 bool Script::has(Verb verb) const
 {
@@ -62,6 +77,21 @@ QString Cast::filled(QString text) const
     for (const QString& role : walkRoles() + QStringList{newRole()})
         text.replace(role, m_nodes.value(role, role.mid(1).chopped(1)));
     return text;
+}
+
+QByteArrayList itemsOf(KeyKind kind, const QByteArray& value)
+{
+    if (kind != KeyKind::Set && kind != KeyKind::Map)
+        return {value};
+    const auto parsed = crdt::valueFromJson(kind == KeyKind::Set ? crdt::Type::Set : crdt::Type::Map, value);
+    if (!parsed)
+        return {value};
+    QByteArrayList items;
+    for (const crdt::Item& item : parsed->items) {
+        const QByteArray content = item.number ? QByteArray::number(*item.number) : item.bytes;
+        items.append(kind == KeyKind::Set ? item.name : QByteArray(item.name + '=' + content));
+    }
+    return items;
 }
 
 QString quotedValues(QByteArrayList values)

@@ -14,17 +14,27 @@ namespace ringmaster::scenario {
 
 // What a statement does or checks. grammar.cpp has the words of each.
 enum class Verb {
-    // Requests for the key of the run.
+    // Requests.
     Put,
     PutNewest,
     Get,
     Delete,
-    // Requests for a strict key with the same replicas.
     Lock,
     Unlock,
-    // Requests for a counter with the same replicas.
     Add,
     GetCounter,
+    AddMembers,
+    RemoveItems,
+    SetField,
+    AddToField,
+    // What the slides show beside the ring.
+    ShowVersions,
+    ShowHash,
+    ShowTokens,
+    ShowNodes,
+    ShowTrees,
+    ShowMoves,
+    ShowNothing,
     // Injected faults.
     Cut,
     CutOneWay,
@@ -82,7 +92,19 @@ inline bool isRead(Verb verb)
 }
 
 // What a statement needs from the cluster, or from earlier statements.
-enum class Subject { None, Request, Fault, Process, Load, Copy, Answer };
+enum class Subject { None, Request, Fault, Process, Load, Copy, Answer, Picture };
+
+enum class KeyKind { Plain, Strict, Lock, Counter, Set, Map };
+
+struct ScriptKey {
+    QByteArray name;
+    KeyKind kind = KeyKind::Plain;
+    bool isAnywhere = false; // otherwise it has the primaries of the script's first key
+
+    bool isStrict() const { return kind == KeyKind::Strict || kind == KeyKind::Lock; }
+    bool mergesItself() const { return kind != KeyKind::Plain && !isStrict(); }
+    friend bool operator==(const ScriptKey&, const ScriptKey&) = default;
+};
 
 struct RequestTerms {
     QString via = {};               // as in Statement::nodes; empty: the first node that runs
@@ -99,8 +121,9 @@ struct Statement {
     Verb verb = Verb::Sleep;
     Subject subject = Subject::None;
     QStringList nodes = {}; // names; roles are in braces, as "{A}"
+    QByteArray key = {};    // the name of one of Script::keys; empty if the statement is about no key
     QByteArrayList values = {};
-    double number = 0; // milliseconds, a share from 0 to 1, or a count
+    double number = 0; // milliseconds, a share from 0 to 1, a count, or an amount
     RequestTerms request = {};
     std::chrono::milliseconds within = std::chrono::seconds(60); // for Wait
     int line = 0;                                                // from 1
@@ -108,17 +131,23 @@ struct Statement {
 };
 
 struct Step {
-    QString sentence; // may be empty; roles are in braces
-    QList<Statement> statements;
+    QString sentence;            // may be empty; roles are in braces
+    QList<Statement> statements; // may be empty
+
+    bool isQuestion() const { return sentence.endsWith(u'?'); }
 };
 
 struct Script {
     QString title;
     QString about;
-    QList<Step> steps; // at least one
+    QList<ScriptKey> keys; // at least one; the first one gives the roles
+    QList<Step> steps;     // at least one
 
+    QList<Statement> statements() const;
     bool has(Verb verb) const;
     bool has(Subject subject) const;
+    // True if a statement is about a key, and not only about the cluster or the load.
+    bool usesKeys() const;
     // True if the script injects faults or acts on processes, which other clients of the cluster notice.
     bool breaksCluster() const { return has(Subject::Fault) || has(Subject::Process); }
     // All names and roles that statements and sentences mention, sorted.
@@ -140,6 +169,9 @@ public:
 private:
     QMap<QString, QString> m_nodes;
 };
+
+// Returns the members of a set, "field=value" for each field of a map, or else the value itself.
+QByteArrayList itemsOf(KeyKind kind, const QByteArray& value);
 
 // Returns "red" in quotes, or "red" "blue" for several, sorted, as a script writes them.
 QString quotedValues(QByteArrayList values);

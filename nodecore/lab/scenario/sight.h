@@ -4,9 +4,11 @@
 // Each node is asked for its own disk. Nothing is read through a quorum, so looking repairs nothing.
 #pragma once
 
-#include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/client/actor_names.h"
+#include "nodecore/client/inspection/replica_views.h"
 #include "nodecore/client/timeline/timeline.h"
 #include "nodecore/lab/scenario/fault_ledger.h"
+#include "nodecore/lab/scenario/run_keys.h"
 
 namespace ringmaster::scenario {
 
@@ -22,24 +24,23 @@ QByteArrayList livingValues(const Versions& versions)
     return values;
 }
 
-struct VersionSight {
-    QByteArray value;
-    bool isTombstone = false;
-    qint64 writtenMs = 0; // by the clock of the node that minted it
-    friend bool operator==(const VersionSight&, const VersionSight&) = default;
-};
+// Returns the versions that no write has replaced, sorted by value.
+QList<ClientVersion> presentVersions(QList<ClientVersion> versions);
 
 struct NodeSight {
     QString name;
-    bool isReplica = false; // of the run's key
     bool hasAnswered = false;
     NodeDamage damage = {};
-    QList<VersionSight> versions = {}; // of the run's key, sorted by value
-    QList<VersionSight> lock = {};     // the same of its lock; the value is the holder
-    QList<VersionSight> counter = {};  // and of its counter
-    QMap<QString, qint64> hints = {};  // of all keys, by the member that they are for
+    // By the names of the script's keys: the versions on this node, with those in its history.
+    QMap<QByteArray, QList<ClientVersion>> copies = {};
+    QMap<QString, qint64> hints = {}; // of all keys, by the member that they are for
     qint64 keys = 0;
-    friend bool operator==(const NodeSight&, const NodeSight&) = default;
+};
+
+// The hash trees of two nodes, along the path to a key.
+struct TreeSight {
+    QStringList nodes;
+    QList<ClientTreePath> paths = {}; // of these nodes; fewer if one of them has not answered
 };
 
 // A request of the script, and what its client was told.
@@ -48,25 +49,25 @@ struct RequestSight {
 
     QString via;                // the node that took it
     QString trace = {};         // its id; may be empty
-    QByteArrayList values = {}; // that were written, added or read, sorted
+    QByteArrayList values = {}; // that were written or read; see itemsOf()
     Outcome outcome = Outcome::Done;
     quint64 token = 0; // of a granted lock
-    friend bool operator==(const RequestSight&, const RequestSight&) = default;
 };
 
 struct Sight {
     static constexpr qsizetype mostNodes = 12;
     static constexpr qsizetype mostRequests = 16;
 
-    // The key's replicas first, then its fallbacks. For a script without requests, in the order of names.
+    // The first key's replicas, then its fallbacks. For a script without keys, in the order of names.
     QList<NodeSight> nodes;
-    bool showsKey = false;    // the script makes requests; otherwise NodeSight::keys is of interest
-    ClusterSnapshot cluster;  // its members and ring; not who is up
+    QList<RunKey> keys;      // none if the script uses none; then NodeSight::keys is of interest
+    ClusterSnapshot cluster; // its members and ring; not who is up
+    ActorNames actors;
+    TreeSight trees;          // after "show trees"
     QList<Timeline> requests; // the run's latest ones whose trace could be had; the oldest first
     RequestSight request;     // the latest one
     qint64 loadAcknowledged = 0;
     qint64 loadFailed = 0;
-    friend bool operator==(const Sight&, const Sight&) = default;
 };
 
 } // namespace ringmaster::scenario

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/scenario/stage.h"
 
-#include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/snapshot_builder.h"
-#include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/protocol/route.h"
 
 #include <QPointer>
@@ -19,33 +17,20 @@ constexpr std::chrono::milliseconds retryAfter{50};
 // Hints for members that the run has not touched may stay for ever.
 constexpr std::chrono::seconds waitForHints{10};
 
-Key unusedKey()
+QByteArray unusedName()
 {
-    return *Key::fromBytes(storyKeyPrefix.toByteArray() +
-                           QByteArray::number(QRandomGenerator::system()->generate64(), 16));
-}
-
-// Returns a key that begins with `stem` and has the same preference list as `key`, so that the roles hold for
-// both.
-Key keyBeside(const Key& key, const QByteArray& stem, const ClusterSnapshot& cluster, Partitioner partitioner)
-{
-    const ClusterRing ring(cluster);
-    const QList<int> primaries = ring.primaries(slotOf(partitioner, key));
-    for (int number = 1;; ++number) {
-        const Key other = *Key::fromBytes(stem + '-' + QByteArray::number(number));
-        if (ring.primaries(slotOf(partitioner, other)) == primaries)
-            return other;
-    }
+    return storyKeyPrefix.toByteArray() + QByteArray::number(QRandomGenerator::system()->generate64(), 16);
 }
 
 } // namespace
 
-Stage::Stage(ClusterPort& port, Script script, const std::optional<Key>& key)
+Stage::Stage(ClusterPort& port, Script script, Runs runs)
     : m_port(port)
     , m_script(std::move(script))
-    , m_stem(unusedKey())
-    , m_key(key.value_or(m_stem))
-    , m_load(m_stem.bytes() + '-', [this, turn = qsizetype(0)]() mutable {
+    , m_randomName(unusedName())
+    , m_runs(runs)
+    , m_random(runs == Runs::Alike ? 1 : QRandomGenerator::global()->generate())
+    , m_load(m_randomName + '-', [this, turn = qsizetype(0)]() mutable {
         QStringList nodes = runningNodes();
         nodes.removeAll(m_cast.filled(newRole())); // it may not listen yet
         return nodes.isEmpty() ? nullptr : &client(nodes.at(turn++ % nodes.size()));
@@ -111,7 +96,9 @@ void Stage::open(const Done& done)
             return opened({false, nodes.error().message});
         m_anyNode.setNodes(*nodes);
         inOrder({std::bind_front(&Stage::readRing, this), std::bind_front(&Stage::checkAbilities, this),
-                 patiently(std::bind_front(&Stage::checkAllUp, this))},
+                 patiently(std::bind_front(&Stage::checkAllUp, this)),
+                 std::bind_front(&Stage::assignKeysAndRoles, this),
+                 std::bind_front(&Stage::spaceNodes, this)},
                 opened);
     });
 }
@@ -127,18 +114,8 @@ void Stage::readRing(const Done& done)
         builder.setMembers(m_anyNode.nodes().value(0), *members);
         builder.setRing(*ring);
         m_cluster = builder.snapshot({});
-        const Partitioner partitioner = partitionerNamed(m_cluster.partitioner).value_or(Partitioner::Md5);
-        if (m_script.has(Verb::Lock))
-            m_lock =
-                keyBeside(m_key, m_cluster.strict.all().value(0) + m_stem.bytes(), m_cluster, partitioner);
-        if (m_script.has(Verb::Add))
-            m_counter = keyBeside(m_key, m_stem.bytes() + "-likes", m_cluster, partitioner);
-        for (const int member : ClusterRing(m_cluster).walk(slotOf(partitioner, m_key)))
-            addMember(m_cluster.members.at(member));
         for (const MemberSnapshot& member : ringMembers(m_cluster))
             addMember(member);
-        for (qsizetype i = 0; i < std::min(m_members.size(), walkRoles().size()); ++i)
-            m_cast.assign(walkRoles().at(i), m_members.at(i));
         return {!m_members.isEmpty(), u"The ring has no members."_s};
     };
     m_anyNode.json(route::members, this, [=, this](const ClientResult<QJsonObject>& members) {
@@ -164,6 +141,45 @@ void Stage::checkAbilities(const Done& done)
         const QString why = whyNotPlayable(m_script, m_cluster, m_port.control(), *injection);
         done({why.isEmpty(), why});
     });
+}
+
+void Stage::assignKeysAndRoles(const Done& done)
+{
+    const auto take = [this, done](const QList<RunKey>& keys) {
+        m_keys = keys;
+        m_members = walkFrom(keys.first().position, m_cluster) + m_members;
+        m_members.removeDuplicates();
+        for (const MemberSnapshot& member : std::as_const(m_cluster.members))
+            m_clients.setAddress(member.name, member.url());
+        for (qsizetype i = 0; i < std::min(m_members.size(), walkRoles().size()); ++i)
+            m_cast.assign(walkRoles().at(i), m_members.at(i));
+        done({});
+    };
+    nameKeys(
+        {.keys = m_script.keys, .naming = m_port.naming(), .randomName = m_randomName, .cluster = m_cluster},
+        m_anyNode, this, take);
+}
+
+// A node prefers the replicas that have answered its reads fastest, so each node first reads from all.
+void Stage::spaceNodes(const Done& done)
+{
+    if (m_runs == Runs::Varied || m_port.naming() != Naming::AsWritten || !m_script.has(Subject::Request))
+        return done({});
+    m_faults.space(m_members);
+    QList<Task> tasks{patiently(std::bind_front(&Stage::sendFaults, this))};
+    for (const RunKey& key : std::as_const(m_keys)) {
+        const auto read = [this, key](const QString& node, const Done& hasRead) {
+            client(node).get(key.stored, fromAllReplicas(), this, [hasRead](const Answer&) { hasRead({}); });
+        };
+        if (!key.isStrict())
+            tasks.append(std::bind_front(&Stage::forEach, m_members, read));
+    }
+    inOrder(tasks, done);
+}
+
+const RunKey& Stage::keyOf(const Statement& statement) const
+{
+    return *std::ranges::find(m_keys, statement.key, &ScriptKey::name);
 }
 
 void Stage::addMember(const MemberSnapshot& member)
@@ -224,13 +240,21 @@ void Stage::cleanUp(const Done& done)
                     if (!healed.isOk)
                         left.append(u"Not everything was healed. %1"_s.arg(healed.remark));
                     if (!deleted.isOk)
-                        left.append(u"Keys that begin with %1 may be left. %2"_s.arg(
-                            QString::fromLatin1(m_stem.bytes()), deleted.remark));
-                    if (m_key != m_stem && !m_contexts.isEmpty())
-                        left.append(u"The key %1 is left."_s.arg(QString::fromLatin1(m_key.bytes())));
+                        left.append(u"%1 %2"_s.arg(keysLeftWords(), deleted.remark));
                     done({left.isEmpty(), left.join(u' ')});
                 });
     });
+}
+
+QString Stage::keysLeftWords() const
+{
+    QByteArrayList named;
+    for (const Key& key : m_scriptClients.written()) {
+        if (!key.bytes().startsWith(m_randomName))
+            named.append(key.bytes());
+    }
+    const QString others = u"Keys that begin with %1 may be left."_s.arg(QString::fromLatin1(m_randomName));
+    return named.isEmpty() ? others : u"%1 So may %2."_s.arg(others, quotedValues(named));
 }
 
 // Returns options whose quorum is N, or the number of running nodes if that is smaller.
@@ -252,23 +276,10 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
 }
 
 // Succeeds only when a read finds none of the keys. The attempt that deletes them fails, and the next
-// verifies.
+// verifies. What another client has written stays.
 void Stage::deleteKeys(const Done& done)
 {
-    if (m_key != m_stem && !m_contexts.isEmpty()) {
-        return m_anyNode.remove(m_key, m_contexts.first(), fromAllReplicas(), this,
-                                [=, this](const Answer& answer) {
-                                    if (!answer)
-                                        return done({false, answer.error().message});
-                                    m_contexts.erase(m_contexts.begin());
-                                    deleteKeys(done);
-                                });
-    }
-    QList<Key> keys = m_hasWritten && m_key == m_stem ? QList<Key>{m_key} : QList<Key>();
-    if (!m_lockContexts.isEmpty())
-        keys.append(m_lock);
-    if (m_hasAdded)
-        keys.append(m_counter);
+    QList<Key> keys = m_scriptClients.written();
     for (const WriteLoad::Written& written : m_load.written())
         keys.append(written.key);
     readAll(keys, [=, this](const Answers& reads) {
@@ -280,8 +291,8 @@ void Stage::deleteKeys(const Done& done)
             const Answer& read = reads->at(i);
             if (!read)
                 verdict = {false, read.error().message};
-            else if (newestValue(read))
-                deletes.append({RequestTrace::Kind::Delete, keys.at(i), {}, read->context});
+            else if (const auto context = m_scriptClients.contextToDelete(keys.at(i), *read))
+                deletes.append({RequestTrace::Kind::Delete, keys.at(i), {}, *context});
         }
         if (deletes.isEmpty())
             return done(verdict);

@@ -7,10 +7,12 @@
 
 #include "nodecore/client/member_calls.h"
 #include "nodecore/lab/scenario/cluster_port.h"
+#include "nodecore/lab/scenario/script_clients.h"
 #include "nodecore/lab/scenario/sight.h"
 #include "nodecore/lab/scenario/write_load.h"
 
 #include <QDeadlineTimer>
+#include <QRandomGenerator>
 
 namespace ringmaster::scenario {
 
@@ -26,14 +28,19 @@ public:
     // How long an action may be retried, and each part of the cleaning up.
     static constexpr std::chrono::seconds patience{30};
 
-    // port: must outlive the stage. key: replaces the random name of the script's key. Others may write such
-    // a key too, so cleanUp() deletes only the versions that the script's clients have written or read.
-    Stage(ClusterPort& port, Script script, const std::optional<Key>& key = {});
+    // With Alike, "any" hits the same nodes in every run, and on a cluster of the run's own, the same
+    // replicas are asked and answer in the same order.
+    enum class Runs { Varied, Alike };
 
-    const Key& key() const { return m_key; }
+    // port: must outlive the stage.
+    Stage(ClusterPort& port, Script script, Runs runs);
+
+    // Empty until open() has succeeded.
+    const QList<RunKey>& keys() const { return m_keys; }
     const Cast& cast() const { return m_cast; }
 
-    // Prepares the cluster, assigns the roles, and waits until all nodes are up. Changes nothing.
+    // Prepares the cluster, waits until all nodes are up, names the keys and assigns the roles. Writes
+    // nothing.
     void open(const Done& done);
     // REQUIRES: open() has succeeded; also for look().
     void run(const Statement& statement, const Done& done);
@@ -69,7 +76,11 @@ private:
 
     void readRing(const Done& done);
     void checkAbilities(const Done& done);
+    void assignKeysAndRoles(const Done& done);
+    void spaceNodes(const Done& done);
     void addMember(const MemberSnapshot& member);
+    const RunKey& keyOf(const Statement& statement) const;
+    QString keysLeftWords() const;
     NodeClient& client(const QString& node) { return m_clients.of(node); }
     QStringList runningNodes() const;
     ClientOptions fromAllReplicas() const;
@@ -78,10 +89,9 @@ private:
 
     // stage_actions.cpp
     void act(const Statement& statement, const QStringList& nodes, const Done& done);
-    void request(const Statement& statement, const Done& done);
-    void send(const Statement& statement, const QByteArray& value, const ClientCallback<ClientValue>& done);
-    void sendToLock(const Statement& statement, ClientOptions options,
-                    const ClientCallback<ClientValue>& done);
+    void request(Statement statement, const Done& done);
+    void show(const Statement& statement, const QStringList& nodes, const Done& done);
+    void awaitNotice(const Done& done);
     void inject(Verb verb, const QStringList& nodes, double number, const Done& done);
     void injectAtRandom(Verb verb, const Done& done);
     void sendFaults(const Done& done);
@@ -96,41 +106,45 @@ private:
     Verdict checkAnswer(const Statement& statement) const;
     void checkTrace(Verb verb, const QStringList& nodes, const Done& done);
     void checkView(const QString& observer, const QStringList& members, bool areUp, const Done& done);
+    void checkNoticed(const QString& observer, const Done& done);
     void checkAllUp(const Done& done);
     void checkNoHints(const Done& done);
     void checkNoWriteLost(const Done& done);
-    static QString answerWords(const Answer& answer);
+    QByteArrayList answeredItems() const;
+    static QString answerWords(const Answer& answer, KeyKind kind = KeyKind::Plain);
     static std::optional<QByteArray> newestValue(const Answer& answer);
 
     // stage_sight.cpp
     Sight emptySight() const;
     void lookAt(NodeSight& node, const Done& done);
     void lookAtRing(const Done& done);
-    void rememberRequest(const QByteArray& written);
+    void lookAtTrees(TreeSight& trees, const Done& done);
+    void learnActors(const QString& node, const Done& done);
+    void rememberRequest(const Statement& statement);
     void rememberTrace(const QString& id, const QString& coordinator);
-    void findTraceOfLock(const std::function<void()>& done);
+    void findTraceOfRefusal(const Key& key, const std::function<void()>& done);
     void lookAtTraces(const QString& node, const Done& done);
 
     ClusterPort& m_port;
     const Script m_script;
-    const Key m_stem; // random; begins the names of the run's keys
-    const Key m_key;
-    Key m_counter = Key::placeholder();
-    Key m_lock = Key::placeholder();
-    QMap<QString, QByteArray> m_lockContexts; // by the script's client
+    const QByteArray m_randomName; // begins the keys of the load, and keys without a short name
+    QList<RunKey> m_keys;
+    ScriptClients m_scriptClients;
+    const Runs m_runs;
+    QRandomGenerator m_random;
     NodeClient m_anyNode{{}};
     ClusterSnapshot m_cluster; // when the run began
-    QStringList m_members;     // in the order of the key's walk around the ring
+    QStringList m_members;     // in the order of the first key's walk around the ring
     MemberClients m_clients;
     Cast m_cast;
     FaultLedger m_faults;
     WriteLoad m_load;
     qint64 m_writesBefore = 0; // acknowledged writes of the load when the present statement began
 
-    QMap<QString, QByteArray> m_contexts; // by the script's client
-    Answer m_answer;                      // to the latest request
-    Verb m_answerVerb = Verb::Get;        // of that request
-    QString m_via;                        // the node that took it
+    Answer m_answer;                       // to the latest request
+    Verb m_answerVerb = Verb::Get;         // of that request
+    KeyKind m_answerKind = KeyKind::Plain; // of its key
+    QString m_via;                         // the node that took it
     RequestSight m_request;
     struct Traced {
         QString id;
@@ -139,9 +153,11 @@ private:
     };
     QList<Traced> m_traced;       // the latest requests
     ClusterSnapshot m_clusterNow; // after a join
-    bool m_hasWritten = false;
-    bool m_hasAdded = false;
-    Done m_preparing; // waits for the port
+    ActorNames m_actors;
+    QStringList m_treeNodes; // of the latest "show trees"
+    Slot m_treeSlot;
+    bool m_isNoticed = true; // the nodes have had their time to notice the latest fault
+    Done m_preparing;        // waits for the port
     bool m_isInterrupted = false;
 };
 

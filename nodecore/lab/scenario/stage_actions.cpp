@@ -3,23 +3,30 @@
 #include "nodecore/lab/scenario/stage.h"
 #include "nodecore/protocol/route.h"
 
-#include <QRandomGenerator>
-
 namespace ringmaster::scenario {
 
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int requestTimeoutMs = 15'000;
+// A node notices a cut link within a few seconds.
+constexpr std::chrono::seconds waitForNotice{15};
 
 } // namespace
 
 void Stage::act(const Statement& statement, const QStringList& nodes, const Done& done)
 {
-    if (statement.subject == Subject::Request)
+    if (statement.subject == Subject::Request && statement.request.mayFail)
         return request(statement, done);
+    if (statement.subject == Subject::Request)
+        return awaitNotice([=, this](const Verdict&) { request(statement, done); });
+    if (statement.subject == Subject::Picture)
+        return show(statement, nodes, done);
     switch (statement.verb) {
+    case Verb::Split:
+        return inOrder({std::bind_front(&Stage::inject, this, Verb::Split, nodes, 0),
+                        std::bind_front(&Stage::awaitNotice, this)},
+                       done);
     case Verb::IsolateAny:
         return injectAtRandom(Verb::Isolate, done);
     case Verb::HealAny:
@@ -52,34 +59,44 @@ void Stage::act(const Statement& statement, const QStringList& nodes, const Done
     }
 }
 
+// A node that has not noticed a fault forwards requests into it. After the time is up, the run goes on.
+void Stage::awaitNotice(const Done& done)
+{
+    if (std::exchange(m_isNoticed, true))
+        return done({});
+    const NodeTask hasNoticed = std::bind_front(&Stage::checkNoticed, this);
+    retry(std::bind_front(&Stage::forEach, runningNodes(), hasNoticed), waitForNotice,
+          [=, this](const Verdict&) { done({!m_isInterrupted}); });
+}
+
 // On a busy machine a node may take a peer for dead for a moment. So a request is repeated, unless the script
 // expects its failure or the failed write may exist.
-void Stage::request(const Statement& statement, const Done& done)
+void Stage::request(Statement statement, const Done& done)
 {
+    if (m_isInterrupted)
+        return done({false});
     m_via = statement.request.via.isEmpty() ? runningNodes().value(0) : m_cast.filled(statement.request.via);
     if (m_via.isEmpty() || !m_faults.isRunning(m_via))
         return done({false, u"the node for this request does not run"_s});
-    const auto value = statement.verb == Verb::PutNewest ? newestValue(m_answer)
-                       : statement.verb == Verb::Add     ? QByteArray::number(qint64(statement.number))
-                                                         : statement.values.value(0);
-    if (!value)
+    if (statement.verb == Verb::PutNewest && !newestValue(m_answer))
         return done({false, u"the last answer has no value"_s});
+    if (statement.verb == Verb::PutNewest)
+        statement.values = {*newestValue(m_answer)};
+    const RunKey key = keyOf(statement);
     const bool mayFail = statement.request.mayFail;
     const Task attempt = [=, this](const Done& attempted) {
-        send(statement, *value, [=, this](const Answer& answer) {
+        m_scriptClients.send(client(m_via), statement, key, [=, this](const Answer& answer) {
             m_answer = answer;
             m_answerVerb = statement.verb;
-            rememberRequest(*value);
+            m_answerKind = key.kind;
+            rememberRequest(statement);
             if (m_request.outcome == RequestSight::Outcome::Taken)
-                return findTraceOfLock([attempted] { attempted({}); });
+                return findTraceOfRefusal(key.stored, [attempted] { attempted({}); });
             attempted({answer || mayFail || answer.error().mayExist || answer.error().status / 100 == 4});
         });
     };
     retry(attempt, patience, [=, this](const Verdict&) {
-        QString remark = answerWords(m_answer);
-        if (m_answer && statement.verb != Verb::Add && statement.verb != Verb::GetCounter)
-            (m_answer->version ? m_lockContexts : m_contexts)
-                .insert(statement.request.client, m_answer->context);
+        QString remark = answerWords(m_answer, key.kind);
         if (m_answer && !isRead(statement.verb))
             remark = statement.verb == Verb::Lock
                          ? u"granted, with the token %1"_s.arg(m_answer->version.value_or(0))
@@ -88,46 +105,26 @@ void Stage::request(const Statement& statement, const Done& done)
     });
 }
 
-void Stage::send(const Statement& statement, const QByteArray& value, const ClientCallback<ClientValue>& done)
+// Only the trees need a look of their own.
+void Stage::show(const Statement& statement, const QStringList& nodes, const Done& done)
 {
-    ClientOptions options;
-    options.trace = true; // also on a busy node
-    options.quorum = statement.request.quorum;
-    options.sloppy = !statement.request.isStrict;
-    options.timeoutMs = requestTimeoutMs;
-    options.returnSiblings = false; // so a writer's context covers only what it has read or written
-    if (statement.verb == Verb::Lock || statement.verb == Verb::Unlock)
-        return sendToLock(statement, options, done);
-    if (isRead(statement.verb))
-        return client(m_via).get(statement.verb == Verb::Get ? m_key : m_counter, options, this, done);
-    if (statement.verb == Verb::Add) {
-        m_hasAdded = true;
-        const crdt::Change add{crdt::Change::Verb::Increment, {.number = qint64(statement.number)}};
-        return client(m_via).update(m_counter, {crdt::Type::Counter, {add}}, {}, options, this, done);
+    m_treeNodes = nodes;
+    if (statement.verb != Verb::ShowTrees)
+        return done({});
+    const Position position = keyOf(statement).position;
+    m_treeSlot = slotOf(position);
+    const QStringList primaries = walkFrom(position, m_cluster).mid(0, m_cluster.replicas);
+    for (const QString& node : nodes) {
+        if (!primaries.contains(node))
+            return done({false, u"%1 is no replica of the key"_s.arg(node)});
     }
-    const QByteArray context = m_contexts.value(statement.request.client);
-    m_hasWritten = true;
-    if (statement.verb == Verb::Delete)
-        return client(m_via).remove(m_key, context, options, this, done);
-    client(m_via).put(m_key, {.bytes = value}, context, options, this, done);
-}
-
-void Stage::sendToLock(const Statement& statement, ClientOptions options,
-                       const ClientCallback<ClientValue>& done)
-{
-    const QString& holder = statement.request.client;
-    const QByteArray context = m_lockContexts[holder];
-    options.sloppy = false;
-    options.ifAbsent = statement.verb == Verb::Lock || context.isEmpty(); // nobody frees another's lock
-    if (statement.verb == Verb::Lock)
-        client(m_via).put(m_lock, {.bytes = holder.toUtf8()}, {}, options, this, done);
-    else
-        client(m_via).remove(m_lock, context, options, this, done);
+    done({});
 }
 
 void Stage::inject(Verb verb, const QStringList& nodes, double number, const Done& done)
 {
     m_faults.apply(verb, nodes, number, m_members);
+    m_isNoticed = false;
     bringBack(verb == Verb::HealAll ? m_members : QStringList(), done);
 }
 
@@ -137,7 +134,7 @@ void Stage::injectAtRandom(Verb verb, const Done& done)
     nodes.removeIf([&](const QString& node) { return m_faults.isIsolated(node) == (verb == Verb::Isolate); });
     if (nodes.isEmpty())
         return done({true, u"no node is left"_s});
-    const QString node = nodes.at(QRandomGenerator::global()->bounded(nodes.size()));
+    const QString node = nodes.at(m_random.bounded(nodes.size()));
     inject(verb, {node}, 0, [=](const Verdict& verdict) {
         done(verdict.isOk ? Verdict{true, node} : verdict);
     });
@@ -159,6 +156,7 @@ void Stage::kill(const QString& node, const Done& done)
 {
     m_faults.setProcess(node, NodeDamage::Process::Killed);
     m_port.act(ProcessAct::Kill, node);
+    m_isNoticed = false;
     const Task hasEnded = [this, node](const Done& checked) {
         client(node).json(route::health, this, [checked](const ClientResult<QJsonObject>& answer) {
             const bool isGone = !answer && answer.error().status == 0;
@@ -178,6 +176,7 @@ void Stage::bringBack(const QStringList& nodes, const Done& done)
         const bool isPaused = m_faults.of(node).process == NodeDamage::Process::Paused;
         m_faults.setProcess(node, NodeDamage::Process::Running);
         m_port.act(isPaused ? ProcessAct::Resume : ProcessAct::Restart, node);
+        m_isNoticed = false;
     }
     const NodeTask serves = [this](const QString& node, const Done& checked) {
         client(node).json(route::health, this,

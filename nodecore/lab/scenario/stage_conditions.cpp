@@ -23,10 +23,18 @@ bool areSameValues(const QByteArrayList& a, const QByteArrayList& b)
     return std::is_permutation(a.begin(), a.end(), b.begin(), b.end());
 }
 
-Verdict judgeCopy(const Statement& statement, const QString& node, QList<ClientVersion> versions)
+QByteArrayList itemsIn(KeyKind kind, const QByteArrayList& values)
 {
-    versions.removeIf([](const ClientVersion& version) { return version.supersededMs.has_value(); });
-    const QByteArrayList values = livingValues(versions);
+    QByteArrayList items;
+    for (const QByteArray& value : values)
+        items += itemsOf(kind, value);
+    return items;
+}
+
+Verdict judgeCopy(const Statement& statement, KeyKind kind, const QString& node, const ClientKeyHistory& copy)
+{
+    const QList<ClientVersion> versions = presentVersions(copy.versions);
+    const QByteArrayList values = itemsIn(kind, livingValues(versions));
     const QString held = !values.isEmpty()    ? quotedValues(values)
                          : versions.isEmpty() ? u"nothing"_s
                                               : u"a tombstone"_s;
@@ -108,11 +116,9 @@ void Stage::check(const Statement& statement, const QStringList& nodes, const Do
 
 void Stage::checkCopy(const Statement& statement, const QString& node, const Done& done)
 {
-    const auto judge = [=](const ClientKeyHistory& copy) {
-        return judgeCopy(statement, node, copy.versions);
-    };
-    client(node).history(statement.verb == Verb::Counts ? m_counter : m_key, this,
-                         judged<ClientKeyHistory>(node, done, judge));
+    const RunKey& key = keyOf(statement);
+    const auto judge = std::bind_front(judgeCopy, statement, key.kind, node);
+    client(node).history(key.stored, this, judged<ClientKeyHistory>(node, done, judge));
 }
 
 Verdict Stage::checkAnswer(const Statement& statement) const
@@ -130,8 +136,8 @@ Verdict Stage::checkAnswer(const Statement& statement) const
         return holdsIf(newest == statement.values.first(),
                        u"the newest is %1"_s.arg(newest ? quotedValues({*newest}) : u"absent"_s));
     }
-    return holdsIf(areSameValues(livingValues(m_answer->siblings), statement.values),
-                   u"the answer is %1"_s.arg(answerWords(m_answer)));
+    return holdsIf(areSameValues(answeredItems(), statement.values),
+                   u"the answer is %1"_s.arg(answerWords(m_answer, m_answerKind)));
 }
 
 // Only the coordinator's trace has all steps.
@@ -161,6 +167,24 @@ void Stage::checkView(const QString& observer, const QStringList& members, bool 
         return {};
     };
     client(observer).json(route::members, this, judged<QJsonObject>(observer, done, judge));
+}
+
+// Nothing is expected of a paused peer, or of a link that is only slow, lossy or cut one way.
+void Stage::checkNoticed(const QString& observer, const Done& done)
+{
+    QStringList up;
+    QStringList down;
+    for (const QString& peer : std::as_const(m_members)) {
+        const LinkDamage there = m_faults.of(observer).links.value(peer);
+        const LinkDamage back = m_faults.of(peer).links.value(observer);
+        if (m_faults.of(peer).process == NodeDamage::Process::Killed || (there.isCut && back.isCut))
+            down.append(peer);
+        else if (m_faults.isRunning(peer) && there == LinkDamage() && back == LinkDamage())
+            up.append(peer);
+    }
+    inOrder({std::bind_front(&Stage::checkView, this, observer, down, false),
+             std::bind_front(&Stage::checkView, this, observer, up, true)},
+            done);
 }
 
 void Stage::checkAllUp(const Done& done)
@@ -205,11 +229,19 @@ void Stage::checkNoWriteLost(const Done& done)
     });
 }
 
-QString Stage::answerWords(const Answer& answer)
+QByteArrayList Stage::answeredItems() const
+{
+    QByteArrayList items =
+        m_answer ? itemsIn(m_answerKind, livingValues(m_answer->siblings)) : QByteArrayList();
+    std::ranges::sort(items);
+    return items;
+}
+
+QString Stage::answerWords(const Answer& answer, KeyKind kind)
 {
     if (!answer)
         return answer.error().status == 0 ? u"no answer"_s : u"refused: %1"_s.arg(answer.error().word.text());
-    const QByteArrayList values = livingValues(answer->siblings);
+    const QByteArrayList values = itemsIn(kind, livingValues(answer->siblings));
     return values.isEmpty() ? u"absent"_s : quotedValues(values);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Stage: looks at what the nodes hold.
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/inspection/replica_calls.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/lab/scenario/stage.h"
 #include "nodecore/protocol/route.h"
@@ -25,36 +26,28 @@ RequestSight::Outcome requestOutcome(const ClientResult<ClientValue>& answer)
     return answer.error().word == ErrorWord::QuorumNotMet ? Outcome::NoQuorum : Outcome::Refused;
 }
 
-QList<VersionSight> sightsOf(const ClientKeyHistory& copy)
+} // namespace
+
+QList<ClientVersion> presentVersions(QList<ClientVersion> versions)
 {
-    QList<VersionSight> versions;
-    for (const ClientVersion& version : copy.versions) {
-        if (!version.supersededMs)
-            versions.append({version.value, version.deleted, version.writtenMs});
-    }
-    std::sort(versions.begin(), versions.end(),
-              [](const VersionSight& a, const VersionSight& b) { return a.value < b.value; });
+    versions.removeIf([](const ClientVersion& version) { return version.supersededMs.has_value(); });
+    std::ranges::stable_sort(versions, {}, &ClientVersion::value);
     return versions;
 }
 
-} // namespace
-
 Sight Stage::emptySight() const
 {
-    Sight sight{.nodes = {},
-                .showsKey = m_script.has(Subject::Request),
-                .cluster = {},
-                .requests = {},
-                .request = m_request,
-                .loadAcknowledged = m_load.acknowledged(),
-                .loadFailed = m_load.failed()};
+    Sight sight;
+    sight.keys = m_script.usesKeys() ? m_keys : QList<RunKey>();
+    sight.trees.nodes = m_treeNodes;
+    sight.request = m_request;
+    sight.loadAcknowledged = m_load.acknowledged();
+    sight.loadFailed = m_load.failed();
     QStringList names = m_members;
-    if (!sight.showsKey)
+    if (sight.keys.isEmpty())
         names.sort();
-    for (const QString& name : names.mid(0, Sight::mostNodes)) {
-        const bool isReplica = sight.showsKey && sight.nodes.size() < m_cluster.replicas;
-        sight.nodes.append({.name = name, .isReplica = isReplica, .damage = m_faults.of(name)});
-    }
+    for (const QString& name : names.mid(0, Sight::mostNodes))
+        sight.nodes.append({.name = name, .damage = m_faults.of(name)});
     return sight;
 }
 
@@ -69,13 +62,31 @@ void Stage::look(const std::function<void(const Sight&)>& done)
     };
     const Done finish = [=, this](const Verdict&) {
         sight->cluster = m_clusterNow.members.isEmpty() ? m_cluster : m_clusterNow;
+        sight->actors = m_actors;
         for (const Traced& request : std::as_const(m_traced)) {
             if (!request.copies.isEmpty())
                 sight->requests.append(timelineOf(request.copies.values()));
         }
         done(*sight);
     };
-    forEach(names, lookAtNode, [=, this](const Verdict&) { lookAtRing(finish); });
+    forEach(names, lookAtNode, [=, this](const Verdict&) {
+        lookAtTrees(sight->trees, [=, this](const Verdict&) { lookAtRing(finish); });
+    });
+}
+
+// trees: must stay valid until done is called.
+void Stage::lookAtTrees(TreeSight& trees, const Done& done)
+{
+    const qsizetype side = trees.paths.size();
+    if (side == trees.nodes.size() || !m_faults.isRunning(trees.nodes.at(side)))
+        return done({});
+    const auto take = [this, &trees, done](const ClientResult<ClientTreePath>& path) {
+        if (!path)
+            return done({});
+        trees.paths.append(*path);
+        lookAtTrees(trees, done);
+    };
+    askTreePath(client(trees.nodes.at(side)), {.peer = trees.nodes.at(1 - side)}, m_treeSlot, this, take);
 }
 
 // Only a join changes the ring during a run.
@@ -97,29 +108,25 @@ void Stage::lookAtRing(const Done& done)
     });
 }
 
-void Stage::rememberRequest(const QByteArray& written)
+void Stage::rememberRequest(const Statement& statement)
 {
     const ClientQuorum quorum =
         m_answer ? m_answer->quorum : m_answer.error().quorum.value_or(ClientQuorum());
     m_request = {.via = m_via,
                  .outcome = requestOutcome(m_answer),
                  .token = m_answer ? static_cast<quint64>(m_answer->version.value_or(0)) : 0};
-    if (m_answerVerb == Verb::Put || m_answerVerb == Verb::PutNewest || m_answerVerb == Verb::Add)
-        m_request.values = {written};
-    else if (isRead(m_answerVerb) && m_answer)
-        m_request.values = livingValues(m_answer->siblings);
-    std::ranges::sort(m_request.values);
+    m_request.values = isRead(statement.verb) ? answeredItems() : statement.values;
     if (!quorum.trace.isEmpty())
         rememberTrace(quorum.trace, quorum.coordinator);
 }
 
 // The answer "precondition failed" does not name its trace.
-void Stage::findTraceOfLock(const std::function<void()>& done)
+void Stage::findTraceOfRefusal(const Key& key, const std::function<void()>& done)
 {
     constexpr int latest = 50;
     client(m_via).traces(latest, this, [=, this](const ClientResult<QList<ClientTrace>>& answer) {
         const QList<ClientTrace> traces = answer.value_or(QList<ClientTrace>());
-        if (const auto trace = std::ranges::find(traces, m_lock.bytes(), &ClientTrace::key);
+        if (const auto trace = std::ranges::find(traces, key.bytes(), &ClientTrace::key);
             trace != traces.end())
             rememberTrace(trace->id, m_via);
         done();
@@ -177,23 +184,33 @@ void Stage::lookAt(NodeSight& node, const Done& done)
         node.keys = keys.value(0);
         return Verdict();
     };
-    if (!m_script.has(Subject::Request))
+    if (!m_script.usesKeys())
         return client(node.name).density(1, this, judged<QList<qint64>>(node.name, askForHints, takeKeys));
-    const auto copyOf = [this, name = node.name](const Key& key, QList<VersionSight>* into) -> Task {
-        const auto take = [into](const ClientKeyHistory& copy) {
-            *into = sightsOf(copy);
+    QList<Task> tasks;
+    for (const RunKey& key : std::as_const(m_keys)) {
+        const auto take = [&node, key](const ClientKeyHistory& copy) {
+            node.copies.insert(key.name, copy.versions);
             return Verdict();
         };
-        return [=, this](const Done& taken) {
-            client(name).history(key, this, judged<ClientKeyHistory>(name, taken, take));
-        };
-    };
-    QList<Task> copies{copyOf(m_key, &node.versions)};
-    if (m_script.has(Verb::Add))
-        copies.append(copyOf(m_counter, &node.counter));
-    if (m_script.has(Verb::Lock))
-        copies.append(copyOf(m_lock, &node.lock));
-    inOrder(copies, askForHints);
+        tasks.append([=, this, name = node.name](const Done& taken) {
+            client(name).history(key.stored, this, judged<ClientKeyHistory>(name, taken, take));
+        });
+    }
+    tasks.append(std::bind_front(&Stage::learnActors, this, node.name));
+    inOrder(tasks, askForHints);
+}
+
+// Only a node itself knows its earlier actors.
+void Stage::learnActors(const QString& node, const Done& done)
+{
+    askForMembers(client(node), this, [=, this](const ClientResult<ClusterSnapshot>& cluster) {
+        for (MemberSnapshot member : cluster.value_or(ClusterSnapshot()).members) {
+            member.hasAnswered = true;
+            if (member.name == node)
+                m_actors.learn({member});
+        }
+        done({});
+    });
 }
 
 } // namespace ringmaster::scenario

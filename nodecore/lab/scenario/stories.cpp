@@ -21,9 +21,10 @@ QList<Story> readStories()
 {
     loadStoryResources();
     QList<Story> all;
-    for (const QString& name : {u"failover"_s, u"hinted-handoff"_s, u"conflict"_s, u"last-write-wins"_s,
-                                u"stale-read"_s, u"read-repair"_s, u"anti-entropy"_s, u"deleted"_s, u"join"_s,
-                                u"split"_s, u"cart-and-lock"_s, u"three-answers"_s, u"swizzle"_s}) {
+    for (const QString& name :
+         {u"placement"_s, u"failover"_s, u"hinted-handoff"_s, u"conflict"_s, u"vector-clocks"_s,
+          u"last-write-wins"_s, u"stale-read"_s, u"read-repair"_s, u"anti-entropy"_s, u"deleted"_s, u"join"_s,
+          u"split"_s, u"cart-and-lock"_s, u"three-answers"_s, u"swizzle"_s}) {
         QFile file(u":/ringmaster/stories/%1.ring"_s.arg(name));
         const QByteArray source = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
         const Result<Script> script = parseScript(source, name);

@@ -18,9 +18,6 @@ static void loadPresentResources()
 namespace ringmaster {
 namespace {
 
-constexpr QSize wideArea = SlideLayout::canvas.toSize();
-constexpr QSize uprightArea = SlideLayout::canvas.toSize();
-
 struct HtmlText {
     Q_DECLARE_TR_FUNCTIONS(StoryHtml)
 };
@@ -45,8 +42,9 @@ QByteArray withFields(const QByteArray& frame, const QHash<QByteArray, QByteArra
     return page + frame.mid(done);
 }
 
-QByteArray viewBoxOf(QSize area)
+QByteArray viewBoxOf(SlideShape shape)
 {
+    const QSize area = SlideFrame::canvasOf(shape).toSize();
     return "0 0 " + QByteArray::number(area.width()) + ' ' + QByteArray::number(area.height());
 }
 
@@ -54,10 +52,11 @@ QByteArray viewBoxOf(QSize area)
 class SharedElements {
 public:
     // Returns the picture's elements as ranges of their numbers, such as "0-41 57 43-50".
-    QByteArray add(const Slide& slide, QSize area, const Theme& theme)
+    QByteArray add(const Slide& slide, SlideShape shape, const Theme& theme)
     {
+        const QSize area = SlideFrame::canvasOf(shape).toSize();
         const QByteArrayList elements = m_recorder.record(area, [&](QPainter& painter) {
-            paintSlide(painter, area, slide, SlideLayout::of(slide, {}, theme), theme);
+            paintSlide(painter, area, slide, SlideLayout::of(slide, {}, theme, shape), theme);
         });
         QList<std::pair<qsizetype, qsizetype>> ranges;
         for (const QByteArray& element : elements) {
@@ -110,8 +109,8 @@ std::optional<QByteArray> storyHtml(const QList<Slide>& slides, const Theme& the
     SharedElements elements;
     QByteArray items;
     for (const Slide& slide : slides) {
-        const QByteArray wide = elements.add(slide, wideArea, theme);
-        const QByteArray upright = elements.add(slide, uprightArea, theme);
+        const QByteArray wide = elements.add(slide, SlideShape::Wide, theme);
+        const QByteArray upright = elements.add(slide, SlideShape::Upright, theme);
         items += "<li data-step=\"" + QByteArray::number(slide.step) + "\" data-wide=\"" + wide +
                  "\" data-upright=\"" + upright + "\" data-caption=\"" + markupText(slide.caption.text) +
                  "\">" + markupText(slideWords(slide)) + "</li>\n";
@@ -129,8 +128,8 @@ std::optional<QByteArray> storyHtml(const QList<Slide>& slides, const Theme& the
          {"next", markupText(HtmlText::tr("Next"))},
          {"position", markupText(HtmlText::tr("Picture"))},
          {"noScript", markupText(HtmlText::tr("The pictures need JavaScript. This is their text."))},
-         {"wide", viewBoxOf(wideArea)},
-         {"upright", viewBoxOf(uprightArea)},
+         {"wide", viewBoxOf(SlideShape::Wide)},
+         {"upright", viewBoxOf(SlideShape::Upright)},
          {"definitions", elements.definitions()},
          {"elements", elements.markup()},
          {"slides", items}});

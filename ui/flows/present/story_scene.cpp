@@ -2,7 +2,6 @@
 #include "ui/flows/present/story_scene.h"
 
 #include "ui/flows/present/story_words.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -46,41 +45,51 @@ ClusterSnapshot damagedCluster(const Sight& sight)
     return cluster;
 }
 
-// Timestamps order nothing, so only a story about clocks shows them.
-HeldRow keyHolding(const NodeSight& node, const scenario::Script& script)
+QString emptyCopyWords(scenario::KeyKind kind)
 {
-    HeldRow held{storyKeyName(), {}};
-    for (const scenario::VersionSight& version : node.versions) {
-        held.values.append(version.isTombstone ? StoryText::tr("tombstone") : slideValue(version.value));
-        if (script.has(scenario::Verb::Clock))
+    if (kind == scenario::KeyKind::Lock)
+        return StoryText::tr("free");
+    return kind == scenario::KeyKind::Counter ? grouped(0) : StoryText::tr("no copy");
+}
+
+// Timestamps order nothing, so only a story about clocks shows them.
+HeldRow keyHolding(const scenario::RunKey& key, const QList<ClientVersion>& versions,
+                   const scenario::Script& script)
+{
+    HeldRow held{shownName(key), {}};
+    const bool isPlain = key.kind == scenario::KeyKind::Plain;
+    for (const ClientVersion& version : versions) {
+        held.values.append(valueOnSlide(key.kind, version));
+        if (isPlain)
+            held.versions.append(versionId(key.name, version.dot));
+        if (isPlain && script.has(scenario::Verb::Clock))
             held.values.last() += QDateTime::fromMSecsSinceEpoch(version.writtenMs).toString(u" (HH:mm)");
     }
     if (held.values.isEmpty())
-        held.values.append(StoryText::tr("no copy"));
+        held.values.append(emptyCopyWords(key.kind));
     return held;
 }
 
-HeldRow lockHolding(const NodeSight& node)
+// A story that asks for the nodes of a key must not give them away.
+QList<HeldRow> copiesOn(const NodeSight& node, const Sight& sight, const scenario::Script& script)
 {
-    const bool isFree = node.lock.isEmpty() || node.lock.first().isTombstone;
-    return {StoryText::tr("lock"),
-            {isFree ? StoryText::tr("free") : clientName(QString::fromUtf8(node.lock.first().value))}};
-}
-
-QList<HeldRow> copiesOn(const NodeSight& node, const scenario::Script& script)
-{
-    if (!script.has(scenario::Subject::Request))
+    if (sight.keys.isEmpty())
         return {{StoryText::tr("keys"), {grouped(node.keys)}}};
-    if (!node.isReplica && node.versions.isEmpty())
-        return {{{},
-                 {script.has(scenario::Verb::Lock) ? StoryText::tr("no replica, no vote")
-                                                   : StoryText::tr("no replica")}}};
-    QList<HeldRow> rows{keyHolding(node, script)};
-    if (script.has(scenario::Verb::Add))
-        rows.append({StoryText::tr("likes"),
-                     {node.counter.isEmpty() ? grouped(0) : slideValue(node.counter.first().value)}});
-    if (script.has(scenario::Verb::Lock))
-        rows.append(lockHolding(node));
+    const bool marksReplicas =
+        !script.has(scenario::Verb::ShowTokens) && !script.has(scenario::Verb::ShowNodes);
+    QList<HeldRow> rows;
+    for (const scenario::RunKey& key : sight.keys) {
+        const QList<ClientVersion> versions = scenario::presentVersions(node.copies.value(key.name));
+        const bool isReplica = scenario::walkFrom(key.position, sight.cluster)
+                                   .mid(0, sight.cluster.replicas)
+                                   .contains(node.name);
+        if (!versions.isEmpty() || (isReplica && marksReplicas))
+            rows.append(keyHolding(key, versions, script));
+    }
+    const bool hasVotes = std::ranges::any_of(script.keys, &scenario::ScriptKey::isStrict);
+    if (rows.isEmpty() && marksReplicas)
+        rows.append(
+            HeldRow{{}, {hasVotes ? StoryText::tr("no replica, no vote") : StoryText::tr("no replica")}});
     return rows;
 }
 
@@ -131,6 +140,24 @@ ClusterScene sceneOf(const Sight& sight, NodeHues hues)
     return scene;
 }
 
+QString shownName(const scenario::RunKey& key)
+{
+    return slideValue(key.stored.bytes());
+}
+
+QString valueOnSlide(scenario::KeyKind kind, const ClientVersion& version)
+{
+    if (kind == scenario::KeyKind::Lock)
+        return version.deleted ? emptyCopyWords(kind) : clientName(QString::fromUtf8(version.value));
+    return version.deleted ? StoryText::tr("tombstone")
+                           : slideValue(scenario::itemsOf(kind, version.value).join(", "));
+}
+
+QString versionId(const QByteArray& key, const QString& dot)
+{
+    return dot + u' ' + QString::fromUtf8(key);
+}
+
 QList<HeldRow> copiesIn(QList<HeldRow> rows)
 {
     rows.removeIf([](const HeldRow& row) { return row.tone != Health::Unknown; });
@@ -142,7 +169,7 @@ Holdings holdingsOf(const Sight& sight, const scenario::Script& script, const Ho
     Holdings holdings;
     for (const NodeSight& node : sight.nodes) {
         const QList<HeldRow> copies =
-            node.hasAnswered ? copiesOn(node, script) : copiesIn(earlier.value(node.name));
+            node.hasAnswered ? copiesOn(node, sight, script) : copiesIn(earlier.value(node.name));
         holdings.insert(node.name, copies + troublesOf(node));
     }
     return holdings;

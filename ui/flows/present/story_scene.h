@@ -11,6 +11,12 @@ namespace ringmaster {
 // that already have one.
 ClusterScene sceneOf(const scenario::Sight& sight, NodeHues hues);
 
+// The key's name in the store, safe to display.
+QString shownName(const scenario::RunKey& key);
+QString valueOnSlide(scenario::KeyKind kind, const ClientVersion& version);
+// The version's name in Slide::clocks. key: its name in the script.
+QString versionId(const QByteArray& key, const QString& dot);
+
 // A node's rows begin with its copies of keys, and end with its troubles. Returns the copies.
 QList<HeldRow> copiesIn(QList<HeldRow> rows);
 

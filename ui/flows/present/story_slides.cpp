@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/present/story_slides.h"
 
-#include "nodecore/engine/ring/partitioner.h"
 #include "ui/flows/present/story_scene.h"
 #include "ui/flows/present/story_words.h"
-#include "ui/session/key_names.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -55,11 +53,12 @@ StorySlides::StorySlides(const scenario::Run& run, NodeHues hues)
     , m_hues(std::move(hues))
     , m_sight(*run.opening)
     , m_slide(titleSlide(run.script))
+    , m_boards(run.script)
 {
-    if (const Result<Key> key = Key::fromBytes(run.key); key && m_sight.showsKey)
-        m_slide.key = {
-            storyKeyName(),
-            positionOf(partitionerNamed(m_sight.cluster.partitioner).value_or(Partitioner::Md5), *key)};
+    m_slide.replicas = m_sight.cluster.replicas;
+    m_slide.readQuorum = m_sight.cluster.readQuorum;
+    m_slide.writeQuorum = m_sight.cluster.writeQuorum;
+    markKey(m_script.keys.first().name);
     for (const scenario::Step& step : run.script.steps) {
         for (const scenario::Statement& statement : step.statements) {
             if (statement.subject == scenario::Subject::Request &&
@@ -78,6 +77,7 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
     m_slide.step = static_cast<int>(run.steps.size());
     m_slide.messages.clear();
     m_slide.changed.clear();
+    m_slide.isQuestion = false;
     for (qsizetype i = 0; i < record.sights.size() && record.verdicts.at(i).isOk; ++i) {
         const scenario::Statement& statement = step.statements.at(i);
         const QString fault =
@@ -87,6 +87,10 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
         else if (!fault.isEmpty())
             addFault(fault, record.sights.at(i));
         m_sight = record.sights.at(i);
+        if (statement.subject == scenario::Subject::Picture) {
+            m_boards.choose(statement);
+            markKey(statement.key);
+        }
     }
     m_sight = run.sight;
     addReturnedHints();
@@ -102,6 +106,7 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
         if (!m_made.isEmpty() && m_made.last().messages.isEmpty() &&
             m_made.last().holdings == m_slide.holdings)
             m_made.removeLast(); // the step's sentence says the same about the same picture
+        m_slide.isQuestion = step.isQuestion();
         addSlide({run.cast.filled(storyText(step.sentence))});
     }
     return std::exchange(m_made, {});
@@ -135,13 +140,23 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
     const bool isTraced =
         !after.requests.isEmpty() && after.requests.last().request.id == after.request.trace;
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
-    QByteArrayList& seen = m_seen[statement.request.client];
+    QByteArrayList& seen = m_seen[{statement.key, statement.request.client}];
     const ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
-    const bool isOfCounter =
-        statement.verb == scenario::Verb::Add || statement.verb == scenario::Verb::GetCounter;
-    if (after.request.outcome == scenario::RequestSight::Outcome::Done && told.voters == 0 && !isOfCounter)
+    if (after.request.outcome == scenario::RequestSight::Outcome::Done)
         seen = after.request.values;
-    m_made += requestSlides(m_slide, holdingsOf(after, m_script, m_slide.holdings), told, timeline);
+    markKey(statement.key);
+    if (told.voters == 0 && isRead(statement.verb))
+        m_slide.readQuorum = statement.request.quorum.value_or(after.cluster.readQuorum);
+    else if (told.voters == 0)
+        m_slide.writeQuorum = statement.request.quorum.value_or(after.cluster.writeQuorum);
+    // A new version comes onto the board when the first node has stored it.
+    m_boards.learn(after, m_hues);
+    for (Slide slide :
+         requestSlides(m_slide, holdingsOf(after, m_script, m_slide.holdings), told, timeline)) {
+        if (slide.holdings != m_slide.holdings)
+            m_boards.fill(slide);
+        m_made.append(slide);
+    }
     m_slide = m_made.last();
     m_slide.isLastMessageNew = false;
 }
@@ -175,6 +190,13 @@ void StorySlides::addReturnedHints()
     m_made.last().isLastMessageNew = true;
 }
 
+void StorySlides::markKey(const QByteArray& name)
+{
+    const auto key = std::ranges::find(std::as_const(m_sight.keys), name, &scenario::ScriptKey::name);
+    if (key != m_sight.keys.cend())
+        m_slide.key = {shownName(*key), key->position};
+}
+
 void StorySlides::addSlide(const RingLine& caption)
 {
     m_slide.caption = caption;
@@ -190,7 +212,13 @@ QStringList StorySlides::catchUp()
             changed.append(node.key());
         m_slide.hold(node.key(), *node);
     }
+    QStringList names;
+    for (const MemberSnapshot& member : std::as_const(m_sight.cluster.members))
+        names.append(member.name);
+    m_hues.assignHues(names);
     m_slide.scene = sceneOf(m_sight, m_hues);
+    m_boards.learn(m_sight, m_hues);
+    m_boards.fill(m_slide);
     showLoad(m_slide, m_sight);
     return changed;
 }

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "nodecore/lab/scenario/runner.h"
-#include "ui/widgets/slides/slide.h"
+#include "ui/flows/present/story_boards.h"
 
 namespace ringmaster {
 
@@ -26,6 +26,7 @@ private:
     void addFault(const QString& sentence, const scenario::Sight& after);
     void addRequest(const scenario::Statement& statement, const scenario::Sight& after);
     void addReturnedHints();
+    void markKey(const QByteArray& name);
     void addSlide(const RingLine& caption);
     // Shows m_sight, and returns the nodes whose copies have changed without a message that the story knows.
     QStringList catchUp();
@@ -34,8 +35,9 @@ private:
     NodeHues m_hues;
     scenario::Sight m_sight; // the latest one
     Slide m_slide;
-    QList<Slide> m_made;                  // of the present step
-    QMap<QString, QByteArrayList> m_seen; // by the script's client
+    QList<Slide> m_made; // of the present step
+    StoryBoards m_boards;
+    QMap<std::pair<QByteArray, QString>, QByteArrayList> m_seen; // by the script's key and client
     QSet<QString> m_returnedHints;
 };
 

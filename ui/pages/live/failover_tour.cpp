@@ -2,7 +2,6 @@
 #include "ui/pages/live/failover_tour.h"
 
 #include "nodecore/lab/scenario/parser.h"
-#include "ui/flows/scenarios/free_key.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/session/words.h"
 
@@ -95,20 +94,8 @@ void FailoverTour::start(Pace pace)
     if (isRunning() || !whyNot().isEmpty())
         return;
     m_pace = pace;
-    m_naming = std::make_unique<QObject>();
-    Q_EMIT changed();
-    findFreeKey(m_session, "cart", m_naming.get(), [this](const std::optional<Key>& key) {
-        m_naming.release()->deleteLater();
-        m_runner.start(tourScript(), m_cluster, key);
-        m_runner.step();
-    });
-}
-
-void FailoverTour::stop()
-{
-    m_runner.stop();
-    if (std::exchange(m_naming, nullptr) != nullptr)
-        Q_EMIT changed();
+    m_runner.start(tourScript(), m_cluster);
+    m_runner.step();
 }
 
 bool FailoverTour::isWaiting() const
@@ -138,7 +125,7 @@ void FailoverTour::follow()
 {
     using Phase = scenario::Run::Phase;
     const scenario::Run& run = m_runner.run();
-    const bool showsKey = run.isActive() && run.phase != Phase::CleaningUp;
+    const bool showsKey = run.isActive() && !run.key.isEmpty() && run.phase != Phase::CleaningUp;
     if (std::exchange(m_showsKey, showsKey) != showsKey) {
         if (showsKey)
             m_session.select(*Key::fromBytes(run.key));

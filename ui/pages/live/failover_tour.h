@@ -7,8 +7,6 @@
 #include "ui/flows/scenarios/open_cluster.h"
 #include "ui/session/session.h"
 
-#include <memory>
-
 namespace ringmaster {
 
 class FailoverTour : public QObject {
@@ -26,8 +24,8 @@ public:
     // Does nothing unless the tour waits.
     void goOn();
     // Starts the killed node again and removes the keys; ended() follows.
-    void stop();
-    bool isRunning() const { return m_naming != nullptr || m_runner.run().isActive(); }
+    void stop() { m_runner.stop(); }
+    bool isRunning() const { return m_runner.run().isActive(); }
     // What the present step does, or has done; empty unless the tour runs.
     QString narration() const;
 
@@ -42,7 +40,6 @@ private:
     Session& m_session;
     OpenCluster m_cluster;
     scenario::Runner m_runner;
-    std::unique_ptr<QObject> m_naming; // while a name for the key is sought; deleting it ends the search
     Pace m_pace = Pace::Waits;
     bool m_showsKey = false;
 };

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/merging_value.h"
 #include "ui/session/words.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/scene/request_words.h"
 #include "ui/widgets/slides/request_slides.h"
 
@@ -38,11 +39,14 @@ Holdings liveHoldings(const ClusterScene& scene, const KeyProbe& key)
     for (const ClientPlacement::Replica& replica : key.placement().value_or(ClientPlacement()).replicas) {
         if (!replica.siblings)
             continue;
-        QStringList values;
-        for (const ClientSibling& copy : *replica.siblings)
-            values.append(copyOnSlide(copy, key));
-        holdings[replica.node].append({keyOnSlide(key.key()->bytes()),
-                                       values.isEmpty() ? QStringList{LiveSlides::tr("no copy")} : values});
+        HeldRow row{keyOnSlide(key.key()->bytes()), {}};
+        for (const ClientSibling& copy : *replica.siblings) {
+            row.values.append(copyOnSlide(copy, key));
+            row.versions.append(copy.dot);
+        }
+        if (row.values.isEmpty())
+            row.values.append(LiveSlides::tr("no copy"));
+        holdings[replica.node].append(row);
     }
     for (const ShownNode& node : scene.nodes) {
         if (node.caption.tone != Health::Unknown || (!key.key() && scene.nodes.size() <= mostNodesWithCards))
@@ -107,6 +111,10 @@ Slide LiveSlides::slideNow() const
         slide.messages = {{tr("hints"), hints}};
     slide.title = slide.scene.ring.headline;
     slide.holdings = liveHoldings(slide.scene, m_session.keyAnswers());
+    slide.clocks = probedClocks(m_session.keyAnswers(), m_session.facts()).byDot();
+    slide.replicas = m_session.facts().snapshot.replicas;
+    slide.readQuorum = m_session.facts().snapshot.readQuorum;
+    slide.writeQuorum = m_session.facts().snapshot.writeQuorum;
     slide.key.reset();
     if (const std::optional<Key>& key = m_session.selectedKey())
         slide.key = {keyOnSlide(key->bytes()), positionIn(m_session.facts(), *key)};
@@ -128,7 +136,7 @@ void LiveSlides::refresh()
     if (hasNews(last) && !hasNews(now))
         add({now});
     else if (!m_awaitsCopies.hasExpired() && now.key == last.key)
-        m_deck.replaceLast(m_retell(now.holdings));
+        m_deck.replaceLast(m_retell(now));
     else
         m_deck.replaceLast({now});
 }
@@ -166,15 +174,16 @@ void LiveSlides::takeRequest(const ScenePlay& play)
 {
     m_hintsAreNews = {};
     Slide before = slideNow();
-    const Holdings now = before.holdings;
+    const Slide now = before;
     if (!m_hasJustChanged.hasExpired())
         before.holdings = m_heldBefore;
     const ToldRequest told = liveRequest(play, m_session.facts().snapshot);
     before.client(told.client, told.via).near = told.via;
-    m_retell = [before, told, play](const Holdings& after) {
-        QList<Slide> slides = requestSlides(before, after, told, *play.timeline);
+    m_retell = [before, told, play](const Slide& after) {
         Slide whole = before;
-        whole.holdings = after;
+        whole.clocks = after.clocks;
+        QList<Slide> slides = requestSlides(whole, after.holdings, told, *play.timeline);
+        whole.holdings = after.holdings;
         whole.clients = slides.last().clients;
         whole.messages = slides.last().messages;
         whole.caption = play.sentence;

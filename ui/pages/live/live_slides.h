@@ -32,7 +32,7 @@ private:
     QList<SlideArrow> m_hints; // that have just gone home
     QDeadlineTimer m_hintsAreNews;
     // Makes the slides of the latest request again, for copies that are known only after its trace.
-    std::function<QList<Slide>(const Holdings& after)> m_retell;
+    std::function<QList<Slide>(const Slide& after)> m_retell;
     QDeadlineTimer m_awaitsCopies;
     // The copies may also be known a moment before the trace.
     Holdings m_heldBefore;

@@ -2,6 +2,7 @@
 #include "ui/widgets/slides/slide.h"
 
 #include "ui/session/words.h"
+#include "ui/widgets/slides/board_card.h"
 
 #include <QCoreApplication>
 
@@ -60,15 +61,21 @@ QString slideWords(const Slide& slide)
 {
     QStringList words{slide.caption.text};
     for (const ShownNode& node : slide.scene.nodes) {
-        for (const HeldRow& held : slide.holdings.value(node.name))
-            words.append(QStringLiteral("%1 %2: %3.")
-                             .arg(node.name, held.name, held.values.join(QStringLiteral("; "))));
+        for (const HeldRow& held : slide.holdings.value(node.name)) {
+            QStringList values = held.values;
+            for (qsizetype at = 0; at < held.versions.size(); ++at) {
+                if (const ShownClock clock = slide.clocks.value(held.versions.at(at)); !clock.isEmpty())
+                    values[at] += QStringLiteral(" (%1)").arg(spokenClock(clock));
+            }
+            words.append(
+                QStringLiteral("%1 %2: %3.").arg(node.name, held.name, values.join(QStringLiteral("; "))));
+        }
     }
     for (const SlideClient& client : slide.clients) {
         for (const RingLine& answer : client.told)
             words.append(QStringLiteral("%1: %2.").arg(client.name, answer.text));
     }
-    return words.join(u' ');
+    return (words << boardWords(slide.board)).join(u' ').trimmed();
 }
 
 } // namespace ringmaster

@@ -6,6 +6,7 @@
 #include "ui/widgets/ring/ring_marks.h"
 #include "ui/widgets/scene/cluster_scene.h"
 #include "ui/widgets/scene/scene_play.h"
+#include "ui/widgets/slides/board.h"
 
 namespace ringmaster {
 
@@ -14,6 +15,7 @@ struct HeldRow {
     QString name;
     QStringList values; // several: siblings
     Health tone = Health::Unknown;
+    QStringList versions = {}; // for each value, its name in Slide::clocks
     friend bool operator==(const HeldRow&, const HeldRow&) = default;
 };
 using Holdings = QMap<QString, QList<HeldRow>>; // by node
@@ -48,9 +50,14 @@ struct Slide {
     static constexpr qsizetype mostClients = 4;
 
     QString title;
-    int step = 0;  // from 1; 0: before the first one
-    int steps = 0; // 0: this is no story
+    int step = 0;       // from 1; 0: before the first one
+    int steps = 0;      // 0: this is no story
+    int readQuorum = 0; // of the latest request, or of the cluster; 0: not known
+    int writeQuorum = 0;
+    int replicas = 0;
     ClusterScene scene;
+    SlideBoard board;
+    QMap<QString, ShownClock> clocks; // of the versions that nodes hold
     std::optional<MarkedKey> key;
     Holdings holdings;
     QStringList changed; // the nodes whose holdings stand out as new
@@ -58,6 +65,7 @@ struct Slide {
     QList<SlideMessage> messages;
     bool isLastMessageNew = false; // the caption is about that message
     RingLine caption;
+    bool isQuestion = false; // the caption is one, and the next slide answers it
 
     // Replaces a node's holdings, and notes if they have changed.
     void hold(const QString& node, const QList<HeldRow>& held);

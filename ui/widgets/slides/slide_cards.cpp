@@ -4,7 +4,6 @@
 #include "ui/widgets/ring/ring_words.h"
 
 #include <QCoreApplication>
-#include <QFontMetricsF>
 
 #include <algorithm>
 
@@ -13,17 +12,6 @@ namespace {
 
 constexpr int smallestType = 6;
 constexpr qsizetype mostSiblingsOnCard = 3;
-constexpr double unwrapped = 10'000;
-
-QStringList linesOnCard(const HeldRow& held)
-{
-    if (held.values.size() <= 1)
-        return held.values;
-    QStringList lines;
-    for (const QString& value : held.values.mid(0, mostSiblingsOnCard))
-        lines.append(QStringLiteral("• ") + value);
-    return lines;
-}
 
 // Uses the least width that needs no further line, so that the last line is not one word.
 TextCard evenlyWrapped(const QString& text, const TextStyle& type, double mostWidth)
@@ -70,15 +58,32 @@ TextCard SlideCards::sentence(const RingLine& line, int mostPixels, QSizeF room,
 
 TextCard SlideCards::aside(const QString& text, int pixels) const
 {
-    TextCard card;
-    card.addBelow(text, style(FontRole::Body, pixels, m_theme.palette().secondary), unwrapped);
+    return TextCard::line(text, style(FontRole::Body, pixels, m_theme.palette().secondary));
+}
+
+TextCard SlideCards::question(const RingLine& line, QSizeF room) const
+{
+    constexpr QSizeF padding(20, 3);
+    TextCard card(padding);
+    card.setGround({Qt::NoBrush, QPen(palette().accent, 2, Qt::DashLine), 10});
+    card.add(sentence(line, 30, room - 2 * padding, Qt::AlignHCenter), {0, 0});
     return card;
 }
 
-TextCard SlideCards::client(const SlideClient& client, const Slide& slide, double mostHeight) const
+TextCard SlideCards::text(const QString& words, FontRole role, const QColor& ink, double mostWidth) const
 {
-    constexpr QSizeF padding(14, 12);
-    constexpr double width = clientWidth - 2 * padding.width();
+    TextCard card;
+    card.addBelow(words, style(role, scaled(19), ink), mostWidth);
+    return card;
+}
+
+// The oldest answers give way before the type gets small.
+TextCard SlideCards::client(const SlideClient& client, const Slide& slide, QSizeF room) const
+{
+    constexpr QSizeF padding(14, 10);
+    constexpr int leastWithOldAnswers = 16;
+    const double width = room.width() - 2 * padding.width();
+    QList<RingLine> answers = client.told;
     const Palette& palette = m_theme.palette();
     const bool isAsking = !slide.messages.isEmpty() && slide.messages.last().client == client.name;
     for (int pixels = 19;; --pixels) {
@@ -86,7 +91,7 @@ TextCard SlideCards::client(const SlideClient& client, const Slide& slide, doubl
         card.setGround({palette.panel, isAsking ? QPen(palette.text, 2) : QPen(palette.faint, 1), 10});
         card.growTo({width, 0});
         card.addBelow(client.name, style(FontRole::Strong, pixels * 1.3, palette.text), width);
-        for (const RingLine& answer : client.told) {
+        for (const RingLine& answer : std::as_const(answers)) {
             const TextStyle type = style(FontRole::Body, pixels, inkOf(answer.tone));
             const QPointF at(pixels * 1.2, card.contentSize().height() + 4);
             const QStringView sign = answer.tone == Health::Good  ? u"✓"
@@ -95,41 +100,61 @@ TextCard SlideCards::client(const SlideClient& client, const Slide& slide, doubl
             card.add(sign.toString(), type, {0, at.y()}, width);
             card.add(answer.text, type, at, width - at.x());
         }
-        if (card.size().height() <= mostHeight || pixels <= smallestType)
+        if (card.size().height() <= room.height() || pixels <= smallestType)
             return card;
+        if (pixels == leastWithOldAnswers && answers.size() > 1) {
+            answers.removeFirst();
+            pixels = 20;
+        }
     }
 }
 
+TextCard SlideCards::heldValues(const HeldRow& row, const Slide& slide, const QColor& ink) const
+{
+    const ClockPen pen = clockPen(24);
+    const ShownClock first = slide.clocks.value(row.versions.value(0));
+    const double width = scaled(first.isEmpty() ? 220 : 160);
+    QList<QList<TextCard>> lines;
+    if (!first.isEmpty())
+        lines.append({text(row.name, FontRole::Body, palette().secondary, width), pen.heads(first)});
+    else if (row.values.size() > 1)
+        lines.append({text(QCoreApplication::translate("Slide", "%1 versions").arg(row.values.size()),
+                           FontRole::Strong, palette().warningText, width)});
+    for (qsizetype at = 0; at < std::min(row.values.size(), mostSiblingsOnCard); ++at) {
+        const QString bullet = row.values.size() > 1 && first.isEmpty() ? QStringLiteral("• ") : QString();
+        lines.append({text(bullet + row.values.at(at), FontRole::Strong, ink, width)});
+        if (!first.isEmpty())
+            lines.last().append(pen.cells(slide.clocks.value(row.versions.value(at))));
+    }
+    if (!first.isEmpty() && row.values.size() > mostSiblingsOnCard)
+        lines.append({text(
+            QCoreApplication::translate("Slide", "and %1 more").arg(row.values.size() - mostSiblingsOnCard),
+            FontRole::Body, palette().warningText, width)});
+    return TextCard::grid(lines, {scaled(10), first.isEmpty() ? 0 : scaled(3)});
+}
+
+// A key's name stands beside its value. With clocks, it stands above the values, beside the names of the
+// cells.
 TextCard SlideCards::holdings(const ShownNode& node, const Slide& slide) const
 {
-    const Palette& palette = m_theme.palette();
-    const QList<HeldRow> rows = slide.holdings.value(node.name);
-    const QColor hue = palette.node(node.hue);
-    const TextStyle nameType = style(FontRole::Body, 19 * m_scale, palette.secondary);
-    const double column = 220 * m_scale;
-    double indent = 0;
-    for (const HeldRow& row : rows)
-        indent = std::max(indent, QFontMetricsF(nameType.font).horizontalAdvance(row.name) + 12 * m_scale);
-    const bool areNamesAbove = indent > column / 3;
-    TextCard card(QSizeF(12, 7) * m_scale);
-    const bool isChanged = slide.changed.contains(node.name);
-    card.setGround(
-        {isChanged ? mixed(hue, palette.panel, 0.12) : palette.panel, QPen(hue, isChanged ? 3 : 1), 8});
-    for (const HeldRow& row : rows) {
-        QPointF at(0, card.contentSize().height());
+    QList<TextCard> rows;
+    for (const HeldRow& row : slide.holdings.value(node.name)) {
         const bool isDim = (!node.isRunning() || row.name.isEmpty()) && row.tone == Health::Unknown;
-        if (!row.name.isEmpty()) {
-            card.add(row.name, nameType, at, column);
-            at = areNamesAbove ? QPointF(0, card.contentSize().height()) : QPointF(indent, at.y());
-        }
-        const bool hasSiblings = row.values.size() > 1;
-        if (hasSiblings)
-            card.add(QCoreApplication::translate("Slide", "%1 versions").arg(row.values.size()),
-                     style(FontRole::Strong, 19 * m_scale, palette.warningText), at, column);
-        card.add(linesOnCard(row).join(QChar::LineSeparator),
-                 style(FontRole::Strong, 19 * m_scale, isDim ? palette.secondary : inkOf(row.tone)),
-                 hasSiblings ? QPointF(at.x(), card.contentSize().height()) : at, column);
+        const TextCard values = heldValues(row, slide, isDim ? palette().secondary : inkOf(row.tone));
+        const TextCard name = text(row.name, FontRole::Body, palette().secondary, scaled(220));
+        if (row.name.isEmpty() || slide.clocks.contains(row.versions.value(0)))
+            rows.append(values);
+        else if (name.size().width() + values.size().width() > scaled(280))
+            rows.append(TextCard::column({name, values}, 0));
+        else
+            rows.append(TextCard::row({name, values}, scaled(12), Qt::AlignTop));
     }
+    const QColor hue = palette().node(node.hue);
+    const bool isChanged = slide.changed.contains(node.name);
+    TextCard card(QSizeF(12, 7) * m_scale);
+    card.setGround(
+        {isChanged ? mixed(hue, palette().panel, 0.12) : palette().panel, QPen(hue, isChanged ? 3 : 1), 8});
+    card.add(TextCard::column(rows, scaled(2)), {0, 0});
     return card;
 }
 

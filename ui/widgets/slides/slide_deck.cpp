@@ -98,6 +98,7 @@ void SlideDeck::goOnIfDue()
     if (slidesAhead() > 0 && (m_isWaiting || (m_isPlaying && !m_dwell.isActive()))) {
         ++m_index;
         m_isWaiting = false;
+        m_isPlaying = m_isPlaying && !current().isQuestion;
         if (m_isPlaying)
             m_dwell.start();
     }

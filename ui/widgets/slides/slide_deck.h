@@ -36,7 +36,7 @@ public:
     void next();
     bool isWaiting() const { return m_isWaiting; }
 
-    // Goes on by itself whenever there is a further slide. dwell: the time for each.
+    // Goes on by itself whenever there is a further slide, up to a question. dwell: the time for each.
     void play(std::chrono::milliseconds dwell);
     bool isPlaying() const { return m_isPlaying; }
 

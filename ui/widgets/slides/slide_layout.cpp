@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/slides/slide_layout.h"
 
-#include "ui/widgets/slides/slide_cards.h"
+#include "ui/widgets/slides/board_card.h"
 
 #include <QCoreApplication>
 
@@ -11,19 +11,16 @@
 namespace ringmaster {
 namespace {
 
-constexpr double slideMargin = 28;
-constexpr QRectF pictureArea(8, 6, SlideLayout::canvas.width() - 16, 626);
-constexpr QRectF captionArea(60, 636, SlideLayout::canvas.width() - 120, 78);
-constexpr double footerY = 750;
 constexpr double laneWidth = 26;
 constexpr int bandPoints = 150;
 
-RingLayout slideRing()
+QString quorumsOn(const Slide& slide)
 {
-    RingLayout layout;
-    layout.area = pictureArea;
-    layout.ring = {.centre = pictureArea.center(), .outer = 298, .inner = 282};
-    return layout;
+    return slide.replicas == 0 ? QString()
+                               : QStringLiteral("N %1 · R %2 · W %3")
+                                     .arg(slide.replicas)
+                                     .arg(slide.readQuorum)
+                                     .arg(slide.writeQuorum);
 }
 
 QColor arrowColour(Flight::Kind kind, const Palette& palette)
@@ -68,23 +65,28 @@ QList<QPointF> pointsAlong(const SceneWay& way)
 // One attempt to place everything in one size of type.
 class SlideSetter {
 public:
-    SlideSetter(const Slide& slide, const Theme& theme, double scale)
+    SlideSetter(const Slide& slide, const SlideFrame& frame, const Theme& theme, double scale)
         : m_slide(slide)
+        , m_frame(frame)
         , m_palette(theme.palette())
         , m_cards(theme, scale)
+        , m_room(frame.picture.area)
     {
-        m_layout.geometry = SceneGeometry::of(slide.scene, slideRing(), SceneGeometry::Viewer::InHall);
+        m_layout.frame = frame;
+        m_layout.geometry = SceneGeometry::of(slide.scene, frame.picture, SceneGeometry::Viewer::InHall);
     }
 
     SlideLayout set(const QString& footer)
     {
-        setFrame(footer);
+        setHead();
+        setCaption(footer);
         for (const QPointF centre : std::as_const(geometry().centres))
             m_room.reserve(Disc{centre, geometry().radius + 5});
         for (const QLineF& tear : geometry().tears)
             avoid({tear}, 8);
         setClients();
         const QList<QList<SlideLayout::Arrow>> arrows = setArrows();
+        setTokens();
         for (const ShownNode& node : m_slide.scene.nodes)
             setHoldings(node);
         setKey();
@@ -133,23 +135,39 @@ private:
             m_room.avoid(point, cost);
     }
 
-    void setFrame(const QString& footer)
+    void setHead()
     {
-        put(m_cards.sentence({m_slide.title}, 24, {420, 60}, Qt::AlignLeft), {slideMargin, 12});
+        const bool isUpright = m_frame.caption.isNull();
+        const QString step =
+            QCoreApplication::translate("Slide", "Step %1 of %2").arg(m_slide.step).arg(m_slide.steps);
+        QList<TextCard> facts{m_cards.aside(quorumsOn(m_slide), 19)};
+        if (m_slide.step > 0)
+            facts.append(m_cards.aside(step, 19));
+        const TextCard corner = isUpright ? TextCard::column(facts, 0) : TextCard::row(facts, 28);
+        put(corner,
+            {m_frame.canvas.width() - m_frame.margin - corner.size().width(), isUpright ? 8.0 : 16.0});
+        put(m_cards.sentence({m_slide.title}, 24, {420, isUpright ? 48.0 : 60.0}, Qt::AlignLeft),
+            {m_frame.margin, 12});
         m_room.reserve(m_layout.cards.last().box().adjusted(0, 0, 20, 4));
-        if (m_slide.step > 0) {
-            const TextCard count = m_cards.aside(
-                QCoreApplication::translate("Slide", "Step %1 of %2").arg(m_slide.step).arg(m_slide.steps),
-                19);
-            put(count, {SlideLayout::canvas.width() - slideMargin - count.size().width(), 16});
-        }
-        putAround(m_cards.sentence(m_slide.caption, 30, captionArea.size(), Qt::AlignHCenter),
-                  m_slide.scene.nodes.isEmpty() ? pictureArea.center() : captionArea.center());
-        putAround(m_cards.aside(footer, 14), {captionArea.center().x(), footerY});
+    }
+
+    void setCaption(const QString& footer)
+    {
+        const QRectF& area = m_frame.caption;
+        if (area.isNull())
+            return;
+        putAround(m_slide.isQuestion ? m_cards.question(m_slide.caption, area.size())
+                                     : m_cards.sentence(m_slide.caption, 30, area.size(), Qt::AlignHCenter),
+                  m_slide.scene.nodes.isEmpty() ? m_frame.picture.area.center() : area.center());
+        putAround(m_cards.aside(footer, 14), {area.center().x(), m_frame.footerY});
     }
 
     void setClients()
     {
+        if (m_frame.clients == SlideFrame::Clients::Above)
+            return setClientRow();
+        if (m_frame.clients == SlideFrame::Clients::AtLeft)
+            return setColumn(m_slide.clients, -1);
         QList<SlideClient> left;
         QList<SlideClient> right;
         for (const SlideClient& client : m_slide.clients) {
@@ -161,23 +179,61 @@ private:
         setColumn(right, 1);
     }
 
-    // side: -1 is the left one. The room of a card does not depend on its answers, so its neighbours stay
-    // put.
+    // The room of a card does not depend on its answers, so its neighbours stay put.
+    void setClient(const SlideClient& client, QPointF centre, QPointF towardsRing)
+    {
+        const QSizeF room = m_frame.clientRoom;
+        putAround(m_cards.client(client, m_slide, room - QSizeF(0, 8)), centre);
+        m_room.reserve(boxAround(centre, room));
+        m_clients.insert(client.name, centre + QPointF(towardsRing.x() * (room.width() / 2 + 8),
+                                                       towardsRing.y() * room.height() / 2));
+    }
+
+    // side: -1 is the left one.
     void setColumn(QList<SlideClient> clients, int side)
     {
-        constexpr QSizeF room(SlideCards::clientWidth, 172);
+        const QSizeF room = m_frame.clientRoom;
         std::ranges::stable_sort(
             clients, {}, [this](const SlideClient& each) { return geometry().centres.value(each.near).y(); });
-        QPointF centre =
-            ring().centre + QPointF(side * (ring().centre.x() - slideMargin - room.width() / 2),
-                                    -room.height() / 2 * static_cast<double>(clients.size() - 1));
+        const double x = m_frame.margin + room.width() / 2;
+        QPointF centre(side < 0 ? x : m_frame.canvas.width() - x,
+                       ring().centre.y() - room.height() / 2 * static_cast<double>(clients.size() - 1));
         for (const SlideClient& client : std::as_const(clients)) {
-            putAround(m_cards.client(client, m_slide, room.height() - 8), centre);
-            m_room.reserve(boxAround(centre, room));
-            const QPointF edge = centre - QPointF(side * (room.width() / 2 + 8), 0);
-            m_clients.insert(client.name, edge);
+            setClient(client, centre, QPointF(-side, 0));
             centre.ry() += room.height();
         }
+    }
+
+    void setClientRow()
+    {
+        constexpr double top = 62;
+        const double pitch = m_frame.clientRoom.width() + 6;
+        QPointF centre(ring().centre.x() - pitch / 2 * static_cast<double>(m_slide.clients.size() - 1),
+                       top + m_frame.clientRoom.height() / 2);
+        for (const SlideClient& client : m_slide.clients) {
+            setClient(client, centre, {0, 1});
+            centre.rx() += pitch;
+        }
+    }
+
+    // Names the owner beside each token of the board, and slot 0 with the direction.
+    void setTokens()
+    {
+        const auto* walk = std::get_if<KeyWalk>(&m_slide.board);
+        if (walk == nullptr)
+            return;
+        const auto label = [this](const TextCard& card, double turn) {
+            const QPointF at = ring().at(turn, ring().outer + 6);
+            place(card, spotsAround({at, 2}, card.size(), at - ring().centre, 12));
+        };
+        const bool areAllListed = walk->tokens.size() == m_slide.scene.ring.spans.size();
+        for (const KeyWalk::Token& token : walk->tokens) {
+            if (walk->stage != KeyWalk::Stage::Hash && areAllListed)
+                label(m_cards.tag(token.node, m_palette.text,
+                                  mixed(m_palette.node(token.hue), m_palette.panel, 0.36)),
+                      (token.slot.value + 1.0) / slotCount);
+        }
+        label(m_cards.aside(QStringLiteral("0 →"), 17), 0);
     }
 
     void setHoldings(const ShownNode& node)
@@ -202,7 +258,11 @@ private:
     // The inside of the ring and the way to the clients are for arrows.
     double costOfCardAt(const QRectF& box) const
     {
-        const QRectF corridor = boxAround(ring().centre, {pictureArea.width(), 220});
+        const QSizeF area = m_frame.picture.area.size() * 2;
+        const bool areAbove = m_frame.clients == SlideFrame::Clients::Above;
+        const QRectF corridor =
+            areAbove ? QRectF(ring().centre - QPointF(110, area.height()), QSizeF(220, area.height()))
+                     : boxAround(ring().centre, {area.width(), ring().outer * 0.74});
         return (Disc{ring().centre, ring().outer + 2}.touches(box) ? 70 : 0) +
                (Disc{ring().centre, ring().inner * 0.6}.touches(box) ? 70 : 0) +
                (corridor.intersects(box) ? 50 : 0);
@@ -216,7 +276,7 @@ private:
         const QPointF dot = ring().at(turnOf(m_slide.key->position), (ring().inner + ring().outer) / 2);
         const TextCard name = m_cards.tag(m_slide.key->label, m_palette.secondary, m_palette.background);
         if (m_room.place({{boxAround(dot, {12, 12})}}) &&
-            place(name, spotsAround({dot, 12}, name.size(), dot - ring().centre, 8)))
+            place(name, spotsAround({dot, 12}, name.size(), dot - ring().centre, 40)))
             m_layout.keyDot = dot;
     }
 
@@ -315,10 +375,11 @@ private:
     }
 
     const Slide& m_slide;
+    const SlideFrame& m_frame;
     const Palette& m_palette;
     const SlideCards m_cards;
     SlideLayout m_layout;
-    LabelRoom m_room{pictureArea};
+    LabelRoom m_room;
     QHash<QString, QPointF> m_clients;              // where their arrows begin
     QMap<std::pair<QString, QString>, int> m_lanes; // in use, by sender and receiver
     bool m_isWhole = true;
@@ -326,22 +387,27 @@ private:
 
 } // namespace
 
-SlideLayout SlideLayout::of(const Slide& slide, const QString& footer, const Theme& theme)
+SlideLayout SlideLayout::of(const Slide& slide, const QString& footer, const Theme& theme, SlideShape shape)
 {
+    const bool hasBoard = !std::holds_alternative<std::monostate>(slide.board);
+    const SlideFrame frame = SlideFrame::of(shape, hasBoard, slide.clients.size());
     SlideLayout layout;
     for (const double scale : {1.0, 0.85, 0.7, 0.55}) {
-        SlideSetter setter(slide, theme, scale);
+        SlideSetter setter(slide, frame, theme, scale);
         layout = setter.set(footer);
         if (setter.isWhole())
             break;
     }
+    if (hasBoard)
+        layout.cards.emplaceBack(boardCard(slide.board, frame.board.size(), theme))
+            .moveTo(frame.board.topLeft());
     return layout;
 }
 
-QTransform SlideLayout::onto(QSizeF area)
+QTransform SlideLayout::onto(QSizeF area, QSizeF from)
 {
-    const QSizeF shown = canvas.scaled(area, Qt::KeepAspectRatio);
-    const double scale = shown.width() / canvas.width();
+    const QSizeF shown = from.scaled(area, Qt::KeepAspectRatio);
+    const double scale = shown.width() / from.width();
     return QTransform::fromTranslate((area - shown).width() / 2, (area - shown).height() / 2)
         .scale(scale, scale);
 }

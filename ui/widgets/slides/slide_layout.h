@@ -6,18 +6,18 @@
 // room; what has none in the smallest type is left out whole.
 #pragma once
 
+#include "ui/theme/text_card.h"
 #include "ui/theme/theme.h"
 #include "ui/widgets/scene/scene_geometry.h"
 #include "ui/widgets/slides/slide.h"
-#include "ui/theme/text_card.h"
+#include "ui/widgets/slides/slide_frame.h"
 
 #include <QTransform>
 
 namespace ringmaster {
 
 struct SlideLayout {
-    static constexpr QSizeF canvas{1366, 768};
-    static constexpr double dotsY = 726;
+    static constexpr QSizeF canvas = SlideFrame::canvasOf(SlideShape::Wide);
 
     struct Arrow {
         Flight::Kind kind = Flight::Kind::Request;
@@ -31,6 +31,7 @@ struct SlideLayout {
         QColor colour;
     };
 
+    SlideFrame frame;
     SceneGeometry geometry;
     std::optional<QPointF> keyDot;
     QList<Leader> leaders; // from nodes to their cards
@@ -38,9 +39,10 @@ struct SlideLayout {
     QList<TextCard> cards;
 
     // footer: a line of small print, such as the keys to press; may be empty.
-    static SlideLayout of(const Slide& slide, const QString& footer, const Theme& theme);
+    static SlideLayout of(const Slide& slide, const QString& footer, const Theme& theme,
+                          SlideShape shape = SlideShape::Wide);
     // Maps the canvas into the middle of an area of this size.
-    static QTransform onto(QSizeF area);
+    static QTransform onto(QSizeF area, QSizeF from = canvas);
 };
 
 } // namespace ringmaster

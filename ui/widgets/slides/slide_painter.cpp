@@ -19,9 +19,17 @@ void paintSlideRing(QPainter& painter, const Slide& slide, const SlideLayout& la
     for (RingSpan& span : ring.spans)
         span.isDenied = false; // on a slide, red is for tears and refusals
     QList<int> strong;
-    for (const KeyStop& stop : slide.key ? keyStops(ring, slotOf(slide.key->position)) : QList<KeyStop>())
+    const auto* walk = std::get_if<KeyWalk>(&slide.board);
+    const bool showsStops = slide.key && (walk == nullptr || walk->stage == KeyWalk::Stage::Nodes);
+    for (const KeyStop& stop : showsStops ? keyStops(ring, slotOf(slide.key->position)) : QList<KeyStop>())
         strong.append(stop.span);
     drawRingBand(painter, layout.geometry.layout.ring, ring, theme, strong);
+    if (const auto* moves = std::get_if<RingMoves>(&slide.board)) {
+        const RingGeometry& circle = layout.geometry.layout.ring;
+        for (const SlotRange& range : moves->ranges)
+            painter.strokePath(circle.arc(turnsOf(range), circle.outer + 9),
+                               QPen(theme.palette().node(moves->hue), 7, Qt::SolidLine, Qt::FlatCap));
+    }
     painter.setPen(QPen(theme.palette().background, 2));
     painter.setBrush(theme.palette().text);
     if (layout.keyDot)
@@ -44,15 +52,15 @@ void paintSlideArrow(QPainter& painter, const SlideLayout::Arrow& arrow, double 
         drawArrowHead(painter, arrow.way, head, arrow.colour);
 }
 
-void paintStepDots(QPainter& painter, const Slide& slide, const Palette& palette)
+void paintStepDots(QPainter& painter, const Slide& slide, const SlideFrame& frame, const Palette& palette)
 {
     constexpr int mostDots = 40;
-    constexpr double pitch = 24;
+    const double pitch = std::min(24.0, frame.canvas.width() / (slide.steps + 1));
     painter.setPen(Qt::NoPen);
     for (int step = 1; step <= slide.steps && slide.steps <= mostDots; ++step) {
         painter.setBrush(step <= slide.step ? palette.accent : mixed(palette.faint, palette.background, 0.4));
-        const double x = SlideLayout::canvas.width() / 2 + pitch * (step - (slide.steps + 1) / 2.0);
-        painter.drawEllipse(QPointF(x, SlideLayout::dotsY), 5, 5);
+        const double x = frame.canvas.width() / 2 + pitch * (step - (slide.steps + 1) / 2.0);
+        painter.drawEllipse(QPointF(x, frame.dotsY), 5, 5);
     }
 }
 
@@ -63,7 +71,7 @@ void paintSlide(QPainter& painter, QSizeF area, const Slide& slide, const SlideL
 {
     painter.save();
     painter.fillRect(QRectF({}, area), theme.palette().background);
-    painter.setTransform(SlideLayout::onto(area), true);
+    painter.setTransform(SlideLayout::onto(area, layout.frame.canvas), true);
     painter.setRenderHint(QPainter::Antialiasing);
     if (!slide.scene.nodes.isEmpty()) {
         paintSlideRing(painter, slide, layout, theme);
@@ -77,7 +85,7 @@ void paintSlide(QPainter& painter, QSizeF area, const Slide& slide, const SlideL
         paintSlideArrow(painter, arrow, travelled);
     for (const TextCard& card : layout.cards)
         card.paint(painter);
-    paintStepDots(painter, slide, theme.palette());
+    paintStepDots(painter, slide, layout.frame, theme.palette());
     painter.restore();
 }
 

@@ -99,7 +99,7 @@ void LocalCluster::Impl::attach(LocalCluster* self)
     q = self;
     QObject::connect(&startTimer, &QTimer::timeout, q, [this] { updateStart(true); });
     while (nodes.size() < file.nodes.size())
-        addNextProcess();
+        addNextProcess(spec.ownArguments.value(nodes.size()));
 }
 
 NodeProcess* LocalCluster::Impl::addNextProcess(const QStringList& arguments)

@@ -29,7 +29,8 @@ struct LocalClusterSpec {
     int avroBasePort = 0;   // node i serves Avro on avroBasePort + i; 0: no node does
     QStringList zones = {}; // the nodes take them in turn; empty: no zones
     QStringList extraArguments;
-    QString program; // path of ringnode; empty: next to this program, or in PATH
+    QString program;                      // path of ringnode; empty: next to this program, or in PATH
+    QList<QStringList> ownArguments = {}; // for each node in turn; not saved in cluster.json
 };
 
 class LocalCluster : public QObject {

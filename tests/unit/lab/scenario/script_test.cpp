@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The .ring format, the ledger of faults, and which clusters can play a script.
+#include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/lab/scenario/clusters.h"
 #include "nodecore/lab/scenario/fault_ledger.h"
 #include "nodecore/lab/scenario/parser.h"
+#include "nodecore/lab/scenario/run_keys.h"
 #include "nodecore/lab/scenario/stories.h"
+#include "nodecore/lab/scenario/story_tokens.h"
 #include "nodecore/lab/scenario/write_load.h"
 #include "tests/support/paths/paths.h"
 
@@ -52,6 +55,10 @@ class ScriptTest : public QObject {
 private Q_SLOTS:
     void aScriptHasStepsWithSentences();
     void numbersHaveUnits();
+    void anEmptyLineEndsASentence();
+    void aStatementTakesTheFirstKeyThatSuitsIt();
+    void aValueMayBeAnyBytes();
+    void theKeysOfAStoryShareTheirPrimaries();
     void anErrorNamesLineAndColumn_data();
     void anErrorNamesLineAndColumn();
     void aFolderIsNoScript();
@@ -98,6 +105,69 @@ void ScriptTest::numbersHaveUnits()
     QCOMPARE(numbers, (QList<double>{1500, -120'000, 0.25, 80}));
 }
 
+void ScriptTest::anEmptyLineEndsASentence()
+{
+    const Script script =
+        parsed("> One\n# still\n> step.\nheal\n> Why {\"a\": 1}?\n\n> So.\nheal\n> The end.");
+    QStringList steps;
+    for (const scenario::Step& step : script.steps)
+        steps.append(step.sentence + QString::number(step.statements.size()));
+    QCOMPARE(steps, (QStringList{u"One step.1"_s, u"Why {\"a\": 1}?0"_s, u"So.1"_s, u"The end.0"_s}));
+    QVERIFY(script.steps.at(1).isQuestion() && !script.steps.at(2).isQuestion());
+}
+
+void ScriptTest::aStatementTakesTheFirstKeyThatSuitsIt()
+{
+    const auto keysOf = [](const Script& script) {
+        QByteArrayList keys;
+        for (const Statement& statement : script.statements())
+            keys.append(statement.key);
+        return keys.join(',');
+    };
+    const Script own = parsed("key balance counter\nkey 'a note'\nkey tags set\nkey ada map\n"
+                              "get\nput \"x\"\nadd -30\nadd \"a\"\nadd 1 to \"n\"\nremove \"n\" on ada\n"
+                              "expect A holds \"x\" on \"a note\"\nheal");
+    QCOMPARE(keysOf(own), QByteArray("balance,a note,balance,tags,ada,ada,a note,"));
+    QCOMPARE(own.statements().at(2).number, -30);
+    const Script released = parsed("lock\nadd 1\nget");
+    QCOMPARE(keysOf(released), QByteArray("lock,likes,cart"));
+    QCOMPARE(released.keys.first().name, QByteArray("cart"));
+}
+
+void ScriptTest::aValueMayBeAnyBytes()
+{
+    const Script script = parsed(R"(expect A holds '{"it''s": "#1"}' "C:\" 0x00ff0a '')");
+    QCOMPARE(script.statements().value(0).values,
+             (QByteArrayList{R"({"it's": "#1"})", "C:\\", QByteArray("\0\xff\n", 3), ""}));
+}
+
+void ScriptTest::theKeysOfAStoryShareTheirPrimaries()
+{
+    QRandomGenerator random(84);
+    for (int round = 0; round < 300; ++round) {
+        QList<ScriptKey> keys(random.bounded(1, 7));
+        for (ScriptKey& key : keys)
+            key.name = QByteArray::number(random.generate());
+        ClusterSnapshot cluster = clusterOf(random.bounded(4, 13), 3);
+        const QList<QList<Slot>> tokens = storyTokens(keys, int(cluster.members.size()));
+        QSet<Slot> taken;
+        for (int member = 0; member < tokens.size(); ++member) {
+            for (const Slot token : tokens.at(member)) {
+                cluster.tokens.append({token, member});
+                taken.insert(token);
+            }
+        }
+        std::ranges::sort(cluster.tokens, {}, &TokenSnapshot::slot);
+        QCOMPARE(taken.size(), cluster.tokens.size());
+        for (const Slot token : joinerTokens(tokens))
+            QVERIFY(!taken.contains(token));
+        for (const ScriptKey& key : std::as_const(keys)) {
+            const Position position = positionOf(Partitioner::Md5, *Key::fromBytes(key.name));
+            QCOMPARE(walkFrom(position, cluster).mid(0, 4), three + QStringList{u"n4"_s});
+        }
+    }
+}
+
 void ScriptTest::anErrorNamesLineAndColumn_data()
 {
     QTest::addColumn<QByteArray>("text");
@@ -106,15 +176,26 @@ void ScriptTest::anErrorNamesLineAndColumn_data()
         QTest::newRow(error) << text << QString::fromUtf8(error);
     };
     row("", "t:1:1: expected a statement, but the script ends.");
-    row("heal\n> And then", "t:2:1: expected a statement, but the script ends.");
+    row("> And\n\n> then", "t:3:1: expected a statement, but the script ends.");
+    row("key a list",
+        "t:1:7: expected 'plain', 'strict', 'lock', 'counter', 'set', 'map', 'anywhere' or the");
+    row("key a\nkey a set", "t:2:1: 'a' is declared twice.");
+    row("key a lock\nkey ab", "t:2:1: the name of a strict key must not be the beginning of an ordinary one");
+    row("heal\nkey a", "t:2:1: 'key' must stand before the first step.");
+    row("key a\nadd 1", "t:2:1: this needs a line 'key NAME counter' before the first step.");
+    row("key a\nget on b", "t:2:1: 'b' is not declared by a line 'key' before the first step.");
+    row("key a set\nput \"x\" on a", "t:2:1: this needs a plain key, and 'a' is a set key.");
+    row("> Then {A and", "t:1:8: expected {A} to {E}, or {new}.");
     row("\n  explode n1", "t:2:3: expected 'wait', 'expect', 'put', 'get',");
     row("kill", "t:1:5: expected a node, but the line ends.");
     row("kill n1 n2", "t:1:9: expected the end of the line, but found 'n2'.");
     row("cut A A", "t:1:7: expected another node or '->', but found 'A'.");
-    row("put red", "t:1:5: expected a value in double quotes or 'newest', but found 'red'.");
+    row("put red", "t:1:5: expected a value in quotes or 'newest', but found 'red'.");
     row("put \"red", "t:1:5: this quote is not closed.");
-    row("get w=2", "t:1:5: expected 'via', 'as', 'strict', a quorum such as r=2 or the end of the line,");
-    row("get r=1 r=2", "t:1:9: expected 'via', 'as', 'strict' or the end of the line, but found 'r=2'.");
+    row("get w=2",
+        "t:1:5: expected 'via', 'as', 'on', 'strict', a quorum such as r=2 or the end of the line,");
+    row("get r=1 r=2",
+        "t:1:9: expected 'via', 'as', 'on', 'strict' or the end of the line, but found 'r=2'.");
     row("delay A -> B 61s", "t:1:14: expected a time of at most 60s, such as 80ms, but found '61s'.");
     row("lose A -> B 101%", "t:1:13: expected a share from 0% to 100%");
     row("expect all nodes are up within 1s", "t:1:25: expected the end of the line");
@@ -167,7 +248,7 @@ void ScriptTest::everyStepOfAStoryHasASentenceAndEveryStoryEndsWithACheck()
     for (const Story& story : stories()) {
         QVERIFY2(!story.script.about.isEmpty(), qPrintable(story.name));
         for (const scenario::Step& step : story.script.steps)
-            QVERIFY2(step.sentence.endsWith(u'.'), qPrintable(story.name));
+            QVERIFY2(step.sentence.endsWith(u'.') || step.isQuestion(), qPrintable(story.name));
         QVERIFY2(story.script.steps.last().statements.last().mode != Statement::Mode::Act,
                  qPrintable(story.name));
     }

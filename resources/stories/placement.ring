@@ -1,0 +1,32 @@
+title How a key finds its nodes
+about No directory says where a key lives. Every node works it out from the key's hash and the ring's tokens.
+
+key address anywhere
+key wallet anywhere
+
+> The key's hash picks one of the ring's 65 536 slots. Every node computes the same one.
+  show hash on address
+
+> Each node owns several tokens, which are slots too. A token owns the range that ends at it.
+  show tokens on address
+
+> From the key's slot, walk clockwise and take the node of each token. Skip a node that you already have,
+> and stop at N = 3.
+  show nodes on address
+
+> These three are the key's preference list. Any node passes a write to them: here {D}, which is only a fallback.
+  put "Rome" on address via D w=3 strict
+  expect A holds "Rome" on address
+  expect C holds "Rome" on address
+  expect D holds no value on address
+
+> Another key has another slot. Which three nodes will hold it?
+  show tokens on wallet
+
+> The same walk gives another list. So the keys spread over all nodes.
+  show nodes on wallet
+  put "20 EUR" on wallet via A w=3 strict
+
+> A read needs no search either. It asks the nodes of the same list.
+  get on wallet via B r=3 strict
+  expect answer is "20 EUR"
