@@ -47,17 +47,29 @@ struct WriteRun {
     QBitArray includers;  // by version
 };
 
-// No writer had read a sibling, or that sibling would be gone.
-Counters boundOfPast(const ClientSibling& version, const QList<ClientSibling>& copy)
+// The clock of a sibling has its own dot, and all writes that the copy has replaced.
+Counters replacedIn(const QList<ClientSibling>& copy)
 {
     Counters past;
-    for (const auto& [actor, counter] : version.clock)
+    for (const auto& [actor, counter] : copy.value(0).clock)
         past.insert(actor, counter);
     for (const ClientSibling& sibling : copy) {
         const ParsedDot dot = ParsedDot::from(sibling.dot);
         past[dot.actor] = std::min(past.value(dot.actor), std::max<quint64>(dot.counter, 1) - 1);
     }
     return past;
+}
+
+// A copy that holds a version, or has replaced it, has also replaced all of its past.
+void narrowPast(PastOfVersion& version, const QList<ClientSibling>& copy, const Counters& replaced)
+{
+    const auto isIt = [&](const ClientSibling& sibling) {
+        return ParsedDot::from(sibling.dot) == version.dot;
+    };
+    if (replaced.value(version.dot.actor) < version.dot.counter && std::ranges::none_of(copy, isIt))
+        return;
+    for (auto entry = version.past.begin(); entry != version.past.end(); ++entry)
+        *entry = std::min(*entry, replaced.value(entry.key()));
 }
 
 QMap<QString, PastOfVersion> pastsByDot(const KeyClocks::Sources& sources)
@@ -71,14 +83,18 @@ QMap<QString, PastOfVersion> pastsByDot(const KeyClocks::Sources& sources)
                                           .isHeld = sources.copies.isEmpty() && !version.supersededMs});
     }
     for (const QList<ClientSibling>& copy : sources.copies) {
+        const Counters replaced = replacedIn(copy);
         for (const ClientSibling& sibling : copy) {
-            const Counters bound = boundOfPast(sibling, copy);
             if (!versions.contains(sibling.dot))
-                versions.insert(sibling.dot, {.dot = ParsedDot::from(sibling.dot), .past = bound});
-            PastOfVersion& version = versions[sibling.dot];
-            version.isHeld = true;
-            for (auto entry = version.past.begin(); !version.isExact && entry != version.past.end(); ++entry)
-                *entry = std::min(*entry, bound.value(entry.key()));
+                versions.insert(sibling.dot, {.dot = ParsedDot::from(sibling.dot), .past = replaced});
+            versions[sibling.dot].isHeld = true;
+        }
+    }
+    for (const QList<ClientSibling>& copy : sources.copies) {
+        const Counters replaced = replacedIn(copy);
+        for (PastOfVersion& version : versions) {
+            if (!version.isExact)
+                narrowPast(version, copy, replaced);
         }
     }
     return versions;
