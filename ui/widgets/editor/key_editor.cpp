@@ -10,6 +10,7 @@
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/editor/changed_prompt.h"
 #include "ui/widgets/editor/edit_command.h"
@@ -349,9 +350,9 @@ void KeyEditor::showState()
                                                            : KeyDraft::tr("never"));
     if (m_draft.key) {
         const KeyProbe& answers = m_session.keyAnswers();
-        m_controls.copies->setRows(inspectKey(*m_draft.key, m_session.facts(), answers.placement(),
-                                              answers.value(), answers.sideVersions())
-                                       .rows);
+        const KeyInspection inspection = inspectKey(*m_draft.key, m_session.facts(), answers.placement(),
+                                                    answers.value(), answers.sideVersions());
+        m_controls.copies->setRows(withClocks(inspection.rows, clocksByNode(answers, m_session.facts())));
     }
     showKind();
     showActs();

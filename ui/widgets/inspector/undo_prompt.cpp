@@ -7,9 +7,13 @@
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
+#include "ui/theme/details_link.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
+#include "ui/widgets/causality/clock_delegate.h"
+#include "ui/widgets/causality/clock_table.h"
+#include "ui/widgets/causality/copy_clocks.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/diff_view.h"
 #include "ui/widgets/values/excerpts.h"
@@ -71,12 +75,13 @@ QString noUndoWords(NoUndo why)
     return UndoPrompt::tr("The key has more siblings than one read returns. Resolve the conflict first.");
 }
 
-QString presentText(const ClusterFacts& facts, const ClientValue& present)
+QString presentText(const ClusterFacts& facts, const ClientValue& present, bool namesDots)
 {
     QStringList parts;
     for (const ClientSibling& sibling : present.siblings)
-        parts.append(QStringLiteral("%1 · %2\n%3")
-                         .arg(dotWords(facts, sibling.dot), writtenWords(sibling.writtenMs),
+        parts.append(QStringLiteral("%1%2\n%3")
+                         .arg(namesDots ? dotWords(facts, sibling.dot) + QStringLiteral(" · ") : QString(),
+                              writtenWords(sibling.writtenMs),
                               sibling.deleted
                                   ? UndoPrompt::tr("(deleted)")
                                   : typeLine(sibling.contentType) + undoValueText(sibling.value)));
@@ -106,8 +111,11 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     , m_session(session)
     , m_state(makeLabel({}, QStringLiteral("body"), this))
     , m_problem(makeLabel({}, QStringLiteral("warning"), this))
+    , m_presentClocks(new ClockTable(theme, this))
+    , m_details(new DetailsLink(tr("Exact dots and actors"), this))
+    , m_clockColumn(new ClockDelegate(theme, this))
     , m_versions(
-          new TextTable(theme, {{tr("Version"), 110}, {tr("Written"), 160}, {tr("Earlier value")}}, this))
+          new TextTable(theme, {{tr("Version"), 130}, {tr("Written"), 160}, {tr("Earlier value")}}, this))
     , m_difference(new DiffView(theme, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -122,10 +130,17 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     m_problem->hide();
     m_versions->setObjectName(QStringLiteral("earlierValues"));
     m_versions->setAccessibleName(tr("Earlier values"));
+    m_versions->setItemDelegateForColumn(0, m_clockColumn);
+    m_presentClocks->setForm(ClockTable::Form::OneLine);
+    m_details->setAutoDefault(false);
+    auto* head = new QHBoxLayout;
+    head->addWidget(title, 1);
+    head->addWidget(m_presentClocks);
+    head->addWidget(m_details);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
-    layout->addWidget(title);
+    layout->addLayout(head);
     layout->addWidget(m_state);
     layout->addWidget(m_versions, 1);
     layout->addLayout(buildValues(), 1);
@@ -134,6 +149,8 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     layout->addWidget(m_problem);
     layout->addLayout(buildButtons());
     connect(m_versions, &TextTable::chosen, this, &UndoPrompt::showChoice);
+    connect(m_details, &QPushButton::toggled, this, &UndoPrompt::showVersions);
+    m_versions->setFocus();
     read();
 }
 
@@ -226,33 +243,52 @@ void UndoPrompt::askHistories(const ClientValue& present)
         take);
 }
 
-void UndoPrompt::showPast()
+void UndoPrompt::showVersions()
 {
+    if (!m_past)
+        return;
     const ClusterFacts& facts = m_session.facts();
+    const QList<ClientSibling>& present = m_past->present.siblings;
+    const KeyClocks clocks =
+        clocksOnCluster(m_key, {.history = m_past->versions, .copies = {present}}, facts);
     QList<TextRow> rows;
-    for (const ClientVersion& version : earlierValues(*m_past))
+    for (const ClientVersion& version : earlierValues(*m_past)) {
+        const ShownClock clock = m_details->isChecked() ? ShownClock() : clocks.of(version.dot);
         rows.append({version.dot.toUtf8(),
-                     {{dotWords(facts, version.dot), FontRole::Strong},
+                     {{clock.isEmpty() ? dotWords(facts, version.dot) : spokenClock(clock)},
                       {writtenWords(version.writtenMs), FontRole::Secondary},
                       {rowText(version.value, soleValueOf(m_past->present)), FontRole::Mono}}});
+    }
+    m_clockColumn->setClocks(clocks.byDot().values());
     m_versions->setRows(rows);
+    QList<ClockRow> now;
+    for (const ClientSibling& sibling : present)
+        now.append({now.isEmpty() ? tr("Now") : tr("and"), clocks.of(sibling.dot),
+                    aheadWords(clocks.of(sibling.dot))});
+    m_presentClocks->setRows(now);
+    m_undone->setPlainText(presentText(facts, m_past->present, m_details->isChecked()));
+}
+
+void UndoPrompt::showPast()
+{
+    showVersions();
     m_versions->setEmptyText(tr("The history has no earlier value."));
     const auto last = lastReplacedValue(*m_past);
     if (!chosenVersion())
         m_versions->choose(last ? last->dot.toUtf8() : QByteArray());
-    QString state =
-        !last ? noUndoWords(last.error())
-        : m_past->present.siblings.isEmpty()
-            ? tr("The delete replaced %1. An undo writes the chosen value again, as a new version.")
-                  .arg(dotWords(facts, last->dot))
-            : tr("The last write replaced %1. An undo writes the chosen value again, as a new version.")
-                  .arg(dotWords(facts, last->dot));
+    QString state = !last ? noUndoWords(last.error())
+                    : m_past->present.siblings.isEmpty()
+                        ? tr("The delete replaced the value of %1. An undo writes the chosen value again, as "
+                             "a new version.")
+                              .arg(writtenWords(last->writtenMs))
+                        : tr("The last write replaced the value of %1. An undo writes the chosen value "
+                             "again, as a new version.")
+                              .arg(writtenWords(last->writtenMs));
     if (!m_silent.isEmpty())
         state += QLatin1Char(' ') + tr("The history of %1 is missing.").arg(listed(m_silent, tr("and")));
     if (std::ranges::any_of(m_past->versions, &ClientVersion::isTypeHidden))
         state += QLatin1Char(' ') + tr("Nodes of an earlier release do not tell the content types.");
     m_state->setText(state);
-    m_undone->setPlainText(presentText(facts, m_past->present));
     showChoice();
 }
 

@@ -16,6 +16,8 @@ class QPushButton;
 
 namespace ringmaster {
 
+class ClockDelegate;
+class ClockTable;
 class DiffView;
 class TextTable;
 
@@ -32,6 +34,7 @@ private:
     void read();
     void askHistories(const ClientValue& present);
     void showPast();
+    void showVersions();
     void showChoice();
     std::optional<ClientVersion> chosenVersion() const;
     void write();
@@ -44,6 +47,9 @@ private:
 
     QLabel* m_state;
     QLabel* m_problem;
+    ClockTable* m_presentClocks;
+    QPushButton* m_details;
+    ClockDelegate* m_clockColumn;
     TextTable* m_versions;
     DiffView* m_difference;
     QPlainTextEdit* m_undone = nullptr;
