@@ -132,6 +132,7 @@ void ConflictView::layOut()
     m_graphSwitch->setObjectName(u"conflictGraphSwitch"_s);
     m_graphSwitch->setProperty("kind", u"link"_s);
     m_details->setObjectName(u"conflictDetails"_s);
+    m_details->setProperty("kind", u"link"_s);
     m_details->setToolTip(plainToolTip(actorLegend()));
     m_clocks->setObjectName(u"conflictClocks"_s);
     m_clockLine->setForm(ClockTable::Form::OneLine);

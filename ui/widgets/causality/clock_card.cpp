@@ -43,7 +43,7 @@ TextCard drawnCell(const ClockCell& cell, const ClockPen& pen)
     const QColor hue = cell.hue ? palette.node(*cell.hue) : palette.faint;
     const bool isZero = cell.count == 0;
     TextCard card;
-    card.setGround({mixed(hue, palette.panel, isZero ? 0.08 : 0.36),
+    card.setGround({mixed(hue, palette.panel, isZero ? 0.12 : 0.36),
                     cell.isAhead ? QPen(palette.text, pen.side / 12) : QPen(Qt::NoPen), pen.side / 6});
     card.growTo({cellWidth(cell, pen), pen.side});
     card.addAround(TextCard::line(cell.text, {countFont(pen), isZero ? palette.secondary : palette.text}),

@@ -35,9 +35,7 @@ QMap<QString, QList<ShownClock>> clocksByNode(const KeyProbe& probe, const Clust
     QMap<QString, QList<ShownClock>> byNode;
     const KeyLineage::Copies& copies = probe.lineage().copies();
     for (auto copy = copies.begin(); copy != copies.end(); ++copy) {
-        QList<ClientSibling> siblings = *copy;
-        std::ranges::stable_sort(siblings, {}, &ClientSibling::writtenMs);
-        for (const ClientSibling& sibling : std::as_const(siblings)) {
+        for (const ClientSibling& sibling : *copy) {
             if (const ShownClock clock = clocks.of(sibling.dot); !clock.isEmpty())
                 byNode[copy.key()].append(clock);
         }

@@ -10,6 +10,7 @@
 namespace ringmaster {
 namespace {
 
+constexpr double costOfCoveringRing = 200;
 constexpr QSizeF sceneButton{64, 30};
 constexpr qsizetype mostWithButtons = 12; // nodes
 
@@ -74,6 +75,13 @@ QPointF reserveButtons(const ClusterScene& scene, const SceneGeometry& geometry,
         .center();
 }
 
+bool liesInside(const QRectF& box, const RingGeometry& ring)
+{
+    const QPointF apart = box.center() - ring.centre;
+    return std::hypot(std::abs(apart.x()) + box.width() / 2, std::abs(apart.y()) + box.height() / 2) <
+           ring.inner;
+}
+
 TextCard clocksBelow(const ShownNode& node, const Theme& theme)
 {
     constexpr qsizetype mostClocks = 3;
@@ -101,7 +109,12 @@ void placeCaption(SceneLabels& labels, const ShownNode& node, const SceneGeometr
         size.setWidth(
             std::max(size.width(), advanceOf(line.text, SceneLabels::captionFont(line, theme)) + 8));
     const Disc disc{geometry.centres.value(node.name), geometry.radius + 7};
-    const auto box = labels.room.place(spotsAround(disc, size, {0, 1}, geometry.hasCaptions ? 40 : 96));
+    QList<LabelSpot> spots = spotsAround(disc, size, {0, 1}, geometry.hasCaptions ? 40 : 96);
+    for (LabelSpot& spot : spots) {
+        if (!node.clocks.isEmpty() && !liesInside(spot.box, geometry.layout.ring))
+            spot.cost += costOfCoveringRing;
+    }
+    const auto box = labels.room.place(spots);
     if (!box)
         return;
     clocks.moveTo({box->center().x() - clocks.size().width() / 2, box->bottom() - clocks.size().height()});
