@@ -167,6 +167,46 @@ private Q_SLOTS:
         QVERIFY(says(u"Merged"_s) && undoes() && holds("cart", siblings));
     }
 
+    void anUndoThatHasFailedHalfwayAddsTheRest()
+    {
+        const QList<WholeValue> siblings{{"one"}, {"two"}};
+        const UndoStep step =
+            undoStepsOf(KeyReplacement{ProductionWindow::keyOf("half"), siblings, {{"both"}}}).first();
+        const auto succeeds = [&] {
+            std::optional<bool> isDone;
+            step.run(window().session().source().client(), {}, this,
+                     [&](const auto& result) { isDone = result.has_value(); });
+            return comesTrue([&] { return isDone.has_value(); }) && *isDone;
+        };
+        QVERIFY(m_shop->store("half", {{"one"}}));
+        QVERIFY2(!succeeds(), "before any attempt, this is another client's value");
+        QVERIFY(m_shop->store("half", {{"both"}}) && succeeds() && holds("half", siblings));
+        QVERIFY(m_shop->store("half", {{"one"}})); // what a failure of the second write leaves
+        QVERIFY(step.isRepeatable && succeeds() && holds("half", siblings));
+    }
+
+    void undoStopsOnceAtAWriteWithoutUndo()
+    {
+        QVERIFY(edit("note", {"old"}));
+        typeInto("editorValue", "mine");
+        part("editorSave")->click();
+        QVERIFY(says(u"Saved"_s));
+        window().session().writer().permitJob({}, this, [] {});
+        window().session().writer().undo();
+        QVERIFY(says(u"A job has written many keys. That has no undo."_s) && holds("note", {{"mine"}}));
+        QVERIFY(undoes() && holds("note", {{"old"}}));
+    }
+
+    void undoSparesAnExpiryThatAnotherClientHasRemoved()
+    {
+        QVERIFY(edit("kept",
+                     {.bytes = m_map.bytes, .contentType = m_map.contentType, .ttl = std::chrono::hours(1)}));
+        typeInto("editorExpiry", "2h\n");
+        QVERIFY(says(u"Saved"_s) && m_shop->store("kept", {m_map}));
+        part("statusUndo")->click();
+        QVERIFY(says(u"kept stays as it is"_s) && holds("kept", {m_map}));
+    }
+
     void undoOfABlindWriteLeavesTheOtherSibling()
     {
         QVERIFY(m_shop->store("blind", {{"theirs"}}));

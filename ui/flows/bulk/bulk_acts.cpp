@@ -152,8 +152,11 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
             return;
         auto* job = new DeleteJob(reachableNodes(m_session), keys);
         connect(job, &KeyJob::finished, this, [this, job, hasUndo] {
-            if (!job->receipt().isEmpty())
-                keepReceipt(hasUndo ? job->receipt() : QByteArray());
+            if (job->receipt().isEmpty())
+                return;
+            keepReceipt(hasUndo ? job->receipt() : QByteArray());
+            if (!hasUndo)
+                m_session.writer().noteWriteWithoutUndo(tr("Keys were deleted on nodes without a history."));
         });
         m_bar->run(
             job, {.running = tr("Deleting"), .done = tr("Deleted"), .changesKeys = true, .command = script});

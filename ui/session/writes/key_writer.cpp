@@ -100,7 +100,11 @@ void KeyWriter::ask(const WriteQuestion& question, QObject* context, const std::
 
 void KeyWriter::permitJob(const WriteQuestion& question, QObject* context, const std::function<void()>& begin)
 {
-    ask(question, context, begin, [](const ClientError&) {});
+    const auto agreed = [this, begin] {
+        noteWriteWithoutUndo(tr("A job has written many keys."));
+        begin();
+    };
+    ask(question, context, agreed, [](const ClientError&) {});
 }
 
 void KeyWriter::replace(const KeyReplacement& change, QObject* context, const Send& send,
@@ -218,20 +222,28 @@ void KeyWriter::increment(NodeClient& client, const Key& key, qint64 by, std::ch
 
 void KeyWriter::remember(const QString& report, const QList<UndoStep>& steps)
 {
-    if (!steps.isEmpty()) {
-        m_undos.append({.report = report, .steps = steps});
-        m_undos.last().age.start();
-    }
+    push({.report = report, .steps = steps});
+    Q_EMIT wrote(report, !steps.isEmpty());
+}
+
+void KeyWriter::push(Undo undo)
+{
+    undo.age.start();
+    m_undos.append(undo);
     if (m_undos.size() > mostUndos)
         m_undos.removeFirst();
-    Q_EMIT wrote(report, !steps.isEmpty());
+}
+
+void KeyWriter::noteWriteWithoutUndo(const QString& report)
+{
+    push({.report = report});
 }
 
 void KeyWriter::setUndoOfJob(const QString& report, const std::function<void()>& undo)
 {
     m_undos.removeIf([](const Undo& each) { return each.job != nullptr; });
     if (undo)
-        m_undos.append({.report = report, .job = undo});
+        push({.report = report, .job = undo});
 }
 
 void KeyWriter::forgetUndos()
@@ -247,7 +259,12 @@ void KeyWriter::undo()
     if (m_undos.isEmpty())
         return Q_EMIT undoFailed(tr("There is no write to undo."));
     const QString report = m_undos.last().report;
-    permitJob({tr("Undo this write for all clients?"), {report}, tr("Undo the write")}, this, [this, report] {
+    if (m_undos.last().steps.isEmpty() && !m_undos.last().job) {
+        m_undos.removeLast();
+        return Q_EMIT undoFailed(
+            tr("%1 That has no undo. Undo again to take back the write before it.").arg(report));
+    }
+    const auto agreed = [this, report] {
         if (m_undos.isEmpty() ||
             m_undos.last().report != report) // a slow write was answered during the question
             return Q_EMIT undoFailed(tr("Nothing was undone, because another write has ended meanwhile."));
@@ -255,7 +272,9 @@ void KeyWriter::undo()
             return job();
         m_undoing = std::make_unique<QObject>();
         continueUndo(m_undos.takeLast());
-    });
+    };
+    ask({tr("Undo this write for all clients?"), {report}, tr("Undo the write")}, this, agreed,
+        [](const ClientError&) {});
 }
 
 void KeyWriter::continueUndo(Undo undo)
@@ -272,10 +291,11 @@ void KeyWriter::continueUndo(Undo undo)
             return Q_EMIT wrote(tr("Undone: %1").arg(undo.report), false);
         // Another attempt at an increment that may have counted would count twice.
         const ClientError& error = answer.error();
-        if (error.word != ErrorWord::PreconditionFailed && !error.mayExist)
+        if (error.word != ErrorWord::PreconditionFailed &&
+            (!error.mayExist || undo.steps.first().isRepeatable))
             m_undos.append(undo);
         Q_EMIT undoFailed(
-            (error.mayExist ? tr("The undo of %1 is not confirmed: %2") : tr("%1 stays as it is: %2"))
+            (error.mayExist ? tr("The undo of %1 is not complete: %2") : tr("%1 stays as it is: %2"))
                 .arg(briefBytes(key.bytes()), visibleText(error.message)));
     };
     step.run(clientOf(step.key), age, m_undoing.get(), take);

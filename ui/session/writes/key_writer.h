@@ -52,6 +52,9 @@ public:
     // Makes `undo` the latest undo, in place of that of an earlier job. An empty function only removes that.
     void setUndoOfJob(const QString& report, const std::function<void()>& undo);
 
+    // Keeps the next undo() from taking back an earlier write by surprise.
+    void noteWriteWithoutUndo(const QString& report);
+
     // Takes back the latest write, and then the one before it.
     void undo();
     // Call this when the remembered values belong to another cluster or user.
@@ -68,7 +71,7 @@ private:
     struct Undo {
         QString report;
         QList<UndoStep> steps = {};     // that are left, in their order
-        std::function<void()> job = {}; // in place of steps
+        std::function<void()> job = {}; // in place of steps; with neither, the write has no undo
         QElapsedTimer age = {};
     };
     using Send = std::function<void(const ClientCallback<ClientValue>&)>;
@@ -80,6 +83,7 @@ private:
     void sendUpdate(NodeClient& client, const KeyUpdate& change, QObject* context,
                     ClientCallback<ClientValue> done);
     void remember(const QString& report, const QList<UndoStep>& steps);
+    void push(Undo undo);
     void continueUndo(Undo undo);
     NodeClient& clientOf(const Key& key) const;
 

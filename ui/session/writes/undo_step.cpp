@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <memory>
 #include <utility>
 
 namespace ringmaster {
@@ -47,10 +48,22 @@ struct UndoCall {
         client->put(key, first, seen, condition, context,
                     [call = *this, values, seen](const ClientResult<ClientValue>& written) {
                         if (written && !values.isEmpty())
-                            call.restore(values, seen, {});
+                            call.afterWrite().restore(values, seen, {});
                         else
                             call.done(written);
                     });
+    }
+
+    // From now on, a failure leaves the key partly restored.
+    UndoCall afterWrite() const
+    {
+        UndoCall call = *this;
+        call.done = [told = done](ClientResult<ClientValue> result) {
+            if (!result)
+                result.error().mayExist = true;
+            told(result);
+        };
+        return call;
     }
 };
 
@@ -77,29 +90,84 @@ bool mayHaveExpired(std::chrono::seconds ttl, std::chrono::milliseconds age)
     return ttl.count() > 0 && age + longestAnswer >= ttl;
 }
 
-// Finds the written version by its content, because the undo of a later write has given it another dot.
-void revertReplacement(const KeyReplacement& change, const UndoCall& call, const ClientValue& present)
+// False if another client has removed or added the expiry, or has put it off.
+bool keepsExpiry(std::chrono::seconds written, std::chrono::seconds present)
 {
-    if (present.siblings.isEmpty()) {
-        if (change.after && !mayHaveExpired(change.after->ttl, call.age))
-            return call.refuse();
-        if (change.before->isEmpty())
-            return call.done(present);
-        return call.restore(call.aged(*change.before), present.context, {.ifAbsent = true});
-    }
-    QList<WholeValue> others = wholeValuesOf(present.siblings);
-    const auto own = std::ranges::find_if(std::as_const(others), [&](const WholeValue& each) {
-        return change.after && each.bytes == change.after->bytes &&
-               each.contentType == change.after->contentType;
-    });
-    // The context of one sibling also covers older ones of its actor, so the undo replaces all siblings. Only
-    // the first write is atomic with that, and so only one other value can be kept safely.
-    if (own == others.cend() || present.siblings.size() + present.siblingsLeft > 2 ||
-        others.size() < present.siblings.size())
-        return call.refuse();
-    others.erase(own);
-    call.restore(others + call.aged(*change.before), present.context, {.ifUnchanged = true});
+    return (written.count() == 0) == (present.count() == 0) && present <= written;
 }
+
+bool haveSameContent(const WholeValue& a, const WholeValue& b)
+{
+    return a.bytes == b.bytes && a.contentType == b.contentType;
+}
+
+// Takes back a write that has replaced the key's values. Each earlier sibling needs a write of its own, so an
+// attempt can fail halfway, and the next one then adds the rest.
+class ReplacementUndo {
+public:
+    explicit ReplacementUndo(KeyReplacement change)
+        : m_change(std::move(change))
+    {}
+
+    // Finds the written version by its content, because the undo of a later write has given it another dot.
+    void revert(const UndoCall& call, const ClientValue& present)
+    {
+        if (present.siblings.isEmpty())
+            return revertAbsence(call, present);
+        QList<WholeValue> others = wholeValuesOf(present.siblings);
+        if (isPartOfTarget(others))
+            return addRest(call, others, present);
+        const auto own = std::ranges::find_if(std::as_const(others), [this](const WholeValue& each) {
+            return m_change.after && haveSameContent(each, *m_change.after) &&
+                   keepsExpiry(m_change.after->ttl, each.ttl);
+        });
+        // The context of one sibling also covers older ones of its actor, so the undo replaces all siblings.
+        // Only the first write is atomic with that, and so only one other value can be kept safely.
+        if (own == others.cend() || present.siblings.size() + present.siblingsLeft > 2 ||
+            others.size() < present.siblings.size())
+            return call.refuse();
+        others.erase(own);
+        m_kept = others;
+        call.restore(target(call), present.context, {.ifUnchanged = true});
+    }
+
+private:
+    QList<WholeValue> target(const UndoCall& call) const { return *m_kept + call.aged(*m_change.before); }
+
+    void revertAbsence(const UndoCall& call, const ClientValue& present)
+    {
+        if (m_change.before->isEmpty() && m_kept && m_kept->isEmpty())
+            return call.done(present);
+        if (m_change.after && !mayHaveExpired(m_change.after->ttl, call.age))
+            return call.refuse();
+        if (m_change.before->isEmpty())
+            return call.done(present);
+        m_kept.emplace();
+        call.restore(target(call), present.context, {.ifAbsent = true});
+    }
+
+    bool isPartOfTarget(const QList<WholeValue>& values) const
+    {
+        return m_kept && !values.isEmpty() && std::ranges::all_of(values, [this](const WholeValue& value) {
+                   return std::ranges::any_of(*m_kept + *m_change.before,
+                                              std::bind_front(haveSameContent, value));
+               });
+    }
+
+    void addRest(const UndoCall& call, const QList<WholeValue>& written, const ClientValue& present) const
+    {
+        QList<WholeValue> rest = target(call);
+        rest.removeIf([&](const WholeValue& value) {
+            return std::ranges::any_of(written, std::bind_front(haveSameContent, value));
+        });
+        if (rest.isEmpty())
+            return call.done(present);
+        call.afterWrite().restore(rest, {}, {});
+    }
+
+    const KeyReplacement m_change;
+    std::optional<QList<WholeValue>> m_kept; // of other clients; nothing until an attempt has begun to write
+};
 
 // Returns the changes that lead back from the update, without those that would change nothing.
 std::vector<crdt::Change> inverseChanges(const KeyUpdate& change)
@@ -138,7 +206,8 @@ void revertUpdate(const KeyUpdate& change, const UndoCall& call, const ClientVal
     const WholeValue before = change.before.value_or(WholeValue());
     if (present.siblings.isEmpty() && !before.bytes.isEmpty() && mayHaveExpired(order.ttl, call.age))
         return call.restore(call.aged({before}), present.context, {.ifAbsent = true});
-    if (!isStillInEffect(order.update, present))
+    const bool hasOtherExpiry = order.setsExpiry() && !keepsExpiry(order.ttl, present.siblings.value(0).ttl);
+    if (hasOtherExpiry || !isStillInEffect(order.update, present))
         return call.refuse();
     const crdt::Update inverse{order.update.type, inverseChanges(change), order.update.scope};
     call.client->update(call.key, inverse, ttlAfter(before.ttl, call.age), {.idempotencyId = newWriteName()},
@@ -151,7 +220,10 @@ QList<UndoStep> undoStepsOf(const KeyReplacement& change)
 {
     if (!change.before)
         return {};
-    return {stepAfterRead(change.key, std::bind_front(revertReplacement, change))};
+    UndoStep step = stepAfterRead(
+        change.key, std::bind_front(&ReplacementUndo::revert, std::make_shared<ReplacementUndo>(change)));
+    step.isRepeatable = true;
+    return {step};
 }
 
 QList<UndoStep> undoStepsOf(const KeyUpdate& change)

@@ -18,6 +18,7 @@ struct UndoStep {
                                    const ClientCallback<ClientValue>& done)>;
     Key key;
     Run run;
+    bool isRepeatable = false; // also after an attempt that may have taken effect, in whole or in part
 };
 
 // Each returns no step if the write has changed nothing, or if the earlier state is not known.
