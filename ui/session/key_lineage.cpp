@@ -30,7 +30,7 @@ void KeyLineage::follow(const Key& key, const ClientPlacement& placement)
     if (std::exchange(m_askedFor, dots) == dots)
         return;
     m_asking = std::make_unique<QObject>();
-    if (holders.isEmpty() || bytes > mostBytesWithLineage)
+    if (holders.isEmpty() || bytes > mostBytesWithLineage || m_isHeavy)
         return take(copies, {});
     const auto answers = std::make_shared<QList<ClientKeyHistory>>();
     for (const QString& node : std::as_const(holders)) {
@@ -47,6 +47,7 @@ void KeyLineage::clear()
 {
     m_asking.reset();
     m_askedFor.clear();
+    m_isHeavy = false;
     m_copies.clear();
     m_history.clear();
 }
@@ -55,8 +56,10 @@ void KeyLineage::take(const Copies& copies, const QList<ClientKeyHistory>& answe
 {
     m_copies = copies;
     m_history = mergedHistory(answers);
+    qint64 bytes = 0;
     for (ClientVersion& version : m_history)
-        version.value.clear();
+        bytes += std::exchange(version.value, {}).size();
+    m_isHeavy = m_isHeavy || bytes > mostBytesWithLineage;
     Q_EMIT changed();
 }
 

@@ -41,6 +41,7 @@ private:
     Copies m_copies;
     QList<ClientVersion> m_history;
     QString m_askedFor;                // the nodes and dots of the latest placement
+    bool m_isHeavy = false;            // the key's history has too many bytes to be fetched after each change
     std::unique_ptr<QObject> m_asking; // the context of the calls that are under way
 };
 

@@ -53,12 +53,11 @@ void ScriptHighlighter::highlightBlock(const QString& line)
             setFormat(start, length, colours.secondary);
         } else if (word.startsWith(u'"') || word.startsWith(u'\'')) {
             setFormat(start, length, colours.goodText);
-        } else if (word.front().isLetter() && isExpected(word, before)) {
-            setFormat(start, length, colours.accentText);
         } else if (before.isEmpty() && mayBeginScript(word + QStringLiteral(" § §"))) { // any text may follow
             setFormat(start, static_cast<int>(line.size()), prose);
             return setFormat(start, word.front().isLetter() ? length : 1, colours.accentText);
-        } else if (before.isEmpty() && mayBeginScript(word + QStringLiteral(" name"))) {
+        } else if ((word.front().isLetter() && isExpected(word, before)) ||
+                   (before.isEmpty() && mayBeginScript(word + QStringLiteral(" name")))) {
             setFormat(start, length, colours.accentText);
         } else if (!word.front().isLetter() || word.contains(u'=')) {
             setFormat(start, length, colours.warningText);
