@@ -1,24 +1,25 @@
 title How a key finds its nodes
 about No directory says where a key lives. Every node works it out from the key's hash and the ring's tokens.
 
-key address anywhere
+key holiday anywhere
 key wallet anywhere
 
-> The key's hash picks one of the ring's 65 536 slots. Every node computes the same one.
-  show hash on address
+> A hash turns the key “holiday” into a number. Its beginning picks one of the ring's 65 536 slots.
+  show hash on holiday
 
 > Each node owns several tokens, which are slots too. A token owns the range that ends at it.
-  show tokens on address
+  show tokens on holiday
 
 > From the key's slot, walk clockwise and take the node of each token. Skip a node that you already have,
 > and stop at N = 3.
-  show nodes on address
+  show nodes on holiday
 
-> These three are the key's preference list. Any node passes a write to them: here {D}, which is only a fallback.
-  put "Rome" on address via D w=3 strict
-  expect A holds "Rome" on address
-  expect C holds "Rome" on address
-  expect D holds no value on address
+> These three are the key's preference list, and get its copies. The next node, {D}, is a fallback: it stands
+> in if one of them is down.
+  put "Rome" on holiday via A w=3 strict
+  expect A holds "Rome" on holiday
+  expect C holds "Rome" on holiday
+  expect D holds no value on holiday
 
 > Another key has another slot. Which three nodes will hold it?
   show tokens on wallet

@@ -3,9 +3,10 @@
 title Vector clocks
 about The five versions of figure 3 in the Dynamo paper. A clock has a cell for each node, which counts the writes through it.
 
-key object
+key essay
 
-> Alice writes D1 through {A}. That node counts the write in its cell of the clock.
+> Alice writes her first draft, D1, through {A}, and waits for W = 3 copies. {A} counts the write in its cell
+> of the clock.
   put "D1" via A as alice w=3 strict
   expect C holds "D1"
 
@@ -13,7 +14,7 @@ key object
   put "D2" via A as alice w=3 strict
   expect C holds "D2"
 
-> Bob reads D2, and gets its clock with it.
+> Bob reads R = 3 copies. He gets D2, and its clock with it.
   get via C as bob r=3 strict
   expect answer is "D2"
 
@@ -27,7 +28,7 @@ key object
   put "D4" via C as bob w=3 strict
   expect A holds "D3" "D4"
 
-> Alice reads both siblings, and with them the larger number of each cell.
+> Alice reads both siblings. Her next write will start from the larger of their two numbers in each cell.
   get via A as alice r=3 strict
   expect answer is "D3" "D4"
 

@@ -139,6 +139,12 @@ void FaultLedger::healAll()
     }
 }
 
+bool FaultLedger::isIntact(const QString& node, const QString& peer) const
+{
+    return isRunning(node) && isRunning(peer) && of(node).links.value(peer) == LinkDamage() &&
+           of(peer).links.value(node) == LinkDamage();
+}
+
 QStringList FaultLedger::unconfirmed() const
 {
     QStringList nodes = m_nodes.keys();

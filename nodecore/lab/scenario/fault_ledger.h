@@ -45,6 +45,8 @@ public:
     NodeDamage of(const QString& node) const { return m_nodes.value(node); }
     bool isRunning(const QString& node) const { return of(node).process == NodeDamage::Process::Running; }
     bool isIsolated(const QString& node) const { return m_isolated.contains(node); }
+    // True if both nodes run, and their link has no damage in either direction.
+    bool isIntact(const QString& node, const QString& peer) const;
     bool wasUsed() const { return !m_nodes.isEmpty(); }
 
     // The running nodes that have not confirmed their faults, sorted.

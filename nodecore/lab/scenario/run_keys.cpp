@@ -4,6 +4,8 @@
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/engine/ring/partitioner.h"
 
+#include <QRandomGenerator>
+
 #include <algorithm>
 #include <memory>
 
@@ -74,6 +76,9 @@ private:
         const Partitioner partitioner =
             partitionerNamed(m_task.cluster.partitioner).value_or(Partitioner::Md5);
         RunKey key{m_task.keys.at(m_named.size())};
+        // Two runs may find one name free, and only plain values tell afterwards whose they are.
+        if (m_number == 0 && m_task.naming == Naming::Short && key.kind != KeyKind::Plain)
+            m_number = QRandomGenerator::global()->bounded(100, 9000);
         do {
             key.stored = *Key::fromBytes(spelled(key, ++m_number).right(Key::maxBytes));
             key.position = positionOf(partitioner, key.stored);
@@ -128,6 +133,22 @@ void nameKeys(NamingTask task, NodeClient& client, QObject* context,
               const std::function<void(const QList<RunKey>&)>& done)
 {
     std::make_shared<KeyNamer>(std::move(task), client, context, done)->nameNext();
+}
+
+QList<Key> unusedKeysBeside(const QList<RunKey>& keys, const QByteArray& stem, const ClusterSnapshot& cluster)
+{
+    const ClusterRing ring(cluster);
+    const Partitioner partitioner = partitionerNamed(cluster.partitioner).value_or(Partitioner::Md5);
+    QList<QList<int>> wanted;
+    for (const RunKey& key : keys)
+        wanted.append(ring.primaries(slotOf(key.position)));
+    QList<Key> found;
+    for (int number = 0; !wanted.isEmpty(); ++number) {
+        const Key key = *Key::fromBytes(stem + "-unused-" + QByteArray::number(number));
+        if (wanted.removeAll(ring.primaries(slotOf(partitioner, key))) > 0)
+            found.append(key);
+    }
+    return found;
 }
 
 QStringList walkFrom(Position position, const ClusterSnapshot& cluster)

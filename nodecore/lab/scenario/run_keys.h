@@ -25,6 +25,10 @@ struct NamingTask {
 void nameKeys(NamingTask task, NodeClient& client, QObject* context,
               const std::function<void(const QList<RunKey>&)>& done);
 
+// Returns a key that begins with `stem` for each of the different lists of primaries that these keys have.
+QList<Key> unusedKeysBeside(const QList<RunKey>& keys, const QByteArray& stem,
+                            const ClusterSnapshot& cluster);
+
 // Returns the names of the members in the order of the position's walk around the ring.
 QStringList walkFrom(Position position, const ClusterSnapshot& cluster);
 

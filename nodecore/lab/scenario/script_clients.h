@@ -15,7 +15,7 @@ public:
     // The keys that a request may have written.
     const QList<Key>& written() const { return m_written; }
     // Returns the context with which the next delete removes values of the script from such a key, and no
-    // value of another client; nothing if the read shows none.
+    // plain value of another client; nothing if the read shows none.
     std::optional<QByteArray> contextToDelete(const Key& key, const ClientValue& read) const;
 
 private:

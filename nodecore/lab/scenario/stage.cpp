@@ -14,8 +14,16 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::milliseconds retryAfter{50};
+constexpr int timingReadMs = 1000;
 // Hints for members that the run has not touched may stay for ever.
 constexpr std::chrono::seconds waitForHints{10};
+
+// "heal any" is left out, because its verdict must name its node.
+bool heals(Verb verb)
+{
+    return QList{Verb::HealAll, Verb::HealNode, Verb::HealLink, Verb::HealOneWay, Verb::Restart, Verb::Resume}
+        .contains(verb);
+}
 
 QByteArray unusedName()
 {
@@ -160,19 +168,32 @@ void Stage::assignKeysAndRoles(const Done& done)
         m_anyNode, this, take);
 }
 
-// A node prefers the replicas that have answered its reads fastest, so each node first reads from all.
+bool Stage::isStaged() const
+{
+    return m_runs == Runs::Alike && m_port.naming() == Naming::AsWritten && m_script.has(Subject::Request);
+}
+
 void Stage::spaceNodes(const Done& done)
 {
-    if (m_runs == Runs::Varied || m_port.naming() != Naming::AsWritten || !m_script.has(Subject::Request))
+    if (!isStaged())
         return done({});
     m_faults.space(m_members);
-    QList<Task> tasks{patiently(std::bind_front(&Stage::sendFaults, this))};
-    for (const RunKey& key : std::as_const(m_keys)) {
+    inOrder({patiently(std::bind_front(&Stage::sendFaults, this)), std::bind_front(&Stage::timePeers, this)},
+            done);
+}
+
+// A node prefers the replicas that have answered its reads fastest, so each node reads from all. It reads
+// keys that are never written, because a read of the script's keys would repair them.
+void Stage::timePeers(const Done& done)
+{
+    QList<Task> tasks;
+    for (const Key& key : unusedKeysBeside(m_keys, m_randomName, m_cluster)) {
         const auto read = [this, key](const QString& node, const Done& hasRead) {
-            client(node).get(key.stored, fromAllReplicas(), this, [hasRead](const Answer&) { hasRead({}); });
+            ClientOptions options = fromAllReplicas();
+            options.timeoutMs = timingReadMs;
+            client(node).get(key, options, this, [hasRead](const Answer&) { hasRead({}); });
         };
-        if (!key.isStrict())
-            tasks.append(std::bind_front(&Stage::forEach, m_members, read));
+        tasks.append(std::bind_front(&Stage::forEach, runningNodes(), read));
     }
     inOrder(tasks, done);
 }
@@ -204,6 +225,10 @@ void Stage::run(const Statement& statement, const Done& done)
         nodes.append(m_cast.filled(node));
     if (nodes.removeDuplicates() > 0)
         return done({false, u"a role and a name stand for the same node"_s});
+    if (heals(statement.verb) && isStaged())
+        return inOrder(
+            {std::bind_front(&Stage::act, this, statement, nodes), std::bind_front(&Stage::settle, this)},
+            done);
     if (statement.mode == Statement::Mode::Act)
         return act(statement, nodes, done);
     m_writesBefore = m_load.acknowledged();
@@ -254,7 +279,8 @@ QString Stage::keysLeftWords() const
             named.append(key.bytes());
     }
     const QString others = u"Keys that begin with %1 may be left."_s.arg(QString::fromLatin1(m_randomName));
-    return named.isEmpty() ? others : u"%1 So may %2."_s.arg(others, quotedValues(named));
+    return named.isEmpty() ? others
+                           : u"%1 So may %2: delete each by its name."_s.arg(others, quotedValues(named));
 }
 
 // Returns options whose quorum is N, or the number of running nodes if that is smaller.
@@ -276,7 +302,7 @@ void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answe
 }
 
 // Succeeds only when a read finds none of the keys. The attempt that deletes them fails, and the next
-// verifies. What another client has written stays.
+// verifies. A plain value of another client stays.
 void Stage::deleteKeys(const Done& done)
 {
     QList<Key> keys = m_scriptClients.written();

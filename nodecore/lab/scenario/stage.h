@@ -77,7 +77,10 @@ private:
     void readRing(const Done& done);
     void checkAbilities(const Done& done);
     void assignKeysAndRoles(const Done& done);
+    // True if the run is for slides, on a cluster of its own.
+    bool isStaged() const;
     void spaceNodes(const Done& done);
+    void timePeers(const Done& done);
     void addMember(const MemberSnapshot& member);
     const RunKey& keyOf(const Statement& statement) const;
     QString keysLeftWords() const;
@@ -91,7 +94,9 @@ private:
     void act(const Statement& statement, const QStringList& nodes, const Done& done);
     void request(Statement statement, const Done& done);
     void show(const Statement& statement, const QStringList& nodes, const Done& done);
+    void rest(std::chrono::milliseconds time, const Done& done);
     void awaitNotice(const Done& done);
+    void settle(const Done& done);
     void inject(Verb verb, const QStringList& nodes, double number, const Done& done);
     void injectAtRandom(Verb verb, const Done& done);
     void sendFaults(const Done& done);

@@ -11,15 +11,21 @@ namespace {
 
 // A node notices a cut link within a few seconds.
 constexpr std::chrono::seconds waitForNotice{15};
+// After this time, every read also probes the replicas that it does not need.
+constexpr std::chrono::milliseconds restBeforeRequest{300};
 
 } // namespace
 
 void Stage::act(const Statement& statement, const QStringList& nodes, const Done& done)
 {
-    if (statement.subject == Subject::Request && statement.request.mayFail)
-        return request(statement, done);
-    if (statement.subject == Subject::Request)
-        return awaitNotice([=, this](const Verdict&) { request(statement, done); });
+    if (statement.subject == Subject::Request) {
+        QList<Task> tasks{std::bind_front(&Stage::request, this, statement)};
+        if (isStaged())
+            tasks.prepend(std::bind_front(&Stage::rest, this, restBeforeRequest));
+        if (!statement.request.mayFail)
+            tasks.prepend(std::bind_front(&Stage::awaitNotice, this));
+        return inOrder(tasks, done);
+    }
     if (statement.subject == Subject::Picture)
         return show(statement, nodes, done);
     switch (statement.verb) {
@@ -49,14 +55,37 @@ void Stage::act(const Statement& statement, const QStringList& nodes, const Done
         return done({});
     case Verb::LoadStop:
         return stopLoad(done);
-    case Verb::Sleep: {
-        const QDeadlineTimer end(qint64(statement.number));
-        return retryUntil([end](const Done& slept) { slept({end.hasExpired()}); },
-                          QDeadlineTimer(QDeadlineTimer::Forever), done);
-    }
+    case Verb::Sleep:
+        return rest(std::chrono::milliseconds(qint64(statement.number)), done);
     default:
         return inject(statement.verb, nodes, statement.number, done);
     }
+}
+
+void Stage::rest(std::chrono::milliseconds time, const Done& done)
+{
+    const QDeadlineTimer end(time);
+    retryUntil([end](const Done& slept) { slept({end.hasExpired()}); },
+               QDeadlineTimer(QDeadlineTimer::Forever), done);
+}
+
+// Lets everything happen that a healing sets off, so that the next slide does not depend on a race.
+void Stage::settle(const Done& done)
+{
+    const NodeTask hasDelivered = [this](const QString& node, const Done& checked) {
+        const auto judge = [this, node](const ClientHints& hints) {
+            return Verdict{std::ranges::none_of(hints.owed, [&](const ClientHints::Owed& owed) {
+                return owed.hints > 0 && m_faults.isIntact(node, owed.to);
+            })};
+        };
+        client(node).hints(this, judged<ClientHints>(node, checked, judge));
+    };
+    const Task deliver = [=, this](const Done& delivered) {
+        retry(std::bind_front(&Stage::forEach, runningNodes(), hasDelivered), waitForNotice,
+              [delivered](const Verdict&) { delivered({}); });
+    };
+    inOrder({std::bind_front(&Stage::awaitNotice, this), deliver, std::bind_front(&Stage::timePeers, this)},
+            done);
 }
 
 // A node that has not noticed a fault forwards requests into it. After the time is up, the run goes on.
@@ -113,6 +142,8 @@ void Stage::show(const Statement& statement, const QStringList& nodes, const Don
         return done({});
     const Position position = keyOf(statement).position;
     m_treeSlot = slotOf(position);
+    if (m_members.size() > ringMembers(m_cluster).size())
+        return done({}); // a join has changed the primaries
     const QStringList primaries = walkFrom(position, m_cluster).mid(0, m_cluster.replicas);
     for (const QString& node : nodes) {
         if (!primaries.contains(node))

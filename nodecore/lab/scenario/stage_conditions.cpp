@@ -179,7 +179,7 @@ void Stage::checkNoticed(const QString& observer, const Done& done)
         const LinkDamage back = m_faults.of(peer).links.value(observer);
         if (m_faults.of(peer).process == NodeDamage::Process::Killed || (there.isCut && back.isCut))
             down.append(peer);
-        else if (m_faults.isRunning(peer) && there == LinkDamage() && back == LinkDamage())
+        else if (m_faults.isIntact(observer, peer))
             up.append(peer);
     }
     inOrder({std::bind_front(&Stage::checkView, this, observer, down, false),

@@ -88,15 +88,18 @@ FamilyTree familyTree(const QString& key, QList<ClientVersion> versions, const K
 {
     versions.removeIf([&](const ClientVersion& version) { return clocks.of(version.dot).isEmpty(); });
     const qsizetype all = versions.size();
+    const auto age = [&](const ClientVersion& version) {
+        return std::pair(!version.supersededMs, writesIn(clocks.of(version.dot)));
+    };
+    const auto dropOldest = [&] { versions.erase(std::ranges::min_element(versions, {}, age)); };
+    while (versions.size() > mostInFamily)
+        dropOldest();
     FamilyTree family = wholeFamily(versions, clocks);
-    while (!family.versions.isEmpty() &&
-           (family.versions.size() > mostInFamily ||
-            std::ranges::max(family.versions, {}, &FamilyTree::Version::generation).generation >=
-                mostGenerations)) {
-        const auto oldest = std::ranges::min_element(versions, {}, [&](const ClientVersion& version) {
-            return std::pair(!version.supersededMs, writesIn(clocks.of(version.dot)));
-        });
-        versions.erase(oldest);
+    const auto isTooLate = [](const FamilyTree::Version& version) {
+        return version.generation >= mostGenerations;
+    };
+    while (std::ranges::any_of(family.versions, isTooLate)) {
+        dropOldest();
         family = wholeFamily(versions, clocks);
     }
     family.key = key;
@@ -129,11 +132,8 @@ RingMoves ringMoves(const ClusterSnapshot& before, const ClusterSnapshot& after,
 {
     RingMoves moves;
     for (const TokenSnapshot& token : after.tokens) {
-        const QString node = after.members.value(token.member).name;
-        if (std::ranges::count(before.members, node, &MemberSnapshot::name) == 0)
-            moves.node = std::max(moves.node, node, [](const QString& a, const QString& b) {
-                return std::pair(a.size(), a) < std::pair(b.size(), b);
-            });
+        if (std::ranges::count(before.tokens, token.slot, &TokenSnapshot::slot) == 0)
+            moves.node = after.members.value(token.member).name;
     }
     moves.hue = hues.hueOf(moves.node);
     const ClusterRing oldRing(before);

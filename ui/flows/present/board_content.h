@@ -14,7 +14,7 @@ FamilyTree familyTree(const QString& key, QList<ClientVersion> versions, const K
 
 KeyWalk keyWalk(const scenario::RunKey& key, const ClusterSnapshot& cluster, const NodeHues& hues);
 
-// Tells of the last member that has tokens only `after`.
+// Tells of a member that has tokens only `after`.
 RingMoves ringMoves(const ClusterSnapshot& before, const ClusterSnapshot& after, const NodeHues& hues);
 
 TreeComparison treeComparison(const scenario::RunKey& key, const scenario::TreeSight& trees);

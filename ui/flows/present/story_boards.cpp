@@ -51,10 +51,10 @@ void StoryBoards::choose(const scenario::Statement& statement)
 
 void StoryBoards::learn(const scenario::Sight& sight, const NodeHues& hues)
 {
+    if (sight.cluster.tokens != m_sight.cluster.tokens)
+        m_ringBefore = m_sight.cluster.tokens.isEmpty() ? sight.cluster : m_sight.cluster;
     m_sight = sight;
     m_hues = hues;
-    if (m_firstRing.members.isEmpty())
-        m_firstRing = sight.cluster;
     for (const scenario::RunKey& key : sight.keys) {
         if (key.kind == scenario::KeyKind::Plain)
             learnVersions(key);
@@ -70,6 +70,7 @@ void StoryBoards::learnVersions(const scenario::RunKey& key)
         copies.append({.node = node.name, .versions = node.copies.value(key.name)});
     QList<ClientVersion> found = mergedHistory(copies);
     std::ranges::stable_sort(found, {}, &ClientVersion::value);
+    const QList<ClientVersion> before = versions.all;
     for (ClientVersion& version : found) {
         const auto known = std::ranges::find(versions.all, version.dot, &ClientVersion::dot);
         if (known != versions.all.end()) {
@@ -79,6 +80,8 @@ void StoryBoards::learnVersions(const scenario::RunKey& key)
         version.writtenMs = versions.all.size() + 1; // a story may set the nodes' clocks wrong
         versions.all.append(version);
     }
+    if (versions.all == before)
+        return;
     const QStringList primaries =
         scenario::walkFrom(key.position, m_sight.cluster).mid(0, m_sight.cluster.replicas);
     versions.clocks = KeyClocks({.history = versions.all, .primaries = primaries}, m_sight.actors, m_hues);
@@ -100,7 +103,7 @@ void StoryBoards::fill(Slide& slide) const
 SlideBoard StoryBoards::board() const
 {
     if (m_shown == Verb::ShowMoves)
-        return ringMoves(m_firstRing, m_sight.cluster, m_hues);
+        return ringMoves(m_ringBefore, m_sight.cluster, m_hues);
     const auto key = std::ranges::find(m_sight.keys, m_key, &scenario::ScriptKey::name);
     if (key == m_sight.keys.end())
         return {};

@@ -34,7 +34,7 @@ private:
     scenario::Verb m_shown = scenario::Verb::ShowNothing;
     QByteArray m_key;
     QMap<QByteArray, Versions> m_versions; // of the plain keys, by their names in the script
-    ClusterSnapshot m_firstRing;
+    ClusterSnapshot m_ringBefore;          // the latest join
     scenario::Sight m_sight;
     NodeHues m_hues;
 };

@@ -15,7 +15,7 @@ public:
     {}
 
     scenario::Control control() const override;
-    scenario::Naming naming() const override { return scenario::Naming::Short; }
+    scenario::Naming naming() const override;
     void prepare(const scenario::Script& script, Ready ready) override;
     void act(scenario::ProcessAct act, const QString& node) override;
 

@@ -17,7 +17,7 @@ public:
 
 RunWords runWords(const scenario::Run& run);
 
-// The beginning of the keys that scripts write; see resources/manual/reference/scenario-language.md.
+// The beginning of a script's keys with random names; see resources/manual/reference/scenario-language.md.
 inline constexpr char storyKeyPrefix[] = "ringmaster-story-";
 
 } // namespace ringmaster
