@@ -19,9 +19,11 @@ public:
     ProductionWindow()
     {
         qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_home.path()));
-        m_node = std::make_unique<HostedNode>(
-            QStringLiteral("n1"), QStringList(),
-            [](NodeHostOptions& options, MemoryStore&) { options.node.replicas = 1; });
+        m_node = std::make_unique<HostedNode>(QStringLiteral("n1"), QStringList(),
+                                              [](NodeHostOptions& options, MemoryStore&) {
+                                                  options.node.replicas = 1;
+                                                  options.node.history.versions = 4;
+                                              });
         const QUrl url(QStringLiteral("http://") + m_node->host->httpAddress());
         m_client.setNodes({url});
         m_source = std::make_unique<RemoteSource>(url);

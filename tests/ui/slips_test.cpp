@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Single slips in a window on a real node: what the window asks, what it says, and what its undo brings back.
+#include "nodecore/client/merge/common_ancestor.h"
 #include "tests/ui/production_window.h"
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/text_table.h"
@@ -165,6 +166,19 @@ private Q_SLOTS:
         typeInto("mergeText", "both");
         part("writeMerge")->click();
         QVERIFY(says(u"Merged"_s) && undoes() && holds("cart", siblings));
+        QList<ClientSibling> newestFirst(2);
+        newestFirst[0].writtenMs = 2;
+        newestFirst[1].value = "older";
+        QCOMPARE(wholeValuesOf(newestFirst).first().bytes, QByteArray("older")); // so it is written first
+        std::optional<ClientKeyHistory> history;
+        const ClusterFacts& facts = window().session().facts();
+        const QString primary =
+            facts.snapshot.members.at(primariesOf(facts, ProductionWindow::keyOf("cart")).first()).name;
+        window().session().source().clientOf(primary).history(
+            ProductionWindow::keyOf("cart"), this,
+            [&](const auto& answer) { history = answer.value_or(ClientKeyHistory()); });
+        QVERIFY(comesTrue([&] { return history.has_value(); }) && history->versions.size() > 2);
+        QVERIFY2(commonAncestor(history->versions) == nullptr, "a merge would undo the changes of both");
     }
 
     void anUndoThatHasFailedHalfwayAddsTheRest()

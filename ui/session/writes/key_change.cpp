@@ -10,8 +10,10 @@ namespace ringmaster {
 
 QList<WholeValue> wholeValuesOf(const QList<ClientSibling>& siblings, std::chrono::milliseconds age)
 {
+    QList<ClientSibling> oldestFirst = siblings;
+    std::ranges::stable_sort(oldestFirst, {}, &ClientSibling::writtenMs);
     QList<WholeValue> values;
-    for (const ClientSibling& sibling : siblings) {
+    for (const ClientSibling& sibling : std::as_const(oldestFirst)) {
         if (!sibling.deleted)
             values.append(ValueChange{.ttl = ttlAfter(sibling.ttl, age)}.appliedTo(sibling.whole()));
     }

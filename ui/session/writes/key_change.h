@@ -34,6 +34,7 @@ struct KeyUpdate {
 };
 
 // Returns the values without the tombstones. age: of the answer; it shortens the TTLs.
+// The oldest value comes first.
 QList<WholeValue> wholeValuesOf(const QList<ClientSibling>& siblings, std::chrono::milliseconds age = {});
 
 // Returns the items of a set or a map; none if the value is not known, or has another kind.

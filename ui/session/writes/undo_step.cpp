@@ -38,7 +38,8 @@ struct UndoCall {
         return values;
     }
 
-    // Writes the values as siblings in place of what `seen` covers. Without values it deletes.
+    // Writes the values as siblings in place of what `seen` covers. Without values it deletes. Only the
+    // first write has the context: a version that all had read would count as their ancestor in a merge.
     void restore(QList<WholeValue> values, const QByteArray& seen, ClientOptions condition) const
     {
         condition.idempotencyId = newWriteName();
@@ -48,7 +49,7 @@ struct UndoCall {
         client->put(key, first, seen, condition, context,
                     [call = *this, values, seen](const ClientResult<ClientValue>& written) {
                         if (written && !values.isEmpty())
-                            call.afterWrite().restore(values, seen, {});
+                            call.afterWrite().restore(values, {}, {});
                         else
                             call.done(written);
                     });
@@ -122,8 +123,9 @@ public:
                    keepsExpiry(m_change.after->ttl, each.ttl);
         });
         // The context of one sibling also covers older ones of its actor, so the undo replaces all siblings.
-        // Only the first write is atomic with that, and so only one other value can be kept safely.
-        if (own == others.cend() || present.siblings.size() + present.siblingsLeft > 2 ||
+        // Another client's value can be written back safely, and in its order, only if it is the sole one.
+        const qsizetype mostSiblings = m_change.before->isEmpty() ? 2 : 1;
+        if (own == others.cend() || present.siblings.size() + present.siblingsLeft > mostSiblings ||
             others.size() < present.siblings.size())
             return call.refuse();
         others.erase(own);
