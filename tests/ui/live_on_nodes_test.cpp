@@ -75,6 +75,7 @@ private Q_SLOTS:
     void trafficRemovesItsKeys();
     void theTourShowsFailoverAndLeavesNothing();
     void theTourKeepsTheKeysOfTheUser();
+    void eachCopyShowsItsClockWithoutAHistory();
     void aFailedReadShowsItsKeyAndWhatWasMissing();
     void theClusterIsPresentedMessageByMessage();
     void failoverWithTheMouse();
@@ -248,6 +249,40 @@ void LiveOnNodesTest::theTourKeepsTheKeysOfTheUser()
     SOON(m_window->findChild<QAction*>(u"showFailover"_s)->isEnabled());
     QCOMPARE(valuesOf("demo:cart"), QByteArrayList{"mine"});
     QCOMPARE(valuesOf("demo:cart-3"), QByteArrayList{"mine too"});
+}
+
+void LiveOnNodesTest::eachCopyShowsItsClockWithoutAHistory()
+{
+    const Key key = *Key::fromBytes("clocked");
+    session().select(key);
+    QStringList primaries;
+    for (const int member : primariesOf(session().facts(), key))
+        primaries.append(session().facts().snapshot.members.at(member).name);
+    primaries.sort();
+    const auto writeThrough = [&](const QString& node, const QByteArray& context) {
+        std::optional<QByteArray> written;
+        QObject call;
+        m_source->clientOf(node).put(
+            key, {.bytes = "v"}, context, {.quorum = 3}, &call,
+            [&](const auto& answer) { written = answer.value_or(ClientValue()).context; });
+        return QTest::qWaitFor([&] { return written.has_value(); }, patienceMs) ? *written : QByteArray();
+    };
+    const QByteArray first = writeThrough(primaries.at(0), {});
+    SOON(scene().node(primaries.at(2))->clocks.size() == 1);
+    const ShownClock before = scene().node(primaries.at(2))->clocks.first();
+    writeThrough(primaries.at(1), first);
+    writeThrough(primaries.at(2), first);
+    for (const QString& node : std::as_const(primaries)) {
+        SOON(scene().node(node)->clocks.size() == 2);
+        QStringList ahead;
+        for (const ShownClock& clock : scene().node(node)->clocks) {
+            QCOMPARE(clock.first().count, before.first().count);
+            ahead.append(aheadWords(clock));
+        }
+        ahead.sort();
+        QCOMPARE(ahead, (QStringList{u"ahead at "_s + primaries.at(1), u"ahead at "_s + primaries.at(2)}));
+    }
+    session().clearSelection();
 }
 
 void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()

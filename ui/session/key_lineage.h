@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the writers of the selected key's versions had read. Asks the replicas for their histories whenever
-// their copies change, and keeps no values. GUI thread.
+// What the writers of the selected key's versions had read. Asks the holders for their clocks and histories
+// whenever their copies change, and keeps no values. GUI thread.
 #pragma once
 
 #include "nodecore/client/node_client.h"
@@ -26,7 +26,8 @@ public:
     void follow(const Key& key, const ClientPlacement& placement);
     void clear();
 
-    // The copies that history() belongs to. They may be a moment older than the latest placement.
+    // The copies that history() belongs to, with their clocks. They may be a moment older than the latest
+    // placement.
     const Copies& copies() const { return m_copies; }
     // As mergedHistory() returns it. Empty if the values are large, or if no replica tells.
     const QList<ClientVersion>& history() const { return m_history; }
@@ -35,7 +36,10 @@ Q_SIGNALS:
     void changed();
 
 private:
-    void take(const Copies& copies, const QList<ClientKeyHistory>& answers);
+    struct Answers;
+
+    void ask(const Key& key, const QString& node, bool withHistory, const std::shared_ptr<Answers>& answers);
+    void take(Answers& answers);
 
     ClusterSource& m_source;
     Copies m_copies;

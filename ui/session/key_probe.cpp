@@ -34,17 +34,6 @@ QMap<QString, QString> dotsByNode(const ClientPlacement& placement)
     return dots;
 }
 
-// A hint names only the clock of its whole set, which is an upper bound for each of its versions.
-QList<ClientSibling> siblingsWithClocks(const ClientCopy& hint)
-{
-    QList<ClientSibling> siblings = hint.siblings;
-    for (ClientSibling& sibling : siblings) {
-        if (sibling.clock.isEmpty() && !sibling.crdtType())
-            sibling.clock = {hint.clock.keyValueBegin(), hint.clock.keyValueEnd()};
-    }
-    return siblings;
-}
-
 // A read asks no more replicas than its quorum, so it must ask all if they differ.
 std::optional<int> quorumToSeeAll(const ClientPlacement& placement, bool isSplit)
 {
@@ -236,7 +225,7 @@ void KeyProbe::askHint(Side& side, const QString& node)
                      finish(side.askingHints.extract(node).mapped());
                      side.hints.remove(node);
                      if (result && !result->hinted.siblings.isEmpty())
-                         side.hints.insert(node, siblingsWithClocks(result->hinted));
+                         side.hints.insert(node, result->hinted.siblings);
                      takeCopies(side);
                  });
 }

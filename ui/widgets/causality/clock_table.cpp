@@ -106,7 +106,9 @@ TextCard ClockTable::oneLine() const
     QList<TextCard> parts;
     for (const ClockRow& row : m_rows.mid(0, mostClocksInLine))
         parts.append(TextCard::row({nameOf(row), pen.stack({row.clock})}, 4, Qt::AlignBottom));
-    return TextCard::row(parts, 12);
+    if (m_rows.size() > mostClocksInLine)
+        parts.append(nameOf({QStringLiteral("+%1").arg(m_rows.size() - mostClocksInLine), {}}));
+    return TextCard::row(parts, 12, Qt::AlignBottom);
 }
 
 } // namespace ringmaster

@@ -22,7 +22,7 @@ KeyClocks clocksOnCluster(const Key& key, KeyClocks::Sources sources, const Clus
 
 KeyClocks probedClocks(const KeyProbe& probe, const ClusterFacts& facts)
 {
-    if (!probe.key() || (probe.value() && commonCrdtType(probe.value()->siblings)))
+    if (!probe.key() || commonCrdtType(probe.value().value_or(ClientValue()).siblings))
         return {};
     const KeyLineage& lineage = probe.lineage();
     return clocksOnCluster(*probe.key(), {.history = lineage.history(), .copies = lineage.copies().values()},
