@@ -32,7 +32,8 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     auto* consequence = makeLabel(danger.consequence, QStringLiteral("secondary"), this);
     consequence->setWordWrap(true);
     auto* cancel = new QPushButton(tr("Cancel"), this);
-    // The Return key cancels, so that nobody destroys anything by accident.
+    // The Return key cancels, so that nobody destroys anything by accident, unless it follows the cluster's
+    // name.
     cancel->setDefault(true);
     m_agree->setObjectName(QStringLiteral("agree"));
     m_agree->setProperty("kind", QStringLiteral("danger"));
@@ -58,9 +59,11 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
         setTabOrder(cancel, m_agree);
         name->setFocus();
         m_agree->setEnabled(false);
-        connect(name, &QLineEdit::textChanged, this, [this, wanted = cluster.name](const QString& typed) {
-            m_agree->setEnabled(typed == wanted);
-        });
+        connect(name, &QLineEdit::textChanged, this,
+                [this, cancel, wanted = cluster.name](const QString& typed) {
+                    m_agree->setEnabled(typed == wanted);
+                    (typed == wanted ? m_agree : cancel)->setDefault(true);
+                });
     }
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(cancel);

@@ -112,7 +112,7 @@ Result<UpdateOrder> KeyDraft::orderOf(const crdt::Update& update) const
 QString KeyDraft::announcement(const ClusterFacts& facts) const
 {
     if (isConflict())
-        return tr("This key has %1 siblings, and the latest is shown. Merge them to edit it.")
+        return tr("This key has %1 siblings, and the latest value is shown. Merge them to edit it.")
             .arg(opened->siblings.size());
     const Result<KeyEdit> planned = edit();
     if (!planned)

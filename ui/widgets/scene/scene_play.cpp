@@ -120,7 +120,10 @@ private:
             m_now = std::max(m_now, there.beginsMs + 2 * hopMs);
             const int turnsMs = there.endsMs = (there.beginsMs + m_now) / 2;
             add(Flight::Kind::Reply, node, m_holder, turnsMs, m_now);
-            m_play.notes.append({node, turnsMs, {answerWords(step), Health::Good}});
+            const bool counts =
+                step.role != ReplicaRole::Fallback || shortageIn(m_request.error) != Shortage::Proof;
+            m_play.notes.append(
+                {node, turnsMs, {answerWords(step), counts ? Health::Good : Health::Unknown}});
         }
         if (!m_isConcluded) {
             m_play.answersMs.append(m_now);
@@ -144,9 +147,9 @@ private:
     {
         if (!m_round.isEmpty())
             return PlayText::tr("%1: %2 of %3").arg(m_round).arg(m_play.answersMs.size()).arg(m_play.needed);
-        const QString words = m_play.answersMs.size() > m_play.needed ? PlayText::tr("%1 answers, %2 needed")
-                                                                      : PlayText::tr("%1 of %2 needed");
-        return words.arg(m_play.answersMs.size()).arg(m_play.needed);
+        if (const qsizetype more = m_play.answersMs.size() - m_play.needed; more > 0)
+            return PlayText::tr("%1 needed +%2").arg(m_play.needed).arg(more);
+        return PlayText::tr("%1 of %2 needed").arg(m_play.answersMs.size()).arg(m_play.needed);
     }
 
     // What the failed request lacked, and how many of its answers were of that kind.
