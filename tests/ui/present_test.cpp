@@ -174,6 +174,24 @@ private Q_SLOTS:
         }
     }
 
+    void manySiblingsInAScriptWithoutAFontFitAndAreSaved()
+    {
+        SlideDeck deck;
+        StoryRecording recording(
+            scriptOf("put \"चंद्रमा\" via A as a\nput \"நிலா\" via B as b\nput 0x00ff via B as c\n"
+                     "put \"<script>alert(1)</script>\" via B as d\nput \"\" via C as e w=3"),
+            deck);
+        QVERIFY(QSignalSpy(&recording, &StoryRecording::finished).wait(patienceMs));
+        const Slide last = deck.slides().last();
+        QCOMPARE(std::get<FamilyTree>(last.board).versions.size(), 5);
+        for (const SlideShape shape : {SlideShape::Wide, SlideShape::Upright}) {
+            const SlideLayout layout = SlideLayout::of(last, {}, m_theme, shape);
+            QVERIFY(layout.frame.board.adjusted(-1, -1, 1, 1).contains(layout.cards.last().box()));
+        }
+        QVERIFY(savePictures(pagesOf({last}, m_theme), m_folder.filePath(u"moon.svg"_s)));
+        QVERIFY(contentOf(m_folder.filePath(u"moon.svg"_s)).contains("चंद्रमा"));
+    }
+
     void aClickerTurnsTheSlides()
     {
         const QPointer window =

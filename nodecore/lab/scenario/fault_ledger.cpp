@@ -69,9 +69,10 @@ void FaultLedger::space(const QStringList& members)
 }
 
 // Each delay is over 1.5 times the one before, so that a node does not take two peers for equally fast.
+// Between the primaries, an answer still comes before a read asks further replicas.
 int FaultLedger::distanceMs(const QString& from, const QString& to) const
 {
-    static const QList<int> delays{0, 0, 15, 35, 65, 110};
+    static const QList<int> delays{0, 0, 7, 18, 32, 55, 90, 145};
     if (!m_spaced.contains(from) || !m_spaced.contains(to))
         return 0;
     return delays.value(m_spaced.indexOf(from) + m_spaced.indexOf(to), delays.last());

@@ -11,21 +11,17 @@ namespace {
 
 // A node notices a cut link within a few seconds.
 constexpr std::chrono::seconds waitForNotice{15};
-// After this time, every read also probes the replicas that it does not need.
-constexpr std::chrono::milliseconds restBeforeRequest{300};
+// The coordinator's trace hears of a delivered hint a moment later.
+constexpr std::chrono::milliseconds waitForTraces{300};
 
 } // namespace
 
 void Stage::act(const Statement& statement, const QStringList& nodes, const Done& done)
 {
-    if (statement.subject == Subject::Request) {
-        QList<Task> tasks{std::bind_front(&Stage::request, this, statement)};
-        if (isStaged())
-            tasks.prepend(std::bind_front(&Stage::rest, this, restBeforeRequest));
-        if (!statement.request.mayFail)
-            tasks.prepend(std::bind_front(&Stage::awaitNotice, this));
-        return inOrder(tasks, done);
-    }
+    if (statement.subject == Subject::Request && statement.request.mayFail)
+        return request(statement, done);
+    if (statement.subject == Subject::Request)
+        return awaitNotice([=, this](const Verdict&) { request(statement, done); });
     if (statement.subject == Subject::Picture)
         return show(statement, nodes, done);
     switch (statement.verb) {
@@ -84,7 +80,8 @@ void Stage::settle(const Done& done)
         retry(std::bind_front(&Stage::forEach, runningNodes(), hasDelivered), waitForNotice,
               [delivered](const Verdict&) { delivered({}); });
     };
-    inOrder({std::bind_front(&Stage::awaitNotice, this), deliver, std::bind_front(&Stage::timePeers, this)},
+    inOrder({std::bind_front(&Stage::awaitNotice, this), deliver,
+             std::bind_front(&Stage::rest, this, waitForTraces), std::bind_front(&Stage::timePeers, this)},
             done);
 }
 

@@ -145,12 +145,24 @@ QString shownName(const scenario::RunKey& key)
     return slideValue(key.stored.bytes());
 }
 
+QString itemsOnSlide(const QByteArrayList& items)
+{
+    constexpr qsizetype mostItems = 6;
+    QStringList shown;
+    for (const QByteArray& item : items.mid(0, mostItems))
+        shown.append(slideValue(item));
+    if (items.size() > mostItems)
+        shown.append(StoryText::tr("and %1 more").arg(items.size() - mostItems));
+    return shown.isEmpty() ? slideValue({}) : shown.join(QStringLiteral(", "));
+}
+
 QString valueOnSlide(scenario::KeyKind kind, const ClientVersion& version)
 {
     if (kind == scenario::KeyKind::Lock)
         return version.deleted ? emptyCopyWords(kind) : clientName(QString::fromUtf8(version.value));
-    return version.deleted ? StoryText::tr("tombstone")
-                           : slideValue(scenario::itemsOf(kind, version.value).join(", "));
+    if (version.deleted)
+        return StoryText::tr("tombstone");
+    return itemsOnSlide(scenario::itemsOf(kind, version.value));
 }
 
 QString versionId(const QByteArray& key, const QString& dot)

@@ -13,6 +13,7 @@ ClusterScene sceneOf(const scenario::Sight& sight, NodeHues hues);
 
 // The key's name in the store, safe to display.
 QString shownName(const scenario::RunKey& key);
+QString itemsOnSlide(const QByteArrayList& items);
 QString valueOnSlide(scenario::KeyKind kind, const ClientVersion& version);
 // The version's name in Slide::clocks. key: its name in the script.
 QString versionId(const QByteArray& key, const QString& dot);

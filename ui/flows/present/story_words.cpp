@@ -131,7 +131,7 @@ private:
             return field + QStringLiteral(" = ") + inQuotes({m_statement.values.last()});
         default:
             return (m_statement.verb == Verb::AddMembers ? QStringLiteral("+ ") : QStringLiteral("− ")) +
-                   slideValue(m_statement.values.join(", "));
+                   itemsOnSlide(m_statement.values);
         }
     }
 
@@ -146,7 +146,7 @@ private:
                         m_hasOtherKeys ? ToldText::tr("%1 of %2").arg(versions, m_name) : versions)};
         }
         const QString value = values.isEmpty()       ? ToldText::tr("nothing")
-                              : m_key.mergesItself() ? slideValue(values.join(", "))
+                              : m_key.mergesItself() ? itemsOnSlide(values)
                                                      : inQuotes(values);
         return {value, ToldText::tr("%1 gets %2.").arg(m_who, value),
                 ToldText::tr("read %1").arg(named(value))};

@@ -280,7 +280,9 @@ QByteArray SvgDefinitions::wordsOf(const QGlyphRun& run, double ascent)
     const QRawFont font = run.rawFont();
     const QList<quint32> glyphs = run.glyphIndexes();
     const QList<QPointF> positions = run.positions();
-    if (glyphs.contains(0) || !font.fontTable("CBDT").isEmpty() || !font.fontTable("COLR").isEmpty())
+    // For a script that no font has, Qt draws boxes with a font without tables, whose familyName() crashes.
+    if (glyphs.contains(0) || font.fontTable("cmap").isEmpty() || !font.fontTable("CBDT").isEmpty() ||
+        !font.fontTable("COLR").isEmpty())
         return {};
     const double scale = font.pixelSize() / glyphEm;
     QByteArray words;

@@ -29,6 +29,24 @@ TextCard familyMember(const FamilyTree::Version& version, double mostWidth, cons
     return card;
 }
 
+// A generation that is too wide continues in further rows.
+QList<QList<qsizetype>> familyRows(const FamilyTree& family, double width, const SlideCards& cards)
+{
+    QMap<int, QList<qsizetype>> generations;
+    for (qsizetype at = 0; at < family.versions.size(); ++at)
+        generations[family.versions.at(at).generation].append(at);
+    const ShownClock clock = family.versions.value(0).clock;
+    const double least =
+        std::max(cards.clockPen(28).cells(clock).size().width(), cards.scaled(90)) + cards.scaled(32);
+    const auto inRow = std::max<qsizetype>(1, static_cast<qsizetype>((width + cards.scaled(12)) / least));
+    QList<QList<qsizetype>> rows;
+    for (const QList<qsizetype>& members : std::as_const(generations)) {
+        for (qsizetype from = 0; from < members.size(); from += inRow)
+            rows.append(members.mid(from, inRow));
+    }
+    return rows;
+}
+
 QPainterPath descentArrow(const QRectF& parent, const QRectF& child, double head)
 {
     const double apart = child.center().x() - parent.center().x();
@@ -49,14 +67,11 @@ QPainterPath descentArrow(const QRectF& parent, const QRectF& child, double head
 TextCard familyCard(const FamilyTree& family, double width, const SlideCards& cards)
 {
     const double gap = cards.scaled(12);
-    QMap<int, QList<qsizetype>> generations;
-    for (qsizetype at = 0; at < family.versions.size(); ++at)
-        generations[family.versions.at(at).generation].append(at);
     TextCard tree;
     tree.growTo({width, 0});
     QList<QRectF> boxes(family.versions.size());
     double top = 0;
-    for (const QList<qsizetype>& members : std::as_const(generations)) {
+    for (const QList<qsizetype>& members : familyRows(family, width, cards)) {
         const auto count = static_cast<double>(members.size());
         const double each = (width - gap * (count - 1)) / count;
         double left = 0;

@@ -8,7 +8,7 @@
 
 namespace ringmaster {
 
-// The card is wider than `width` only if a generation has no room in it.
+// The card is wider than `width` only if one clock is.
 TextCard familyCard(const FamilyTree& family, double width, const SlideCards& cards);
 
 } // namespace ringmaster

@@ -50,7 +50,9 @@ QString slideValue(const QByteArray& bytes)
     if (bytes.isEmpty())
         return QCoreApplication::translate("Slide", "(empty)");
     if (!isUtf8(bytes))
-        return sizeWords(bytes.size());
+        return bytes.size() <= mostCharacters / 4
+                   ? QString::fromLatin1(QByteArray("0x" + bytes.toHex()))
+                   : QCoreApplication::translate("Slide", "(%1 of data)").arg(sizeWords(bytes.size()));
     const QString text = visibleText(QString::fromUtf8(bytes.left(8 * mostCharacters)).simplified());
     if (text.size() <= mostCharacters)
         return text;
