@@ -2,8 +2,8 @@
 // The drawn clocks of a key, against the sibling sets of the engine.
 #include "nodecore/engine/version/spare_actors.h"
 #include "tests/ui/painted_text.h"
-#include "ui/widgets/causality/clock_card.h"
-#include "ui/widgets/causality/key_clocks.h"
+#include "ui/widgets/clocks/clock_card.h"
+#include "ui/widgets/clocks/key_clocks.h"
 
 #include <QPainter>
 #include <QRandomGenerator>

@@ -125,8 +125,8 @@ QList<Agreement> agreementsOfTheWindow()
         {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/values"),
          QStringLiteral("the inspector shows the values of a key")},
 
-        {QStringLiteral("ui/widgets/inspector"), QStringLiteral("ui/widgets/causality"),
-         QStringLiteral("the inspector shows how the versions of a key came about")},
+        {QStringLiteral("ui/widgets/clocks"), QStringLiteral("ui/session"),
+         QStringLiteral("a clock has the names and hues of the cluster's nodes")},
         {QStringLiteral("ui/widgets/forms"), QStringLiteral("ui/widgets/values"),
          QStringLiteral("the Write form takes a value from a file")},
         {QStringLiteral("ui/widgets/scene"), QStringLiteral("ui/widgets/ring"),
@@ -306,6 +306,7 @@ const QList<Room>& rooms()
                                                         {QStringLiteral("ui/theme"), 8},
                                                         {QStringLiteral("ui/session"), 9},
                                                         {QStringLiteral("ui/widgets/command"), 9},
+                                                        {QStringLiteral("ui/widgets/clocks"), 9},
                                                         {QStringLiteral("ui/widgets/cards"), 10},
                                                         {QStringLiteral("ui/widgets/confirm"), 10},
                                                         {QStringLiteral("ui/flows/changes"), 10},

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/lab/scenario/sight.h"
-#include "ui/widgets/causality/key_clocks.h"
+#include "ui/widgets/clocks/key_clocks.h"
 #include "ui/widgets/slides/board.h"
 
 namespace ringmaster {

@@ -6,7 +6,7 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/causality/causality_area.h"
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/merge/merge_view.h"
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/values/value_view.h"

@@ -6,7 +6,7 @@
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_client.h"
 #include "ui/widgets/causality/causal_graph.h"
-#include "ui/widgets/causality/clock_table.h"
+#include "ui/widgets/clocks/clock_table.h"
 
 #include <QWidget>
 

@@ -7,7 +7,7 @@
 #include "ui/pages/live/scene_news.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/scene/range_moves.h"
 #include "ui/widgets/updates/update_words.h"
 

@@ -3,7 +3,7 @@
 
 #include "nodecore/client/merging_value.h"
 #include "ui/session/words.h"
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/scene/request_words.h"
 #include "ui/widgets/slides/request_slides.h"
 

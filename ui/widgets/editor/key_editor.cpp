@@ -10,7 +10,7 @@
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/confirm/draft_guard.h"
 #include "ui/widgets/editor/changed_prompt.h"
 #include "ui/widgets/editor/edit_command.h"

@@ -6,7 +6,7 @@
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/inspector/ownership_bars.h"
 #include "ui/widgets/inspector/scroll_body.h"
 #include "ui/widgets/inspector/undo_prompt.h"

@@ -6,7 +6,7 @@
 #include "nodecore/client/node_client.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/session/key_copies.h"
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 
 #include <QList>
 #include <QStringList>

@@ -2,7 +2,7 @@
 #include "ui/widgets/inspector/placement_table.h"
 
 #include "ui/theme/row_painting.h"
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 
 #include <QHeaderView>
 #include <QPainter>

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/session/cluster_facts.h"
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 #include "ui/widgets/ring/ring_picture.h"
 
 #include <QMap>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/scene_labels.h"
 
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 
 #include <QFontMetricsF>
 

@@ -2,7 +2,7 @@
 // What a slide explains beside its ring. Plain values; all texts are safe to display.
 #pragma once
 
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 #include "ui/widgets/ring/ring_picture.h"
 
 #include <variant>

@@ -4,7 +4,7 @@
 
 #include "ui/theme/text_card.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 #include "ui/widgets/slides/slide.h"
 
 namespace ringmaster {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 
 #include <QFontMetricsF>
 #include <QPainter>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 
 #include "ui/session/words.h"
 

@@ -4,7 +4,7 @@
 
 #include "ui/session/cluster_facts.h"
 #include "ui/session/key_probe.h"
-#include "ui/widgets/causality/key_clocks.h"
+#include "ui/widgets/clocks/key_clocks.h"
 
 namespace ringmaster {
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/write_lanes.h"
+#include "ui/widgets/clocks/write_lanes.h"
 
 #include <QBitArray>
 

@@ -2,7 +2,7 @@
 // Sorts the writes of a key into lanes, which become the columns of its clocks; see key_clocks.h. Pure.
 #pragma once
 
-#include "ui/widgets/causality/key_clocks.h"
+#include "ui/widgets/clocks/key_clocks.h"
 
 namespace ringmaster {
 

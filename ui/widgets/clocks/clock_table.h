@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/theme/text_card.h"
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 
 #include <QScrollArea>
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/copy_clocks.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 
 #include "nodecore/client/merging_value.h"
 #include "ui/session/strict_sides.h"

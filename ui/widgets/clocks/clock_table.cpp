@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/clock_table.h"
+#include "ui/widgets/clocks/clock_table.h"
 
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 
 #include <QPainter>
 #include <QScrollBar>

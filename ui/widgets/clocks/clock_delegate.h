@@ -3,7 +3,7 @@
 #pragma once
 
 #include "ui/theme/row_painting.h"
-#include "ui/widgets/causality/clock_card.h"
+#include "ui/widgets/clocks/clock_card.h"
 
 #include <QHash>
 #include <QPainter>

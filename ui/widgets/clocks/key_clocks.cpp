@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/widgets/causality/key_clocks.h"
+#include "ui/widgets/clocks/key_clocks.h"
 
-#include "ui/widgets/causality/write_lanes.h"
+#include "ui/widgets/clocks/write_lanes.h"
 
 #include <algorithm>
 #include <tuple>

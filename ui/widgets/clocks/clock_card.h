@@ -5,7 +5,7 @@
 
 #include "ui/theme/text_card.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 
 namespace ringmaster {
 

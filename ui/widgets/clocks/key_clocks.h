@@ -13,7 +13,7 @@
 #include "nodecore/client/actor_names.h"
 #include "nodecore/client/node_client.h"
 #include "ui/session/node_hues.h"
-#include "ui/widgets/causality/shown_clock.h"
+#include "ui/widgets/clocks/shown_clock.h"
 
 namespace ringmaster {
 
