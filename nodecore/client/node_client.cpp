@@ -410,6 +410,18 @@ void NodeClient::increment(const Key& key, qint64 by, std::chrono::seconds ttl, 
 void NodeClient::update(const Key& key, const crdt::Update& update, std::chrono::seconds ttl,
                         const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
 {
+    // The routes of updates can set an expiry, but not remove one.
+    if (update.scope == crdt::Update::Scope::ItemsAndTtl && ttl.count() == 0) {
+        const auto updateItems = [=, this](const ClientResult<ClientValue>& kept) {
+            if (update.changes.empty() || (!kept && kept.error().word != ErrorWord::Absent))
+                return done(kept);
+            this->update(key, {update.type, update.changes}, {}, options, context, done);
+        };
+        const QByteArray target =
+            route::filled(route::ttl, pathSegment(key.bytes())) + queryOf(options, true);
+        return m_impl->callFor<ClientValue>({"DELETE", target, {}, {}}, answerTimeout(options), context,
+                                            updateItems, parseAbout(key, writtenFrom));
+    }
     NodeRequest request = writeRequest("POST", key, {}, {}, options);
     request.target = route::filled(crdt_word::routeOf(update.type), pathSegment(key.bytes())) + '?' +
                      verb_word::keepTtl.data() +
