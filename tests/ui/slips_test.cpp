@@ -230,13 +230,52 @@ private Q_SLOTS:
         QVERIFY(holds("blind", {{"theirs"}}));
     }
 
-    void undoOfAnIncrementKeepsThoseOfOthers()
+    void undoOfAnIncrementSparesANumberThatHasChanged()
     {
         const QByteArray counter = crdt::contentTypeOf(crdt::Type::Counter);
         QVERIFY(edit("hits", {"7", counter}));
         type("500\n");
-        QVERIFY(says(u"Added 500 to hits."_s) && m_shop->store("hits", {{"508", counter}}));
-        QVERIFY(undoes() && holds("hits", {{"8", counter}}));
+        QVERIFY(says(u"Added 500 to hits."_s) && undoes() && holds("hits", {{"7", counter}}));
+        QVERIFY(edit("hits", {"7", counter}));
+        type("5\n");
+        QVERIFY(says(u"Added 5 to hits."_s) && m_shop->store("hits", {{"2", counter}}));
+        part("statusUndo")->click();
+        QVERIFY(says(u"hits stays as it is"_s) && holds("hits", {{"2", counter}}));
+    }
+
+    void anExpiryOfAMapCanBeRemovedAndUndone()
+    {
+        QVERIFY(edit("lasting", m_map));
+        typeInto("editorExpiry", "1h\n");
+        QVERIFY(says(u"Saved lasting. The key expires"_s) && undoes() && holds("lasting", {m_map}));
+        QVERIFY(edit("brief map",
+                     {.bytes = m_map.bytes, .contentType = m_map.contentType, .ttl = std::chrono::hours(1)}));
+        typeInto("editorExpiry", "never\n");
+        QVERIFY(says(u"Saved brief map"_s) && holds("brief map", {m_map}));
+    }
+
+    void undoOfAnIncrementTakesBackItsExpiry()
+    {
+        const WholeValue fifty{"50", crdt::contentTypeOf(crdt::Type::Counter)};
+        QVERIFY(m_shop->store("visits", {fifty}));
+        const crdt::Update add{crdt::Type::Counter,
+                               {{crdt::Change::Verb::Increment, {.number = 1}}},
+                               crdt::Update::Scope::ItemsAndTtl};
+        Session& session = window().session();
+        session.writer().update(session.source().client(),
+                                {ProductionWindow::keyOf("visits"), add, std::chrono::hours(1)}, this,
+                                [](const auto&) {});
+        QVERIFY(says(u"Added 1 to visits."_s) && undoes() && holds("visits", {fifty}));
+    }
+
+    void undoOfARenameWritesNothingIfTheNewKeyHasChanged()
+    {
+        QVERIFY(edit("source", {"milk"}));
+        part("editorRename")->click();
+        typeInto("editorName", "target\n");
+        QVERIFY(says(u"Renamed"_s) && m_shop->store("target", {{"theirs"}}));
+        part("statusUndo")->click();
+        QVERIFY(says(u"target stays as it is"_s) && holds("source", {}) && holds("target", {{"theirs"}}));
     }
 
     void searchingASetAddsNoMember()

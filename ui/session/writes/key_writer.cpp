@@ -54,15 +54,16 @@ QList<UndoStep> undoStepsOfEdit(const KeyEdit& edit, const KeyEditOutcome& outco
     const WholeValue after = edit.change().appliedTo(kept);
     const std::optional<crdt::Type> kind = commonCrdtType(edit.opened.siblings);
     if (kind && !edit.newName && after.bytes == kept.bytes && after.contentType == kept.contentType)
-        return undoStepsOf(KeyUpdate{{edit.key, expiryUpdate(*kind), after.ttl}, kept});
+        return undoStepsOf(KeyUpdate{{edit.key, expiryUpdate(*kind), after.ttl}, kept}, outcome.value);
     const QList<WholeValue> before = wholeValuesOf(edit.opened.siblings);
     if (!edit.newName)
         return undoStepsOf(asStored({edit.key, before, after}, outcome.value));
     // The old name comes back first, so that a failure in between loses nothing.
-    QList<UndoStep> steps;
+    const KeyReplacement creation = asStored({*edit.newName, QList<WholeValue>(), after}, outcome.value);
+    QList<UndoStep> steps{checkOf(creation)};
     if (outcome.kind == KeyEditOutcome::Kind::Saved)
-        steps = undoStepsOf(KeyReplacement{edit.key, before});
-    return steps + undoStepsOf(asStored({*edit.newName, QList<WholeValue>(), after}, outcome.value));
+        steps += undoStepsOf(KeyReplacement{edit.key, before});
+    return steps + undoStepsOf(creation);
 }
 
 template <class T>
@@ -196,7 +197,7 @@ void KeyWriter::sendUpdate(NodeClient& client, const KeyUpdate& change, QObject*
         if (result && std::ranges::all_of(result->siblings, &ClientSibling::deleted))
             result->siblings.clear();
         if (result)
-            remember(WriteWords::report(change), undoStepsOf(change));
+            remember(WriteWords::report(change), undoStepsOf(change, *result));
         done(std::move(result));
     };
     const auto send = [&client, order = change.order, context, take] {
@@ -215,7 +216,8 @@ void KeyWriter::increment(NodeClient& client, const Key& key, qint64 by, std::ch
     client.increment(key, by, ttl, options, context,
                      [this, key, by, done = std::move(done)](const ClientResult<ClientValue>& sum) {
                          if (sum)
-                             remember(WriteWords::reportOfIncrement(key, by), undoStepsOfIncrement(key, by));
+                             remember(WriteWords::reportOfIncrement(key, by),
+                                      undoStepsOfIncrement(key, by, *sum));
                          done(sum);
                      });
 }
@@ -261,8 +263,9 @@ void KeyWriter::undo()
     const QString report = m_undos.last().report;
     if (m_undos.last().steps.isEmpty() && !m_undos.last().job) {
         m_undos.removeLast();
-        return Q_EMIT undoFailed(
-            tr("%1 That has no undo. Undo again to take back the write before it.").arg(report));
+        const QString next =
+            m_undos.isEmpty() ? QString() : tr(" Undo again to take back the write before it.");
+        return Q_EMIT undoFailed(tr("%1 That has no undo.").arg(report) + next);
     }
     const auto agreed = [this, report] {
         if (m_undos.isEmpty() ||

@@ -23,11 +23,11 @@ struct UndoCall {
     QObject* context;
     ClientCallback<ClientValue> done;
 
-    void refuse() const
+    void refuse(const QString& why = WriteWords::tr("The key has changed since.")) const
     {
         ClientError error;
         error.word = ErrorWord::PreconditionFailed;
-        error.message = WriteWords::tr("The key has changed since, or has too many siblings.");
+        error.message = why;
         done(tl::unexpected(error));
     }
 
@@ -125,9 +125,11 @@ public:
         // The context of one sibling also covers older ones of its actor, so the undo replaces all siblings.
         // Another client's value can be written back safely, and in its order, only if it is the sole one.
         const qsizetype mostSiblings = m_change.before->isEmpty() ? 2 : 1;
-        if (own == others.cend() || present.siblings.size() + present.siblingsLeft > mostSiblings ||
-            others.size() < present.siblings.size())
+        if (own == others.cend())
             return call.refuse();
+        if (present.siblings.size() + present.siblingsLeft > mostSiblings ||
+            others.size() < present.siblings.size())
+            return call.refuse(WriteWords::tr("The key has siblings of other writes."));
         others.erase(own);
         m_kept = others;
         call.restore(target(call), present.context, {.ifUnchanged = true});
@@ -189,27 +191,28 @@ std::vector<crdt::Change> inverseChanges(const KeyUpdate& change)
     return inverse;
 }
 
-// Other items may have changed meanwhile, and so may a number to which the update has only added.
-bool isStillInEffect(const crdt::Update& update, const ClientValue& present)
+// Other items may have changed meanwhile. A number that has changed may no longer include the increment,
+// because another client may have deleted it and counted anew.
+bool isStillInEffect(const crdt::Update& update, const WholeValue& written, const ClientValue& present)
 {
-    using Verb = crdt::Change::Verb;
     if (!present.siblings.isEmpty() && commonCrdtType(present.siblings) != update.type)
         return false;
+    const crdt::Value after = itemsOf(written, update.type);
     const crdt::Value items = itemsOf(present.siblings.value(0).whole(), update.type);
     return std::ranges::all_of(update.changes, [&](const crdt::Change& one) {
-        const std::optional<crdt::Item> held = itemNamed(items, one.item.name);
-        return one.verb == Verb::Put ? held == one.item : held.has_value() == (one.verb == Verb::Increment);
+        return itemNamed(items, one.item.name) == itemNamed(after, one.item.name);
     });
 }
 
-void revertUpdate(const KeyUpdate& change, const UndoCall& call, const ClientValue& present)
+void revertUpdate(const KeyUpdate& change, const WholeValue& written, const UndoCall& call,
+                  const ClientValue& present)
 {
     const UpdateOrder& order = change.order;
     const WholeValue before = change.before.value_or(WholeValue());
     if (present.siblings.isEmpty() && !before.bytes.isEmpty() && mayHaveExpired(order.ttl, call.age))
         return call.restore(call.aged({before}), present.context, {.ifAbsent = true});
     const bool hasOtherExpiry = order.setsExpiry() && !keepsExpiry(order.ttl, present.siblings.value(0).ttl);
-    if (hasOtherExpiry || !isStillInEffect(order.update, present))
+    if (hasOtherExpiry || !isStillInEffect(order.update, written, present))
         return call.refuse();
     const crdt::Update inverse{order.update.type, inverseChanges(change), order.update.scope};
     call.client->update(call.key, inverse, ttlAfter(before.ttl, call.age), {.idempotencyId = newWriteName()},
@@ -228,7 +231,7 @@ QList<UndoStep> undoStepsOf(const KeyReplacement& change)
     return {step};
 }
 
-QList<UndoStep> undoStepsOf(const KeyUpdate& change)
+QList<UndoStep> undoStepsOf(const KeyUpdate& change, const ClientValue& written)
 {
     const auto isReversible = [&](const crdt::Change& one) {
         return one.verb == crdt::Change::Verb::Increment
@@ -239,18 +242,36 @@ QList<UndoStep> undoStepsOf(const KeyUpdate& change)
         return {};
     if (change.order.setsExpiry() ? !change.before : inverseChanges(change).empty())
         return {};
-    return {stepAfterRead(change.order.key, std::bind_front(revertUpdate, change))};
+    return {stepAfterRead(change.order.key,
+                          std::bind_front(revertUpdate, change, written.siblings.value(0).whole()))};
 }
 
-QList<UndoStep> undoStepsOfIncrement(const Key& strictKey, qint64 by)
+QList<UndoStep> undoStepsOfIncrement(const Key& strictKey, qint64 by, const ClientValue& written)
 {
     if (by == std::numeric_limits<qint64>::min())
         return {};
-    return {stepAfterRead(strictKey, [by](const UndoCall& call, const ClientValue& present) {
-        if (present.siblings.isEmpty())
+    return {stepAfterRead(strictKey, [by, sum = written.siblings.value(0).value](const UndoCall& call,
+                                                                                 const ClientValue& present) {
+        if (present.siblings.isEmpty() || present.siblings.first().value != sum)
             return call.refuse();
         call.client->increment(call.key, -by, {}, {.idempotencyId = newWriteName()}, call.context, call.done);
     })};
+}
+
+UndoStep checkOf(const KeyReplacement& change)
+{
+    return stepAfterRead(change.key, [written = change.after.value_or(WholeValue())](
+                                         const UndoCall& call, const ClientValue& present) {
+        const bool isAsWritten = present.siblings.isEmpty()
+                                     ? mayHaveExpired(written.ttl, call.age)
+                                     : present.siblings.size() == 1 &&
+                                           haveSameContent(present.siblings.first().whole(), written) &&
+                                           keepsExpiry(written.ttl, present.siblings.first().ttl);
+        if (isAsWritten)
+            call.done(present);
+        else
+            call.refuse();
+    });
 }
 
 } // namespace ringmaster

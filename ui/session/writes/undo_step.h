@@ -23,7 +23,11 @@ struct UndoStep {
 
 // Each returns no step if the write has changed nothing, or if the earlier state is not known.
 QList<UndoStep> undoStepsOf(const KeyReplacement& change);
-QList<UndoStep> undoStepsOf(const KeyUpdate& change);
-QList<UndoStep> undoStepsOfIncrement(const Key& strictKey, qint64 by);
+// written: the answer to the write.
+QList<UndoStep> undoStepsOf(const KeyUpdate& change, const ClientValue& written);
+QList<UndoStep> undoStepsOfIncrement(const Key& strictKey, qint64 by, const ClientValue& written);
+
+// Writes nothing, and fails unless the key holds only the value that the change has written.
+UndoStep checkOf(const KeyReplacement& change);
 
 } // namespace ringmaster
