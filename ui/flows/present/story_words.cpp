@@ -94,7 +94,7 @@ public:
                           .arg(counted(m_needed, ToldText::tr("copy"), ToldText::tr("copies")), caption);
         const QString done = m_statement.verb == Verb::Delete ? ToldText::tr("deleted %1").arg(m_name)
                              : m_key.mergesItself()
-                                 ? QString(m_name + u' ' + change())
+                                 ? ToldText::tr("changed %1: %2").arg(m_name, change())
                                  : ToldText::tr("wrote %1").arg(named(inQuotes(m_request.values)));
         return {ToldText::tr("done"), caption, done};
     }

@@ -86,10 +86,15 @@ public:
             avoid({tear}, 8);
         setClients();
         const QList<QList<SlideLayout::Arrow>> arrows = setArrows();
+        // Unless the board is about its place, the key matters least, and gives way.
+        const bool isAboutKey = std::holds_alternative<KeyWalk>(m_slide.board);
+        if (isAboutKey)
+            setKey();
         setTokens();
         for (const ShownNode& node : m_slide.scene.nodes)
             setHoldings(node);
-        setKey();
+        if (!isAboutKey)
+            setKey();
         for (int i = 0; i < bandPoints; ++i)
             m_room.avoid(ring().at(static_cast<double>(i) / bandPoints, (ring().inner + ring().outer) / 2),
                          4);
@@ -268,7 +273,6 @@ private:
                (corridor.intersects(box) ? 50 : 0);
     }
 
-    // The key matters least, so it gives way.
     void setKey()
     {
         if (!m_slide.key)
