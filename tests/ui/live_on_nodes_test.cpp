@@ -5,6 +5,7 @@
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
+#include "ui/session/writes/key_writer.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/scene/scene_view.h"
 #include "ui/widgets/slides/slide_view.h"
@@ -14,6 +15,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -76,6 +78,7 @@ private Q_SLOTS:
     void theTourShowsFailoverAndLeavesNothing();
     void theTourKeepsTheKeysOfTheUser();
     void eachCopyShowsItsClockWithoutAHistory();
+    void aWriteThroughTheSmallSideCanBeUndone();
     void aFailedReadShowsItsKeyAndWhatWasMissing();
     void theClusterIsPresentedMessageByMessage();
     void failoverWithTheMouse();
@@ -283,6 +286,27 @@ void LiveOnNodesTest::eachCopyShowsItsClockWithoutAHistory()
         QCOMPARE(ahead, (QStringList{u"ahead at "_s + primaries.at(1), u"ahead at "_s + primaries.at(2)}));
     }
     session().clearSelection();
+}
+
+void LiveOnNodesTest::aWriteThroughTheSmallSideCanBeUndone()
+{
+    session().faults().split({u"n5"_s});
+    SOON(scene().sides.size() == 2 && allKnowOfSplit(session().facts()));
+    KeyWriter& writer = session().writer();
+    QSignalSpy wrote(&writer, &KeyWriter::wrote);
+    QSignalSpy failed(&writer, &KeyWriter::undoFailed);
+    NodeClientPort port(m_source->clientOf(u"n5"_s));
+    const WriteOrder order{.key = *Key::fromBytes("lonely"), .value = {.bytes = "v"}, .quorum = 1};
+    const PendingCall call = writer.write(port, order, [](const auto&) {});
+    SOON(wrote.size() == 1);
+    writer.undo(); // one node has no quorum
+    SOON(failed.size() == 1);
+    QVERIFY2(!failed.first().first().toString().contains(u"has changed"),
+             qPrintable(failed.first().first().toString()));
+    click(u"healInPicture"_s);
+    SOON(isCalm() && valuesOf("lonely") == QByteArrayList{"v"});
+    writer.undo();
+    SOON(wrote.size() == 2 && valuesOf("lonely").isEmpty());
 }
 
 void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()

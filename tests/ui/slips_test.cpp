@@ -68,6 +68,16 @@ class SlipsTest : public QObject {
         return comesTrue(
             [&] { return std::ranges::is_permutation(wholeValuesOf(m_shop->read(key).siblings), values); });
     }
+    // Types the cluster's name, and presses Return.
+    void agree() const
+    {
+        QDialog* prompt = nullptr;
+        QVERIFY(comesTrue([&] { return (prompt = part<QDialog>("dangerPrompt")) != nullptr; }));
+        QTest::keyClicks(prompt->findChild<QLineEdit*>(u"clusterName"_s), u"shop"_s);
+        QTest::keyClick(prompt->findChild<QLineEdit*>(u"clusterName"_s), Qt::Key_Return);
+        QCOMPARE(prompt->result(), QDialog::Accepted);
+        QCoreApplication::sendPostedEvents(prompt, QEvent::DeferredDelete);
+    }
     bool undoes() const
     {
         QSignalSpy undone(&window().session().writer(), &KeyWriter::wrote);
@@ -209,6 +219,33 @@ private Q_SLOTS:
         window().session().writer().undo();
         QVERIFY(says(u"A job has written many keys. That has no undo."_s) && holds("note", {{"mine"}}));
         QVERIFY(undoes() && holds("note", {{"old"}}));
+    }
+
+    void undoStopsAtADeleteThatALaterOneHasOutdated()
+    {
+        QVERIFY(edit("note", {"old"}));
+        typeInto("editorValue", "mine");
+        part("editorSave")->click();
+        QVERIFY(says(u"Saved"_s));
+        KeyWriter& writer = window().session().writer();
+        writer.reportJob(u"First."_s, [] {});
+        writer.reportJob(u"Second."_s, [&writer] { writer.setUndoOfJob({}, {}); });
+        QVERIFY(says(u"Second."_s));
+        writer.undo();
+        writer.undo();
+        QVERIFY(says(u"First. That has no undo."_s) && holds("note", {{"mine"}}));
+    }
+
+    void productionAsksBeforeTheUndoOfADelete()
+    {
+        QVERIFY(m_shop->open(true) && edit("gone", {"milk"}));
+        part("editorDelete")->click();
+        agree();
+        QVERIFY(says(u"Deleted 1 key."_s) && holds("gone", {}));
+        QVERIFY(comesTrue([this] { return part("undoDelete")->isVisible(); }));
+        part("undoDelete")->click();
+        agree();
+        QVERIFY(holds("gone", {{"milk"}}));
     }
 
     void undoSparesAnExpiryThatAnotherClientHasRemoved()

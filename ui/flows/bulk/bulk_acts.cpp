@@ -57,6 +57,12 @@ QWidget* makeDeleteDetails(const ChosenKeys& keys, const QString& script)
     return details;
 }
 
+QString deletedWords(const QByteArray& receipt)
+{
+    return BulkActs::tr("Deleted %1.")
+        .arg(counted(receipt.count('\n'), BulkActs::tr("key"), BulkActs::tr("keys")));
+}
+
 } // namespace
 
 QList<QUrl> reachableNodes(Session& session)
@@ -152,37 +158,43 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
             return;
         auto* job = new DeleteJob(reachableNodes(m_session), keys);
         connect(job, &KeyJob::finished, this, [this, job, hasUndo] {
-            if (job->receipt().isEmpty())
-                return;
-            keepReceipt(hasUndo ? job->receipt() : QByteArray());
-            if (!hasUndo)
-                m_session.writer().noteWriteWithoutUndo(tr("Keys were deleted on nodes without a history."));
+            if (!job->receipt().isEmpty())
+                m_session.writer().reportJob(deletedWords(job->receipt()),
+                                             keepReceipt(hasUndo ? job->receipt() : QByteArray()));
         });
         m_bar->run(
             job, {.running = tr("Deleting"), .done = tr("Deleted"), .changesKeys = true, .command = script});
     });
 }
 
-void BulkActs::keepReceipt(const QByteArray& receipt)
+std::function<void()> BulkActs::keepReceipt(const QByteArray& receipt)
 {
     m_receipt = receipt;
-    const qint64 keys = receipt.count('\n');
-    m_bar->offerUndo(keys);
-    const std::function<void()> undoJob = [acts = QPointer(this)] {
+    m_bar->offerUndo(receipt.count('\n'));
+    if (receipt.isEmpty())
+        return {};
+    return [acts = QPointer(this)] {
         if (acts)
-            acts->undo();
+            acts->runUndo();
     };
-    m_session.writer().setUndoOfJob(tr("Deleted %1.").arg(counted(keys, tr("key"), tr("keys"))),
-                                    keys > 0 ? undoJob : nullptr);
 }
 
 void BulkActs::undo()
+{
+    if (m_receipt.isEmpty())
+        return runUndo(); // which says so
+    m_session.writer().permitUndo(deletedWords(m_receipt), this, [this] { runUndo(); });
+}
+
+void BulkActs::runUndo()
 {
     if (!mayBegin(m_receipt.isEmpty() ? tr("There is no delete to undo.")
                                       : whyNotWriteAny(m_session.source())))
         return;
     auto* job = new UndoJob(m_session.facts().snapshot, reachableNodes(m_session), m_receipt);
-    connect(job, &KeyJob::finished, this, [this, job] { keepReceipt(job->rest()); });
+    connect(job, &KeyJob::finished, this, [this, job] {
+        m_session.writer().setUndoOfJob(deletedWords(job->rest()), keepReceipt(job->rest()));
+    });
     m_bar->run(job, {.running = tr("Undoing"),
                      .done = tr("Brought back"),
                      .changesKeys = true,

@@ -28,7 +28,7 @@ public:
     JobBar* bar() const { return m_bar; }
 
     void askDelete(const KeyChoice& choice);
-    void undo(); // the last delete
+    void undo(); // the last delete; asks on a cluster that is marked as production
     void askExport(const KeyChoice& choice);
     // path: empty to choose a file first.
     void askImport(const QString& path = {});
@@ -47,7 +47,9 @@ Q_SIGNALS:
 private:
     bool mayBegin(const QString& refusal = {});
     void confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories);
-    void keepReceipt(const QByteArray& receipt);
+    // Returns the undo of the receipt's keys; empty if there are none.
+    std::function<void()> keepReceipt(const QByteArray& receipt);
+    void runUndo();
     void withKeys(const KeyChoice& choice, const std::function<void(const ChosenKeys&)>& act);
 
     Session& m_session;

@@ -83,6 +83,18 @@ NodeClient& KeyWriter::clientOf(const Key& key) const
     return clientFor(key, m_session.source(), m_session.facts());
 }
 
+// The coordinator has the write, whereas the other side of a split would take its lack for a later change.
+NodeClient& KeyWriter::clientOf(const Undo& undo) const
+{
+    const Key& key = undo.steps.first().key;
+    const auto isOnSide = [&](const ClusterSide& side) { return side.members.contains(undo.coordinator); };
+    const bool isSplitOff =
+        m_session.facts().sides.size() > 1 && std::ranges::any_of(m_session.facts().sides, isOnSide);
+    if (isStrict(m_session.facts(), key) || !isSplitOff)
+        return clientOf(key);
+    return m_session.source().clientOf(undo.coordinator);
+}
+
 void KeyWriter::ask(const WriteQuestion& question, QObject* context, const std::function<void()>& agreed,
                     const std::function<void(const ClientError&)>& declined)
 {
@@ -102,7 +114,7 @@ void KeyWriter::ask(const WriteQuestion& question, QObject* context, const std::
 void KeyWriter::permitJob(const WriteQuestion& question, QObject* context, const std::function<void()>& begin)
 {
     const auto agreed = [this, begin] {
-        noteWriteWithoutUndo(tr("A job has written many keys."));
+        push({.report = tr("A job has written many keys.")});
         begin();
     };
     ask(question, context, agreed, [](const ClientError&) {});
@@ -113,7 +125,7 @@ void KeyWriter::replace(const KeyReplacement& change, QObject* context, const Se
 {
     const auto take = [this, change, done](const ClientResult<ClientValue>& answer) {
         if (answer)
-            remember(WriteWords::report(change, *answer), undoStepsOf(asStored(change, *answer)));
+            remember(WriteWords::report(change, *answer), undoStepsOf(asStored(change, *answer)), *answer);
         done(answer);
     };
     ask(
@@ -159,7 +171,7 @@ void KeyWriter::save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEd
     const auto take = [this, edit, done](const ClientResult<KeyEditOutcome>& outcome) {
         using Kind = KeyEditOutcome::Kind;
         if (outcome && (outcome->kind == Kind::Saved || outcome->kind == Kind::OldKeyLeft))
-            remember(WriteWords::report(edit, *outcome), undoStepsOfEdit(edit, *outcome));
+            remember(WriteWords::report(edit, *outcome), undoStepsOfEdit(edit, *outcome), outcome->value);
         done(outcome);
     };
     const auto send = [=, this] { saveKeyEdit(clientOf(edit.key), edit, context, take); };
@@ -197,7 +209,7 @@ void KeyWriter::sendUpdate(NodeClient& client, const KeyUpdate& change, QObject*
         if (result && std::ranges::all_of(result->siblings, &ClientSibling::deleted))
             result->siblings.clear();
         if (result)
-            remember(WriteWords::report(change), undoStepsOf(change, *result));
+            remember(WriteWords::report(change), undoStepsOf(change, *result), *result);
         done(std::move(result));
     };
     const auto send = [&client, order = change.order, context, take] {
@@ -217,14 +229,14 @@ void KeyWriter::increment(NodeClient& client, const Key& key, qint64 by, std::ch
                      [this, key, by, done = std::move(done)](const ClientResult<ClientValue>& sum) {
                          if (sum)
                              remember(WriteWords::reportOfIncrement(key, by),
-                                      undoStepsOfIncrement(key, by, *sum));
+                                      undoStepsOfIncrement(key, by, *sum), *sum);
                          done(sum);
                      });
 }
 
-void KeyWriter::remember(const QString& report, const QList<UndoStep>& steps)
+void KeyWriter::remember(const QString& report, const QList<UndoStep>& steps, const ClientValue& answer)
 {
-    push({.report = report, .steps = steps});
+    push({.report = report, .steps = steps, .coordinator = answer.quorum.coordinator});
     Q_EMIT wrote(report, !steps.isEmpty());
 }
 
@@ -236,9 +248,18 @@ void KeyWriter::push(Undo undo)
         m_undos.removeFirst();
 }
 
-void KeyWriter::noteWriteWithoutUndo(const QString& report)
+void KeyWriter::permitUndo(const QString& report, QObject* context, const std::function<void()>& begin)
 {
-    push({.report = report});
+    ask({tr("Undo this write for all clients?"), {report}, tr("Undo the write")}, context, begin,
+        [](const ClientError&) {});
+}
+
+void KeyWriter::reportJob(const QString& report, const std::function<void()>& undo)
+{
+    for (Undo& earlier : m_undos)
+        earlier.job = nullptr;
+    push({.report = report, .job = undo});
+    Q_EMIT wrote(report, undo != nullptr);
 }
 
 void KeyWriter::setUndoOfJob(const QString& report, const std::function<void()>& undo)
@@ -276,19 +297,22 @@ void KeyWriter::undo()
         m_undoing = std::make_unique<QObject>();
         continueUndo(m_undos.takeLast());
     };
-    ask({tr("Undo this write for all clients?"), {report}, tr("Undo the write")}, this, agreed,
-        [](const ClientError&) {});
+    permitUndo(report, this, agreed);
 }
 
 void KeyWriter::continueUndo(Undo undo)
 {
     const UndoStep step = undo.steps.first();
     const std::chrono::milliseconds age(undo.age.elapsed());
+    NodeClient& client = clientOf(undo);
     const auto take = [this, undo = std::move(undo)](const ClientResult<ClientValue>& answer) {
         const Key key = undo.steps.first().key;
         Q_EMIT keyRestored(key);
         if (answer && undo.steps.size() > 1)
-            return continueUndo({.report = undo.report, .steps = undo.steps.sliced(1), .age = undo.age});
+            return continueUndo({.report = undo.report,
+                                 .steps = undo.steps.sliced(1),
+                                 .coordinator = undo.coordinator,
+                                 .age = undo.age});
         finish(m_undoing);
         if (answer)
             return Q_EMIT wrote(tr("Undone: %1").arg(undo.report), false);
@@ -301,7 +325,7 @@ void KeyWriter::continueUndo(Undo undo)
             (error.mayExist ? tr("The undo of %1 is not complete: %2") : tr("%1 stays as it is: %2"))
                 .arg(briefBytes(key.bytes()), visibleText(error.message)));
     };
-    step.run(clientOf(step.key), age, m_undoing.get(), take);
+    step.run(client, age, m_undoing.get(), take);
 }
 
 } // namespace ringmaster

@@ -49,11 +49,12 @@ public:
     // For a job on many keys, which shows its own report. Calls `begin` at once, or after the user has
     // agreed.
     void permitJob(const WriteQuestion& question, QObject* context, const std::function<void()>& begin);
+    // The same for the undo of a write with this report.
+    void permitUndo(const QString& report, QObject* context, const std::function<void()>& begin);
+    // Reports a job that has ended. From now on, an earlier job has no undo. undo: may be empty.
+    void reportJob(const QString& report, const std::function<void()>& undo);
     // Makes `undo` the latest undo, in place of that of an earlier job. An empty function only removes that.
     void setUndoOfJob(const QString& report, const std::function<void()>& undo);
-
-    // Keeps the next undo() from taking back an earlier write by surprise.
-    void noteWriteWithoutUndo(const QString& report);
 
     // Takes back the latest write, and then the one before it.
     void undo();
@@ -72,6 +73,7 @@ private:
         QString report;
         QList<UndoStep> steps = {};     // that are left, in their order
         std::function<void()> job = {}; // in place of steps; with neither, the write has no undo
+        QString coordinator = {};
         QElapsedTimer age = {};
     };
     using Send = std::function<void(const ClientCallback<ClientValue>&)>;
@@ -82,10 +84,11 @@ private:
                  ClientCallback<ClientValue> done);
     void sendUpdate(NodeClient& client, const KeyUpdate& change, QObject* context,
                     ClientCallback<ClientValue> done);
-    void remember(const QString& report, const QList<UndoStep>& steps);
+    void remember(const QString& report, const QList<UndoStep>& steps, const ClientValue& answer);
     void push(Undo undo);
     void continueUndo(Undo undo);
     NodeClient& clientOf(const Key& key) const;
+    NodeClient& clientOf(const Undo& undo) const;
 
     Session& m_session;
     QList<Undo> m_undos; // the latest is last
