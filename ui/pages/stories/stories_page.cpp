@@ -388,6 +388,7 @@ void StoriesPage::stop()
 
 void StoriesPage::takeEnd()
 {
+    m_own.discard(); // the next run gets new nodes
     const Run& run = m_runner.run();
     const bool hasPassed = run.outcome == Run::Outcome::Passed && run.leftovers.isEmpty();
     if (hasPassed || run.outcome == Run::Outcome::Failed)
