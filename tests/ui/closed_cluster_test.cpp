@@ -311,7 +311,8 @@ void ClosedClusterTest::aRemovedUserIsAskedAgain()
     qputenv("RINGCTL_PASSWORD", password);
     for (int node = 1; node <= 3; ++node) {
         const QStringList get{u"get"_s, u"greeting"_s, u"--user"_s, u"ada"_s, u"--url"_s, m_nodes->url(node)};
-        QTRY_COMPARE_WITH_TIMEOUT(m_nodes->asStranger(get).exitCode, 7, patienceMs);
+        // QTRY would sign in again after its success, and a node slows repeated failures down.
+        QVERIFY(QTest::qWaitFor([&] { return m_nodes->asStranger(get).exitCode == 7; }, patienceMs));
     }
 }
 
