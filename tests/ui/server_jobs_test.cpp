@@ -20,7 +20,7 @@ namespace {
 // Returns the command, or the field's error.
 QString commandFor(JobKind kind, const JobTexts& texts, const NodeSettings& present = {})
 {
-    const auto request = requestFrom({.kind = kind, .node = u"n2"_s}, texts, present);
+    const auto request = requestFrom({.kind = kind, .nodes = {u"n2"_s}}, texts, present);
     return request ? jobArguments(*request, {}).join(u' ') : request.error().message;
 }
 
@@ -102,8 +102,8 @@ private Q_SLOTS:
         const RingOrder replace{
             .kind = Kind::Replace, .node = u"n4"_s, .replaces = u"n1"_s, .startsNode = true};
         QVERIFY(jobOfPlan({join, join}).value() == JobRequest{.kind = JobKind::Add});
-        QVERIFY(jobOfPlan({leave}).value() == JobRequest({.kind = JobKind::Retire, .node = u"n2"_s}));
-        QVERIFY(jobOfPlan({replace}).value() == JobRequest({.kind = JobKind::Replace, .node = u"n1"_s}));
+        QVERIFY(jobOfPlan({leave}).value() == JobRequest({.kind = JobKind::Retire, .nodes = {u"n2"_s}}));
+        QVERIFY(jobOfPlan({replace}).value() == JobRequest({.kind = JobKind::Replace, .nodes = {u"n1"_s}}));
         QVERIFY(!jobOfPlan({RingOrder{.kind = Kind::Move, .node = u"n2"_s}}).value());
         QVERIFY(!jobOfPlan({join, leave}));
     }

@@ -147,7 +147,7 @@ void NodeActs::addJobActs()
              .keys = {},
              .isPossible = isPossible,
              .words = words,
-             .run = [this, kind](const QString& node) { Q_EMIT jobAsked({.kind = kind, .node = node}); }});
+             .run = [this, kind](const QString& node) { Q_EMIT jobAsked({.kind = kind, .nodes = {node}}); }});
     };
     const ServerFacts* servers = m_session.source().serverFacts();
     const auto isManaged = [servers](const NodeRow& row) {

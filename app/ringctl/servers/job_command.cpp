@@ -219,7 +219,7 @@ ExitCode runJobOnNewServers(const Invocation& in, JobKind kind)
                         in.json);
     }
     return runJob(in, requestFrom(in, kind).map([&](JobRequest request) {
-        request.node = in.arguments.value(0);
+        request.nodes = in.arguments;
         return request;
     }));
 }

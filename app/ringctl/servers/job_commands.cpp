@@ -22,8 +22,7 @@ using JobOptions = QList<QCommandLineOption>;
 ExitCode retire(const Invocation& in)
 {
     return runJob(
-        in,
-        JobRequest{.kind = JobKind::Retire, .node = in.arguments.first(), .isForced = in.isSet(u"force"_s)});
+        in, JobRequest{.kind = JobKind::Retire, .nodes = in.arguments, .isForced = in.isSet(u"force"_s)});
 }
 
 ExitCode destroy(const Invocation& in)

@@ -36,7 +36,7 @@ QUrl NodeRecord::url() const
 
 QString NodeRecord::peerAddress() const
 {
-    return HostPort{address, static_cast<quint16>(peerPort)}.toString();
+    return HostPort{peerHost.isEmpty() ? address : peerHost, static_cast<quint16>(peerPort)}.toString();
 }
 
 QString NodeRecord::redisAddress() const

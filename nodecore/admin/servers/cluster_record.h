@@ -32,6 +32,8 @@ struct NodeRecord {
     NodeSettings settings = {}; // differ from the cluster's only during a Configure
     bool isLeftBehind = false;  // it was retired while its files could not be removed
     QString certificate = {};   // PEM
+    QString peerHost = {};      // on which it listens for peers, if that is not `address`
+    bool isRefilled = false;    // it is New on its server, but the ring has a member of its name
 
     QUrl url() const;
     QString peerAddress() const;
@@ -49,8 +51,9 @@ struct ClusterRecord {
     qint64 revision = 0; // grows with each change
     QString authority;   // the text of ca.crt, with its revocations
     NodeSettings settings;
-    QString serverFolder;    // as it was first named, for further servers
-    QList<NodeRecord> nodes; // only ever appended to
+    QString serverFolder;           // as it was first named, for further servers
+    QList<NodeRecord> nodes;        // only ever appended to
+    QList<NodeRecord> formerPlaces; // nodes as they were before a replacement that has kept their names
     std::optional<BackupSchedule> backup;
     std::optional<JobRequest> unfinished; // a job that runs, was interrupted, or has failed
 

@@ -14,9 +14,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // In the order of JobKind.
-constexpr std::array jobWords{"create",    "start",   "stop",    "add",      "replace",       "retire",
-                              "configure", "upgrade", "go-back", "renew",    "new-authority", "schedule",
-                              "back-up",   "adopt",   "destroy", "continue", "abandon"};
+constexpr std::array jobWords{"create",   "start",     "rejoin",  "stop",    "add",      "replace",
+                              "retire",   "configure", "upgrade", "go-back", "renew",    "new-authority",
+                              "schedule", "back-up",   "adopt",   "destroy", "continue", "abandon"};
 static_assert(jobWords.size() == static_cast<size_t>(JobKind::Abandon) + 1);
 
 } // namespace
@@ -26,29 +26,38 @@ QString wordOf(JobKind kind)
     return QString::fromLatin1(jobWords.at(static_cast<size_t>(kind)));
 }
 
+QString optionOf(StoreRemedy remedy)
+{
+    static constexpr std::array options{"rejoin", "rebuild", "trust-copy"};
+    return QString::fromLatin1(options.at(static_cast<size_t>(remedy)));
+}
+
 bool isKeptInRecord(JobKind kind)
 {
     using enum JobKind;
-    return kind != Start && kind != Stop && kind != BackUp && kind != Adopt && kind != Destroy &&
-           kind != Abandon && kind != Continue;
+    return kind != Start && kind != Rejoin && kind != Stop && kind != BackUp && kind != Adopt &&
+           kind != Destroy && kind != Abandon && kind != Continue;
 }
 
 QString titleOf(const JobRequest& request)
 {
     const QString servers = request.servers.join(u", "_s);
+    const QString nodes = request.nodes.join(u", "_s);
     switch (request.kind) {
     case JobKind::Create:
         return u"Creating %1 on %2"_s.arg(request.cluster, servers);
     case JobKind::Start:
         return u"Starting the nodes"_s;
+    case JobKind::Rejoin:
+        return u"Starting %1 with --%2"_s.arg(nodes, optionOf(request.storeRemedy));
     case JobKind::Stop:
         return u"Stopping the nodes"_s;
     case JobKind::Add:
         return u"Adding %1"_s.arg(servers);
     case JobKind::Replace:
-        return u"Replacing %1 by a node on %2"_s.arg(request.node, servers);
+        return u"Replacing %1 by %2"_s.arg(nodes, servers);
     case JobKind::Retire:
-        return u"Retiring %1"_s.arg(request.node);
+        return u"Retiring %1"_s.arg(nodes);
     case JobKind::Configure:
         return u"Changing %1, one node at a time"_s.arg(
             (request.settings.keys() + request.unset).join(u", "_s));
@@ -81,10 +90,11 @@ QJsonObject toJson(const JobRequest& request)
     QJsonObject object{{u"kind"_s, wordOf(request.kind)},
                        {u"cluster"_s, request.cluster},
                        {u"servers"_s, QJsonArray::fromStringList(request.servers)},
-                       {u"node"_s, request.node},
+                       {u"node"_s, request.nodes.join(u',')},
                        {u"nodes_per_server"_s, request.nodesPerServer},
                        {u"zones"_s, QJsonArray::fromStringList(request.zones)},
                        {u"addresses"_s, textMapJson(request.addresses)},
+                       {u"peer_addresses"_s, textMapJson(request.peerAddresses)},
                        {u"server_folder"_s, request.serverFolder},
                        {u"http_port"_s, request.httpPort},
                        {u"peer_port"_s, request.peerPort},
@@ -117,10 +127,11 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
     return JobRequest{.kind = static_cast<JobKind>(word - jobWords.begin()),
                       .cluster = text("cluster"),
                       .servers = list("servers"),
-                      .node = text("node"),
+                      .nodes = text("node").split(u',', Qt::SkipEmptyParts),
                       .nodesPerServer = object.value("nodes_per_server"_L1).toInt(),
                       .zones = list("zones"),
                       .addresses = textMapFrom(object.value("addresses"_L1)),
+                      .peerAddresses = textMapFrom(object.value("peer_addresses"_L1)),
                       .serverFolder = text("server_folder"),
                       .httpPort = object.value("http_port"_L1).toInt(),
                       .peerPort = object.value("peer_port"_L1).toInt(),

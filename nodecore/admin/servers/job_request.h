@@ -17,11 +17,12 @@ using NodeSettings = QMap<QString, QString>;
 // Each kind lists the fields of JobRequest that it reads. Those marked * also work on a local cluster.
 enum class JobKind {
     Create,       // cluster, servers, the placement, settings, the programs
-    Start,        // all nodes that do not run; also lets systemd supervise where it now can
+    Start,        // all nodes that do not run; addresses, peerAddresses; also does what is owed to servers
+    Rejoin,       // * nodes, storeRemedy
     Stop,         // all nodes; they stay down
     Add,          // servers, the placement, the programs
-    Replace,      // node, which must be down; one of servers, the placement, the programs
-    Retire,       // * node, which may also name a server; isForced
+    Replace,      // nodes, and one of servers for each; the placement, the programs
+    Retire,       // * nodes; isForced
     Configure,    // * settings, unset
     Upgrade,      // the programs
     GoBack,       // to the build before the last upgrade, also before an unfinished one
@@ -35,6 +36,13 @@ enum class JobKind {
     Abandon,      // forgets the unfinished job, and keeps what it has done
 };
 
+// What a node does at its next start with a store that it has refused. These are options of ringnode.
+enum class StoreRemedy {
+    Rejoin,    // sets the store aside; the other members refill the node
+    Rebuild,   // keeps what can be read of a damaged store
+    TrustCopy, // serves from an outdated store
+};
+
 struct BackupSchedule {
     QString server;                         // empty in a request: the first one
     QString when = QStringLiteral("03:00"); // each day at HH:MM of the server, "hourly", or "every 15m"
@@ -46,14 +54,15 @@ struct JobRequest {
     JobKind kind = JobKind::Start;
     QString cluster = {};
     QStringList servers = {}; // as for ssh
-    QString node = {};
+    QStringList nodes = {};   // the name of a server stands for all its nodes
 
     // The placement of new nodes.
     int nodesPerServer = 1;
-    QStringList zones = {};                // the servers take them in turn
-    QMap<QString, QString> addresses = {}; // by server; otherwise the address at which ssh has reached it
-    QString serverFolder = {};             // absolute or below the home; empty: ringmaster/CLUSTER
-    int httpPort = 8101;                   // further nodes of a server take the next ports
+    QStringList zones = {};                    // the servers take them in turn
+    QMap<QString, QString> addresses = {};     // by server; otherwise the address at which ssh has reached it
+    QMap<QString, QString> peerAddresses = {}; // by server, if the nodes have a network of their own
+    QString serverFolder = {};                 // absolute or below the home; empty: ringmaster/CLUSTER
+    int httpPort = 8101;                       // further nodes of a server take the next ports
     int peerPort = 7101;
 
     NodeSettings settings = {};
@@ -71,12 +80,14 @@ struct JobRequest {
     std::optional<BackupSchedule> backup = {};
     QString authority = {}; // a folder with the cluster's ca.key
     QString sshConfig = {}; // Create and Adopt keep it in the record
-    bool isForced = false;  // accepts that keys are left with fewer replicas
+    StoreRemedy storeRemedy = StoreRemedy::Rejoin;
+    bool isForced = false; // accepts that keys are left with fewer replicas
 
     friend bool operator==(const JobRequest&, const JobRequest&) = default;
 };
 
-QString wordOf(JobKind kind); // "create", "go-back"
+QString wordOf(JobKind kind);         // "create", "go-back"
+QString optionOf(StoreRemedy remedy); // "rejoin", "trust-copy"
 // True if the record keeps such a job until it is done. The others are simply repeated after an interruption,
 // and may run beside an unfinished job.
 bool isKeptInRecord(JobKind kind);

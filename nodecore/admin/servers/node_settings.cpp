@@ -96,7 +96,7 @@ QStringList argumentsOf(const ClusterRecord& record, const NodeRecord& node)
                     {u"cluster"_s, record.name},
                     {u"data"_s, own + u"/data"_s},
                     {u"http"_s, at(node.httpPort)},
-                    {u"peer"_s, at(node.peerPort)},
+                    {u"peer"_s, node.peerAddress()},
                     {u"tls-ca"_s, own + u"/tls/ca.crt"_s},
                     {u"tls-cert"_s, own + u"/tls/node.crt"_s},
                     {u"tls-key"_s, own + u"/tls/node.key"_s},
@@ -112,7 +112,7 @@ QStringList argumentsOf(const ClusterRecord& record, const NodeRecord& node)
     bool hasMembers = false;
     bool isEarlier = true;
     for (const NodeRecord& other : record.activeNodes()) {
-        const bool isMember = other.phase == NodeRecord::Phase::Member;
+        const bool isMember = other.phase == NodeRecord::Phase::Member || other.isRefilled;
         hasMembers = hasMembers || isMember;
         isEarlier = isEarlier && other.name != node.name;
         if (other.peerAddress() != node.peerAddress() && (isMember || isEarlier))
@@ -120,9 +120,9 @@ QStringList argumentsOf(const ClusterRecord& record, const NodeRecord& node)
     }
     if (!seeds.isEmpty())
         options.insert(u"join"_s, seeds.join(u','));
-    if (node.phase == NodeRecord::Phase::New && hasMembers)
+    if (node.phase == NodeRecord::Phase::New && hasMembers && !node.isRefilled)
         options.insert(u"standby"_s, u"true"_s);
-    if (node.phase == NodeRecord::Phase::New && !node.replaces.isEmpty()) {
+    if (node.phase == NodeRecord::Phase::New && !node.replaces.isEmpty() && !node.isRefilled) {
         options.insert(u"replace"_s, node.replaces);
         options.remove(u"tokens"_s);
     }

@@ -33,7 +33,9 @@ QJsonObject nodeRecordJson(const NodeRecord& node)
             {u"previous_build"_s, node.previousBuild},
             {u"settings"_s, textMapJson(node.settings)},
             {u"left_behind"_s, node.isLeftBehind},
-            {u"certificate"_s, node.certificate}};
+            {u"certificate"_s, node.certificate},
+            {u"peer_address"_s, node.peerHost},
+            {u"refilled"_s, node.isRefilled}};
 }
 
 std::optional<NodeRecord> nodeRecordFrom(const QJsonObject& object)
@@ -58,12 +60,15 @@ std::optional<NodeRecord> nodeRecordFrom(const QJsonObject& object)
                           .previousBuild = text("previous_build"),
                           .settings = textMapFrom(object.value("settings"_L1)),
                           .isLeftBehind = object.value("left_behind"_L1).toBool(),
-                          .certificate = text("certificate")};
+                          .certificate = text("certificate"),
+                          .peerHost = text("peer_address"),
+                          .isRefilled = object.value("refilled"_L1).toBool()};
     const auto isPort = [](int port) { return port > 0 && port <= lastPort; };
     const bool isValid = isFolderName(node.name) && checkServer(node.server) &&
                          node.folder.startsWith(u'/') && node.folder.size() > 1 &&
-                         !QHostAddress(node.address).isNull() && isPort(node.httpPort) &&
-                         isPort(node.peerPort) && isFolderName(node.build) &&
+                         !QHostAddress(node.address).isNull() &&
+                         (node.peerHost.isEmpty() || !QHostAddress(node.peerHost).isNull()) &&
+                         isPort(node.httpPort) && isPort(node.peerPort) && isFolderName(node.build) &&
                          (node.previousBuild.isEmpty() || isFolderName(node.previousBuild));
     return isValid ? std::optional(node) : std::nullopt;
 }
@@ -84,6 +89,11 @@ QJsonObject recordJson(const ClusterRecord& record)
                        {u"settings"_s, textMapJson(record.settings)},
                        {u"server_folder"_s, record.serverFolder},
                        {u"nodes"_s, nodes}};
+    QJsonArray formerPlaces;
+    for (const NodeRecord& node : record.formerPlaces)
+        formerPlaces.append(nodeRecordJson(node));
+    if (!formerPlaces.isEmpty())
+        object.insert(u"former_places"_s, formerPlaces);
     if (record.backup)
         object.insert(u"backup"_s, scheduleJson(*record.backup));
     if (record.unfinished)
@@ -107,6 +117,12 @@ std::optional<ClusterRecord> recordFrom(const QJsonObject& object)
         if (!node || record.node(node->name) != nullptr)
             return std::nullopt;
         record.nodes.append(*node);
+    }
+    for (const auto& value : object.value("former_places"_L1).toArray()) {
+        const std::optional<NodeRecord> node = nodeRecordFrom(value.toObject());
+        if (!node || record.node(node->name) == nullptr)
+            return std::nullopt;
+        record.formerPlaces.append(*node);
     }
     const qsizetype active = record.activeNodes().size();
     const bool isValid = isFolderName(record.id) && isValidNodeName(record.name) && active > 0 &&

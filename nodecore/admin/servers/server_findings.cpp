@@ -2,6 +2,7 @@
 #include "nodecore/admin/servers/server_findings.h"
 
 #include "nodecore/admin/launch/local/node_log.h"
+#include "nodecore/admin/servers/store_remedies.h"
 
 #include <QHostAddress>
 #include <QRegularExpression>
@@ -44,6 +45,10 @@ NodeFindings nodeFindingsFrom(const QString& node, const ServerFindings& server,
     if (process.state == Ended)
         process.problem = line("down") == u"restarting" ? u"%1 has stopped for a restart."_s.arg(node)
                                                         : whyProcessEnded(node, server.status.server, told);
+    process.needsRejoin = asksForRejoin(process.problem);
+    process.problem = withStoreCommands(node, process.problem);
+    process.certificate = QString::fromLatin1(told.file(node + u".certificate"_s));
+    process.endpoints = told.lines(node + u".endpoint"_s);
     process.pid = line("pid").toLongLong();
     process.uptimeSeconds = std::max<qint64>(0, line("uptime").toLongLong());
     process.version = ToldFacts(told.lines(node + u".bundle"_s).join(u'\n')).line(u"version"_s);

@@ -30,7 +30,10 @@ struct ProcessStatus {
     QString build = {};
     bool hasData = false;
     bool returnsAfterReboot = false;
-    QString rebootRemedy = {}; // if it does not: what helps; the job Start then applies it
+    QString rebootRemedy = {};  // if it does not: what helps; the job Start then applies it
+    bool needsRejoin = false;   // it has ended, and refuses its store until the job Rejoin has run
+    QString certificate = {};   // PEM, as the server has it; see certificate_rules.h
+    QStringList endpoints = {}; // with which the process was started, as "--http=192.0.2.1:8101"
 
     bool isAlive() const { return state == State::Running || state == State::Paused; }
     friend bool operator==(const ProcessStatus&, const ProcessStatus&) = default;

@@ -146,7 +146,7 @@ private Q_SLOTS:
     {
         const QByteArray key =
             certificatesIn(m_cluster.record().node(u"n3"_s)->certificate.toUtf8()).value(0).keyDigest;
-        VERIFY_DONE(finish({.kind = JobKind::Retire, .node = u"db3"_s}));
+        VERIFY_DONE(finish({.kind = JobKind::Retire, .nodes = {u"db3"_s}}));
         QCOMPARE(m_cluster.ready(), (QStringList{u"n1"_s, u"n2"_s, u"n4"_s}));
         QCOMPARE(m_cluster.filesOn(u"db3"_s), QStringList());
         for (const NodeRecord& node : m_cluster.record().activeNodes())
@@ -158,7 +158,7 @@ private Q_SLOTS:
     {
         m_cluster.shell->lose(u"db1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}), ServerCluster::waitMs);
-        VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"db5"_s}, .node = u"n1"_s}));
+        VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"db5"_s}, .nodes = {u"n1"_s}}));
         QCOMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n5"_s}));
         QCOMPARE(m_cluster.record().servers(), (QStringList{u"db2"_s, u"db4"_s, u"db5"_s}));
     }
@@ -167,7 +167,7 @@ private Q_SLOTS:
     {
         m_cluster.shell->wipe(u"db5"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}), ServerCluster::waitMs);
-        VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"op@db5"_s}, .node = u"n5"_s}));
+        VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"op@db5"_s}, .nodes = {u"n5"_s}}));
         QCOMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n6"_s}));
         QCOMPARE(m_cluster.processOf(u"n6"_s).version, u"1.0.0"_s);
     }

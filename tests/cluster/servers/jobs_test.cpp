@@ -95,7 +95,7 @@ private Q_SLOTS:
         QCOMPARE(m_cluster->filesOn(u"db1"_s), QStringList());
 
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 2, ServerCluster::waitMs);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Replace, .servers = {u"db1"_s}, .node = u"n1"_s}));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Replace, .servers = {u"db1"_s}, .nodes = {u"n1"_s}}));
         QCOMPARE(m_cluster->ready(), (QStringList{u"n2"_s, u"n3"_s, u"n4"_s}));
         QCOMPARE(m_cluster->record().node(u"n4"_s)->url(), m_cluster->record().node(u"n1"_s)->url());
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready(asOld), QStringList(), ServerCluster::waitMs);
@@ -210,13 +210,13 @@ private Q_SLOTS:
     void aServerThatWasRetiredWhileAwayIsClearedLater()
     {
         VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s, u"db1"_s, u"db2"_s, u"db3"_s})));
-        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s}),
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}}),
                     u"the loss of one server can stop requests"_s);
         m_cluster->shell->lose(u"db3"_s);
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 3, ServerCluster::waitMs);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s, .isForced = true}));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}, .isForced = true}));
         m_cluster->shell->regain(u"db3"_s);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"db3"_s}));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}}));
         QCOMPARE(QDir(m_cluster->pathOn(u"db3"_s))
                      .entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot),
                  QStringList{u"n4"_s});
@@ -232,7 +232,7 @@ private Q_SLOTS:
             u"case $HOME in */db2) df() { echo 'disk 900000 900000 0 100% /'; } ;; esac"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Start}));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Renew}), u"The disk of db2 is full"_s);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"db2"_s}));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db2"_s}}));
         QCOMPARE(m_cluster->ready(), (QStringList{u"n1"_s, u"n3"_s, u"n4"_s}));
     }
 
@@ -277,8 +277,8 @@ private Q_SLOTS:
         VERIFY_DONE(m_cluster->run(m_cluster->creation()));
         QVERIFY(m_cluster->agentOf(u"n3"_s).act(u"n3"_s, NodeAct::Kill));
         QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 2, ServerCluster::waitMs);
-        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .node = u"n3"_s}), u"Add a node first"_s);
-        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .node = u"n3"_s, .isForced = true}));
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"n3"_s}}), u"Add a node first"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"n3"_s}, .isForced = true}));
         QVERIFY(QFile::exists(m_cluster->pathOn(u"db3"_s, u"n3/data/ringmaster.db"_s)));
         QVERIFY(!QFile::exists(m_cluster->pathOn(u"db3"_s, u"n3/tls"_s)));
 

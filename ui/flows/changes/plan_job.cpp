@@ -23,7 +23,7 @@ Result<std::optional<JobRequest>> jobOfPlan(const QList<RingOrder>& orders)
     const RingOrder& order = orders.first();
     if (orders.size() == 1 && order.kind != Kind::Join)
         return JobRequest{.kind = order.kind == Kind::Replace ? JobKind::Replace : JobKind::Retire,
-                          .node = departingMemberOf(order)};
+                          .nodes = {departingMemberOf(order)}};
     return failure(ErrorCode::Conflict,
                    QCoreApplication::translate("PlanJob",
                                                "On servers, one plan either adds nodes, or retires or "

@@ -11,7 +11,7 @@ namespace {
 
 JobWords wordsOfMembership(const JobRequest& request)
 {
-    const QString node = visibleText(request.node);
+    const QString node = visibleText(request.nodes.join(u", "_s));
     const QString cluster = visibleText(request.cluster);
     switch (request.kind) {
     case JobKind::Create:
@@ -112,9 +112,9 @@ QStringList commandOfJob(const JobRequest& request)
     case JobKind::Add:
         return QStringList{u"join"_s} + placementArguments(request);
     case JobKind::Replace:
-        return QStringList{u"replace"_s, request.node} + placementArguments(request);
+        return QStringList{u"replace"_s, request.nodes.join(u',')} + placementArguments(request);
     case JobKind::Retire:
-        return {u"retire"_s, request.node};
+        return {u"retire"_s, request.nodes.join(u',')};
     case JobKind::GoBack:
         return {u"upgrade"_s, u"--back"_s};
     case JobKind::NewAuthority:

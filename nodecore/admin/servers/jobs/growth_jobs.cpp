@@ -168,26 +168,30 @@ Result<void> planReplacement(ManagedCluster& cluster)
     const JobRequest& request = cluster.job.request;
     if (request.servers.size() != 1 || request.nodesPerServer != 1)
         return failure(ErrorCode::Malformed,
-                       u"Name one server for the node that replaces %1."_s.arg(request.node));
-    const NodeRecord* old = cluster.record.node(request.node);
+                       u"Name one server for the node that replaces %1."_s.arg(request.nodes.value(0)));
+    const NodeRecord* old = cluster.record.node(request.nodes.value(0));
     const QList<NodeRecord> active = cluster.record.activeNodes();
-    const bool hasBegun = std::ranges::find(active, request.node, &NodeRecord::replaces) != active.end();
+    const bool hasBegun =
+        std::ranges::find(active, request.nodes.value(0), &NodeRecord::replaces) != active.end();
     if (old == nullptr || (old->phase == NodeRecord::Phase::Retired && !hasBegun))
-        return tl::make_unexpected(cluster.record.noSuchNode(request.node));
+        return tl::make_unexpected(cluster.record.noSuchNode(request.nodes.value(0)));
     const bool runs = cluster.processOf(*old).isAlive();
     return membersForChange(cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
-        const MemberSnapshot* member = findMember(members.members, request.node);
+        const MemberSnapshot* member = findMember(members.members, request.nodes.value(0));
         if (!hasBegun && (runs || (member != nullptr && member->reachable)))
-            return failure(ErrorCode::Conflict,
-                           u"%1 is running. Add %2 and retire %1, which keeps all replicas "
-                           "meanwhile; or stop %1 first."_s.arg(request.node, request.servers.first()));
-        return planJoining(cluster, members).map([&] { addFarewell(cluster, request.node, NodeData::Keep); });
+            return failure(
+                ErrorCode::Conflict,
+                u"%1 is running. Add %2 and retire %1, which keeps all replicas "
+                "meanwhile; or stop %1 first."_s.arg(request.nodes.value(0), request.servers.first()));
+        return planJoining(cluster, members).map([&] {
+            addFarewell(cluster, request.nodes.value(0), NodeData::Keep);
+        });
     });
 }
 
 Result<void> planRetirement(ManagedCluster& cluster)
 {
-    const QString& named = cluster.job.request.node;
+    const QString& named = cluster.job.request.nodes.value(0);
     QStringList nodes;
     for (const NodeRecord& node : std::as_const(cluster.record.nodes)) {
         if (node.name == named || node.server == named || cluster.record.sshNameOf(node.server) == named)

@@ -148,7 +148,7 @@ Result<void> stopLocalNodes(const QList<NodeProcess*>& nodes)
 
 Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 {
-    const QString name = job.request.node;
+    const QString name = job.request.nodes.value(0);
     NodeProcess* node = cluster.node(name);
     if (node == nullptr)
         return failure(ErrorCode::Absent,

@@ -98,7 +98,7 @@ void appendNode(ManagedCluster& cluster, const Site& site, const Build& build, c
                     .folder = QDir::cleanPath(cluster.found.value(site.server).folder),
                     .address = site.address,
                     .zone = site.zone,
-                    .replaces = request.kind == JobKind::Replace ? request.node : QString(),
+                    .replaces = request.kind == JobKind::Replace ? request.nodes.value(0) : QString(),
                     .build = build.id,
                     .previousBuild = model.build == build.id ? model.previousBuild : QString(),
                     .settings = record.settings};
@@ -126,7 +126,7 @@ QList<NodeRecord> nodesOfSite(const ManagedCluster& cluster, const Site& site)
 {
     QList<NodeRecord> nodes = cluster.record.nodesOn(site.server);
     if (const JobRequest& request = cluster.job.request; request.kind == JobKind::Replace)
-        nodes.removeIf([&](const NodeRecord& node) { return node.replaces != request.node; });
+        nodes.removeIf([&](const NodeRecord& node) { return node.replaces != request.nodes.value(0); });
     return nodes;
 }
 

@@ -100,6 +100,8 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
         return planCreation(cluster);
     case Start:
         return planStart(cluster);
+    case Rejoin:
+        return failure(ErrorCode::Conflict, u"This cluster cannot start a node with --rejoin."_s);
     case Stop:
         return planStop(cluster);
     case Add:

@@ -14,6 +14,7 @@ look_at_node() {
         tell "$1.pid" "$pid"
         tell "$1.uptime" $((${uptime%.*} - since / 100))
         tell "$1.generation" "$generation"
+        tr '\0' '\n' 2>/dev/null <"/proc/$pid/cmdline" | grep -E '^--(http|peer)=' | tell_lines "$1.endpoint"
         ! grep -qs '^State:.T' "/proc/$pid/status" || tell "$1.paused"
     else
         tell "$1.down" "$(marked "$1/down")"
@@ -24,6 +25,7 @@ look_at_node() {
     tell "$1.build" "$(marked "$1/build")"
     [ ! -f "$1/build/bundle.txt" ] || tell_lines "$1.bundle" <"$1/build/bundle.txt"
     [ ! -f "$1/tls/node.key" ] || tell "$1.key"
+    [ ! -f "$1/tls/node.crt" ] || tell_lines "$1.certificate" <"$1/tls/node.crt"
     [ ! -d "$1/data" ] || tell "$1.data"
     [ ! -L "$units/default.target.wants/$unit-$1.service" ] || tell "$1.enabled"
 }
