@@ -88,8 +88,12 @@ private Q_SLOTS:
 
     void aScheduleCanBeChangedAndEnded()
     {
-        JobTexts texts = textsOf({.backup = BackupSchedule{.server = u"db2"_s}}, {});
-        QCOMPARE(commandFor(JobKind::Schedule, texts), u"cluster schedule --when 03:00 --keep 14 --on db2"_s);
+        const JobRequest shown{.kind = JobKind::Schedule,
+                               .backup = ScheduleChange::to({.servers = {u"db2"_s}, .keep = 3})};
+        JobTexts texts = textsOf(shown, {});
+        texts.insert(JobField::When, u"04:00"_s);
+        QCOMPARE(jobArguments(requestFrom(shown, texts, {}).value_or(JobRequest()), {}).join(u' '),
+                 u"cluster schedule --when 04:00"_s);
         texts.remove(JobField::Scheduled);
         QCOMPARE(commandFor(JobKind::Schedule, texts), u"cluster schedule --off"_s);
     }

@@ -103,7 +103,7 @@ private Q_SLOTS:
     void theLastBackupIsToldWithItsAge()
     {
         const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000);
-        m_servers.record.backup = BackupSchedule{.server = u"db1"_s};
+        m_servers.record.backup = BackupSchedule{.servers = {u"db1"_s}};
         QCOMPARE(scheduleWordsOf(m_servers, now).schedule, u"Every day at 03:00 on db1, 14 kept."_s);
         m_servers.servers[0].lastBackup = BackupResult{now.addSecs(-7200), false, u"The disk is full."_s};
         QCOMPARE(scheduleWordsOf(m_servers, now).result, u"The last one failed 2 h ago: The disk is full."_s);

@@ -18,17 +18,20 @@ QCommandLineOption backupNumberOption()
             u"N"_s};
 }
 
+Result<std::optional<int>> backupNumberOf(const Invocation& in)
+{
+    if (!in.isSet(u"number"_s))
+        return std::nullopt;
+    return in.intValue(u"number"_s, 1, 1'000'000'000).map([](int number) { return std::optional(number); });
+}
+
 Result<VerifiedBackup> verifiedBackupOf(const Invocation& in)
 {
-    std::optional<int> number;
-    if (in.isSet(u"number"_s)) {
-        const Result<int> given = in.intValue(u"number"_s, 1, 1'000'000'000);
-        if (!given)
-            return tl::make_unexpected(given.error());
-        number = *given;
-    }
+    const Result<std::optional<int>> number = backupNumberOf(in);
+    if (!number)
+        return tl::make_unexpected(number.error());
     Progress progress(u"verifying"_s, segmentCount);
-    return VerifiedBackup::open(in.arguments.at(0), number,
+    return VerifiedBackup::open(in.arguments.at(0), *number,
                                 [&](int segments, qint64 keys) { progress.show(keys, segments); });
 }
 

@@ -22,6 +22,7 @@ private:
 };
 
 QCommandLineOption backupNumberOption(); // --number
+[[nodiscard]] Result<std::optional<int>> backupNumberOf(const Invocation& in);
 // Verifies the backup of the first argument and --number, with a progress line.
 [[nodiscard]] Result<VerifiedBackup> verifiedBackupOf(const Invocation& in);
 

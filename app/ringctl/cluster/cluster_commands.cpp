@@ -2,6 +2,7 @@
 // cluster start, on this machine or on servers.
 #include "app/common/interrupt.h"
 #include "app/common/prefix_options.h"
+#include "app/ringctl/backup/rebuild_options.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/local_processes.h"
 #include "app/ringctl/parts/command.h"
@@ -334,9 +335,9 @@ ExitCode start(const Invocation& in)
     if (!in.arguments.isEmpty())
         return actOnNode(in, NodeAct::Start);
     if (in.isSet(u"on"_s))
-        return createOnServers(in, creationFrom(in));
-    for (const QCommandLineOption& option :
-         placementOptions() + programOptions() + QList{clusterNameOption(), sshConfigOption()}) {
+        return createOnServers(in, withBackup(in, creationFrom(in)));
+    for (const QCommandLineOption& option : placementOptions() + programOptions() + rebuildOptions() +
+                                                QList{clusterNameOption(), sshConfigOption()}) {
         if (in.isSet(option.names().first()) && option.names().first() != u"zones" &&
             option.names().first() != u"base-port")
             return fail(ExitCode::Usage, u"usage"_s,
@@ -416,11 +417,11 @@ QList<Command> clusterCommands()
              "and "
              "the exit code is 1.\nWith --on it checks the servers over ssh, uploads the program, makes the certificates, and starts supervised nodes. The servers need no root and no package. The folder is then ringmaster/servers/NAME in your data folder, and \"--dir NAME\" finds it.\nWith NODE it starts only that node, and leaves it running."_s,
          .options = startOptions(folderOption()) + QList{setOption(), clusterNameOption()} + placement +
-                    programOptions() + QList{sshConfigOption()} + jobOptions(),
+                    programOptions() + rebuildOptions() + QList{sshConfigOption()} + jobOptions(),
          .run = start,
          .optionalCount = 1,
          .asksNodes = false,
-         .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
+         .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"unset"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
 }
 
 } // namespace ringmaster::ctl

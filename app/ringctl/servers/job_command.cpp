@@ -229,7 +229,7 @@ ExitCode createOnServers(const Invocation& in, Result<JobRequest> request)
     if (!request)
         return fail(request.error(), in.json);
     const bool hasFolder = in.isSet(u"dir"_s);
-    if (request->cluster.isEmpty() && request->kind == JobKind::Create)
+    if (request->cluster.isEmpty() && request->kind == JobKind::Create && !request->rebuilds)
         request->cluster = hasFolder ? ClusterRecord::read(in.folder)
                                            .map([](const ClusterRecord& record) { return record.name; })
                                            .value_or(u"ringmaster"_s)

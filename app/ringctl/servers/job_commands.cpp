@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/servers/job_commands.h"
 
+#include "app/ringctl/backup/schedule_command.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
@@ -45,31 +46,6 @@ ExitCode renew(const Invocation& in)
 {
     return runJob(in,
                   JobRequest{.kind = in.isSet(u"new-authority"_s) ? JobKind::NewAuthority : JobKind::Renew});
-}
-
-ExitCode schedule(const Invocation& in)
-{
-    const bool sets = in.isSet(u"when"_s) || in.isSet(u"keep"_s) || in.isSet(u"on"_s);
-    if (sets + in.isSet(u"off"_s) + in.isSet(u"now"_s) != 1)
-        return fail(
-            ExitCode::Usage, u"usage"_s,
-            u"Give a schedule, such as --when 03:00, or --off, or --now. \"ringctl cluster status\" shows the present one."_s,
-            in.json);
-    if (!sets)
-        return runJob(in, JobRequest{.kind = in.isSet(u"now"_s) ? JobKind::BackUp : JobKind::Schedule});
-    BackupSchedule wanted = folderFrom(in)
-                                .and_then(ClusterRecord::read)
-                                .value_or(ClusterRecord())
-                                .backup.value_or(BackupSchedule());
-    if (in.isSet(u"when"_s))
-        wanted.when = in.value(u"when"_s);
-    if (in.isSet(u"on"_s))
-        wanted.server = in.value(u"on"_s);
-    const Result<int> keep = in.isSet(u"keep"_s) ? in.intValue(u"keep"_s, 1, 1'000'000) : wanted.keep;
-    return runJob(in, keep.map([&](int count) {
-        wanted.keep = count;
-        return JobRequest{.kind = JobKind::Schedule, .backup = wanted};
-    }));
 }
 
 ExitCode adopt(const Invocation& in)
@@ -152,22 +128,7 @@ QList<Command> upkeepCommands()
                  u"With --new-authority, all nodes get new keys of a new authority. That needs only ssh to all servers, so it helps when the authority's key is lost or stolen. All clients then need the new ca.crt."_s,
              .options = {{u"new-authority"_s, u"Move the cluster to a new authority."_s}},
              .run = renew}),
-        asJob(
-            {.name = u"cluster schedule"_s,
-             .arguments = {},
-             .summary = u"Let a server back the cluster up and verify the backup, on a schedule or now."_s,
-             .help =
-                 u"A schedule needs systemd with lingering on that server. The backups are in the folder \"backups\" of the cluster's folder there. \"ringctl cluster status\" shows the last result."_s,
-             .options =
-                 {{u"when"_s,
-                   u"A time of day on the server (default 03:00), hourly, or such as \"every 15m\" and \"every 6h\"."_s,
-                   u"WHEN"_s},
-                  {u"keep"_s, u"How many backups to keep (default 14)."_s, u"N"_s},
-                  {u"on"_s, u"The server of the cluster that makes them (default: the first)."_s,
-                   u"SERVER"_s},
-                  {u"off"_s, u"End the schedule. The backups stay."_s},
-                  {u"now"_s, u"Make one backup now, and leave the schedule as it is."_s}},
-             .run = schedule}),
+        asJob(scheduleCommand()),
         asJob(
             {.name = u"cluster destroy"_s,
              .arguments = u"NAME"_s,

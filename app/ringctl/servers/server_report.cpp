@@ -160,9 +160,10 @@ QStringList rowOf(const NodeReport& report)
 QString backupsLine(const ClusterRecord& record, const std::optional<BackupResult>& last)
 {
     const QString schedule =
-        record.backup ? u"Backups: %1 on %2, %3 kept."_s.arg(record.backup->when, record.backup->server)
-                            .arg(record.backup->keep)
-                      : u"No backups are scheduled; see \"ringctl cluster schedule\"."_s;
+        record.backup
+            ? u"Backups: %1 on %2, %3 kept."_s.arg(record.backup->when, record.backup->servers.join(u", "_s))
+                  .arg(record.backup->keep)
+            : u"No backups are scheduled; see \"ringctl cluster schedule\"."_s;
     if (!last)
         return schedule;
     const QString when = last->ended.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);

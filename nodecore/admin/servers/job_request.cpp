@@ -45,7 +45,8 @@ QString titleOf(const JobRequest& request)
     const QString nodes = request.nodes.join(u", "_s);
     switch (request.kind) {
     case JobKind::Create:
-        return u"Creating %1 on %2"_s.arg(request.cluster, servers);
+        return (request.rebuilds ? u"Rebuilding %1 on %2"_s : u"Creating %1 on %2"_s)
+            .arg(request.cluster, servers);
     case JobKind::Start:
         return u"Starting the nodes"_s;
     case JobKind::Rejoin:
@@ -109,6 +110,10 @@ QJsonObject toJson(const JobRequest& request)
                        {u"forced"_s, request.isForced}};
     if (request.backup)
         object.insert(u"backup"_s, scheduleJson(*request.backup));
+    if (request.rebuilds)
+        object.insert(u"backup_folder"_s, request.backupFolder);
+    if (request.backupNumber)
+        object.insert(u"backup_number"_s, *request.backupNumber);
     return object;
 }
 
@@ -124,6 +129,7 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
         jobWords, [&](const char* each) { return text("kind") == QLatin1StringView(each); });
     if (word == jobWords.end())
         return std::nullopt;
+    const QJsonValue number = object.value("backup_number"_L1);
     return JobRequest{.kind = static_cast<JobKind>(word - jobWords.begin()),
                       .cluster = text("cluster"),
                       .servers = list("servers"),
@@ -141,7 +147,10 @@ std::optional<JobRequest> jobRequestFrom(const QJsonObject& object)
                       .programFolder = text("program_folder"),
                       .installed = text("installed"),
                       .chosenBuilds = textMapFrom(object.value("chosen_builds"_L1)),
-                      .backup = scheduleFrom(object.value("backup"_L1)),
+                      .backup = scheduleChangeFrom(object.value("backup"_L1)),
+                      .rebuilds = object.contains("backup_folder"_L1),
+                      .backupFolder = text("backup_folder"),
+                      .backupNumber = number.isDouble() ? std::optional(number.toInt()) : std::nullopt,
                       .authority = text("authority"),
                       .sshConfig = text("ssh_config"),
                       .isForced = object.value("forced"_L1).toBool()};

@@ -2,6 +2,8 @@
 // What an operator asks of a managed cluster. Plain values.
 #pragma once
 
+#include "nodecore/admin/servers/backup_schedule.h"
+
 #include <QJsonObject>
 #include <QMap>
 #include <QStringList>
@@ -16,7 +18,7 @@ using NodeSettings = QMap<QString, QString>;
 
 // Each kind lists the fields of JobRequest that it reads. Those marked * also work on a local cluster.
 enum class JobKind {
-    Create,       // cluster, servers, the placement, settings, the programs
+    Create,       // cluster, servers, the placement, settings, the programs; authority; rebuilds
     Start,        // all nodes that do not run; addresses, peerAddresses; also does what is owed to servers
     Rejoin,       // * nodes, storeRemedy
     Stop,         // all nodes; they stay down
@@ -41,13 +43,6 @@ enum class StoreRemedy {
     Rejoin,    // sets the store aside; the other members refill the node
     Rebuild,   // keeps what can be read of a damaged store
     TrustCopy, // serves from an outdated store
-};
-
-struct BackupSchedule {
-    QString server;                         // empty in a request: the first one
-    QString when = QStringLiteral("03:00"); // each day at HH:MM of the server, "hourly", or "every 15m"
-    int keep = 14;
-    friend bool operator==(const BackupSchedule&, const BackupSchedule&) = default;
 };
 
 struct JobRequest {
@@ -77,7 +72,12 @@ struct JobRequest {
     // Upgrade fills this in, by server, so that another machine continues with the same builds.
     QMap<QString, QString> chosenBuilds = {};
 
-    std::optional<BackupSchedule> backup = {};
+    std::optional<ScheduleChange> backup = {};
+    // Create: the new cluster succeeds a lost one, and gets its keys, users and settings from a backup.
+    bool rebuilds = false;
+    QString backupFolder = {};            // of this machine
+    std::optional<int> backupNumber = {}; // by default the newest
+
     QString authority = {}; // a folder with the cluster's ca.key
     QString sshConfig = {}; // Create and Adopt keep it in the record
     StoreRemedy storeRemedy = StoreRemedy::Rejoin;

@@ -147,20 +147,6 @@ QMap<QString, QString> textMapFrom(const QJsonValue& value)
     return map;
 }
 
-QJsonObject scheduleJson(const BackupSchedule& schedule)
-{
-    return {{u"server"_s, schedule.server}, {u"when"_s, schedule.when}, {u"keep"_s, schedule.keep}};
-}
-
-std::optional<BackupSchedule> scheduleFrom(const QJsonValue& value)
-{
-    if (!value.isObject())
-        return std::nullopt;
-    return BackupSchedule{.server = value["server"_L1].toString(),
-                          .when = value["when"_L1].toString(),
-                          .keep = value["keep"_L1].toInt()};
-}
-
 bool isFolderName(const QString& name)
 {
     return isValidNodeName(name) && !name.startsWith(u'.') && !name.startsWith(u'-');

@@ -14,8 +14,6 @@ std::optional<ClusterRecord> recordFrom(const QJsonObject& object);
 
 QJsonObject textMapJson(const QMap<QString, QString>& map);
 QMap<QString, QString> textMapFrom(const QJsonValue& value);
-QJsonObject scheduleJson(const BackupSchedule& schedule);
-std::optional<BackupSchedule> scheduleFrom(const QJsonValue& value);
 
 // True for 1 to 64 letters, digits, dots, underscores and hyphens that begin with neither a dot nor a hyphen.
 bool isFolderName(const QString& name);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/server_agent.h"
 
+#include "nodecore/admin/servers/backup_duty.h"
 #include "nodecore/admin/servers/node_settings.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
 
@@ -37,14 +38,10 @@ QString serverScript(const QStringList& names)
     return text;
 }
 
-QString shellVariable(const char* name, const QString& value)
-{
-    return QLatin1StringView(name) + u'=' + shellQuoted(value) + u'\n';
-}
-
 Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands, ShellCall how)
 {
-    static const QString functions = serverScript({u"common"_s, u"look"_s, u"control"_s, u"install"_s});
+    static const QString functions =
+        serverScript({u"common"_s, u"look"_s, u"control"_s, u"backups"_s, u"install"_s});
     how.server = agent.sshName;
     how.stop = agent.stop;
     how.isPoll = agent.isPoll;
@@ -69,13 +66,6 @@ ServerFindings findingsOf(const ServerAgent& agent, const Result<ToldFacts>& tol
         told ? findingsFrom(agent.server, *told) : silentServer(agent.server, told.error().message);
     found.status.jumpHost = agent.shell->jumpHostOf(agent.sshName, agent.stop);
     return found;
-}
-
-QString backupOptionsOf(const ClusterRecord& record, const NodeRecord& node)
-{
-    return shellVariable("node", node.name) +
-           shellVariable("urls", QUrl::toStringList(record.urls()).join(u',')) +
-           shellVariable("keep", QString::number(record.backup.value_or(BackupSchedule()).keep));
 }
 
 } // namespace
@@ -145,9 +135,14 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
                                 u'\n';
         commands << shellCommand(
             {u"put_node"_s, node.name, record.name, node.build, record.authority, options, runNode});
+        commands << shellCommand({u"renew_unit"_s, node.name});
     }
-    if (!nodes.isEmpty())
-        commands << shellCommand({u"put_backup"_s, backupOptionsOf(record, nodes.first()), runBackup});
+    if (!nodes.isEmpty()) {
+        const BackupDuty duty(record, server);
+        commands << shellCommand({u"put_backup"_s, duty.options(), runBackup});
+        // A timer that cannot be set stops no job. Its link dangles, which is a finding.
+        commands << u"(%1) >/dev/null 2>&1 || true"_s.arg(shellCommand(duty.timerCall()));
+    }
     ServerAgent before = *this;
     before.revision = record.revision - 1; // an equal revision there is another job's
     return runOnServer(before, commands.join(u'\n'), {}).map([](const ToldFacts&) {});

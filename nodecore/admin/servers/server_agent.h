@@ -35,7 +35,8 @@ struct ServerAgent {
 
     [[nodiscard]] Result<void> act(const QString& node, NodeAct act) const;
     [[nodiscard]] Result<QStringList> readLog(const QString& node, int lines) const;
-    // Writes the server's copy of the record, and what the next start of each of these nodes uses.
+    // Writes the server's copy of the record, what the next start of each of these nodes uses, and the
+    // server's part in the schedule of backups.
     [[nodiscard]] Result<void> put(const ClusterRecord& record, const QList<NodeRecord>& nodes) const;
 
     static constexpr int maxLogLines = 10'000;

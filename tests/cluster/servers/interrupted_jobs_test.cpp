@@ -125,21 +125,20 @@ private Q_SLOTS:
 
     void schedule()
     {
-        const QString timer =
-            u"/.config/systemd/user/ringmaster-%1.backup.timer"_s.arg(m_cluster.record().id.left(8));
+        const auto timerOn = [this](const QString& server) {
+            return m_cluster.pathOn(server, u"backup/timer"_s);
+        };
         m_cluster.shell->pretendSystemd(true);
-        for (const QString& server : {u"db1"_s, u"db2"_s})
-            QDir().mkpath(QFileInfo(m_cluster.shell->homeOf(server) + timer).path());
         const auto noSystemd = qScopeGuard([this] { m_cluster.shell->pretendSystemd(false); });
-        VERIFY_DONE(finish({.kind = JobKind::Schedule, .backup = BackupSchedule{.server = u"db1"_s}}));
+        VERIFY_DONE(finish({.kind = JobKind::Schedule, .backup = ScheduleChange{.servers = {u"db1"_s}}}));
         VERIFY_DONE(finish({.kind = JobKind::Schedule,
-                            .backup = BackupSchedule{.server = u"db2"_s, .when = u"every 6h"_s}}));
-        QVERIFY(!QFile::exists(m_cluster.shell->homeOf(u"db1"_s) + timer));
-        QVERIFY(contentOf(m_cluster.shell->homeOf(u"db2"_s) + timer).contains("OnCalendar=*-*-* 0/6:00\n"));
+                            .backup = ScheduleChange{.servers = {u"db2"_s}, .when = u"every 6h"_s}}));
+        QVERIFY(m_cluster.filesOn(u"db1"_s).filter(u"timer"_s).filter(u"backup"_s).isEmpty());
+        QVERIFY(contentOf(timerOn(u"db2"_s)).contains("OnCalendar=*-*-* 0/6:00\n"));
         VERIFY_DONE(finish({.kind = JobKind::BackUp}));
         QVERIFY(m_cluster.agentOf(u"n2"_s).look(0).status.lastBackup.value_or(BackupResult()).isVerified);
         VERIFY_DONE(finish({.kind = JobKind::Schedule}));
-        QVERIFY(!QFile::exists(m_cluster.shell->homeOf(u"db2"_s) + timer));
+        QVERIFY(m_cluster.filesOn(u"db2"_s).filter(u"timer"_s).filter(u"backup"_s).isEmpty());
     }
 
     void retirement()

@@ -34,7 +34,7 @@ void fillFromServers(JobSetup& setup, const ServerFacts& facts)
     if (request.kind == JobKind::Destroy)
         request.cluster = facts.record.name;
     if (request.kind == JobKind::Schedule)
-        request.backup = facts.record.backup.value_or(BackupSchedule());
+        request.backup = facts.record.backup ? ScheduleChange::to(*facts.record.backup) : ScheduleChange();
     if (request.kind == JobKind::Start)
         setup.warning = rebootRemedies(facts);
     // New nodes take the ports of the first server, for which the firewalls are open.

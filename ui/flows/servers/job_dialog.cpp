@@ -41,7 +41,7 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"jobDialog"_s);
     setWindowTitle(jobWordsOf(m_setup.request).heading);
-    if (m_setup.hasFields && !fieldsOf(m_setup.request.kind).main.isEmpty()) {
+    if (m_setup.hasFields && !fieldsOf(m_setup.request).main.isEmpty()) {
         m_form = new JobForm(m_setup.request, m_setup.settings, this);
         connect(m_form, &JobForm::edited, this, &JobDialog::dropPlan);
     }

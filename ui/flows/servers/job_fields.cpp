@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/servers/cluster_record.h"
+#include "ui/flows/servers/backup_fields.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -14,34 +15,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QLatin1StringView faultSetting("enable-fault-injection");
-constexpr int mostKeptBackups = 1000;
 constexpr int lowestServerBasePort = 2024; // the peer ports lie 1000 lower, and need no root
 
-QStringList wordsInField(const QString& text)
-{
-    static const QRegularExpression separator(u"[\\s,]+"_s);
-    return text.split(separator, Qt::SkipEmptyParts);
-}
-
-QString pathInField(const QString& text)
-{
-    return text.isEmpty()
-               ? text
-               : QDir(text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text).absolutePath();
-}
-
 // Each of these returns what is wrong with the text, or nothing.
-
-QString readCount(const QString& text, int least, int most, int& count)
-{
-    if (text.isEmpty())
-        return {};
-    bool isNumber = false;
-    count = text.toInt(&isNumber);
-    return isNumber && count >= least && count <= most
-               ? QString()
-               : JobFieldSpec::tr("Type a number from %1 to %2.").arg(least).arg(most);
-}
 
 QString readAddresses(const QString& text, JobRequest& request)
 {
@@ -105,19 +81,6 @@ QString readCluster(const QString& text, JobRequest& request)
                                        : JobFieldSpec::tr("Type a name of letters, digits, dots and dashes.");
 }
 
-QString readBackupField(JobField field, const QString& text, JobRequest& request)
-{
-    if (field == JobField::Scheduled)
-        request.backup = text.isEmpty() ? std::nullopt : std::optional(BackupSchedule());
-    if (!request.backup || text.isEmpty())
-        return {};
-    if (field == JobField::When)
-        request.backup->when = text;
-    if (field == JobField::BackupServer)
-        request.backup->server = text;
-    return field == JobField::Keep ? readCount(text, 1, mostKeptBackups, request.backup->keep) : QString();
-}
-
 QString readJobField(JobField field, const QString& text, const NodeSettings& present, JobRequest& request)
 {
     switch (field) {
@@ -168,6 +131,30 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
 
 } // namespace
 
+QStringList wordsInField(const QString& text)
+{
+    static const QRegularExpression separator(u"[\\s,]+"_s);
+    return text.split(separator, Qt::SkipEmptyParts);
+}
+
+QString pathInField(const QString& text)
+{
+    return text.isEmpty()
+               ? text
+               : QDir(text.startsWith(u"~/") ? QDir::homePath() + text.mid(1) : text).absolutePath();
+}
+
+QString readCount(const QString& text, int least, int most, int& count)
+{
+    if (text.isEmpty())
+        return {};
+    bool isNumber = false;
+    count = text.toInt(&isNumber);
+    return isNumber && count >= least && count <= most
+               ? QString()
+               : JobFieldSpec::tr("Type a number from %1 to %2.").arg(least).arg(most);
+}
+
 JobFieldSpec specOf(JobField field)
 {
     using Input = JobFieldSpec::Input;
@@ -206,25 +193,20 @@ JobFieldSpec specOf(JobField field)
         return {"jobForce", Input::Flag, Spec::tr("Force: also if keys are unavailable during a restart")};
     case JobField::ForceDestroy:
         return {"jobForce", Input::Flag, Spec::tr("Force: leave out servers that do not answer")};
-    case JobField::Scheduled:
-        return {"jobScheduled", Input::Flag, Spec::tr("Make backups")};
-    case JobField::When:
-        return {"jobWhen", Input::Line, Spec::tr("When"), Spec::tr("03:00, hourly or every 15m")};
-    case JobField::Keep:
-        return {"jobKeep", Input::Line, Spec::tr("Backups kept"), QString::number(BackupSchedule().keep)};
-    case JobField::BackupServer:
-        break;
+    default:
+        return specOfBackupField(field);
     }
-    return {"jobBackupServer", Input::Line, Spec::tr("On the server"), Spec::tr("the first one")};
 }
 
-JobFieldSet fieldsOf(JobKind kind)
+JobFieldSet fieldsOf(const JobRequest& request)
 {
     using enum JobField;
-    switch (kind) {
+    switch (request.kind) {
     case JobKind::Create:
+        if (request.rebuilds)
+            return rebuildFields();
         return {{Cluster, Servers},
-                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, SshConfig, Faults}};
+                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, Authority, SshConfig, Faults}};
     case JobKind::Adopt:
         return {{Cluster, Servers, Authority}, {ServerFolder, Installed, SshConfig}};
     case JobKind::Add:
@@ -242,7 +224,7 @@ JobFieldSet fieldsOf(JobKind kind)
     case JobKind::Destroy:
         return {{ForceDestroy}};
     case JobKind::Schedule:
-        return {{Scheduled, When, Keep, BackupServer}};
+        return scheduleFields();
     default:
         return {};
     }
@@ -256,23 +238,20 @@ JobTexts textsOf(const JobRequest& request, const NodeSettings& present)
     for (const auto& [name, value] : settings.asKeyValueRange())
         lines += name + u'=' + value + u'\n';
     const bool hasUsualPort = request.httpPort == JobRequest().httpPort;
-    const BackupSchedule backup = request.backup.value_or(BackupSchedule());
-    return {{JobField::Cluster, request.cluster},
-            {JobField::Servers, request.servers.join(u' ')},
-            {JobField::ServerFolder, request.serverFolder},
-            {JobField::BasePort, hasUsualPort ? QString() : QString::number(request.httpPort - 1)},
-            {JobField::Installed, request.installed},
-            {JobField::Settings, lines},
-            {JobField::Scheduled, request.backup ? u"true"_s : QString()},
-            {JobField::When, backup.when},
-            {JobField::Keep, QString::number(backup.keep)},
-            {JobField::BackupServer, backup.server}};
+    JobTexts texts{{JobField::Cluster, request.cluster},
+                   {JobField::Servers, request.servers.join(u' ')},
+                   {JobField::ServerFolder, request.serverFolder},
+                   {JobField::BasePort, hasUsualPort ? QString() : QString::number(request.httpPort - 1)},
+                   {JobField::Installed, request.installed},
+                   {JobField::Settings, lines}};
+    texts.insert(backupTextsOf(request));
+    return texts;
 }
 
 tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
                                                     const NodeSettings& present)
 {
-    const JobFieldSet fields = fieldsOf(request.kind);
+    const JobFieldSet fields = fieldsOf(request);
     for (const JobField field : fields.main + fields.options) {
         const QString wrong = readJobField(field, texts.value(field).trimmed(), present, request);
         if (!wrong.isEmpty())

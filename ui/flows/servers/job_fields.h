@@ -29,7 +29,10 @@ enum class JobField {
     Scheduled,
     When,
     Keep,
-    BackupServer,
+    BackupServers,
+    HandTo,
+    BackupFolder,
+    BackupNumber,
 };
 
 struct JobFieldSpec {
@@ -56,7 +59,7 @@ struct JobFieldError {
 };
 
 JobFieldSpec specOf(JobField field);
-JobFieldSet fieldsOf(JobKind kind);
+JobFieldSet fieldsOf(const JobRequest& request);
 
 // present: the settings that the nodes have now.
 JobTexts textsOf(const JobRequest& request, const NodeSettings& present);
@@ -64,6 +67,11 @@ JobTexts textsOf(const JobRequest& request, const NodeSettings& present);
 // checks their meaning.
 [[nodiscard]] tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
                                                                   const NodeSettings& present);
+
+QStringList wordsInField(const QString& text);
+QString pathInField(const QString& text);
+// Returns what is wrong with the text, or nothing. An empty text leaves the count as it is.
+QString readCount(const QString& text, int least, int most, int& count);
 
 // Returns the options of a command line of ringnode.
 NodeSettings settingsOfArguments(const QStringList& arguments);

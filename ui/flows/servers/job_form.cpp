@@ -36,7 +36,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
     , m_optionsGrid(new QGridLayout(m_options), m_options)
     , m_fold(new QPushButton(tr("More options"), this))
 {
-    const JobFieldSet fields = fieldsOf(m_request.kind);
+    const JobFieldSet fields = fieldsOf(m_request);
     const JobTexts texts = textsOf(m_request, m_present);
     for (const JobField field : fields.main)
         addField(field, texts.value(field), m_mainGrid);
@@ -128,7 +128,7 @@ std::optional<JobRequest> JobForm::checkedRequest()
 
 void JobForm::focusFirstField()
 {
-    if (const QList<JobField> fields = fieldsOf(m_request.kind).main; !fields.isEmpty())
+    if (const QList<JobField> fields = fieldsOf(m_request).main; !fields.isEmpty())
         m_inputs.value(fields.first()).editor->setFocus();
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/servers/job_words.h"
 
+#include "ui/flows/servers/backup_fields.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
@@ -78,8 +79,8 @@ JobWords wordsOfUpkeep(JobKind kind)
                 JobWords::tr("Replace the authority"), true};
     case JobKind::Schedule:
         return {JobWords::tr("Backups on a schedule"),
-                JobWords::tr(
-                    "A server makes and verifies the backups by itself, also while this machine is off."),
+                JobWords::tr("Each of the servers makes, verifies and keeps backups by itself, also while "
+                             "this machine is off. A command of yours can then copy them elsewhere."),
                 JobWords::tr("Apply")};
     default:
         return {JobWords::tr("Back up now"), JobWords::tr("The server makes a backup as the schedule would."),
@@ -123,13 +124,6 @@ QStringList commandOfJob(const JobRequest& request)
         return {u"schedule"_s, u"--now"_s};
     case JobKind::Destroy:
         return {u"destroy"_s, request.cluster};
-    case JobKind::Schedule:
-        if (!request.backup)
-            return {u"schedule"_s, u"--off"_s};
-        return QStringList{u"schedule"_s, u"--when"_s, request.backup->when, u"--keep"_s,
-                           QString::number(request.backup->keep)} +
-               (request.backup->server.isEmpty() ? QStringList()
-                                                 : QStringList{u"--on"_s, request.backup->server});
     default:
         return {wordOf(request.kind)};
     }
@@ -139,6 +133,8 @@ QStringList commandOfJob(const JobRequest& request)
 
 JobWords jobWordsOf(const JobRequest& request)
 {
+    if (request.rebuilds)
+        return rebuildWords(request);
     switch (request.kind) {
     case JobKind::Create:
     case JobKind::Adopt:
@@ -172,7 +168,7 @@ JobWords jobWordsOf(const JobRequest& request)
 
 QStringList jobArguments(const JobRequest& request, const QString& folder)
 {
-    QStringList words = QStringList{u"cluster"_s} + commandOfJob(request);
+    QStringList words = QStringList{u"cluster"_s} + commandOfJob(request) + backupArguments(request);
     for (const auto& [name, value] : request.settings.asKeyValueRange())
         words << u"--set"_s << name + u'=' + value;
     for (const QString& name : request.unset)

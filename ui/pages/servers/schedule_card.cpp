@@ -23,8 +23,9 @@ ScheduleWords scheduleWordsOf(const ServerFacts& facts, const QDateTime& now)
                              ? ScheduleWords::tr("Every %1").arg(backup->when.section(u' ', 1))
                              : ScheduleWords::tr("Every day at %1").arg(backup->when);
     const QString schedule =
-        visibleText(ScheduleWords::tr("%1 on %2, %3 kept.").arg(when, backup->server, grouped(backup->keep)));
-    const ServerStatus* server = facts.server(backup->server);
+        visibleText(ScheduleWords::tr("%1 on %2, %3 kept.")
+                        .arg(when, backup->servers.join(u", "_s), grouped(backup->keep)));
+    const ServerStatus* server = facts.server(backup->servers.value(0));
     if (server == nullptr || !server->answers)
         return {schedule, ScheduleWords::tr("The last result is unknown until the server answers.")};
     if (!server->lastBackup)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
 
-#include <QRegularExpression>
+#include "nodecore/admin/servers/backup_duty.h"
 
 namespace ringmaster {
 
@@ -10,161 +10,252 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::hours backupTimeout{24};
-constexpr int mostKeptBackups = 1'000'000;
 
-// Asks the servers again, because the job may have installed some of them. Empty if none can have a timer.
-Result<QString> serverForTimer(const ManagedCluster& cluster, const NodeRecord& retiring)
+// Returns why the server cannot make a backup now; empty if it can.
+QString obstacleToBackup(const ManagedCluster& cluster, const QString& server)
 {
-    if (cluster.record.nodesOn(retiring.server).size() > 1)
-        return retiring.server;
-    for (const QString& server : cluster.record.servers()) {
-        if (server == retiring.server || !cluster.found.value(server).status.answers)
+    QString obstacle = u"%1 has no member of the cluster."_s.arg(server);
+    for (const NodeRecord& node : cluster.record.nodesOn(server)) {
+        if (node.phase != NodeRecord::Phase::Member)
+            continue;
+        const ProcessStatus process = cluster.processOf(node);
+        if (process.state != ProcessStatus::State::Unknown && process.state != ProcessStatus::State::Missing)
+            return {};
+        obstacle = process.problem;
+    }
+    return obstacle;
+}
+
+QString obstacleToTimer(const ManagedCluster& cluster, const QString& server)
+{
+    const ServerFindings found = cluster.found.value(server);
+    if (QString obstacle = obstacleToBackup(cluster, server); !obstacle.isEmpty() || found.lingers)
+        return obstacle;
+    return u"Backups on a schedule need systemd with lingering. %1"_s.arg(
+        found.hasSystemd ? found.rebootRemedy()
+                         : u"%1 does not run systemd; choose another server."_s.arg(server));
+}
+
+using BackupObstacle = QString (*)(const ManagedCluster&, const QString&);
+
+// Prefers a server with a sound disk. Fails with the obstacle of the first server that answers.
+Result<QString> firstServerWithout(BackupObstacle obstacle, const ManagedCluster& cluster)
+{
+    QStringList servers = cluster.record.servers();
+    std::ranges::stable_partition(servers, [&](const QString& server) {
+        return cluster.holdsCluster(server) && cluster.found.value(server).problemOfDisk().isEmpty();
+    });
+    for (const QString& server : std::as_const(servers)) {
+        if (obstacle(cluster, server).isEmpty())
+            return server;
+    }
+    return failure(ErrorCode::Unavailable, obstacle(cluster, servers.first()));
+}
+
+// Returns the servers as the record names them. One that has the duty already may be away.
+Result<QStringList> serversForSchedule(const ManagedCluster& cluster, const QStringList& named)
+{
+    const QStringList all = cluster.record.servers();
+    QStringList present = cluster.record.backup.value_or(BackupSchedule()).servers;
+    present.removeIf([&all](const QString& server) { return !all.contains(server); });
+    if (named.isEmpty() && !present.isEmpty())
+        return present;
+    if (named.isEmpty())
+        return firstServerWithout(obstacleToTimer, cluster).map([](const QString& server) {
+            return QStringList{server};
+        });
+    QStringList servers;
+    QStringList problems;
+    for (const QString& name : named) {
+        const auto server = std::ranges::find_if(
+            all, [&](const QString& each) { return each == name || cluster.record.sshNameOf(each) == name; });
+        if (server == all.end())
+            return failure(ErrorCode::Absent, u"Backups run on servers of the cluster: %1. \"%2\" is none of "
+                                              "them."_s.arg(all.join(u", "_s), name));
+        servers.append(*server);
+        if (!present.contains(*server))
+            problems.append(obstacleToTimer(cluster, *server));
+    }
+    servers.removeDuplicates();
+    return allOf(problems).map([&] { return servers; });
+}
+
+void noteWhereBackupsAre(ManagedCluster& cluster, const QStringList& servers, const QString& handTo)
+{
+    for (const QString& server : servers)
+        cluster.job.addNote(
+            u"The backups are in %1/backups on %2."_s.arg(cluster.agent(server).folder, server));
+    if (handTo.isEmpty())
+        cluster.job.addNote(u"They are lost with the servers. \"ringctl backup fetch\" copies them to this "
+                            "machine, and \"ringctl cluster schedule --hand-to\" elsewhere."_s);
+    else if (!handTo.contains("BACKUP_NAME"_L1))
+        cluster.job.addNote(
+            u"WARNING: the command does not use $BACKUP_NAME. If it mirrors the folder to one "
+            "fixed place, another server's backups will replace those that are there."_s);
+}
+
+Job::Task timerTask(ManagedCluster& cluster, const QString& server, const QString& text)
+{
+    return {server, text, [&cluster, server](const Step&) {
+                return cluster.agent(server).call(BackupDuty(cluster.record, server).timerCall());
+            }};
+}
+
+// Asks the servers again, because the job may have installed some of them. Returns at most `count`.
+Result<QStringList> serversWithTimers(const ManagedCluster& cluster, const QStringList& candidates,
+                                      qsizetype count)
+{
+    QStringList chosen;
+    for (const QString& server : candidates) {
+        if (chosen.size() == count || !obstacleToBackup(cluster, server).isEmpty())
             continue;
         const ServerFindings now = cluster.agent(server).look(cluster.record.revision);
         if (!now.status.answers)
             return failure(ErrorCode::Unavailable, now.status.problem);
         if (now.lingers && now.clusterId == cluster.record.id)
-            return server;
+            chosen.append(server);
     }
-    return QString();
+    return chosen;
 }
 
-Result<void> moveSchedule(ManagedCluster& cluster, const QString& server)
+// Saves the schedule with these further servers, which would otherwise have no backup until their timers
+// fire.
+Result<void> extendSchedule(ManagedCluster& cluster, BackupSchedule schedule, const QStringList& further)
 {
-    if (server.isEmpty()) {
-        cluster.job.addNote(u"Backups have ended: no other server has systemd with lingering."_s);
-        cluster.record.backup.reset();
-        return cluster.save();
-    }
-    // The timer comes first: a job that is continued moves the schedule only while the record has the old
-    // one.
-    cluster.record.backup->server = server;
-    return applySchedule(cluster, server).and_then([&] { return cluster.save(); });
+    schedule.servers += further;
+    cluster.job.addNote(schedule.servers.isEmpty()
+                            ? u"Backups have ended: no server has systemd with lingering."_s
+                            : u"Backups now run on %1."_s.arg(schedule.servers.join(u", "_s)));
+    cluster.record.backup = schedule.servers.isEmpty() ? std::nullopt : std::optional(schedule);
+    return cluster.save().map([&] {
+        for (const QString& server : further) {
+            if (const Result<void> begun = cluster.agent(server).call({u"begin_backup"_s}); !begun)
+                cluster.job.addNote(u"The first backup has not begun. %1"_s.arg(begun.error().message));
+        }
+    });
 }
 
-Result<QString> backupServerOf(const ManagedCluster& cluster, const QString& named)
+Result<void> moveSchedule(ManagedCluster& cluster, const NodeRecord& retiring)
 {
-    for (const QString& server : cluster.record.servers()) {
-        const bool isMeant = named.isEmpty() ? cluster.holdsCluster(server)
-                                             : server == named || cluster.record.sshNameOf(server) == named;
-        if (!isMeant)
-            continue;
-        if (const ProcessStatus first = cluster.processOf(cluster.record.nodesOn(server).first());
-            first.state == ProcessStatus::State::Unknown || first.state == ProcessStatus::State::Missing)
-            return failure(ErrorCode::Unavailable, first.problem);
-        return server;
+    BackupSchedule schedule = cluster.record.backup.value_or(BackupSchedule());
+    const QList<NodeRecord> there = cluster.record.nodesOn(retiring.server);
+    const bool staysInCluster = std::ranges::any_of(there, [&](const NodeRecord& node) {
+        return node.name != retiring.name && node.phase == NodeRecord::Phase::Member;
+    });
+    if (staysInCluster || !schedule.servers.contains(retiring.server))
+        return {};
+    QStringList candidates = cluster.record.servers();
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        if (node.replaces == retiring.name)
+            candidates.prepend(node.server);
     }
-    return failure(ErrorCode::Absent,
-                   u"Backups run on a server of the cluster that answers: one of %1."_s.arg(
-                       cluster.record.servers().join(u", "_s)));
-}
-
-void noteWhereBackupsAre(ManagedCluster& cluster, const QString& server)
-{
-    cluster.job.addNote(
-        u"The backups are in %1/backups on %2. Copy them elsewhere too: they are lost with that "
-        "server."_s.arg(cluster.agent(server).folder, server));
+    candidates.removeIf([&](const QString& server) { return schedule.servers.contains(server); });
+    schedule.servers.removeAll(retiring.server);
+    return serversWithTimers(cluster, candidates, 1).and_then([&](const QStringList& successor) {
+        return extendSchedule(cluster, schedule, successor);
+    });
 }
 
 } // namespace
 
-Result<QString> calendarOf(const QString& when)
-{
-    static const QRegularExpression interval(u"\\Aevery (\\d{1,2}) ?([mh])\\z"_s);
-    if (when == u"hourly")
-        return when;
-    if (const QTime time = QTime::fromString(when, u"h:mm"_s); time.isValid())
-        return u"*-*-* "_s + time.toString(u"HH:mm"_s);
-    const QRegularExpressionMatch match = interval.match(when);
-    const int count = match.captured(1).toInt();
-    const bool isMinutes = match.captured(2) == u"m";
-    const int whole = isMinutes ? 60 : 24;
-    if (count > 0 && count < whole && whole % count == 0)
-        return (isMinutes ? u"*-*-* *:0/%1"_s : u"*-*-* 0/%1:00"_s).arg(count);
-    return failure(
-        ErrorCode::Malformed,
-        u"\"%1\" is no time for backups. Use one such as 03:00, hourly, \"every 15m\" or \"every 6h\"; "
-        "the interval must divide an hour or a day."_s.arg(when));
-}
-
 Result<void> planSchedule(ManagedCluster& cluster)
 {
     Job& job = cluster.job;
-    std::optional<BackupSchedule> wanted = job.request.backup;
-    if (wanted) {
-        if (wanted->keep < 1 || wanted->keep > mostKeptBackups)
-            return failure(ErrorCode::Malformed, u"Keep 1 to %1 backups."_s.arg(mostKeptBackups));
-        const QString present = cluster.record.backup.value_or(BackupSchedule()).server;
-        const Result<QString> server = calendarOf(wanted->when).and_then([&](const QString&) {
-            return backupServerOf(cluster, wanted->server.isEmpty() ? present : wanted->server);
-        });
-        if (!server)
-            return tl::make_unexpected(server.error());
-        wanted->server = *server;
-        const ServerFindings found = cluster.found.value(*server);
-        if (!found.lingers)
-            return failure(ErrorCode::Unavailable,
-                           u"Backups on a schedule need systemd with lingering. %1"_s.arg(
-                               found.hasSystemd
-                                   ? found.rebootRemedy()
-                                   : u"%1 does not run systemd; choose another server."_s.arg(*server)));
-        noteWhereBackupsAre(cluster, *server);
+    const BackupSchedule before = cluster.record.backup.value_or(BackupSchedule());
+    BackupSchedule wanted;
+    if (const std::optional<ScheduleChange>& change = job.request.backup) {
+        wanted = change->appliedTo(before);
+        const Result<QStringList> servers =
+            checkSchedule(wanted).and_then([&] { return serversForSchedule(cluster, change->servers); });
+        if (!servers)
+            return tl::make_unexpected(servers.error());
+        wanted.servers = *servers;
+        noteWhereBackupsAre(cluster, wanted.servers, wanted.handTo);
     }
-    cluster.record.backup = wanted;
+    cluster.record.backup = job.request.backup ? std::optional(wanted) : std::nullopt;
+    QString duty = u"Back up and verify: %1, and keep %2"_s.arg(wanted.when).arg(wanted.keep);
+    if (!wanted.handTo.isEmpty())
+        duty += u"; then run: "_s + wanted.handTo;
     QList<Job::Task> timers;
     for (const QString& server : cluster.record.servers()) {
-        const bool isChosen = wanted && wanted->server == server;
-        if (!cluster.holdsCluster(server) || (!isChosen && !cluster.found.value(server).hasTimer))
+        const bool isChosen = wanted.servers.contains(server);
+        if (!isChosen && !before.servers.contains(server))
             continue;
-        timers.append({server,
-                       isChosen ? u"Back up and verify: %1, and keep %2"_s.arg(wanted->when).arg(wanted->keep)
-                                : u"End its schedule; its backups stay"_s,
-                       [&cluster, server](const Step&) { return applySchedule(cluster, server); }});
+        if (cluster.holdsCluster(server) && cluster.found.value(server).problemOfDisk().isEmpty())
+            timers.append(
+                timerTask(cluster, server, isChosen ? duty : u"End its schedule; its backups stay"_s));
+        else
+            job.addNote(u"%1 cannot be changed now. It follows with the next job, such as \"ringctl cluster "
+                        "start\"."_s.arg(server));
     }
     job.addTogether(timers);
     if (!job.hasSteps())
-        job.add({{}, u"Note in the record that there is no schedule"_s, [&cluster](const Step&) {
-                     return cluster.save();
-                 }});
+        job.add({{}, u"Note it in the record"_s, [&cluster](const Step&) { return cluster.save(); }});
     return {};
 }
 
 Result<void> planBackup(ManagedCluster& cluster)
 {
-    return backupServerOf(cluster, cluster.record.backup.value_or(BackupSchedule()).server)
-        .map([&](const QString& server) {
-            cluster.job.add({server, u"Back up the whole cluster, and verify the backup"_s,
-                             [&cluster, server](const Step&) {
-                                 return cluster.agent(server).call({u"back_up"_s},
-                                                                   {.timeout = backupTimeout});
-                             }});
-            noteWhereBackupsAre(cluster, server);
-        });
+    Job& job = cluster.job;
+    BackupSchedule schedule = cluster.record.backup.value_or(BackupSchedule());
+    schedule.servers.removeIf([&](const QString& server) {
+        const QString obstacle = obstacleToBackup(cluster, server);
+        if (!obstacle.isEmpty())
+            job.addNote(u"%1 makes no backup now. %2"_s.arg(server, obstacle));
+        return !obstacle.isEmpty();
+    });
+    if (schedule.servers.isEmpty()) {
+        const Result<QString> substitute = firstServerWithout(obstacleToBackup, cluster);
+        if (!substitute)
+            return tl::make_unexpected(substitute.error());
+        schedule = {.servers = {*substitute}}; // it need not have what the user's command needs
+    }
+    job.add({{}, u"Bring the record on the servers up to date"_s, [&cluster](const Step&) {
+                 return cluster.save();
+             }});
+    const QString text = schedule.handTo.isEmpty()
+                             ? u"Back up the whole cluster, and verify the backup"_s
+                             : u"Back up the whole cluster, verify the backup, and hand it over"_s;
+    QList<Job::Task> backups;
+    for (const QString& server : std::as_const(schedule.servers)) {
+        backups.append({server, text, [&cluster, server](const Step&) {
+                            return cluster.agent(server).call({u"back_up"_s}, {.timeout = backupTimeout});
+                        }});
+    }
+    job.addTogether(backups);
+    noteWhereBackupsAre(cluster, schedule.servers, schedule.handTo);
+    return {};
 }
 
 void addMoveOfSchedule(ManagedCluster& cluster, const NodeRecord& retiring)
 {
-    if (!cluster.record.backup || cluster.record.backup->server != retiring.server)
+    if (!BackupDuty(cluster.record, retiring.server).needsTimer())
         return;
     cluster.job.addNote(u"The backups on %1 stay there."_s.arg(retiring.server));
-    cluster.job.add(
-        {{}, u"Keep the schedule of backups on a server of the cluster"_s, [&cluster, retiring](const Step&) {
-             return !cluster.record.backup
-                        ? Result<void>()
-                        : serverForTimer(cluster, retiring).and_then([&](const QString& server) {
-                              return moveSchedule(cluster, server);
-                          });
-         }});
+    cluster.job.add({{},
+                     u"Keep the schedule of backups on servers of the cluster"_s,
+                     [&cluster, retiring](const Step&) { return moveSchedule(cluster, retiring); }});
+}
+
+Result<void> resumeSchedule(ManagedCluster& cluster, BackupSchedule schedule)
+{
+    const qsizetype count = std::exchange(schedule.servers, {}).size();
+    return serversWithTimers(cluster, cluster.record.servers(), count)
+        .and_then([&](const QStringList& servers) { return extendSchedule(cluster, schedule, servers); });
+}
+
+bool lacksTimer(const ManagedCluster& cluster, const QString& server)
+{
+    return BackupDuty(cluster.record, server).needsTimer() && !cluster.found.value(server).hasTimer;
 }
 
 Result<void> applySchedule(const ManagedCluster& cluster, const QString& server)
 {
-    const std::optional<BackupSchedule>& schedule = cluster.record.backup;
-    const Result<QString> calendar =
-        schedule && schedule->server == server ? calendarOf(schedule->when) : QString();
-    return calendar.and_then([&](const QString& text) {
-        return cluster.agent(server).call({u"set_timer"_s, text});
-    });
+    Result<void> set = cluster.agent(server).call(BackupDuty(cluster.record, server).timerCall());
+    if (set || set.error().code != ErrorCode::Conflict)
+        return set;
+    cluster.job.addNote(set.error().message); // the nodes must start all the same
+    return {};
 }
 
 } // namespace ringmaster

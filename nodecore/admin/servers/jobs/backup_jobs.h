@@ -1,20 +1,24 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The jobs Schedule and BackUp. A timer of systemd on one server runs scripts/run_backup.sh.
+// The jobs Schedule and BackUp. Each server of the schedule has a timer of systemd that runs
+// scripts/run_backup.sh. Every ManagedCluster::save() makes the timers fit the record.
 #pragma once
 
 #include "nodecore/admin/servers/jobs/managed_cluster.h"
 
 namespace ringmaster {
 
-// Returns BackupSchedule::when as systemd's OnCalendar, or fails with examples.
-[[nodiscard]] Result<QString> calendarOf(const QString& when);
-
 [[nodiscard]] Result<void> planSchedule(ManagedCluster& cluster);
 [[nodiscard]] Result<void> planBackup(ManagedCluster& cluster);
 
-// If the backups run on the server of this node, and no other node is there, adds a step that moves them.
+// If the server of this node makes backups, adds a step that passes the duty on with the server's last node.
 void addMoveOfSchedule(ManagedCluster& cluster, const NodeRecord& retiring);
-// Sets the server's timer, or removes it if the record names another server.
+// Gives the schedule to as many servers as it names, where they can have a timer, and begins their first
+// backups. For a step after the installation of the servers.
+[[nodiscard]] Result<void> resumeSchedule(ManagedCluster& cluster, BackupSchedule schedule);
+
+// True if the server had no timer when the job began, and needs one.
+bool lacksTimer(const ManagedCluster& cluster, const QString& server);
+// For a server that has just got lingering. A timer that cannot be set becomes a note.
 [[nodiscard]] Result<void> applySchedule(const ManagedCluster& cluster, const QString& server);
 
 } // namespace ringmaster

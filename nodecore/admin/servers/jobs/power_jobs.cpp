@@ -23,9 +23,8 @@ Job::Task absentNodeTask(const ProcessStatus& process)
 bool lacksSupervision(const ManagedCluster& cluster, const QString& server)
 {
     const ServerFindings found = cluster.found.value(server);
-    const bool wantsTimer = cluster.record.backup && cluster.record.backup->server == server;
     return cluster.holdsCluster(server) && found.hasSystemd &&
-           (found.hasTimer != wantsTimer ||
+           (lacksTimer(cluster, server) ||
             std::ranges::any_of(cluster.record.nodesOn(server), [&](const NodeRecord& node) {
                 return !cluster.processOf(node).returnsAfterReboot;
             }));

@@ -8,6 +8,7 @@
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
 #include "nodecore/admin/servers/jobs/placement.h"
 #include "nodecore/admin/servers/jobs/power_jobs.h"
+#include "nodecore/admin/servers/jobs/rebuild_job.h"
 #include "nodecore/admin/servers/jobs/rolling_jobs.h"
 #include "nodecore/admin/servers/node_settings.h"
 #include "nodecore/admin/servers/record_json.h"
@@ -97,7 +98,7 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
     using enum JobKind;
     switch (cluster.job.request.kind) {
     case Create:
-        return planCreation(cluster);
+        return planSuccession(cluster);
     case Start:
         return planStart(cluster);
     case Rejoin:
@@ -146,13 +147,16 @@ Result<void> openFor(ManagedCluster& cluster)
     if (const auto stored = ClusterRecord::read(cluster.folder);
         request.kind == JobKind::Continue && stored && stored->unfinished)
         request.installed = stored->unfinished->installed;
-    return cluster.open().and_then([&] { return cluster.checkLocks(); }).and_then([&] {
-        return settleRequest(request, cluster).and_then([&] {
-            const bool mayFindNone = request.kind == JobKind::Create || request.kind == JobKind::Adopt ||
-                                     request.kind == JobKind::Destroy;
-            return mayFindNone ? Result<void>() : cluster.checkAnyPresent();
+    return cluster.open()
+        .and_then([&] { return forgetLostCluster(cluster); })
+        .and_then([&] { return cluster.checkLocks(); })
+        .and_then([&] {
+            return settleRequest(request, cluster).and_then([&] {
+                const bool mayFindNone = request.kind == JobKind::Create || request.kind == JobKind::Adopt ||
+                                         request.kind == JobKind::Destroy;
+                return mayFindNone ? Result<void>() : cluster.checkAnyPresent();
+            });
         });
-    });
 }
 
 Result<void> runPlannedJob(ManagedCluster& cluster)
@@ -188,7 +192,8 @@ Result<void> runPlannedJob(ManagedCluster& cluster)
 Result<void> runServerJob(Job& job, const QString& folder, ServerShell& shell, const PlanReady& planReady)
 {
     ManagedCluster cluster(folder, shell, job);
-    return checkRequest(job.request)
+    return completeRebuildRequest(cluster)
+        .and_then([&] { return checkRequest(job.request); })
         .and_then([&] { return openFor(cluster); })
         .and_then([&] { return planServerJob(cluster, shell); })
         .and_then([&] { return planReady() ? runPlannedJob(cluster) : Result<void>(); });

@@ -42,7 +42,7 @@ start_keeper() { setsid /bin/sh "$folder/$1/run" keep </dev/null >/dev/null 2>&1
 start_node() {
     enter_for_node "$1"
     before=$(marked "$1/process")
-    rm -f "$1/down"
+    [ ! -L "$1/down" ] || { rm -f "$1/down" && sync "$1" 2>/dev/null; } # or a power cut would bring the mark back
     find_process "$1"
     if [ -n "$pid" ]; then
         [ -n "$before" ] || start_keeper "$1" # an earlier release has started the node, without a supervisor
@@ -85,10 +85,48 @@ signal_node() {
 # The words of a unit file have escapes of their own.
 unit_word() { printf '"%s"' "$(printf '%s' "$1" | sed 's/[\\"]/\\&/g; s/%/%%/g; s/\$/$$/g')"; }
 
+# once_mounted SCRIPT ARGUMENT...: prints the ExecStart of a script in the cluster's folder. The folder's disk may be mounted long
+# after the account's units start. A server that only shares the account's home does not have the script.
+once_mounted() {
+    # shellcheck disable=SC2016 # the unit's shell expands these
+    wait_and_run='until [ -L "$1/cluster.id" ]; do sleep 2; done; cd "$1" || exit; [ "$(readlink cluster.id)" = "$2" ] && [ -f "$3" ] || exit 0; shift 2; exec /bin/sh "$@"'
+    printf /bin/sh
+    for word in -c "$wait_and_run" ringmaster "$folder" "$cluster" "$@"; do printf ' %s' "$(unit_word "$word")"; done
+}
+
+# put_unit FILE TEXT: succeeds if that has changed the unit.
+put_unit() {
+    [ "$(cat "$units/$1" 2>/dev/null && echo .)" != "$2." ] || return 1
+    put "$units/$1" "$2"
+}
+
+put_node_unit() {
+    put_unit "$unit-$1.service" "[Unit]
+Description=Ringmaster node $1
+StartLimitIntervalSec=0
+
+[Service]
+ExecStart=$(once_mounted "$folder/$1/run")
+Restart=on-failure
+RestartSec=1
+RestartPreventExitStatus=2 3 5 6 7
+TimeoutStopSec=90
+
+[Install]
+WantedBy=default.target
+"
+}
+
+# renew_unit NODE: replaces the unit of an earlier release, if it can. The node keeps running.
+renew_unit() {
+    [ -f "$units/$unit-$1.service" ] || return 0
+    (put_node_unit "$1" && systemctl --user daemon-reload) >/dev/null 2>&1 || true
+}
+
 # remove_unit FILE...
 remove_unit() {
     for file in "$@"; do
-        [ -f "$units/$file" ] || continue
+        [ -f "$units/$file" ] || [ -L "$units/timers.target.wants/$file" ] || continue
         systemctl --user disable --now "$file" >/dev/null 2>&1
         rm -f "${XDG_DATA_HOME:-$HOME/.local/share}/systemd/timers/stamp-$file"
         rm -f "$units/$file" "$units/default.target.wants/$file" "$units/timers.target.wants/$file"
@@ -108,54 +146,10 @@ supervise() {
     fi
     mkdir -p "$units"
     for node in "$@"; do
-        put "$units/$unit-$node.service" "[Unit]
-Description=Ringmaster node $node
-# Several servers may share the account's home.
-ConditionPathExists=$(printf '%s' "$folder/$node/run" | sed 's/%/%%/g')
-StartLimitIntervalSec=0
-
-[Service]
-ExecStart=/bin/sh $(unit_word "$folder/$node/run")
-Restart=on-failure
-RestartSec=1
-RestartPreventExitStatus=2 3 5 6 7
-TimeoutStopSec=90
-
-[Install]
-WantedBy=default.target
-"
+        put_node_unit "$node"
         systemctl --user --quiet enable "$unit-$node.service" || exit
     done
 }
-
-# set_timer CALENDAR: empty ends the schedule of backups.
-set_timer() {
-    enter
-    if [ -z "$1" ]; then
-        remove_unit "$unit.backup.timer" "$unit.backup.service"
-        return
-    fi
-    can_use_systemd || die "Backups on a schedule need systemd with lingering."
-    put "$units/$unit.backup.service" "[Unit]
-Description=Backup of a Ringmaster cluster
-
-[Service]
-Type=oneshot
-ExecStart=/bin/sh $(unit_word "$folder/backup/run")
-Nice=10
-"
-    put "$units/$unit.backup.timer" "[Timer]
-OnCalendar=$1
-AccuracySec=1s
-Persistent=true
-
-[Install]
-WantedBy=timers.target
-"
-    systemctl --user --quiet enable "$unit.backup.timer" && systemctl --user restart "$unit.backup.timer"
-}
-
-back_up() { enter && { /bin/sh backup/run || die "$(tail -n 1 backup/words)"; }; }
 
 # listen_on BUILD ENDPOINT...: answers the other servers' check of the ports, until stop_listening.
 listen_on() {

@@ -39,13 +39,6 @@ put_node() {
     [ "$(marked "$1/build")" = "../builds/$3" ] || mark "$1/build" "../builds/$3"
 }
 
-# put_backup OPTIONS SCRIPT
-put_backup() {
-    mkdir -p backup || exit
-    put backup/options "$1"
-    put backup/run "$2"
-}
-
 # put_key NODE KEY CERTIFICATE
 put_key() {
     enter
@@ -109,7 +102,7 @@ remove_node() {
 leave_server() {
     stop_listening
     for node in */cluster.name; do [ ! -f "$node" ] || return 0; done
-    set_timer ''
+    end_timer
     made=$(marked made)
     rm -rf builds backup
     rm -f cluster.json cluster.json.new cluster.revision made job.lock cluster.id

@@ -46,7 +46,7 @@ look() {
     for node in */cluster.name; do
         case ${node%/*} in *[!A-Za-z0-9._-]*) ;; *) look_at_node "${node%/*}" ;; esac
     done
-    [ ! -f "$units/$unit.backup.timer" ] || tell timer
+    [ ! -e backup/timer ] && [ ! -f "$units/$unit.backup.timer" ] || tell timer
     tell backup "$(marked backup/result)"
     [ ! -f backup/words ] || tell_lines backup.words <backup/words
 }

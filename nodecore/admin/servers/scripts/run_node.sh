@@ -21,6 +21,8 @@ fi
 
 exec 9<. && flock 9
 find_process .
+# A power cut in a restart has left the mark, and nobody wants the node to stay down.
+[ "$(marked down)" != restarting ] || [ "$boot" = "$(this_boot)" ] || rm -f down
 [ -z "$pid" ] && [ ! -L down ] || exit 0
 # Sets $generation, and the arguments.
 # shellcheck source=/dev/null

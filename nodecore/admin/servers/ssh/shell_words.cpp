@@ -38,4 +38,9 @@ QString shellCommand(const QStringList& words)
     return quoted.join(u' ');
 }
 
+QString shellVariable(const char* name, const QString& value)
+{
+    return QLatin1StringView(name) + u'=' + shellQuoted(value) + u'\n';
+}
+
 } // namespace ringmaster

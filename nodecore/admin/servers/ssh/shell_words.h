@@ -12,5 +12,7 @@ namespace ringmaster {
 QString shellQuoted(const QString& word);
 // The words, each quoted if necessary.
 QString shellCommand(const QStringList& words);
+// A line that sets the variable to exactly this text.
+QString shellVariable(const char* name, const QString& value);
 
 } // namespace ringmaster

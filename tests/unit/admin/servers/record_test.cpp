@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The rules of jobs on servers that need no server.
 #include "nodecore/admin/launch/local/cluster_file.h"
-#include "nodecore/admin/servers/jobs/backup_jobs.h"
+#include "nodecore/admin/servers/backup_schedule.h"
 #include "nodecore/admin/servers/jobs/placement.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_settings.h"
@@ -22,7 +22,8 @@ private Q_SLOTS:
         ClusterRecord record = sample();
         record.sshConfig = u"/etc/other"_s;
         record.aliases = {{u"db1"_s, u"op@db1"_s}};
-        record.backup = {.server = u"db2"_s, .when = u"hourly"_s, .keep = 3};
+        record.backup = {
+            .servers = {u"db2"_s, u"db1"_s}, .when = u"hourly"_s, .keep = 3, .handTo = u"true"_s};
         record.unfinished = {.kind = JobKind::Add,
                              .servers = {u"db4"_s},
                              .zones = {u"a"_s},
