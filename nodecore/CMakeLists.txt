@@ -19,7 +19,7 @@ target_sources(ringmaster_base PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/build.cpp")
 ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto
     HOT . index membership node repair request storage strict+repair/reaping version/checksum.cpp)
 
-ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)
+ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT . COLD health)
 
 ringmaster_group(io HEADERS network USES ringmaster_engine Qt6::Network Qt6::Sql Abseil::btree PRIVATELY OpenSSL::SSL
     HOT . sqlite+files sqlite/segments+tls)
@@ -30,7 +30,7 @@ ringmaster_optional(server Avro::C WITH bitacora/avro/ WITHOUT avro_absent.cpp)
 ringmaster_group(server HEADERS network USES ringmaster_io ringmaster_protocol Qt6::HttpServer
     PRIVATELY "${RINGMASTER_ARGON2}" Lua::lua OpenSSL::Crypto ${server_libraries} EXCLUDE ${server_excluded}
     HOT api http+access+host api/resp+api/backup
-    COLD .+api/accounts api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
+    COLD .+api/accounts health api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
 
 ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Qt6::WebSockets PRIVATELY dtl::dtl
     HOT batch+listing+merge+watch+call_options.cpp+client_json.cpp+node_client.cpp
@@ -38,7 +38,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 
 ringmaster_group(admin HEADERS network USES ringmaster_client PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}"
     HOT bulk
-    COLD . servers servers/jobs servers/ssh+servers/bundle)
+    COLD . health servers servers/jobs servers/ssh+servers/bundle)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history

@@ -3,6 +3,7 @@
 
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/cluster/redis_command.h"
+#include "app/ringctl/health/health_command.h"
 #include "app/ringctl/keys/index_commands.h"
 #include "app/ringctl/keys/strict_commands.h"
 #include "app/ringctl/keys/update_commands.h"
@@ -33,9 +34,9 @@ const QList<Group>& groups()
         {u"Strict keys: locks, counters and unique names"_s, strictCommands()},
         {u"Following changes"_s, watchCommands()},
         {u"Indexes, for keys in order"_s, indexCommands()},
-        {u"State and maintenance"_s, statusCommands() + latencyCommands() + hintCommands() + traceCommands() +
-                                         recordCommands() + repairCommands() + scrubCommands() +
-                                         benchCommands()},
+        {u"State and maintenance"_s, healthCommands() + statusCommands() + latencyCommands() +
+                                         hintCommands() + traceCommands() + recordCommands() +
+                                         repairCommands() + scrubCommands() + benchCommands()},
         {u"Backups"_s, backupCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},

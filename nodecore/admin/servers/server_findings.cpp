@@ -85,8 +85,6 @@ void takeExamination(ServerFindings& found, const ToldFacts& told)
     found.folder = told.line(u"folder"_s);
     found.kernel = told.line(u"kernel"_s);
     found.architecture = told.line(u"architecture"_s);
-    found.reachedAt = told.line(u"reached"_s);
-    found.addresses = told.line(u"addresses"_s).split(u' ', Qt::SkipEmptyParts);
     found.lackingTools = told.lines(u"lacks"_s);
     found.installed = told.line(u"installed"_s);
     found.installedVersion = told.line(u"says"_s);
@@ -173,7 +171,11 @@ ServerFindings findingsFrom(const QString& server, const ToldFacts& told)
                     .answers = true,
                     .system = told.line(u"system"_s).trimmed(),
                     .diskBytes = blocks.captured(1).toLongLong() * 1024,
-                    .freeBytes = blocks.captured(2).toLongLong() * 1024};
+                    .freeBytes = blocks.captured(2).toLongLong() * 1024,
+                    .reachedAt = told.line(u"reached"_s),
+                    .addresses = told.line(u"addresses"_s).split(u' ', Qt::SkipEmptyParts),
+                    .revision = told.line(u"revision"_s).toLongLong(),
+                    .isLocked = !told.line(u"lock"_s).isEmpty()};
     if (const QString result = told.line(u"backup"_s); !result.isEmpty())
         found.status.lastBackup = {.ended =
                                        QDateTime::fromSecsSinceEpoch(result.section(u' ', 1).toLongLong()),

@@ -44,8 +44,6 @@ struct ServerFindings {
     QString folder; // absolute
     QString kernel;
     QString architecture;
-    QString reachedAt; // the address at which ssh has arrived
-    QStringList addresses;
     QStringList lackingTools;
     QString installed;        // the path of the ringnode that was asked for; empty if there is none
     QString installedVersion; // its answer to --version

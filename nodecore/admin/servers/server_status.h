@@ -56,6 +56,10 @@ struct ServerStatus {
     qint64 freeBytes = 0;
     QList<ProcessStatus> nodes = {};
     std::optional<BackupResult> lastBackup = {};
+    QString reachedAt = {};     // the address at which ssh has arrived
+    QStringList addresses = {}; // all that it has
+    qint64 revision = 0;        // of its copy of the record
+    bool isLocked = false;      // a job runs
     friend bool operator==(const ServerStatus&, const ServerStatus&) = default;
 };
 

@@ -129,6 +129,7 @@ OutsideStats HttpServer::Impl::outside() const
     stats.routes = m_router.figures();
     stats.events = &m_eventMeter;
     stats.feed = m_feed.stats();
+    stats.writeFindings = m_options.writeFindings;
     if (m_options.outboxes)
         stats.outboxes = m_options.outboxes();
     if (m_options.kafka)

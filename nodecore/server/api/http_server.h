@@ -69,6 +69,7 @@ struct HttpServerOptions {
     // For the statistics; may be empty.
     std::function<std::optional<KafkaStats>()> kafka;
     std::function<const RespNotices*()> redis;
+    std::function<void(MetricWriter&)> writeFindings; // for the metrics; may be empty
     // Must outlive the server. Null: the log cannot be read over HTTP.
     const RecentLog* log = nullptr;
     // The node's clock; must outlive the server. Null: listings of traces do not say what time it is.

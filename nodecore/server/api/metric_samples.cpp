@@ -3,6 +3,7 @@
 // shape, or that /api/v1/ring and /api/v1/members show.
 #include "nodecore/base/build.h"
 #include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/health/node_report.h"
 #include "nodecore/protocol/words/error_word.h"
 #include "nodecore/server/api/event_meter.h"
 #include "nodecore/server/api/kafka_figures.h"
@@ -125,6 +126,11 @@ void writeRingMetrics(MetricWriter& to, const NodeHealth& node)
     writeGauge(to, "slots_unwritable",
                "Slots, out of 65 536, whose keys cannot be written through this node.",
                availability.unwritableSlots);
+    const FailingSlots failing = FailingSlots::of(availability);
+    writeGauge(to, "slots_strict_unavailable", "Slots, out of 65 536, whose strict keys lack a majority.",
+               failing.strictKeys);
+    writeGauge(to, "slots_unlistable", "Slots, out of 65 536, for which ranges and listings fail.",
+               failing.ranges);
     writeGauge(to, "slots_held", "Slots, out of 65 536, that this node is a replica of.",
                node.ring().replicaSlots(node.id()));
     writeGauge(to, "ring_changing", "1 while a member joins, leaves or moves, or N, R or W change.",
@@ -222,6 +228,8 @@ void writeMetrics(MetricWriter& to, const NodeHealth& node, const OutsideStats& 
         writeKafkaMetrics(to, *outside.kafka);
     writeRoutes(to, outside.routes);
     writeOutboxes(to, outside.outboxes);
+    if (outside.writeFindings)
+        outside.writeFindings(to);
 }
 
 QByteArray metricsText(const NodeHealth& node, const OutsideStats& outside)

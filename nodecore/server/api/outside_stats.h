@@ -13,6 +13,7 @@
 
 namespace ringmaster {
 
+class MetricWriter;
 struct EventMeter;
 
 struct PeersOutside {
@@ -52,6 +53,7 @@ struct OutsideStats {
     const RespNotices* redis = nullptr; // null: the node has no Redis port
     std::vector<RouteFigures> routes;
     StoreCounters store;
+    std::function<void(MetricWriter&)> writeFindings; // may be empty
 };
 
 } // namespace ringmaster

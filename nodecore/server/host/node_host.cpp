@@ -13,6 +13,8 @@
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "nodecore/server/api/resp/server.h"
 #include "nodecore/server/discovery/discovery.h"
+#include "nodecore/server/health/health_services.h"
+#include "nodecore/server/host/announced_address.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/host/node_faults.h"
 #include "nodecore/server/host/process_stats.h"
@@ -23,7 +25,6 @@
 #include "nodecore/server/host/upgrade/upgrade_routes.h"
 #include "nodecore/server/kafka/kafka_log.h"
 
-#include <QSysInfo>
 #include <QTimer>
 
 #include <algorithm>
@@ -76,6 +77,7 @@ public:
     std::unique_ptr<ClusterProtocol> protocol;
     std::unique_ptr<SetAsideMerge> merge;
     std::unique_ptr<HttpServer> http;
+    std::unique_ptr<HealthServices> findings;
     std::unique_ptr<ClientPort> avro;  // null: disabled
     std::unique_ptr<RespServer> redis; // null: disabled
 
@@ -85,13 +87,16 @@ private:
     Result<void> listenToPeers();
     Result<void> openChangeLog();
     Result<void> controlAccess();
+    void serveHttp();
     void serveUpgrades(VersionInUse inUse);
     Result<void> serveAvro();
     Result<void> serveRedis();
     void startDiscovery();
     void receiveDatagram(const QString& from, QByteArrayView datagram);
-    Result<HostPort> takeHttpPort(std::optional<ReservedPort>& reserved) const;
-    QString announced(const HostPort& listening) const;
+    QString announced(const HostPort& listening) const
+    {
+        return announcedAddress(listening, options.advertisedHost);
+    }
     NodePorts ports();
     std::optional<MonoTime> nextDue() const;
     void runDueTimers();
@@ -135,33 +140,6 @@ NodeHost::Impl::~Impl()
 {
     datagrams.setReceiver({});
     transport.attach(nullptr);
-}
-
-// Returns the HTTP port. If any port may be used, reserves a free one until the server starts.
-Result<HostPort> NodeHost::Impl::takeHttpPort(std::optional<ReservedPort>& reserved) const
-{
-    auto address = HostPort::parse(options.node.httpAddress);
-    if (!address || address->port != 0)
-        return address;
-    const auto resolved = address->resolved();
-    if (!resolved)
-        return tl::make_unexpected(resolved.error());
-    auto port = ReservedPort::on(*resolved);
-    if (!port)
-        return tl::make_unexpected(port.error());
-    address->port = port->port();
-    reserved.emplace(std::move(*port));
-    return address;
-}
-
-QString NodeHost::Impl::announced(const HostPort& listening) const
-{
-    const QHostAddress numeric(listening.host);
-    const bool isWildcard = numeric == QHostAddress::AnyIPv4 || numeric == QHostAddress::AnyIPv6;
-    QString announcedHost = isWildcard ? QSysInfo::machineHostName() : listening.host;
-    if (!options.advertisedHost.isEmpty())
-        announcedHost = options.advertisedHost;
-    return HostPort{announcedHost, listening.port}.toString();
 }
 
 // Datagrams and links use the same port number, so it must be free for both.
@@ -210,7 +188,7 @@ Result<void> NodeHost::Impl::open()
     if (const auto listening = listenToPeers(); !listening)
         return listening;
     std::optional<ReservedPort> reserved;
-    const auto httpAddress = takeHttpPort(reserved);
+    const auto httpAddress = takePort(options.node.httpAddress, reserved);
     const auto peerAddress = HostPort::parse(transport.listeningAddress());
     if (!httpAddress || !peerAddress)
         return tl::make_unexpected(httpAddress ? peerAddress.error() : httpAddress.error());
@@ -234,6 +212,20 @@ Result<void> NodeHost::Impl::open()
     node = std::move(*made);
     if (const auto controlled = controlAccess(); !controlled)
         return controlled;
+    serveHttp();
+    serveUpgrades(*inUse);
+    merge = std::make_unique<SetAsideMerge>(*node, *protocol, log);
+    http->add(storeRoutes({.node = *node, .merge = *merge, .dataFolder = options.dataFolder}));
+    auto listening = http->listen(httpAddress->toString());
+    if (listening && !options.avroAddress.isEmpty())
+        listening = serveAvro();
+    if (listening && !options.redisAddress.isEmpty())
+        listening = serveRedis();
+    return listening;
+}
+
+void NodeHost::Impl::serveHttp()
+{
     HttpServerOptions httpOptions = options.http;
     httpOptions.makeStream = doors->forHttp();
     httpOptions.tls = options.tls;
@@ -249,16 +241,16 @@ Result<void> NodeHost::Impl::open()
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
+    httpOptions.writeFindings = [this](MetricWriter& to) { findings->writeMetrics(to); };
     http = std::make_unique<HttpServer>(*node, httpOptions);
-    serveUpgrades(*inUse);
-    merge = std::make_unique<SetAsideMerge>(*node, *protocol, log);
-    http->add(storeRoutes({.node = *node, .merge = *merge, .dataFolder = options.dataFolder}));
-    auto listening = http->listen(httpAddress->toString());
-    if (listening && !options.avroAddress.isEmpty())
-        listening = serveAvro();
-    if (listening && !options.redisAddress.isEmpty())
-        listening = serveRedis();
-    return listening;
+    findings = std::make_unique<HealthServices>(HealthServices::Ports{.node = *node,
+                                                                      .access = *access,
+                                                                      .http = *http,
+                                                                      .clock = ports().clock,
+                                                                      .log = log,
+                                                                      .security = httpOptions.security,
+                                                                      .tls = options.tls,
+                                                                      .dataFolder = options.dataFolder});
 }
 
 Result<void> NodeHost::Impl::controlAccess()
@@ -337,6 +329,7 @@ void NodeHost::Impl::start()
     protocol->start();
     node->start();
     transport.attach(this);
+    findings->start();
     if (options.discovery)
         startDiscovery();
     datagrams.setReceiver(

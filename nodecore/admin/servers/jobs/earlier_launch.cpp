@@ -43,14 +43,15 @@ Result<void> recordNodesOf(ManagedCluster& cluster, const ServerFindings& server
                 ErrorCode::Conflict,
                 u"%1 is on two of these servers. Name each server once, and leave out those of other clusters."_s
                     .arg(name));
-        record.nodes.append({.name = name,
-                             .phase = NodeRecord::Phase::Member,
-                             .server = server.status.server,
-                             .folder = server.folder,
-                             .address = request.addresses.value(server.status.server, server.reachedAt),
-                             .place = place,
-                             .zone = u"zone%1"_s.arg(numberInName(names.first())),
-                             .build = build.id});
+        record.nodes.append(
+            {.name = name,
+             .phase = NodeRecord::Phase::Member,
+             .server = server.status.server,
+             .folder = server.folder,
+             .address = request.addresses.value(server.status.server, server.status.reachedAt),
+             .place = place,
+             .zone = u"zone%1"_s.arg(numberInName(names.first())),
+             .build = build.id});
         const Result<ToldFacts> identity =
             cluster.agent(server.status.server).ask({u"read_identity"_s, name});
         if (!identity)

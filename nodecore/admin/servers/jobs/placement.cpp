@@ -66,7 +66,7 @@ QList<Site> sitesOf(ManagedCluster& cluster)
         const QList<NodeRecord> there = cluster.record.nodesOn(site.server);
         if (site.address.isEmpty())
             site.address = there.isEmpty() || !cluster.holdsCluster(site.server)
-                               ? cluster.found.value(site.server).reachedAt
+                               ? cluster.found.value(site.server).status.reachedAt
                                : there.first().address;
         // Replicas of a key then go to different servers first.
         if (site.zone.isEmpty() && hasZones)

@@ -70,7 +70,7 @@ Result<void> checkWhileListening(const ManagedCluster& cluster, const EndpointsB
         else if (said.startsWith("cannot-listen "_L1))
             problems.append(u"%1 cannot listen on %2 (%3). Name one of its own addresses: %4."_s.arg(
                 server, said.section(u' ', 1, 1).mid(4), said.section(u' ', 2),
-                cluster.found.value(server).addresses.join(u", "_s)));
+                cluster.found.value(server).status.addresses.join(u", "_s)));
     }
     if (!problems.isEmpty())
         return allOf(problems, ErrorCode::Conflict);

@@ -102,7 +102,7 @@ QString problemOfSharedServers(const QList<NodeRecord>& nodes, int replicas)
 QString problemOfLink(const QStringList& from, const ServerFindings& to, const QString& endpoint)
 {
     const QString address = endpoint.section(u':', 1, -2).remove(u'[').remove(u']');
-    QStringList others = to.addresses;
+    QStringList others = to.status.addresses;
     others.removeAll(address);
     const QString problem =
         u"%1 cannot reach %2 at %3, %4 port %5. Open that port between the servers."_s.arg(

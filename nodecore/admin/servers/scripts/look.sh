@@ -35,6 +35,8 @@ look() {
     # shellcheck source=/dev/null
     tell system "$(. /etc/os-release 2>/dev/null && echo "${NAME%% GNU/Linux} ${VERSION_ID-}")"
     tell account "$(id -un)"
+    tell reached "$(echo "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
+    tell addresses "$(hostname -I 2>/dev/null)"
     ! has_systemd || tell systemd
     ! lingers || tell lingers
     nearest=$folder
@@ -42,6 +44,8 @@ look() {
     tell disk "$(df -Pk "$nearest" | tail -n 1)"
     cd "$folder" 2>/dev/null || return 0
     tell id "$(marked cluster.id)"
+    tell revision "$(marked cluster.revision)"
+    tell lock "$(lock_holder)"
     [ ! -f cluster.json ] || [ "$(marked cluster.revision)" = "$1" ] || tell_lines record <cluster.json
     for node in */cluster.name; do
         case ${node%/*} in *[!A-Za-z0-9._-]*) ;; *) look_at_node "${node%/*}" ;; esac
@@ -55,8 +59,6 @@ look() {
 examine() {
     tell kernel "$(uname -s)"
     tell architecture "$(uname -m)"
-    tell reached "$(echo "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
-    tell addresses "$(hostname -I 2>/dev/null)"
     for tool in tar gzip sha256sum flock setsid sed; do command -v $tool >/dev/null || tell lacks $tool; done
     program=$(command -v "$1") && case $program in /*) ;; *) program=$PWD/$program ;; esac
     [ -z "$program" ] || { tell installed "$program" && "$program" --version 2>&1 | tell_lines says; }
@@ -73,7 +75,6 @@ examine() {
             case $entry in lost+found | backups | backups-until-*) ;; *) [ ! -e "$entry" ] || tell entry "$entry" ;; esac
         done
         for build in builds/*/bundle.txt; do [ ! -f "$build" ] || tell build "$(basename "${build%/*}")"; done
-        tell lock "$(lock_holder)"
     fi
     tell time "$(date +%s)"
 }

@@ -1,0 +1,110 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "app/ringctl/health/health_command.h"
+
+#include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/health/health_text.h"
+#include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/output.h"
+#include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/health/health_check.h"
+#include "nodecore/admin/health/server_survey.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/servers/cluster_login.h"
+
+namespace ringmaster::ctl {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Those of the plugins of Nagios, which most monitoring programs follow.
+enum class HealthExit : int { Ok, Warning, Critical, Unknown };
+
+ExitCode exitWith(HealthExit code)
+{
+    return static_cast<ExitCode>(code);
+}
+
+ExitCode showHealth(const Invocation& in, const Health& health)
+{
+    if (in.json)
+        printJson(healthJson(health, in.folder));
+    else
+        print(healthText(health, in.folder));
+    if (health.severity() == FindingSeverity::Critical)
+        return exitWith(HealthExit::Critical);
+    return exitWith(health.severity() == FindingSeverity::Warning ? HealthExit::Warning : HealthExit::Ok);
+}
+
+ExitCode failToCheck(const Invocation& in, const Error& error)
+{
+    fail(error, in.json);
+    return exitWith(HealthExit::Unknown);
+}
+
+Health awaitHealth(const QList<QUrl>& nodes, const ManagerView& view)
+{
+    NodeClient client(nodes);
+    return await<Health>([&](QObject* context, auto done) { checkHealth(client, view, {}, context, done); })
+        .value_or(Health());
+}
+
+ExitCode healthOnServers(Invocation in)
+{
+    const Result<ClusterRecord> record = ClusterRecord::read(in.folder);
+    if (!record)
+        return failToCheck(in, record.error());
+    in.shell = terminalShell(record->sshConfig);
+    const ManagerView view = surveyServers(*in.shell, in.folder, *record);
+    in.nodes = view.record.value_or(*record).urls();
+    // A login that has expired is a finding.
+    const bool hasExpired =
+        view.loginExpires.isValid() && view.loginExpires <= QDateTime::currentDateTimeUtc();
+    if (const Result<void> used = useCredentials(in, PasswordPrompt::Allowed); !used && !hasExpired)
+        return failToCheck(in, used.error());
+    return showHealth(in, awaitHealth(in.nodes, view));
+}
+
+ExitCode healthInFolder(const Invocation& in)
+{
+    const Result<std::optional<ClusterFile>> file = ClusterFile::read(in.folder);
+    if (!file)
+        return failToCheck(in, file.error());
+    if (!*file) {
+        showHealth(in, healthOfUnknownFolder(in.folder, QDateTime::currentDateTimeUtc()));
+        return exitWith(HealthExit::Unknown);
+    }
+    QList<QUrl> nodes;
+    for (const ClusterFile::Node& node : (*file)->nodes)
+        nodes.append(QUrl(u"http://"_s + node.http));
+    return showHealth(in, awaitHealth(nodes, {}));
+}
+
+ExitCode health(const Invocation& in)
+{
+    if (!in.folder.isEmpty())
+        return ClusterRecord::isIn(in.folder) ? healthOnServers(in) : healthInFolder(in);
+    if (const Result<void> used = useCredentials(in, PasswordPrompt::Allowed); !used)
+        return failToCheck(in, used.error());
+    return showHealth(in, awaitHealth(in.nodes, {}));
+}
+
+} // namespace
+
+QList<Command> healthCommands()
+{
+    return {
+        {.name = u"health"_s,
+         .arguments = {},
+         .summary = u"List what is wrong, with its effect and its remedy."_s,
+         .help =
+             u"The findings stand in the order in which to mend them. With --dir, the servers and processes "
+             "are looked at too, and each remedy is a command; SPARE stands for new servers.\n"
+             "The exit code is that of a monitoring plugin: 0 without a warning, 1 after a warning, 2 if "
+             "requests fail or no node answers, and 3 if the check cannot be made."_s,
+         .options = {},
+         .run = health,
+         .asksNodes = false}};
+}
+
+} // namespace ringmaster::ctl

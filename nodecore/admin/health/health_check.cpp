@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/health/health_check.h"
+
+#include "nodecore/admin/health/manager_facts.h"
+#include "nodecore/client/availability.h"
+#include "nodecore/client/client_json.h"
+#include "nodecore/client/member_calls.h"
+#include "nodecore/client/snapshot_builder.h"
+#include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/protocol/health/health_json.h"
+#include "nodecore/protocol/route.h"
+
+#include <QPointer>
+#include <QTimer>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr std::chrono::seconds healthAnswerTimeout{4};
+
+// Nodes of the release 00c2173e and earlier make no reports, but they name their members and the ring.
+NodeReport reportOfEarlierRelease(const ClusterSnapshot& cluster)
+{
+    const Availability availability = availabilityOf(cluster);
+    NodeReport report{.name = cluster.answeredBy,
+                      .cluster = cluster.cluster,
+                      .replicas = cluster.replicas,
+                      .writeQuorum = cluster.writeQuorum,
+                      .failing = FailingSlots::of(availability),
+                      .isFragile = !availability.critical.isEmpty()};
+    for (const MemberSnapshot& member : cluster.members) {
+        if (member.tokens == 0)
+            continue;
+        report.members.append(member.name);
+        if (!member.reachable)
+            report.silentMs.insert(member.name, member.unreachableMs);
+        else if (!member.takesWrites)
+            report.fullMembers.append(member.name);
+    }
+    return report;
+}
+
+// One call of checkHealth(). It deletes itself at its end.
+class HealthCheck : public QObject {
+public:
+    HealthCheck(NodeClient& client, HealthSnapshot snapshot, QObject* context,
+                std::function<void(Health)> done);
+
+    void askForReports(const QMap<QString, QUrl>& nodes);
+    void askForList();
+
+private:
+    void ask(const QUrl& node, const QByteArray& target, const std::function<void(const NodeResult&)>& take);
+    void answered();
+    void askEarlierRelease();
+    void finish();
+    void finish(const Health& health);
+
+    NodeClient& m_client;
+    HealthSnapshot m_snapshot;
+    QPointer<QObject> m_context;
+    std::function<void(Health)> m_done; // empty after the end
+    int m_awaited = 0;
+    bool m_hasEarlierRelease = false;
+    QTimer m_deadline;
+};
+
+HealthCheck::HealthCheck(NodeClient& client, HealthSnapshot snapshot, QObject* context,
+                         std::function<void(Health)> done)
+    : QObject(&client)
+    , m_client(client)
+    , m_snapshot(std::move(snapshot))
+    , m_context(context)
+    , m_done(std::move(done))
+{
+    m_deadline.setSingleShot(true);
+    connect(&m_deadline, &QTimer::timeout, this, [this] { finish(); });
+}
+
+// The connections outlive the check, because a window checks every few seconds.
+void HealthCheck::ask(const QUrl& node, const QByteArray& target,
+                      const std::function<void(const NodeResult&)>& take)
+{
+    auto* pool = m_client.findChild<NodePool*>(u"health"_s, Qt::FindDirectChildrenOnly);
+    if (pool == nullptr) {
+        pool = new NodePool(&m_client);
+        pool->setObjectName(u"health"_s);
+    }
+    ++m_awaited;
+    pool->send(node, {.method = "GET", .target = target, .headers = {}, .body = {}}, 2 * healthAnswerTimeout,
+               [self = QPointer(this), take](const NodeResult& result) {
+                   if (!self || !self->m_done)
+                       return;
+                   self->m_hasEarlierRelease = self->m_hasEarlierRelease || (result && result->status == 404);
+                   take(result);
+                   self->answered();
+               });
+}
+
+void HealthCheck::askForReports(const QMap<QString, QUrl>& nodes)
+{
+    const QDateTime asked = QDateTime::currentDateTimeUtc();
+    m_deadline.start(nodes.isEmpty() ? std::chrono::seconds(0) : healthAnswerTimeout);
+    for (const auto& [key, value] : nodes.asKeyValueRange()) {
+        const QString name = key;
+        const QUrl url = value;
+        m_snapshot.unheard.insert(name, u"%1 does not answer in time."_s.arg(url.authority()));
+        ask(url, route::report.data(), [this, name, url, asked](const NodeResult& result) {
+            m_snapshot.take(name,
+                            result ? health_json::answerOf(url, result->status, result->body)
+                                   : health_json::silenceOf(url, result.error().detail),
+                            asked);
+        });
+    }
+    // The nodes know since when a finding holds, also if this manager has only just looked.
+    if (m_snapshot.earlier.isEmpty() && !nodes.isEmpty()) {
+        m_client.json(
+            route::findings + u"?cached=true"_s, this, [this](const ClientResult<QJsonObject>& list) {
+                m_snapshot.earlier = healthFrom(list.value_or(QJsonObject())).value_or(Health()).findings;
+                answered();
+            });
+        ++m_awaited;
+    }
+}
+
+void HealthCheck::askForList()
+{
+    m_client.json(route::findings, this, [this](const ClientResult<QJsonObject>& list) {
+        if (const std::optional<Health> health = healthFrom(list.value_or(QJsonObject()))) {
+            finish(*health);
+        } else if (!list && list.error().status == 404) {
+            askEarlierRelease();
+        } else {
+            m_snapshot.unheard.insert({},
+                                      list ? u"The answer is no list of findings."_s : list.error().message);
+            finish();
+        }
+    });
+}
+
+void HealthCheck::answered()
+{
+    if (--m_awaited > 0)
+        return;
+    if (m_hasEarlierRelease && m_snapshot.reports.isEmpty())
+        askEarlierRelease();
+    else
+        finish();
+}
+
+void HealthCheck::askEarlierRelease()
+{
+    m_deadline.start(healthAnswerTimeout);
+    askForMembers(m_client, this, [this](const ClientResult<ClusterSnapshot>& members) {
+        m_client.json(route::ring, this, [this, members](const ClientResult<QJsonObject>& answer) {
+            auto ring = ringFrom(answer.value_or(QJsonObject()));
+            if (members && ring) {
+                SnapshotBuilder cluster;
+                cluster.setMembers(m_client.nodes().first(), *members);
+                cluster.setRing(std::move(*ring));
+                m_snapshot.reports = {reportOfEarlierRelease(cluster.snapshot({}))};
+                for (const QString& member : std::as_const(m_snapshot.reports.first().members))
+                    m_snapshot.unheard.insert(member, health_json::ofEarlierRelease());
+            }
+            finish();
+        });
+    });
+}
+
+void HealthCheck::finish()
+{
+    m_snapshot.now = QDateTime::currentDateTimeUtc();
+    finish(diagnose(m_snapshot));
+}
+
+void HealthCheck::finish(const Health& health)
+{
+    deleteLater();
+    if (const auto done = std::exchange(m_done, {}); done && m_context)
+        done(health);
+}
+
+} // namespace
+
+void checkHealth(NodeClient& client, const ManagerView& view, const QList<Finding>& earlier, QObject* context,
+                 std::function<void(Health)> done)
+{
+    const HealthSnapshot snapshot{.cluster = view.record ? view.record->name : QString(),
+                                  .manager = managerFactsOf(view),
+                                  .earlier = earlier};
+    auto* check = new HealthCheck(client, snapshot, context, std::move(done));
+    if (!snapshot.manager) {
+        check->askForList();
+        return;
+    }
+    // A manager reaches both sides of a split, and asks each node itself.
+    QMap<QString, QUrl> nodes;
+    if (view.record) {
+        for (const NodeRecord& node : view.record->activeNodes())
+            nodes.insert(node.name, node.url());
+    } else {
+        for (const QUrl& url : client.nodes())
+            nodes.insert(url.authority(), url);
+    }
+    check->askForReports(nodes);
+}
+
+} // namespace ringmaster

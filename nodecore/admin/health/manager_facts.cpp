@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/health/manager_facts.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+constexpr qint64 leastFreeBytes = 16 << 20; // below this, a store refuses values
+
+ManagedNode::State managedStateOf(const ProcessStatus& process)
+{
+    using enum ManagedNode::State;
+    switch (process.state) {
+    case ProcessStatus::State::Unknown:
+        break;
+    case ProcessStatus::State::Missing:
+        return Missing;
+    case ProcessStatus::State::Running:
+        return Running;
+    case ProcessStatus::State::Paused:
+        return Paused;
+    case ProcessStatus::State::Stopped:
+    case ProcessStatus::State::Killed:
+        return Stopped;
+    case ProcessStatus::State::Ended:
+        return process.needsRejoin ? Damaged : Ended;
+    }
+    return Unknown;
+}
+
+ManagedNode managedNodeOf(const ProcessStatus& process)
+{
+    return {.name = process.node,
+            .state = managedStateOf(process),
+            .problem = process.problem,
+            .uptimeSeconds = process.uptimeSeconds};
+}
+
+ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, const ClusterRecord& record)
+{
+    const auto process = std::ranges::find(server.nodes, node.name, &ProcessStatus::node);
+    ManagedNode managed =
+        managedNodeOf(process == server.nodes.end() ? ProcessStatus{.node = node.name} : *process);
+    managed.server = node.server;
+    managed.isMember = node.phase == NodeRecord::Phase::Member;
+    managed.certificateExpires = node.certificateExpires();
+    if (managed.state == ManagedNode::State::Unknown || managed.state == ManagedNode::State::Missing)
+        return managed;
+    managed.isServerFull = server.freeBytes < leastFreeBytes;
+    managed.isServerBehind = server.revision < record.revision && !record.unfinished && !server.isLocked;
+    managed.rebootRemedy = process->rebootRemedy;
+    return managed;
+}
+
+} // namespace
+
+std::optional<ManagerFacts> managerFactsOf(const ManagerView& view)
+{
+    ManagerFacts facts;
+    if (!view.record) {
+        for (const ProcessStatus& process : view.localProcesses)
+            facts.nodes.append(managedNodeOf(process));
+        return facts.nodes.isEmpty() ? std::nullopt : std::optional(facts);
+    }
+    const ClusterRecord& record = *view.record;
+    for (const NodeRecord& node : record.activeNodes()) {
+        const auto server = std::ranges::find(view.servers, node.server, &ServerStatus::server);
+        facts.nodes.append(
+            managedNodeOf(node, server == view.servers.end() ? ServerStatus() : *server, record));
+    }
+    facts.isOnServers = true;
+    facts.holdsAuthority = view.holdsAuthority;
+    facts.loginExpires = view.loginExpires;
+    facts.isJobRunning = std::ranges::any_of(view.servers, &ServerStatus::isLocked);
+    facts.unfinishedJob = record.unfinished ? titleOf(*record.unfinished) : QString();
+    return facts;
+}
+
+} // namespace ringmaster

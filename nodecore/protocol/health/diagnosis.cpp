@@ -1,0 +1,247 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/protocol/health/diagnosis.h"
+
+#include "nodecore/base/types.h"
+#include "nodecore/protocol/health/evidence.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool hasCode(const Finding& finding, std::initializer_list<FindingCode> codes)
+{
+    return std::ranges::any_of(codes, [&finding](FindingCode code) { return finding.code == code; });
+}
+
+bool anyHasCode(const QList<Finding>& findings, std::initializer_list<FindingCode> codes)
+{
+    return std::ranges::any_of(findings, [codes](const Finding& finding) { return hasCode(finding, codes); });
+}
+
+// True if the finding takes replicas away, and so can explain failing requests.
+bool costsReplicas(const Finding& finding)
+{
+    using enum FindingCode;
+    return hasCode(finding,
+                   {ClusterLost, CertificateExpired, AddressChanged, NodePaused, NodeDown, StoreDamaged,
+                    ServerDown, ServerWiped, DiskFull, NoAnswer, NodeNotServing, Refilling});
+}
+
+QList<Finding> availabilityFindings(const FailingSlots& failing)
+{
+    if (!failing.isAny())
+        return {};
+    const bool areOrdinary = failing.reads > 0 || failing.writes > 0;
+    return {{.code = areOrdinary              ? FindingCode::KeysUnavailable
+                     : failing.strictKeys > 0 ? FindingCode::StrictKeysUnavailable
+                                              : FindingCode::RangesUnavailable,
+             .severity = FindingSeverity::Critical,
+             .title = areOrdinary              ? u"Some keys lack a quorum"_s
+                      : failing.strictKeys > 0 ? u"Some strict keys lack a majority"_s
+                                               : u"Ranges lack a quorum"_s,
+             .effect = effectOf(failing, false),
+             .remedy = {.advice = u"\"ringctl status\" says which replicas are missing."_s}}};
+}
+
+QList<Finding> failureFindings(const Evidence& evidence)
+{
+    constexpr qint64 fewestFailures = 10;
+    qint64 requests = 0;
+    qint64 failures = 0;
+    for (const NodeReport& report : evidence.snapshot.reports) {
+        requests += report.requests;
+        failures += report.failures;
+    }
+    if (failures < fewestFailures || failures <= requests / 100)
+        return {};
+    return {{.code = FindingCode::RequestsFail,
+             .severity = FindingSeverity::Critical,
+             .title = u"%1 % of the latest requests have failed"_s.arg(qRound(
+                 100.0 * static_cast<double>(failures) / static_cast<double>(std::max(requests, failures)))),
+             .effect = u"Mistakes of clients are not counted."_s,
+             .remedy = {.advice = u"\"ringctl trace\" shows which replicas did not answer."_s}}};
+}
+
+// Failing requests are the effect of their causes, and a finding of their own only without a cause.
+void addEffects(QList<Finding>& findings, const Evidence& evidence)
+{
+    const NodeReport* view = evidence.view;
+    const bool fails = view == nullptr || view->failing.isAny();
+    const QString effect = view == nullptr ? u"No node answers."_s : effectOf(view->failing, view->isFragile);
+    const bool isMinority = view != nullptr && !evidence.snapshot.manager &&
+                            2 * view->silentMs.size() >= std::max<qsizetype>(view->members.size(), 1);
+    bool isExplained = anyHasCode(findings, {FindingCode::Split});
+    for (Finding& finding : findings) {
+        if (!costsReplicas(finding))
+            continue;
+        isExplained = true;
+        if (fails)
+            finding.severity = FindingSeverity::Critical;
+        if (!finding.effect.isEmpty())
+            continue;
+        finding.effect = effect;
+        if (isMinority && hasCode(finding, {FindingCode::ServerDown, FindingCode::NodeDown}))
+            finding.effect += u" This is the view of %1, which may itself be cut off."_s.arg(view->name);
+    }
+    if (!isExplained && view != nullptr)
+        findings += fails ? availabilityFindings(view->failing) : failureFindings(evidence);
+}
+
+// A remedy that needs the authority's key cannot come first on a machine that lacks the key.
+void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
+{
+    const std::optional<ManagerFacts>& manager = evidence.snapshot.manager;
+    if (!manager || !manager->isOnServers || manager->holdsAuthority)
+        return;
+    const bool isNeeded = std::ranges::any_of(findings, [](const Finding& finding) {
+        using enum RemedyAction;
+        const ApiWord<RemedyAction>& action = finding.remedy.action;
+        return action == Replace || action == Reinstall || action == Retire || action == AddServer ||
+               action == Renew || action == Continue || finding.code == FindingCode::AddressChanged;
+    });
+    findings.append(
+        {.code = FindingCode::AuthorityMissing,
+         .severity = isNeeded ? FindingSeverity::Warning : FindingSeverity::Notice,
+         .title = u"This machine lacks the key of the cluster's authority"_s,
+         .effect = u"It can neither add nor retire nodes, nor renew certificates."_s,
+         .remedy = {.action = isNeeded ? RemedyAction::NewAuthority : RemedyAction::None,
+                    .advice =
+                        u"If the key is saved, \"ringctl cluster adopt --authority DIR\" takes it. After a "
+                        "new authority, all clients need the new ca.crt."_s}});
+}
+
+// A job restarts, adds and removes nodes one at a time, and keeps every quorum meanwhile.
+void markPlanned(QList<Finding>& findings, const Evidence& evidence)
+{
+    for (Finding& finding : findings) {
+        const bool mayBeOfJob = hasCode(finding, {FindingCode::NodeDown, FindingCode::NodeNotServing,
+                                                  FindingCode::ServerBehind, FindingCode::Refilling}) ||
+                                (finding.code == FindingCode::ServerDown && !evidence.snapshot.manager);
+        // What was wrong before the job began is not the job's doing.
+        const bool wasWrong =
+            std::ranges::any_of(evidence.snapshot.earlier, [&finding](const Finding& earlier) {
+                return earlier.identity() == finding.identity() && !earlier.isPlanned &&
+                       earlier.severity != FindingSeverity::Notice;
+            });
+        if (!evidence.isJobRunning || !mayBeOfJob || wasWrong ||
+            finding.severity == FindingSeverity::Critical)
+            continue;
+        finding.isPlanned = true;
+        finding.severity = FindingSeverity::Notice;
+        finding.remedy = {.action = RemedyAction::Wait, .advice = u"A job runs."_s};
+    }
+}
+
+void keepStarts(QList<Finding>& findings, const HealthSnapshot& snapshot)
+{
+    for (Finding& finding : findings) {
+        const auto earlier = std::ranges::find(snapshot.earlier, finding.identity(), &Finding::identity);
+        if (earlier != snapshot.earlier.end() && earlier->since.isValid())
+            finding.since = earlier->since;
+        if (!finding.since.isValid() || finding.since > snapshot.now)
+            finding.since = snapshot.now;
+    }
+}
+
+QString verdictOf(const Health& health, const Evidence& evidence)
+{
+    if (evidence.view == nullptr)
+        return u"No node answers"_s;
+    const FailingSlots& failing = evidence.view->failing;
+    if (failing.reads >= slotCount && failing.writes >= slotCount)
+        return u"All requests fail"_s;
+    if (!failing.isAny() && anyHasCode(health.findings, {FindingCode::WritesLost}))
+        return u"Writes may be lost"_s;
+    if (health.severity() == FindingSeverity::Critical)
+        return u"Some requests fail"_s;
+    if (health.severity() == FindingSeverity::Warning)
+        return u"The cluster serves, but needs attention"_s;
+    return health.findings.isEmpty() ? u"All is well"_s : u"Every key can be read and written"_s;
+}
+
+// Names only what was looked at.
+QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
+{
+    using enum FindingCode;
+    const QStringList heard = evidence.placesOf(evidence.reporting(
+        [&evidence](const NodeReport& report) { return !evidence.snapshot.unheard.contains(report.name); }));
+    if (heard.isEmpty())
+        return {};
+    const bool areAllHeard = heard == evidence.placesOf(evidence.members);
+    const std::optional<ManagerFacts>& manager = evidence.snapshot.manager;
+    QStringList topics;
+    const auto check = [&](const QString& topic, bool isChecked, std::initializer_list<FindingCode> codes) {
+        if (isChecked && !anyHasCode(findings, codes))
+            topics.append(topic);
+    };
+    check(u"disks"_s, evidence.view->diskBytes > 0, {DiskFull, DiskFillsUp});
+    check(u"stores"_s, true, {StoreDamaged, DamagedRecords, WritesLost, Refilling, Backlog});
+    check(u"links"_s, heard.size() > 1, {Split, SlowLink});
+    check(u"clocks"_s, heard.size() > 1, {ClockSkew});
+    check(u"certificates"_s, evidence.view->certificateExpires.isValid(),
+          {CertificateExpired, CertificateExpires});
+    check(u"backups"_s, evidence.view->server && areAllHeard,
+          {TimerLost, BackupFailed, BackupOld, BackupCopyFailed, NoBackups});
+    check(u"restarts"_s, manager && manager->isOnServers, {Unsupervised});
+    if (topics.isEmpty())
+        return {};
+    const QString last = topics.takeLast();
+    QString sentence =
+        (topics.isEmpty() ? last : topics.join(u", "_s) + u" and "_s + last) + u" are in order"_s;
+    sentence[0] = sentence[0].toUpper();
+    return sentence + (areAllHeard ? u"."_s : about(heard, u" on %1."_s, u" on %1."_s));
+}
+
+} // namespace
+
+void HealthSnapshot::take(const QString& node, const tl::expected<QJsonObject, QString>& answer,
+                          const QDateTime& asked)
+{
+    const std::optional<NodeReport> report = nodeReportFrom(answer.value_or(QJsonObject()), asked);
+    // Another program may have taken the address.
+    const bool isAddress = node.contains(u':');
+    if (report && (isAddress || report->name == node) && (cluster.isEmpty() || report->cluster == cluster)) {
+        unheard.remove(node);
+        reports.append(*report);
+    } else {
+        unheard.insert(node, answer ? u"Another program answers at the address of %1."_s.arg(node)
+                                    : answer.error());
+    }
+}
+
+Health diagnose(const HealthSnapshot& snapshot)
+{
+    const Evidence evidence(snapshot);
+    QList<Finding> findings = absenceFindings(evidence);
+    if (!anyHasCode(findings, {FindingCode::ClusterLost})) {
+        findings += networkFindings(evidence) + storeFindings(evidence);
+        findings += backupFindings(evidence) + upkeepFindings(evidence);
+    }
+    // An expired login explains why no node answers this manager.
+    if (anyHasCode(findings, {FindingCode::CertificateExpired}))
+        findings.removeIf([](const Finding& finding) { return finding.code == FindingCode::NoAnswer; });
+    addEffects(findings, evidence);
+    markPlanned(findings, evidence);
+    addMissingAuthority(findings, evidence);
+    keepStarts(findings, snapshot);
+    // Notices come last, unless the later remedies should wait for their end.
+    std::ranges::stable_sort(findings, {}, [](const Finding& finding) {
+        return std::pair(finding.severity == FindingSeverity::Notice &&
+                             finding.remedy.action != RemedyAction::Wait,
+                         finding.code.value());
+    });
+    Health health{.cluster = evidence.view != nullptr ? evidence.view->cluster : snapshot.cluster,
+                  .observer = evidence.view != nullptr ? evidence.view->name : QString(),
+                  .time = snapshot.now,
+                  .verdict = {},
+                  .findings = findings,
+                  .inOrder = inOrderOf(findings, evidence)};
+    health.verdict = verdictOf(health, evidence);
+    return health;
+}
+
+} // namespace ringmaster

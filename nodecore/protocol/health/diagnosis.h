@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes the list of findings from a snapshot. A node and a manager call the same function; the manager's
+// snapshot also has what only processes and servers can tell. Pure.
+#pragma once
+
+#include "nodecore/protocol/health/finding.h"
+#include "nodecore/protocol/health/node_report.h"
+
+#include <tl/expected.hpp>
+
+namespace ringmaster {
+
+// A node as its manager finds it, without asking the node.
+struct ManagedNode {
+    enum class State : std::uint8_t {
+        Unknown, // its server does not answer
+        Missing, // its server does not hold it
+        Running,
+        Paused,
+        Stopped, // on purpose
+        Ended,
+        Damaged, // it has ended, and cannot start with its store
+    };
+    QString name;
+    QString server = {}; // empty on a local cluster
+    State state = State::Unknown;
+    QString problem = {}; // a sentence that explains the state
+    qint64 uptimeSeconds = 0;
+    bool isMember = true; // false: a job has not brought it onto the ring yet
+    bool hasLostAddress = false;
+    bool isServerFull = false;
+    bool isServerBehind = false; // it has missed a job
+    QDateTime certificateExpires = {};
+    QString rebootRemedy = {}; // empty if it returns after a reboot
+};
+
+struct ManagerFacts {
+    QList<ManagedNode> nodes = {};
+    bool isOnServers = false;
+    bool holdsAuthority = false;
+    QDateTime loginExpires = {}; // the certificate with which the manager signs in
+    bool isJobRunning = false;
+    QString unfinishedJob = {}; // its title
+};
+
+struct HealthSnapshot {
+    QString cluster = {};
+    QDateTime now = {};
+    QString observer = {}; // the node that has gathered the reports; empty for a manager
+    QList<NodeReport> reports = {};
+    QMap<QString, QString> unheard = {}; // by node, or by address: why it has sent no report
+    std::optional<ManagerFacts> manager = {};
+    QList<Finding> earlier = {}; // a finding that still holds keeps its start
+
+    // Takes the answer to a request for a report. node: its name, or its address if the name is not known.
+    void take(const QString& node, const tl::expected<QJsonObject, QString>& answer, const QDateTime& asked);
+};
+
+Health diagnose(const HealthSnapshot& snapshot);
+
+} // namespace ringmaster

@@ -1,0 +1,50 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A snapshot with the conclusions that several rules of diagnose() need, and the rules themselves. Only for
+// this folder.
+#pragma once
+
+#include "nodecore/protocol/health/diagnosis.h"
+#include "nodecore/protocol/health/time_span.h"
+
+#include <functional>
+
+namespace ringmaster {
+
+class Evidence {
+public:
+    // given: must outlive this object.
+    explicit Evidence(const HealthSnapshot& given);
+
+    // Null if there is none.
+    const NodeReport* reportOf(const QString& node) const;
+    const ManagedNode* managed(const QString& node) const;
+    // The node has sent a report, or a node that has sent one reaches it.
+    bool isUp(const QString& node) const;
+    // The earliest time at which the nodes have missed one of these; invalid if none says.
+    QDateTime missedSince(const QStringList& nodes) const;
+
+    QStringList reporting(const std::function<bool(const NodeReport&)>& condition) const;
+    QStringList membersWhere(const std::function<bool(const ManagedNode&)>& condition) const;
+    // The nodes' servers, or the nodes themselves if the cluster is not on servers. Sorted, each once.
+    QStringList placesOf(const QStringList& nodes) const;
+
+    const HealthSnapshot& snapshot;
+    const NodeReport* view = nullptr; // the report that reaches the most members; null without reports
+    QStringList members;
+    QMap<QString, QString> servers; // by node; empty unless the cluster is on servers
+    bool isJobRunning = false;
+};
+
+// Chooses between two forms of a sentence by the number of names, and puts the names in for %1.
+QString about(const QStringList& names, const QString& one, const QString& several);
+// Says which requests fail, and which do not.
+QString effectOf(const FailingSlots& failing, bool isFragile);
+
+// Each returns its findings in any order. A finding needs a start only if the rule knows it.
+QList<Finding> absenceFindings(const Evidence& evidence); // nodes and servers that are not there
+QList<Finding> networkFindings(const Evidence& evidence);
+QList<Finding> storeFindings(const Evidence& evidence);
+QList<Finding> backupFindings(const Evidence& evidence);
+QList<Finding> upkeepFindings(const Evidence& evidence); // certificates, clocks, jobs and supervision
+
+} // namespace ringmaster

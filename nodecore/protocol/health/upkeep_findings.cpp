@@ -1,0 +1,165 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Certificates, clocks, addresses, jobs and supervision.
+#include "nodecore/protocol/health/evidence.h"
+#include "nodecore/protocol/words/security.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+bool isInstalled(const ManagedNode& node)
+{
+    return node.state != ManagedNode::State::Unknown && node.state != ManagedNode::State::Missing;
+}
+
+std::optional<Finding> certificateFinding(const Evidence& evidence)
+{
+    const HealthSnapshot& snapshot = evidence.snapshot;
+    QDateTime first = snapshot.manager ? snapshot.manager->loginExpires : QDateTime();
+    for (const QString& member : evidence.members) {
+        const NodeReport* report = evidence.reportOf(member);
+        const ManagedNode* node = evidence.managed(member);
+        // A renewal cannot reach a server that is away, so its certificate is no finding of its own.
+        const QDateTime expires = node != nullptr
+                                      ? (isInstalled(*node) ? node->certificateExpires : QDateTime())
+                                  : report != nullptr ? report->certificateExpires
+                                                      : QDateTime();
+        if (expires.isValid() && (!first.isValid() || expires < first))
+            first = expires;
+    }
+    const qint64 left = snapshot.now.secsTo(first);
+    if (!first.isValid() || left > NodeSecurity::warningTime.count())
+        return std::nullopt;
+    const Remedy remedy =
+        evidence.servers.isEmpty()
+            ? Remedy{.advice = u"Renew them with \"ringctl pki renew\". No node needs a restart."_s}
+            : Remedy{.action = RemedyAction::Renew};
+    if (left <= 0)
+        return Finding{.code = FindingCode::CertificateExpired,
+                       .severity = FindingSeverity::Critical,
+                       .since = first,
+                       .title = u"Certificates have expired"_s,
+                       .effect = u"Clients and nodes refuse new connections with them."_s,
+                       .remedy = remedy};
+    return Finding{.code = FindingCode::CertificateExpires,
+                   .since = first.addSecs(-NodeSecurity::warningTime.count()),
+                   .title = u"Certificates expire in %1"_s.arg(spanText(left)),
+                   .effect = u"Clients and nodes will then refuse new connections."_s,
+                   .remedy = remedy};
+}
+
+std::optional<Finding> clockFinding(const Evidence& evidence)
+{
+    constexpr qint64 toleratedMs = 10'000;
+    QList<qint64> offsets;
+    for (const NodeReport& report : evidence.snapshot.reports)
+        offsets.append(report.clockAheadMs);
+    std::ranges::sort(offsets);
+    const qint64 usual = offsets.value(offsets.size() / 2);
+    const QStringList nodes = evidence.reporting(
+        [usual](const NodeReport& report) { return std::abs(report.clockAheadMs - usual) > toleratedMs; });
+    if (nodes.isEmpty())
+        return std::nullopt;
+    const qint64 ahead = evidence.reportOf(nodes.first())->clockAheadMs - usual;
+    const QStringList places = evidence.placesOf(nodes);
+    return Finding{.code = FindingCode::ClockSkew,
+                   .subjects = places,
+                   .title = places.size() > 1
+                                ? about(places, {}, u"The clocks of %1 differ from the others"_s)
+                                : u"The clock of %1 is %2 %3"_s.arg(places.first(),
+                                                                    spanText(std::abs(ahead) / 1000),
+                                                                    ahead > 0 ? u"ahead"_s : u"behind"_s),
+                   .effect = u"Values and leases expire at the wrong time."_s,
+                   .remedy = {.advice = u"Set the clock, and let NTP keep it."_s}};
+}
+
+QList<Finding> jobFindings(const Evidence& evidence)
+{
+    if (evidence.isJobRunning)
+        return {};
+    const std::optional<ManagerFacts>& manager = evidence.snapshot.manager;
+    const bool isUnfinished =
+        manager ? !manager->unfinishedJob.isEmpty()
+                : evidence.view && evidence.view->server && evidence.view->server->isJobUnfinished;
+    if (isUnfinished)
+        return {{.code = FindingCode::JobUnfinished,
+                 .title =
+                     manager ? u"A job is unfinished: "_s + manager->unfinishedJob : u"A job is unfinished"_s,
+                 .effect = u"It was interrupted or has failed, and other changes wait for it."_s,
+                 .remedy = {.action = RemedyAction::Continue}}};
+    QStringList strays;
+    for (const ManagedNode& node : manager.value_or(ManagerFacts()).nodes) {
+        if (!node.isMember && !evidence.members.contains(node.name))
+            strays.append(node.name);
+    }
+    if (strays.isEmpty())
+        return {};
+    return {{.code = FindingCode::JobUnfinished,
+             .severity = FindingSeverity::Notice,
+             .subjects = evidence.placesOf(strays),
+             .title = about(strays, u"%1 is left from a job that was given up"_s,
+                            u"%1 are left from a job that was given up"_s),
+             .effect = u"Such a node holds no keys."_s,
+             .remedy = {.action = RemedyAction::Retire, .targets = strays}}};
+}
+
+QList<Finding> serverUpkeepFindings(const Evidence& evidence)
+{
+    QList<Finding> findings;
+    const auto serversWhere = [&evidence](const std::function<bool(const ManagedNode&)>& condition) {
+        return evidence.placesOf(evidence.membersWhere([&](const ManagedNode& node) {
+            return isInstalled(node) && !node.isServerFull && condition(node);
+        }));
+    };
+    if (const QStringList moved = serversWhere(&ManagedNode::hasLostAddress); !moved.isEmpty())
+        findings.append({.code = FindingCode::AddressChanged,
+                         .subjects = moved,
+                         .title = about(moved, u"%1 has a new address"_s, u"%1 have new addresses"_s),
+                         .remedy = {.action = RemedyAction::Start,
+                                    .advice = u"The nodes move to the new addresses with their data. Clients "
+                                              "that dial the old ones need the new ones."_s}});
+    else if (const QStringList behind = serversWhere(&ManagedNode::isServerBehind); !behind.isEmpty())
+        findings.append({.code = FindingCode::ServerBehind,
+                         .subjects = behind,
+                         .title = about(behind, u"%1 has missed a job"_s, u"%1 have missed a job"_s),
+                         .effect = u"Certificates, revocations or settings may be outdated there."_s,
+                         .remedy = {.action = RemedyAction::Start}});
+    const QStringList unsupervised = evidence.membersWhere(
+        [](const ManagedNode& node) { return isInstalled(node) && !node.rebootRemedy.isEmpty(); });
+    if (const QStringList servers = evidence.placesOf(unsupervised); !servers.isEmpty())
+        findings.append({.code = FindingCode::Unsupervised,
+                         .severity = FindingSeverity::Notice,
+                         .subjects = servers,
+                         .title = about(servers, u"%1 does not start its nodes after a reboot"_s,
+                                        u"%1 do not start their nodes after a reboot"_s),
+                         .remedy = {.advice = evidence.managed(unsupervised.first())->rebootRemedy}});
+    const QStringList closed = evidence.membersWhere([&evidence](const ManagedNode& node) {
+        return node.state == ManagedNode::State::Unknown && evidence.isUp(node.name);
+    });
+    if (const QStringList servers = evidence.placesOf(closed); !servers.isEmpty())
+        findings.append({.code = FindingCode::Unknown,
+                         .subjects = servers,
+                         .title = about(servers, u"%1 serves, but ssh does not reach it"_s,
+                                        u"%1 serve, but ssh does not reach them"_s),
+                         .effect = u"No job can act there."_s,
+                         .remedy = {.advice = evidence.managed(closed.first())->problem}});
+    return findings;
+}
+
+} // namespace
+
+QList<Finding> upkeepFindings(const Evidence& evidence)
+{
+    QList<Finding> findings = jobFindings(evidence) + serverUpkeepFindings(evidence);
+    for (const std::optional<Finding>& finding : {certificateFinding(evidence), clockFinding(evidence)}) {
+        if (finding)
+            findings.append(*finding);
+    }
+    return findings;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The codes, severities and remedies of findings. resources/manual/operating/health.md describes each.
+#pragma once
+
+#include "nodecore/protocol/words/word.h"
+
+#include <cstdint>
+
+namespace ringmaster {
+
+enum class FindingSeverity : std::uint8_t {
+    Notice,   // worth knowing; no alert
+    Warning,  // the next mishap may hurt
+    Critical, // requests fail, or data is lost
+};
+
+template <>
+inline constexpr auto wordsOf<FindingSeverity> = std::to_array<Word<FindingSeverity>>({
+    {FindingSeverity::Notice, QLatin1StringView("notice")},
+    {FindingSeverity::Warning, QLatin1StringView("warning")},
+    {FindingSeverity::Critical, QLatin1StringView("critical")},
+});
+
+// In the order in which findings are mended: no remedy waits for that of a later code.
+enum class FindingCode : std::uint8_t {
+    NotManaged,
+    ClusterLost,
+    AuthorityMissing,
+    CertificateExpired,
+    AddressChanged,
+    ServerBehind,
+    NodePaused,
+    NodeDown,
+    StoreDamaged,
+    ServerDown,
+    ServerWiped,
+    DiskFull,
+    JobUnfinished,
+    Split,
+    NoAnswer,
+    WritesLost,
+    NodeNotServing,
+    Refilling,
+    KeysUnavailable,
+    StrictKeysUnavailable,
+    RangesUnavailable,
+    SlowLink,
+    RequestsFail,
+    TimerLost,
+    BackupFailed,
+    BackupOld,
+    BackupCopyFailed,
+    NoBackups,
+    DiskFillsUp,
+    DamagedRecords,
+    Backlog,
+    ClockSkew,
+    CertificateExpires,
+    Unsupervised,
+    Unknown,
+};
+
+template <>
+inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
+    {FindingCode::NotManaged, QLatin1StringView("not_managed")},
+    {FindingCode::ClusterLost, QLatin1StringView("cluster_lost")},
+    {FindingCode::AuthorityMissing, QLatin1StringView("authority_missing")},
+    {FindingCode::CertificateExpired, QLatin1StringView("certificate_expired")},
+    {FindingCode::AddressChanged, QLatin1StringView("address_changed")},
+    {FindingCode::ServerBehind, QLatin1StringView("server_behind")},
+    {FindingCode::NodePaused, QLatin1StringView("node_paused")},
+    {FindingCode::NodeDown, QLatin1StringView("node_down")},
+    {FindingCode::StoreDamaged, QLatin1StringView("store_damaged")},
+    {FindingCode::ServerDown, QLatin1StringView("server_down")},
+    {FindingCode::ServerWiped, QLatin1StringView("server_wiped")},
+    {FindingCode::DiskFull, QLatin1StringView("disk_full")},
+    {FindingCode::JobUnfinished, QLatin1StringView("job_unfinished")},
+    {FindingCode::Split, QLatin1StringView("split")},
+    {FindingCode::NoAnswer, QLatin1StringView("no_answer")},
+    {FindingCode::WritesLost, QLatin1StringView("writes_lost")},
+    {FindingCode::NodeNotServing, QLatin1StringView("node_not_serving")},
+    {FindingCode::Refilling, QLatin1StringView("refilling")},
+    {FindingCode::KeysUnavailable, QLatin1StringView("keys_unavailable")},
+    {FindingCode::StrictKeysUnavailable, QLatin1StringView("strict_keys_unavailable")},
+    {FindingCode::RangesUnavailable, QLatin1StringView("ranges_unavailable")},
+    {FindingCode::SlowLink, QLatin1StringView("slow_link")},
+    {FindingCode::RequestsFail, QLatin1StringView("requests_fail")},
+    {FindingCode::TimerLost, QLatin1StringView("timer_lost")},
+    {FindingCode::BackupFailed, QLatin1StringView("backup_failed")},
+    {FindingCode::BackupOld, QLatin1StringView("backup_old")},
+    {FindingCode::BackupCopyFailed, QLatin1StringView("backup_copy_failed")},
+    {FindingCode::NoBackups, QLatin1StringView("no_backups")},
+    {FindingCode::DiskFillsUp, QLatin1StringView("disk_fills_up")},
+    {FindingCode::DamagedRecords, QLatin1StringView("damaged_records")},
+    {FindingCode::Backlog, QLatin1StringView("backlog")},
+    {FindingCode::ClockSkew, QLatin1StringView("clock_skew")},
+    {FindingCode::CertificateExpires, QLatin1StringView("certificate_expires")},
+    {FindingCode::Unsupervised, QLatin1StringView("unsupervised")},
+    {FindingCode::Unknown, QLatin1StringView("unknown")},
+});
+
+enum class RemedyAction : std::uint8_t {
+    None, // only a person can help; see Remedy::advice
+    Wait, // the cluster mends it by itself
+    Adopt,
+    Rebuild,     // a new cluster from a backup
+    Start,       // the whole cluster: brings addresses, units, the timer and the servers' files up to date
+    StartNodes,  // targets: nodes
+    ResumeNodes, // targets: nodes
+    Rejoin,      // targets: nodes
+    Replace,     // targets: servers, each of which needs a spare one
+    Reinstall,   // targets: wiped servers, which replace themselves
+    Retire,      // targets: servers, or nodes
+    AddServer,
+    Renew,
+    NewAuthority,
+    Continue,
+    AcceptLoss,
+    BackUp,
+    Schedule,
+};
+
+template <>
+inline constexpr auto wordsOf<RemedyAction> = std::to_array<Word<RemedyAction>>({
+    {RemedyAction::None, QLatin1StringView("none")},
+    {RemedyAction::Wait, QLatin1StringView("wait")},
+    {RemedyAction::Adopt, QLatin1StringView("adopt")},
+    {RemedyAction::Rebuild, QLatin1StringView("rebuild")},
+    {RemedyAction::Start, QLatin1StringView("start")},
+    {RemedyAction::StartNodes, QLatin1StringView("start_nodes")},
+    {RemedyAction::ResumeNodes, QLatin1StringView("resume_nodes")},
+    {RemedyAction::Rejoin, QLatin1StringView("rejoin")},
+    {RemedyAction::Replace, QLatin1StringView("replace")},
+    {RemedyAction::Reinstall, QLatin1StringView("reinstall")},
+    {RemedyAction::Retire, QLatin1StringView("retire")},
+    {RemedyAction::AddServer, QLatin1StringView("add_server")},
+    {RemedyAction::Renew, QLatin1StringView("renew")},
+    {RemedyAction::NewAuthority, QLatin1StringView("new_authority")},
+    {RemedyAction::Continue, QLatin1StringView("continue")},
+    {RemedyAction::AcceptLoss, QLatin1StringView("accept_loss")},
+    {RemedyAction::BackUp, QLatin1StringView("back_up")},
+    {RemedyAction::Schedule, QLatin1StringView("schedule")},
+});
+
+} // namespace ringmaster

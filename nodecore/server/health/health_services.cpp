@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/health/health_services.h"
+
+#include "nodecore/engine/node/node.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/server/api/http_server.h"
+#include "nodecore/server/http/routing/route.h"
+#include "nodecore/server/telemetry/metric_writer.h"
+
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr QLatin1StringView cachedParameter("cached");
+
+struct FindingPorts {
+    HealthMonitor& monitor;
+    NodeReporter& reporter;
+};
+
+void sendObject(const HttpReply& reply, const QJsonObject& object)
+{
+    reply.send({.body = QJsonDocument(object).toJson(QJsonDocument::Compact)});
+}
+
+void showFindings(const FindingPorts& ports, ApiRequest& request, const HttpReply& reply)
+{
+    const auto send = [&monitor = ports.monitor, reply] { sendObject(reply, toJson(monitor.health())); };
+    if (request.parameters.flag(cachedParameter).value_or(false) && ports.monitor.health().time.isValid())
+        send();
+    else
+        ports.monitor.refresh(send);
+}
+
+void showReport(const FindingPorts& ports, ApiRequest&, const HttpReply& reply)
+{
+    ports.reporter.report([reply](const NodeReport& report) { sendObject(reply, toJson(report)); });
+}
+
+// The texts may come from another member, and the value of a label must need no escaping.
+QByteArray findingLabel(const char* name, QString value)
+{
+    static const QRegularExpression unusual(u"[^A-Za-z0-9_.,:@-]"_s);
+    return name + ("=\"" + value.replace(unusual, u"_"_s).toLatin1() + '"');
+}
+
+} // namespace
+
+HealthServices::HealthServices(Ports ports)
+    : m_ports(std::move(ports))
+    , m_reporter({.node = m_ports.node,
+                  .clock = m_ports.clock,
+                  .worker = m_worker,
+                  .security = m_ports.security,
+                  .dataFolder = m_ports.dataFolder})
+    , m_requests(m_ports.tls, m_worker)
+    , m_monitor(m_ports.node, m_reporter, m_requests)
+{
+    const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter};
+    m_ports.http.add({.routes = {{.path = route::findings.data(),
+                                  .permission = Permission::Read,
+                                  .handler = handledBy(showFindings, used),
+                                  .parameters = {flagParameter(cachedParameter)}},
+                                 {.path = route::report.data(),
+                                  .permission = Permission::Read,
+                                  .handler = handledBy(showReport, used)}}});
+}
+
+void HealthServices::start()
+{
+    m_monitor.start();
+    m_reporter.report([](const NodeReport&) {}); // for the metrics
+}
+
+void HealthServices::writeMetrics(MetricWriter& to) const
+{
+    const QList<Finding>& findings = m_monitor.health().findings;
+    to.begin("finding", MetricKind::Gauge, "1 for each finding that holds.");
+    QByteArrayList written;
+    for (const Finding& finding : findings) {
+        const QByteArray labels = findingLabel("code", finding.code.text()) + ',' +
+                                  findingLabel("severity", textOf(finding.severity)) + ',' +
+                                  findingLabel("subject", finding.subjects.join(u','));
+        if (!written.contains(labels))
+            to.sample("finding", labels, 1);
+        written.append(labels);
+    }
+    to.begin("findings", MetricKind::Gauge, "Findings that hold, by their severity.");
+    for (const auto& severity : wordsOf<FindingSeverity>)
+        to.sample("findings", findingLabel("severity", severity.word),
+                  static_cast<double>(std::ranges::count(findings, severity.value, &Finding::severity)));
+    to.begin("backup_verified_timestamp_seconds", MetricKind::Gauge,
+             "When this node's server has made its last good backup.");
+    if (const auto& server = m_reporter.server(); server && server->lastGoodBackup.isValid())
+        to.sample("backup_verified_timestamp_seconds", {},
+                  static_cast<double>(server->lastGoodBackup.toSecsSinceEpoch()));
+    to.begin("backup_failed", MetricKind::Gauge, "1 if the last backup of this node's server has failed.");
+    if (const auto& server = m_reporter.server())
+        to.sample("backup_failed", {}, server->backup.hasFailed ? 1 : 0);
+}
+
+} // namespace ringmaster

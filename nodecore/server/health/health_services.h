@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// A node's part in the findings: its report, the monitor, and their routes and metrics. On the node's thread.
+#pragma once
+
+#include "nodecore/server/health/health_monitor.h"
+#include "nodecore/server/health/member_requests.h"
+#include "nodecore/server/health/node_reporter.h"
+#include "nodecore/server/host/system_worker.h"
+
+namespace ringmaster {
+
+class AccessControl;
+class HttpServer;
+class Log;
+class MetricWriter;
+class Node;
+
+class HealthServices {
+public:
+    // All must outlive this object.
+    struct Ports {
+        Node& node;
+        AccessControl& access;
+        HttpServer& http; // gets the routes, so it must not listen yet
+        const Clock& clock;
+        Log& log;
+        std::function<NodeSecurity()> security;
+        std::optional<TlsFiles> tls;
+        QString dataFolder; // empty if the store has none
+    };
+    explicit HealthServices(Ports ports);
+
+    void start();
+    void writeMetrics(MetricWriter& to) const;
+
+private:
+    Ports m_ports;
+    SystemWorker m_worker;
+    NodeReporter m_reporter;
+    MemberRequests m_requests;
+    HealthMonitor m_monitor;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Reads JSON from the HTTP API of other members, signed in as this node. On the node's thread.
+#pragma once
+
+#include "nodecore/io/httpclient/node_pool.h"
+#include "nodecore/io/tls/files.h"
+
+#include <QJsonObject>
+
+#include <map>
+
+namespace ringmaster {
+
+class Worker;
+struct Member;
+
+class MemberRequests {
+public:
+    // The error is a sentence.
+    using Done = std::function<void(const tl::expected<QJsonObject, QString>&)>;
+
+    // worker: reads the certificates; its calls must end with this object.
+    MemberRequests(std::optional<TlsFiles> tls, Worker& worker);
+
+    // Calls done once, from the event loop, unless this object is destroyed first.
+    void get(const Member& member, const QByteArray& target, std::chrono::milliseconds timeout, Done done);
+
+private:
+    struct Link {
+        NodePool pool;
+        bool hasCredentials = false; // false again after a refusal, because they may have been renewed
+    };
+
+    std::optional<TlsFiles> m_tls;
+    Worker& m_worker;
+    std::map<QString, Link> m_links; // by the member's name
+};
+
+} // namespace ringmaster

@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes this node's own report. On the node's thread; a thread of its own looks at the disk.
+#pragma once
+
+#include "nodecore/protocol/health/node_report.h"
+#include "nodecore/protocol/words/security.h"
+
+#include <deque>
+#include <functional>
+
+namespace ringmaster {
+
+class Clock;
+class NodeHealth;
+class Worker;
+
+class NodeReporter {
+public:
+    // All must outlive the reporter, except the worker's calls.
+    struct Ports {
+        NodeHealth& node;
+        const Clock& clock;
+        Worker& worker;
+        std::function<NodeSecurity()> security;
+        QString dataFolder; // empty if the store has none
+    };
+    explicit NodeReporter(Ports ports);
+
+    // Looks at the disk, and then calls `done`. While the disk does not answer, it calls `done` at once with
+    // what it saw before.
+    void report(std::function<void(const NodeReport&)> done);
+    // With what the last look at the disk has found.
+    NodeReport current() const;
+    // Call this once in each round: the failing requests of a report are those of the last few rounds.
+    void beginRound();
+    // Of the last report.
+    const std::optional<ServerReport>& server() const { return m_disk.server; }
+
+private:
+    struct Disk {
+        qint64 bytes = 0;
+        qint64 freeBytes = 0;
+        qint64 storedBytes = 0;
+        std::optional<ServerReport> server = {};
+    };
+    struct Counts {
+        qint64 requests = 0;
+        qint64 failures = 0;
+    };
+
+    Counts counts() const;
+
+    Ports m_ports;
+    Disk m_disk;
+    bool m_isLooking = false;
+    std::deque<Counts> m_rounds; // at their beginnings, the oldest first
+};
+
+} // namespace ringmaster

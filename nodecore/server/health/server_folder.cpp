@@ -1,0 +1,101 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/health/server_folder.h"
+
+#include "nodecore/base/json_document.h"
+
+#include <QDir>
+#include <QJsonArray>
+#include <QRegularExpression>
+
+#include <filesystem>
+#include <sys/stat.h>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 lockLastsSeconds = 45; // see lock_holder in scripts/look.sh
+
+QByteArray beginningOf(const QString& path, qint64 mostBytes)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? file.read(mostBytes) : QByteArray();
+}
+
+// The scripts keep short texts as symbolic links.
+QString markedText(const QString& path)
+{
+    std::error_code absent;
+    return QFile::decodeName(
+        std::filesystem::read_symlink(QFile::encodeName(path).constData(), absent).c_str());
+}
+
+// Invalid if there is no such link.
+QDateTime whenMarked(const QString& path)
+{
+    struct stat link {};
+    if (::lstat(QFile::encodeName(path).constData(), &link) != 0)
+        return {};
+    return QDateTime::fromSecsSinceEpoch(link.st_mtime, Qt::UTC);
+}
+
+QDateTime markedTime(const QString& text)
+{
+    const qint64 seconds = text.section(u' ', -1).toLongLong();
+    return seconds > 0 ? QDateTime::fromSecsSinceEpoch(seconds, Qt::UTC) : QDateTime();
+}
+
+DutyResult dutyResultIn(const QString& mark, const QString& words)
+{
+    const QString result = markedText(mark);
+    DutyResult duty{.ended = markedTime(result), .hasFailed = result.startsWith("failed "_L1)};
+    if (duty.hasFailed)
+        duty.reason = QString::fromUtf8(beginningOf(words, 16'384)).trimmed().section(u'\n', -1).left(400);
+    return duty;
+}
+
+// when: "03:00", "hourly", "every 15m" or "every 6h".
+qint64 secondsBetweenBackups(const QString& when)
+{
+    static const QRegularExpression interval(u"\\Aevery (\\d{1,2}) ?([mh])\\z"_s);
+    if (const QRegularExpressionMatch match = interval.match(when); match.hasMatch())
+        return match.captured(1).toLongLong() * (match.captured(2) == u"m" ? 60 : 3600);
+    return when.isEmpty() ? 0 : when == u"hourly" ? 3600 : 86'400;
+}
+
+} // namespace
+
+std::optional<ServerReport> serverReportAround(const QString& dataFolder, const QString& node)
+{
+    const QString own = u"/%1/data"_s.arg(node);
+    if (!dataFolder.endsWith(own))
+        return std::nullopt;
+    const QDir folder(dataFolder.chopped(own.size()));
+    if (markedText(folder.filePath(u"cluster.id"_s)).isEmpty())
+        return std::nullopt;
+    const QJsonObject record =
+        documentFrom(beginningOf(folder.filePath(u"cluster.json"_s), 4 << 20)).object();
+    const QDateTime locked = whenMarked(folder.filePath(u"job.lock"_s));
+    const QString timer = folder.filePath(u"backup/timer"_s);
+    ServerReport report{
+        .isJobRunning = locked.isValid() && locked.secsTo(QDateTime::currentDateTimeUtc()) < lockLastsSeconds,
+        .isJobUnfinished = record["unfinished"_L1].isObject(),
+        .backupIntervalSeconds = secondsBetweenBackups(record["backup"_L1]["when"_L1].toString()),
+        .timerSet = whenMarked(timer),
+        .lastGoodBackup = markedTime(markedText(folder.filePath(u"backup/verified"_s))),
+        .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s)),
+        .copy = dutyResultIn(folder.filePath(u"backup/copied"_s), folder.filePath(u"backup/copy-words"_s))};
+    report.hasLostTimer = report.timerSet.isValid() && !QFile::exists(timer);
+    // The scripts of the release 00c2173e keep only the last result.
+    if (!report.backup.hasFailed)
+        report.lastGoodBackup = std::max(report.lastGoodBackup, report.backup.ended);
+    for (const auto& each : record["nodes"_L1].toArray()) {
+        const QJsonObject known = each.toObject();
+        report.servers.insert(known["name"_L1].toString(), known["server"_L1].toString());
+    }
+    return report;
+}
+
+} // namespace ringmaster

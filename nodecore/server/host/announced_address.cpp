@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/host/announced_address.h"
+
+#include <QHostAddress>
+#include <QSysInfo>
+
+namespace ringmaster {
+
+Result<HostPort> takePort(const QString& wanted, std::optional<ReservedPort>& reserved)
+{
+    auto address = HostPort::parse(wanted);
+    if (!address || address->port != 0)
+        return address;
+    const auto resolved = address->resolved();
+    if (!resolved)
+        return tl::make_unexpected(resolved.error());
+    auto port = ReservedPort::on(*resolved);
+    if (!port)
+        return tl::make_unexpected(port.error());
+    address->port = port->port();
+    reserved.emplace(std::move(*port));
+    return address;
+}
+
+QString announcedAddress(const HostPort& listening, const QString& advertisedHost)
+{
+    const QHostAddress numeric(listening.host);
+    const bool isWildcard = numeric == QHostAddress::AnyIPv4 || numeric == QHostAddress::AnyIPv6;
+    QString announcedHost = isWildcard ? QSysInfo::machineHostName() : listening.host;
+    if (!advertisedHost.isEmpty())
+        announcedHost = advertisedHost;
+    return HostPort{announcedHost, listening.port}.toString();
+}
+
+} // namespace ringmaster

@@ -1,0 +1,16 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The address that a node tells others, which it must know before its listener exists.
+#pragma once
+
+#include "nodecore/io/stream/address.h"
+#include "nodecore/io/stream/reserved_port.h"
+
+namespace ringmaster {
+
+// Parses the address. If its port is 0, chooses a free one, which `reserved` keeps until the listener starts.
+[[nodiscard]] Result<HostPort> takePort(const QString& wanted, std::optional<ReservedPort>& reserved);
+
+// advertisedHost: empty means the listening host, or the machine's name for a wildcard.
+QString announcedAddress(const HostPort& listening, const QString& advertisedHost);
+
+} // namespace ringmaster
