@@ -23,6 +23,7 @@ inline constexpr QLatin1StringView changes("/api/v1/changes");
 
 // The cluster
 inline constexpr QLatin1StringView findings("/api/v1/findings");
+inline constexpr QLatin1StringView findingsHistory("/api/v1/findings/history");
 inline constexpr QLatin1StringView members("/api/v1/members");
 inline constexpr QLatin1StringView ring("/api/v1/ring");
 inline constexpr QLatin1StringView events("/api/v1/events");

@@ -114,16 +114,16 @@ void NodeRowsTest::aNodeOffTheRingHasItsRemedy_data()
     QTest::addColumn<MemberState>("membership");
     QTest::addColumn<State>("processState");
     QTest::addColumn<QString>("said");
-    QTest::addColumn<Remedy>("remedy");
+    QTest::addColumn<NodeRemedy>("remedy");
     QTest::addColumn<bool>("isFormer");
     QTest::newRow("standby") << MemberState::Standby << State::Starting << QStringLiteral("Standby")
-                             << Remedy::Join << false;
+                             << NodeRemedy::Join << false;
     QTest::newRow("left") << MemberState::Left << State::Starting << QStringLiteral("Has left")
-                          << Remedy::Join << true;
+                          << NodeRemedy::Join << true;
     QTest::newRow("left and stopped")
-        << MemberState::Left << State::Stopped << QStringLiteral("Stopped") << Remedy::None << true;
+        << MemberState::Left << State::Stopped << QStringLiteral("Stopped") << NodeRemedy::None << true;
     QTest::newRow("removed, and unaware of it")
-        << MemberState::Removed << State::Died << QStringLiteral("Removed") << Remedy::None << true;
+        << MemberState::Removed << State::Died << QStringLiteral("Removed") << NodeRemedy::None << true;
 }
 
 void NodeRowsTest::aNodeOffTheRingHasItsRemedy()

@@ -15,19 +15,20 @@ QString remedyText(const char* text)
 
 } // namespace
 
-Remedy remedyFor(const NodeRow& row)
+NodeRemedy remedyFor(const NodeRow& row)
 {
     switch (row.obstacle) {
     case NodeObstacle::PortInUse:
-        return Remedy::FreePorts;
+        return NodeRemedy::FreePorts;
     case NodeObstacle::DamagedData:
-        return row.isFormer ? Remedy::None : Remedy::SetDataAside;
+        return row.isFormer ? NodeRemedy::None : NodeRemedy::SetDataAside;
     case NodeObstacle::Removed:
-        return Remedy::Readmit;
+        return NodeRemedy::Readmit;
     case NodeObstacle::None:
         break;
     }
-    return row.state == NodeState::Standby || row.state == NodeState::Left ? Remedy::Join : Remedy::None;
+    return row.state == NodeState::Standby || row.state == NodeState::Left ? NodeRemedy::Join
+                                                                           : NodeRemedy::None;
 }
 
 bool canBeRefilled(const ClusterFacts& facts, const QString& name)
@@ -44,18 +45,18 @@ bool canBeRefilled(const ClusterFacts& facts, const QString& name)
     });
 }
 
-QString remedyWords(Remedy remedy)
+QString remedyWords(NodeRemedy remedy)
 {
     switch (remedy) {
-    case Remedy::FreePorts:
+    case NodeRemedy::FreePorts:
         return remedyText("Use free ports");
-    case Remedy::SetDataAside:
+    case NodeRemedy::SetDataAside:
         return remedyText("Refill it…");
-    case Remedy::Readmit:
+    case NodeRemedy::Readmit:
         return remedyText("Readmit it");
-    case Remedy::Join:
+    case NodeRemedy::Join:
         return remedyText("Let it join…");
-    case Remedy::None:
+    case NodeRemedy::None:
         break;
     }
     return {};
@@ -64,26 +65,26 @@ QString remedyWords(Remedy remedy)
 QString adviceWords(const NodeRow& row)
 {
     switch (remedyFor(row)) {
-    case Remedy::FreePorts:
+    case NodeRemedy::FreePorts:
         return remedyText("%1 can run on other ports, and keeps its data and its place on the ring. Clients "
                           "that name its old address must be told the new one.")
             .arg(row.name);
-    case Remedy::SetDataAside:
+    case NodeRemedy::SetDataAside:
         return remedyText("The store of %1 is damaged. It can start empty and get its keys from the other "
                           "replicas. Its present files are set aside, not deleted.")
             .arg(row.name);
-    case Remedy::Readmit:
+    case NodeRemedy::Readmit:
         return remedyText(
                    "%1 was removed from the cluster, and other nodes own its ranges now. It can come back "
                    "as a new member and then join the ring. Its present files are set aside, not deleted.")
             .arg(row.name);
-    case Remedy::Join:
+    case NodeRemedy::Join:
         return (row.state == NodeState::Left ? remedyText("%1 has left the ring and has handed over its "
                                                           "keys. You can stop it, or let it join again.")
                                              : remedyText("%1 runs outside the ring. It forwards requests, "
                                                           "and holds no keys until it joins."))
             .arg(row.name);
-    case Remedy::None:
+    case NodeRemedy::None:
         break;
     }
     if (row.state == NodeState::Removed)

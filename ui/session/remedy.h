@@ -6,7 +6,7 @@
 
 namespace ringmaster {
 
-enum class Remedy {
+enum class NodeRemedy {
     None,
     FreePorts,    // start it on other ports
     SetDataAside, // start it empty, so that the other members fill it
@@ -14,11 +14,11 @@ enum class Remedy {
     Join,         // plan its way onto the ring
 };
 
-Remedy remedyFor(const NodeRow& row);
+NodeRemedy remedyFor(const NodeRow& row);
 // True if every range of the member has another replica that is up and complete.
 bool canBeRefilled(const ClusterFacts& facts, const QString& name);
 // The text of the button; short enough for the list of nodes. Empty for None.
-QString remedyWords(Remedy remedy);
+QString remedyWords(NodeRemedy remedy);
 // What the node's state means and what the remedy does, in sentences. Empty if there is nothing to explain.
 QString adviceWords(const NodeRow& row);
 

@@ -168,7 +168,7 @@ void NodeActs::addOtherActs()
     m_remedy = add({.name = "remedy",
                     .group = Group::Other,
                     .keys = {},
-                    .isPossible = [](const NodeRow& row) { return remedyFor(row) != Remedy::None; },
+                    .isPossible = [](const NodeRow& row) { return remedyFor(row) != NodeRemedy::None; },
                     .words =
                         [](const NodeRow& row) {
                             const QString words = remedyWords(remedyFor(row));
@@ -325,10 +325,10 @@ void NodeActs::applyRemedy(const QString& node)
 {
     ClusterSource& source = m_session.source();
     const NodeRow* row = m_session.facts().node(node);
-    switch (row ? remedyFor(*row) : Remedy::None) {
-    case Remedy::FreePorts:
+    switch (row ? remedyFor(*row) : NodeRemedy::None) {
+    case NodeRemedy::FreePorts:
         return source.moveToFreePorts();
-    case Remedy::SetDataAside:
+    case NodeRemedy::SetDataAside:
         if (!canBeRefilled(m_session.facts(), node)) {
             Q_EMIT refused(
                 tr("Some keys of %1 have no other complete replica that is up, so they would "
@@ -344,12 +344,12 @@ void NodeActs::applyRemedy(const QString& node)
                                       .arg(node),
                                   tr("Set the data aside and start %1").arg(node)},
                                  m_session.mark(), m_window, [&source, node] { source.setDataAside(node); });
-    case Remedy::Readmit:
+    case NodeRemedy::Readmit:
         return source.readmitNode(node);
-    case Remedy::Join:
+    case NodeRemedy::Join:
         Q_EMIT pageAsked(QStringLiteral("plan"), QStringLiteral("join ") + node);
         break;
-    case Remedy::None:
+    case NodeRemedy::None:
         break;
     }
 }

@@ -30,7 +30,7 @@ StartPage::StartPage(const Theme& theme, QWidget* parent)
     , m_list(new QListView(this))
     , m_problem(new QPlainTextEdit(this))
     , m_retry(new QPushButton(tr("Try again"), this))
-    , m_freePorts(new QPushButton(remedyWords(Remedy::FreePorts), this))
+    , m_freePorts(new QPushButton(remedyWords(NodeRemedy::FreePorts), this))
     , m_continue(new QPushButton(tr("Continue with the running nodes"), this))
     , m_clusters(new QPushButton(this))
 {
@@ -122,8 +122,9 @@ void StartPage::showFailed(const QList<NodeRow>& nodes, const QString& place, co
     showNodes(nodes);
     showProblem(problem);
     m_retry->show();
-    m_freePorts->setVisible(std::any_of(
-        nodes.begin(), nodes.end(), [](const NodeRow& row) { return remedyFor(row) == Remedy::FreePorts; }));
+    m_freePorts->setVisible(std::any_of(nodes.begin(), nodes.end(), [](const NodeRow& row) {
+        return remedyFor(row) == NodeRemedy::FreePorts;
+    }));
     m_continue->setVisible(anyServing);
     m_clusters->setText(tr("Other clusters…"));
     m_clusters->show();

@@ -25,7 +25,7 @@ ExitCode exitWith(HealthExit code)
     return static_cast<ExitCode>(code);
 }
 
-ExitCode showHealth(const Invocation& in, const Health& health)
+ExitCode showHealth(const Invocation& in, const ClusterHealth& health)
 {
     if (in.json)
         printJson(healthJson(health, in.folder));
@@ -42,11 +42,12 @@ ExitCode failToCheck(const Invocation& in, const Error& error)
     return exitWith(HealthExit::Unknown);
 }
 
-Health awaitHealth(const QList<QUrl>& nodes, const ManagerView& view)
+ClusterHealth awaitHealth(const QList<QUrl>& nodes, const ManagerView& view)
 {
     NodeClient client(nodes);
-    return await<Health>([&](QObject* context, auto done) { checkHealth(client, view, {}, context, done); })
-        .value_or(Health());
+    return await<ClusterHealth>(
+               [&](QObject* context, auto done) { checkHealth(client, view, {}, context, done); })
+        .value_or(ClusterHealth());
 }
 
 ExitCode healthOnServers(Invocation in)

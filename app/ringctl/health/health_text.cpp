@@ -30,7 +30,7 @@ QString findingText(const Finding& finding, const QDateTime& now, const QString&
 
 } // namespace
 
-QString healthText(const Health& health, const QString& folder)
+QString healthText(const ClusterHealth& health, const QString& folder)
 {
     QStringList paragraphs{(health.cluster.isEmpty() ? QString() : health.cluster + u": "_s) +
                            health.verdict + u'.'};
@@ -41,7 +41,7 @@ QString healthText(const Health& health, const QString& folder)
     return paragraphs.join(u"\n\n"_s);
 }
 
-QJsonObject healthJson(const Health& health, const QString& folder)
+QJsonObject healthJson(const ClusterHealth& health, const QString& folder)
 {
     QJsonArray findings;
     for (const Finding& finding : health.findings) {

@@ -8,7 +8,7 @@ namespace ringmaster::ctl {
 
 // folder: of the cluster, which each command then names; empty if this machine does not manage the cluster,
 // so that a remedy is only advice.
-QString healthText(const Health& health, const QString& folder);
-QJsonObject healthJson(const Health& health, const QString& folder);
+QString healthText(const ClusterHealth& health, const QString& folder);
+QJsonObject healthJson(const ClusterHealth& health, const QString& folder);
 
 } // namespace ringmaster::ctl

@@ -47,7 +47,7 @@ NodeReport reportOfEarlierRelease(const ClusterSnapshot& cluster)
 class HealthCheck : public QObject {
 public:
     HealthCheck(NodeClient& client, HealthSnapshot snapshot, QObject* context,
-                std::function<void(Health)> done);
+                std::function<void(ClusterHealth)> done);
 
     void askForReports(const QMap<QString, QUrl>& nodes);
     void askForList();
@@ -57,19 +57,19 @@ private:
     void answered();
     void askEarlierRelease();
     void finish();
-    void finish(const Health& health);
+    void finish(const ClusterHealth& health);
 
     NodeClient& m_client;
     HealthSnapshot m_snapshot;
     QPointer<QObject> m_context;
-    std::function<void(Health)> m_done; // empty after the end
+    std::function<void(ClusterHealth)> m_done; // empty after the end
     int m_awaited = 0;
     bool m_hasEarlierRelease = false;
     QTimer m_deadline;
 };
 
 HealthCheck::HealthCheck(NodeClient& client, HealthSnapshot snapshot, QObject* context,
-                         std::function<void(Health)> done)
+                         std::function<void(ClusterHealth)> done)
     : QObject(&client)
     , m_client(client)
     , m_snapshot(std::move(snapshot))
@@ -117,11 +117,12 @@ void HealthCheck::askForReports(const QMap<QString, QUrl>& nodes)
     }
     // The nodes know since when a finding holds, also if this manager has only just looked.
     if (m_snapshot.earlier.isEmpty() && !nodes.isEmpty()) {
-        m_client.json(
-            route::findings + u"?cached=true"_s, this, [this](const ClientResult<QJsonObject>& list) {
-                m_snapshot.earlier = healthFrom(list.value_or(QJsonObject())).value_or(Health()).findings;
-                answered();
-            });
+        m_client.json(route::findings + u"?cached=true"_s, this,
+                      [this](const ClientResult<QJsonObject>& list) {
+                          m_snapshot.earlier =
+                              healthFrom(list.value_or(QJsonObject())).value_or(ClusterHealth()).findings;
+                          answered();
+                      });
         ++m_awaited;
     }
 }
@@ -129,7 +130,7 @@ void HealthCheck::askForReports(const QMap<QString, QUrl>& nodes)
 void HealthCheck::askForList()
 {
     m_client.json(route::findings, this, [this](const ClientResult<QJsonObject>& list) {
-        if (const std::optional<Health> health = healthFrom(list.value_or(QJsonObject()))) {
+        if (const std::optional<ClusterHealth> health = healthFrom(list.value_or(QJsonObject()))) {
             finish(*health);
         } else if (!list && list.error().status == 404) {
             askEarlierRelease();
@@ -176,7 +177,7 @@ void HealthCheck::finish()
     finish(diagnose(m_snapshot));
 }
 
-void HealthCheck::finish(const Health& health)
+void HealthCheck::finish(const ClusterHealth& health)
 {
     deleteLater();
     if (const auto done = std::exchange(m_done, {}); done && m_context)
@@ -186,7 +187,7 @@ void HealthCheck::finish(const Health& health)
 } // namespace
 
 void checkHealth(NodeClient& client, const ManagerView& view, const QList<Finding>& earlier, QObject* context,
-                 std::function<void(Health)> done)
+                 std::function<void(ClusterHealth)> done)
 {
     const HealthSnapshot snapshot{.cluster = view.record ? view.record->name : QString(),
                                   .manager = managerFactsOf(view),

@@ -25,6 +25,6 @@ struct ManagerView {
 // Asks the nodes, and always ends with a list: that no node answers is a finding too. earlier: the last list,
 // whose findings keep their start. `done` does not run after the end of the client or of the context.
 void checkHealth(NodeClient& client, const ManagerView& view, const QList<Finding>& earlier, QObject* context,
-                 std::function<void(Health)> done);
+                 std::function<void(ClusterHealth)> done);
 
 } // namespace ringmaster

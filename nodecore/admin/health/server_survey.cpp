@@ -42,7 +42,7 @@ ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterReco
     return view;
 }
 
-Health healthOfUnknownFolder(const QString& folder, const QDateTime& now)
+ClusterHealth healthOfUnknownFolder(const QString& folder, const QDateTime& now)
 {
     return {
         .cluster = {},

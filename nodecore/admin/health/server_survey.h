@@ -12,6 +12,6 @@ class ServerShell;
 ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record);
 
 // For a folder without a cluster, as on a machine that has replaced a lost one.
-Health healthOfUnknownFolder(const QString& folder, const QDateTime& now);
+ClusterHealth healthOfUnknownFolder(const QString& folder, const QDateTime& now);
 
 } // namespace ringmaster

@@ -147,7 +147,7 @@ void keepStarts(QList<Finding>& findings, const HealthSnapshot& snapshot)
     }
 }
 
-QString verdictOf(const Health& health, const Evidence& evidence)
+QString verdictOf(const ClusterHealth& health, const Evidence& evidence)
 {
     if (evidence.view == nullptr)
         return u"No node answers"_s;
@@ -213,7 +213,7 @@ void HealthSnapshot::take(const QString& node, const tl::expected<QJsonObject, Q
     }
 }
 
-Health diagnose(const HealthSnapshot& snapshot)
+ClusterHealth diagnose(const HealthSnapshot& snapshot)
 {
     const Evidence evidence(snapshot);
     QList<Finding> findings = absenceFindings(evidence);
@@ -234,12 +234,12 @@ Health diagnose(const HealthSnapshot& snapshot)
                              finding.remedy.action != RemedyAction::Wait,
                          finding.code.value());
     });
-    Health health{.cluster = evidence.view != nullptr ? evidence.view->cluster : snapshot.cluster,
-                  .observer = evidence.view != nullptr ? evidence.view->name : QString(),
-                  .time = snapshot.now,
-                  .verdict = {},
-                  .findings = findings,
-                  .inOrder = inOrderOf(findings, evidence)};
+    ClusterHealth health{.cluster = evidence.view != nullptr ? evidence.view->cluster : snapshot.cluster,
+                         .observer = evidence.view != nullptr ? evidence.view->name : QString(),
+                         .time = snapshot.now,
+                         .verdict = {},
+                         .findings = findings,
+                         .inOrder = inOrderOf(findings, evidence)};
     health.verdict = verdictOf(health, evidence);
     return health;
 }

@@ -56,6 +56,6 @@ struct HealthSnapshot {
     void take(const QString& node, const tl::expected<QJsonObject, QString>& answer, const QDateTime& asked);
 };
 
-Health diagnose(const HealthSnapshot& snapshot);
+ClusterHealth diagnose(const HealthSnapshot& snapshot);
 
 } // namespace ringmaster

@@ -7,7 +7,7 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-std::optional<FindingSeverity> Health::severity() const
+std::optional<FindingSeverity> ClusterHealth::severity() const
 {
     if (findings.isEmpty())
         return std::nullopt;
@@ -30,7 +30,7 @@ QJsonObject toJson(const Finding& finding)
                                       {u"loses_data"_s, remedy.losesData}}}};
 }
 
-QJsonObject toJson(const Health& health)
+QJsonObject toJson(const ClusterHealth& health)
 {
     QJsonArray findings;
     for (const Finding& finding : health.findings)
@@ -67,15 +67,15 @@ std::optional<Finding> findingFrom(const QJsonObject& object)
     return finding;
 }
 
-std::optional<Health> healthFrom(const QJsonObject& object)
+std::optional<ClusterHealth> healthFrom(const QJsonObject& object)
 {
     using namespace health_json;
-    Health health{.cluster = text(object["cluster"_L1]),
-                  .observer = text(object["observer"_L1]),
-                  .time = health_json::time(object["time"_L1]),
-                  .verdict = text(object["verdict"_L1]),
-                  .findings = {},
-                  .inOrder = text(object["in_order"_L1])};
+    ClusterHealth health{.cluster = text(object["cluster"_L1]),
+                         .observer = text(object["observer"_L1]),
+                         .time = health_json::time(object["time"_L1]),
+                         .verdict = text(object["verdict"_L1]),
+                         .findings = {},
+                         .inOrder = text(object["in_order"_L1])};
     const QJsonValue findings = object["findings"_L1];
     if (!health.time.isValid() || !findings.isArray() || findings.toArray().size() > mostItems)
         return std::nullopt;

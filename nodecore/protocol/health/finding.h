@@ -36,7 +36,7 @@ struct Finding {
     friend bool operator==(const Finding&, const Finding&) = default;
 };
 
-struct Health {
+struct ClusterHealth {
     QString cluster;
     QString observer;        // the node whose view this is; empty if no node has answered
     QDateTime time;          // UTC
@@ -46,13 +46,13 @@ struct Health {
 
     // The gravest severity; nothing without findings.
     std::optional<FindingSeverity> severity() const;
-    friend bool operator==(const Health&, const Health&) = default;
+    friend bool operator==(const ClusterHealth&, const ClusterHealth&) = default;
 };
 
 QJsonObject toJson(const Finding& finding);
-QJsonObject toJson(const Health& health);
+QJsonObject toJson(const ClusterHealth& health);
 // These take untrusted JSON, bound all texts and lists, and return nothing for an invalid object.
 std::optional<Finding> findingFrom(const QJsonObject& object);
-std::optional<Health> healthFrom(const QJsonObject& object);
+std::optional<ClusterHealth> healthFrom(const QJsonObject& object);
 
 } // namespace ringmaster

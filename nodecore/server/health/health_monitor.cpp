@@ -80,13 +80,13 @@ void HealthMonitor::follow(std::vector<Member> earlier)
     earlier.erase(earlier.begin());
     // The leader makes a round of its own only for a client that waits.
     const QByteArray target = route::findings.data() + QByteArray(m_waiting.empty() ? "?cached=true" : "");
-    m_requests.get(leader, target, listTimeout,
-                   [this, earlier](const tl::expected<QJsonObject, QString>& answer) {
-                       if (const std::optional<Health> health = healthFrom(answer.value_or(QJsonObject())))
-                           endRound(*health, false);
-                       else
-                           follow(earlier);
-                   });
+    m_requests.get(
+        leader, target, listTimeout, [this, earlier](const tl::expected<QJsonObject, QString>& answer) {
+            if (const std::optional<ClusterHealth> health = healthFrom(answer.value_or(QJsonObject())))
+                endRound(*health, false);
+            else
+                follow(earlier);
+        });
 }
 
 void HealthMonitor::gather()
@@ -132,7 +132,7 @@ void HealthMonitor::endGathering()
     endRound(diagnose(m_snapshot), true);
 }
 
-void HealthMonitor::endRound(Health health, bool leads)
+void HealthMonitor::endRound(ClusterHealth health, bool leads)
 {
     m_health = std::move(health);
     m_leads = leads;

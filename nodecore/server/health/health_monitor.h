@@ -35,7 +35,7 @@ public:
     void refresh(std::function<void()> then);
 
     // Without a time before the first round has ended.
-    const Health& health() const { return m_health; }
+    const ClusterHealth& health() const { return m_health; }
     // True if no earlier member has given this node its list. One node on each side of a split leads.
     bool leads() const { return m_leads; }
     // Takes findings from before this node's start, so that those that still hold keep their start.
@@ -51,12 +51,12 @@ private:
     void gather();
     void take(quint64 round, const std::function<void()>& change);
     void endGathering();
-    void endRound(Health health, bool leads);
+    void endRound(ClusterHealth health, bool leads);
 
     const ClusterSight& m_cluster;
     NodeReporter& m_reporter;
     MemberRequests& m_requests;
-    Health m_health;
+    ClusterHealth m_health;
     bool m_leads = false;
     QList<Finding> m_remembered;
     QTimer m_rounds;

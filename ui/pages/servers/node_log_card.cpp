@@ -83,7 +83,7 @@ const NodeRow* NodeLogCard::node() const
 void NodeLogCard::follow()
 {
     const NodeRow* row = m_timer.isActive() ? node() : nullptr;
-    m_remedy->setVisible(row != nullptr && remedyFor(*row) != Remedy::None);
+    m_remedy->setVisible(row != nullptr && remedyFor(*row) != NodeRemedy::None);
     if (row == nullptr)
         return;
     if (m_lines->filter().node != row->name) {
