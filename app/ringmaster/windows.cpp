@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "ui/flows/clusters/new_cluster.h"
+#include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/replay/replay_window.h"
 #include "ui/session/local_source.h"
@@ -32,7 +33,8 @@ std::unique_ptr<ClusterSource> makeSource(const Arguments& arguments)
     if (const Result<ClusterRecord> record = ClusterRecord::read(arguments.folder);
         record && ClusterRecord::isIn(arguments.folder)) {
         const SshSettings ssh{.configFile = record->sshConfig,
-                              .ask = arguments.screenshot ? SshAsker() : askInDialogs()};
+                              .ask = arguments.screenshot ? SshAsker() : askInDialogs(),
+                              .tell = arguments.screenshot ? SshTeller() : tellInDialog()};
         return std::make_unique<ServerSource>(arguments.folder, *record, makeSshShell(ssh));
     }
     LocalClusterSpec spec;

@@ -53,7 +53,16 @@ public:
             return m_questions.size() > answers.size() ? std::nullopt
                                                        : std::optional(answers.at(m_questions.size() - 1));
         };
-        return makeSshShell({.configFile = config(), .ask = ask});
+        const auto tell = [this](const SshNotice& notice) {
+            const std::scoped_lock lock(m_mutex);
+            m_notices.append(notice);
+        };
+        return makeSshShell({.configFile = config(), .ask = ask, .tell = tell});
+    }
+    QList<SshNotice> notices()
+    {
+        const std::scoped_lock lock(m_mutex);
+        return m_notices;
     }
     QList<SshQuestion> questions()
     {
@@ -65,6 +74,7 @@ private:
     QTemporaryDir m_folder;
     std::mutex m_mutex; // guards the rest
     QList<SshQuestion> m_questions;
+    QList<SshNotice> m_notices;
 };
 
 // The output, or "error: " and the message.

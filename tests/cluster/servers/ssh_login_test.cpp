@@ -5,6 +5,7 @@
 #include <QTcpServer>
 
 #include <csignal>
+#include <pwd.h>
 #include <sys/wait.h>
 
 using namespace ringmaster;
@@ -56,6 +57,11 @@ private Q_SLOTS:
     void asksOnceForAPassphraseOfSeveralServers();
     void asksAgainAfterAWrongPassphrase();
     void reachesTwelveServersThroughAJumpHost();
+    void isRefusedOnceByAJumpHost();
+    void logsInSideBySideBehindAJumpHost();
+    void waitsForAnApproval();
+    void noticesASilentServer();
+    void showsABannerOnceAndTakesItForNoError();
     void triesAgainIfTheConnectionIsDropped();
     void stopsDuringAQuestion();
     void pollsDoNotRepeatARefusedLogin();
@@ -174,6 +180,83 @@ void SshLoginTest::reachesTwelveServersThroughAJumpHost()
     QVERIFY(!gate.log().contains("MaxStartups"_L1));
     QCOMPARE(shell->jumpHostOf(u"db1"_s, {}), u"gate"_s);
     QCOMPARE(shell->jumpHostOf(u"gate"_s, {}), QString());
+}
+
+void SshLoginTest::isRefusedOnceByAJumpHost()
+{
+    SshLaptop laptop(*m_server, u"Host db*\nProxyJump gate"_s);
+    QVERIFY(QFile::remove(m_server->path(u"authorized"_s)));
+    const auto shell = laptop.shell();
+    QCOMPARE(runOnAll(*shell, twelveServers(), u"true"_s).count("The jump host of"_L1), 12);
+    VERIFY_HAS(runOn(*shell, u"db1"_s, u"true"_s), "The jump host of");
+    QTRY_COMPARE(m_server->log().count("authenticating user"_L1), 1);
+}
+
+void SshLoginTest::logsInSideBySideBehindAJumpHost()
+{
+    // The servers stay silent, so no login ends before all three have passed the jump host.
+    QTcpServer silent;
+    QVERIFY(silent.listen(QHostAddress::LocalHost));
+    SshLaptop laptop(*m_server, u"Host db*\nProxyJump gate\nPort %1"_s.arg(silent.serverPort()));
+    const auto shell = laptop.shell();
+    std::stop_source stop;
+    std::vector<std::future<Result<QString>>> calls;
+    for (const QString& server : {u"db1"_s, u"db2"_s, u"db3"_s})
+        calls.push_back(std::async(std::launch::async, [&, server] {
+            return shell->run({.server = server, .script = u"true"_s, .stop = stop.get_token()});
+        }));
+    const bool allWait = QTest::qWaitFor([&] { return m_server->logins() == 3; }, 60'000);
+    stop.request_stop();
+    QVERIFY(allWait);
+    for (auto& call : calls)
+        VERIFY_HAS(textOf(call.get()), "interrupted");
+}
+
+// Behind a jump host, a login that nobody decides on has the shortest time: 20 s.
+void SshLoginTest::waitsForAnApproval()
+{
+    const SshServer slow(u"AuthorizedKeysFile none\nAuthorizedKeysCommandUser %1\nBanner %2\n"
+                         "AuthorizedKeysCommand /bin/sh -c \"mkdir %3 && sleep 23; cat %4\""_s.arg(
+                             QString::fromLocal8Bit(::getpwuid(::geteuid())->pw_name),
+                             m_server->path(u"banner"_s), m_server->path(u"asked"_s),
+                             m_server->path(u"user.pub"_s)));
+    SshLaptop::write(m_server->path(u"banner"_s), "Look at your phone.\n");
+    QTRY_VERIFY_WITH_TIMEOUT(slow.log().contains("listening"_L1), 20'000);
+    SshLaptop laptop(
+        *m_server, u"Host db\nProxyJump gate\nStrictHostKeyChecking accept-new\nPort %1"_s.arg(slow.port()));
+    QCOMPARE(runOn(*laptop.shell(), u"db"_s, u"echo in"_s), u"in\n"_s);
+    QCOMPARE(slow.logins(), 1);
+    QCOMPARE(laptop.notices().size(), 2);
+    QCOMPARE(laptop.notices().first().text, u"Look at your phone."_s);
+    QCOMPARE(laptop.notices().last().kind, SshNotice::Kind::Waiting);
+}
+
+void SshLoginTest::noticesASilentServer()
+{
+    SshLaptop laptop(*m_server);
+    const auto shell = laptop.shell();
+    const pid_t sshd = runOn(*shell, u"db"_s, u"echo $PPID"_s).toInt();
+    QVERIFY(sshd > 1);
+    ::kill(sshd, SIGSTOP);
+    const QString outcome =
+        textOf(shell->run({.server = u"db"_s, .script = u"true"_s, .timeout = std::chrono::seconds(60)}));
+    ::kill(sshd, SIGKILL);
+    VERIFY_HAS(outcome, "connection to db was lost");
+}
+
+void SshLoginTest::showsABannerOnceAndTakesItForNoError()
+{
+    const QByteArray text = "<b>HOST IDENTIFICATION HAS CHANGED</b>\nPermission denied (to strangers)";
+    SshLaptop::write(m_server->path(u"banner"_s), text);
+    const SshServer talking(u"Banner "_s + m_server->path(u"banner"_s));
+    QTRY_VERIFY_WITH_TIMEOUT(talking.log().contains("listening"_L1), 20'000);
+    SshLaptop laptop(talking, u"Host db*\nProxyJump gate"_s);
+    QCOMPARE(runOnAll(*laptop.shell(), {u"db1"_s, u"db2"_s}, u"printf x"_s), u"xx"_s);
+    QList<SshNotice> banners = laptop.notices();
+    banners.removeIf([](const SshNotice& notice) { return notice.kind != SshNotice::Kind::Banner; });
+    QCOMPARE(banners.size(), 1);
+    QCOMPARE(banners.first().text, QString::fromUtf8(text));
+    QVERIFY(banners.first().isOfJumpHost);
 }
 
 void SshLoginTest::triesAgainIfTheConnectionIsDropped()

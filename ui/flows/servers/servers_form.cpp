@@ -3,6 +3,7 @@
 
 #include "ui/flows/servers/job_dialog.h"
 #include "ui/flows/servers/job_form.h"
+#include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/theme/style_sheet.h"
 
@@ -84,7 +85,7 @@ std::shared_ptr<ServerShell> ServersForm::shellFor(const JobRequest& request)
             *hasDeclined = true;
         return answer;
     };
-    m_shell = makeSshShell({.configFile = m_sshConfig, .ask = ask});
+    m_shell = makeSshShell({.configFile = m_sshConfig, .ask = ask, .tell = tellInDialog()});
     return m_shell;
 }
 

@@ -42,19 +42,6 @@ struct OpenQuestion {
     }
 };
 
-QWidget* windowInFront()
-{
-    for (QWidget* window : {QApplication::activeModalWidget(), QApplication::activeWindow()}) {
-        if (window != nullptr && window->isVisible())
-            return window;
-    }
-    for (QWidget* window : QApplication::topLevelWidgets()) {
-        if (window->isVisible() && qobject_cast<QMainWindow*>(window) != nullptr)
-            return window;
-    }
-    return nullptr;
-}
-
 void openPrompt(const SshQuestion& question, const std::shared_ptr<OpenQuestion>& open)
 {
     QWidget* window = windowInFront();
@@ -75,6 +62,19 @@ QString withoutYesOrNo(QString text)
 }
 
 } // namespace
+
+QWidget* windowInFront()
+{
+    for (QWidget* window : {QApplication::activeModalWidget(), QApplication::activeWindow()}) {
+        if (window != nullptr && window->isVisible())
+            return window;
+    }
+    for (QWidget* window : QApplication::topLevelWidgets()) {
+        if (window->isVisible() && qobject_cast<QMainWindow*>(window) != nullptr)
+            return window;
+    }
+    return nullptr;
+}
 
 SshQuestionDialog::SshQuestionDialog(const SshQuestion& question, QWidget* parent)
     : QDialog(parent)

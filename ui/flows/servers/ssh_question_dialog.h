@@ -23,6 +23,9 @@ private:
     QLineEdit* m_secret = nullptr; // null for a host key
 };
 
+// Null if no window is shown.
+QWidget* windowInFront();
+
 // Returns an asker that opens a prompt over the window in front, and declines if no window is shown. It
 // blocks its caller, which must not be the GUI thread.
 SshAsker askInDialogs();

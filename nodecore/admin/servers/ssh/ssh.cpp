@@ -100,6 +100,12 @@ Error sshProblem(const QString& server, const QString& errors)
             u"ssh could not connect to %1. It says: %2"_s.arg(server, lastLineOfSsh(errors))};
 }
 
+bool isRefusalBySsh(const QString& errors)
+{
+    return errors.contains("Permission denied ("_L1) ||
+           errors.contains("Too many authentication failures"_L1);
+}
+
 Error sshStopped(const QString& server)
 {
     return {ErrorCode::Unavailable, u"The work on %1 was interrupted."_s.arg(server)};

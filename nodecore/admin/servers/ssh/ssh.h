@@ -15,6 +15,8 @@ namespace ringmaster {
 
 // Explains to a person why ssh could not reach or enter the server. errors: what ssh wrote to standard error.
 Error sshProblem(const QString& server, const QString& errors);
+// True if ssh says that the server or a jump host has refused the login.
+bool isRefusalBySsh(const QString& errors);
 // The errors of a call that its caller has stopped, and of one whose time has run out.
 Error sshStopped(const QString& server);
 Error sshTimedOut(const QString& server);

@@ -72,9 +72,19 @@ Error unaskedQuestion(const SshQuestion& question)
 
 } // namespace
 
-SshAnswers::SshAnswers(SshAsker ask)
+SshAnswers::SshAnswers(SshAsker ask, SshTeller tell)
     : m_ask(std::move(ask))
+    , m_tell(std::move(tell))
 {}
+
+void SshAnswers::tell(const SshNotice& notice)
+{
+    const std::scoped_lock lock(m_mutex);
+    if (!m_tell || m_told.contains(notice.text))
+        return;
+    m_told.insert(notice.text);
+    m_tell(notice);
+}
 
 Result<QString> SshAnswers::answer(SshDialogue& dialogue, const SshPrompt& prompt,
                                    const std::stop_token& stop)

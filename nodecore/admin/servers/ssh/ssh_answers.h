@@ -11,6 +11,7 @@
 
 #include <QDeadlineTimer>
 #include <QHash>
+#include <QSet>
 
 #include <condition_variable>
 #include <mutex>
@@ -29,11 +30,14 @@ struct SshDialogue {
 
 class SshAnswers {
 public:
-    explicit SshAnswers(SshAsker ask);
+    SshAnswers(SshAsker ask, SshTeller tell);
 
     // Blocks while the user is asked. After an error the login must end without an answer.
     [[nodiscard]] Result<QString> answer(SshDialogue& dialogue, const SshPrompt& prompt,
                                          const std::stop_token& stop);
+
+    // Shows the notice, unless one with this text was shown before.
+    void tell(const SshNotice& notice);
 
     // Call one of these at the end of each login.
     void noteEnd(const SshDialogue& dialogue);
@@ -61,6 +65,7 @@ private:
                             const SshQuestion& question, const std::stop_token& stop);
 
     const SshAsker m_ask;
+    const SshTeller m_tell;
     std::mutex m_mutex; // guards the rest
     std::condition_variable_any m_changed;
     bool m_isAsking = false;
@@ -68,6 +73,7 @@ private:
     QHash<QString, Answer> m_answers;          // by topic
     QHash<QString, QDeadlineTimer> m_declined; // by topic
     QHash<QString, Pause> m_pauses;            // by server
+    QSet<QString> m_told;
 };
 
 } // namespace ringmaster

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/servers/ssh/askpass_pipes.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
+#include "nodecore/admin/servers/ssh/ssh_log.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -24,8 +25,8 @@ QString jumpHostScript(const QString& ssh)
     return uR"(#!/bin/sh
 PATH=${PATH#*:}
 export RINGMASTER_ASKING=jump
-exec %1 -oControlMaster=no -oControlPersist=no -oPermitLocalCommand=no -oLogLevel=INFO "$@"
-)"_s.arg(shellQuoted(ssh));
+exec %1 -oControlMaster=no -oControlPersist=no -oPermitLocalCommand=no -oLogLevel=INFO %2 "$@"
+)"_s.arg(shellQuoted(ssh), shellQuoted(sshPacketLogOption()));
 }
 
 // The path of a socket has at most 107 bytes, of which ssh needs 17 for a suffix. ssh expands '%' and '$' in

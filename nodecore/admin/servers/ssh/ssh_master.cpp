@@ -5,9 +5,12 @@
 #include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/io/httpclient/tunnels.h"
 
+#include <QElapsedTimer>
 #include <QFile>
 #include <QFileInfo>
 #include <QTcpServer>
+
+#include <csignal>
 
 namespace ringmaster {
 
@@ -17,9 +20,14 @@ using namespace std::chrono_literals;
 namespace {
 
 constexpr qint64 longestSshLog = qint64{64} * 1024;
+constexpr qint64 trimmedSshLog = qint64{16} * 1024;
 constexpr int sshAttempts = 4;
 // For a login that waits for something else than the network, such as a touch of a security key.
 constexpr std::chrono::seconds longestSshLogin = 60s;
+// For a host that decides on a login. sshd itself gives up after its LoginGraceTime, by default two minutes.
+constexpr std::chrono::seconds longestSshApproval = 10min;
+constexpr std::chrono::seconds sshKeepAliveInterval = 2s;
+constexpr int mostUnansweredKeepAlives = 4;
 
 QStringList sshConfigOption(const QString& file)
 {
@@ -49,21 +57,74 @@ bool reportsChangedHostKey(const QString& log)
     return log.contains("HOST IDENTIFICATION HAS CHANGED"_L1);
 }
 
-bool reportsRefusedLogin(const QString& log)
-{
-    return log.contains("Permission denied ("_L1) || log.contains("Too many authentication failures"_L1);
-}
-
 // sshd drops connections while too many wait for their login (MaxStartups), and one whose user answers late.
 bool reportsDroppedLogin(const QString& log)
 {
-    return !reportsRefusedLogin(log) && !reportsChangedHostKey(log) && !log.contains("open failed"_L1) &&
+    return !isRefusalBySsh(log) && !reportsChangedHostKey(log) && !log.contains("open failed"_L1) &&
            !log.contains("ssh: "_L1) && !log.contains("verification failed"_L1) &&
            (log.contains("Connection closed by"_L1) || log.contains("Connection reset by"_L1) ||
             log.contains("Broken pipe"_L1));
 }
 
+// Shows what the hosts say during one login, and that a host takes long to decide.
+class LoginNotices {
+public:
+    LoginNotices(SshAnswers& answers, QString server)
+        : m_answers(answers)
+        , m_server(std::move(server))
+    {
+        m_sinceNews.start();
+    }
+
+    // The user has answered a question, which may have taken any time.
+    void restart() { m_sinceNews.start(); }
+
+    void showAll(const SshLog& log)
+    {
+        for (const SshLog::Banner& banner : log.banners)
+            m_answers.tell({.server = m_server, .text = banner.text, .isOfJumpHost = banner.isOfJumpHost});
+    }
+
+    void show(const SshLog& log)
+    {
+        constexpr qint64 bannerSettlesMs = 300;
+        constexpr qint64 slowDecisionMs = 5000;
+        if (log.banners != m_banners || !log.isAuthenticating)
+            m_sinceNews.start();
+        m_banners = log.banners;
+        // A host may show a link in its banner, and then wait until the user has opened it.
+        if (!log.endsInBanner() || m_sinceNews.hasExpired(bannerSettlesMs))
+            showAll(log);
+        if (m_sinceNews.hasExpired(slowDecisionMs))
+            m_answers.tell({.kind = SshNotice::Kind::Waiting,
+                            .server = m_server,
+                            .text = u"The login to %1 is not decided yet. It may need your approval, as on a "
+                                    "phone."_s.arg(m_server)});
+    }
+
+private:
+    SshAnswers& m_answers;
+    QString m_server;
+    QList<SshLog::Banner> m_banners;
+    QElapsedTimer m_sinceNews;
+};
+
 } // namespace
+
+int SshRoute::jumpHosts() const
+{
+    if (!jumpHost.isEmpty())
+        return static_cast<int>(jumpHost.count(u',')) + 1;
+    return proxy.contains("ssh "_L1) ? 1 : 0;
+}
+
+// ssh reports these settings before it replaces %h and %n by the server's name. A ProxyCommand has one of
+// them for the target; any other may choose the jump host.
+QString SshRoute::proxyKey() const
+{
+    const qsizetype names = proxy.count("%h"_L1) + proxy.count("%n"_L1);
+    return names > (jumpHost.isEmpty() ? 1 : 0) ? proxy + u' ' + server : proxy;
+}
 
 Result<SshRoute> findSshRoute(const SshFolder& folder, const QString& server, const QString& configFile,
                               const std::stop_token& stop)
@@ -97,6 +158,7 @@ SshMaster::SshMaster(SshFolder& folder, QString server)
 
 SshMaster::~SshMaster()
 {
+    m_watcher = {};
     m_killer.reset();
     m_ssh.reset();
     QFile::remove(m_socket);
@@ -104,21 +166,26 @@ SshMaster::~SshMaster()
 }
 
 Result<std::shared_ptr<SshMaster>> SshMaster::logIn(SshFolder& folder, SshAnswers& answers,
-                                                    const SshRoute& route, const std::stop_token& stop)
+                                                    const SshRoute& route, const LogObserver& observe,
+                                                    const std::stop_token& stop)
 {
     for (int attempt = 1;; ++attempt) {
         std::shared_ptr<SshMaster> master(new SshMaster(folder, route.server));
-        const Result<void> login = master->attemptLogin(answers, route, stop);
-        if (login)
+        const Result<void> login = master->attemptLogin(answers, route, observe, stop);
+        if (login) {
+            master->m_watcher = std::jthread(
+                [watched = master.get()](const std::stop_token& end) { watched->watchConnection(end); });
             return master;
-        if (attempt == sshAttempts || master->isAlive() || !reportsDroppedLogin(master->log()))
+        }
+        if (attempt == sshAttempts || master->isAlive() || !reportsDroppedLogin(master->log().messages))
             return tl::make_unexpected(login.error());
         if (!pauseUnlessStopped(attempt * 300ms, stop))
             return tl::make_unexpected(sshStopped(route.server));
     }
 }
 
-Result<void> SshMaster::attemptLogin(SshAnswers& answers, const SshRoute& route, const std::stop_token& stop)
+Result<void> SshMaster::attemptLogin(SshAnswers& answers, const SshRoute& route, const LogObserver& observe,
+                                     const std::stop_token& stop)
 {
     AskpassPipes pipes(m_socket);
     if (!pipes.isOpen())
@@ -128,8 +195,8 @@ Result<void> SshMaster::attemptLogin(SshAnswers& answers, const SshRoute& route,
     if (const Result<void> started = start(route); !started)
         return started;
     SshDialogue dialogue{.server = m_server, .proxy = route.proxy};
-    Result<void> login = awaitLogin(pipes, answers, dialogue, route, stop);
-    if (login || isAlive() || !reportsRefusedLogin(log())) {
+    Result<void> login = awaitLogin(pipes, answers, dialogue, route, observe, stop);
+    if (login || isAlive() || !isRefusalBySsh(log().messages)) {
         // If the pipes closed first, ssh would send an empty password.
         if (!login && isAlive()) {
             m_killer.reset();
@@ -159,7 +226,11 @@ Result<void> SshMaster::start(const SshRoute& route)
     const QStringList options =
         u"-N -T -a -x -oControlMaster=yes -oControlPersist=no -oForkAfterAuthentication=no "
         "-oRemoteCommand=none -oClearAllForwardings=yes -oTunnel=no -oPermitLocalCommand=no -oLogLevel=INFO "
-        "-oServerAliveInterval=2 -oServerAliveCountMax=4 -oConnectTimeout=%1"_s.arg(connectTimeout.count())
+        "-oServerAliveInterval=%1 -oServerAliveCountMax=%2 -oConnectTimeout=%3 %4"_s
+            .arg(sshKeepAliveInterval.count())
+            .arg(longestSshApproval / sshKeepAliveInterval)
+            .arg(connectTimeout.count())
+            .arg(sshPacketLogOption())
             .split(u' ');
     ChildCommand command = m_folder.loginCommand(sshConfigOption(route.configFile) + options +
                                                      QStringList{u"-S"_s, m_socket, u"--"_s, m_server},
@@ -177,33 +248,58 @@ Result<void> SshMaster::start(const SshRoute& route)
 }
 
 Result<void> SshMaster::awaitLogin(AskpassPipes& pipes, SshAnswers& answers, SshDialogue& dialogue,
-                                   const SshRoute& route, const std::stop_token& stop) const
+                                   const SshRoute& route, const LogObserver& observe,
+                                   const std::stop_token& stop) const
 {
     const std::chrono::seconds timeout =
         std::max(route.connectTimeout, route.proxy.isEmpty() ? longestSshLogin : 20s);
     QDeadlineTimer deadline(timeout);
+    QDeadlineTimer approval(longestSshApproval);
+    LoginNotices notices(answers, m_server);
     while (!stop.stop_requested()) {
         const std::optional<SshPrompt> prompt = pipes.nextPrompt(10ms);
         const bool isLoggedIn = QFileInfo::exists(m_socket); // ssh listens only after the login
-        if (!isAlive() || reportsChangedHostKey(log()))
-            return tl::make_unexpected(sshProblem(m_server, log()));
+        const bool hasEnded = !isAlive();
+        const SshLog logged = log();
+        observe(logged);
+        notices.show(logged);
+        if (hasEnded || (reportsChangedHostKey(logged.messages) && !logged.endsInBanner()))
+            return tl::make_unexpected(sshProblem(m_server, logged.messages));
         if (isLoggedIn)
             return {};
         if (prompt && prompt->isNotice) {
+            answers.tell({.server = m_server, .text = prompt->text, .isOfJumpHost = prompt->isOfJumpHost});
             deadline.setRemainingTime(std::max(timeout, longestSshLogin));
         } else if (prompt) {
             if (prompt->text.contains("keys of different type are already known"_L1))
                 return tl::make_unexpected(sshProblem(m_server, u"HOST IDENTIFICATION HAS CHANGED"_s));
+            notices.showAll(logged);
             const Result<QString> answer = answers.answer(dialogue, *prompt, stop);
             if (!answer)
                 return tl::make_unexpected(answer.error());
             pipes.answer(*answer);
+            notices.restart();
             deadline.setRemainingTime(timeout);
+            approval.setRemainingTime(longestSshApproval);
+        } else if (logged.isAuthenticating && !approval.hasExpired()) {
+            deadline = std::max(deadline, QDeadlineTimer(timeout));
         } else if (deadline.hasExpired()) {
             return tl::make_unexpected(sshProblem(m_server, u"timed out"_s));
         }
     }
     return tl::make_unexpected(sshStopped(m_server));
+}
+
+// Also keeps the log short: ssh adds each keep-alive, and each connection that a tunnel could not make.
+void SshMaster::watchConnection(const std::stop_token& stop) const
+{
+    while (pauseUnlessStopped(sshKeepAliveInterval / 2, stop) && isAlive()) {
+        const int unanswered = log().unansweredKeepAlives;
+        if (unanswered > mostUnansweredKeepAlives)
+            ::kill(-static_cast<pid_t>(m_ssh->pid()), SIGTERM); // with the ssh of a jump host
+        if (unanswered == 0 && QFileInfo(logFile()).size() > trimmedSshLog)
+            QFile::resize(logFile(), 0);
+    }
 }
 
 bool SshMaster::isAlive() const
@@ -249,7 +345,7 @@ Result<quint16> SshMaster::forward(const QUrl& node, const std::stop_token& stop
 // sshd is asked only when a connection is made, and only the master learns why sshd refuses it.
 bool SshMaster::forbidsForwarding(const QUrl& node, const std::stop_token& stop) const
 {
-    const auto refusals = [this] { return log().count("administratively prohibited"_L1); };
+    const auto refusals = [this] { return log().messages.count("administratively prohibited"_L1); };
     const qsizetype before = refusals();
     return runChild(clientCommand({u"-W"_s, forwardingTarget(node)}), 2s, stop).exitCode != 0 &&
            refusals() > before;
@@ -260,23 +356,17 @@ void SshMaster::cancelForward(const QUrl& node, quint16 port) const
     runChild(clientCommand({u"-Ocancel"_s, forwardingOption(node, port)}), 2s, {});
 }
 
-void SshMaster::trimLog() const
-{
-    if (QFileInfo(logFile()).size() > longestSshLog)
-        QFile::resize(logFile(), 0);
-}
-
 QString SshMaster::logFile() const
 {
     return m_socket + u".log"_s;
 }
 
-QString SshMaster::log() const
+SshLog SshMaster::log() const
 {
     QFile file(logFile());
     if (!file.open(QIODevice::ReadOnly) || !file.seek(std::max<qint64>(0, file.size() - longestSshLog)))
         return {};
-    return QString::fromUtf8(file.read(longestSshLog));
+    return SshLog::parse(QString::fromUtf8(file.read(longestSshLog)), m_ssh ? m_ssh->pid() : 0);
 }
 
 } // namespace ringmaster

@@ -6,8 +6,11 @@
 
 #include "nodecore/admin/servers/ssh/ssh_answers.h"
 #include "nodecore/admin/servers/ssh/ssh_folder.h"
+#include "nodecore/admin/servers/ssh/ssh_log.h"
 
 #include <QUrl>
+
+#include <thread>
 
 namespace ringmaster {
 
@@ -18,6 +21,10 @@ struct SshRoute {
     QString jumpHost = {};
     QString proxy = {};                     // ProxyJump or ProxyCommand; empty for a direct connection
     std::chrono::seconds connectTimeout{0}; // 0: none is set
+
+    int jumpHosts() const; // on the way; each needs a login
+    // Equal for the servers behind one jump host or proxy.
+    QString proxyKey() const;
 };
 
 // Asks ssh, which connects to nothing for this. REQUIRES: checkServer() accepts the server.
@@ -26,9 +33,13 @@ struct SshRoute {
 
 class SshMaster {
 public:
-    // Blocks until the login has ended. The folder must outlive the result.
-    [[nodiscard]] static Result<std::shared_ptr<SshMaster>>
-    logIn(SshFolder& folder, SshAnswers& answers, const SshRoute& route, const std::stop_token& stop);
+    using LogObserver = std::function<void(const SshLog&)>;
+
+    // Blocks until the login has ended, and calls `observe` meanwhile. The folder must outlive the result.
+    [[nodiscard]] static Result<std::shared_ptr<SshMaster>> logIn(SshFolder& folder, SshAnswers& answers,
+                                                                  const SshRoute& route,
+                                                                  const LogObserver& observe,
+                                                                  const std::stop_token& stop);
     ~SshMaster();
     Q_DISABLE_COPY_MOVE(SshMaster)
 
@@ -39,25 +50,27 @@ public:
     // Returns a port of tunnels::entranceHost that leads to the node for as long as this connection lasts.
     [[nodiscard]] Result<quint16> forward(const QUrl& node, const std::stop_token& stop) const;
     void cancelForward(const QUrl& node, quint16 port) const;
-    // ssh logs each connection that a tunnel could not make. Call this now and then.
-    void trimLog() const;
 
 private:
     SshMaster(SshFolder& folder, QString server);
     Result<void> start(const SshRoute& route);
     Result<void> awaitLogin(AskpassPipes& pipes, SshAnswers& answers, SshDialogue& dialogue,
-                            const SshRoute& route, const std::stop_token& stop) const;
-    Result<void> attemptLogin(SshAnswers& answers, const SshRoute& route, const std::stop_token& stop);
+                            const SshRoute& route, const LogObserver& observe,
+                            const std::stop_token& stop) const;
+    Result<void> attemptLogin(SshAnswers& answers, const SshRoute& route, const LogObserver& observe,
+                              const std::stop_token& stop);
+    void watchConnection(const std::stop_token& stop) const;
     ChildCommand clientCommand(const QStringList& options) const;
     bool forbidsForwarding(const QUrl& node, const std::stop_token& stop) const;
     QString logFile() const;
-    QString log() const;
+    SshLog log() const;
 
     const SshFolder& m_folder;
     QString m_server;
     QString m_socket; // the names of the log and of the pipes begin with this path too
     std::unique_ptr<ChildProcess> m_ssh;
     std::unique_ptr<ChildProcess> m_killer;
+    std::jthread m_watcher; // after the login
 };
 
 } // namespace ringmaster

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/ssh/ssh_shell.h"
 
+#include "nodecore/admin/servers/ssh/jump_host_gate.h"
 #include "nodecore/admin/servers/ssh/ssh.h"
 #include "nodecore/admin/servers/ssh/ssh_master.h"
 #include "nodecore/admin/servers/ssh/ssh_session.h"
@@ -16,15 +17,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-// By default sshd begins to drop connections when ten wait for their login (MaxStartups).
-constexpr int loginsThroughOneProxy = 8;
 constexpr std::chrono::minutes pollPauseAfterRefusal{5};
 
 class SshShell final : public ServerShell {
 public:
     explicit SshShell(SshSettings settings)
         : m_configFile(std::move(settings.configFile))
-        , m_answers(std::move(settings.ask))
+        , m_jumpHostPause(settings.jumpHostPause)
+        , m_answers(std::move(settings.ask), std::move(settings.tell))
     {}
     ~SshShell() override
     {
@@ -45,7 +45,8 @@ private:
         int logins = 0;                 // that have ended, and were not stopped
         bool isLoggingIn = false;
         int sessions = 0;
-        QDeadlineTimer nextPoll; // after a refused login
+        QDeadlineTimer nextPoll;      // after a refused login
+        JumpHostGate* gate = nullptr; // of the last login; null for a direct one
     };
     struct Tunnel {
         std::weak_ptr<SshMaster> master;
@@ -60,13 +61,14 @@ private:
     static void endTunnel(const QUrl& node, const Tunnel& tunnel);
 
     const QString m_configFile;
+    const std::chrono::seconds m_jumpHostPause;
     SshAnswers m_answers;
     std::mutex m_mutex; // guards the rest
     std::condition_variable_any m_changed;
     std::unique_ptr<SshFolder> m_folder; // made by the first call, and never replaced
     std::map<QString, Server> m_servers;
-    std::map<QString, int> m_loginsByProxy;
-    std::map<QUrl, Tunnel> m_tunnels; // by origin
+    std::map<QString, JumpHostGate> m_gates; // by SshRoute::proxyKey()
+    std::map<QUrl, Tunnel> m_tunnels;        // by origin
 };
 
 Result<SshRoute> SshShell::routeTo(const QString& server, const std::stop_token& stop)
@@ -87,17 +89,20 @@ Result<SshShell::SharedMaster> SshShell::logIn(const QString& server, const std:
     const Result<SshRoute> route = routeTo(server, stop);
     if (!route)
         return tl::make_unexpected(route.error());
+    if (route->proxy.isEmpty())
+        return SshMaster::logIn(
+            *m_folder, m_answers, *route, [](const SshLog&) {}, stop);
     std::unique_lock lock(m_mutex);
-    int& logins = m_loginsByProxy[route->proxy];
-    if (!m_changed.wait(lock, stop, [&] { return route->proxy.isEmpty() || logins < loginsThroughOneProxy; }))
-        return tl::make_unexpected(sshStopped(server));
-    ++logins;
+    JumpHostGate& gate =
+        m_gates.try_emplace(route->proxyKey(), route->jumpHosts(), m_jumpHostPause).first->second;
+    m_servers[server].gate = &gate;
     lock.unlock();
-    Result<SharedMaster> master = SshMaster::logIn(*m_folder, m_answers, *route, stop);
-    lock.lock();
-    --logins;
-    m_changed.notify_all();
-    return master;
+    return gate.enter(server, stop).and_then([&] {
+        const auto observe = [&](const SshLog& log) { gate.observe(server, log); };
+        Result<SharedMaster> master = SshMaster::logIn(*m_folder, m_answers, *route, observe, stop);
+        gate.leave(server, master || stop.stop_requested() ? std::nullopt : std::optional(master.error()));
+        return master;
+    });
 }
 
 // Callers that come during a login share its result. If its caller is stopped, the next one logs in.
@@ -118,8 +123,9 @@ Result<SshShell::SharedMaster> SshShell::masterOf(const QString& server, const s
     if (master || !stop.stop_requested()) {
         state.lastLogin = master;
         ++state.logins;
-        state.nextPoll =
-            !master && m_answers.isPaused(server) ? QDeadlineTimer(pollPauseAfterRefusal) : QDeadlineTimer();
+        const bool isRefused =
+            m_answers.isPaused(server) || (state.gate != nullptr && state.gate->isRefusing());
+        state.nextPoll = !master && isRefused ? QDeadlineTimer(pollPauseAfterRefusal) : QDeadlineTimer();
     }
     m_changed.notify_all();
     return master;
@@ -136,7 +142,6 @@ SshSessionEnd SshShell::runCounted(const SshMaster& master, const ShellCall& cal
                                                                : sshTimedOut(call.server))};
     ++sessions;
     lock.unlock();
-    master.trimLog();
     SshSessionEnd end = runSshSession(master, call);
     lock.lock();
     --sessions;
@@ -189,7 +194,6 @@ Result<void> SshShell::openTunnel(const QString& server, const QUrl& node, std::
     const Result<SharedMaster> master = masterOf(server, stop);
     if (!master)
         return tl::make_unexpected(master.error());
-    (*master)->trimLog();
     const QUrl origin = originOf(node);
     const auto stands = [&] {
         return m_tunnels.contains(origin) && m_tunnels[origin].master.lock() == *master;

@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/flows/servers/ssh_banner_dialog.h"
+
+#include "ui/flows/servers/long_text.h"
+#include "ui/flows/servers/ssh_question_dialog.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QApplication>
+#include <QBoxLayout>
+#include <QLabel>
+#include <QPushButton>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr int sshBannerWidth = 660; // for 80 columns
+constexpr int mostSshBannerHeight = 320;
+
+SshBannerDialog* shownBannerDialog()
+{
+    for (QWidget* window : QApplication::topLevelWidgets()) {
+        if (auto* dialog = qobject_cast<SshBannerDialog*>(window); dialog != nullptr && dialog->isVisible())
+            return dialog;
+    }
+    QWidget* window = windowInFront();
+    // A question closes when it is answered, and would take the banner with it.
+    if (qobject_cast<SshQuestionDialog*>(window) != nullptr)
+        window = window->parentWidget();
+    return new SshBannerDialog(window);
+}
+
+} // namespace
+
+SshBannerDialog::SshBannerDialog(QWidget* parent)
+    : QDialog(parent)
+    , m_view(new LongText("sshBanners", mostSshBannerHeight, this))
+{
+    setAttribute(Qt::WA_DeleteOnClose);
+    setAttribute(Qt::WA_ShowWithoutActivating); // the user may be typing a password
+    setWindowTitle(tr("Messages at the login"));
+    m_view->setFixedWidth(sshBannerWidth);
+    auto* close = new QPushButton(tr("Close"), this);
+    connect(close, &QPushButton::clicked, this, &QDialog::accept);
+    auto* layout = new QVBoxLayout(this);
+    layout->setSizeConstraint(QLayout::SetFixedSize);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->setSpacing(8);
+    layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
+    layout->addWidget(m_view);
+    layout->addWidget(close, 0, Qt::AlignRight);
+}
+
+void SshBannerDialog::add(const SshNotice& notice)
+{
+    const QString words = notice.isOfJumpHost ? tr("The jump host of %1 says:\n%2") : tr("%1 says:\n%2");
+    m_banners.append(words.arg(notice.server, notice.text));
+    m_view->setText(m_banners.join(u"\n\n"_s), u"mono"_s);
+    show();
+}
+
+SshTeller tellInDialog()
+{
+    return [](const SshNotice& notice) {
+        if (notice.kind == SshNotice::Kind::Banner)
+            QMetaObject::invokeMethod(
+                qApp, [notice] { shownBannerDialog()->add(notice); }, Qt::QueuedConnection);
+    };
+}
+
+} // namespace ringmaster
