@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/node_acts.h"
 
+#include "ui/flows/restart/quorum_prompt.h"
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/remedy.h"
@@ -74,7 +75,7 @@ void NodeActs::addProcessActs()
          .words = fixedWords(tr("Stop"), tr("Stop %1")),
          .run =
              [this](const QString& node) {
-                 interrupt(tr("Stop %1").arg(node), [this, node] { m_session.source().stopNode(node); });
+                 takeDown(node, tr("Stop %1").arg(node), [this, node] { m_session.source().stopNode(node); });
              }})
         ->setToolTip(tr("Ends the node cleanly (Ctrl+Shift+S)"));
     add({.name = "killNode",
@@ -98,8 +99,8 @@ void NodeActs::addProcessActs()
                  const NodeRow* row = m_session.facts().node(node);
                  if (row && row->state == NodeState::Paused)
                      return command(NodeCommand::Resume, node);
-                 interrupt(tr("Pause %1").arg(node),
-                           [this, node] { m_session.source().setPaused(node, true); });
+                 takeDown(node, tr("Pause %1").arg(node),
+                          [this, node] { m_session.source().setPaused(node, true); });
              }});
 }
 
@@ -293,7 +294,7 @@ void NodeActs::command(NodeCommand command, const QString& node)
     ClusterSource& source = m_session.source();
     switch (command) {
     case NodeCommand::Kill:
-        return interrupt(tr("Kill %1").arg(node), [&source, node] { source.killNode(node); });
+        return takeDown(node, tr("Kill %1").arg(node), [&source, node] { source.killNode(node); });
     case NodeCommand::Start: // a second click must not restart the node
         if (stoppedNodes().contains(node))
             source.restartNode(node);
@@ -318,7 +319,7 @@ void NodeActs::restart(const QString& node)
     const NodeRow* row = m_session.facts().node(node);
     if (row && canStart(*row))
         return m_session.source().restartNode(node);
-    interrupt(tr("Restart %1").arg(node), [this, node] { m_session.source().restartNode(node); });
+    takeDown(node, tr("Restart %1").arg(node), [this, node] { m_session.source().restartNode(node); });
 }
 
 void NodeActs::applyRemedy(const QString& node)
@@ -352,6 +353,12 @@ void NodeActs::applyRemedy(const QString& node)
     case NodeRemedy::None:
         break;
     }
+}
+
+void NodeActs::takeDown(const QString& node, const QString& what, const std::function<void()>& run)
+{
+    if (!askIfQuorumEnds(m_session, node, what, m_window, run))
+        interrupt(what, run);
 }
 
 void NodeActs::interrupt(const QString& what, const std::function<void()>& run)

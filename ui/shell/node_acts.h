@@ -62,6 +62,8 @@ private:
     void update();
     bool canIsolate(const NodeRow& row) const;
     QStringList stoppedNodes() const;
+    // Like interrupt(), but on servers also asks if requests would fail without the node.
+    void takeDown(const QString& node, const QString& what, const std::function<void()>& run);
     void restart(const QString& node);
     void applyRemedy(const QString& node);
 

@@ -4,6 +4,9 @@
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/admin/launch/local/local_status.h"
+#include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/client/snapshot_builder.h"
 
 #include <QEventLoop>
 #include <QFile>
@@ -20,28 +23,10 @@ constexpr std::chrono::seconds killTimeout{10};
 constexpr std::chrono::seconds nodeActTimeout{60};
 constexpr qint64 logTailBytes = 2'000'000;
 
-QString processStateName(NodeProcess::State state)
-{
-    switch (state) {
-    case NodeProcess::State::Stopped:
-        return u"stopped"_s;
-    case NodeProcess::State::Starting:
-        return u"starting"_s;
-    case NodeProcess::State::Serving:
-        return u"serving"_s;
-    case NodeProcess::State::Stopping:
-        return u"stopping"_s;
-    case NodeProcess::State::Died:
-        break;
-    }
-    return u"died"_s;
-}
-
 // Empty if the node has no Redis port.
 QString redisAddressOf(const NodeProcess& node)
 {
-    const qsizetype option = node.spec().extraArguments.indexOf(u"--redis"_s);
-    return option < 0 ? QString() : node.spec().extraArguments.value(option + 1);
+    return servicesIn(node.spec().extraArguments).redisAddress;
 }
 
 // Returns false if the process still runs after killTimeout.
@@ -130,7 +115,12 @@ QString stateName(const LocalCluster& cluster, const NodeProcess& node)
 {
     if (cluster.isRemoved(node))
         return u"removed"_s;
-    return node.isOutsideRing() ? u"outside the ring"_s : processStateName(node.state());
+    if (node.state() == NodeProcess::State::Stopping)
+        return u"stopping"_s;
+    if (node.isOutsideRing() && !node.isSuspended())
+        return u"outside the ring"_s;
+    return stateWordOf(processStatusOf(node).state,
+                       node.state() == NodeProcess::State::Serving && !node.isSuspended());
 }
 
 QJsonObject clusterJson(const LocalCluster& cluster)
@@ -181,6 +171,8 @@ qsizetype servingNodes(const LocalCluster& cluster)
 
 ExitCode stopLocalCluster(const Invocation& in)
 {
+    if (in.isSet(u"dry-run"_s))
+        return fail(ExitCode::Usage, u"usage"_s, u"--dry-run is for a cluster on servers."_s, in.json);
     auto cluster = openExisting(in);
     if (!cluster)
         return fail(cluster.error(), in.json);
@@ -233,6 +225,10 @@ ExitCode actOnLocalNode(const Invocation& in, NodeAct act)
         return fail(Error{ErrorCode::Conflict, u"%1 is not running in %2. Nothing was %3."_s.arg(
                                                    name, (*cluster)->spec().folder, participleOf(act))},
                     in.json);
+    if (takesNodeDown(act) && processStatusOf(*node).state == ProcessStatus::State::Running) {
+        NodeClient own({urlOfAddress(node->spec().httpAddress)});
+        warnIfQuorumEnds(own, name, localProcessesIn((*cluster)->spec().folder));
+    }
     if (act == NodeAct::Kill)
         return killLocalNode(in, **cluster, *node);
     if (!carryOutLocally(*node, act))

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/cluster/node_states.h"
 
+#include "app/ringctl/parts/member_calls.h"
+#include "app/ringctl/parts/output.h"
+#include "nodecore/admin/rolling/quorum_warning.h"
+
 #include <QEventLoop>
 #include <QTimer>
 
@@ -9,13 +13,40 @@
 
 namespace ringmaster::ctl {
 
+using namespace Qt::StringLiterals;
+
+QString stateWordOf(ProcessStatus::State state, bool serves)
+{
+    // In the order of ProcessStatus::State.
+    static const QStringList words = u"unknown missing starting paused stopped killed died"_s.split(u' ');
+    return serves ? u"serving"_s : words.at(static_cast<int>(state));
+}
+
+bool takesNodeDown(NodeAct act)
+{
+    return act == NodeAct::Stop || act == NodeAct::Kill || act == NodeAct::Pause;
+}
+
+void warnIfQuorumEnds(NodeClient& client, const QString& node, const QList<ProcessStatus>& processes)
+{
+    QStringList down;
+    for (const ProcessStatus& process : processes) {
+        if (process.state != ProcessStatus::State::Running)
+            down.append(process.node);
+    }
+    const QString warning = quorumWarning(snapshotWithRingOf(client).value_or(ClusterSnapshot()), node, down);
+    if (!warning.isEmpty())
+        note(u"ringctl: warning: "_s + warning);
+}
+
 void awaitNodeStates(const QList<NodeProcess*>& nodes)
 {
     constexpr std::chrono::seconds patience{2};
     QEventLoop loop;
     const auto quitWhenKnown = [&] {
         if (std::none_of(nodes.begin(), nodes.end(), [](const NodeProcess* node) {
-                return node->state() == NodeProcess::State::Starting && !node->isOutsideRing();
+                return node->state() == NodeProcess::State::Starting && !node->isOutsideRing() &&
+                       !node->isSuspended();
             }))
             loop.quit();
     };

@@ -3,11 +3,14 @@
 
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/local_processes.h"
+#include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
 #include "app/ringctl/servers/server_options.h"
 #include "app/ringctl/servers/server_report.h"
 #include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/server_agent.h"
 
 #include <QJsonArray>
@@ -18,39 +21,99 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Calls work(agent) with the server of the node in the first argument.
+// Calls work(record, agent) with the server of the node in the first argument.
 template <class Work>
 auto onServerOfNode(const Invocation& in, Work work)
 {
-    using Outcome = std::invoke_result_t<Work, const ServerAgent&>;
+    using Outcome = std::invoke_result_t<Work, const ClusterRecord&, const ServerAgent&>;
     return folderFrom(in).and_then(ClusterRecord::read).and_then([&](const ClusterRecord& record) -> Outcome {
         const NodeRecord* node = record.node(in.arguments.first());
         if (node == nullptr || node->phase == NodeRecord::Phase::Retired)
             return tl::make_unexpected(record.noSuchNode(in.arguments.first()));
         const std::shared_ptr<ServerShell> shell = terminalShell(record.sshConfig);
-        return work(ServerAgent::of(*shell, record, node->server));
+        return work(record, ServerAgent::of(*shell, record, node->server));
     });
+}
+
+void warnOnServer(const Invocation& in, const ClusterRecord& record, const ServerAgent& agent)
+{
+    const NodeRecord& node = *record.node(in.arguments.first());
+    const ServerFindings found = agent.look(record.revision);
+    const Result<SharedCredentials> login =
+        Credentials::load(loginFilesIn(folderFrom(in).value_or(QString())));
+    if (found.processOf(node.name, record.id).state != ProcessStatus::State::Running || !login ||
+        !openRoute(*agent.shell, record, node, {}))
+        return;
+    NodeClient own({node.url()});
+    own.setCredentials(*login);
+    warnIfQuorumEnds(own, node.name, statusOf(found, record).nodes);
+}
+
+ExitCode actOnServerNode(const Invocation& in, NodeAct act)
+{
+    const QString& name = in.arguments.first();
+    const Result<QString> server =
+        onServerOfNode(in, [&](const ClusterRecord& record, const ServerAgent& agent) {
+            if (takesNodeDown(act))
+                warnOnServer(in, record, agent);
+            return agent.act(name, act).and_then([&]() -> Result<QString> {
+                const ProcessStatus process = agent.look(0).processOf(name, agent.clusterId);
+                if (act == NodeAct::Start && !process.isAlive())
+                    return failure(ErrorCode::Unavailable, process.problem);
+                return agent.server;
+            });
+        });
+    if (!server)
+        return failJob(server.error(), in.json);
+    const bool staysDown = act == NodeAct::Kill || act == NodeAct::Stop;
+    if (in.json)
+        printJson({{participleOf(act), QJsonObject{{u"name"_s, name}, {u"server"_s, *server}}}});
+    else
+        print(u"%1 %2 on %3%4"_s.arg(
+            participleOf(act), name, *server,
+            staysDown ? u". Its data is kept, and it stays down until \"ringctl cluster start %1 %2\"."_s.arg(
+                            name, dirArgument(folderFrom(in).value_or(QString())))
+                      : QString()));
+    return ExitCode::Ok;
+}
+
+ExitCode stopServerNodes(const Invocation& in)
+{
+    return runJob(in, JobRequest{.kind = JobKind::Stop});
+}
+
+Result<QStringList> serverLogOf(const Invocation& in, int lines)
+{
+    return onServerOfNode(in, [&](const ClusterRecord&, const ServerAgent& server) {
+        return server.readLog(in.arguments.first(), lines);
+    });
+}
+
+// All that differs between this machine and servers.
+struct ClusterProcesses {
+    ExitCode (*show)(const Invocation&);
+    ExitCode (*act)(const Invocation&, NodeAct);
+    ExitCode (*stopAll)(const Invocation&);
+    Result<QStringList> (*log)(const Invocation&, int lines);
+};
+
+ClusterProcesses processesOf(const Invocation& in)
+{
+    if (isOnServers(in))
+        return {.show = showServers, .act = actOnServerNode, .stopAll = stopServerNodes, .log = serverLogOf};
+    return {.show = showLocalCluster, .act = actOnLocalNode, .stopAll = stopLocalCluster, .log = localLogOf};
 }
 
 ExitCode stop(const Invocation& in)
 {
-    if (!in.arguments.isEmpty())
-        return actOnNode(in, NodeAct::Stop);
-    if (isOnServers(in))
-        return runJob(in, JobRequest{.kind = JobKind::Stop});
-    if (in.isSet(u"dry-run"_s))
-        return fail(ExitCode::Usage, u"usage"_s, u"--dry-run is for a cluster on servers."_s, in.json);
-    return stopLocalCluster(in);
+    return in.arguments.isEmpty() ? processesOf(in).stopAll(in) : actOnNode(in, NodeAct::Stop);
 }
 
 ExitCode showLog(const Invocation& in)
 {
     const Result<QStringList> log =
         in.intValue(u"lines"_s, 1, ServerAgent::maxLogLines).and_then([&](int lines) {
-            if (!isOnServers(in))
-                return localLogOf(in, lines);
-            return onServerOfNode(
-                in, [&](const ServerAgent& server) { return server.readLog(in.arguments.first(), lines); });
+            return processesOf(in).log(in, lines);
         });
     if (!log)
         return failJob(log.error(), in.json);
@@ -86,29 +149,7 @@ ExitCode actOnNode(const Invocation& in, NodeAct act)
     if (in.isSet(u"dry-run"_s) || in.isSet(u"on"_s) || in.isSet(u"set"_s))
         return fail(ExitCode::Usage, u"usage"_s,
                     u"--dry-run, --on and --set are for the whole cluster. Leave NODE out."_s, in.json);
-    if (!isOnServers(in))
-        return actOnLocalNode(in, act);
-    const QString& name = in.arguments.first();
-    const Result<QString> server = onServerOfNode(in, [&](const ServerAgent& agent) {
-        return agent.act(name, act).and_then([&]() -> Result<QString> {
-            const ProcessStatus process = agent.look(0).processOf(name, agent.clusterId);
-            if (act == NodeAct::Start && !process.isAlive())
-                return failure(ErrorCode::Unavailable, process.problem);
-            return agent.server;
-        });
-    });
-    if (!server)
-        return failJob(server.error(), in.json);
-    const bool staysDown = act == NodeAct::Kill || act == NodeAct::Stop;
-    if (in.json)
-        printJson({{participleOf(act), QJsonObject{{u"name"_s, name}, {u"server"_s, *server}}}});
-    else
-        print(u"%1 %2 on %3%4"_s.arg(
-            participleOf(act), name, *server,
-            staysDown ? u". Its data is kept, and it stays down until \"ringctl cluster start %1 %2\"."_s.arg(
-                            name, dirArgument(folderFrom(in).value_or(QString())))
-                      : QString()));
-    return ExitCode::Ok;
+    return processesOf(in).act(in, act);
 }
 
 QList<Command> processCommands()
@@ -119,7 +160,7 @@ QList<Command> processCommands()
              .arguments = u"[NODE]"_s,
              .summary = u"Stop the nodes of a cluster, or one of them."_s,
              .help =
-                 u"Nodes that do not stop within 10 s, or 75 s on a server, are killed. No acknowledged write is lost. They stay down, also after a reboot."_s,
+                 u"Nodes that do not stop within 10 s, or 75 s on a server, are killed. No acknowledged write is lost. They stay down, also after a reboot.\nLike kill and pause, it warns on standard error if requests will fail without NODE, and still stops it."_s,
              .options = jobOptions(),
              .run = stop,
              .optionalCount = 1}),
@@ -135,10 +176,7 @@ QList<Command> processCommands()
                      .summary = u"Show the node processes of a cluster, and their servers."_s,
                      .help = u"Exit code 1 if a node does not serve, except nodes that have left the ring."_s,
                      .options = {},
-                     .run =
-                         [](const Invocation& in) {
-                             return isOnServers(in) ? showServers(in) : showLocalCluster(in);
-                         }}),
+                     .run = [](const Invocation& in) { return processesOf(in).show(in); }}),
         onProcesses(
             {.name = u"cluster logs"_s,
              .arguments = u"NODE"_s,

@@ -2,6 +2,7 @@
 #include "app/ringctl/servers/server_report.h"
 
 #include "app/ringctl/cluster/local_options.h"
+#include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
@@ -72,13 +73,6 @@ void askWhetherItServes(NodeReport& report, ServerShell& shell, const ClusterRec
                          : u"%1 runs, but does not serve: %2"_s.arg(report.node.name, health.error().message);
 }
 
-QString stateWordOf(const NodeReport& report)
-{
-    // In the order of ProcessStatus::State.
-    static const QStringList words = u"unknown missing starting paused stopped killed died"_s.split(u' ');
-    return report.serves ? u"serving"_s : words.at(static_cast<int>(report.process.state));
-}
-
 QString problemOf(const NodeReport& report)
 {
     return report.process.problem.isEmpty() ? report.trouble : report.process.problem;
@@ -91,7 +85,7 @@ QJsonObject nodeReportJson(const NodeReport& report)
         {u"server"_s, report.node.server},
         {u"system"_s, report.server.system},
         {u"url"_s, report.node.url().toString()},
-        {u"state"_s, stateWordOf(report)},
+        {u"state"_s, stateWordOf(report.process.state, report.serves)},
         {u"pid"_s, report.process.pid},
         {u"uptime_seconds"_s, report.process.uptimeSeconds},
         {u"log"_s, u"%1/%2/node.log"_s.arg(report.node.folder, report.node.name)},
@@ -143,7 +137,7 @@ QStringList rowOf(const NodeReport& report)
     const qint64 days = QDateTime::currentDateTimeUtc().daysTo(expires);
     return {report.node.name,
             report.node.server,
-            stateWordOf(report),
+            stateWordOf(report.process.state, report.serves),
             report.node.url().toString(),
             report.node.build,
             report.server.answers

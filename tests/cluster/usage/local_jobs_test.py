@@ -45,6 +45,13 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "start", "n1", "--dir", folder)
         self.said(0, "cluster", "status", "--dir", folder)
 
+    def test_the_node_that_ends_the_quorum_is_taken_down_with_a_warning(self):
+        folder = self.start("shop")
+        self.assertNotIn("warning", self.said(0, "cluster", "pause", "n3", "--dir", folder))
+        self.assertEqual(self.nodes(folder)["n3"]["state"], "paused")
+        self.assertIn("Writes fail for all keys", self.said(0, "cluster", "stop", "n2", "--dir", folder))
+        self.assertEqual(self.nodes(folder)["n2"]["state"], "stopped")
+
     def test_an_option_is_checked_applied_and_taken_back(self):
         folder = self.start("shop", "--set", "cache-mb=16", "--history", 2)
         configure = ["cluster", "configure", "--yes", "--dir", folder]

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the Faults page does to nodes, and its question before a cluster is broken.
+#include "ui/flows/restart/quorum_prompt.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -79,6 +80,9 @@ void FaultsPage::doToNode(NodeAct act, const QString& node, bool isOn)
     };
     if (!isOn)
         return change();
+    if (act == NodeAct::Pause &&
+        askIfQuorumEnds(m_context.session, node, tr("Pause %1").arg(node), this, change))
+        return;
     breakAfterAsking(act == NodeAct::Pause      ? tr("Pause %1?").arg(node)
                      : act == NodeAct::FillDisk ? tr("Fill the disk of %1?").arg(node)
                                                 : tr("Slow the disk of %1?").arg(node),
