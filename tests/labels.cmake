@@ -11,7 +11,7 @@ set(outside_tests
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
 set(long_tests
     cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
-    cluster_ring_change_under_load cluster_servers_interrupted_jobs hosts_under_load packaging_deb usage_strict_chaos
+    cluster_ring_change_under_load cluster_servers_interrupted_jobs hosts_under_load hosts_way_back packaging_deb usage_strict_chaos
     repair_keeping_pace)
 
 # Code with threads, for the thread sanitizer.

@@ -8,6 +8,7 @@ control group's processes frees everything.
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
@@ -127,8 +128,9 @@ class HostSet:
         with self._guard.stdin as pipe:
             pipe.write(b"\n")
 
-    def up(self, servers: Sequence[Host], *, direct: bool = False, known: bool = True) -> None:
-        """direct: the laptop reaches the servers without the jump host. known: known_hosts has the hosts' keys."""
+    def up(self, servers: Sequence[Host], *, direct: bool = False, known: bool = True, off: Sequence[str] = ()) -> None:
+        """direct: the laptop reaches the servers without the jump host. known: known_hosts has the hosts' keys.
+        off: hosts that wait for power_on()."""
         if self.folder.exists():
             raise HostError(f"The set {self.name} is up already.")
         for number, host in enumerate(servers, 11):
@@ -143,7 +145,7 @@ class HostSet:
             self._start_switch()
             self._start_laptop(direct)
             with ThreadPoolExecutor(4) as pool:
-                list(pool.map(self.power_on, self.hosts))
+                list(pool.map(self.power_on, [name for name in self.hosts if name not in off]))
         except BaseException:
             self.down()
             raise
@@ -226,6 +228,17 @@ class HostSet:
         (self.folder / f"{name}.disk").rmdir()
         if new_key:
             self._make_key(f"{name}.key")
+        self.power_on(name)
+
+    def move(self, name: str) -> None:
+        """Boots the host at another address, to which ssh's settings lead, as after the stop of a cloud machine."""
+        host = self._host(name)
+        self.power_off(name)
+        old = re.escape(host.address)
+        host.number += 50
+        for file in (self.ssh_config, self.known_hosts):
+            file.write_text(re.sub(rf"{old}\b", host.address, file.read_text()))
+        self._save()
         self.power_on(name)
 
     def resize_disk(self, name: str, megabytes: int) -> None:

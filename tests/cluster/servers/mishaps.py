@@ -1,0 +1,157 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A cluster on test hosts with systemd, and what can happen to it on a bad day."""
+
+import json
+import os
+import shutil
+import signal
+import subprocess
+import time
+
+from on_servers import CACHE, COMMAND_SECONDS, PROGRAMS
+
+SERVERS = ["db1", "db2", "db3", "db4"]
+FOLDER = "ringmaster/shop"
+SYSTEMCTL = "XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user"
+
+
+class Shop:
+    """The cluster and its laptop. Each mishap is a method that takes the server which it hits."""
+
+    def __init__(self, hosts, home, chance, say):
+        self.hosts, self.home, self.chance, self.say = hosts, home, chance, say
+        self.folder = home / "shop"
+        self.spares = [name for name in hosts.hosts if name.startswith("spare")]
+        self.acknowledged = {}
+
+    def spawn(self, *words):
+        environment = {"PATH": "/usr/bin:/usr/sbin", "HOME": str(self.home), "LANG": "C.UTF-8", "XDG_CACHE_HOME": str(CACHE)}
+        return subprocess.Popen(self.hosts.on_laptop(PROGRAMS / "ringctl", *words), env=environment, text=True, cwd=self.home,
+                                start_new_session=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+
+    def run(self, *words):
+        process = self.spawn(*words)
+        output, errors = process.communicate(timeout=COMMAND_SECONDS)
+        return subprocess.CompletedProcess(words, process.returncode, output, errors)
+
+    def ringctl(self, *words):
+        done = self.run(*words, "--dir", self.folder)
+        assert done.returncode == 0, f"ringctl {words}: {done.stdout}{done.stderr}"
+        return done.stdout
+
+    def take_spare(self):
+        self.hosts.power_on(self.spares[0])
+        return self.spares.pop(0)
+
+    def write(self, prefix):
+        values = {f"{prefix}{number}": f"value {number}" for number in range(100)}
+        file = self.home / "keys.jsonl"
+        file.write_text("".join(json.dumps({"key": key, "value": value}) + "\n" for key, value in values.items()))
+        self.ringctl("import", file)
+        self.acknowledged |= values
+
+    def create(self, nodes_per_server):
+        self.ringctl("cluster", "start", "--on", ",".join(SERVERS), "--name", "shop", "--per-server", str(nodes_per_server),
+                     "--set", "strict=lock/", "--yes")
+        self.write("old/")
+        self.ringctl("cluster", "schedule", "--when", "03:00", "--on", self.chance.choice(SERVERS), "--yes")
+        self.ringctl("cluster", "schedule", "--now", "--yes")
+        self.write("new/")
+        self.ringctl("put", "lock/a", "held")
+        self.acknowledged["lock/a"] = "held"
+
+    def as_op(self, server, script, *arguments):
+        return self.hosts.shell(server, script, *arguments, user="op")
+
+    def installed(self):
+        """The servers that are on, and hold the cluster."""
+        started = [name for name in self.hosts.hosts if name != "bastion" and name not in self.spares]
+        return [name for name in started if self.as_op(name, f"[ ! -f {FOLDER}/cluster.json ] || echo yes")]
+
+    # The mishaps, in the order in which they can happen to one server.
+
+    def stale(self, _):
+        """Another laptop changes the cluster."""
+        shutil.copytree(self.folder, self.home / "asleep", symlinks=True)
+        self.ringctl("cluster", *self.chance.choice([["schedule", "--keep", "30"], ["renew"]]), "--yes")
+        shutil.rmtree(self.folder)
+        (self.home / "asleep").rename(self.folder)
+
+    def interrupted(self, server):
+        kind = self.chance.choice(["configure", "join", "retire", "renew"])
+        words = {"configure": ["--set", "cache-mb=48"], "retire": [server], "renew": ["--new-authority"]}.get(kind)
+        job = self.spawn("cluster", kind, *(words or ["--on", self.take_spare()]), "--yes", "--dir", self.folder)
+        record = self.folder / "cluster.json"
+        while job.poll() is None and not json.loads(record.read_text()).get("unfinished"):
+            time.sleep(0.02)
+        time.sleep(self.chance.uniform(0, 3))  # where the laptop's lid closes
+        if job.poll() is None:
+            os.killpg(job.pid, signal.SIGKILL)
+        self.say(f"cluster {kind} has got as far as: {job.communicate()[0].strip().splitlines()[-1:]}")
+        for name in self.installed():  # a minute passes
+            self.as_op(name, f"touch -hc -d '-1 minute' {FOLDER}/job.lock")
+
+    def timer(self, _):
+        for name in self.installed():
+            self.as_op(name, f"""cd .config/systemd/user 2>/dev/null || exit 0
+                for timer in *.timer; do [ ! -f "$timer" ] || {{ {SYSTEMCTL} disable --now "$timer"; rm "$timer"; }}; done""")
+
+    def expired(self, _):
+        """The authority signs each certificate again, with a few seconds left."""
+        pki, seconds = self.folder / "pki", 12
+
+        def shortened(certificate):
+            signed = subprocess.run(["faketime", "-f", f"-{86400 - seconds}", "openssl", "x509", "-days", "1", "-CA", pki / "ca.crt",
+                                     "-CAkey", pki / "ca.key"], input=certificate, text=True, capture_output=True)
+            return signed.stdout if signed.returncode == 0 else certificate  # an interrupted job may have changed the key
+
+        record = json.loads((self.folder / "cluster.json").read_text())
+        installed = self.installed()
+        for node in record["nodes"]:
+            node["certificate"] = node["certificate"] and shortened(node["certificate"])
+            if node["certificate"] and node["server"] in installed:
+                self.as_op(node["server"], '[ ! -f "$1" ] || printf %s "$2" >"$1"', f"{FOLDER}/{node['name']}/tls/node.crt",
+                           node["certificate"])
+        (self.folder / "cluster.json").write_text(json.dumps(record))
+        certificates = {node["name"]: node["certificate"] for node in record["nodes"]}
+        for name in installed:
+            copy = json.loads(self.as_op(name, f"cat {FOLDER}/cluster.json"))
+            for node in copy["nodes"]:
+                node["certificate"] = certificates.get(node["name"], node["certificate"])
+            self.as_op(name, f'printf %s "$1" >{FOLDER}/cluster.json', json.dumps(copy))
+        (pki / "root.crt").write_text(shortened((pki / "root.crt").read_text()))
+        time.sleep(seconds)
+
+    def lost(self, _):
+        """The laptop is lost, and with it the authority."""
+        shutil.rmtree(self.folder)
+
+    def damaged(self, server):
+        self.as_op(server, f"""for store in {FOLDER}/n*/data/ringmaster.db; do
+                [ -f "$store" ] || exit 0
+                unit=$(cd .config/systemd/user && echo ringmaster-*-$(echo "$store" | cut -d / -f 3).service)
+                {SYSTEMCTL} stop "$unit"
+                head -c 16384 /dev/zero | tr '\\0' U | dd of="$store" conv=notrunc status=none
+                {SYSTEMCTL} start "$unit"
+                exit 0
+            done""")
+
+    def full(self, server):
+        used = int(self.hosts.shell(server, "df -m --output=used . | tail -n 1"))
+        self.hosts.resize_disk(server, used + 8)
+        self.hosts.shell(server, "cat /dev/zero >/var/tmp/filler 2>/dev/null || true")
+
+    def moved(self, server):
+        self.hosts.move(server)
+
+    def wiped(self, server):
+        self.hosts.resize_disk(server, 20_000)
+        self.hosts.wipe(server)
+
+    def dead(self, server):
+        self.hosts.power_off(server)
+
+
+MISHAPS = ["stale", "interrupted", "timer", "expired", "lost", "damaged", "moved", "full", "wiped", "dead"]
+OF_ONE_SERVER = MISHAPS[5:]
+DESTROYING = {"damaged", "wiped", "dead"}
