@@ -9,7 +9,7 @@
 #include "nodecore/admin/health/health_check.h"
 #include "nodecore/admin/health/server_survey.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
-#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/launch/local/local_status.h"
 
 namespace ringmaster::ctl {
 
@@ -78,7 +78,7 @@ ExitCode healthInFolder(const Invocation& in)
     QList<QUrl> nodes;
     for (const ClusterFile::Node& node : (*file)->nodes)
         nodes.append(QUrl(u"http://"_s + node.http));
-    return showHealth(in, awaitHealth(nodes, {}));
+    return showHealth(in, awaitHealth(nodes, {.localProcesses = localProcessesIn(in.folder)}));
 }
 
 ExitCode health(const Invocation& in)

@@ -147,8 +147,9 @@ void HealthCheck::answered()
     if (--m_awaited > 0) {
         // A server that is off refuses nothing, so its node would take the whole time.
         const auto isMissed = [this](const QString& node) {
-            return std::ranges::all_of(m_snapshot.reports,
-                                       [&node](const NodeReport& report) { return report.silentMs.contains(node); });
+            return std::ranges::all_of(m_snapshot.reports, [&node](const NodeReport& report) {
+                return report.silentMs.contains(node);
+            });
         };
         if (!m_snapshot.reports.isEmpty() && std::ranges::all_of(m_snapshot.unheard.keys(), isMissed))
             m_deadline.start(std::min(m_deadline.remainingTimeAsDuration(), waitForUnreachable));

@@ -122,7 +122,7 @@ QList<Finding> serverUpkeepFindings(const Evidence& evidence)
                          .remedy = {.action = RemedyAction::Start,
                                     .advice = u"The nodes move to the new addresses with their data. Clients "
                                               "that dial the old ones need the new ones."_s}});
-    else if (const QStringList behind = serversWhere(&ManagedNode::isServerBehind); !behind.isEmpty())
+    if (const QStringList behind = serversWhere(&ManagedNode::isServerBehind); !behind.isEmpty())
         findings.append({.code = FindingCode::ServerBehind,
                          .subjects = behind,
                          .title = about(behind, u"%1 has missed a job"_s, u"%1 have missed a job"_s),

@@ -1,0 +1,314 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/base/types.h"
+#include "nodecore/protocol/health/diagnosis.h"
+#include "tests/support/paths/paths.h"
+
+#include <QFile>
+#include <QRandomGenerator>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// Five servers with a node each, a schedule, and a backup of an hour ago.
+class Shop {
+public:
+    Shop()
+    {
+        ServerReport server{.backupIntervalSeconds = 86'400};
+        for (int number = 1; number <= 5; ++number)
+            server.servers.insert(u"n%1"_s.arg(number), u"db%1"_s.arg(number));
+        for (const QString& name : server.servers.keys()) {
+            snapshot.reports.append({.name = name,
+                                     .cluster = u"shop"_s,
+                                     .time = snapshot.now,
+                                     .members = server.servers.keys(),
+                                     .replicas = 3,
+                                     .writeQuorum = 2,
+                                     .diskBytes = 100'000'000'000,
+                                     .freeBytes = 50'000'000'000,
+                                     .certificateExpires = snapshot.now.addYears(1),
+                                     .server = server});
+            manager.nodes.append({.name = name,
+                                  .server = server.servers.value(name),
+                                  .state = ManagedNode::State::Running,
+                                  .uptimeSeconds = 1000,
+                                  .certificateExpires = snapshot.now.addYears(1)});
+        }
+        serverOf(1).timerSet = snapshot.now.addDays(-30);
+        serverOf(1).lastGoodBackup = snapshot.now.addSecs(-3600);
+    }
+
+    NodeReport& report(int number)
+    {
+        return *std::ranges::find(snapshot.reports, u"n%1"_s.arg(number), &NodeReport::name);
+    }
+    ServerReport& serverOf(int number)
+    {
+        std::optional<ServerReport>& server = report(number).server;
+        return server ? *server : server.emplace();
+    }
+    ManagedNode& node(int number) { return manager.nodes[number - 1]; }
+
+    void lose(int number, ManagedNode::State state)
+    {
+        const QString name = node(number).name;
+        node(number).state = state;
+        snapshot.reports.removeIf([&name](const NodeReport& each) { return each.name == name; });
+        for (NodeReport& each : snapshot.reports)
+            each.silentMs.insert(name, 60'000);
+    }
+    void fail(const FailingSlots& failing)
+    {
+        for (NodeReport& each : snapshot.reports)
+            each.failing = failing;
+    }
+
+    ClusterHealth ofNodes() const { return diagnose(snapshot); }
+    ClusterHealth ofManager() const
+    {
+        HealthSnapshot all = snapshot;
+        all.manager = manager;
+        return diagnose(all);
+    }
+
+    HealthSnapshot snapshot{.now = QDateTime::fromSecsSinceEpoch(1'800'000'000, Qt::UTC)};
+    ManagerFacts manager{.isOnServers = true, .holdsAuthority = true};
+};
+
+// "critical server_down:db4,db5 replace; ..."
+QString listOf(const ClusterHealth& health)
+{
+    QStringList lines;
+    for (const Finding& finding : health.findings)
+        lines +=
+            u"%1 %2 %3%4"_s.arg(textOf(finding.severity), finding.identity(), finding.remedy.action.text(),
+                                finding.remedy.losesData ? u"!"_s : QString());
+    return lines.join(u"; "_s);
+}
+
+using State = ManagedNode::State;
+
+} // namespace
+
+class DiagnosisTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void aSoundClusterNamesWhatWasChecked()
+    {
+        const ClusterHealth health = Shop().ofManager();
+        QCOMPARE(listOf(health), u""_s);
+        QCOMPARE(health.verdict, u"All is well"_s);
+        QCOMPARE(health.inOrder,
+                 u"Disks, stores, links, clocks, certificates, backups and restarts are in order."_s);
+        QVERIFY(!Shop().ofNodes().inOrder.contains(u"restarts"_s));
+    }
+
+    void twoDeadServersAreOneFindingWithTheirEffect()
+    {
+        Shop shop;
+        shop.lose(4, State::Unknown);
+        shop.lose(5, State::Unknown);
+        shop.fail({.strictKeys = slotCount * 3 / 10, .ranges = 100});
+        for (const ClusterHealth& health : {shop.ofManager(), shop.ofNodes()}) {
+            QCOMPARE(listOf(health), u"critical server_down:db4,db5 replace!"_s);
+            QCOMPARE(health.verdict, u"Some requests fail"_s);
+            QCOMPARE(health.findings.first().title, u"db4 and db5 do not answer"_s);
+            QVERIFY(health.findings.first().effect.startsWith(
+                u"A majority is missing for 30 % of the strict keys."_s));
+            QCOMPARE(health.findings.first().since, shop.snapshot.now.addSecs(-60));
+            QVERIFY(health.inOrder.endsWith(u"in order on db1, db2 and db3."_s));
+        }
+    }
+
+    void eachStateOfANodeHasItsRemedy()
+    {
+        const QList<std::pair<State, QString>> cases{
+            {State::Unknown, u"warning server_down:db2 replace"_s},
+            {State::Missing, u"warning server_wiped:db2 reinstall"_s},
+            {State::Paused, u"warning node_paused:db2 resume_nodes"_s},
+            {State::Stopped, u"warning node_down:db2 start_nodes"_s},
+            {State::Ended, u"warning node_down:db2 start_nodes"_s},
+            {State::Damaged, u"warning store_damaged:db2 rejoin"_s},
+            {State::Running, u"warning no_answer:db2 none"_s}};
+        for (const auto& [state, expected] : cases) {
+            Shop shop;
+            shop.lose(2, state);
+            QCOMPARE(listOf(shop.ofManager()), expected);
+        }
+    }
+
+    void aServerThatServesIsNotReplacedBecauseSshFails()
+    {
+        Shop shop;
+        shop.node(2).state = State::Unknown;
+        QCOMPARE(listOf(shop.ofManager()), u"warning unknown:db2 none"_s);
+    }
+
+    void theLossOfAllServersIsOneFinding()
+    {
+        Shop shop;
+        for (int number = 1; number <= 5; ++number)
+            shop.lose(number, number == 1 ? State::Missing : State::Unknown);
+        QCOMPARE(listOf(shop.ofManager()), u"critical cluster_lost:db1,db2,db3,db4,db5 rebuild!"_s);
+    }
+
+    void certificatesAreMendedBeforeWhatNeedsThem()
+    {
+        Shop shop;
+        shop.lose(3, State::Unknown);
+        shop.manager.holdsAuthority = false;
+        shop.node(1).certificateExpires = shop.snapshot.now.addDays(-1);
+        QCOMPARE(listOf(shop.ofManager()), u"warning authority_missing: new_authority; critical "
+                                           "certificate_expired: renew; warning server_down:db3 replace"_s);
+    }
+
+    void aSecondLaptopNeedsNoNewAuthorityWhileAllIsWell()
+    {
+        Shop shop;
+        shop.manager.holdsAuthority = false;
+        QCOMPARE(listOf(shop.ofManager()), u"notice authority_missing: none"_s);
+    }
+
+    void nodesThatAnswerAndMissEachOtherAreASplit()
+    {
+        Shop shop;
+        for (int number = 1; number <= 3; ++number) {
+            shop.report(number).silentMs = {{u"n4"_s, 9000}, {u"n5"_s, 9000}};
+            for (const int other : {4, 5})
+                shop.report(other).silentMs.insert(u"n%1"_s.arg(number), 9000);
+        }
+        shop.report(4).failing.reads = 1000;
+        QCOMPARE(listOf(shop.ofManager()), u"critical split:db4,db5 none"_s);
+        QCOMPARE(shop.ofManager().findings.first().title,
+                 u"The network is split: n4 and n5 cannot reach n1, n2 and n3"_s);
+    }
+
+    void failingRequestsWithoutACauseAreAFinding()
+    {
+        Shop shop;
+        shop.fail({.strictKeys = 5});
+        QCOMPARE(listOf(shop.ofNodes()), u"critical strict_keys_unavailable: none"_s);
+        shop.fail({.ranges = 5});
+        QCOMPARE(listOf(shop.ofNodes()), u"critical ranges_unavailable: none"_s);
+        shop.fail({});
+        shop.report(1).requests = 1000;
+        shop.report(1).failures = 10;
+        QCOMPARE(listOf(shop.ofNodes()), u""_s);
+        shop.report(1).failures = 11;
+        QCOMPARE(listOf(shop.ofNodes()), u"critical requests_fail: none"_s);
+    }
+
+    void aBackupIsLateFailedOrWithoutItsTimer()
+    {
+        Shop shop;
+        shop.serverOf(1).lastGoodBackup = shop.snapshot.now.addSecs(-25 * 3600LL);
+        QCOMPARE(listOf(shop.ofNodes()), u""_s);
+        shop.serverOf(1).lastGoodBackup = shop.snapshot.now.addDays(-2);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning backup_old: back_up"_s);
+        QCOMPARE(shop.ofNodes().findings.first().title, u"The last good backup is 2 days old"_s);
+        shop.serverOf(1).backup = {
+            .ended = shop.snapshot.now, .hasFailed = true, .reason = u"No space left."_s};
+        QCOMPARE(listOf(shop.ofNodes()), u"warning backup_failed:db1 back_up"_s);
+        shop.serverOf(1).hasLostTimer = true;
+        QCOMPARE(listOf(shop.ofNodes()),
+                 u"warning timer_lost:db1 start; warning backup_failed:db1 back_up"_s);
+    }
+
+    void backupsAreNotCalledGoodWhileTheirServerIsAway()
+    {
+        Shop shop;
+        shop.lose(1, State::Unknown);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db1 replace"_s);
+        QVERIFY(!shop.ofNodes().inOrder.contains(u"backups"_s));
+    }
+
+    void aLargeDiskWithATenthFreeIsNoFinding()
+    {
+        Shop shop;
+        shop.report(2).freeBytes = 9'000'000'000;
+        QCOMPARE(listOf(shop.ofNodes()), u""_s);
+        shop.report(2).storedBytes = 80'000'000'000;
+        QCOMPARE(shop.ofNodes().findings.value(0).title, u"The disk of db2 is 91 % full"_s);
+    }
+
+    void aJobExplainsOnlyWhatHasBegunDuringIt()
+    {
+        Shop shop;
+        shop.lose(2, State::Stopped);
+        const QList<Finding> before = shop.ofNodes().findings;
+        shop.serverOf(1).isJobRunning = true;
+        QVERIFY(shop.ofNodes().findings.first().isPlanned);
+        shop.snapshot.earlier = before;
+        QVERIFY(!shop.ofNodes().findings.first().isPlanned);
+        shop.snapshot.earlier = {};
+        shop.fail({.writes = 1});
+        QCOMPARE(shop.ofNodes().severity(), FindingSeverity::Critical);
+    }
+
+    void aFindingKeepsItsStart()
+    {
+        Shop shop;
+        shop.report(3).clockAheadMs = 40'000;
+        shop.snapshot.earlier = shop.ofNodes().findings;
+        const QDateTime began = std::exchange(shop.snapshot.now, shop.snapshot.now.addSecs(500));
+        QCOMPARE(shop.ofNodes().findings.first().title, u"The clock of db3 is 40 seconds ahead"_s);
+        QCOMPARE(shop.ofNodes().findings.first().since, began);
+    }
+
+    void noMissingNodeGoesUnnamed()
+    {
+        for (quint32 seed = 0; seed < 2000; ++seed) {
+            QRandomGenerator chance(seed);
+            Shop shop;
+            QStringList missing;
+            for (int number = 1; number <= 5; ++number) {
+                shop.node(number).hasLostAddress = chance.bounded(8) == 0;
+                shop.node(number).isServerBehind = chance.bounded(8) == 0;
+                shop.node(number).isServerFull = chance.bounded(8) == 0;
+                if (chance.bounded(3) > 0)
+                    continue;
+                shop.lose(number, static_cast<State>(chance.bounded(7)));
+                missing += shop.node(number).server;
+            }
+            const ClusterHealth health = shop.ofManager();
+            QStringList named;
+            for (const Finding& finding : health.findings) {
+                QVERIFY(!finding.title.contains(u'%') && !finding.effect.isEmpty() &&
+                        finding.since.isValid());
+                named += finding.severity == FindingSeverity::Notice ? QStringList() : finding.subjects;
+            }
+            for (const QString& server : std::as_const(missing))
+                QVERIFY2(named.contains(server), qPrintable(u"seed %1: %2"_s.arg(seed).arg(listOf(health))));
+            QCOMPARE(healthFrom(toJson(health)), health);
+        }
+    }
+
+    void aReportSurvivesItsJsonAndAStrangersDoesNotCount()
+    {
+        Shop shop;
+        shop.lose(5, State::Ended);
+        shop.serverOf(1).copy = {.ended = shop.snapshot.now, .hasFailed = true, .reason = u"refused"_s};
+        HealthSnapshot taken{.cluster = u"shop"_s};
+        taken.take(u"n1"_s, toJson(shop.report(1)), shop.snapshot.now);
+        taken.take(u"n3"_s, toJson(shop.report(2)), shop.snapshot.now);
+        taken.take(u"n4"_s, QJsonObject(), shop.snapshot.now);
+        QCOMPARE(taken.reports, QList{shop.report(1)});
+        QCOMPARE(taken.unheard.keys(), (QStringList{u"n3"_s, u"n4"_s}));
+    }
+
+    void theManualDescribesEachCode()
+    {
+        QFile page(sourcePath("resources/manual/operating/health.md"));
+        QVERIFY(page.open(QIODevice::ReadOnly));
+        const QString text = QString::fromUtf8(page.readAll());
+        for (const auto& code : wordsOf<FindingCode>)
+            QVERIFY2(text.contains(u'`' + code.word + u'`'), code.word.data());
+    }
+};
+
+QTEST_APPLESS_MAIN(DiagnosisTest)
+#include "diagnosis_test.moc"
