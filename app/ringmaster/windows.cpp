@@ -107,6 +107,8 @@ MainWindow& Windows::openCluster()
 void Windows::followRequestsOf(MainWindow& window)
 {
     connect(&window, &MainWindow::clustersAsked, this, &Windows::openStartScreen);
+    connect(&window, &MainWindow::clusterRebuilt, this,
+            [this](const QString& folder) { openOnServers(folder, nullptr); });
     connect(&window, &MainWindow::recordingAsked, this, [this] { openReplay(); });
     connect(&window, &MainWindow::recordingDropped, this,
             [this](const QString& path) { openReplay(ReplaySubject(path)); });
@@ -117,7 +119,8 @@ void Windows::openOnServers(const QString& folder, const std::shared_ptr<ServerS
     const Result<ClusterRecord> record = ClusterRecord::read(folder);
     if (!record)
         return; // its card says why
-    auto* source = new ServerSource(folder, *record, shell, this);
+    const SshSettings ssh{.configFile = record->sshConfig, .ask = askInDialogs()};
+    auto* source = new ServerSource(folder, *record, shell ? shell : makeSshShell(ssh), this);
     auto* window = new MainWindow(*source, m_theme);
     m_others.append(window);
     window->setAttribute(Qt::WA_DeleteOnClose);

@@ -52,6 +52,14 @@ QString durationWords(qint64 ms)
     return unitText("%1 d").arg(rounded(86400));
 }
 
+QString ageWords(qint64 seconds)
+{
+    constexpr qint64 secondsADay = 86'400;
+    if (seconds < 2 * secondsADay)
+        return durationWords(std::max<qint64>(seconds, 1) * 1000);
+    return unitText("%1 days").arg(grouped((seconds + secondsADay / 2) / secondsADay));
+}
+
 QString latencyWords(double ms)
 {
     if (ms >= 1000)

@@ -11,6 +11,8 @@ namespace ringmaster {
 QString grouped(qint64 number);
 // "12 s", "3 min" or "2 h"; "now" for less than a second.
 QString durationWords(qint64 ms);
+// "12 s", "3 min", "5 h" or "41 days".
+QString ageWords(qint64 seconds);
 // "2.8 ms", "140 ms" or "1.2 s".
 QString latencyWords(double ms);
 // "0.4", "12" or "1 204": requests per second.

@@ -54,6 +54,8 @@ Q_SIGNALS:
     // The user wants to see the other clusters. address: one that does not answer and should be corrected;
     // may be empty.
     void clustersAsked(const QString& address);
+    // The folder holds a new cluster, which needs a new window.
+    void clusterRebuilt(const QString& folder);
     // The user wants to replay a recording.
     void recordingAsked();
     void recordingDropped(const QString& path);

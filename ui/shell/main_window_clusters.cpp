@@ -150,6 +150,10 @@ void MainWindow::followJobs()
     connect(m_acts, &NodeActs::jobAsked, this, &MainWindow::openJob);
     connect(jobs, &JobKeeper::started, this, [this] { enterPage(QStringLiteral("servers")); });
     connect(jobs, &JobKeeper::succeeded, this, [this](JobKind kind) {
+        if (kind == JobKind::Create) {
+            Q_EMIT clusterRebuilt(m_source.place());
+            closeNow();
+        }
         if (kind != JobKind::Destroy)
             return;
         cluster_memory::forget(m_source.place());

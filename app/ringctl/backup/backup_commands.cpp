@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
 #include "nodecore/admin/backup/take_backup.h"
+#include "nodecore/admin/servers/lost_cluster.h"
 
 #include <QJsonArray>
 
@@ -55,10 +56,14 @@ ExitCode backUp(const Invocation& in)
     InterruptiblePort port;
     Progress progress(u"copying"_s, segmentCount);
     options.progress = [&](int segments, qint64 keys) { progress.show(keys, segments); };
-    const Result<BackupReport> report = takeBackup(port, *folder, options);
+    Result<BackupReport> report = takeBackup(port, *folder, options);
     progress.clear();
     if (!report)
         return failBackup(report.error(), in.json);
+    if (const Result<ClusterRecord> record = ClusterRecord::read(in.folder); in.shell && record) {
+        if (const Result<void> kept = keepRecordWithBackups(*record, folder->path()); !kept)
+            report->warnings.append(kept.error().message);
+    }
     reportBackup(in, *report, progress.seconds());
     return ExitCode::Ok;
 }
@@ -147,6 +152,7 @@ QList<Command> backupCommands()
          .options = {backupNumberOption()},
          .run = verifyBackup,
          .asksNodes = false},
+        fetchCommand(),
         restoreCommand()};
 }
 

@@ -40,6 +40,7 @@ void reportIndexGap(const Invocation& in, const IndexGap& gap, RestoreMode mode)
 ExitCode failBackup(const Error& error, bool json);
 ExitCode backupExitCodeFor(const Error& error);
 
+Command fetchCommand();
 Command restoreCommand();
 
 } // namespace ringmaster::ctl

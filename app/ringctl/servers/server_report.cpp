@@ -30,26 +30,6 @@ struct NodeReport {
     QString trouble; // of a process that runs
 };
 
-// Also takes a newer record from the servers.
-QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record)
-{
-    QMap<QString, ServerFindings> found;
-    for (;;) {
-        QStringList unseen = record.servers();
-        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
-        if (unseen.isEmpty())
-            return found;
-        std::vector<ServerFindings> told(unseen.size());
-        inParallel(unseen.size(), [&](qsizetype index) {
-            told[index] = ServerAgent::of(shell, record, unseen.at(index)).look(record.revision);
-        });
-        for (const ServerFindings& server : told) {
-            found.insert(server.status.server, server);
-            record = keepNewerCopy(folder, record, server);
-        }
-    }
-}
-
 // A node may serve although ssh does not reach its server.
 void askWhetherItServes(NodeReport& report, ServerShell& shell, const ClusterRecord& record,
                         const Result<SharedCredentials>& login)
@@ -201,6 +181,25 @@ void printServers(const ClusterRecord& record, const QList<NodeReport>& reports)
 }
 
 } // namespace
+
+QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record)
+{
+    QMap<QString, ServerFindings> found;
+    for (;;) {
+        QStringList unseen = record.servers();
+        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
+        if (unseen.isEmpty())
+            return found;
+        std::vector<ServerFindings> told(unseen.size());
+        inParallel(unseen.size(), [&](qsizetype index) {
+            told[index] = ServerAgent::of(shell, record, unseen.at(index)).look(record.revision);
+        });
+        for (const ServerFindings& server : told) {
+            found.insert(server.status.server, server);
+            record = keepNewerCopy(folder, record, server);
+        }
+    }
+}
 
 ExitCode showServers(const Invocation& in)
 {

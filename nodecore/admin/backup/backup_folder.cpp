@@ -239,6 +239,18 @@ Result<void> BackupFolder::verify(const Manifest& manifest, const std::function<
     return {};
 }
 
+bool BackupFolder::holds(const DataFile& file) const
+{
+    QFile stored(m_folder.filePath(dataFileName(file.sha256)));
+    return stored.size() == file.bytes && stored.open(QIODevice::ReadOnly) &&
+           sha256Of(stored.readAll()) == file.sha256;
+}
+
+QString BackupFolder::scratchFile() const
+{
+    return m_folder.absoluteFilePath(dataFileName(scratchPrefix + u"elsewhere"_s));
+}
+
 // Not writeDurably(): others could read its file while it is being written. QTemporaryFile has mode 0600.
 Result<void> BackupFolder::write(const QString& name, const QByteArray& bytes)
 {
@@ -310,10 +322,8 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
         const Result<Manifest> manifest = readManifest(manifestName(number));
         if (!manifest)
             return tl::make_unexpected(manifest.error());
-        for (const SavedSegment& segment : manifest->segments) {
-            for (const DataFile& file : segment.files)
-                needed.insert(file.sha256);
-        }
+        for (const DataFile& file : manifest->files())
+            needed.insert(file.sha256);
     }
     QDir data(m_folder.filePath(dataFolderName));
     for (const QString& name : kept.isEmpty() ? QStringList() : data.entryList(QDir::Files)) {

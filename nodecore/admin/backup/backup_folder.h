@@ -43,7 +43,12 @@ public:
                                       const std::function<void(int segments, qint64 keys)>& progress = {},
                                       const std::function<bool()>& isInterrupted = {}) const;
 
+    // True if the folder has this data file, with the right checksum.
+    bool holds(const DataFile& file) const;
+
     // The following need Access::Write.
+    // A path for the caller's own use. prune() removes the file.
+    QString scratchFile() const;
     [[nodiscard]] Result<DataFile> store(const QByteArray& slotFile);
     [[nodiscard]] Result<void> noteUnfinished(const Manifest& soFar);
     // Makes the backup a complete one.

@@ -124,13 +124,19 @@ BackupCounts Manifest::counts() const
     return all;
 }
 
+QList<DataFile> Manifest::files() const
+{
+    QList<DataFile> all;
+    for (const SavedSegment& segment : segments)
+        all += segment.files;
+    return all;
+}
+
 qint64 Manifest::bytes() const
 {
     qint64 all = 0;
-    for (const SavedSegment& segment : segments) {
-        for (const DataFile& file : segment.files)
-            all += file.bytes;
-    }
+    for (const DataFile& file : files())
+        all += file.bytes;
     return all;
 }
 

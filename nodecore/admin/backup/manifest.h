@@ -42,6 +42,7 @@ struct Manifest {
     bool hasRedisDatabases = false;
 
     BackupCounts counts() const;
+    QList<DataFile> files() const;
     qint64 bytes() const; // of its data files, some of which other backups may share
     bool isOfCluster(const QStringList& ids) const;
     // Says what Redis clients miss after a restore into a cluster with this setting; empty if nothing.

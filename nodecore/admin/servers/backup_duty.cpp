@@ -57,4 +57,10 @@ QString BackupDuty::timerOf(const QString& server) const
     return u"ringmaster-%1.%2.backup"_s.arg(m_record.id.left(8), QString::fromLatin1(tag.left(8)));
 }
 
+QString serverWithNewestBackup(const QList<ServerStatus>& servers)
+{
+    const auto newest = std::ranges::max_element(servers, {}, &ServerStatus::lastGoodBackup);
+    return newest != servers.end() && newest->lastGoodBackup.isValid() ? newest->server : QString();
+}
+
 } // namespace ringmaster

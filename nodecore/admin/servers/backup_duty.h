@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/admin/servers/cluster_record.h"
+#include "nodecore/admin/servers/server_status.h"
 
 namespace ringmaster {
 
@@ -22,5 +23,8 @@ private:
     const ClusterRecord& m_record;
     QString m_server;
 };
+
+// Empty if no server that answers has a good backup.
+QString serverWithNewestBackup(const QList<ServerStatus>& servers);
 
 } // namespace ringmaster

@@ -15,7 +15,7 @@ namespace {
 
 QString recordFileOfBackups(const QString& backupFolder)
 {
-    return backupFolder + u"/cluster-record.json"_s;
+    return backupFolder + u'/' + recordBesideBackups;
 }
 
 Result<std::optional<ClusterRecord>> recordOfBackups(const QString& backupFolder)

@@ -8,6 +8,8 @@
 
 namespace ringmaster {
 
+inline constexpr QLatin1StringView recordBesideBackups("cluster-record.json");
+
 struct LostCluster {
     Manifest manifest;
     std::optional<ClusterRecord> record; // a backup of an earlier release has none

@@ -129,6 +129,7 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
     // The record comes first: a node's files must never be ahead of all copies of the record.
     commands << shellCommand(
         {u"put_record"_s, QString::number(record.revision), QString::fromUtf8(record.copy())});
+    commands << shellVariable("revision", QString::number(record.revision));
     for (const NodeRecord& node : nodes) {
         const QString options = shellVariable("generation", generationOf(node)) +
                                 shellCommand(QStringList{u"set"_s, u"--"_s} + argumentsOf(record, node)) +

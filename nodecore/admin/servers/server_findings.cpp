@@ -80,6 +80,28 @@ std::pair<QString, int> listenerIn(const QString& line)
     return {isWildcard ? QString() : address.toString(), local.section(u':', 1).toInt(nullptr, 16)};
 }
 
+std::optional<BackupResult> backupResultOf(const ToldFacts& told, const QString& key)
+{
+    const QString result = told.line(key);
+    if (result.isEmpty())
+        return std::nullopt;
+    return BackupResult{.ended = QDateTime::fromSecsSinceEpoch(result.section(u' ', 1).toLongLong()),
+                        .isVerified = !result.startsWith("failed "_L1),
+                        .message = told.lines(key + u".words"_s).join(u'\n')};
+}
+
+void takeBackups(ServerStatus& status, const ToldFacts& told)
+{
+    status.lastBackup = backupResultOf(told, u"backup"_s);
+    status.lastCopy = backupResultOf(told, u"backup.copied"_s);
+    status.keptBackups = told.line(u"backup.kept"_s).toInt();
+    // An earlier release has kept only the last result.
+    if (status.lastBackup && status.lastBackup->isVerified)
+        status.lastGoodBackup = status.lastBackup->ended;
+    else if (const qint64 seconds = told.line(u"backup.verified"_s).toLongLong(); seconds > 0)
+        status.lastGoodBackup = QDateTime::fromSecsSinceEpoch(seconds);
+}
+
 void takeExamination(ServerFindings& found, const ToldFacts& told)
 {
     found.folder = told.line(u"folder"_s);
@@ -176,11 +198,7 @@ ServerFindings findingsFrom(const QString& server, const ToldFacts& told)
                     .addresses = told.line(u"addresses"_s).split(u' ', Qt::SkipEmptyParts),
                     .revision = told.line(u"revision"_s).toLongLong(),
                     .isLocked = !told.line(u"lock"_s).isEmpty()};
-    if (const QString result = told.line(u"backup"_s); !result.isEmpty())
-        found.status.lastBackup = {.ended =
-                                       QDateTime::fromSecsSinceEpoch(result.section(u' ', 1).toLongLong()),
-                                   .isVerified = result.startsWith("verified "_L1),
-                                   .message = told.lines(u"backup.words"_s).join(u'\n')};
+    takeBackups(found.status, told);
     found.clusterId = told.line(u"id"_s);
     found.record = told.file(u"record"_s);
     found.hasSystemd = told.has(u"systemd"_s);

@@ -56,6 +56,9 @@ struct ServerStatus {
     qint64 freeBytes = 0;
     QList<ProcessStatus> nodes = {};
     std::optional<BackupResult> lastBackup = {};
+    QDateTime lastGoodBackup = {};             // invalid if the server has made none
+    std::optional<BackupResult> lastCopy = {}; // of the hand-over; isVerified if its command has succeeded
+    int keptBackups = 0;
     QString reachedAt = {};     // the address at which ssh has arrived
     QStringList addresses = {}; // all that it has
     qint64 revision = 0;        // of its copy of the record

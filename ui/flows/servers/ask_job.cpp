@@ -4,6 +4,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "ui/flows/servers/job_dialog.h"
 #include "ui/flows/servers/job_fields.h"
+#include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/session.h"
@@ -89,7 +90,12 @@ Result<void> askJob(JobRequest request, Session& session, const Theme& theme, QW
     ClusterSource& source = session.source();
     JobSetup setup{.request = std::move(request),
                    .folder = source.place(),
-                   .shell = [&source](const JobRequest&) { return source.shell(); },
+                   .shell =
+                       [&source](const JobRequest& typed) {
+                           return typed.sshConfig.isEmpty()
+                                      ? source.shell()
+                                      : makeSshShell({.configFile = typed.sshConfig, .ask = askInDialogs()});
+                       },
                    .keeper = &jobs};
     if (const ServerFacts* facts = source.serverFacts())
         fillFromServers(setup, *facts);

@@ -30,9 +30,13 @@ ServersForm::ServersForm(const Theme& theme, QWidget* parent)
     auto* adopt = new QPushButton(tr("Take over a cluster…"), this);
     adopt->setObjectName(u"takeOver"_s);
     adopt->setProperty("kind", u"link"_s);
+    auto* rebuild = new QPushButton(tr("Rebuild from a backup…"), this);
+    rebuild->setObjectName(u"rebuildCluster"_s);
+    rebuild->setProperty("kind", u"link"_s);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(check);
     buttons->addStretch(1);
+    buttons->addWidget(rebuild);
     buttons->addWidget(adopt);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(20, 14, 20, 16);
@@ -45,6 +49,8 @@ ServersForm::ServersForm(const Theme& theme, QWidget* parent)
     connect(check, &QPushButton::clicked, this, &ServersForm::create);
     connect(m_fields, &JobForm::returnPressed, this, &ServersForm::create);
     connect(adopt, &QPushButton::clicked, this, [this] { takeOver(); });
+    connect(rebuild, &QPushButton::clicked, this,
+            [this] { openJob({.kind = JobKind::Create, .rebuilds = true}); });
 }
 
 void ServersForm::create()
@@ -63,7 +69,7 @@ void ServersForm::openJob(const JobRequest& request)
 {
     auto* dialog = new JobDialog({.request = request,
                                   .shell = [this](const JobRequest& typed) { return shellFor(typed); },
-                                  .hasFields = request.kind == JobKind::Adopt},
+                                  .hasFields = request.kind == JobKind::Adopt || request.rebuilds},
                                  m_theme, this);
     connect(dialog, &JobDialog::succeeded, this, [this](const QString& folder, const JobRequest& done) {
         Q_EMIT ready(folder, done, std::exchange(m_shell, nullptr));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The start screen's form that makes a cluster on servers, or takes one over.
+// The start screen's form that makes a cluster on servers, takes one over, or rebuilds one.
 #pragma once
 
 #include "nodecore/admin/servers/job_request.h"

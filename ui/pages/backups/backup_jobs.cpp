@@ -2,6 +2,7 @@
 #include "ui/pages/backups/backup_jobs.h"
 
 #include "nodecore/admin/backup/pool_port.h"
+#include "nodecore/admin/servers/lost_cluster.h"
 
 #include <QThread>
 
@@ -56,13 +57,27 @@ Result<BackupListing> list(const QString& folder)
     });
 }
 
-Result<BackupReport> make(const QString& folder, const QList<QUrl>& nodes, const ReportProgress& report)
+Result<BackupReport> make(const QString& folder, const QList<QUrl>& nodes,
+                          const std::optional<ClusterRecord>& record, const ReportProgress& report)
 {
     Result<BackupFolder> opened = BackupFolder::open(folder, BackupFolder::Access::Write);
     if (!opened)
         return tl::make_unexpected(opened.error());
     ThreadPort port;
-    return takeBackup(port, *opened, {.nodes = nodes, .progress = progressOf(BackupStage::Copying, report)});
+    Result<BackupReport> made =
+        takeBackup(port, *opened, {.nodes = nodes, .progress = progressOf(BackupStage::Copying, report)});
+    if (const Result<void> kept = made && record ? keepRecordWithBackups(*record, folder) : Result<void>();
+        !kept)
+        made->warnings.append(kept.error().message);
+    return made;
+}
+
+Result<FetchReport> fetch(const QString& folder, const ServerAgent& server,
+                          const std::shared_ptr<ServerShell>& /*shell*/, const ReportProgress& report)
+{
+    return fetchBackups(server, folder, [&report](qint64 bytes, qint64 total) {
+        report({BackupStage::Fetching, static_cast<int>(segmentCount * bytes / std::max<qint64>(total, 1))});
+    });
 }
 
 Result<void> verify(const BackupChoice& choice, const ReportProgress& report)

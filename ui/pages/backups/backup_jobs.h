@@ -6,10 +6,11 @@
 #include "nodecore/admin/backup/restore_preview.h"
 #include "nodecore/admin/backup/take_backup.h"
 #include "nodecore/admin/backup/whole_restore.h"
+#include "nodecore/admin/servers/backup_fetch.h"
 
 namespace ringmaster {
 
-enum class BackupStage : quint8 { Copying, Verifying, Comparing, Restoring, Pruning };
+enum class BackupStage : quint8 { Copying, Verifying, Comparing, Restoring, Pruning, Fetching };
 
 struct BackupProgress {
     BackupStage stage = BackupStage::Copying;
@@ -42,7 +43,13 @@ namespace backup_jobs {
 
 // A folder that does not exist has no backups.
 [[nodiscard]] Result<BackupListing> list(const QString& folder);
+// record: of a cluster on servers, which is kept beside the backups.
 [[nodiscard]] Result<BackupReport> make(const QString& folder, const QList<QUrl>& nodes,
+                                        const std::optional<ClusterRecord>& record,
+                                        const ReportProgress& report);
+// Stops with the agent's stop token. shell: keeps the agent's shell alive.
+[[nodiscard]] Result<FetchReport> fetch(const QString& folder, const ServerAgent& server,
+                                        const std::shared_ptr<ServerShell>& shell,
                                         const ReportProgress& report);
 [[nodiscard]] Result<void> verify(const BackupChoice& choice, const ReportProgress& report);
 [[nodiscard]] Result<RestorePreview> preview(const BackupChoice& choice, const QList<QUrl>& nodes,

@@ -23,6 +23,7 @@ public:
     // Chooses a backup that the next listing will have.
     void choose(int number) { m_table->choose(QByteArray::number(number)); }
     ListedBackup chosen() const; // has the number 0 if none is chosen
+    bool isNewestChosen() const { return chosen().number == m_listing.backups.value(0).number; }
     QWidget* table() const { return m_table; }
     QPushButton* verifyButton() const { return m_verify; }
 

@@ -44,10 +44,23 @@ QString BackupTexts::progress(const BackupProgress& progress)
         return tr("Comparing the backup with the cluster: %1 so far").arg(keys(progress.keys));
     case BackupStage::Restoring:
         return tr("Restoring: %1 checked so far").arg(keys(progress.keys));
+    case BackupStage::Fetching:
+        return tr("Fetching the backups…");
     case BackupStage::Pruning:
         break;
     }
     return tr("Deleting what the backup does not have: %1 so far").arg(keys(progress.keys));
+}
+
+BackupOutcome BackupTexts::fetched(const QString& server, const FetchReport& report)
+{
+    QString words = report.fetched == 0 ? tr("%1 has no newer backup.").arg(visibleText(server))
+                                        : tr("Fetched from %1. The newest is backup %2, as of %3.")
+                                              .arg(visibleText(server), QString::number(report.newest.number),
+                                                   time(report.newest.began));
+    if (report.leftOut > 0)
+        words += tr(" Its backups from before this folder's newest were left out; a new folder gets all.");
+    return {words};
 }
 
 TextRow BackupTexts::row(const ListedBackup& backup)

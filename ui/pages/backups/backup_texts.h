@@ -23,6 +23,7 @@ public:
     static QString progress(const BackupProgress& progress);
     static TextRow row(const ListedBackup& backup);
     static BackupOutcome details(const ListedBackup& backup);
+    static BackupOutcome fetched(const QString& server, const FetchReport& report);
     static BackupOutcome made(const BackupReport& report);
 
     // "brings back 12 keys, replaces 3 keys", "changes no key".

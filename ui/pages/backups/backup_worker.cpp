@@ -14,6 +14,7 @@ void BackupWorker::cancel(Stop stop)
 {
     for (Job& job : m_jobs)
         job.isCancelled = true;
+    std::exchange(m_stop, {}).request_stop();
     if (!m_thread)
         return;
     m_thread->requestInterruption();

@@ -8,6 +8,7 @@
 #include <QThread>
 
 #include <deque>
+#include <stop_token>
 
 namespace ringmaster {
 
@@ -34,6 +35,8 @@ public:
     }
     // Concerns the running job and those that wait.
     void cancel(Stop stop);
+    // For a job that waits for a server. The next cancel() requests its stop.
+    std::stop_token stopToken() const { return m_stop.get_token(); }
 
 Q_SIGNALS:
     void progressed(const ringmaster::BackupProgress& progress);
@@ -50,6 +53,7 @@ private:
 
     std::deque<Job> m_jobs; // the first one runs if there is a thread
     std::unique_ptr<QThread> m_thread;
+    std::stop_source m_stop;
 };
 
 } // namespace ringmaster

@@ -4,6 +4,7 @@
 #include "ui/pages/backups/backup_list.h"
 #include "ui/pages/backups/folder_memory.h"
 #include "ui/pages/backups/restore_card.h"
+#include "ui/pages/backups/server_backups_card.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
@@ -42,6 +43,8 @@ BackupsPage::BackupsPage(const PageContext& context, QWidget* parent)
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(16, 8, 16, 12);
     layout->setSpacing(4);
+    m_servers = new ServerBackupsCard(context, this);
+    layout->addWidget(m_servers);
     layout->addLayout(buildFolderRow());
     layout->addLayout(buildStatusRow());
     auto* columns = new QHBoxLayout;
@@ -60,6 +63,8 @@ BackupsPage::BackupsPage(const PageContext& context, QWidget* parent)
     layout->addLayout(columns, 1);
     forwardFocus(this, m_list->table());
 
+    connect(m_servers->fetchButton(), &QPushButton::clicked, this, &BackupsPage::fetch);
+    connect(m_servers, &ServerBackupsCard::rebuildAsked, this, &BackupsPage::askToRebuild);
     connect(m_card->previewButton(), &QPushButton::clicked, this, &BackupsPage::preview);
     connect(m_card->restoreButton(), &QPushButton::clicked, this, &BackupsPage::askToRestore);
     connect(m_list->verifyButton(), &QPushButton::clicked, this, &BackupsPage::verify);
@@ -208,6 +213,7 @@ void BackupsPage::showAllowed()
     for (QAction* action : actions())
         setAllowed(action, noBackup, isIdle);
     m_list->verifyButton()->setEnabled(isIdle && m_list->chosen().number > 0);
+    m_servers->setBusy(!isIdle);
     m_browse->setEnabled(isIdle);
     m_folderField->setReadOnly(!isIdle);
     m_card->setState(reason, !isIdle);
@@ -225,8 +231,11 @@ void BackupsPage::backUp()
 {
     takeTypedFolder();
     begin(Act::Backup, tr("Backing up…"));
+    ClusterSource& source = m_context.session.source();
+    const ServerFacts* servers = source.serverFacts();
     m_worker.run<BackupReport>(
-        std::bind_front(backup_jobs::make, m_folder, m_context.session.source().client().nodes()),
+        std::bind_front(backup_jobs::make, m_folder, source.client().nodes(),
+                        servers != nullptr ? std::optional(servers->record) : std::nullopt),
         [this](const Result<BackupReport>& report) {
             if (report)
                 m_list->choose(report->manifest.number);
@@ -237,6 +246,37 @@ void BackupsPage::backUp()
                                                    "backup continues where this one stopped.")),
                 m_backUp);
         });
+}
+
+void BackupsPage::fetch()
+{
+    takeTypedFolder();
+    const ClusterSource& source = m_context.session.source();
+    const QString server = m_servers->chosenServer();
+    const ServerAgent agent =
+        ServerAgent::of(*source.shell(), source.serverFacts()->record, server, m_worker.stopToken());
+    begin(Act::Fetch, BackupTexts::progress({.stage = BackupStage::Fetching}));
+    const auto take = [this, server](const Result<FetchReport>& report) {
+        if (report)
+            m_list->choose(report->newest.number);
+        list();
+        end(report ? BackupTexts::fetched(server, *report)
+                   : outcomeOf(report.error(),
+                               tr("Cancelled. The next fetch continues where this one stopped.")),
+            m_servers->fetchButton());
+    };
+    m_worker.run<FetchReport>(std::bind_front(backup_jobs::fetch, m_folder, agent, source.shell()), take);
+}
+
+void BackupsPage::askToRebuild()
+{
+    const int number = m_list->chosen().number;
+    m_context.askJob(
+        {.kind = JobKind::Create,
+         .cluster = m_context.session.source().serverFacts()->record.name,
+         .rebuilds = true,
+         .backupFolder = number > 0 ? m_folder : QString(),
+         .backupNumber = number > 0 && !m_list->isNewestChosen() ? std::optional(number) : std::nullopt});
 }
 
 void BackupsPage::verify()

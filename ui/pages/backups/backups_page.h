@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page Backups: makes, lists, verifies and restores the backups in a folder, one act at a time. An act
-// continues while another page is shown.
+// The page Backups: makes, fetches, lists, verifies and restores the backups in a folder, one act at a time.
+// An act continues while another page is shown.
 #pragma once
 
 #include "ui/pages/backups/backup_texts.h"
@@ -16,6 +16,7 @@ namespace ringmaster {
 
 class BackupList;
 class RestoreCard;
+class ServerBackupsCard;
 
 PageSpec backupsPage();
 
@@ -32,7 +33,7 @@ protected:
     void hideEvent(QHideEvent* event) override;
 
 private:
-    enum class Act : quint8 { None, Backup, Verify, Preview, Restore };
+    enum class Act : quint8 { None, Backup, Fetch, Verify, Preview, Restore };
 
     QLayout* buildFolderRow();
     QLayout* buildStatusRow();
@@ -46,6 +47,8 @@ private:
     void showStatus(const BackupOutcome& outcome);
 
     void backUp();
+    void fetch();
+    void askToRebuild();
     void verify();
     void preview();
     void askToRestore();
@@ -63,6 +66,7 @@ private:
     bool m_isCancelled = false;
     std::function<void()> m_closeWindow; // waits for the end of the act
 
+    ServerBackupsCard* m_servers = nullptr;
     QLineEdit* m_folderField = nullptr;
     QPushButton* m_browse = nullptr;
     QPushButton* m_backUp = nullptr;

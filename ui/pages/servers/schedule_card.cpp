@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/servers/schedule_card.h"
 
-#include "ui/pages/servers/server_rows.h"
+#include "ui/session/servers/backup_words.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
@@ -13,30 +13,52 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+struct BackupNews {
+    int urgency = 0;
+    QString words;
+    Health health = Health::Unknown;
+};
+
+BackupNews backupNewsOf(const ServerStatus* server, const QDateTime& now)
+{
+    if (server == nullptr || !server->answers)
+        return {2, ScheduleWords::tr("The last result is unknown until the server answers.")};
+    if (!server->lastBackup)
+        return {1, ScheduleWords::tr("None has been made yet.")};
+    const QString age = ageWords(server->lastBackup->ended.secsTo(now));
+    if (!server->lastBackup->isVerified)
+        return {4,
+                ScheduleWords::tr("The last one failed %1 ago: %2")
+                    .arg(age, visibleText(server->lastBackup->message)),
+                Health::Bad};
+    if (server->lastCopy && !server->lastCopy->isVerified)
+        return {3,
+                ScheduleWords::tr("The last one was not handed over: %1")
+                    .arg(visibleText(server->lastCopy->message.simplified())),
+                Health::Bad};
+    return {0, ScheduleWords::tr("✓ The last one was verified %1 ago.").arg(age), Health::Good};
+}
+
+} // namespace
+
+// Of several servers, the card shows the one with the worst news.
 ScheduleWords scheduleWordsOf(const ServerFacts& facts, const QDateTime& now)
 {
-    const std::optional<BackupSchedule>& backup = facts.record.backup;
-    if (!backup)
-        return {ScheduleWords::tr("No backup is scheduled.")};
-    const QString when = backup->when == u"hourly" ? ScheduleWords::tr("Every hour")
-                         : backup->when.startsWith(u"every ")
-                             ? ScheduleWords::tr("Every %1").arg(backup->when.section(u' ', 1))
-                             : ScheduleWords::tr("Every day at %1").arg(backup->when);
-    const QString schedule =
-        visibleText(ScheduleWords::tr("%1 on %2, %3 kept.")
-                        .arg(when, backup->servers.join(u", "_s), grouped(backup->keep)));
-    const ServerStatus* server = facts.server(backup->servers.value(0));
-    if (server == nullptr || !server->answers)
-        return {schedule, ScheduleWords::tr("The last result is unknown until the server answers.")};
-    if (!server->lastBackup)
-        return {schedule, ScheduleWords::tr("None has been made yet.")};
-    const QString age = ageWords(server->lastBackup->ended.secsTo(now));
-    if (server->lastBackup->isVerified)
-        return {schedule, ScheduleWords::tr("✓ The last one was verified %1 ago.").arg(age), Health::Good};
-    return {schedule,
-            ScheduleWords::tr("The last one failed %1 ago: %2")
-                .arg(age, visibleText(server->lastBackup->message)),
-            Health::Bad};
+    ScheduleWords words{scheduleSentence(facts.record.backup)};
+    const QStringList servers = facts.record.backup.value_or(BackupSchedule()).servers;
+    int urgency = -1;
+    for (const QString& server : servers) {
+        const BackupNews news = backupNewsOf(facts.server(server), now);
+        if (news.urgency <= urgency)
+            continue;
+        urgency = news.urgency;
+        const bool namesServer = servers.size() > 1 && urgency > 0;
+        words.result = namesServer ? visibleText(server) + u": "_s + news.words : news.words;
+        words.health = news.health;
+    }
+    return words;
 }
 
 ScheduleCard::ScheduleCard(const PageContext& context, QWidget* parent)

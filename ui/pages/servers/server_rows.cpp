@@ -11,7 +11,6 @@
 namespace ringmaster {
 namespace {
 
-constexpr qint64 secondsADay = 86'400;
 constexpr qsizetype shownBuildDigits = 6;
 constexpr double crowdedDisk = 0.85;
 constexpr double fullDisk = 0.97;
@@ -166,13 +165,6 @@ ServerRow rowOfNode(const NodeRow& node, const ServerRowSources& from)
 }
 
 } // namespace
-
-QString ageWords(qint64 seconds)
-{
-    if (seconds < 2 * secondsADay)
-        return durationWords(std::max<qint64>(seconds, 1) * 1000);
-    return ServerRow::tr("%1 days").arg(grouped((seconds + secondsADay / 2) / secondsADay));
-}
 
 QList<ServerRow> serverRows(const ServerRowSources& from)
 {

@@ -48,7 +48,5 @@ struct ServerRowSources {
 };
 
 QList<ServerRow> serverRows(const ServerRowSources& from);
-// "12 s", "3 min", "5 h" or "41 days".
-QString ageWords(qint64 seconds);
 
 } // namespace ringmaster

@@ -86,8 +86,9 @@ void noteWhereBackupsAre(ManagedCluster& cluster, const QStringList& servers, co
         cluster.job.addNote(
             u"The backups are in %1/backups on %2."_s.arg(cluster.agent(server).folder, server));
     if (handTo.isEmpty())
-        cluster.job.addNote(u"They are lost with the servers. \"ringctl backup fetch\" copies them to this "
-                            "machine, and \"ringctl cluster schedule --hand-to\" elsewhere."_s);
+        cluster.job.addNote(
+            u"They are lost with the servers. \"ringctl cluster fetch-backups\" copies them to this "
+            "machine, and \"ringctl cluster schedule --hand-to\" elsewhere."_s);
     else if (!handTo.contains("BACKUP_NAME"_L1))
         cluster.job.addNote(
             u"WARNING: the command does not use $BACKUP_NAME. If it mirrors the folder to one "

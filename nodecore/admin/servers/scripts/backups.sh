@@ -2,6 +2,14 @@
 # shellcheck shell=sh disable=SC2015,SC2154 # the caller sets $folder, $cluster and $unit
 # Functions for the backups that a server makes. run_backup.sh makes them, and describes the links in backup/.
 
+look_at_backups() {
+    tell backup.verified "$(marked backup/verified)"
+    tell backup.copied "$(marked backup/copied)"
+    [ ! -f backup/copy-words ] || tell_lines backup.copied.words <backup/copy-words
+    set -- backups/*.manifest
+    [ ! -L backup/begun ] || [ ! -f "$1" ] || tell backup.kept $#
+}
+
 # put_backup OPTIONS SCRIPT
 put_backup() {
     mkdir -p backup || exit

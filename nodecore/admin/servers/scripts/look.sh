@@ -53,6 +53,7 @@ look() {
     [ ! -e backup/timer ] && [ ! -f "$units/$unit.backup.timer" ] || tell timer
     tell backup "$(marked backup/result)"
     [ ! -f backup/words ] || tell_lines backup.words <backup/words
+    look_at_backups
 }
 
 # examine PROGRAM: look, and what the checks of a job need.
