@@ -31,7 +31,7 @@ function signOut() {
 }
 
 function askToSignIn() {
-  element('cluster').hidden = element('data').hidden = true;
+  element('health').hidden = element('cluster').hidden = element('data').hidden = true;
   element('title').textContent = document.title = 'Ringmaster';
   element('availability').textContent = 'This node serves only its users.';
   offerSignIn();
@@ -130,6 +130,34 @@ function showCluster(cluster, ring) {
   element('cluster').hidden = element('data').hidden = false;
 }
 
+// ---- the findings ---------------------------------------------------------------------------------------
+
+function itemOf(finding) {
+  const since = new Date(finding.since).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' });
+  const item = made('li', finding.severity);
+  item.append(made('div', 'name', finding.title),
+              made('div', 'facts', `${finding.planned ? 'planned' : finding.severity}, since ${since}`),
+              made('div', 'secondary', [finding.effect, finding.remedy.advice].filter(Boolean).join(' ')));
+  return item;
+}
+
+let shownFindings = '';
+
+// health: null if the node gives no list, as one of an earlier release behind the same load balancer.
+function showHealth(health) {
+  element('health').hidden = !health;
+  const content = JSON.stringify({ ...health, time: null, observer: null });
+  if (!health || content === shownFindings)
+    return; // so selected text stays selected, and a screen reader is not told again
+  shownFindings = content;
+  element('verdict').textContent = health.verdict;
+  element('verdict').className = health.status;
+  element('findings').replaceChildren(...health.findings.map(itemOf));
+  element('in-order').textContent = health.in_order;
+}
+
+// ---- looking at the cluster -----------------------------------------------------------------------------
+
 let nextLook;
 
 async function look() {
@@ -138,11 +166,14 @@ async function look() {
     const answer = await ask('api/v1/members');
     const body = await answer.json();
     const ring = answer.ok && await (await ask('api/v1/ring')).json();
+    const findings = answer.ok && await ask('api/v1/findings?cached=true');
+    const health = findings.ok ? await findings.json() : null;
     const caller = answer.status !== 401 && await (await ask('api/v1/whoami')).json();
     if (askedAs !== authorization)
       return; // the user has signed in or out meanwhile
     identity = caller.role ? caller : null;
     announce();
+    showHealth(health);
     if (answer.ok)
       showCluster(body, ring);
     else if (answer.status === 401)
@@ -154,6 +185,7 @@ async function look() {
     } else
       element('availability').textContent = body.message;
   } catch {
+    showHealth(null);
     element('availability').textContent = 'This node does not answer. Trying again…';
   }
   clearTimeout(nextLook);
