@@ -11,6 +11,26 @@ groups:
           summary: 'Some keys cannot be read or written through {{ $labels.instance }}.'
           description: 'Too few replicas are reachable. "ringctl status" shows which members are missing.'
 
+      - alert: RingmasterStrictKeysUnavailable
+        expr: |
+          max by (cluster) (ringmaster_slots_strict_unavailable > 0)
+            unless on (cluster) ALERTS{alertname="RingmasterKeysUnavailable"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Some strict keys of {{ $labels.cluster }} cannot be read or written.'
+          description: 'They lack a majority of their replicas. "ringctl health" says why, and what helps.'
+
+      - alert: RingmasterRangesUnavailable
+        expr: |
+          max by (cluster) (ringmaster_slots_unlistable > 0)
+            unless on (cluster) ALERTS{alertname=~"Ringmaster(Strict)?KeysUnavailable"}
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Ranges of {{ $labels.cluster }} fail.'
+          description: 'Too few primaries are reachable. "ringctl health" says why, and what helps.'
+
       - alert: RingmasterRequestsFail
         expr: |
           sum by (cluster) (rate(ringmaster_request_failures_total{error=~"quorum_not_met|deadline_passed|unavailable|read_only|damaged|internal"}[5m]))
@@ -203,3 +223,35 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} cannot use its registry.'
           description: 'Members serve as before, but new nodes cannot find them. "ringctl status" gives the reason.'
+
+      # Each finding of "ringctl health", with its own severity, unless a rule above tells of the same cause.
+      # This rule comes last, so that it sees their results.
+      - alert: RingmasterFinding
+        expr: |
+          max by (cluster, code, severity, subject) (ringmaster_finding{severity!="notice"} > 0)
+          unless on (cluster, code) (
+            ringmaster_finding{code=~"node_down|server_down|no_answer|split"}
+              and on (cluster) ALERTS{alertname=~"Ringmaster(NodeDown|MemberUnreachable)"}
+            or ringmaster_finding{code=~"node_not_serving"}
+              and on (cluster) ALERTS{alertname=~"RingmasterNodeNotServing"}
+            or ringmaster_finding{code=~"(strict_)?keys_unavailable|ranges_unavailable"}
+              and on (cluster) ALERTS{alertname=~"Ringmaster.*Unavailable"}
+            or ringmaster_finding{code=~"requests_fail"}
+              and on (cluster) ALERTS{alertname=~"RingmasterRequestsFail"}
+            or ringmaster_finding{code=~"disk_full"}
+              and on (cluster) ALERTS{alertname=~"RingmasterStoreNotWritable"}
+            or ringmaster_finding{code=~"disk_fills_up"}
+              and on (cluster) ALERTS{alertname=~"RingmasterDiskFillsUp"}
+            or ringmaster_finding{code=~"writes_lost"}
+              and on (cluster) ALERTS{alertname=~"RingmasterWritesLost"}
+            or ringmaster_finding{code=~"damaged_records"}
+              and on (cluster) ALERTS{alertname=~"Ringmaster(DamagedRecords|StoreDamaged)"}
+            or ringmaster_finding{code=~"backlog"}
+              and on (cluster) ALERTS{alertname=~"Ringmaster(HintsStuck|ReapingBehind|ExpiryBehind)"}
+            or ringmaster_finding{code=~"certificate_expire[sd]"}
+              and on (cluster) ALERTS{alertname=~"RingmasterCertificateExpires"}
+          )
+        for: 1m
+        annotations:
+          summary: '{{ $labels.cluster }} has the finding {{ $labels.code }}{{ with $labels.subject }} on {{ . }}{{ end }}.'
+          description: '"ringctl health" shows its effect and its remedy.'

@@ -127,3 +127,44 @@ tests:
             exp_annotations:
               summary: n3 cannot be reached by 1 of the nodes.
               description: Start the member again, or replace it with "ringnode --replace".
+
+  # Cluster s has lost two servers, which costs it strict keys and ranges. Cluster r lacks only ranges, and k all keys.
+  # Cluster b has an old backup and a node that a job restarts; Prometheus does not scrape its dead server.
+  - interval: 1m
+    input_series:
+      - {series: 'up{cluster="s", instance="n4", job="ringmaster"}', values: 0x10}
+      - {series: 'ringmaster_finding{cluster="s", instance="n1", code="server_down", severity="critical", subject="db4"}', values: 1x10}
+      - {series: 'ringmaster_slots_strict_unavailable{cluster="s", instance="n1"}', values: 4096x10}
+      - {series: 'ringmaster_slots_strict_unavailable{cluster="s", instance="n2"}', values: 4096x10}
+      - {series: 'ringmaster_slots_unlistable{cluster="s", instance="n1"}', values: 4096x10}
+      - {series: 'ringmaster_slots_unlistable{cluster="r", instance="n1"}', values: 4096x10}
+      - {series: 'ringmaster_finding{cluster="r", instance="n1", code="ranges_unavailable", severity="critical"}', values: 1x10}
+      - {series: 'ringmaster_slots_unreadable{cluster="k", instance="n1"}', values: 65536x10}
+      - {series: 'ringmaster_slots_strict_unavailable{cluster="k", instance="n1"}', values: 65536x10}
+      - {series: 'ringmaster_finding{cluster="b", instance="n1", code="backup_old", severity="warning"}', values: 1x10}
+      - {series: 'ringmaster_finding{cluster="b", instance="n2", code="backup_old", severity="warning"}', values: 1x10}
+      - {series: 'ringmaster_finding{cluster="b", instance="n1", code="node_down", severity="notice", subject="db2"}', values: 1x10}
+      - {series: 'ringmaster_finding{cluster="b", instance="n1", code="server_down", severity="warning", subject="db3"}', values: 1x10}
+
+    promql_expr_test:
+      - expr: count by (cluster, alertname) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{cluster="s", alertname="RingmasterNodeDown"}', value: 1}
+          - {labels: '{cluster="s", alertname="RingmasterStrictKeysUnavailable"}', value: 1}
+          - {labels: '{cluster="r", alertname="RingmasterRangesUnavailable"}', value: 1}
+          - {labels: '{cluster="k", alertname="RingmasterKeysUnavailable"}', value: 1}
+          - {labels: '{cluster="b", alertname="RingmasterFinding"}', value: 2}
+
+    alert_rule_test:
+      - alertname: RingmasterFinding
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: b, code: backup_old}
+            exp_annotations:
+              summary: b has the finding backup_old.
+              description: '"ringctl health" shows its effect and its remedy.'
+          - exp_labels: {severity: warning, cluster: b, code: server_down, subject: db3}
+            exp_annotations:
+              summary: b has the finding server_down on db3.
+              description: '"ringctl health" shows its effect and its remedy.'
