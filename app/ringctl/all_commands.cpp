@@ -2,6 +2,7 @@
 #include "app/ringctl/all_commands.h"
 
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/alerts/alert_commands.h"
 #include "app/ringctl/cluster/redis_command.h"
 #include "app/ringctl/health/health_command.h"
 #include "app/ringctl/keys/index_commands.h"
@@ -37,6 +38,7 @@ const QList<Group>& groups()
         {u"State and maintenance"_s, healthCommands() + statusCommands() + latencyCommands() +
                                          hintCommands() + traceCommands() + recordCommands() +
                                          repairCommands() + scrubCommands() + benchCommands()},
+        {u"Alerts"_s, alertCommands()},
         {u"Backups"_s, backupCommands()},
         {u"Consistency"_s, checkCommands() + stalenessCommands()},
         {u"Changing the ring"_s, whatIfCommands() + changeCommands()},

@@ -99,7 +99,7 @@ bool changesNothing(const Command& command)
         u"status"_s,  u"latency"_s, u"ring"_s,       u"hints"_s,        u"trace"_s,
         u"repair"_s,  u"scrub"_s,   u"fault show"_s, u"cluster plan"_s, u"cluster progress"_s,
         u"history"_s, u"whoami"_s,  u"user list"_s,  u"token list"_s,   u"proxy"_s,
-        u"watch"_s,   u"range"_s};
+        u"watch"_s,   u"range"_s,   u"alerts"_s};
     return harmless.contains(command.name);
 }
 

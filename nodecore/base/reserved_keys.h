@@ -5,14 +5,21 @@
 
 #include <QByteArrayView>
 
+#include <array>
+
 namespace ringmaster {
 
 // No text begins like this, because 0xFF does not occur in UTF-8.
 inline constexpr QByteArrayView reservedKeyPrefix = "\xFF"
                                                     "ringmaster/";
-// The only reserved key so far. Its value has all users and tokens, and is never deleted.
+// Its value has all users and tokens.
 inline constexpr QByteArrayView usersKeyBytes = "\xFF"
                                                 "ringmaster/users";
+// Its value says where alerts go.
+inline constexpr QByteArrayView alertsKeyBytes = "\xFF"
+                                                 "ringmaster/alerts";
+// None of them is ever deleted.
+inline constexpr std::array allReservedKeys{usersKeyBytes, alertsKeyBytes};
 
 inline bool isReservedKey(QByteArrayView key)
 {

@@ -16,10 +16,9 @@ namespace ringmaster {
 SlotSummary Node::Impl::totalsOfClients() const
 {
     SlotSummary totals = m_ports.store.totals();
-    if (slotOfHeldUsers(m_ports.store, m_replica)) {
-        --totals.objects;
-        --totals.live;
-    }
+    const size_t reserved = slotsOfHeldReservedKeys(m_ports.store, m_replica).size();
+    totals.objects -= reserved;
+    totals.live -= reserved;
     return totals;
 }
 
@@ -280,10 +279,10 @@ Result<KeyHistory> Node::history(const Key& key) const
 std::vector<quint64> Node::density(int parts) const
 {
     std::vector<quint64> keys(static_cast<size_t>(parts));
-    const std::optional<Slot> ofUsers = slotOfHeldUsers(m_impl->m_ports.store, m_impl->m_replica);
+    const std::vector<Slot> reserved = slotsOfHeldReservedKeys(m_impl->m_ports.store, m_impl->m_replica);
     m_impl->m_ports.store.forEachSlot([&](Slot slot, const SlotSummary& summary) {
         keys[static_cast<size_t>(slot.value) * keys.size() / slotCount] +=
-            summary.live - (slot == ofUsers ? 1 : 0);
+            summary.live - static_cast<quint64>(std::ranges::count(reserved, slot));
     });
     return keys;
 }

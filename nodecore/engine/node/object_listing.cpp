@@ -21,14 +21,18 @@ size_t siblingsShown(const ObjectRecord& record, WallTime now)
 
 } // namespace
 
-std::optional<Slot> slotOfHeldUsers(Store& store, const Replica& replica)
+std::vector<Slot> slotsOfHeldReservedKeys(Store& store, const Replica& replica)
 {
-    static const Key key = *Key::fromBytes(usersKeyBytes.toByteArray());
-    const Slot slot = replica.slot(key);
-    if (store.slotSummary(slot).live == 0)
-        return std::nullopt;
-    const Result<std::optional<QByteArray>> held = store.durableObject(slot, key);
-    return held && *held ? std::optional(slot) : std::nullopt;
+    std::vector<Slot> found;
+    for (const QByteArrayView bytes : allReservedKeys) {
+        const Key key = *Key::fromBytes(bytes.toByteArray());
+        const Slot slot = replica.slot(key);
+        if (store.slotSummary(slot).live == 0)
+            continue;
+        if (const Result<std::optional<QByteArray>> held = store.durableObject(slot, key); held && *held)
+            found.push_back(slot);
+    }
+    return found;
 }
 
 Result<SiblingSet> shownCopy(Replica& replica, const Key& key)

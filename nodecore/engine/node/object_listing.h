@@ -12,8 +12,8 @@ namespace ringmaster {
 // Returns the replica's own durable set, which hides what has expired by this node's clock.
 [[nodiscard]] Result<SiblingSet> shownCopy(Replica& replica, const Key& key);
 
-// Returns the slot of the users' record if this store holds it. The counts of keys leave that record out.
-std::optional<Slot> slotOfHeldUsers(Store& store, const Replica& replica);
+// Returns the slot of each reserved key that this store holds. The counts of keys leave these out.
+std::vector<Slot> slotsOfHeldReservedKeys(Store& store, const Replica& replica);
 
 // Keys with more than one sibling that has not expired at `now`. limit: 1 and up.
 PrefixScan scanForConflicts(const ObjectCursor& from);

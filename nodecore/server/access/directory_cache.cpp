@@ -2,8 +2,7 @@
 #include "nodecore/server/access/directory_cache.h"
 
 #include "nodecore/base/reserved_keys.h"
-
-#include <QPointer>
+#include "nodecore/server/access/after_engine.h"
 
 namespace ringmaster {
 
@@ -28,17 +27,6 @@ Result<UserDirectory> directoryIn(const SiblingSet& set)
             merged = *std::move(version);
     }
     return std::move(merged).value_or(UserDirectory());
-}
-
-// Returns a callback for the engine that passes its result on from the event loop, if `owner` still exists.
-template <class Response, class Then>
-std::function<void(RequestResult<Response>)> afterEngine(QObject* owner, Then then)
-{
-    return [alive = QPointer(owner), then](RequestResult<Response> result) {
-        if (alive)
-            QMetaObject::invokeMethod(
-                alive, [then, result = std::move(result)] { then(result); }, Qt::QueuedConnection);
-    };
 }
 
 } // namespace

@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/node/node.h"
 #include "nodecore/protocol/route.h"
+#include "nodecore/server/alerts/alert_routes.h"
 #include "nodecore/server/api/http_server.h"
 #include "nodecore/server/http/routing/route.h"
 #include "nodecore/server/telemetry/metric_writer.h"
@@ -60,7 +61,11 @@ HealthServices::HealthServices(Ports ports)
                   .dataFolder = m_ports.dataFolder})
     , m_requests(m_ports.tls, m_worker)
     , m_monitor(m_ports.node, m_reporter, m_requests)
+    , m_alerts(m_ports.node, m_ports.clock, m_ports.log, m_ports.dataFolder)
 {
+    QObject::connect(&m_monitor, &HealthMonitor::checked, &m_monitor,
+                     [this] { m_alerts.takeRound(m_monitor.health().findings, m_monitor.leads()); });
+    m_ports.http.add(alertRoutes(m_alerts));
     const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter};
     m_ports.http.add({.routes = {{.path = route::findings.data(),
                                   .permission = Permission::Read,

@@ -2,6 +2,7 @@
 // A node's part in the findings: its report, the monitor, and their routes and metrics. On the node's thread.
 #pragma once
 
+#include "nodecore/server/alerts/alert_service.h"
 #include "nodecore/server/health/health_monitor.h"
 #include "nodecore/server/health/member_requests.h"
 #include "nodecore/server/health/node_reporter.h"
@@ -39,6 +40,7 @@ private:
     NodeReporter m_reporter;
     MemberRequests m_requests;
     HealthMonitor m_monitor;
+    AlertService m_alerts;
 };
 
 } // namespace ringmaster

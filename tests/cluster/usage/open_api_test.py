@@ -136,6 +136,10 @@ class OpenApi(Usage):
         self.ask("POST faults", {"links": [{"peer": "n2", "delay_ms": 1}], "disk": {"slow_ms": 0}})
         self.ask("POST store/merge?folder=set-aside-1", status=400)
         self.ask("POST store/accept-loss")
+        nobody = f"http://{self.box.free_address()}/"
+        self.ask("PUT alerts", {"webhook_url": nobody, "format": "slack", "name": "chat", "heartbeat_url": nobody})
+        for request in "POST alerts/test", "PUT alerts/quiet?ttl_s=900", "GET alerts", "DELETE alerts/quiet":
+            self.ask(request)
 
     def change_the_ring(self):
         self.ask("POST cluster/plan", {"changes": [{"kind": "join", "node": "n4"}]})

@@ -65,12 +65,14 @@ void MatrixTest::onlyTheseRoutesNeedLessThanARole()
              "POST /rpc, POST /v1/{key}, PUT /api/v1/kv/{key}, PUT /api/v1/ttl/{key}, "
              "PUT /storage, PUT /storage/, PUT /v1/{key}");
     QCOMPARE(listed(Permission::Read), "POST /api/v1/cluster/plan, POST /v1/ring/add"); // they change nothing
-    for (const char* route : {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets"})
+    for (const char* route :
+         {"GET /api/v1/backup", "GET /api/v1/backup/hashes", "GET /api/v1/backup/sets",
+          "PUT /api/v1/alerts/quiet", "DELETE /api/v1/alerts/quiet", "POST /api/v1/alerts/test"})
         QVERIFY2(found[Permission::Operate].contains(route), route);
     const QByteArrayList ofAdmins = found[Permission::Administer];
-    for (const char* route :
-         {"GET /api/v1/faults", "POST /api/v1/faults", "POST /api/v1/restore", "POST /api/v1/restart",
-          "POST /api/v1/cluster/finalize", "PUT /api/v1/indexes", "DELETE /api/v1/indexes"})
+    for (const char* route : {"GET /api/v1/faults", "POST /api/v1/faults", "POST /api/v1/restore",
+                              "POST /api/v1/restart", "POST /api/v1/cluster/finalize", "PUT /api/v1/indexes",
+                              "DELETE /api/v1/indexes", "PUT /api/v1/alerts"})
         QVERIFY2(ofAdmins.contains(route), route);
 }
 

@@ -1,0 +1,43 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/alerts/alert_service.h"
+
+#include "nodecore/base/utc.h"
+#include "nodecore/engine/node/node.h"
+#include "nodecore/server/host/system_worker.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder)
+    : m_clock(clock)
+    , m_file(dataFolder, node.config().cluster, std::make_unique<SystemWorker>())
+    , m_sender({.cluster = node.config().cluster, .node = node.config().name}, m_file.load(),
+               std::make_unique<HttpAlertTransport>(), log)
+    , m_settings(
+          node,
+          [&node] { return std::min(node.mostReplicas(), static_cast<int>(node.ring().nodes().size())); },
+          m_sender.memory().settings)
+{
+    QObject::connect(&m_settings, &AlertSettingsCache::changed, &m_settings, [this] {
+        m_sender.setSettings(m_settings.settings());
+        m_file.save(m_sender.memory());
+    });
+}
+
+void AlertService::takeRound(const QList<Finding>& findings, bool leads)
+{
+    m_sender.takeRound({.findings = findings, .now = m_clock.now(), .time = time(), .leads = leads});
+    m_file.save(m_sender.memory());
+    // A read that fails leaves the copy as it is, and the findings tell why it has failed.
+    if (m_settings.isIdle())
+        m_settings.refresh([](const Result<void>&) {});
+}
+
+QDateTime AlertService::time() const
+{
+    const std::chrono::milliseconds sinceEpoch(m_clock.wallNow().msSinceEpoch);
+    return QDateTime::fromSecsSinceEpoch(sinceEpoch / std::chrono::seconds(1), utcZone);
+}
+
+} // namespace ringmaster

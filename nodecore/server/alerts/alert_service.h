@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The alerts of one node: its copy of their settings, its sender, and its file. On the node's thread.
+#pragma once
+
+#include "nodecore/base/env/clock.h"
+#include "nodecore/server/alerts/alert_file.h"
+#include "nodecore/server/alerts/alert_sender.h"
+#include "nodecore/server/alerts/settings_cache.h"
+
+namespace ringmaster {
+
+class Node;
+
+class AlertService {
+public:
+    // The references must outlive the service. dataFolder: empty for a node without files.
+    AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder);
+
+    // Call this after each round of the HealthMonitor.
+    void takeRound(const QList<Finding>& findings, bool leads);
+
+    AlertSettingsCache& settings() { return m_settings; }
+    AlertSender& sender() { return m_sender; }
+    QDateTime time() const; // now, in UTC
+
+private:
+    const Clock& m_clock;
+    AlertFile m_file;
+    AlertSender m_sender;
+    AlertSettingsCache m_settings;
+};
+
+} // namespace ringmaster

@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/alerts/alert_tracker.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+// After a longer gap the node itself was paused, and does not know what held meanwhile.
+constexpr Duration longestAlertRound = std::chrono::seconds(15);
+constexpr int endsBeforeFlapping = 2;
+
+bool hidesItsSubjects(const Finding& finding)
+{
+    return finding.code == FindingCode::NodePaused || finding.code == FindingCode::NodeDown ||
+           finding.code == FindingCode::ServerDown || finding.code == FindingCode::Split ||
+           finding.code == FindingCode::NoAnswer || finding.code == FindingCode::Unknown;
+}
+
+// A full disk is not mended just because its server has stopped answering.
+bool isOutOfSight(const Alert& alert, const QList<Finding>& findings)
+{
+    return !hidesItsSubjects(alert.finding) &&
+           std::ranges::any_of(findings, [&alert](const Finding& finding) {
+               return hidesItsSubjects(finding) && finding.subjects.contains(alert.subject);
+           });
+}
+
+} // namespace
+
+QList<AlertEvent> AlertTracker::observe(const AlertRound& round)
+{
+    const Duration elapsed = std::min(round.now - m_lastRound.value_or(round.now), longestAlertRound);
+    m_lastRound = round.now;
+
+    std::map<Entries::key_type, const Finding*> present;
+    for (const Finding& finding : round.findings) {
+        if (finding.severity == FindingSeverity::Notice && !finding.isPlanned)
+            continue;
+        for (const QString& subject :
+             finding.subjects.isEmpty() ? QStringList{QString()} : finding.subjects) {
+            const Entries::key_type key{finding.code.text(), subject};
+            present.emplace(key, &finding);
+            m_entries.try_emplace(key, Entry{.alert = {.finding = finding, .subject = subject}});
+        }
+    }
+
+    // A disk that has filled up ends "fills up" only after "is full" has begun, or the end would be good
+    // news.
+    QStringList aboutToBegin;
+    for (const auto& [key, finding] : present) {
+        if (!m_entries.at(key).isOpen && !finding->isPlanned && !round.isMuted)
+            aboutToBegin.append(key.second);
+    }
+
+    QList<AlertEvent> events;
+    for (auto& [key, entry] : m_entries) {
+        std::optional<AlertTurn> turn;
+        const bool mayEnd = !aboutToBegin.contains(key.second) && !isOutOfSight(entry.alert, round.findings);
+        if (const auto found = present.find(key); found != present.end())
+            turn = takePresence(entry, *found->second, elapsed, round);
+        else if (!entry.isOpen || mayEnd)
+            turn = takeAbsence(entry, elapsed);
+        if (entry.isOpen && round.leads)
+            entry.alert.isOwn = true;
+        if (turn)
+            events.append({.turn = *turn, .alert = entry.alert, .time = round.time});
+    }
+    std::erase_if(m_entries,
+                  [](const auto& each) { return !each.second.isOpen && each.second.absent >= flapMemory; });
+    // Causes come before their effects, as in the list of findings.
+    std::ranges::stable_sort(events, {},
+                             [](const AlertEvent& event) { return event.alert.finding.code.value(); });
+    return events;
+}
+
+std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding& finding, Duration elapsed,
+                                                    const AlertRound& round)
+{
+    entry.absent = {};
+    entry.isConfirmed = true;
+    if (finding.isPlanned)
+        return std::nullopt;
+    entry.held += elapsed;
+    if (!entry.isOpen) {
+        entry.alert.finding = finding;
+        entry.alert.isOwn = false;
+        entry.isOpen = entry.held >= beginsAfter && !round.isMuted;
+        return entry.isOpen ? std::optional(AlertTurn::Began) : std::nullopt;
+    }
+    const FindingSeverity announced = entry.alert.finding.severity;
+    entry.alert.finding = finding;
+    if (finding.severity > announced && !round.isMuted)
+        return AlertTurn::Worsened;
+    entry.alert.finding.severity = announced;
+    return std::nullopt;
+}
+
+std::optional<AlertTurn> AlertTracker::takeAbsence(Entry& entry, Duration elapsed)
+{
+    entry.absent += elapsed;
+    const bool flaps = entry.isOpen && entry.recentEnds >= endsBeforeFlapping;
+    if (entry.absent < (flaps ? Duration(flapEndsAfter) : Duration(endsAfter)))
+        return std::nullopt;
+    entry.held = {};
+    if (!entry.isOpen)
+        return std::nullopt;
+    entry.isOpen = false;
+    ++entry.recentEnds;
+    return AlertTurn::Ended;
+}
+
+QList<Alert> AlertTracker::open() const
+{
+    QList<Alert> alerts;
+    for (const auto& [key, entry] : m_entries) {
+        if (entry.isOpen)
+            alerts.append(entry.alert);
+    }
+    return alerts;
+}
+
+QList<Alert> AlertTracker::confirmed() const
+{
+    QList<Alert> alerts;
+    for (const auto& [key, entry] : m_entries) {
+        if (entry.isOpen && entry.isConfirmed)
+            alerts.append(entry.alert);
+    }
+    return alerts;
+}
+
+void AlertTracker::restore(const QList<Alert>& alerts)
+{
+    for (const Alert& alert : alerts)
+        m_entries.insert_or_assign(
+            {alert.finding.code.text(), alert.subject},
+            Entry{.alert = alert, .isOpen = true, .isConfirmed = false, .held = beginsAfter});
+}
+
+void AlertTracker::beginAgain()
+{
+    for (auto& [key, entry] : m_entries) {
+        entry.isOpen = false;
+        entry.recentEnds = 0;
+    }
+}
+
+} // namespace ringmaster

@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Decides when an alert begins and ends. Pure. Every node runs one, so that any of them can take the lead.
+#pragma once
+
+#include "nodecore/base/types.h"
+#include "nodecore/server/alerts/alert.h"
+
+#include <chrono>
+#include <map>
+#include <optional>
+
+namespace ringmaster {
+
+struct AlertRound {
+    QList<Finding> findings;
+    MonoTime now = {};
+    QDateTime time = {}; // UTC
+    bool leads = false;
+    bool isMuted = false; // no alert begins or worsens
+};
+
+class AlertTracker {
+public:
+    // A restart takes less. Gaps that are shorter than endsAfter do not reset this time.
+    static constexpr std::chrono::seconds beginsAfter{45};
+    static constexpr std::chrono::seconds endsAfter{30};
+    // An alert that has ended twice, and begins again within flapMemory, ends only after flapEndsAfter.
+    static constexpr std::chrono::minutes flapMemory{30};
+    static constexpr std::chrono::minutes flapEndsAfter{10};
+
+    QList<AlertEvent> observe(const AlertRound& round);
+
+    // The alerts that have begun and not ended.
+    QList<Alert> open() const;
+    // The same without those from restore() that no round has shown yet.
+    QList<Alert> confirmed() const;
+    // Takes the alerts that were open before the node's start.
+    void restore(const QList<Alert>& alerts);
+    // For another receiver: what still holds begins again in the next round.
+    void beginAgain();
+
+private:
+    struct Entry {
+        Alert alert;
+        bool isOpen = false;
+        bool isConfirmed = true;
+        Duration held{0};
+        Duration absent{0};
+        int recentEnds = 0;
+    };
+    using Entries = std::map<std::pair<QString, QString>, Entry>; // by code and subject
+
+    static std::optional<AlertTurn> takePresence(Entry& entry, const Finding& finding, Duration elapsed,
+                                                 const AlertRound& round);
+    static std::optional<AlertTurn> takeAbsence(Entry& entry, Duration elapsed);
+
+    Entries m_entries;
+    std::optional<MonoTime> m_lastRound;
+};
+
+} // namespace ringmaster

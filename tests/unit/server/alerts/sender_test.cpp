@@ -1,0 +1,344 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// When a node sends what, in virtual time: planned work, flapping, a change of the lead, a failing receiver.
+#include "nodecore/base/json_document.h"
+#include "nodecore/base/utc.h"
+#include "nodecore/server/alerts/alert_file.h"
+#include "nodecore/server/alerts/alert_sender.h"
+
+#include <QFile>
+#include <QJsonArray>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Finding findingOf(FindingCode code, const QStringList& subjects, const QString& title)
+{
+    return {.code = code,
+            .subjects = subjects,
+            .since = QDateTime::fromSecsSinceEpoch(0, utcZone),
+            .title = title};
+}
+
+Finding dead(const QStringList& servers)
+{
+    return findingOf(FindingCode::ServerDown, servers, servers.join(u'+') + u" dead"_s);
+}
+
+Finding full(const QString& server)
+{
+    return findingOf(FindingCode::DiskFull, {server}, server + u" full"_s);
+}
+
+AlertSettings settingsFor(AlertFormat format)
+{
+    return {.targets = {.webhook = QUrl(u"https://chat.invalid/secret"_s),
+                        .format = format,
+                        .heartbeat = QUrl(u"https://beat.invalid/secret"_s)},
+            .revision = 1};
+}
+
+// A sender with a clock and a receiver of its own.
+class Rig final : private Log {
+public:
+    explicit Rig(const AlertMemory& memory = {.settings = settingsFor(AlertFormat::Slack)})
+        : sender({.cluster = u"shop"_s, .node = u"n1"_s}, memory, std::make_unique<Receiver>(*this), *this)
+    {}
+
+    // Runs rounds of five seconds, and returns the bodies that the webhook has accepted meanwhile.
+    QByteArrayList run(Duration time, const QList<Finding>& findings = {})
+    {
+        for (const MonoTime end = m_now + time; m_now < end; m_now = m_now + 5s) {
+            sender.takeRound({.findings = findings, .now = m_now, .time = wallTime(), .leads = leads});
+            for (const std::function<void()>& answer : std::exchange(m_answers, {}))
+                answer();
+        }
+        return std::exchange(m_bodies, {});
+    }
+    // The same for a chat: the first line of each message, without its time.
+    QStringList headlines(Duration time, const QList<Finding>& findings = {})
+    {
+        QStringList lines;
+        for (const QByteArray& body : run(time, findings))
+            lines.append(documentFrom(body)["text"_L1].toString().section(u" ("_s, 0, 0));
+        return lines;
+    }
+    QDateTime wallTime() const { return QDateTime::fromSecsSinceEpoch(m_now.sinceStart / 1s, utcZone); }
+
+    bool leads = true;
+    QString problem; // of the webhook
+    int attempts = 0;
+    int heartbeats = 0;
+    QStringList log;
+    AlertSender sender;
+
+private:
+    class Receiver final : public AlertTransport {
+    public:
+        explicit Receiver(Rig& rig)
+            : m_rig(rig)
+        {}
+        void send(const AlertRequest& request, Done done) override { m_rig.take(request, std::move(done)); }
+
+    private:
+        Rig& m_rig;
+    };
+
+    void take(const AlertRequest& request, AlertTransport::Done done)
+    {
+        const bool isHeartbeat = request.body.isEmpty();
+        ++(isHeartbeat ? heartbeats : attempts);
+        if (!isHeartbeat && problem.isEmpty())
+            m_bodies.append(request.body);
+        m_answers.emplace_back(
+            [done = std::move(done), said = isHeartbeat ? QString() : problem] { done(said); });
+    }
+    void write(const LogEntry& entry) override { log.append(lineOf(entry)); }
+
+    MonoTime m_now;
+    QByteArrayList m_bodies;
+    std::vector<std::function<void()>> m_answers;
+};
+
+// "disk_full db1 warning", with " ended" for an entry with an end.
+QStringList entriesIn(const QByteArray& body)
+{
+    QStringList entries;
+    for (const auto& each : documentFrom(body).array()) {
+        const QJsonObject entry = each.toObject();
+        const QJsonValue labels = entry["labels"_L1];
+        entries.append(u"%1 %2 %3"_s.arg(labels["code"_L1].toString(), labels["subject"_L1].toString(),
+                                         labels["severity"_L1].toString()) +
+                       (entry.contains("endsAt"_L1) ? u" ended"_s : QString()));
+    }
+    return entries;
+}
+
+const QStringList none;
+
+} // namespace
+
+class SenderTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aFindingIsSentOnceWhenItBeginsAndOnceWhenItEnds()
+    {
+        Rig rig;
+        QCOMPARE(rig.headlines(40s, {full(u"db1"_s)}), none);
+        QCOMPARE(rig.headlines(10s, {full(u"db1"_s)}), {u"Warning in shop: db1 full"_s});
+        QCOMPARE(rig.headlines(3h, {full(u"db1"_s)}), none);
+        QCOMPARE(rig.headlines(30s), {u"Ended in shop: db1 full"_s});
+        QCOMPARE(rig.headlines(1h), none);
+    }
+
+    void restartsPlannedWorkAndNoticesAreQuiet()
+    {
+        Rig rig;
+        for (const QString& server : {u"db1"_s, u"db2"_s, u"db3"_s, u"db1"_s})
+            QCOMPARE(rig.headlines(30s, {dead({server})}), none);
+        Finding planned = dead({u"db2"_s});
+        planned.isPlanned = true;
+        Finding notice = full(u"db3"_s);
+        notice.severity = FindingSeverity::Notice;
+        QCOMPARE(rig.headlines(1h, {planned, notice}), none);
+    }
+
+    void aCrashLoopIsOneAlert()
+    {
+        Rig rig;
+        QStringList sent;
+        for (int i = 0; i < 50; ++i) {
+            sent += rig.headlines(20s, {dead({u"db1"_s})});
+            sent += rig.headlines(10s);
+        }
+        QCOMPARE(sent, {u"Warning in shop: db1 dead"_s});
+    }
+
+    void slowFlappingIsNoFlood()
+    {
+        Rig rig;
+        QStringList sent;
+        for (int i = 0; i < 50; ++i) {
+            sent += rig.headlines(1min, {full(u"db1"_s)});
+            sent += rig.headlines(1min);
+        }
+        QCOMPARE(sent.size(), 5);
+        QCOMPARE(rig.headlines(10min), {u"Ended in shop: db1 full"_s});
+        rig.run(1h);
+        QCOMPARE(rig.headlines(1min, {full(u"db1"_s)}).size(), 1);
+        QCOMPARE(rig.headlines(1min).size(), 1);
+    }
+
+    void worseNewsEndsNothing()
+    {
+        Rig rig;
+        rig.run(1min, {dead({u"db4"_s}), full(u"db5"_s)});
+        QCOMPARE(rig.headlines(5min, {dead({u"db4"_s, u"db5"_s})}), {u"Warning in shop: db4+db5 dead"_s});
+        QCOMPARE(rig.headlines(1min, {dead({u"db4"_s}), full(u"db5"_s)}),
+                 {u"Ended for db5 in shop: db4+db5 dead"_s});
+    }
+
+    void anAlertEndsOnlyAfterItsSuccessorHasBegun()
+    {
+        Rig rig;
+        rig.run(1min, {findingOf(FindingCode::DiskFillsUp, {u"db1"_s}, u"db1 fills"_s)});
+        QCOMPARE(rig.headlines(90s, {full(u"db1"_s)}),
+                 (QStringList{u"Warning in shop: db1 full"_s, u"Ended in shop: db1 fills"_s}));
+    }
+
+    void aSilenceHoldsBackBeginsButNoEndsOrHeartbeats()
+    {
+        Rig rig;
+        rig.run(1min, {full(u"db1"_s)});
+        AlertSettings settings = settingsFor(AlertFormat::Slack);
+        settings.quietUntil = rig.wallTime().addSecs(3600);
+        rig.sender.setSettings(settings);
+        QCOMPARE(rig.headlines(30min, {dead({u"db2"_s})}), {u"Ended in shop: db1 full"_s});
+        QCOMPARE(rig.headlines(30min, {dead({u"db3"_s})}), none);
+        QVERIFY(rig.heartbeats >= 60);
+        QCOMPARE(rig.headlines(5s, {dead({u"db3"_s})}), {u"Warning in shop: db3 dead"_s});
+    }
+
+    void aNewWebhookHearsWhatHolds()
+    {
+        Rig rig(AlertMemory{});
+        QCOMPARE(rig.headlines(1h, {full(u"db1"_s)}), none);
+        for (const AlertFormat format : {AlertFormat::Slack, AlertFormat::Mattermost}) {
+            rig.sender.setSettings(settingsFor(format));
+            QCOMPARE(rig.headlines(5s, {full(u"db1"_s)}), {u"Warning in shop: db1 full"_s});
+        }
+    }
+
+    void aFollowerSendsNothing()
+    {
+        Rig rig;
+        rig.leads = false;
+        QCOMPARE(rig.headlines(5min, {full(u"db1"_s)}), none);
+        QCOMPARE(rig.headlines(5min), none);
+        QCOMPARE(rig.heartbeats, 0);
+        rig.leads = true;
+        QCOMPARE(rig.headlines(5min), none);
+    }
+
+    void aNewLeaderRepeatsWhatTheOldOneMayNotHaveSent()
+    {
+        Rig rig;
+        rig.leads = false;
+        rig.run(5min, {full(u"db1"_s)});
+        rig.run(45s);
+        rig.leads = true;
+        QCOMPARE(rig.headlines(5s), {u"Ended in shop: db1 full"_s});
+    }
+
+    void aFormerLeaderSendsTheEndsOfItsAlerts()
+    {
+        Rig rig;
+        rig.run(1min, {dead({u"db0"_s})});
+        rig.leads = false;
+        QCOMPARE(rig.headlines(1min), {u"Ended in shop: db0 dead"_s});
+    }
+
+    void aFailingReceiverIsTriedAgainAndThenStopsTheHeartbeat()
+    {
+        Rig rig;
+        rig.problem = u"away"_s;
+        rig.run(10min, {full(u"db1"_s)});
+        const int heartbeats = rig.heartbeats;
+        rig.run(50min);
+        QCOMPARE(rig.heartbeats, heartbeats);
+        QVERIFY2(rig.attempts > 100 && rig.attempts < 125, QByteArray::number(rig.attempts));
+        QCOMPARE(rig.sender.status(rig.wallTime()).waiting, 2);
+        QCOMPARE(rig.log.filter(u"cannot deliver to the webhook"_s).size(), 1);
+        QCOMPARE(rig.log.filter(u"secret"_s), none);
+
+        rig.problem.clear();
+        const QByteArrayList bodies = rig.run(35s);
+        QCOMPARE(bodies.size(), 1);
+        QVERIFY(bodies.first().contains("Warning in shop") && bodies.first().contains("Ended in shop"));
+        QCOMPARE(rig.heartbeats, heartbeats + 1);
+    }
+
+    void theQueueAndAMessageAreBounded()
+    {
+        Rig rig;
+        QList<Finding> findings;
+        for (int i = 0; i < 1000; ++i)
+            findings.append(findingOf(FindingCode::DiskFull, {QString::number(i)}, QString(1000, u'&')));
+        rig.problem = u"away"_s;
+        rig.run(50s, findings);
+        QCOMPARE(rig.sender.status(rig.wallTime()).waiting, AlertQueue::mostEvents);
+        rig.problem.clear();
+        QVERIFY(rig.run(5s, findings).value(0, QByteArray(20'000, 'x')).size() < 16'383);
+    }
+
+    void alertmanagerGetsRepeatsAndAnEndForEachSetOfLabels()
+    {
+        Rig rig({.settings = settingsFor(AlertFormat::Alertmanager)});
+        const QByteArrayList bodies = rig.run(5min, {dead({u"db4"_s})});
+        QCOMPARE(bodies.size(), 5);
+        QCOMPARE(entriesIn(bodies.last()), {u"server_down db4 warning"_s});
+        Finding worse = dead({u"db4"_s});
+        worse.severity = FindingSeverity::Critical;
+        QCOMPARE(entriesIn(rig.run(5s, {worse}).value(0)),
+                 (QStringList{u"server_down db4 warning ended"_s, u"server_down db4 critical"_s}));
+        QCOMPARE(entriesIn(rig.run(5min).value(0)), {u"server_down db4 critical ended"_s});
+        QCOMPARE(rig.run(1h).size(), 0);
+    }
+
+    void namesAndMessagesStayText_data()
+    {
+        QTest::addColumn<int>("format");
+        QTest::addColumn<QString>("expected");
+        QTest::newRow("Slack") << static_cast<int>(AlertFormat::Slack)
+                               << u"&lt;!channel&gt; @\u200Ball *a* [b](c) &amp; # d"_s;
+        QTest::newRow("Mattermost") << static_cast<int>(AlertFormat::Mattermost)
+                                    << u"&lt;!channel&gt; @\u200Ball \\*a\\* \\[b\\](c) &amp; \\# d"_s;
+    }
+    void namesAndMessagesStayText()
+    {
+        QFETCH(const int, format);
+        QFETCH(const QString, expected);
+        Rig rig({.settings = settingsFor(static_cast<AlertFormat>(format))});
+        const Finding finding =
+            findingOf(FindingCode::BackupFailed, {}, u"<!channel> @all *a* [b](c) &\n# d"_s);
+        QCOMPARE(rig.headlines(1min, {finding}), {u"Warning in shop: "_s + expected});
+    }
+
+    void aRestartedNodeSendsWhatItOwesAndRepeatsNothing()
+    {
+        const QTemporaryDir folder;
+        Rig before;
+        before.run(1min, {full(u"db1"_s), full(u"db2"_s)});
+        before.problem = u"away"_s;
+        before.run(1min, {full(u"db1"_s), full(u"db2"_s), dead({u"db3"_s})});
+        AlertFile(folder.path(), u"shop"_s, std::make_unique<ImmediateWorker>()).save(before.sender.memory());
+        QCOMPARE(
+            QFile::permissions(folder.filePath(u"alerts.json"_s)) & (QFile::ReadGroup | QFile::ReadOther), 0);
+        QVERIFY(AlertFile(folder.path(), u"other"_s, nullptr).load().settings == AlertSettings());
+
+        Rig after(AlertFile(folder.path(), u"shop"_s, nullptr).load());
+        QCOMPARE(after.headlines(5min, {full(u"db1"_s), dead({u"db3"_s})}),
+                 (QStringList{u"Warning in shop: db3 dead"_s, u"Ended in shop: db2 full"_s}));
+    }
+
+    void aSilenceOnOneSideKeepsTheNewUrlOfTheOther()
+    {
+        AlertSettings silenced = settingsFor(AlertFormat::Slack);
+        silenced.quietUntil = QDateTime::fromSecsSinceEpoch(60, utcZone);
+        silenced.quietRevision = 5;
+        AlertSettings moved = settingsFor(AlertFormat::Alertmanager);
+        moved.revision = 2;
+        moved.merge(silenced);
+        silenced.merge(moved);
+        QVERIFY(moved == silenced);
+        QCOMPARE(moved.targets.format, AlertFormat::Alertmanager);
+        QVERIFY(moved.quietUntil.isValid());
+    }
+};
+
+QTEST_GUILESS_MAIN(SenderTest)
+#include "sender_test.moc"
