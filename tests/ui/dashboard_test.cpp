@@ -116,8 +116,8 @@ void DashboardTest::figuresAreTheDifferenceOfTwoAnswers()
     const auto between = figuresBetween(before, now);
     QVERIFY(between);
     QCOMPARE(between->reads, 30);
-    QCOMPARE(between->failures.at(size_t(FailureKind::Quorum)), 5U);
-    QCOMPARE(between->failures.at(size_t(FailureKind::Deadline)), 2U);
+    QCOMPARE(between->failures.at(size_t(FailureKind::Quorum)), 5);
+    QCOMPARE(between->failures.at(size_t(FailureKind::Deadline)), 2);
     LatencyHistogram latencies;
     between->readLatencies.addTo(latencies);
     quint64 counted = 0;

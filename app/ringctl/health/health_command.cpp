@@ -3,6 +3,7 @@
 
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/health/health_text.h"
+#include "app/ringctl/health/past_findings.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
@@ -50,6 +51,16 @@ ClusterHealth awaitHealth(const QList<QUrl>& nodes, const ManagerView& view)
         .value_or(ClusterHealth());
 }
 
+ExitCode showFindings(const Invocation& in, const QList<QUrl>& nodes, const ManagerView& view)
+{
+    if (!in.isSet(u"history"_s))
+        return showHealth(in, awaitHealth(nodes, view));
+    const ClientResult<void> printed = printPastFindings(nodes, in.json);
+    if (!printed)
+        fail(printed.error(), in.json);
+    return exitWith(printed ? HealthExit::Ok : HealthExit::Unknown);
+}
+
 ExitCode healthOnServers(Invocation in)
 {
     const Result<ClusterRecord> record = ClusterRecord::read(in.folder);
@@ -63,7 +74,7 @@ ExitCode healthOnServers(Invocation in)
         view.loginExpires.isValid() && view.loginExpires <= QDateTime::currentDateTimeUtc();
     if (const Result<void> used = useCredentials(in, PasswordPrompt::Allowed); !used && !hasExpired)
         return failToCheck(in, used.error());
-    return showHealth(in, awaitHealth(in.nodes, view));
+    return showFindings(in, in.nodes, view);
 }
 
 ExitCode healthInFolder(const Invocation& in)
@@ -78,7 +89,7 @@ ExitCode healthInFolder(const Invocation& in)
     QList<QUrl> nodes;
     for (const ClusterFile::Node& node : (*file)->nodes)
         nodes.append(QUrl(u"http://"_s + node.http));
-    return showHealth(in, awaitHealth(nodes, {.localProcesses = localProcessesIn(in.folder)}));
+    return showFindings(in, nodes, {.localProcesses = localProcessesIn(in.folder)});
 }
 
 ExitCode health(const Invocation& in)
@@ -87,7 +98,7 @@ ExitCode health(const Invocation& in)
         return ClusterRecord::isIn(in.folder) ? healthOnServers(in) : healthInFolder(in);
     if (const Result<void> used = useCredentials(in, PasswordPrompt::Allowed); !used)
         return failToCheck(in, used.error());
-    return showHealth(in, awaitHealth(in.nodes, {}));
+    return showFindings(in, in.nodes, {});
 }
 
 } // namespace
@@ -103,7 +114,9 @@ QList<Command> healthCommands()
              "are looked at too, and each remedy is a command; SPARE stands for new servers.\n"
              "The exit code is that of a monitoring plugin: 0 without a warning, 1 after a warning, 2 if "
              "requests fail or no node answers, and 3 if the check cannot be made."_s,
-         .options = {},
+         .options =
+             {{u"history"_s,
+               u"List the findings of the last week, as the nodes remember them. The exit code is then 0 or 3."_s}},
          .run = health,
          .asksNodes = false}};
 }

@@ -4,6 +4,7 @@
 
 #include "nodecore/server/alerts/alert_service.h"
 #include "nodecore/server/health/health_monitor.h"
+#include "nodecore/server/health/history/history_keeper.h"
 #include "nodecore/server/health/member_requests.h"
 #include "nodecore/server/health/node_reporter.h"
 #include "nodecore/server/host/system_worker.h"
@@ -41,6 +42,7 @@ private:
     MemberRequests m_requests;
     HealthMonitor m_monitor;
     AlertService m_alerts;
+    HistoryKeeper m_history;
 };
 
 } // namespace ringmaster

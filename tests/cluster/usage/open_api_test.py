@@ -120,7 +120,8 @@ class OpenApi(Usage):
         segment = f"stamp={self.ask('GET backup')['stamp']}&segment=0"
         for target in f"""keys keys?limit=1 changes?since=oldest members ring strict cluster/progress cluster/whatif?lose=n2
                 cluster/versions /health /metrics /openapi.json stats log traces?since_us=0 hints faults conflicts?limit=1
-                findings report density tree?peer=n2 copies?peer=n2 tombstones largest hot store backup/hashes?{segment}
+                findings findings/history report
+                density tree?peer=n2 copies?peer=n2 tombstones largest hot store backup/hashes?{segment}
                 backup/sets?{segment}&holding=owned placement/{{key}}?preview=9 history/{{key}}""".split():
             self.ask(f"GET {target}")
         for node in self.nodes:

@@ -35,8 +35,8 @@ std::optional<FigurePoint> pointOf(const FigureFrame& frame, const QString& node
         point.reads += static_cast<double>(figures.reads) / seconds;
         point.writes += static_cast<double>(figures.writes) / seconds;
         for (size_t kind = 0; kind < failureKinds; ++kind) {
-            point.failures.at(kind) += figures.failures.at(kind);
-            point.failed += figures.failures.at(kind) / seconds;
+            point.failures.at(kind) += static_cast<quint64>(figures.failures.at(kind));
+            point.failed += static_cast<double>(figures.failures.at(kind)) / seconds;
         }
         figures.readLatencies.addTo(reads);
         figures.writeLatencies.addTo(writes);
