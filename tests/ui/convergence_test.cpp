@@ -107,7 +107,7 @@ void ConvergenceTest::itSaysWhyReplicasDiffer_data()
         "n3 is back, and is receiving 1 write.", [](Replicas& now) {
             now.of(n1).hints.owed = {{n3, 1}};
         });
-    row("nothing is written meanwhile", State::Unknown, "n3 cannot be compared",
+    row("nothing is written meanwhile", State::Unknown, "No difference among those that answer",
         "No write is known to wait for n3.",
         [](Replicas& now) { now.snapshot.members[2].reachable = false; });
     row("slots differ", State::Differing, "Replicas differ in 12 slots",

@@ -2,6 +2,7 @@
 // A ClusterSource that is whatever the test sets it to, and keeps what it was asked to do.
 #pragma once
 
+#include "nodecore/protocol/health/finding.h"
 #include "tests/ui/fake_port.h"
 #include "ui/session/cluster_source.h"
 
@@ -15,11 +16,16 @@ public:
     const ClusterSnapshot& snapshot() const override { return nowSnapshot; }
     qint64 snapshotAgeMs() const override { return 0; }
     QList<ProcessFacts> processes() const override { return nowProcesses; }
+    ClusterHealth nowHealth;
     bool managesProcesses() const override { return manages; }
     const ServerFacts* serverFacts() const override { return servers; }
     KeyValuePort& port() override { return fakePort; }
     NodeClient& client() override { return nobody; }
     NodeClient& clientOf(const QString&) override { return nobody; }
+    void checkHealth(const QList<Finding>&, QObject*, std::function<void(ClusterHealth)> done) override
+    {
+        done(nowHealth);
+    }
 
     void start() override { asked.append(QStringLiteral("start")); }
     void stopNode(const QString& name) override { asked.append(QStringLiteral("stop ") + name); }

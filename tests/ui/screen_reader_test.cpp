@@ -132,7 +132,7 @@ private Q_SLOTS:
             if ((isOpenTab || part->role() == QAccessible::Chart) && !part->state().invisible)
                 names.append(part->text(QAccessible::Name));
         }
-        QCOMPARE(names.join(u'|'), u"Health|Dashboard|Requests|Errors|Read latency|Write latency"_s);
+        QCOMPARE(names.join(u'|'), u"Health|Overview|Requests|Errors|Read latency|Write latency"_s);
     }
 
     void aToolTipDescribesAWidgetThatHasNoDescription()

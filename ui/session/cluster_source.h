@@ -16,6 +16,8 @@ namespace ringmaster {
 
 class ClusterAccess;
 class ServerShell;
+struct ClusterHealth;
+struct Finding;
 struct ServerFacts;
 
 class ClusterSource : public QObject {
@@ -65,6 +67,9 @@ public:
         };
         askEachMember<T>(reachableMembers(members), context, askOne, std::move(done));
     }
+    // checkHealth() of admin/health, with all that this source knows.
+    virtual void checkHealth(const QList<Finding>& earlier, QObject* context,
+                             std::function<void(ClusterHealth)> done);
     // Who the window is for a closed cluster; null for an open one. Valid as long as the source.
     virtual ClusterAccess* access() { return nullptr; }
 
@@ -103,6 +108,7 @@ protected:
 
 private:
     MemberClients m_clients;
+    NodeClient m_allLocalNodes{{}};
     BackgroundReads m_backgroundReads;
 };
 

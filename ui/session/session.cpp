@@ -2,6 +2,7 @@
 #include "ui/session/session.h"
 
 #include "ui/session/faults/fault_watch.h"
+#include "ui/session/health/health_watch.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/writes/key_writer.h"
 
@@ -26,6 +27,7 @@ Session::Session(ClusterSource& source, QObject* parent)
     m_second.start();
     takeFacts();
     m_faults = std::make_unique<FaultWatch>(*this, nullptr);
+    m_health = std::make_unique<HealthWatch>(*this);
 }
 
 Session::~Session() = default;

@@ -15,6 +15,7 @@
 namespace ringmaster {
 
 class FaultWatch;
+class HealthWatch;
 class JobKeeper;
 class KeyWriter;
 
@@ -38,6 +39,8 @@ public:
     FaultWatch& faults() const { return *m_faults; }
     // The job on the cluster's servers that this window has started.
     JobKeeper& jobs() const { return *m_jobs; }
+    // What is wrong with the cluster, and what helps.
+    HealthWatch& health() const { return *m_health; }
     // The name is that of the cluster until the user has marked the cluster.
     ClusterMark mark() const;
     void setMark(const ClusterMark& mark);
@@ -72,6 +75,7 @@ private:
     UserPort m_port;
     std::unique_ptr<FaultWatch> m_faults;
     std::unique_ptr<JobKeeper> m_jobs;
+    std::unique_ptr<HealthWatch> m_health;
     QTimer m_second;
 };
 

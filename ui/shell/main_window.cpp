@@ -3,6 +3,7 @@
 
 #include "nodecore/base/utf8.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/session/health/health_watch.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
@@ -182,6 +183,7 @@ void MainWindow::addPages(const QList<PageSpec>& pages)
 void MainWindow::connectParts()
 {
     connect(&m_session, &Session::factsChanged, this, &MainWindow::showFacts);
+    connect(&m_session.health(), &HealthWatch::changed, this, &MainWindow::showFacts);
     connect(&m_session, &Session::selectionChanged, this, &MainWindow::showSelection);
     connect(&m_source, &ClusterSource::refused, m_status, &StatusLine::refuse);
     connect(m_start, &StartPage::retryAsked, &m_source, &ClusterSource::start);
@@ -252,7 +254,7 @@ void MainWindow::showFacts()
     const ClusterFacts& facts = m_session.facts();
     showName();
     m_forms->setFacts(facts, m_session.port().through());
-    m_status->setFacts(facts);
+    m_status->setFacts(facts, m_session.health().health().findings);
     showPhase();
     if (m_source.phase() == ClusterSource::Phase::Stopped)
         closeNow();
@@ -269,7 +271,7 @@ void MainWindow::showPhase()
         readMark(); // a cluster elsewhere is also known by the addresses of its members
     } else if (!m_everRan && phase == Phase::Running && m_source.isOnServers() && !facts.snapshot.connected) {
         m_everRan = true;
-        openPage(QStringLiteral("servers")); // it says why no node answers, and starts them
+        openPage(QStringLiteral("dashboard")); // it says why no node answers, and what helps
     }
     if (showSignIn())
         return;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/shell/status_line.h"
 
+#include "ui/session/health/health_watch.h"
 #include "ui/session/words.h"
 #include "ui/shell/whole_sentences.h"
 #include "ui/theme/style_sheet.h"
@@ -67,7 +68,7 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     });
 }
 
-void StatusLine::setFacts(const ClusterFacts& facts)
+void StatusLine::setFacts(const ClusterFacts& facts, const QList<Finding>& findings)
 {
     const Health before = std::exchange(m_health, healthOf(facts.availability));
     m_sentence = facts.availability.sentence;
@@ -86,6 +87,7 @@ void StatusLine::setFacts(const ClusterFacts& facts)
         m_sentence += tr(" %1 is not running: %2").arg(failed->name, problemWords(*failed));
         m_health = m_health == Health::Good ? Health::Warning : m_health;
     }
+    addGravest(findings);
     if (m_health != before &&
         m_messageRole != u"bad") // a remark about the state before must not hide the new one
         m_message.clear();
@@ -95,6 +97,18 @@ void StatusLine::setFacts(const ClusterFacts& facts)
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
+}
+
+// If the sentence tells of trouble already, that is the cause of most findings.
+void StatusLine::addGravest(const QList<Finding>& findings)
+{
+    const auto gravest = std::ranges::max_element(findings, {}, &Finding::severity);
+    if (gravest == findings.end() || gravest->severity == FindingSeverity::Notice)
+        return;
+    if (m_health == Health::Good)
+        m_sentence += tr(" %1.").arg(visibleText(gravest->title));
+    if (m_health != Health::Bad)
+        m_health = signOf(gravest->severity);
 }
 
 void StatusLine::say(const QString& message)

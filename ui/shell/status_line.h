@@ -4,6 +4,7 @@
 // Sentences that find no room are left out whole, and the button More shows them.
 #pragma once
 
+#include "nodecore/protocol/health/finding.h"
 #include "ui/session/cluster_facts.h"
 #include "ui/theme/theme.h"
 
@@ -23,7 +24,8 @@ public:
     // theme: must outlive the line.
     explicit StatusLine(const Theme& theme, QWidget* parent = nullptr);
 
-    void setFacts(const ClusterFacts& facts);
+    // The facts tell at once what can be read and written; the findings add what else is wrong.
+    void setFacts(const ClusterFacts& facts, const QList<Finding>& findings = {});
     // Both for a few seconds, in place of the sentence.
     void say(const QString& message);
     void sayWithUndo(const QString& message); // beside a button that emits undoAsked()
@@ -40,6 +42,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    void addGravest(const QList<Finding>& findings);
     void showMessage(const QString& message, const QString& role);
     void showWords();
     void fitWords(const QString& text, int room);

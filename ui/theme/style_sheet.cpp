@@ -34,6 +34,10 @@ QLabel[role="bad"] { font-size: 12px; color: $badText; }
 QLabel[role="production"] { font-size: 11px; font-weight: 600; color: $badText; border: 1px solid $bad;
                             border-radius: 4px; padding: 0 5px; }
 QLabel[role="mono"] { font-family: "$mono"; font-size: 12px; }
+QLabel[tone="quiet"] { color: $secondary; }
+QLabel[tone="good"] { color: $goodText; }
+QLabel[tone="warning"] { color: $warningText; }
+QLabel[tone="bad"] { color: $badText; }
 QToolTip { background: $panel; color: $text; border: 1px solid $hairline; padding: 6px 8px; font-size: 12px; }
 QSplitter::handle { background: $hairline; }
 QSplitter::handle:hover { background: $accent; }

@@ -188,9 +188,10 @@ private:
             return text("Replicas differ in %1").arg(counted(m_skippedKeys, text("key"), text("keys")));
         if (m_found.state == State::Differing)
             return text("Data is being copied");
-        if (!m_away.isEmpty())
-            return text("%1 cannot be compared").arg(listed(m_away, text("and")));
-        return m_notCompared > 0 ? text("The replicas are being compared") : text("All replicas are equal");
+        if (m_notCompared > 0)
+            return text("The replicas are being compared");
+        return m_away.isEmpty() ? text("All replicas are equal")
+                                : text("No difference among those that answer");
     }
 
     const bool m_isConnected;

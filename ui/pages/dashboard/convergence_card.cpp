@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/convergence_card.h"
 
+#include "ui/pages/dashboard/health/health_sign.h"
 #include "ui/session/words.h"
-#include "ui/theme/glyphs.h"
 #include "ui/theme/style_sheet.h"
 
+#include <QBoxLayout>
 #include <QDateTime>
-#include <QGridLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
@@ -17,8 +17,7 @@ namespace {
 
 using State = Convergence::State;
 
-constexpr int signSize = 18;
-constexpr int stripWidth = 220;
+constexpr int stripWidth = 160;
 constexpr int stripHeight = 14;
 constexpr qsizetype mostReasons = 3;
 
@@ -67,10 +66,9 @@ void ConvergenceStrip::paintEvent(QPaintEvent*)
 }
 
 ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
-    : QFrame(parent)
-    , m_theme(theme)
-    , m_sign(makeLabel({}, QStringLiteral("body"), this))
-    , m_headline(makeLabel({}, QStringLiteral("title"), this))
+    : TitledCard(tr("Replicas"), parent)
+    , m_sign(new HealthSign(theme, this))
+    , m_headline(makeLabel({}, QStringLiteral("strong"), this))
     , m_since(makeLabel({}, QStringLiteral("secondary"), this))
     , m_reasons(makeLabel({}, QStringLiteral("body"), this))
     , m_hour(makeLabel({}, QStringLiteral("secondary"), this))
@@ -78,63 +76,46 @@ ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
     , m_trees(new QPushButton(tr("See where the replicas differ"), this))
     , m_tombstones(new QPushButton(tr("See what the deleted keys wait for"), this))
 {
-    setProperty("card", QStringLiteral("panel"));
     m_headline->setObjectName(QStringLiteral("convergenceHeadline"));
     m_reasons->setObjectName(QStringLiteral("convergenceReasons"));
-    m_reasons->setWordWrap(true);
-    m_sign->setTextFormat(Qt::PlainText);
-    m_sign->setFixedSize(signSize, signSize);
-    auto* layout = new QGridLayout(this);
-    layout->setContentsMargins(14, 10, 14, 10);
-    layout->setHorizontalSpacing(10);
-    layout->setVerticalSpacing(3);
-    layout->addWidget(m_sign, 0, 0, Qt::AlignVCenter);
-    layout->addWidget(m_headline, 0, 1);
-    layout->addWidget(m_since, 0, 2, Qt::AlignBottom);
-    layout->addWidget(m_strip, 0, 4, Qt::AlignRight | Qt::AlignVCenter);
-    layout->addWidget(m_reasons, 1, 1, 1, 3, Qt::AlignTop);
-    layout->addWidget(m_hour, 1, 4, Qt::AlignRight | Qt::AlignTop);
-    layout->addLayout(buildLinks(), 2, 1, 1, 4);
-    layout->setColumnStretch(3, 1);
-    connect(&theme, &Theme::changed, this, &ConvergenceCard::showSign);
-    showSign();
+    addToHead(m_strip);
+    auto* state = new QHBoxLayout;
+    state->addWidget(m_sign, 0, Qt::AlignTop);
+    state->addWidget(m_headline, 1);
+    body()->addLayout(state);
+    body()->setSpacing(4);
+    for (QLabel* label : {m_reasons, m_since, m_hour})
+        body()->addWidget(label);
+    for (QLabel* label : {m_headline, m_reasons, m_since, m_hour})
+        label->setWordWrap(true);
+    addLinks();
+    body()->addStretch(1);
 }
 
-QLayout* ConvergenceCard::buildLinks()
+void ConvergenceCard::addLinks()
 {
-    auto* links = new QHBoxLayout;
     for (QPushButton* link : {m_trees, m_tombstones}) {
         link->setProperty("kind", QStringLiteral("link"));
         link->hide();
-        links->addWidget(link);
+        body()->addWidget(link, 0, Qt::AlignLeft);
     }
-    links->addStretch(1);
     m_trees->setObjectName(QStringLiteral("openTrees"));
     connect(m_trees, &QPushButton::clicked, this,
             [this] { Q_EMIT replicasAsked(QStringLiteral("trees:") + m_pair.join(QLatin1Char(','))); });
     connect(m_tombstones, &QPushButton::clicked, this,
             [this] { Q_EMIT replicasAsked(QStringLiteral("deleted:")); });
-    return links;
-}
-
-void ConvergenceCard::showSign()
-{
-    const QIcon icon = drawnIcon(signSize, devicePixelRatioF(), [this](QPainter& painter, const QRectF& box) {
-        drawHealth(painter, box, healthOf(m_state), m_theme.palette());
-    });
-    m_sign->setPixmap(icon.pixmap(signSize));
 }
 
 void ConvergenceCard::showState(const Convergence& now, const ConvergenceLog& log, qint64 nowMs)
 {
-    m_state = now.state;
-    showSign();
+    m_sign->setHealth(healthOf(now.state));
     m_pair = now.pair;
     m_trees->setVisible(now.state == State::Differing);
     m_tombstones->setVisible(now.tombstones > 0);
     m_headline->setText(now.headline);
     const qint64 sinceMs = log.sinceMs();
     const bool isKnown = sinceMs > 0 && now.state != State::Unknown;
+    m_since->setVisible(isKnown);
     m_since->setText(
         isKnown ? tr("for %1, since %2")
                       .arg(durationWords(std::max<qint64>(nowMs - sinceMs, 1000)),

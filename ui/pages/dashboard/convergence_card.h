@@ -4,13 +4,14 @@
 
 #include "ui/pages/dashboard/convergence.h"
 #include "ui/theme/theme.h"
-
-#include <QFrame>
+#include "ui/widgets/cards/titled_card.h"
 
 class QLabel;
 class QPushButton;
 
 namespace ringmaster {
+
+class HealthSign;
 
 // The last hour from left to right. A time in which replicas differed is a high bar, an equal time a low one,
 // and an unknown one a line.
@@ -30,7 +31,7 @@ private:
     qint64 m_nowMs = 0;
 };
 
-class ConvergenceCard : public QFrame {
+class ConvergenceCard : public TitledCard {
     Q_OBJECT
 public:
     // theme must outlive the card.
@@ -41,12 +42,9 @@ Q_SIGNALS:
     void replicasAsked(const QString& subject); // for the page Replicas
 
 private:
-    QLayout* buildLinks();
-    void showSign();
+    void addLinks();
 
-    const Theme& m_theme;
-    Convergence::State m_state = Convergence::State::Unknown;
-    QLabel* m_sign;
+    HealthSign* m_sign;
     QLabel* m_headline;
     QLabel* m_since;
     QLabel* m_reasons;

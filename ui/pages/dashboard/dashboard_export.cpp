@@ -4,6 +4,7 @@
 #include "ui/pages/dashboard/charts/chart_grid.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/dashboard/figures/figure_table.h"
+#include "ui/pages/dashboard/health/health_overview.h"
 #include "ui/theme/elided_label.h"
 
 #include <QBuffer>
@@ -15,7 +16,7 @@ namespace ringmaster {
 
 void DashboardPage::askExport(const QString& suffix)
 {
-    auto* dialog = new QFileDialog(window(), tr("Export the Dashboard"), {},
+    auto* dialog = new QFileDialog(window(), tr("Export the Overview"), {},
                                    QStringLiteral("%1 (*.%2)").arg(suffix.toUpper(), suffix));
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setAcceptMode(QFileDialog::AcceptSave);
@@ -32,19 +33,19 @@ QPixmap DashboardPage::picture() const
     const QPixmap charts = m_charts->picture();
     const QSize size = charts.deviceIndependentSize().toSize();
     const int width = size.width() + 2 * margin;
-    const int height = m_card->height() + lineHeight + size.height() + 2 * margin;
+    const int height = m_overview->height() + lineHeight + size.height() + 2 * margin;
     QPixmap picture(QSize(width, height) * devicePixelRatioF());
     picture.setDevicePixelRatio(devicePixelRatioF());
     picture.fill(m_context.theme.palette().background);
     QPainter painter(&picture);
-    painter.drawPixmap(margin, margin, m_card->grab());
+    painter.drawPixmap(margin, margin, m_overview->grab());
     painter.setFont(m_context.theme.font(FontRole::Secondary));
     painter.setPen(m_context.theme.palette().secondary);
     const QString date = QDateTime::fromMSecsSinceEpoch(m_span.toMs).toString(Qt::ISODate);
-    painter.drawText(QRect(margin, margin + m_card->height(), width - 2 * margin, lineHeight),
+    painter.drawText(QRect(margin, margin + m_overview->height(), width - 2 * margin, lineHeight),
                      Qt::AlignLeft | Qt::AlignVCenter,
                      tr("%1 · %2 · until %3").arg(m_context.session.mark().name, m_subtitle->whole(), date));
-    painter.drawPixmap(margin, margin + m_card->height() + lineHeight, charts);
+    painter.drawPixmap(margin, margin + m_overview->height() + lineHeight, charts);
     return picture;
 }
 
@@ -56,7 +57,7 @@ void DashboardPage::exportTo(const QString& path)
         buffer.open(QIODevice::WriteOnly);
         picture().save(&buffer, "PNG");
     } else {
-        bytes = figureTable(m_sampler.history(), m_node, m_span);
+        bytes = figureTable(shownFigures(), m_node, m_span);
     }
     const Result<void> written = writeDurably(path, bytes);
     m_context.say(written ? tr("Saved to %1.").arg(path) : written.error().message);

@@ -2,8 +2,12 @@
 #include "ui/pages/dashboard/dashboard_page.h"
 
 #include "ui/pages/dashboard/charts/chart_grid.h"
+#include "ui/pages/dashboard/convergence_card.h"
+#include "ui/pages/dashboard/figures/past_figures.h"
+#include "ui/pages/dashboard/health/health_overview.h"
 #include "ui/pages/dashboard/keys/key_board.h"
-#include "ui/pages/dashboard/nodes_column.h"
+#include "ui/pages/dashboard/node_cards.h"
+#include "ui/session/health/health_watch.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/focus.h"
@@ -16,7 +20,6 @@
 #include <QLabel>
 #include <QMenu>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -27,7 +30,11 @@ namespace {
 
 constexpr qint64 minuteMs = 60 * 1000;
 constexpr double zoomStep = 2;
-constexpr int leastWidthForColumn = 1100;
+constexpr int dayMinutes = 24 * 60;
+constexpr int leastWidthForCardRow = 1100;
+constexpr int heightBesideList =
+    150; // of the verdict, the line below the findings, and the buttons of the charts
+constexpr int leastListHeight = 128;
 
 } // namespace
 
@@ -35,7 +42,7 @@ PageSpec dashboardPage()
 {
     return {
         .id = QStringLiteral("dashboard"),
-        .name = DashboardPage::tr("Dashboard"),
+        .name = DashboardPage::tr("Overview"),
         .shortcut = QKeySequence(DashboardPage::tr("Ctrl+6")),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context,
@@ -47,12 +54,18 @@ DashboardPage::DashboardPage(const PageContext& context, QWidget* parent)
     : Page(parent)
     , m_context(context)
     , m_sampler(context.session)
+    , m_past(context.session)
     , m_span{0, minuteMs}
 {
     build();
     buildTools();
     addActions();
     connect(&m_sampler, &FigureSampler::sampled, this, &DashboardPage::takeSample);
+    connect(&m_past, &HistoryWatch::changed, this, &DashboardPage::takePast);
+    connect(&context.session.health(), &HealthWatch::changed, this, [this] {
+        setBadge(badgeOf(m_context.session.health().health()));
+        showHint();
+    });
     connect(&context.session, &Session::selectionChanged, this, [this] {
         const auto* selected = std::get_if<SelectedNode>(&m_context.session.selection());
         if (isVisible() && selected != nullptr)
@@ -63,39 +76,31 @@ DashboardPage::DashboardPage(const PageContext& context, QWidget* parent)
 
 void DashboardPage::build()
 {
-    m_card = new ConvergenceCard(m_context.theme, this);
+    m_overview = new HealthOverview(m_context, this);
+    connect(m_overview, &HealthOverview::timeAsked, this, &DashboardPage::showAround);
     m_hint = makeLabel({}, QStringLiteral("body"), this);
     m_hint->setObjectName(QStringLiteral("dashboardHint"));
     m_hint->setWordWrap(true);
     m_charts = new ChartGrid(m_context.theme, this);
     m_charts->setObjectName(QStringLiteral("charts"));
     connect(m_charts, &ChartGrid::chosen, this, &DashboardPage::showSpan);
-    m_column = new NodesColumn(m_context.theme, this);
-    m_side = new QScrollArea(this);
-    m_side->setWidget(m_column);
-    m_side->setWidgetResizable(true);
-    m_side->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_side->setFocusPolicy(Qt::NoFocus);
-    m_side->setFixedWidth(NodesColumn::columnWidth);
-    connect(m_column, &NodesColumn::nodeChosen, this, &DashboardPage::showNode);
-    connect(m_column, &NodesColumn::roundTripsAsked, this,
+    m_cards = new NodeCards(m_context.theme, this);
+    m_charts->setFooter(m_cards);
+    connect(m_cards, &NodeCards::nodeChosen, this, &DashboardPage::showNode);
+    connect(m_cards, &NodeCards::roundTripsAsked, this,
             [this] { m_context.openPage(QStringLiteral("faults"), {}); });
-    connect(m_card, &ConvergenceCard::replicasAsked, this,
+    connect(m_cards->replicas(), &ConvergenceCard::replicasAsked, this,
             [this](const QString& subject) { m_context.openPage(QStringLiteral("replicas"), subject); });
     m_keys = new KeyBoard(m_context, this);
     m_keys->hide();
-    auto* below = new QHBoxLayout;
-    below->setSpacing(0);
-    below->addWidget(m_charts, 1);
-    below->addWidget(m_keys, 1);
-    below->addWidget(m_side);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(24, 12, 24, 12);
+    layout->setContentsMargins(22, 4, 22, 8);
     layout->setSpacing(8);
-    layout->addWidget(m_card);
+    layout->addWidget(m_overview);
     layout->addWidget(buildHead());
     layout->addWidget(m_hint);
-    layout->addLayout(below, 1);
+    layout->addWidget(m_charts, 1);
+    layout->addWidget(m_keys, 1);
     forwardFocus(this, m_charts);
 }
 
@@ -118,7 +123,7 @@ QWidget* DashboardPage::buildHead()
     exporting->menu()->addAction(tr("Picture (PNG)…"), this, [this] { askExport(QStringLiteral("png")); });
     exporting->menu()->addAction(tr("Table (CSV)…"), this, [this] { askExport(QStringLiteral("csv")); });
     auto* layout = new QHBoxLayout(head);
-    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setContentsMargins(2, 4, 2, 0);
     layout->setSpacing(6);
     layout->addWidget(m_subtitle, 1);
     layout->addWidget(m_nodeButton);
@@ -153,8 +158,9 @@ void DashboardPage::buildTools()
 void DashboardPage::addLengths(QLayout* to)
 {
     m_lengths = new QButtonGroup(this);
-    const QList<std::pair<int, QString>> lengths{
-        {1, tr("1 min")}, {5, tr("5 min")}, {15, tr("15 min")}, {60, tr("1 hour")}};
+    const QList<std::pair<int, QString>> lengths{{1, tr("1 min")},          {5, tr("5 min")},
+                                                 {15, tr("15 min")},        {60, tr("1 hour")},
+                                                 {dayMinutes, tr("1 day")}, {7 * dayMinutes, tr("1 week")}};
     for (const auto& [minutes, name] : lengths) {
         auto* button = new QPushButton(name, this);
         button->setObjectName(QStringLiteral("last%1").arg(minutes));
@@ -179,6 +185,8 @@ void DashboardPage::addActions()
     addAct(tr("Charts of all nodes together"), tr("A"), [this] { showNode({}); });
     addAct(tr("More charts, or fewer"), tr("M"), [this] { m_moreButton->toggle(); });
     addAct(tr("Hot and large keys, or the charts again"), tr("H"), [this] { m_keysButton->toggle(); });
+    addAct(tr("Findings of the last week, or the present ones"), tr("W"),
+           [this] { m_overview->togglePast(); });
     addAct(tr("Save a picture of the charts…"), {}, [this] { askExport(QStringLiteral("png")); });
     addAct(tr("Save the charts' figures as a table…"), {}, [this] { askExport(QStringLiteral("csv")); });
 }
@@ -197,6 +205,8 @@ void DashboardPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
     m_sampler.setVisible(true);
+    m_past.setVisible(true);
+    m_overview->refresh();
     showNodes();
     showFigures();
 }
@@ -205,16 +215,17 @@ void DashboardPage::hideEvent(QHideEvent* event)
 {
     Page::hideEvent(event);
     m_sampler.setVisible(false);
+    m_past.setVisible(false);
     m_charts->clearMarker();
 }
 
-// In a narrow window the button chooses the node.
+// The findings leave room for one row of charts.
 void DashboardPage::resizeEvent(QResizeEvent* event)
 {
     Page::resizeEvent(event);
-    m_side->setVisible(width() >= leastWidthForColumn);
-    if (isVisible())
-        showFigures();
+    m_cards->setOrientation(width() >= leastWidthForCardRow ? Qt::Horizontal : Qt::Vertical);
+    m_overview->setMostListHeight(
+        std::max(leastListHeight, height() - heightBesideList - m_charts->leastRowHeight()));
 }
 
 void DashboardPage::showSubject(const QString& subject)
@@ -249,24 +260,47 @@ void DashboardPage::takeSample()
     }
     if (!isVisible())
         return;
+    m_overview->refresh();
     showNodes();
     showFigures();
 }
 
+// The charts of a cluster that runs elsewhere open with the last day, so that they show the night.
+void DashboardPage::takePast()
+{
+    const ClusterHistory& past = m_past.history();
+    m_overview->setEpisodes(past.episodes);
+    const bool reachesFar =
+        !past.frames.isEmpty() && past.frames.first().fromMs < m_span.toMs - FigureHistory::keptMs;
+    if (reachesFar && !m_isSpanChosen && !m_context.session.source().isLocal())
+        showLast(dayMinutes * minuteMs);
+    else
+        showFigures();
+}
+
+FigureHistory DashboardPage::shownFigures() const
+{
+    return withPast(m_sampler.history(), m_past.history().frames, m_span);
+}
+
 void DashboardPage::showFigures()
 {
-    m_card->showState(m_now, m_convergence, QDateTime::currentMSecsSinceEpoch());
-    const FigureHistory& history = m_sampler.history();
-    ChartContent content{figurePoints(history, m_node, m_span), m_span,
-                         absencesIn(history, m_node.isEmpty() ? m_nodes : QStringList(m_node), m_span),
-                         !m_node.isEmpty()};
+    m_cards->replicas()->showState(m_now, m_convergence, QDateTime::currentMSecsSinceEpoch());
+    const FigureHistory history = shownFigures();
+    const QStringList nodes = m_node.isEmpty() ? m_nodes : QStringList(m_node);
+    ChartContent content{
+        .points = figurePoints(history, m_node, m_span),
+        .span = m_span,
+        .absences = absencesIn(history, nodes, m_span) + absencesIn(m_sampler.history(), nodes, m_span),
+        .isOneNode = !m_node.isEmpty(),
+        .marks =
+            findingMarks(m_context.session.health().health().findings, m_past.history().episodes, m_span)};
     const NodeHues& hues = m_context.session.facts().hues;
     content.hue = hues.hueOf(m_node);
     for (const QString& node : content.isOneNode ? QStringList() : busiestNodes(history, m_nodes, m_span))
         content.nodes.append({node, hues.hueOf(node), figurePoints(history, node, m_span)});
     m_charts->showContent(content);
-    if (m_column->isVisible())
-        m_column->showNodes(m_context.session.facts(), m_sampler);
+    m_cards->showNodes(m_context.session.facts(), m_sampler);
     showHint();
     showSubtitle(content.absences);
 }
@@ -284,6 +318,10 @@ void DashboardPage::showSubtitle(const QList<Absence>& absences)
     away.removeDuplicates();
     if (!away.isEmpty() && m_keys->isHidden())
         parts.append(tr("grey: %1 did not answer").arg(listed(away, tr("or"))));
+    const std::deque<FigureFrame>& gathered = m_sampler.history().frames();
+    const bool showsPast = gathered.empty() || m_span.fromMs < gathered.front().fromMs;
+    if (const QStringList missing = m_past.missing(); !missing.isEmpty() && showsPast && m_keys->isHidden())
+        parts.append(tr("earlier figures lack %1").arg(listed(missing, tr("and"))));
     m_subtitle->setWhole(parts.join(QStringLiteral(" · ")), Qt::ElideRight);
 }
 
@@ -295,7 +333,9 @@ void DashboardPage::showHint()
         const ClientRequests& requests = answer.second.stats.requests;
         return requests.gets + requests.puts + requests.deletes > 0;
     });
-    m_hint->setVisible(!hasServed);
+    // The charts of a longer time may show the requests of earlier runs, and findings need the room.
+    const bool isCalm = m_context.session.health().health().findings.isEmpty();
+    m_hint->setVisible(!hasServed && isCalm && m_span.length() == minuteMs);
     if (answers.empty())
         m_hint->setText(tr("The figures appear here as soon as a node answers."));
     else if (!hasServed)
@@ -329,7 +369,7 @@ void DashboardPage::showNode(const QString& name)
     if (name == m_node)
         return;
     m_node = name;
-    m_column->setNode(name);
+    m_cards->setNode(name);
     m_keys->setNode(name);
     m_nodeButton->setText(name.isEmpty() ? tr("All nodes") : name);
     showFigures();
@@ -346,7 +386,7 @@ TimeSpan DashboardPage::wholeSpan() const
 {
     const std::deque<FigureFrame>& frames = m_sampler.history().frames();
     const qint64 end = frames.empty() ? m_span.toMs : frames.back().toMs;
-    return {end - FigureHistory::keptMs, end};
+    return {end - NodeHistory::kept.count(), end};
 }
 
 void DashboardPage::showLast(qint64 lengthMs)
@@ -363,6 +403,14 @@ void DashboardPage::showSpan(TimeSpan span)
     setPaused(true);
 }
 
+// Leaves as much time before and after the span as it lasts itself, and some minutes at least.
+void DashboardPage::showAround(TimeSpan span)
+{
+    m_keysButton->setChecked(false);
+    const qint64 marginMs = std::max(span.length(), 5 * minuteMs);
+    showSpan({span.fromMs - marginMs, span.toMs + marginMs});
+}
+
 void DashboardPage::zoom(double factor)
 {
     const qint64 fixed =
@@ -376,6 +424,7 @@ void DashboardPage::setPaused(bool isPaused)
     if (m_isPaused && !isPaused)
         m_charts->clearMarker(); // it would show old values as if they were the present ones
     m_isPaused = isPaused;
+    m_isSpanChosen = true;
     m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));
     if (!isPaused) {
         const qint64 end = wholeSpan().toMs;

@@ -1,25 +1,26 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The Dashboard page: whether all replicas are equal, and charts of what the nodes did during the last hour.
+// The page Overview: the findings of the cluster, and charts of what the nodes did during the last week.
 //
 // It gathers figures all the time, but draws only while it is visible.
 #pragma once
 
-#include "ui/pages/dashboard/convergence_card.h"
+#include "ui/pages/dashboard/convergence.h"
 #include "ui/pages/dashboard/figures/figure_points.h"
+#include "ui/pages/dashboard/health/history_watch.h"
 #include "ui/pages/page.h"
 
 class QButtonGroup;
 class QLabel;
 class QMenu;
 class QPushButton;
-class QScrollArea;
 
 namespace ringmaster {
 
 class ChartGrid;
 class ElidedLabel;
+class HealthOverview;
 class KeyBoard;
-class NodesColumn;
+class NodeCards;
 
 PageSpec dashboardPage();
 
@@ -47,6 +48,8 @@ private:
     void addActions();
     QAction* addAct(const QString& text, const QString& keys, const std::function<void()>& run);
     void takeSample();
+    void takePast();
+    FigureHistory shownFigures() const;
     void showFigures();
     void showKeys(bool areShown);
     void showHint();
@@ -56,6 +59,7 @@ private:
     void showNextNode(int direction);
     void showLast(qint64 lengthMs);
     void showSpan(TimeSpan span);
+    void showAround(TimeSpan span);
     void zoom(double factor);
     void setPaused(bool isPaused);
     void askExport(const QString& suffix);
@@ -64,6 +68,7 @@ private:
 
     const PageContext m_context;
     FigureSampler m_sampler;
+    HistoryWatch m_past;
     SlotDifferences m_differences;
     ConvergenceLog m_convergence;
     Convergence m_now;
@@ -71,8 +76,9 @@ private:
     QStringList m_nodes;
     TimeSpan m_span;
     bool m_isPaused = false;
+    bool m_isSpanChosen = false;
 
-    ConvergenceCard* m_card = nullptr;
+    HealthOverview* m_overview = nullptr;
     QLabel* m_hint = nullptr;
     ElidedLabel* m_subtitle = nullptr;
     QPushButton* m_nodeButton = nullptr;
@@ -84,8 +90,7 @@ private:
     QPushButton* m_pause = nullptr;
     QButtonGroup* m_lengths = nullptr;
     ChartGrid* m_charts = nullptr;
-    NodesColumn* m_column = nullptr;
-    QScrollArea* m_side = nullptr; // around it
+    NodeCards* m_cards = nullptr;
 };
 
 } // namespace ringmaster

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/charts/chart_canvas.h"
 
+#include "ui/pages/dashboard/charts/chart_marks.h"
+#include "ui/theme/style_sheet.h"
+
 #include <QCategoryAxis>
 #include <QChart>
 #include <QGraphicsLayout>
@@ -16,8 +19,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int marginAbove = 9; // more than half a label
-constexpr int marginBelow = 9;
+constexpr int marginBelow = 9; // more than half a label
+constexpr double absenceBandHeight = 4;
 constexpr double curveWidth = 1.4;
 constexpr int leastDragPixels = 6;
 constexpr qsizetype mostPieces = 60;
@@ -91,6 +94,8 @@ void ChartCanvas::showContent(const ChartContent& content)
 {
     m_span = content.span;
     m_absences = content.absences;
+    m_isOneNode = content.isOneNode;
+    m_marks = content.marks;
     m_lines = linesOf(content);
     while (m_pieces.size() > m_lines.size()) {
         for (QLineSeries* piece : m_pieces.takeLast()) {
@@ -187,7 +192,7 @@ void ChartCanvas::resizeEvent(QResizeEvent* event)
 {
     // Before the chart gets its new size: afterwards, Qt Charts 6.4 would keep the old grid lines.
     chart()->setPlotArea(
-        QRectF(QPointF(axisLeft, marginAbove), QPointF(width() - axisRight, height() - marginBelow)));
+        QRectF(QPointF(axisLeft, chartMarkHeight), QPointF(width() - axisRight, height() - marginBelow)));
     QChartView::resizeEvent(event);
 }
 
@@ -211,8 +216,14 @@ void ChartCanvas::drawBackground(QPainter* painter, const QRectF&)
     for (const Absence& absence : m_absences) {
         const double left = std::max(plot.left(), xOf(absence.span.fromMs));
         const double right = std::min(plot.right(), xOf(absence.span.toMs));
-        painter->fillRect(QRectF(left, 0, right - left, height()), m_theme.palette().hairline);
+        if (m_isOneNode)
+            painter->fillRect(QRectF(left, plot.top(), right - left, plot.height()),
+                              m_theme.palette().hairline);
+        else
+            painter->fillRect(QRectF(left, plot.bottom() + 3, right - left, absenceBandHeight),
+                              m_theme.palette().faint);
     }
+    paintChartMarks(*painter, m_marks, plot, m_span, m_theme);
 }
 
 void ChartCanvas::drawForeground(QPainter* painter, const QRectF&)
@@ -239,6 +250,7 @@ void ChartCanvas::mousePressEvent(QMouseEvent* event)
 
 void ChartCanvas::mouseMoveEvent(QMouseEvent* event)
 {
+    setToolTip(plainToolTip(markTitlesAt(event->position().x(), m_marks, chart()->plotArea(), m_span)));
     Q_EMIT pointed(timeAt(event->position().x()));
 }
 

@@ -71,7 +71,9 @@ private:
     QList<Line> m_lines;
     QList<QList<QLineSeries*>> m_pieces; // of each line, between its gaps
     TimeSpan m_span;
-    QList<Absence> m_absences; // grey bands behind the curves
+    QList<Absence> m_absences; // grey bands: behind the curves of one node, or below those of all
+    bool m_isOneNode = false;
+    QList<ChartMark> m_marks;
     std::optional<qint64> m_marker;
     std::optional<qint64> m_dragFrom;
 };

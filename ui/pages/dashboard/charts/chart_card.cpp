@@ -12,7 +12,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int leastChartHeight = 88;
+constexpr int leastChartHeight = 112;
 
 } // namespace
 
@@ -31,7 +31,7 @@ ChartCard::ChartCard(const ChartSpec& spec, const Theme& theme, QWidget* parent)
     addToHead(m_value);
     body()->setSpacing(0);
     body()->addWidget(m_notes);
-    body()->addSpacing(8);
+    body()->addSpacing(4);
     body()->addWidget(m_canvas, 1);
     body()->addWidget(m_ruler);
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/charts/chart_grid.h"
 
-#include <QDateTime>
 #include <QGridLayout>
 #include <QKeyEvent>
 #include <QPainter>
@@ -14,17 +13,25 @@
 
 namespace ringmaster {
 
+namespace {
+
+constexpr int leastWidthForOneRow = 1100;
+
+} // namespace
+
 ChartGrid::ChartGrid(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_theme(theme)
     , m_scroll(new QScrollArea(this))
+    , m_grid(new QGridLayout)
 {
     setFocusPolicy(Qt::StrongFocus);
     setAccessibleName(tr("Charts"));
     auto* charts = new QWidget(this);
-    auto* layout = new QGridLayout(charts);
+    auto* layout = new QVBoxLayout(charts);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(12);
+    layout->addLayout(m_grid, 1);
     for (const ChartSpec& spec : chartSpecs()) {
         const int place = static_cast<int>(m_cards.size());
         auto* card = new ChartCard(spec, theme, charts);
@@ -32,11 +39,11 @@ ChartGrid::ChartGrid(const Theme& theme, QWidget* parent)
         card->setSizePolicy(QSizePolicy::Ignored,
                             QSizePolicy::Expanding); // its words do not move the columns
         card->setHidden(place >= mainChartCount);
-        layout->addWidget(card, place / 2, place % 2);
         connect(card->canvas(), &ChartCanvas::pointed, this, [this](qint64 ms) { setMarker(ms); });
         connect(card->canvas(), &ChartCanvas::left, this, [this] { setMarker(std::nullopt); });
         connect(card->canvas(), &ChartCanvas::chosen, this, &ChartGrid::chosen);
     }
+    arrange(2);
     m_scroll->setWidget(charts);
     m_scroll->setWidgetResizable(true);
     m_scroll->setFrameShape(QFrame::NoFrame);
@@ -45,6 +52,35 @@ ChartGrid::ChartGrid(const Theme& theme, QWidget* parent)
     auto* whole = new QVBoxLayout(this);
     whole->setContentsMargins(2, 2, 2, 2); // for the frame of the focus
     whole->addWidget(m_scroll, 1);
+}
+
+void ChartGrid::setFooter(QWidget* footer)
+{
+    m_scroll->widget()->layout()->addWidget(footer);
+}
+
+int ChartGrid::leastRowHeight() const
+{
+    return m_cards.first()->minimumSizeHint().height();
+}
+
+void ChartGrid::arrange(int columns)
+{
+    if (columns == m_columns)
+        return;
+    m_columns = columns;
+    for (int place = 0; place < m_cards.size(); ++place) {
+        m_grid->removeWidget(m_cards.at(place));
+        m_grid->addWidget(m_cards.at(place), place / columns, place % columns);
+    }
+    for (int column = 0; column < mainChartCount; ++column)
+        m_grid->setColumnStretch(column, column < columns ? 1 : 0);
+}
+
+void ChartGrid::resizeEvent(QResizeEvent* event)
+{
+    QWidget::resizeEvent(event);
+    arrange(width() >= leastWidthForOneRow ? mainChartCount : 2);
 }
 
 QList<ChartCard*> ChartGrid::shownCards() const
@@ -60,7 +96,10 @@ void ChartGrid::showMore(bool isShown)
     showContent(m_content);
     // The scroll area learns the new height from the event loop.
     QTimer::singleShot(0, this, [this] {
-        m_scroll->verticalScrollBar()->setValue(m_showsMore ? m_cards.at(mainChartCount)->y() : 0);
+        if (m_showsMore)
+            m_scroll->ensureWidgetVisible(m_cards.last(), 0, 0);
+        else
+            m_scroll->verticalScrollBar()->setValue(0);
     });
 }
 
@@ -95,7 +134,7 @@ void ChartGrid::setMarker(std::optional<qint64> ms)
     // Screen readers say a change: the values of a chosen moment, but not those of every second.
     QStringList words;
     if (m_marker)
-        words.append(QDateTime::fromMSecsSinceEpoch(*m_marker).toString(QStringLiteral("HH:mm:ss")));
+        words.append(markerWords(*m_marker));
     for (const ChartCard* card : shownCards())
         words.append(card->words());
     setAccessibleDescription(words.join(QStringLiteral(", ")));

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The cards of the charts in two columns. All show the same time. A marker, moved by the mouse or by Left and
-// Right, shows the exact values of one moment on every card. Escape removes it.
+// The cards of the charts in two columns, or in four if there is room. All show the same time. A marker,
+// moved by the mouse or by Left and Right, shows the exact values of one moment on every card. Escape removes
+// it.
 #pragma once
 
 #include "ui/pages/dashboard/charts/chart_card.h"
 
+class QGridLayout;
 class QScrollArea;
 
 namespace ringmaster {
@@ -14,6 +16,10 @@ class ChartGrid : public QWidget {
 public:
     // theme must outlive the grid.
     ChartGrid(const Theme& theme, QWidget* parent);
+
+    // Takes a widget that stands below the charts and scrolls with them.
+    void setFooter(QWidget* footer);
+    int leastRowHeight() const;
 
     void showContent(const ChartContent& content);
     // Adds the other charts below the main ones and scrolls to them, or hides them.
@@ -27,6 +33,7 @@ Q_SIGNALS:
     void chosen(const ringmaster::TimeSpan& span); // by dragging over a chart, or by the keys
 
 protected:
+    void resizeEvent(QResizeEvent* event) override;
     void keyPressEvent(QKeyEvent* event) override;
     void focusInEvent(QFocusEvent* event) override;
     void focusOutEvent(QFocusEvent* event) override;
@@ -34,6 +41,7 @@ protected:
 
 private:
     QList<ChartCard*> shownCards() const;
+    void arrange(int columns);
     void setMarker(std::optional<qint64> ms);
     void step(int points);
     void showMarker();
@@ -42,6 +50,8 @@ private:
     const Theme& m_theme;
     QList<ChartCard*> m_cards;
     QScrollArea* m_scroll;
+    QGridLayout* m_grid;
+    int m_columns = 0;
     ChartContent m_content;
     QList<FigurePoint> m_visible; // of the content
     std::optional<qint64> m_marker;

@@ -4,6 +4,7 @@
 #include "nodecore/base/utc.h"
 
 #include <QDateTime>
+#include <QLocale>
 
 #include <algorithm>
 #include <array>
@@ -47,7 +48,11 @@ ValueScale logarithmicScale(double least, double most, const std::function<QStri
 
 QList<AxisMark> timeMarks(TimeSpan span, int most, qint64 utcOffsetMs)
 {
-    constexpr std::array<qint64, 13> stepsInSeconds{1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1200, 1800, 3600};
+    constexpr qint64 hour = 3600;
+    constexpr qint64 day = 24 * hour;
+    constexpr auto stepsInSeconds = std::to_array<qint64>(
+        {1,    2,    5,    10,       15,       30,       60,        120, 300,     600,
+         1200, 1800, hour, 2 * hour, 3 * hour, 6 * hour, 12 * hour, day, 2 * day, 4 * day});
     const auto fits = [&](qint64 step) { return span.length() / (step * 1000) < most; };
     const auto found = std::find_if(stepsInSeconds.begin(), stepsInSeconds.end(), fits);
     const qint64 step = (found != stepsInSeconds.end() ? *found : stepsInSeconds.back()) * 1000;
@@ -56,9 +61,18 @@ QList<AxisMark> timeMarks(TimeSpan span, int most, qint64 utcOffsetMs)
     const qint64 first = (span.fromMs + utcOffsetMs + step - 1) / step * step - utcOffsetMs;
     for (qint64 at = first; at <= span.toMs && marks.size() < most; at += step) {
         const QDateTime local = QDateTime::fromMSecsSinceEpoch(at + utcOffsetMs, utcZone);
-        marks.append({static_cast<double>(at), local.toString(format)});
+        const bool namesDay = step >= hour * 1000 && local.time() == QTime(0, 0);
+        marks.append({static_cast<double>(at),
+                      namesDay ? QLocale().toString(local, QStringLiteral("ddd")) : local.toString(format)});
     }
     return marks;
+}
+
+QString markerWords(qint64 ms)
+{
+    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(ms);
+    const bool isToday = moment.date() == QDate::currentDate();
+    return QLocale().toString(moment, isToday ? QStringLiteral("HH:mm:ss") : QStringLiteral("ddd HH:mm"));
 }
 
 TimeSpan within(TimeSpan span, TimeSpan whole)

@@ -30,6 +30,8 @@ ValueScale logarithmicScale(double least, double most, const std::function<QStri
 
 // Round times within the span, at most this many. utcOffsetMs: of the local time.
 QList<AxisMark> timeMarks(TimeSpan span, int most, qint64 utcOffsetMs);
+// "03:12:40" for a moment of today, otherwise "Tue 03:12".
+QString markerWords(qint64 ms);
 
 constexpr qint64 shortestSpanMs = 10 * 1000;
 

@@ -67,8 +67,7 @@ void TimeRuler::paintEvent(QPaintEvent*)
         return;
     painter.setFont(m_theme.font(FontRole::Strong));
     painter.setPen(palette.accentText);
-    paintWords(painter, static_cast<double>(*m_marker),
-               QDateTime::fromMSecsSinceEpoch(*m_marker).toString(QStringLiteral("HH:mm:ss")));
+    paintWords(painter, static_cast<double>(*m_marker), markerWords(*m_marker));
 }
 
 } // namespace ringmaster

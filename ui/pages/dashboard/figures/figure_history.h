@@ -3,6 +3,7 @@
 // before. Bounded: some 400 kB for each node, less if the cluster is idle.
 #pragma once
 
+#include "nodecore/client/history/cluster_history.h"
 #include "ui/pages/dashboard/figures/node_figures.h"
 
 #include <QString>
@@ -20,13 +21,6 @@ struct TimeSpan {
     friend bool operator==(const TimeSpan&, const TimeSpan&) = default;
 };
 
-// All nodes in the same time. A node that did not answer is missing.
-struct FigureFrame {
-    qint64 fromMs = 0; // since the epoch
-    qint64 toMs = 0;
-    std::map<QString, NodeFigures> nodes;
-};
-
 class FigureHistory {
 public:
     static constexpr qint64 keptMs = 3600 * 1000;
@@ -34,6 +28,12 @@ public:
     static constexpr qint64 coarseFrameMs = 10 * 1000;
     // Reached only if nodes come and go every second, because only frames of the same nodes are joined.
     static constexpr size_t mostFrames = 2000;
+
+    FigureHistory() = default;
+    // Takes the frames as they are, whatever their age. REQUIRES: they are in the order of their time.
+    explicit FigureHistory(std::deque<FigureFrame> frames)
+        : m_frames(std::move(frames))
+    {}
 
     // Frames must arrive in the order of their time. If the clock was set back, all earlier frames are
     // dropped.

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "ui/pages/dashboard/figures/figure_history.h"
+#include "ui/theme/glyphs.h"
 
 #include <QList>
 
@@ -61,6 +62,13 @@ inline constexpr qsizetype mostNodeCurves = 8;
 // Returns those of the nodes that have had the most requests within the span, in their given order.
 QStringList busiestNodes(const FigureHistory& history, QStringList nodes, TimeSpan span);
 
+// Where a finding began.
+struct ChartMark {
+    qint64 atMs = 0;
+    Health sign = Health::Warning;
+    QString title;
+};
+
 // Everything that the charts show.
 struct ChartContent {
     QList<FigurePoint> points;
@@ -69,6 +77,7 @@ struct ChartContent {
     bool isOneNode = false;
     int hue = 0;                 // of that one node
     QList<NodeCurve> nodes = {}; // otherwise; at most mostNodeCurves
+    QList<ChartMark> marks = {};
 
     // Without those beside the span, which only lead the curves to its ends.
     QList<FigurePoint> visiblePoints() const;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The column beside the charts: the present figures of each node, and a line about their links. The
-// current row of the table chooses the node of the charts.
+// The cards below the charts: the present figures of each node, whether the replicas are equal, and a line
+// about the links. The current row of the table chooses the node of the charts.
 #pragma once
 
 #include "ui/pages/dashboard/figures/figure_sampler.h"
@@ -9,23 +9,26 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 class QTableView;
 
 namespace ringmaster {
 
+class ConvergenceCard;
 class SortHeader;
 
-class NodesColumn : public QWidget {
+class NodeCards : public QWidget {
     Q_OBJECT
 public:
-    static constexpr int columnWidth = 360;
-
-    // theme must outlive the column.
-    NodesColumn(const Theme& theme, QWidget* parent);
+    // theme must outlive the cards.
+    NodeCards(const Theme& theme, QWidget* parent);
 
     void showNodes(const ClusterFacts& facts, const FigureSampler& sampler);
     void setNode(const QString& name); // empty: all
+    ConvergenceCard* replicas() const { return m_replicas; }
+    // Side by side, or below each other.
+    void setOrientation(Qt::Orientation orientation);
 
 Q_SIGNALS:
     void nodeChosen(const QString& name);
@@ -40,6 +43,8 @@ private:
     QTableView* m_table;
     SortHeader* m_header;
     QList<NodeLine> m_lines;
+    QBoxLayout* m_layout;
+    ConvergenceCard* m_replicas;
     QLabel* m_linkWords;
     QLabel* m_versions;
     QString m_node;

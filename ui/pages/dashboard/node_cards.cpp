@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/dashboard/nodes_column.h"
+#include "ui/pages/dashboard/node_cards.h"
 
+#include "ui/pages/dashboard/convergence_card.h"
 #include "ui/pages/dashboard/link_summary.h"
 #include "ui/session/words.h"
 #include "ui/theme/sort_header.h"
@@ -18,15 +19,17 @@ namespace ringmaster {
 namespace {
 
 constexpr int nodeRowHeight = 22;
-constexpr int mostRows = 14; // more are scrolled
+constexpr int mostRows = 10; // more are scrolled
 
 } // namespace
 
-NodesColumn::NodesColumn(const Theme& theme, QWidget* parent)
+NodeCards::NodeCards(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_model(new NodeLineModel(this))
     , m_table(new QTableView(this))
     , m_header(new SortHeader(theme, m_table))
+    , m_layout(new QBoxLayout(QBoxLayout::LeftToRight, this))
+    , m_replicas(new ConvergenceCard(theme, this))
     , m_linkWords(makeLabel({}, QStringLiteral("secondary"), this))
     , m_versions(makeLabel({}, QStringLiteral("secondary"), this))
 {
@@ -42,16 +45,23 @@ NodesColumn::NodesColumn(const Theme& theme, QWidget* parent)
     QPushButton* all = links->makeButton(tr("All round trips"), "allRoundTrips");
     all->setProperty("kind", QStringLiteral("link"));
     links->addToHead(all);
-    connect(all, &QPushButton::clicked, this, &NodesColumn::roundTripsAsked);
-    auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(10, 2, 0, 2);
-    layout->setSpacing(12);
-    layout->addWidget(nodes);
-    layout->addWidget(links);
-    layout->addStretch(1);
+    connect(all, &QPushButton::clicked, this, &NodeCards::roundTripsAsked);
+    nodes->body()->addStretch(1);
+    links->body()->addStretch(1);
+    m_layout->setContentsMargins(0, 0, 0, 0);
+    m_layout->setSpacing(12);
+    for (QWidget* card : std::initializer_list<QWidget*>{nodes, m_replicas, links}) {
+        card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // its words do not move the others
+        m_layout->addWidget(card, 1);
+    }
 }
 
-void NodesColumn::buildTable(const Theme& theme)
+void NodeCards::setOrientation(Qt::Orientation orientation)
+{
+    m_layout->setDirection(orientation == Qt::Horizontal ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+}
+
+void NodeCards::buildTable(const Theme& theme)
 {
     m_table->setObjectName(QStringLiteral("nodeFigures"));
     m_table->setAccessibleName(tr("Each node now"));
@@ -71,7 +81,7 @@ void NodesColumn::buildTable(const Theme& theme)
     const QList<int> widths{52, 62, 66, 60};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column + 1, widths.at(column));
-    connect(m_header, &QHeaderView::sortIndicatorChanged, this, &NodesColumn::showLines);
+    connect(m_header, &QHeaderView::sortIndicatorChanged, this, &NodeCards::showLines);
     connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             [this](const QModelIndex& current) {
                 const auto line = current.data(NodeLineModel::LineRole).value<NodeLine>();
@@ -80,7 +90,7 @@ void NodesColumn::buildTable(const Theme& theme)
             });
 }
 
-void NodesColumn::showNodes(const ClusterFacts& facts, const FigureSampler& sampler)
+void NodeCards::showNodes(const ClusterFacts& facts, const FigureSampler& sampler)
 {
     m_lines = nodeLines(facts, sampler.history());
     showLines();
@@ -90,14 +100,14 @@ void NodesColumn::showNodes(const ClusterFacts& facts, const FigureSampler& samp
     showVersions(sampler);
 }
 
-void NodesColumn::showLines()
+void NodeCards::showLines()
 {
     m_model->setLines(m_lines, m_header->order());
     setNode(m_node);
 }
 
 // Keys with many versions are usually written without being read.
-void NodesColumn::showVersions(const FigureSampler& sampler)
+void NodeCards::showVersions(const FigureSampler& sampler)
 {
     qint64 most = 0;
     QString where;
@@ -111,7 +121,7 @@ void NodesColumn::showVersions(const FigureSampler& sampler)
     m_versions->setText(tr("Most versions of one key so far: %1, on %2.").arg(grouped(most), where));
 }
 
-void NodesColumn::setNode(const QString& name)
+void NodeCards::setNode(const QString& name)
 {
     m_node = name;
     const int row = m_model->rowOf(name);
