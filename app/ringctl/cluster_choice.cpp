@@ -6,8 +6,7 @@
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
-#include "nodecore/admin/servers/cluster_login.h"
-#include "nodecore/admin/servers/node_routes.h"
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/client/member_calls.h"
 
 #include <QFile>
@@ -88,7 +87,7 @@ Result<void> chooseNodesByFolder(Invocation& in)
                         : urlsIn(in.folder).map([&](const QList<QUrl>& urls) { in.nodes = urls; });
     return ClusterRecord::read(in.folder).and_then([&](const ClusterRecord& record) {
         in.shell = terminalShell(record.sshConfig);
-        return openRoutes(*in.shell, record, loginFilesIn(in.folder)).map([&](const OpenRoutes& routes) {
+        return openRoutesWithLogin(*in.shell, in.folder, record).map([&](const OpenRoutes& routes) {
             for (const QString& problem : routes.problems)
                 note(u"ringctl: warning: "_s + problem);
             in.nodes = keepsUrl ? in.nodes : routes.urls;

@@ -2,6 +2,9 @@
 // pki init, issue, renew, revoke, show: a cluster's certificate authority. These commands ask no node.
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/servers/job_command.h"
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/io/tls/pki_folder.h"
 
@@ -144,6 +147,14 @@ ExitCode renewSome(const Invocation& in)
         warnIfCutShort(folder, *entry);
         renewed.append(*entry);
     }
+    if (const QString cluster = QDir::cleanPath(QDir(in.arguments[0]).absoluteFilePath(u".."_s));
+        !isOne && ClusterRecord::isIn(cluster) && QDir(pkiFolderIn(cluster)) == QDir(in.arguments[0])) {
+        report(in, renewed);
+        note(
+            u"ringctl: No node's certificate was renewed, because this cluster keeps them on its servers. Run \"ringctl cluster renew %1\"."_s
+                .arg(dirArgument(cluster)));
+        return ExitCode::Failed;
+    }
     return report(
         in, renewed,
         u"The keys are unchanged. Copy each node's certificate over its --tls-cert file; the node loads "
@@ -230,7 +241,7 @@ QList<Command> pkiCommands()
          .summary = u"Renew one certificate, or all of them."_s,
          .help =
              u"Replaces NAME.crt in DIR by a certificate for the same key, name and hosts. A running node "
-             "loads its changed file by itself, but answers to a new --host only after its next start."_s,
+             "loads its changed file by itself, but answers to a new --host only after its next start. For a cluster on servers, use \"ringctl cluster renew\": here only its users are renewed, and without NAME the exit code is 1."_s,
          .options = {hosts, days},
          .run = renewSome,
          .optionalCount = 1,

@@ -332,21 +332,26 @@ Result<JobRequest> creationFrom(const Invocation& in)
 
 ExitCode start(const Invocation& in)
 {
+    if (const std::optional<Result<JobRequest>> rejoin = rejoinRequestFrom(in))
+        return runJob(in, *rejoin);
     if (!in.arguments.isEmpty())
         return actOnNode(in, NodeAct::Start);
     if (in.isSet(u"on"_s))
         return createOnServers(in, withBackup(in, creationFrom(in)));
     for (const QCommandLineOption& option : placementOptions() + programOptions() + rebuildOptions() +
                                                 QList{clusterNameOption(), sshConfigOption()}) {
-        if (in.isSet(option.names().first()) && option.names().first() != u"zones" &&
-            option.names().first() != u"base-port")
+        const QString name = option.names().first();
+        const bool movesNodes = name.endsWith(u"address") && isOnServers(in);
+        if (in.isSet(name) && name != u"zones" && name != u"base-port" && !movesNodes)
             return fail(ExitCode::Usage, u"usage"_s,
                         u"--%1 needs --on SERVERS."_s.arg(option.names().first()), in.json);
     }
     if (isOnServers(in))
         return runJob(in, creationFrom(in).and_then([](const JobRequest& request) -> Result<JobRequest> {
             if (request.settings.isEmpty())
-                return JobRequest{.kind = JobKind::Start};
+                return JobRequest{.kind = JobKind::Start,
+                                  .addresses = request.addresses,
+                                  .peerAddresses = request.peerAddresses};
             return failure(
                 ErrorCode::Conflict,
                 u"This cluster has its settings. Change them with \"ringctl cluster configure\"."_s);
@@ -415,13 +420,15 @@ QList<Command> clusterCommands()
              "i serves HTTP on port P+i. If the folder already holds a cluster, that cluster starts with its "
              "data and settings. If some nodes cannot start, ringctl names them, the others keep running, "
              "and "
-             "the exit code is 1.\nWith --on it checks the servers over ssh, uploads the program, makes the certificates, and starts supervised nodes. The servers need no root and no package. The folder is then ringmaster/servers/NAME in your data folder, and \"--dir NAME\" finds it.\nWith NODE it starts only that node, and leaves it running."_s,
+             "the exit code is 1.\nWith --on it checks the servers over ssh, uploads the program, makes the certificates, and starts supervised nodes. The servers need no root and no package. The folder is then ringmaster/servers/NAME in your data folder, and \"--dir NAME\" finds it. Without --on it starts the nodes on all servers that answer, brings their files and certificates up to date, and moves nodes whose servers have new addresses.\nWith NODE it starts only that node, and leaves it running."_s,
          .options = startOptions(folderOption()) + QList{setOption(), clusterNameOption()} + placement +
-                    programOptions() + rebuildOptions() + QList{sshConfigOption()} + jobOptions(),
+                    programOptions() + rebuildOptions() + QList{sshConfigOption()} + storeRemedyOptions() +
+                    jobOptions(),
          .run = start,
          .optionalCount = 1,
          .asksNodes = false,
-         .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"unset"_s, u"on"_s, u"address"_s, u"bundle"_s}}};
+         .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"unset"_s, u"on"_s, u"address"_s,
+                        u"peer-address"_s, u"peer-address"_s, u"bundle"_s}}};
 }
 
 } // namespace ringmaster::ctl

@@ -361,7 +361,7 @@ QList<Command> changeCommands()
                 join,
                 1,
                 true,
-                {u"on"_s, u"address"_s, u"bundle"_s}},
+                {u"on"_s, u"address"_s, u"peer-address"_s, u"bundle"_s}},
                {u"cluster leave"_s, u"NODE"_s, 1,
                 u"Move a member's data to the other members, then take it off the ring."_s,
                 changeHelp + forceHelp,
@@ -388,7 +388,8 @@ QList<Command> changeCommands()
                 u"NODE"_s,
                 1,
                 u"Give the tokens of a dead member to a new node."_s,
-                changeHelp,
+                changeHelp +
+                    u" On servers, NODE may name several nodes or servers, and --on one new server for each, both separated by commas."_s,
                 changeOptions() +
                     QList<QCommandLineOption>{
                         {u"with"_s, u"The new node, started with --standby --replace NODE."_s, u"NEW"_s},
@@ -401,7 +402,7 @@ QList<Command> changeCommands()
                 replace,
                 0,
                 true,
-                {u"bundle"_s}},
+                {u"bundle"_s, u"address"_s, u"peer-address"_s}},
                {u"cluster move"_s, u"NODE"_s, 1, u"Move a member to other positions on the ring."_s,
                 changeHelp, changeOptions() + QList<QCommandLineOption>{atOption()}, move}};
 }

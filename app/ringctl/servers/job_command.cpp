@@ -11,6 +11,7 @@
 #include "nodecore/admin/servers/job_run.h"
 #include "nodecore/admin/servers/record_json.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
+#include "nodecore/base/typed_text.h"
 
 #include <QDir>
 #include <QElapsedTimer>
@@ -219,7 +220,7 @@ ExitCode runJobOnNewServers(const Invocation& in, JobKind kind)
                         in.json);
     }
     return runJob(in, requestFrom(in, kind).map([&](JobRequest request) {
-        request.nodes = in.arguments;
+        request.nodes = typedList(in.arguments.value(0));
         return request;
     }));
 }

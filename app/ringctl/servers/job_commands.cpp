@@ -9,6 +9,7 @@
 #include "nodecore/admin/servers/bundle/bundle.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/cluster_record.h"
+#include "nodecore/base/typed_text.h"
 
 #include <QFile>
 
@@ -22,8 +23,9 @@ using JobOptions = QList<QCommandLineOption>;
 
 ExitCode retire(const Invocation& in)
 {
-    return runJob(
-        in, JobRequest{.kind = JobKind::Retire, .nodes = in.arguments, .isForced = in.isSet(u"force"_s)});
+    return runJob(in, JobRequest{.kind = JobKind::Retire,
+                                 .nodes = typedList(in.arguments.first()),
+                                 .isForced = in.isSet(u"force"_s)});
 }
 
 ExitCode destroy(const Invocation& in)
@@ -94,7 +96,7 @@ Command asJob(Command command)
 {
     command.options = JobOptions{folderOption()} + command.options + jobOptions();
     command.asksNodes = false;
-    command.repeatable = {u"bundle"_s, u"address"_s};
+    command.repeatable = {u"bundle"_s, u"address"_s, u"peer-address"_s};
     return command;
 }
 
@@ -107,7 +109,7 @@ QList<Command> upkeepCommands()
              .argumentCount = 1,
              .summary = u"Take a node, or all nodes of a server, out of the cluster for good."_s,
              .help =
-                 u"A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays."_s,
+                 u"NODE may name several nodes or servers, separated by commas. A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays."_s,
              .options = {{u"force"_s, u"Retire even if keys lose a quorum or a replica."_s}},
              .run = retire}),
         asJob(
@@ -125,7 +127,7 @@ QList<Command> upkeepCommands()
              .arguments = {},
              .summary = u"Renew the certificates of a cluster on servers, without a restart."_s,
              .help =
-                 u"With --new-authority, all nodes get new keys of a new authority. That needs only ssh to all servers, so it helps when the authority's key is lost or stolen. All clients then need the new ca.crt."_s,
+                 u"It needs only ssh, so it also works when certificates have expired. A server that does not answer gets its certificates from the first job after its return. With --new-authority, all nodes get new keys of a new authority, which helps when the authority's key is lost or stolen. All clients then need the new ca.crt."_s,
              .options = {{u"new-authority"_s, u"Move the cluster to a new authority."_s}},
              .run = renew}),
         asJob(scheduleCommand()),
@@ -144,7 +146,8 @@ QList<Command> handOverCommands()
 {
     JobOptions ofLaunch = placementOptions();
     ofLaunch.removeIf([](const QCommandLineOption& option) {
-        return option.names().first() == u"zones" || option.names().first() == u"per-server";
+        return option.names().first() == u"zones" || option.names().first() == u"peer-address" ||
+               option.names().first() == u"per-server";
     });
     const auto runKind = [](JobKind kind) {
         return [kind](const Invocation& in) { return runJob(in, JobRequest{.kind = kind}); };

@@ -31,6 +31,14 @@ QString wholePath(const QString& path)
     return path.isEmpty() ? path : QFileInfo(cli::meantPath(path)).absoluteFilePath();
 }
 
+QMap<QString, QString> addressesOf(const Invocation& in, const QString& option)
+{
+    QMap<QString, QString> addresses;
+    for (const QString& address : typedList(valuesOf(in, option).join(u',')))
+        addresses.insert(address.section(u'=', 0, 0), address.section(u'=', 1));
+    return addresses;
+}
+
 Result<int> numberOf(const Invocation& in, const QString& option, int least, int most, int byDefault)
 {
     return in.isSet(option) ? in.intValue(option, least, most) : byDefault;
@@ -45,7 +53,10 @@ QList<QCommandLineOption> placementOptions()
         {u"per-server"_s, u"Nodes on each of these servers (default 1). A node uses one core."_s, u"N"_s},
         {u"zones"_s, u"Zones of these servers, in turn, such as A,B,C."_s, u"ZONES"_s},
         {u"address"_s,
-         u"The address of a server for the others (default: the one that ssh reaches). May be repeated."_s,
+         u"The address or DNS name of a server for clients and the others (default: the address that ssh reaches). May be repeated."_s,
+         u"SERVER=IP"_s},
+        {u"peer-address"_s,
+         u"The address of a server for the other nodes, if they have a network of their own. May be repeated."_s,
          u"SERVER=IP"_s},
         {u"server-folder"_s,
          u"The cluster's folder on the servers (default ringmaster/NAME in the account's home)."_s,
@@ -130,11 +141,35 @@ Result<JobRequest> requestFrom(const Invocation& in, JobKind kind)
                        .authority = wholePath(valueOf(in, u"authority"_s)),
                        .sshConfig = wholePath(valueOf(in, u"ssh-config"_s)),
                        .isForced = in.isSet(u"force"_s)};
-    for (const QString& address : typedList(valuesOf(in, u"address"_s).join(u',')))
-        request.addresses.insert(address.section(u'=', 0, 0), address.section(u'=', 1));
+    request.addresses = addressesOf(in, u"address"_s);
+    request.peerAddresses = addressesOf(in, u"peer-address"_s);
     for (const QString& bundle : valuesOf(in, u"bundle"_s))
         request.bundles.append(wholePath(bundle));
     return request;
+}
+
+QList<QCommandLineOption> storeRemedyOptions()
+{
+    return {{optionOf(StoreRemedy::Rejoin),
+             u"NODE sets a damaged or refused store aside, and the other members refill it."_s},
+            {optionOf(StoreRemedy::Rebuild),
+             u"NODE keeps what it can read of a damaged store. Deleted values may return."_s},
+            {optionOf(StoreRemedy::TrustCopy),
+             u"NODE serves from an outdated store. Deleted values may return."_s}};
+}
+
+std::optional<Result<JobRequest>> rejoinRequestFrom(const Invocation& in)
+{
+    QList remedies{StoreRemedy::Rejoin, StoreRemedy::Rebuild, StoreRemedy::TrustCopy};
+    remedies.removeIf([&in](StoreRemedy remedy) { return !in.isSet(optionOf(remedy)); });
+    if (remedies.isEmpty())
+        return std::nullopt;
+    const QStringList nodes = typedList(in.arguments.value(0));
+    if (remedies.size() > 1 || nodes.isEmpty() || in.isSet(u"on"_s) || in.isSet(u"set"_s))
+        return failure(
+            ErrorCode::Malformed,
+            u"Give NODE, and only one of --rejoin, --rebuild and --trust-copy, without --on and --set."_s);
+    return JobRequest{.kind = JobKind::Rejoin, .nodes = nodes, .storeRemedy = remedies.first()};
 }
 
 bool isOnServers(const Invocation& in)

@@ -9,10 +9,11 @@ namespace ringmaster::ctl {
 
 inline const QString usualRedisPort = QStringLiteral("6379");
 
-QList<QCommandLineOption>
-placementOptions(); // --on, --per-server, --zones, --address, --server-folder, --base-port
-QList<QCommandLineOption> programOptions(); // --bundle, --programs, --installed
-QList<QCommandLineOption> jobOptions();     // --dry-run, --yes
+// --on, --per-server, --zones, --address, --peer-address, --server-folder, --base-port
+QList<QCommandLineOption> placementOptions();
+QList<QCommandLineOption> storeRemedyOptions(); // --rejoin, --rebuild, --trust-copy
+QList<QCommandLineOption> programOptions();     // --bundle, --programs, --installed
+QList<QCommandLineOption> jobOptions();         // --dry-run, --yes
 QCommandLineOption dryRunOption();
 QCommandLineOption setOption();
 QCommandLineOption clusterNameOption();
@@ -22,6 +23,8 @@ QCommandLineOption rollingForceOption();
 NodeSettings settingsFrom(const Invocation& in);
 // Reads those of the options above that the command has.
 [[nodiscard]] Result<JobRequest> requestFrom(const Invocation& in, JobKind kind);
+// Nothing unless one of storeRemedyOptions() is set.
+std::optional<Result<JobRequest>> rejoinRequestFrom(const Invocation& in);
 
 // True if the command's folder holds a cluster on servers.
 bool isOnServers(const Invocation& in);

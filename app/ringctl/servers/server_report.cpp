@@ -6,12 +6,14 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/record_json.h"
 #include "nodecore/admin/servers/server_agent.h"
+#include "nodecore/admin/servers/store_remedies.h"
 #include "nodecore/protocol/route.h"
 
 #include <QDir>
@@ -50,7 +52,8 @@ void askWhetherItServes(NodeReport& report, ServerShell& shell, const ClusterRec
     report.serves = health.has_value();
     report.trouble = health
                          ? QString()
-                         : u"%1 runs, but does not serve: %2"_s.arg(report.node.name, health.error().message);
+                         : u"%1 runs, but does not serve: %2"_s.arg(
+                               report.node.name, withStoreCommands(report.node.name, health.error().message));
 }
 
 QString problemOf(const NodeReport& report)
@@ -209,6 +212,8 @@ ExitCode showServers(const Invocation& in)
         return fail(record.error(), in.json);
     const std::shared_ptr<ServerShell> shell = terminalShell(record->sshConfig);
     const QMap<QString, ServerFindings> found = lookAtServers(*shell, folder, *record);
+    for (const ServerFindings& server : found)
+        mendLogin(*shell, folder, *record, server);
     QList<NodeReport> reports;
     for (const NodeRecord& node : record->activeNodes()) {
         const ServerFindings server = found.value(node.server);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/health/server_survey.h"
 
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
@@ -27,6 +28,8 @@ ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterReco
         unseen = record.servers();
         unseen.removeIf([&found](const QString& server) { return found.contains(server); });
     }
+    for (const ServerFindings& server : std::as_const(found))
+        mendLogin(shell, folder, record, server);
     const QList<NodeRecord> nodes = record.activeNodes();
     inParallel(nodes.size(), [&, &seen = std::as_const(found)](qsizetype index) {
         const NodeRecord& node = nodes.at(index);

@@ -108,11 +108,14 @@ Result<void> ClusterAuthority::checkKey() const
             pkiFolderIn(m_folder), m_record.sshNameOf(m_record.servers().value(0))));
 }
 
-Result<CertifiedKey> ClusterAuthority::certify(const NodeRecord& node, const QByteArray& key) const
+Result<CertifiedKey> ClusterAuthority::certify(const NodeRecord& node, const QByteArray& key,
+                                               const QStringList& names) const
 {
     static const QRegularExpression hostName(u"\\A(?:[^@]*@)?([A-Za-z0-9][A-Za-z0-9.-]*)\\z"_s);
     // A certificate cannot name the zone of a link-local address.
-    QStringList hosts{node.address.section(u'%', 0, 0), hostName.match(node.server).captured(1)};
+    QStringList hosts{node.address.section(u'%', 0, 0), node.peerHost.section(u'%', 0, 0),
+                      hostName.match(node.server).captured(1)};
+    hosts += names;
     hosts += certificatesIn(node.certificate.toUtf8()).value(0).hosts;
     hosts.removeAll(QString());
     return checkKey().and_then([&] {

@@ -26,8 +26,10 @@ public:
 
     // Fails with the remedies unless this machine has the key of the record's first authority.
     [[nodiscard]] Result<void> checkKey() const;
-    // Certifies a key for the node and its address; an empty one is made. Changes nothing.
-    [[nodiscard]] Result<CertifiedKey> certify(const NodeRecord& node, const QByteArray& key) const;
+    // Certifies a key for the node, its addresses, its earlier names and `names`. An empty key is made.
+    // Changes nothing.
+    [[nodiscard]] Result<CertifiedKey> certify(const NodeRecord& node, const QByteArray& key,
+                                               const QStringList& names = {}) const;
     // Renews root's certificate. A key that another authority has certified is replaced.
     [[nodiscard]] Result<void> certifyRoot() const;
     void revoke(const QString& certificate);

@@ -101,6 +101,11 @@ QList<QUrl> ClusterRecord::urls() const
     return all;
 }
 
+bool ClusterRecord::isOn(const NodeRecord& each, const QString& server) const
+{
+    return each.server == server || sshNameOf(each.server) == server;
+}
+
 QString ClusterRecord::nextNodeName() const
 {
     int last = 0;

@@ -72,6 +72,8 @@ struct ClusterRecord {
     QStringList servers() const;
     QList<QUrl> urls() const;
 
+    // True if the node is on that server, under the record's name or this machine's.
+    bool isOn(const NodeRecord& each, const QString& server) const;
     QString sshNameOf(const QString& server) const { return aliases.value(server, server); }
     QString nextNodeName() const;
 

@@ -47,6 +47,8 @@ public:
 
     // The jump host that the user's settings name for the server; empty if there is none.
     virtual QString jumpHostOf(const QString& server, std::stop_token stop) = 0;
+    // The name or address that ssh dials for the server; empty if it is not known.
+    virtual QString hostNameOf(const QString& /*server*/, const std::stop_token& /*stop*/) { return {}; }
 };
 
 } // namespace ringmaster

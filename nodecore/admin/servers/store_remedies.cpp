@@ -1,11 +1,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/store_remedies.h"
 
-#include "nodecore/admin/servers/job_request.h"
-
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
+
+QString noteOf(StoreRemedy remedy)
+{
+    switch (remedy) {
+    case StoreRemedy::Rejoin:
+        return u"The old store stays in the node's data folder, as set-aside-N, and the other members refill the node."_s;
+    case StoreRemedy::Rebuild:
+        return u"The node keeps what it can read of its store. Writes may be missing, and deleted values may return."_s;
+    case StoreRemedy::TrustCopy:
+        break;
+    }
+    return u"The node serves from its outdated store. Deleted values may return."_s;
+}
 
 bool asksForRejoin(const QString& said)
 {

@@ -3,9 +3,12 @@
 // gives that option. Pure.
 #pragma once
 
-#include <QString>
+#include "nodecore/admin/servers/job_request.h"
 
 namespace ringmaster {
+
+// Says what the option does to the data.
+QString noteOf(StoreRemedy remedy);
 
 // said: a message of a node.
 bool asksForRejoin(const QString& said);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/supervisor.h"
 
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/server_agent.h"
@@ -104,8 +105,9 @@ void Supervisor::Impl::look(const QString& server)
         return;
     ServerAgent agent = ServerAgent::of(*shell, record, server, stop.get_token());
     agent.isPoll = true;
-    const auto work = [agent, record = record, routes = state.routes] {
+    const auto work = [agent, folder = folder, record = record, routes = state.routes] {
         const ServerFindings found = agent.look(record.revision);
+        mendLogin(*agent.shell, folder, record, found, agent.stop);
         return std::pair(found, keepRoutesOpen(*agent.shell, record, found, routes, agent.stop));
     };
     inBackground(work,

@@ -17,7 +17,7 @@ class PkiFolder {
 public:
     // The usual lifetimes.
     static constexpr int authorityDays = 3650;
-    static constexpr int certificateDays = 365;
+    static constexpr int certificateDays = 730; // Apple's clients refuse more than 825
     // A certificate is valid from an hour ago, for machines whose clock is behind.
     static constexpr qint64 backdatedSeconds = 3600;
 

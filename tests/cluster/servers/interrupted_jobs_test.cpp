@@ -171,6 +171,20 @@ private Q_SLOTS:
         QCOMPARE(m_cluster.processOf(u"n6"_s).version, u"1.0.0"_s);
     }
 
+    // The node runs, so it keeps its name.
+    void replacementOfAFullServer()
+    {
+        m_cluster.shell->setPrelude(
+            u"case $HOME in */db5) df() { echo 'disk 900000 890000 10000 99% /'; } ;; esac"_s);
+        const auto roomy = qScopeGuard([this] { m_cluster.shell->setPrelude({}); });
+        VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"db6"_s}, .nodes = {u"op@db5"_s}}));
+        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n6"_s}),
+                                  ServerCluster::waitMs);
+        QCOMPARE(m_cluster.record().servers(), (QStringList{u"db2"_s, u"db4"_s, u"db6"_s}));
+        QVERIFY(QFile::exists(m_cluster.pathOn(u"db5"_s, u"n6/data"_s)));
+        QVERIFY(!QFile::exists(m_cluster.pathOn(u"db5"_s, u"n6/tls"_s)));
+    }
+
     void adoptionAndNewAuthority()
     {
         QVERIFY(QFile::rename(m_cluster.folder(), m_cluster.path(u"lost"_s)));
@@ -216,7 +230,7 @@ private Q_SLOTS:
     void destruction()
     {
         VERIFY_DONE(finish({.kind = JobKind::Destroy, .cluster = u"shop"_s}));
-        QCOMPARE(m_cluster.filesOn(u"db4"_s) + m_cluster.filesOn(u"db5"_s), QStringList());
+        QCOMPARE(m_cluster.filesOn(u"db4"_s) + m_cluster.filesOn(u"db6"_s), QStringList());
         QCOMPARE(QDir(m_cluster.pathOn(u"db2"_s))
                      .entryList(QDir::AllEntries | QDir::System | QDir::NoDotAndDotDot),
                  QStringList{u"backups"_s});

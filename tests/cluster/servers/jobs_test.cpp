@@ -89,8 +89,9 @@ private Q_SLOTS:
         const CredentialFiles asOld{loginFilesIn(m_cluster->folder()).authority, old, old};
         QCOMPARE(m_cluster->ready(asOld).size(), 3);
         m_cluster->shell->wipe(u"db1"_s);
-        for (const JobKind kind : {JobKind::Start, JobKind::Renew, JobKind::NewAuthority, JobKind::Configure})
+        for (const JobKind kind : {JobKind::Start, JobKind::Configure})
             VERIFY_SAYS(m_cluster->run({.kind = kind}), u"db1 does not hold n1"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Renew}));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Add, .servers = {u"db1"_s}}), u"db1 does not hold n1"_s);
         QCOMPARE(m_cluster->filesOn(u"db1"_s), QStringList());
 
@@ -119,7 +120,7 @@ private Q_SLOTS:
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Upgrade, .bundles = {broken}}),
                     u"n2 runs its previous build again"_s);
         QCOMPARE(m_cluster->processOf(u"n1"_s).version, u"2.0.0"_s);
-        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Renew}), u"A job is unfinished"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Configure}), u"A job is unfinished"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::GoBack}));
         for (const QString& node : {u"n1"_s, u"n2"_s, u"n3"_s})
             QCOMPARE(m_cluster->processOf(node).version, u"1.0.1"_s);
@@ -231,7 +232,8 @@ private Q_SLOTS:
         m_cluster->shell->setPrelude(
             u"case $HOME in */db2) df() { echo 'disk 900000 900000 0 100% /'; } ;; esac"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Start}));
-        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Renew}), u"The disk of db2 is full"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Renew}));
+        VERIFY_SAYS(m_cluster->lastPlan.notes.join(u' '), u"The disk of db2 is full"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db2"_s}}));
         QCOMPARE(m_cluster->ready(), (QStringList{u"n1"_s, u"n3"_s, u"n4"_s}));
     }

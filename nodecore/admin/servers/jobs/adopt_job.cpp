@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/adopt_job.h"
 
+#include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/earlier_launch.h"
 #include "nodecore/admin/servers/jobs/install_steps.h"
@@ -63,7 +64,7 @@ Result<bool> takeRecordOfServers(ManagedCluster& cluster)
         const QString typed = server.status.server;
         QString known = typed;
         for (const NodeRecord& node : record.activeNodes()) {
-            if (server.clusterId == record.id && server.nodes.contains(node.name))
+            if (cluster.holdsNode(server, node))
                 known = node.server;
         }
         record.aliases.remove(known);
@@ -96,32 +97,27 @@ Result<std::optional<QByteArray>> authorityKeyFor(ManagedCluster& cluster)
     return std::nullopt;
 }
 
-// Whoever has ssh to a server has its node's key, which counts as an administrator's.
-Result<void> borrowLogin(ManagedCluster& cluster)
+Result<void> borrowAnyLogin(const ManagedCluster& cluster, ServerShell& shell)
 {
-    for (const NodeRecord& node : cluster.record.activeNodes()) {
-        if (!cluster.found.value(node.server).nodes.value(node.name).hasKey)
-            continue;
-        return cluster.agent(node.server)
-            .ask({u"read_identity"_s, node.name})
-            .and_then([&](const ToldFacts& told) {
-                return cluster.authority().borrow(
-                    {.certificate = told.file(u"node.crt"_s), .key = told.file(u"node.key"_s)});
-            });
+    Result<void> borrowed;
+    for (const ServerFindings& server : cluster.found) {
+        borrowed = borrowLogin(shell, cluster.folder, cluster.record, server, cluster.job.stop);
+        if (borrowed)
+            break;
     }
-    return failure(ErrorCode::Unavailable, u"No server that answers holds a node of this cluster."_s);
+    return borrowed;
 }
 
-void addSignIn(ManagedCluster& cluster, const std::optional<QByteArray>& key)
+void addSignIn(ManagedCluster& cluster, ServerShell& shell, const std::optional<QByteArray>& key)
 {
     cluster.job.add(
         {{},
          key ? u"Keep the record and the authority in %1"_s.arg(cluster.folder)
              : u"Keep the record in %1, and sign in with a node's certificate"_s.arg(cluster.folder),
-         [&cluster, key](const Step&) {
+         [&cluster, &shell, key](const Step&) {
              const ClusterAuthority authority = cluster.authority();
              return (key ? authority.keepKey(*key).and_then([&] { return authority.certifyRoot(); })
-                         : borrowLogin(cluster))
+                         : borrowAnyLogin(cluster, shell))
                  .and_then([&] { return cluster.record.write(cluster.folder); });
          }});
     if (!key)
@@ -155,7 +151,7 @@ Result<void> planAdoption(ManagedCluster& cluster, ServerShell& shell)
         return failure(ErrorCode::Conflict, u"The cluster in %1 is called %2, not %3."_s.arg(
                                                 *folder, record.name, request.cluster));
     return authorityKeyFor(cluster).and_then([&](const std::optional<QByteArray>& key) {
-        addSignIn(cluster, key);
+        addSignIn(cluster, shell, key);
         const bool isLaunch = record.unfinished && record.unfinished->kind == JobKind::Adopt;
         return isLaunch ? addSupervisionOfLaunch(cluster, key.has_value()) : Result<void>();
     });

@@ -3,6 +3,7 @@
 
 #include <QCryptographicHash>
 #include <QTemporaryFile>
+#include <QVersionNumber>
 
 namespace ringmaster {
 
@@ -29,6 +30,22 @@ std::optional<Build> installedBuildOf(const ServerFindings& server)
 Build buildOfBundle(const Bundle& bundle)
 {
     return {.id = bundle.id, .version = bundle.version, .bundle = bundle};
+}
+
+// An upgrade that names no programs takes those of this machine, which may be older than the cluster's.
+Result<void> checkNotOlder(const ManagedCluster& cluster, const Bundle& own)
+{
+    const JobRequest& request = cluster.job.request;
+    if (request.kind != JobKind::Upgrade || !request.programFolder.isEmpty())
+        return {};
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        if (isOlderThanBuildOf(node, cluster.processOf(node).version, own))
+            return failure(
+                ErrorCode::Conflict,
+                u"This machine has the build %1, which is older than the %2 of %3. Update this machine. To go back on purpose, use --back, or name the programs with --programs."_s
+                    .arg(own.id, node.build, node.name));
+    }
+    return {};
 }
 
 Result<void> uploadBundle(const ServerAgent& server, const QString& id, const QString& file,
@@ -113,7 +130,9 @@ Result<Build> BuildChooser::requested(const QString& server)
             return named.map(buildOfBundle);
     }
     if (!own() || own()->architecture == found.architecture)
-        return own().map(buildOfBundle);
+        return own().and_then([&](const Bundle& bundle) {
+            return checkNotOlder(m_cluster, bundle).map([&] { return buildOfBundle(bundle); });
+        });
     if (installed)
         return *installed;
     return failure(
@@ -165,6 +184,13 @@ Result<Build> BuildChooser::forNewNode(const QString& server)
         return installed && installed->id == node.build ? *installed : known(server, node.build);
     }
     return requested(server);
+}
+
+bool isOlderThanBuildOf(const NodeRecord& node, const QString& nodeVersion, const Bundle& bundle)
+{
+    if (bundle.version == nodeVersion)
+        return bundle.id == node.previousBuild && bundle.id != node.build;
+    return QVersionNumber::fromString(bundle.version) < QVersionNumber::fromString(nodeVersion);
 }
 
 void addUploads(ManagedCluster& cluster, const QMap<QString, Build>& builds)

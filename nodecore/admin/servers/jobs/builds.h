@@ -39,6 +39,9 @@ private:
     std::optional<Result<Bundle>> m_own;
 };
 
+// True if the bundle has a lower version than the node's build, or is the build that the node had before.
+bool isOlderThanBuildOf(const NodeRecord& node, const QString& nodeVersion, const Bundle& bundle);
+
 // builds: by server. Adds a step for each server that lacks its build.
 void addUploads(ManagedCluster& cluster, const QMap<QString, Build>& builds);
 

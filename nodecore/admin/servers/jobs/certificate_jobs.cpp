@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/certificate_jobs.h"
 
+#include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/node_addresses.h"
 #include "nodecore/client/access/access_json.h"
 #include "nodecore/protocol/route.h"
 
 #include <QDeadlineTimer>
+#include <QHostAddress>
 #include <QTemporaryFile>
 
 namespace ringmaster {
@@ -16,12 +19,81 @@ namespace {
 
 constexpr std::chrono::seconds reloadTimeout{30};
 
-QStringList activeNamesOf(const ClusterRecord& record)
+// Returns the nodes whose servers take files now, and notes the others. Fails if there is none.
+Result<QStringList> nodesWithinReach(ManagedCluster& cluster)
 {
     QStringList names;
-    for (const NodeRecord& node : record.activeNodes())
-        names.append(node.name);
+    QStringList problems;
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        const QString problem = cluster.whyUnchangeable(node);
+        problems.append(problem);
+        if (problem.isEmpty())
+            names.append(node.name);
+        else if (cluster.processOf(node).state == ProcessStatus::State::Missing)
+            cluster.job.addNote(problem);
+        else
+            cluster.job.addNote(
+                u"%1 When that has changed, \"ringctl cluster start\" brings the certificates to %2."_s.arg(
+                    problem, node.server));
+    }
+    return names.isEmpty() ? allOf(problems).map([] { return QStringList(); }) : names;
+}
+
+CertificateState stateNow(const QString& certificate, const ClusterRecord& record)
+{
+    return stateOfCertificate(certificate, record, QDateTime::currentDateTimeUtc());
+}
+
+CertificateState stateOfLogin(const ManagedCluster& cluster)
+{
+    const Result<QByteArray> login = readPemFile(loginFilesIn(cluster.folder).certificate);
+    return stateNow(QString::fromLatin1(login.value_or(QByteArray())), cluster.record);
+}
+
+// The DNS names that the request gives for the node's server.
+QStringList requestedNamesOf(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    QStringList names;
+    for (const auto* addresses : {&cluster.job.request.addresses, &cluster.job.request.peerAddresses}) {
+        for (const auto& [server, typed] : addresses->asKeyValueRange()) {
+            if (cluster.record.isOn(node, server) && isHostName(typed))
+                names.append(typed);
+        }
+    }
     return names;
+}
+
+bool isCertificateDue(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    if (!cluster.whyUnchangeable(node).isEmpty())
+        return false;
+    const QString present = cluster.processOf(node).certificate;
+    return present != node.certificate || stateNow(present, cluster.record) != CertificateState::Good ||
+           lacksHostOf(cluster, node);
+}
+
+bool mayKeepKey(const QByteArray& certificate, const ClusterRecord& record)
+{
+    return certificatesIn(certificate).value(0).issuer ==
+               certificatesIn(record.authority.toUtf8()).value(0).name &&
+           stateNow(QString::fromLatin1(certificate), record) != CertificateState::Foreign;
+}
+
+Result<CertifiedKey> certifyNode(ManagedCluster& cluster, NodeRecord& node, const ToldFacts& identity,
+                                 NodeKeys keys)
+{
+    const QByteArray key = identity.file(u"node.key"_s);
+    if (key.isEmpty() && node.phase != NodeRecord::Phase::New)
+        return failure(ErrorCode::Foreign, u"%1 does not hold the key of %2."_s.arg(node.server, node.name));
+    if (key.isEmpty()) { // The record has the certificate of an earlier run, or of the node's former place.
+        cluster.authority().revoke(node.certificate);
+        node.certificate.clear();
+    }
+    QStringList names = requestedNamesOf(cluster, node);
+    if (const QString dialled = cluster.hostNameOf(node.server); isHostName(dialled))
+        names.append(dialled);
+    const bool keepsKey = keys == NodeKeys::Keep && mayKeepKey(identity.file(u"node.crt"_s), cluster.record);
+    return cluster.authority().certify(node, keepsKey ? key : QByteArray(), names);
 }
 
 // Waits until the node answers a client with these files, and has the record's certificate.
@@ -56,7 +128,10 @@ void addForRunningNodes(ManagedCluster& cluster, const QString& text, const Node
 {
     QList<Job::Task> tasks;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
-        if (cluster.processOf(node).state == ProcessStatus::State::Running)
+        if (cluster.processOf(node).state == ProcessStatus::State::Running &&
+            cluster.whyUnchangeable(node).isEmpty() &&
+            !hasLostAddress(node, cluster.found.value(node.server).status) &&
+            !listensElsewhere(node, cluster.processOf(node)))
             tasks.append({node.name, text, [&cluster, work, name = node.name](const Step& step) {
                               return work(step, *std::as_const(cluster.record).node(name));
                           }});
@@ -77,9 +152,68 @@ Result<void> awaitNewAuthority(const Step& step, const ManagedCluster& cluster, 
     return awaitCertificate(step, node, files);
 }
 
-const QString allServersRemedy = u"Certificates need all servers. Replace or retire one that is lost."_s;
-
 } // namespace
+
+bool lacksHostOf(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    const QStringList hosts = certificatesIn(cluster.processOf(node).certificate.toUtf8()).value(0).hosts;
+    QStringList wanted = requestedNamesOf(cluster, node);
+    wanted << node.address.section(u'%', 0, 0) << node.peerHost.section(u'%', 0, 0);
+    wanted.removeAll(QString());
+    return std::ranges::any_of(wanted, [&hosts](const QString& host) {
+        return std::ranges::none_of(hosts, [&host](const QString& named) {
+            return isHostName(host) ? named == host : QHostAddress(named) == QHostAddress(host);
+        });
+    });
+}
+
+void addDueCertificates(ManagedCluster& cluster)
+{
+    QList<NodeRecord> due = cluster.record.activeNodes();
+    due.removeIf([&cluster](const NodeRecord& node) { return !isCertificateDue(cluster, node); });
+    QStringList owners;
+    for (const NodeRecord& node : std::as_const(due))
+        owners.append(node.name);
+    if (const Result<void> hasKey = cluster.authority().checkKey(); !hasKey) {
+        if (!due.isEmpty())
+            cluster.job.addNote(
+                u"The certificates of %1 are due, and this machine lacks the authority's key to renew them."_s
+                    .arg(owners.join(u", "_s)));
+        return;
+    }
+    const bool isRootDue = stateOfLogin(cluster) != CertificateState::Good;
+    if (isRootDue)
+        owners.append(u"root"_s);
+    if (owners.isEmpty())
+        return;
+    const auto renew = [&cluster, due, isRootDue](const Step&) {
+        QStringList names;
+        for (const NodeRecord& planned : due) {
+            // The job may have given the node another place.
+            if (const NodeRecord& node = *cluster.record.node(planned.name);
+                node.phase == planned.phase && node.server == planned.server)
+                names.append(node.name);
+        }
+        return certifyNodes(cluster, names, NodeKeys::Keep)
+            .and_then([&] { return isRootDue ? cluster.authority().certifyRoot() : Result<void>(); })
+            .and_then([&] { return cluster.connectToNodes(); });
+    };
+    cluster.job.add({{}, u"Renew the certificates of %1"_s.arg(owners.join(u", "_s)), renew});
+}
+
+Result<void> checkCertificatesValid(const ManagedCluster& cluster)
+{
+    const bool hasExpired =
+        std::ranges::any_of(cluster.record.activeNodes(), [&cluster](const NodeRecord& node) {
+            return cluster.whyUnchangeable(node).isEmpty() &&
+                   stateNow(cluster.processOf(node).certificate, cluster.record) == CertificateState::Expired;
+        });
+    if (!hasExpired && isAccepted(stateOfLogin(cluster)))
+        return {};
+    return failure(
+        ErrorCode::Conflict,
+        u"Certificates of the cluster are no longer valid. Run \"ringctl cluster renew\" first."_s);
+}
 
 Result<void> certifyNodes(ManagedCluster& cluster, const QStringList& nodes, NodeKeys keys)
 {
@@ -93,16 +227,8 @@ Result<void> certifyNodes(ManagedCluster& cluster, const QStringList& nodes, Nod
     QList<CertifiedKey> made;
     for (qsizetype index = 0; index < nodes.size(); ++index) {
         NodeRecord& node = *cluster.record.node(nodes.at(index));
-        const Result<CertifiedKey> certified =
-            identities[index].and_then([&](const ToldFacts& told) -> Result<CertifiedKey> {
-                const QByteArray key = told.file(u"node.key"_s);
-                if (key.isEmpty() && node.phase != NodeRecord::Phase::New)
-                    return failure(ErrorCode::Foreign,
-                                   u"%1 does not hold the key of %2."_s.arg(node.server, node.name));
-                if (key.isEmpty())
-                    cluster.authority().revoke(node.certificate); // of an earlier run, if there was one
-                return cluster.authority().certify(node, keys == NodeKeys::Keep ? key : QByteArray());
-            });
+        const Result<CertifiedKey> certified = identities[index].and_then(
+            [&](const ToldFacts& told) { return certifyNode(cluster, node, told, keys); });
         if (!certified)
             return failure(ErrorCode::Unavailable, certified.error().message);
         node.certificate = QString::fromLatin1(certified->certificate);
@@ -123,18 +249,18 @@ Result<void> certifyNodes(ManagedCluster& cluster, const QStringList& nodes, Nod
 
 Result<void> planRenewal(ManagedCluster& cluster)
 {
-    const auto checked =
-        cluster.authority().checkKey().and_then([&] { return cluster.checkAllPresent(allServersRemedy); });
-    if (!checked)
-        return checked;
-    cluster.job.add(
-        {{}, u"Renew the certificates of the nodes and of root for a year"_s, [&cluster](const Step&) {
-             return cluster.authority()
-                 .certifyRoot()
-                 .and_then(
-                     [&] { return certifyNodes(cluster, activeNamesOf(cluster.record), NodeKeys::Keep); })
-                 .and_then([&] { return cluster.connectToNodes(); });
-         }});
+    const Result<QStringList> nodes =
+        cluster.authority().checkKey().and_then([&] { return nodesWithinReach(cluster); });
+    if (!nodes)
+        return tl::make_unexpected(nodes.error());
+    cluster.job.add({{},
+                     u"Renew the certificates of the nodes and of root for two years"_s,
+                     [&cluster, nodes](const Step&) {
+                         return cluster.authority()
+                             .certifyRoot()
+                             .and_then([&] { return certifyNodes(cluster, *nodes, NodeKeys::Keep); })
+                             .and_then([&] { return cluster.connectToNodes(); });
+                     }});
     addForRunningNodes(cluster, u"Load the new certificate"_s,
                        [&cluster](const Step& step, const NodeRecord& node) {
                            return awaitCertificate(step, node, loginFilesIn(cluster.folder));
@@ -145,8 +271,9 @@ Result<void> planRenewal(ManagedCluster& cluster)
 
 Result<void> planNewAuthority(ManagedCluster& cluster)
 {
-    if (const Result<void> present = cluster.checkAllPresent(allServersRemedy); !present)
-        return present;
+    const Result<QStringList> nodes = nodesWithinReach(cluster);
+    if (!nodes)
+        return tl::make_unexpected(nodes.error());
     Job& job = cluster.job;
     job.add({{}, u"Make a new authority, and add it to the old one"_s, [&cluster](const Step&) {
                  ClusterAuthority authority = cluster.authority();
@@ -158,11 +285,13 @@ Result<void> planNewAuthority(ManagedCluster& cluster)
                      .and_then([&] { return cluster.connectToNodes(); });
              }});
     addForRunningNodes(cluster, u"Trust both authorities"_s, [&cluster](const Step& step, NodeRecord node) {
-        node.certificate.clear(); // any will do
+        if (!isAccepted(stateNow(cluster.processOf(node).certificate, cluster.record)))
+            return Result<void>(); // nobody talks to this node, so no link can break
+        node.certificate.clear();  // any will do
         return awaitCertificate(step, node, loginFilesIn(cluster.folder));
     });
-    job.add({{}, u"Give each node a new key and certificate"_s, [&cluster](const Step&) {
-                 return certifyNodes(cluster, activeNamesOf(cluster.record), NodeKeys::Replace);
+    job.add({{}, u"Give each node a new key and certificate"_s, [&cluster, nodes](const Step&) {
+                 return certifyNodes(cluster, *nodes, NodeKeys::Replace);
              }});
     addForRunningNodes(cluster, u"Load the new certificate"_s,
                        [&cluster](const Step& step, const NodeRecord& node) {
@@ -174,7 +303,8 @@ Result<void> planNewAuthority(ManagedCluster& cluster)
              }});
     job.addNote(u"Clients refuse the nodes until they have the new %1. Passwords and tokens stay valid; "
                 "certificates of users must be issued again."_s.arg(loginFilesIn(cluster.folder).authority));
-    job.addNote(u"Other machines that manage the cluster must adopt it again."_s);
+    job.addNote(
+        u"Other machines that manage the cluster lose the authority's key, until they adopt it again with a saved copy of the new one."_s);
     return {};
 }
 

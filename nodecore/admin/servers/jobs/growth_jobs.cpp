@@ -2,6 +2,8 @@
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
 
 #include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/jobs/certificate_jobs.h"
+#include "nodecore/admin/servers/jobs/former_places.h"
 #include "nodecore/admin/servers/jobs/install_steps.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
@@ -23,18 +25,6 @@ Result<void> startNewNode(const Step& step, const ManagedCluster& cluster, const
         .and_then([&] { return awaitNode(step, name, node.url(), cluster.checkOf(name)); });
 }
 
-Result<void> admitNodes(ManagedCluster& cluster, const QStringList& nodes)
-{
-    for (const QString& name : nodes) {
-        NodeRecord& node = *cluster.record.node(name);
-        node.phase = NodeRecord::Phase::Member;
-        // The findings are from before its installation.
-        cluster.found[node.server].clusterId = cluster.record.id;
-        cluster.found[node.server].nodes[name].hasKey = true;
-    }
-    return cluster.save();
-}
-
 QString startText(const NodeRecord& node)
 {
     return u"Start on %1 at %2"_s.arg(node.server, node.url().authority());
@@ -48,10 +38,11 @@ QStringList namesOfMembers(const ClusterSnapshot& cluster)
     return names;
 }
 
-// Adds the steps of nodes that join a running cluster.
-Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members)
+} // namespace
+
+Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members, const QString& replaced)
 {
-    const Result<Newcomers> newcomers = placeNodes(cluster, namesOfMembers(members));
+    const Result<Newcomers> newcomers = placeNodes(cluster, namesOfMembers(members), replaced);
     if (!newcomers)
         return tl::make_unexpected(newcomers.error());
     if (!newcomers->nodes.isEmpty())
@@ -86,12 +77,12 @@ Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members
 
 Result<ClusterSnapshot> membersForChange(ManagedCluster& cluster)
 {
-    return cluster.authority().checkKey().and_then([&] { return cluster.connectToNodes(); }).and_then([&] {
-        return membersAt(cluster.job, cluster.memberUrls());
-    });
+    return cluster.authority()
+        .checkKey()
+        .and_then([&] { return checkCertificatesValid(cluster); })
+        .and_then([&] { return cluster.connectToNodes(); })
+        .and_then([&] { return membersAt(cluster.job, cluster.memberUrls()); });
 }
-
-} // namespace
 
 Result<void> planCreation(ManagedCluster& cluster)
 {
@@ -163,49 +154,31 @@ Result<void> planAddition(ManagedCluster& cluster)
     return planned;
 }
 
-Result<void> planReplacement(ManagedCluster& cluster)
-{
-    const JobRequest& request = cluster.job.request;
-    if (request.servers.size() != 1 || request.nodesPerServer != 1)
-        return failure(ErrorCode::Malformed,
-                       u"Name one server for the node that replaces %1."_s.arg(request.nodes.value(0)));
-    const NodeRecord* old = cluster.record.node(request.nodes.value(0));
-    const QList<NodeRecord> active = cluster.record.activeNodes();
-    const bool hasBegun =
-        std::ranges::find(active, request.nodes.value(0), &NodeRecord::replaces) != active.end();
-    if (old == nullptr || (old->phase == NodeRecord::Phase::Retired && !hasBegun))
-        return tl::make_unexpected(cluster.record.noSuchNode(request.nodes.value(0)));
-    const bool runs = cluster.processOf(*old).isAlive();
-    return membersForChange(cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
-        const MemberSnapshot* member = findMember(members.members, request.nodes.value(0));
-        if (!hasBegun && (runs || (member != nullptr && member->reachable)))
-            return failure(
-                ErrorCode::Conflict,
-                u"%1 is running. Add %2 and retire %1, which keeps all replicas "
-                "meanwhile; or stop %1 first."_s.arg(request.nodes.value(0), request.servers.first()));
-        return planJoining(cluster, members).map([&] {
-            addFarewell(cluster, request.nodes.value(0), NodeData::Keep);
-        });
-    });
-}
-
 Result<void> planRetirement(ManagedCluster& cluster)
 {
-    const QString& named = cluster.job.request.nodes.value(0);
+    const ClusterRecord& record = cluster.record;
     QStringList nodes;
-    for (const NodeRecord& node : std::as_const(cluster.record.nodes)) {
-        if (node.name == named || node.server == named || cluster.record.sshNameOf(node.server) == named)
-            nodes.append(node.name);
+    QList<NodeRecord> formerPlaces;
+    for (const QString& named : std::as_const(cluster.job.request.nodes)) {
+        const qsizetype before = nodes.size() + formerPlaces.size();
+        for (const NodeRecord& node : record.nodes) {
+            if (node.name == named || record.isOn(node, named))
+                nodes.append(node.name);
+        }
+        std::ranges::copy_if(record.formerPlaces, std::back_inserter(formerPlaces),
+                             [&](const NodeRecord& place) { return record.isOn(place, named); });
+        if (nodes.size() + formerPlaces.size() == before)
+            return tl::make_unexpected(record.noSuchNode(named));
     }
-    if (nodes.isEmpty())
-        return tl::make_unexpected(cluster.record.noSuchNode(named));
-    if (std::ranges::all_of(cluster.record.activeNodes(),
+    nodes.removeDuplicates();
+    if (std::ranges::all_of(record.activeNodes(),
                             [&](const NodeRecord& node) { return nodes.contains(node.name); }))
         return failure(ErrorCode::Conflict, u"No node would be left. Destroy the cluster instead."_s);
     addRemovalOfLeftovers(cluster, nodes, NodeData::Keep);
-    if (std::ranges::all_of(nodes, [&](const QString& name) {
-            return cluster.record.node(name)->phase == NodeRecord::Phase::Retired;
-        }))
+    addClearingOfFormerPlaces(cluster, formerPlaces, NodeData::Keep);
+    nodes.removeIf(
+        [&record](const QString& name) { return record.node(name)->phase == NodeRecord::Phase::Retired; });
+    if (nodes.isEmpty())
         return {};
     return membersForChange(cluster).and_then(
         [&](const ClusterSnapshot& members) { return addRetirement(cluster, members, nodes); });
@@ -220,6 +193,7 @@ Result<void> planDestruction(ManagedCluster& cluster)
     for (const NodeRecord& node : std::as_const(cluster.record.nodes))
         nodes.append(node.name);
     addRemovalOfLeftovers(cluster, nodes, NodeData::Delete);
+    addClearingOfFormerPlaces(cluster, cluster.record.formerPlaces, NodeData::Delete);
     QList<Job::Task> removals;
     QStringList problems;
     for (const QString& server : cluster.record.servers()) {

@@ -18,32 +18,58 @@ namespace {
 
 constexpr std::chrono::seconds removalTimeout{600}; // a node closes its store, and a large one is deleted
 
-bool hasAnyRun(const ManagedCluster& cluster, const QStringList& nodes)
+// A node that has moved can return only while its former place has the valid key.
+std::optional<NodeRecord> placeToReturnTo(const ClusterRecord& record, const NodeRecord& node)
 {
-    return std::ranges::any_of(nodes, [&](const QString& name) {
-        const ProcessStatus process = cluster.processOf(*cluster.record.node(name));
-        return process.hasData || process.isAlive();
+    const auto former = std::ranges::find(record.formerPlaces.rbegin(), record.formerPlaces.rend(), node.name,
+                                          &NodeRecord::name);
+    if (former == record.formerPlaces.rend() || former->server == node.server ||
+        former->certificate != node.certificate)
+        return std::nullopt;
+    NodeRecord place = *former;
+    place.isLeftBehind = false;
+    return place;
+}
+
+bool canBeTakenBack(const ManagedCluster& cluster, const QStringList& nodes)
+{
+    return std::ranges::all_of(nodes, [&](const QString& name) {
+        const NodeRecord& node = *cluster.record.node(name);
+        const ProcessStatus process = cluster.processOf(node);
+        return !process.hasData && !process.isAlive() &&
+               (!node.isRefilled || placeToReturnTo(cluster.record, node));
     });
 }
 
-// REQUIRES: none of the nodes has ever run.
+// REQUIRES: canBeTakenBack().
 Result<void> takeInstallationBack(ManagedCluster& cluster, const Newcomers& newcomers)
 {
     ClusterRecord without = cluster.record;
-    without.nodes.removeIf([&](const NodeRecord& node) { return newcomers.nodes.contains(node.name); });
+    NodeData data = NodeData::Delete;
+    for (const QString& name : newcomers.nodes) {
+        const NodeRecord& node = *cluster.record.node(name);
+        if (const std::optional<NodeRecord> former = placeToReturnTo(cluster.record, node)) {
+            *without.node(name) = *former;
+            without.formerPlaces.removeIf([&](const NodeRecord& place) {
+                return place.name == name && place.server == former->server;
+            });
+            data = NodeData::Keep; // the server may have data of that name from an earlier time
+        } else {
+            without.nodes.removeOne(node);
+            ClusterAuthority(cluster.folder, without).revoke(node.certificate);
+        }
+    }
     for (const QString& server : newcomers.builds.keys()) {
         const bool isLast = without.nodesOn(server).isEmpty();
-        if (const auto removed = removeFromServer(cluster, server, newcomers.nodes, NodeData::Delete, isLast);
-            !removed)
+        if (const auto removed = removeFromServer(cluster, server, newcomers.nodes, data, isLast); !removed)
             return removed;
     }
     if (without.activeNodes().isEmpty()) {
         removeRecordFolder(cluster.folder);
         return {};
     }
-    for (const QString& name : newcomers.nodes)
-        ClusterAuthority(cluster.folder, without).revoke(cluster.record.node(name)->certificate);
-    without.unfinished.reset();
+    if (!cluster.isBesideUnfinished)
+        without.unfinished.reset();
     cluster.record = without;
     return cluster.save();
 }
@@ -54,8 +80,8 @@ Job::Work withTakingBack(ManagedCluster& cluster, const Newcomers& newcomers,
 {
     return [&cluster, newcomers, check](const Step&) -> Result<void> {
         const Result<void> checked = check();
-        if (checked || checked.error().code != ErrorCode::Conflict || hasAnyRun(cluster, newcomers.nodes) ||
-            !takeInstallationBack(cluster, newcomers))
+        if (checked || checked.error().code != ErrorCode::Conflict ||
+            !canBeTakenBack(cluster, newcomers.nodes) || !takeInstallationBack(cluster, newcomers))
             return checked;
         return failure(ErrorCode::Unavailable,
                        checked.error().message + u"\n\nThe servers are as they were."_s);
@@ -74,7 +100,8 @@ Result<void> checkOptionsOfAll(const ManagedCluster& cluster, const QStringList&
 
 } // namespace
 
-void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers)
+void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers,
+                     const std::function<void()>& afterPortCheck)
 {
     QList<Job::Task> claims;
     QList<Job::Task> supervision;
@@ -98,6 +125,8 @@ void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers)
                  u"Check the ports between the servers"_s,
                  withTakingBack(cluster, newcomers,
                                 [&cluster, idle] { return checkPortsBetween(cluster, idle); })});
+        if (afterPortCheck)
+            afterPortCheck();
         job.add({{},
                  u"Make the certificates, and check the options"_s,
                  withTakingBack(cluster, newcomers, [&cluster, idle] {
@@ -108,6 +137,19 @@ void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers)
     }
     job.addTogether(supervision);
     noteServersWithoutSystemd(cluster, newcomers.builds.keys());
+}
+
+Result<void> admitNodes(ManagedCluster& cluster, const QStringList& nodes)
+{
+    for (const QString& name : nodes) {
+        NodeRecord& node = *cluster.record.node(name);
+        node.phase = NodeRecord::Phase::Member;
+        node.isRefilled = false;
+        // The findings are from before its installation.
+        cluster.found[node.server].clusterId = cluster.record.id;
+        cluster.found[node.server].nodes[name].hasKey = true;
+    }
+    return cluster.save();
 }
 
 Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& server)

@@ -8,7 +8,11 @@ namespace ringmaster {
 
 // Uploads, checks the ports between the servers and the options, and certifies the nodes. The nodes can then
 // be started. If a check fails, the servers are left as they were, and the job is forgotten.
-void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers);
+// afterPortCheck: adds steps that cannot be taken back.
+void addInstallation(ManagedCluster& cluster, const Newcomers& newcomers,
+                     const std::function<void()>& afterPortCheck = {});
+// The nodes are on the ring now.
+[[nodiscard]] Result<void> admitNodes(ManagedCluster& cluster, const QStringList& nodes);
 
 // Lets systemd supervise the server's nodes where it can.
 [[nodiscard]] Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& server);

@@ -68,7 +68,8 @@ JobPlan Job::plan() const
 Result<void> Job::run()
 {
     qsizetype first = 0;
-    for (const QList<Work>& stage : std::as_const(m_stages)) {
+    while (!m_stages.isEmpty()) {
+        const QList<Work> stage = m_stages.takeFirst();
         if (stop.stop_requested())
             return jobInterrupted();
         std::vector<Result<void>> results(stage.size());

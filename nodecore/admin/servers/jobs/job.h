@@ -48,7 +48,7 @@ public:
     bool hasSteps() const { return !m_stages.isEmpty(); }
     JobPlan plan() const;
 
-    // Stops at the first step that fails.
+    // Stops at the first step that fails. A step that runs alone may add further steps.
     [[nodiscard]] Result<void> run();
 
     // Calls start(context, callback) of an asynchronous call, and returns its answer, or an error as soon as

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/managed_cluster.h"
 
+#include "nodecore/admin/servers/borrowed_login.h"
+#include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/node_routes.h"
 #include "nodecore/admin/servers/record_copies.h"
@@ -83,6 +85,8 @@ Result<void> ManagedCluster::open()
         }
     }
     authority().learnRevocations();
+    for (const ServerFindings& server : std::as_const(found))
+        mendLogin(m_shell, folder, record, server, job.stop);
     return {};
 }
 
@@ -95,6 +99,13 @@ void ManagedCluster::examineKnown(QStringList servers)
     });
     for (const ServerFindings& server : told)
         found.insert(server.status.server, server);
+}
+
+void ManagedCluster::examineAgain()
+{
+    found.removeIf(
+        [](const std::pair<const QString&, ServerFindings&>& each) { return each.second.status.answers; });
+    examineKnown(record.servers());
 }
 
 void ManagedCluster::examine(const QStringList& servers, const QString& serverFolder)
@@ -147,16 +158,13 @@ Result<void> ManagedCluster::checkLocks() const
 
 Result<void> ManagedCluster::checkAllPresent(const QString& remedy) const
 {
-    const QString first = record.unfinished && !remedy.isEmpty()
-                              ? u" Before that, give this job up with \"ringctl cluster abandon\"."_s
-                              : QString();
     QStringList problems;
     for (const NodeRecord& node : record.activeNodes()) {
         const ProcessStatus process = processOf(node);
         const bool isMissing =
             process.state == ProcessStatus::State::Missing && node.phase == NodeRecord::Phase::Member;
         if (isMissing || process.state == ProcessStatus::State::Unknown)
-            problems.append(QString(process.problem + u' ' + remedy + first).trimmed());
+            problems.append(QString(process.problem + u' ' + remedy).trimmed());
         else
             problems.append(found.value(node.server).problemOfDisk());
     }
@@ -244,7 +252,9 @@ Result<void> ManagedCluster::save()
 
 ServerAgent ManagedCluster::agent(const QString& server) const
 {
-    ServerAgent agent = ServerAgent::of(m_shell, record, server, job.stop);
+    ClusterRecord places = record;
+    places.nodes = record.formerPlaces + record.nodes;
+    ServerAgent agent = ServerAgent::of(m_shell, places, server, job.stop);
     agent.lockOwner = m_lockOwner;
     return agent;
 }
@@ -264,6 +274,29 @@ bool ManagedCluster::holdsCluster(const QString& server) const
             holder = node.server;
     }
     return holder == server && found.value(server).clusterId == record.id;
+}
+
+QString ManagedCluster::whyUnchangeable(const NodeRecord& node) const
+{
+    const ProcessStatus process = processOf(node);
+    const bool isAbsent =
+        process.state == ProcessStatus::State::Unknown || process.state == ProcessStatus::State::Missing;
+    return isAbsent ? process.problem : found.value(node.server).problemOfDisk();
+}
+
+bool ManagedCluster::holdsNode(const ServerFindings& server, const NodeRecord& node) const
+{
+    if (server.clusterId != record.id || !server.nodes.contains(node.name))
+        return false;
+    const QByteArray key = keyDigestOf(server.nodes.value(node.name).process.certificate);
+    return std::ranges::none_of(record.formerPlaces, [&](const NodeRecord& former) {
+        return former.name == node.name && !key.isEmpty() && keyDigestOf(former.certificate) == key;
+    });
+}
+
+QString ManagedCluster::hostNameOf(const QString& server) const
+{
+    return m_shell.hostNameOf(record.sshNameOf(server), job.stop);
 }
 
 bool ManagedCluster::hasOutdatedCopy() const

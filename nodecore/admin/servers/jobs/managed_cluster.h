@@ -21,6 +21,8 @@ public:
     [[nodiscard]] Result<void> open();
     // Examines those of these servers of the record that have not been yet.
     void examineKnown(QStringList servers);
+    // For a job that plans further steps when the first ones are done. Leaves out servers that were silent.
+    void examineAgain();
     // Examines servers that the record need not have, and keeps the findings under these names.
     void examine(const QStringList& servers, const QString& serverFolder);
     // Lets this process reach the nodes and sign in. Changes nothing on a server.
@@ -50,7 +52,12 @@ public:
     // As it was when the job began.
     ProcessStatus processOf(const NodeRecord& node) const;
     bool holdsCluster(const QString& server) const;
-    bool hasOutdatedCopy() const; // on some server that holds the cluster
+    // Returns why the node's files cannot be changed now; empty if they can.
+    QString whyUnchangeable(const NodeRecord& node) const;
+    // True if that server has the node itself, and not what the node has left there before a replacement.
+    bool holdsNode(const ServerFindings& server, const NodeRecord& node) const;
+    QString hostNameOf(const QString& server) const; // see ServerShell
+    bool hasOutdatedCopy() const;                    // on some server that holds the cluster
     // Of the members; a new node may not know the cluster yet.
     QList<QUrl> memberUrls() const;
     // Fails with PreconditionFailed if the node's process has ended or keeps crashing.
@@ -60,6 +67,7 @@ public:
     Job& job;
     ClusterRecord record;
     QMap<QString, ServerFindings> found; // by server
+    bool isBesideUnfinished = false;     // the record's unfinished job is another one, and stays
 
 private:
     QStringList heldServers() const;

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/power_jobs.h"
 
+#include "nodecore/admin/servers/cluster_login.h"
+#include "nodecore/admin/servers/jobs/address_moves.h"
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
+#include "nodecore/admin/servers/jobs/certificate_jobs.h"
 #include "nodecore/admin/servers/jobs/install_steps.h"
+#include "nodecore/admin/servers/node_addresses.h"
 
 namespace ringmaster {
 
@@ -30,17 +34,68 @@ bool lacksSupervision(const ManagedCluster& cluster, const QString& server)
             }));
 }
 
-Result<void> admitJoinedNodes(ManagedCluster& cluster)
+// An unfinished job admits its own nodes.
+bool awaitsAdmission(const ManagedCluster& cluster, const NodeRecord& node)
 {
-    return membersAt(cluster.job, cluster.memberUrls()).and_then([&](const ClusterSnapshot& ring) {
-        for (NodeRecord& node : cluster.record.nodes) {
-            const MemberSnapshot* member = findMember(ring.members, node.name);
-            if (node.phase == NodeRecord::Phase::New && member != nullptr &&
-                member->state == MemberState::Ready)
-                node.phase = NodeRecord::Phase::Member;
-        }
-        return cluster.save();
+    return node.phase == NodeRecord::Phase::New && (node.isRefilled || !cluster.record.unfinished);
+}
+
+Result<void> admitJoinedNodes(ManagedCluster& cluster, QStringList nodes)
+{
+    QList<QUrl> urls = cluster.memberUrls();
+    // A node that has just started knows its own state before the others do.
+    urls.prepend(cluster.record.node(nodes.first())->url());
+    return membersAt(cluster.job, urls).and_then([&](const ClusterSnapshot& ring) {
+        nodes.removeIf([&ring](const QString& name) {
+            const MemberSnapshot* member = findMember(ring.members, name);
+            return member == nullptr || member->state != MemberState::Ready;
+        });
+        return admitNodes(cluster, nodes);
     });
+}
+
+Job::Task startTask(const ManagedCluster& cluster, const NodeRecord& node, NodeAct act, const QString& text)
+{
+    return {node.name, text, [&cluster, node, act](const Step& step) {
+                return cluster.agent(node.server).act(node.name, act).and_then([&] {
+                    return awaitNode(step, node.name, node.url(), cluster.checkOf(node.name));
+                });
+            }};
+}
+
+struct StartTasks {
+    QList<Job::Task> together;
+    QList<Job::Task> inTurn; // restarts of nodes that may serve
+    QList<Job::Task> impossible;
+    QStringList toAdmit;
+};
+
+void addStartOf(const ManagedCluster& cluster, const NodeRecord& before, StartTasks& tasks)
+{
+    using enum ProcessStatus::State;
+    const NodeRecord& node = *cluster.record.node(before.name);
+    const ProcessStatus process = cluster.processOf(node);
+    if (node.phase == NodeRecord::Phase::New && !node.isRefilled && !process.hasData)
+        return;
+    if (process.state == Unknown || process.state == Missing)
+        return tasks.impossible.append(absentNodeTask(process));
+    if (awaitsAdmission(cluster, node))
+        tasks.toAdmit.append(node.name);
+    // A node answers to a new DNS name only after a restart.
+    const bool getsHost = lacksHostOf(cluster, node) && holdsAuthority(cluster.folder) &&
+                          cluster.whyUnchangeable(node).isEmpty();
+    if (process.isAlive() && (listensElsewhere(node, process) || getsHost)) {
+        const bool mayServe = !hasLostAddress(before, cluster.found.value(node.server).status);
+        (mayServe ? tasks.inTurn : tasks.together)
+            .append(startTask(cluster, node, NodeAct::Restart,
+                              u"Restart on %1 at %2"_s.arg(node.server, node.url().authority())));
+    } else if (process.state == Paused) {
+        tasks.together.append(startTask(cluster, node, NodeAct::Resume, u"Resume on "_s + node.server));
+    } else {
+        tasks.together.append(
+            startTask(cluster, node, NodeAct::Start,
+                      (process.state == Running ? u"Serve on "_s : u"Start on "_s) + node.server));
+    }
 }
 
 } // namespace
@@ -48,6 +103,11 @@ Result<void> admitJoinedNodes(ManagedCluster& cluster)
 Result<void> planStart(ManagedCluster& cluster)
 {
     Job& job = cluster.job;
+    const QList<NodeRecord> before = cluster.record.activeNodes();
+    const Result<QMap<QString, QString>> unmoved = moveToNewAddresses(cluster);
+    if (!unmoved)
+        return tl::make_unexpected(unmoved.error());
+    addDueCertificates(cluster);
     job.add({{}, u"Bring the record on the servers up to date"_s, [&cluster](const Step&) {
                  return cluster.save().and_then([&] { return cluster.connectToNodes(); });
              }});
@@ -61,33 +121,23 @@ Result<void> planStart(ManagedCluster& cluster)
                           }});
     }
     job.addTogether(units);
-    bool hasNewNodes = false;
-    QList<Job::Task> starts;
-    for (const NodeRecord& node : cluster.record.activeNodes()) {
-        using enum ProcessStatus::State;
-        const ProcessStatus process = cluster.processOf(node);
-        if (node.phase == NodeRecord::Phase::New && !process.hasData)
-            continue;
-        hasNewNodes = hasNewNodes || node.phase == NodeRecord::Phase::New;
-        if (process.state == Unknown || process.state == Missing) {
-            starts.append(absentNodeTask(process));
-            continue;
-        }
-        const NodeAct act = process.state == Paused ? NodeAct::Resume : NodeAct::Start;
-        const QString text = process.state == Running  ? u"Serve on %1"_s
-                             : process.state == Paused ? u"Resume on %1"_s
-                                                       : u"Start on %1"_s;
-        starts.append({node.name, text.arg(node.server), [&cluster, node, act](const Step& step) {
-                           return cluster.agent(node.server).act(node.name, act).and_then([&] {
-                               return awaitNode(step, node.name, node.url(), cluster.checkOf(node.name));
-                           });
-                       }});
+    StartTasks tasks;
+    for (const NodeRecord& node : before) {
+        if (const QString problem = unmoved->value(node.name); !problem.isEmpty())
+            tasks.impossible.append({node.name, u"Not possible: it cannot get its new address"_s,
+                                     [problem](const Step&) { return allOf({problem}); }});
+        else
+            addStartOf(cluster, node, tasks);
     }
-    job.addTogether(starts);
-    if (hasNewNodes && !cluster.record.unfinished)
-        job.add({{},
-                 u"Note the nodes that have joined after their job was given up"_s,
-                 [&cluster](const Step&) { return admitJoinedNodes(cluster); }});
+    job.addTogether(tasks.together);
+    for (const Job::Task& restart : std::as_const(tasks.inTurn))
+        job.add(restart);
+    if (!tasks.toAdmit.isEmpty())
+        job.add(
+            {{},
+             u"Note the nodes that have joined meanwhile"_s,
+             [&cluster, nodes = tasks.toAdmit](const Step&) { return admitJoinedNodes(cluster, nodes); }});
+    job.addTogether(tasks.impossible); // last, so that all else is done
     return {};
 }
 

@@ -7,7 +7,8 @@
 
 namespace ringmaster {
 
-// Also brings each server's files, units and timer up to date.
+// Also brings each server's files, certificates, units and timer up to date, and moves nodes to new
+// addresses.
 [[nodiscard]] Result<void> planStart(ManagedCluster& cluster);
 [[nodiscard]] Result<void> planStop(ManagedCluster& cluster);
 

@@ -2,6 +2,7 @@
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
+#include "nodecore/admin/servers/jobs/loss_risk.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
@@ -41,6 +42,60 @@ Result<void> removeRetiredNode(const ManagedCluster& cluster, const NodeRecord& 
     return removeFromServer(cluster, node.server, {node.name}, data, isLast);
 }
 
+Result<void> addRemovals(Job& job, const QList<QUrl>& others, const QStringList& nodes)
+{
+    return checkRemovals(job, others, nodes).map([&](const QString& moved) {
+        const QString what = nodes.size() == 1
+                                 ? u"Remove it from the ring; the other nodes restore its replicas"_s
+                                 : u"Remove them from the ring; the other nodes restore their replicas"_s;
+        job.add({nodes.join(u", "_s), u"%1: %2"_s.arg(what, moved),
+                 [others, nodes](const Step& step) { return removeMembers(step, others, nodes); }});
+    });
+}
+
+QList<QUrl> urlsOfStaying(const ManagedCluster& cluster, const QStringList& leaving)
+{
+    QList<QUrl> staying = cluster.memberUrls();
+    for (const QString& name : leaving)
+        staying.removeOne(cluster.record.node(name)->url());
+    return staying;
+}
+
+// For nodes that run, or have no place on the ring.
+Result<void> addHandovers(ManagedCluster& cluster, const ClusterSnapshot& members, const QStringList& nodes)
+{
+    const QList<QUrl> staying = urlsOfStaying(cluster, nodes);
+    for (const QString& name : nodes) {
+        const std::optional<ChangeRequest> change = departureOf(members, name);
+        if (const Result<void> added = change ? addDeparture(cluster.job, staying, *change) : Result<void>();
+            !added)
+            return added;
+        const MemberSnapshot* member = findMember(members.members, name);
+        const bool handsOver = change ? change->kind == ChangeWish::Kind::Leave
+                                      : member != nullptr && member->state != MemberState::Removed;
+        addFarewell(cluster, name, handsOver ? NodeData::Delete : NodeData::Keep);
+    }
+    return {};
+}
+
+Result<void> addRetirementOfDead(ManagedCluster& cluster, const ClusterSnapshot& members,
+                                 const QStringList& dead)
+{
+    for (const QString& name : dead) {
+        if (!hasReachableMajority(members.members) &&
+            cluster.processOf(*cluster.record.node(name)).state == ProcessStatus::State::Running)
+            return failure(
+                ErrorCode::Conflict,
+                u"%1 runs, but is cut off, and may serve on the other side of a split. Repair the network, or stop %1 first."_s
+                    .arg(name));
+    }
+    return addRemovals(cluster.job, urlsOfStaying(cluster, dead), dead).map([&] {
+        noteRiskOfLoss(cluster, members, dead);
+        for (const QString& name : dead)
+            addFarewell(cluster, name, NodeData::Keep);
+    });
+}
+
 } // namespace
 
 std::optional<ChangeRequest> departureOf(const ClusterSnapshot& cluster, const QString& node)
@@ -55,11 +110,10 @@ std::optional<ChangeRequest> departureOf(const ClusterSnapshot& cluster, const Q
 
 Result<void> addDeparture(Job& job, const QList<QUrl>& others, const ChangeRequest& change)
 {
+    if (change.kind == ChangeWish::Kind::Remove)
+        return addRemovals(job, others, {change.node});
     return checkRingChange(job, others, change).map([&](const QString& moved) {
-        const QString what = change.kind == ChangeWish::Kind::Leave
-                                 ? u"Hand its data to the other nodes"_s
-                                 : u"Remove it from the ring; the other nodes restore its replicas"_s;
-        job.add({change.node, u"%1: %2"_s.arg(what, moved),
+        job.add({change.node, u"Hand its data to the other nodes: "_s + moved,
                  [others, change](const Step& step) { return changeRing(step, others, change); }});
     });
 }
@@ -78,24 +132,24 @@ Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& membe
     if (!risk.isEmpty() && !cluster.job.request.isForced)
         return failure(ErrorCode::Conflict,
                        u"Refused. %1 Add a server first, or accept this with --force."_s.arg(risk));
-    QList<QUrl> staying = cluster.memberUrls();
+    QStringList dead;
+    QStringList others;
     for (const QString& name : nodes) {
-        if (cluster.record.node(name)->phase != NodeRecord::Phase::Retired)
-            staying.removeOne(cluster.record.node(name)->url());
-    }
-    for (const QString& name : nodes) {
-        if (cluster.record.node(name)->phase == NodeRecord::Phase::Retired)
-            continue;
         const std::optional<ChangeRequest> change = departureOf(members, name);
-        if (const Result<void> added = change ? addDeparture(cluster.job, staying, *change) : Result<void>();
-            !added)
-            return added;
-        const MemberSnapshot* member = findMember(members.members, name);
-        const bool handsOver = change ? change->kind == ChangeWish::Kind::Leave
-                                      : member != nullptr && member->state != MemberState::Removed;
-        addFarewell(cluster, name, handsOver ? NodeData::Delete : NodeData::Keep);
+        (change && change->kind == ChangeWish::Kind::Remove ? dead : others).append(name);
     }
-    return {};
+    if (dead.isEmpty())
+        return addHandovers(cluster, members, others);
+    const Result<void> added = addRetirementOfDead(cluster, members, dead);
+    // The cluster cannot plan a handover before the dead members are gone.
+    if (added && !others.isEmpty())
+        cluster.job.add(
+            {others.join(u", "_s), u"Plan the retirement"_s, [&cluster, others](const Step& step) {
+                 return membersAt(step.job(), cluster.memberUrls()).and_then([&](const ClusterSnapshot& now) {
+                     return addHandovers(cluster, now, others);
+                 });
+             }});
+    return added;
 }
 
 void addRemovalOfLeftovers(ManagedCluster& cluster, const QStringList& nodes, NodeData data)

@@ -13,7 +13,7 @@ std::optional<ChangeRequest> departureOf(const ClusterSnapshot& cluster, const Q
 [[nodiscard]] Result<void> addDeparture(Job& job, const QList<QUrl>& others, const ChangeRequest& change);
 
 // Takes the nodes off the ring, and adds the farewell of each. A node's data is deleted only if the node has
-// handed it over.
+// handed it over. REQUIRES: none of them is retired.
 [[nodiscard]] Result<void> addRetirement(ManagedCluster& cluster, const ClusterSnapshot& members,
                                          const QStringList& nodes);
 // Adds steps for those of the nodes that were retired while their servers were away.

@@ -7,6 +7,7 @@
 #include "nodecore/protocol/route.h"
 
 #include <QDeadlineTimer>
+#include <QSet>
 
 namespace ringmaster {
 
@@ -67,21 +68,25 @@ ClientResult<ClientPlan> planOfChange(const Job& job, NodeClient& client, const 
         [&](QObject* context, auto done) { client.plan({wishOf(change)}, context, done); });
 }
 
+ClientResult<bool> postChange(const Job& job, NodeClient& client, const MemberList& members,
+                              const ChangeRequest& change, const ClientPlan& plan, Force force)
+{
+    ChangeDriver driver(change, client, members);
+    return job.await<bool>([&](QObject* context, auto done) {
+        QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(true); });
+        QObject::connect(&driver, &ChangeDriver::refused, context,
+                         [done](const ClientError& error) { done(tl::make_unexpected(error)); });
+        driver.begin(plan, force);
+    });
+}
+
 Result<void> beginChange(const Job& job, NodeClient& client, const MemberList& members,
                          const ChangeRequest& change)
 {
+    // Never Force::Yes: without a majority, the other side of a split may go on with the member.
+    const Force most = change.kind == ChangeWish::Kind::Leave ? Force::Yes : Force::Consequences;
     const auto begun = planOfChange(job, client, change).and_then([&](const ClientPlan& plan) {
-        ChangeDriver driver(change, client, members);
-        return job.await<bool>([&](QObject* context, auto done) {
-            QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(true); });
-            QObject::connect(&driver, &ChangeDriver::refused, context,
-                             [done](const ClientError& error) { done(tl::make_unexpected(error)); });
-            // Never Force::Yes: without a majority, the other side of a split may go on with the member.
-            const bool takesForce = change.kind == ChangeWish::Kind::Leave;
-            driver.begin(plan, !job.request.isForced ? Force::No
-                               : takesForce          ? Force::Yes
-                                                     : Force::Consequences);
-        });
+        return postChange(job, client, members, change, plan, job.request.isForced ? most : Force::No);
     });
     return begun.map([](bool) {}).map_error(asJobError);
 }
@@ -91,7 +96,49 @@ struct ChangeProgress {
     ChangeJudge::Sight sight;
     bool isRingChanging = false;
     qint64 movedKeys = 0;
+    QSet<QString> beingRemoved;
 };
+
+// A change waits for ever for a member that is down, and the job would keep the remedy from running.
+class StallWatch {
+public:
+    // gone: members that the change does without.
+    Result<void> check(const ChangeProgress& now, const QStringList& gone)
+    {
+        QStringList down;
+        for (const MemberSnapshot& member : now.members) {
+            const bool takesPart = member.tokens > 0 || member.state == MemberState::Pending;
+            if (takesPart && !member.reachable && !hasLeftRing(member) && !gone.contains(member.name))
+                down.append(member.name);
+        }
+        if (down.isEmpty() || now.movedKeys != m_movedKeys)
+            m_giveUp.setRemainingTime(silentClusterTimeout);
+        m_movedKeys = now.movedKeys;
+        if (!m_giveUp.hasExpired())
+            return {};
+        return failure(
+            ErrorCode::Unavailable,
+            u"The change waits for %1, and goes on by itself when you have started or replaced %1."_s.arg(
+                down.join(u", "_s)));
+    }
+
+private:
+    QDeadlineTimer m_giveUp{silentClusterTimeout};
+    qint64 m_movedKeys = 0;
+};
+
+QString movedKeysText(const ClientPlan& plan)
+{
+    if (plan.objects() < 2)
+        return plan.objects() == 0 ? u"no keys move"_s : u"one key moves"_s;
+    return u"about %L1 keys move"_s.arg(plan.objects());
+}
+
+tl::unexpected<Error> refusalForConsequence(const ClientPlan& plan)
+{
+    return failure(ErrorCode::Conflict,
+                   u"Refused: %1. Add a node first, or accept this with --force."_s.arg(plan.consequence));
+}
 
 // Reads the members after the progress: if the change has ended, their states then show its result.
 ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client, const QString& node)
@@ -109,6 +156,10 @@ ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client
             progress.sight.isUnderWay |= each.of(node) != nullptr;
             progress.isRingChanging |= each.changing;
             progress.movedKeys += each.incomingObjects;
+            for (const ClientProgress::Changing& changing : each.members) {
+                if (changing.kind == ChangeWish::Kind::Remove)
+                    progress.beingRemoved.insert(changing.node);
+            }
         }
         return askMembers(job, client).map([&](const ClusterSnapshot& after) {
             progress.members = after.members;
@@ -118,6 +169,32 @@ ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client
             return progress;
         });
     });
+}
+
+// Begins the removals that have not begun. Returns true if all have ended.
+ClientResult<bool> advanceRemovals(const Job& job, NodeClient& client, const ChangeProgress& now,
+                                   const QStringList& nodes)
+{
+    // Without a majority, only the operator knows that members are gone, and has said so of these.
+    const QStringList down = membersDown(now.members);
+    const bool areAllNamed =
+        std::ranges::all_of(down, [&nodes](const QString& name) { return nodes.contains(name); });
+    bool isOver = true;
+    for (const QString& node : nodes) {
+        const MemberSnapshot* member = findMember(now.members, node);
+        if (member == nullptr || hasLeftRing(*member))
+            continue;
+        isOver = false;
+        if (now.beingRemoved.contains(node))
+            continue;
+        const bool needsWord = !hasReachableMajority(now.members) && (areAllNamed || member->tokens == 0);
+        const ClientResult<bool> begun =
+            postChange(job, client, now.members, {.kind = ChangeWish::Kind::Remove, .node = node}, {},
+                       needsWord ? Force::Yes : Force::Consequences);
+        if (!begun)
+            return begun;
+    }
+    return isOver;
 }
 
 } // namespace
@@ -232,16 +309,12 @@ Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster, cons
     if (!plan)
         return failure(ErrorCode::Conflict, plan.error().message);
     if (!plan->consequence.isEmpty() && !job.request.isForced)
-        return failure(
-            ErrorCode::Conflict,
-            u"Refused: %1. Add a node first, or accept this with --force."_s.arg(plan->consequence));
+        return refusalForConsequence(*plan);
     if (!plan->waitsFor.isEmpty())
         return failure(ErrorCode::Conflict,
                        u"The change would wait for %1. Start, replace or retire %1 first."_s.arg(
                            plan->waitsFor.join(u", "_s)));
-    if (plan->objects() < 2)
-        return plan->objects() == 0 ? u"no keys move"_s : u"one key moves"_s;
-    return u"about %L1 keys move"_s.arg(plan->objects());
+    return movedKeysText(*plan);
 }
 
 Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const ChangeRequest& change)
@@ -249,6 +322,7 @@ Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const Chan
     NodeClient client(cluster);
     ChangeJudge judge(endStateOf(change));
     QElapsedTimer sinceBegun;
+    StallWatch stall;
     QDeadlineTimer giveUp(silentClusterTimeout);
     do {
         const ClientResult<ChangeProgress> now = progressOfChange(step.job(), client, change.node);
@@ -270,6 +344,8 @@ Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const Chan
             sinceBegun.start();
             continue;
         }
+        if (const Result<void> moves = stall.check(*now, {change.replaces}); !moves)
+            return moves;
         if (const std::optional<ChangeEnd> end = judge.judge(now->sight, sinceBegun.elapsed())) {
             if (end == ChangeEnd::Done)
                 return {};
@@ -278,6 +354,76 @@ Result<void> changeRing(const Step& step, const QList<QUrl>& cluster, const Chan
         step.report(now->movedKeys > 0 ? u"%L1 keys have moved."_s.arg(now->movedKeys) : QString());
     } while (step.pause(200ms));
     return jobInterrupted();
+}
+
+Result<QString> checkRemovals(Job& job, const QList<QUrl>& cluster, const QStringList& nodes)
+{
+    NodeClient client(cluster);
+    const ChangeProgress progress = progressOfChange(job, client, {}).value_or(ChangeProgress());
+    QJsonArray wishes;
+    for (const QString& node : nodes) {
+        if (!progress.beingRemoved.contains(node))
+            wishes.append(wishOf({.kind = ChangeWish::Kind::Remove, .node = node}));
+    }
+    if (wishes.isEmpty())
+        return u"this has begun"_s;
+    const auto plan =
+        job.await<ClientPlan>([&](QObject* context, auto done) { client.plan(wishes, context, done); });
+    if (!plan)
+        return failure(ErrorCode::Conflict, plan.error().message);
+    if (!plan->consequence.isEmpty() && nodes.size() == 1 && !job.request.isForced)
+        return refusalForConsequence(*plan);
+    if (!plan->waitsFor.isEmpty())
+        return failure(
+            ErrorCode::Conflict,
+            u"The change would wait for %1. Start or replace %1 first, or retire all together: \"ringctl cluster retire %2\"."_s
+                .arg(plan->waitsFor.join(u", "_s), (nodes + plan->waitsFor).join(u',')));
+    if (!plan->consequence.isEmpty())
+        job.addNote(u"Afterwards, %1."_s.arg(plan->consequence));
+    if (!plan->caution.isEmpty())
+        job.addNote(plan->caution);
+    return movedKeysText(*plan);
+}
+
+Result<void> removeMembers(const Step& step, const QList<QUrl>& cluster, const QStringList& nodes)
+{
+    NodeClient client(cluster);
+    QDeadlineTimer giveUp(silentClusterTimeout);
+    StallWatch stall;
+    do {
+        const ClientResult<ChangeProgress> now = progressOfChange(step.job(), client, {});
+        const ClientResult<bool> isOver = now.and_then([&](const ChangeProgress& progress) {
+            return advanceRemovals(step.job(), client, progress, nodes);
+        });
+        if (isOver.value_or(false))
+            return {};
+        if (!isOver && giveUp.hasExpired())
+            return failure(ErrorCode::Unavailable, isOver.error().message);
+        if (!isOver)
+            continue;
+        giveUp.setRemainingTime(silentClusterTimeout);
+        if (const Result<void> moves = stall.check(*now, nodes); !moves)
+            return moves;
+        step.report(now->movedKeys > 0 ? u"%L1 keys have moved."_s.arg(now->movedKeys) : QString());
+    } while (step.pause(200ms));
+    return jobInterrupted();
+}
+
+QStringList membersDown(const MemberList& members)
+{
+    QStringList names;
+    for (const MemberSnapshot& member : members) {
+        if (member.tokens > 0 && !member.reachable && !hasLeftRing(member))
+            names.append(member.name);
+    }
+    return names;
+}
+
+bool hasReachableMajority(const MemberList& members)
+{
+    const auto up = std::ranges::count_if(
+        members, [](const MemberSnapshot& member) { return member.tokens > 0 && member.reachable; });
+    return up > membersDown(members).size();
 }
 
 } // namespace ringmaster

@@ -37,8 +37,20 @@ struct NodeRestart {
 // leaves keys with fewer replicas and the job is not forced.
 [[nodiscard]] Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster,
                                               const ChangeRequest& change);
-// Begins the change unless it has begun, and waits for its end.
+// Begins the change unless it has begun, and waits for its end. Fails if it stands still for a minute while
+// a member is down.
 [[nodiscard]] Result<void> changeRing(const Step& step, const QList<QUrl>& cluster,
                                       const ChangeRequest& change);
+
+// The same two for members that are down. They are removed together, because the removal of each would wait
+// for the others.
+[[nodiscard]] Result<QString> checkRemovals(Job& job, const QList<QUrl>& cluster, const QStringList& nodes);
+[[nodiscard]] Result<void> removeMembers(const Step& step, const QList<QUrl>& cluster,
+                                         const QStringList& nodes);
+
+// The members with a place on the ring that the node which was asked cannot reach.
+QStringList membersDown(const MemberList& members);
+// True if the other members are enough to agree that those which are down are gone.
+bool hasReachableMajority(const MemberList& members);
 
 } // namespace ringmaster

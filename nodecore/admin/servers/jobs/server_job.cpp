@@ -9,7 +9,10 @@
 #include "nodecore/admin/servers/jobs/placement.h"
 #include "nodecore/admin/servers/jobs/power_jobs.h"
 #include "nodecore/admin/servers/jobs/rebuild_job.h"
+#include "nodecore/admin/servers/jobs/rejoin_job.h"
+#include "nodecore/admin/servers/jobs/replace_job.h"
 #include "nodecore/admin/servers/jobs/rolling_jobs.h"
+#include "nodecore/admin/servers/jobs/unfinished_job.h"
 #include "nodecore/admin/servers/node_settings.h"
 #include "nodecore/admin/servers/record_json.h"
 
@@ -29,55 +32,7 @@ Result<void> checkRequest(const JobRequest& request)
     const bool namesServers =
         request.kind == Create || request.kind == Add || request.kind == Replace || request.kind == Adopt;
     return checkSettings(request).and_then(
-        [&] { return namesServers ? checkPlacement(request) : Result<void>(); });
-}
-
-// A cluster that exists is only started by the command that has created it.
-Result<void> turnCreationIntoStart(JobRequest& request, const ManagedCluster& cluster)
-{
-    const ClusterRecord& record = cluster.record;
-    const bool hasOtherServer = std::ranges::any_of(request.servers, [&](const QString& server) {
-        return record.nodesOn(server).isEmpty() && !record.aliases.values().contains(server);
-    });
-    if (hasOtherServer || request.cluster != record.name ||
-        changedSettings(record.settings, request) != record.settings)
-        return failure(
-            ErrorCode::Conflict,
-            u"%1 already holds the cluster %2 on %3, with its own settings. Nothing was changed. Start "
-            "it without servers; \"ringctl cluster join\", \"replace\" and \"configure\" change it. A new "
-            "cluster needs another name or folder."_s.arg(cluster.folder, record.name,
-                                                          record.servers().join(u", "_s)));
-    request = {.kind = JobKind::Start};
-    return {};
-}
-
-// Decides which job is meant, given the one that is unfinished.
-Result<void> settleRequest(JobRequest& request, const ManagedCluster& cluster)
-{
-    using enum JobKind;
-    const std::optional<JobRequest>& unfinished = cluster.record.unfinished;
-    if (!unfinished)
-        return request.kind == Create && !cluster.record.id.isEmpty()
-                   ? turnCreationIntoStart(request, cluster)
-                   : Result<void>();
-    if (request.kind == Continue || (request.kind == Start && unfinished->kind == Create))
-        request = *unfinished;
-    if (request.kind == Abandon && unfinished->kind == Create)
-        return failure(
-            ErrorCode::Conflict,
-            u"%1 was never complete. Continue its creation, or destroy it."_s.arg(cluster.record.name));
-    JobRequest same = request;
-    same.isForced = unfinished->isForced;
-    const bool supersedes =
-        unfinished->kind == Upgrade && (request.kind == GoBack || request.kind == Upgrade);
-    if (same == *unfinished || supersedes || !isKeptInRecord(request.kind))
-        return {};
-    return failure(
-        ErrorCode::Conflict,
-        u"A job is unfinished: %1. Nothing was changed. Finish it with \"ringctl cluster continue\", or "
-        "give it up with \"ringctl cluster %2\"."_s.arg(
-            titleOf(*unfinished),
-            unfinished->kind == Create ? u"destroy "_s + cluster.record.name : u"abandon"_s));
+        [&] { return namesServers ? checkPlacement(request) : checkAddresses(request); });
 }
 
 Result<void> planAbandonment(ManagedCluster& cluster)
@@ -102,7 +57,7 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
     case Start:
         return planStart(cluster);
     case Rejoin:
-        return failure(ErrorCode::Conflict, u"This cluster cannot start a node with --rejoin."_s);
+        return planRejoin(cluster);
     case Stop:
         return planStop(cluster);
     case Add:
@@ -137,6 +92,22 @@ Result<void> planServerJob(ManagedCluster& cluster, ServerShell& shell)
     return {};
 }
 
+Result<void> planWithDueCertificates(ManagedCluster& cluster, ServerShell& shell)
+{
+    using enum JobKind;
+    const JobKind kind = cluster.job.request.kind;
+    if (QList{Create, Adopt, Start, Renew, NewAuthority, Destroy}.contains(
+            kind)) // these see to it themselves
+        return planServerJob(cluster, shell);
+    // A rolling job writes the nodes into the record as they were when it was planned.
+    if (QList{Configure, Upgrade, GoBack}.contains(kind))
+        return checkCertificatesValid(cluster)
+            .and_then([&] { return planServerJob(cluster, shell); })
+            .map([&] { addDueCertificates(cluster); });
+    addDueCertificates(cluster);
+    return planServerJob(cluster, shell);
+}
+
 Result<void> openFor(ManagedCluster& cluster)
 {
     JobRequest& request = cluster.job.request;
@@ -151,7 +122,7 @@ Result<void> openFor(ManagedCluster& cluster)
         .and_then([&] { return forgetLostCluster(cluster); })
         .and_then([&] { return cluster.checkLocks(); })
         .and_then([&] {
-            return settleRequest(request, cluster).and_then([&] {
+            return settleRequest(cluster).and_then([&] {
                 const bool mayFindNone = request.kind == JobKind::Create || request.kind == JobKind::Adopt ||
                                          request.kind == JobKind::Destroy;
                 return mayFindNone ? Result<void>() : cluster.checkAnyPresent();
@@ -164,7 +135,9 @@ Result<void> runPlannedJob(ManagedCluster& cluster)
     Job& job = cluster.job;
     std::optional<JobRequest>& unfinished = cluster.record.unfinished;
     const JobKind kind = job.request.kind;
-    const bool owns = isKeptInRecord(kind) || (unfinished && unfinished->kind == kind);
+    const bool owns =
+        !cluster.isBesideUnfinished && (isKeptInRecord(kind) || (unfinished && unfinished->kind == kind));
+    const bool savesRecord = owns || cluster.isBesideUnfinished;
     if (!job.hasSteps() && !(owns && unfinished)) {
         // The last save of an earlier run may not have reached all servers.
         return cluster.hasOutdatedCopy() ? cluster.lock().and_then([&] { return cluster.save(); })
@@ -177,13 +150,12 @@ Result<void> runPlannedJob(ManagedCluster& cluster)
     if (isFirstRecord)
         rememberClusterFolder(cluster.folder);
     return (kind == JobKind::Adopt && !owns ? Result<void>() : cluster.lock())
-        .and_then([&] { return owns && !isFirstRecord ? cluster.save() : Result<void>(); })
+        .and_then([&] { return savesRecord && !isFirstRecord ? cluster.save() : Result<void>(); })
         .and_then([&] { return job.run(); })
         .and_then([&] {
-            if (!owns)
-                return Result<void>();
-            unfinished.reset();
-            return cluster.save();
+            if (owns)
+                unfinished.reset();
+            return savesRecord ? cluster.save() : Result<void>();
         });
 }
 
@@ -195,7 +167,7 @@ Result<void> runServerJob(Job& job, const QString& folder, ServerShell& shell, c
     return completeRebuildRequest(cluster)
         .and_then([&] { return checkRequest(job.request); })
         .and_then([&] { return openFor(cluster); })
-        .and_then([&] { return planServerJob(cluster, shell); })
+        .and_then([&] { return planWithDueCertificates(cluster, shell); })
         .and_then([&] { return planReady() ? runPlannedJob(cluster) : Result<void>(); });
 }
 

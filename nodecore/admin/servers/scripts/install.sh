@@ -83,6 +83,22 @@ keep_builds() {
     done
 }
 
+# clear_node NODE: makes room for a node of that name with a new key and an empty store. The old data stays.
+clear_node() {
+    enter
+    end_node "$1" TERM stopped
+    [ ! -e "$1/data" ] || mv "$1/data" "$1/data-until-$(date +%Y%m%d-%H%M%S)" || exit
+    rm -f "$1/tls/node.key" "$1/tls/node.crt" "$1/once"
+}
+
+# start_once_with NODE OPTION: restarts the node, and gives it the option for that one start.
+start_once_with() {
+    enter_for_node "$1"
+    end_node "$1" TERM restarting
+    mark "$1/once" "$2"
+    start_node "$1"
+}
+
 # remove_node NODE [keep-data]: files that somebody else has put into the node's folder stay.
 remove_node() {
     enter
@@ -93,7 +109,7 @@ remove_node() {
     rm -f run # ends a keeper
     [ -n "${2-}" ] || rm -rf data node.log node.log.old
     rm -rf tls || die "The files of $1 cannot be removed."
-    rm -f options options.new run.new build process node.pid first-start down cluster.name
+    rm -f options options.new run.new build process node.pid first-start once down cluster.name
     cd .. || exit
     rmdir "$1" 2>/dev/null || true
 }

@@ -6,6 +6,14 @@ has_systemd() { [ -d /run/systemd/system ] && systemctl --version >/dev/null 2>&
 lingers() { [ -e "/var/lib/systemd/linger/$(id -un)" ]; }
 units=${XDG_CONFIG_HOME:-$HOME/.config}/systemd/user
 
+# Not every server has "hostname -I", and it leaves out addresses on the loopback interface.
+own_addresses() {
+    {
+        hostname -I | tr ' ' '\n'
+        sed -n '/|--/h; /32 host LOCAL/{g; s/.* //; /^127\./!p;}' /proc/net/fib_trie
+    } 2>/dev/null | sort -u | tr '\n' ' '
+}
+
 look_at_node() {
     tell node "$1"
     find_process "$1"
@@ -36,7 +44,7 @@ look() {
     tell system "$(. /etc/os-release 2>/dev/null && echo "${NAME%% GNU/Linux} ${VERSION_ID-}")"
     tell account "$(id -un)"
     tell reached "$(echo "${SSH_CONNECTION-}" | cut -d ' ' -f 3)"
-    tell addresses "$(hostname -I 2>/dev/null)"
+    tell addresses "$(own_addresses)"
     ! has_systemd || tell systemd
     ! lingers || tell lingers
     nearest=$folder

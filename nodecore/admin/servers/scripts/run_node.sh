@@ -35,4 +35,8 @@ if [ -L first-start ]; then
     rm first-start
     export RINGNODE_FIRST_START=true
 fi
+if [ -L once ]; then
+    set -- "$@" "--$(marked once)"
+    rm once
+fi
 exec "$PWD/build/bin/ringnode" "$@" </dev/null >>node.log 2>&1

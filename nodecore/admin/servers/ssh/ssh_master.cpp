@@ -140,6 +140,8 @@ Result<SshRoute> findSshRoute(const SshFolder& folder, const QString& server, co
     for (const QString& line : settings.output.split(u'\n')) {
         const QString name = line.section(u' ', 0, 0);
         const QString value = line.section(u' ', 1);
+        if (name == "hostname"_L1)
+            route.hostName = value;
         if (name == "proxyjump"_L1)
             route.jumpHost = value;
         if (name == "proxyjump"_L1 || name == "proxycommand"_L1)

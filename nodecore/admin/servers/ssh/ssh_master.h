@@ -18,6 +18,7 @@ namespace ringmaster {
 struct SshRoute {
     QString server;
     QString configFile = {};
+    QString hostName = {};
     QString jumpHost = {};
     QString proxy = {};                     // ProxyJump or ProxyCommand; empty for a direct connection
     std::chrono::seconds connectTimeout{0}; // 0: none is set

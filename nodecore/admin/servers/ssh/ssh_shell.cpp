@@ -37,6 +37,7 @@ public:
     Result<void> openTunnel(const QString& server, const QUrl& node, std::stop_token stop) override;
     void closeTunnel(const QUrl& node) override;
     QString jumpHostOf(const QString& server, std::stop_token stop) override;
+    QString hostNameOf(const QString& server, const std::stop_token& stop) override;
 
 private:
     using SharedMaster = std::shared_ptr<SshMaster>;
@@ -232,6 +233,12 @@ QString SshShell::jumpHostOf(const QString& server, std::stop_token stop)
 {
     const Result<SshRoute> route = routeTo(server, stop);
     return route ? route->jumpHost : QString();
+}
+
+QString SshShell::hostNameOf(const QString& server, const std::stop_token& stop)
+{
+    const Result<SshRoute> route = routeTo(server, stop);
+    return route ? route->hostName : QString();
 }
 
 } // namespace

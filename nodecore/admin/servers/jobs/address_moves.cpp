@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/servers/jobs/address_moves.h"
+
+#include "nodecore/admin/servers/node_addresses.h"
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+// addresses: of the request. present: the node's.
+Result<QString> nextAddressOf(const ManagedCluster& cluster, const NodeRecord& node,
+                              const QMap<QString, QString>& addresses, const QString& present)
+{
+    const ServerStatus server = cluster.found.value(node.server).status;
+    const QString typed =
+        addresses.value(node.server, addresses.value(cluster.record.sshNameOf(node.server)));
+    if (const QString named = numericAddressOf(typed, server); !named.isEmpty()) {
+        if (mayHaveAddress(server, named))
+            return named;
+        return failure(ErrorCode::Conflict,
+                       u"%1 does not have the address %2. Name one of its own: %3."_s.arg(
+                           node.server, named, server.addresses.join(u", "_s)));
+    }
+    if (present.isEmpty() || mayHaveAddress(server, present))
+        return present;
+    const QString successor = successorOfAddress(present, server);
+    return successor.isEmpty() ? present : successor;
+}
+
+Result<void> checkServersOfAddresses(const ManagedCluster& cluster)
+{
+    const JobRequest& request = cluster.job.request;
+    const ClusterRecord& record = cluster.record;
+    for (const QString& server : request.addresses.keys() + request.peerAddresses.keys()) {
+        if (std::ranges::none_of(record.activeNodes(),
+                                 [&](const NodeRecord& node) { return record.isOn(node, server); }))
+            return failure(ErrorCode::Malformed,
+                           u"An address is given for \"%1\", which is not one of the servers %2."_s.arg(
+                               server, record.servers().join(u", "_s)));
+    }
+    return {};
+}
+
+} // namespace
+
+Result<QMap<QString, QString>> moveToNewAddresses(ManagedCluster& cluster)
+{
+    if (const Result<void> known = checkServersOfAddresses(cluster); !known)
+        return tl::make_unexpected(known.error());
+    const JobRequest& request = cluster.job.request;
+    const Result<void> hasKey = cluster.authority().checkKey();
+    QMap<QString, QString> problems;
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        if (!cluster.holdsCluster(node.server))
+            continue;
+        const Result<QString> address = nextAddressOf(cluster, node, request.addresses, node.address);
+        const Result<QString> peerHost = nextAddressOf(cluster, node, request.peerAddresses, node.peerHost);
+        if (!address || !peerHost)
+            return tl::make_unexpected(address ? peerHost.error() : address.error());
+        NodeRecord moved = node;
+        moved.address = *address;
+        moved.peerHost = *peerHost == *address ? QString() : *peerHost;
+        if (moved == node)
+            continue;
+        const QString problem = hasKey ? cluster.whyUnchangeable(node) : hasKey.error().message;
+        if (!problem.isEmpty()) {
+            problems.insert(node.name, u"%1 cannot move to %2. %3"_s.arg(node.name, *address, problem));
+            continue;
+        }
+        *cluster.record.node(node.name) = moved;
+        if (moved.address != node.address)
+            cluster.job.addNote(
+                u"%1 moves from %2 to %3. Tell its clients."_s.arg(node.server, node.address, moved.address));
+    }
+    return problems;
+}
+
+} // namespace ringmaster

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Says in a job's plan whether the job gives up acknowledged writes.
+#pragma once
+
+#include "nodecore/admin/servers/jobs/managed_cluster.h"
+
+namespace ringmaster {
+
+// Returns W. ring: as a node has told it; empty if none answers.
+int writeQuorumOf(const ClusterRecord& record, const ClusterSnapshot& ring);
+// Adds a note if a write may be only on the nodes whose stores are given up, or on them and on nodes that are
+// down.
+void noteRiskOfLoss(ManagedCluster& cluster, const ClusterSnapshot& ring, const QStringList& givenUp);
+
+} // namespace ringmaster
