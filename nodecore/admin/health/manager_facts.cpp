@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/health/manager_facts.h"
 
+#include "nodecore/admin/servers/certificate_rules.h"
+#include "nodecore/admin/servers/node_addresses.h"
+#include "nodecore/io/tls/certificate.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -45,11 +49,16 @@ ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, co
         managedNodeOf(process == server.nodes.end() ? ProcessStatus{.node = node.name} : *process);
     managed.server = node.server;
     managed.isMember = node.phase == NodeRecord::Phase::Member;
-    managed.certificateExpires = node.certificateExpires();
     if (managed.state == ManagedNode::State::Unknown || managed.state == ManagedNode::State::Missing)
         return managed;
     managed.isServerFull = server.freeBytes < leastFreeBytes;
-    managed.isServerBehind = server.revision < record.revision && !record.unfinished && !server.isLocked;
+    managed.hasLostAddress = hasLostAddress(node, server);
+    managed.certificateExpires = certificatesIn(process->certificate.toUtf8()).value(0).expires;
+    const bool isForeign = stateOfCertificate(process->certificate, record,
+                                              QDateTime::currentDateTimeUtc()) == CertificateState::Foreign;
+    const bool isOutdated =
+        server.revision < record.revision || isForeign || listensElsewhere(node, *process);
+    managed.isServerBehind = isOutdated && !record.unfinished && !server.isLocked;
     managed.rebootRemedy = process->rebootRemedy;
     return managed;
 }

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Turns what a manager knows of servers and processes into the facts that diagnose() takes. Pure.
+// Turns what a manager knows of servers and processes into the facts that diagnose() takes.
 #pragma once
 
 #include "nodecore/admin/health/health_check.h"
