@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/protocol/node_option_specs.h"
 
 #include <QMap>
 #include <QString>
@@ -12,12 +13,6 @@
 #include <optional>
 
 namespace ringmaster::cli {
-
-struct OptionSpec {
-    QString name;     // "read-quorum"
-    QString argument; // "R"; empty for a switch, whose value is "true" if none is given
-    QString help;
-};
 
 struct OptionValue {
     QString text;

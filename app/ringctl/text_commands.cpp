@@ -2,7 +2,7 @@
 // completion, manual.
 #include "app/ringctl/text_commands.h"
 
-#include "app/common/node_option_specs.h"
+#include "app/common/node_text.h"
 #include "app/common/text/completion.h"
 #include "app/common/text/manual_page.h"
 #include "app/common/text/shell_words.h"

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ringnode: one node of a cluster, headless. See --help and resources/manual/reference/options.md.
-#include "app/common/node_option_specs.h"
+#include "app/common/node_text.h"
 #include "app/common/program_arguments.h"
 #include "app/common/standard_streams.h"
 #include "app/common/terminal.h"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "app/common/node_option_specs.h"
+#include "app/common/node_text.h"
 #include "app/common/text/help_text.h"
 #include "app/ringnode/options/node_options.h"
 #include "app/ringnode/options/restart_arguments.h"

@@ -12,6 +12,7 @@
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
+#include "ui/session/servers/job_keeper.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -83,6 +84,7 @@ void AdminPagesTest::initTestCase()
 {
     qputenv("XDG_CONFIG_HOME", QFile::encodeName(m_home.path()));
     qputenv("XDG_DATA_HOME", QFile::encodeName(m_home.path()));
+    qputenv("PATH", QFile::encodeName(programFolder()) + ':' + qgetenv("PATH"));
     qputenv("DBUS_SESSION_BUS_ADDRESS", "unix:path=/dev/null"); // spares the user's key store
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_nodes = std::make_unique<ClosedNodes>(m_network);
@@ -298,24 +300,25 @@ void AdminPagesTest::aRollingRestartTurnsOnRedisAndTheChangeLog()
     WAIT_FOR(shown("upgradeWords").startsWith(u"No upgrade"));
     QVERIFY(!part("finalizeUpgrade")->isEnabled());
     click("toggleRedis");
-    click("toggleChangeLog");
-    QVERIFY(shown("servicesPending").contains(u"n1, n2 and n3"_s));
-    keepScreenshot(*m_window, u"settings-pending"_s);
-    click("startRestart");
-    WAIT_FOR(shown("restartStatus").startsWith(u"All 3 nodes"));
-    click("cancelRestart");
+    type("option-change-log", u"64M"_s);
+    click("proceedJob");
+    WAIT_FOR(part("proceedJob")->isEnabled());
+    QVERIFY2(shown("jobState").startsWith(u"The plan has 4 steps"),
+             qPrintable(shown("jobState") + shown("jobProblem")));
+    click("proceedJob");
+    WAIT_FOR(m_window->session().jobs().run()->state() == JobRun::State::Done);
+    m_window->openPage(u"settings"_s);
     WAIT_FOR(table("featureTable").contains(u"Change log|all|keeps the latest 64 MiB"_s));
-    WAIT_FOR(!part("servicesPending"));
-    for (const NodeServicesState& state : servicesOfCluster(m_source->place())) {
-        QVERIFY(!canListen(state.wanted.redisAddress));
-        QVERIFY(table("redisTable").contains(redisCliLine(state.wanted.redisAddress)));
+    for (const QString& node : {u"n1"_s, u"n2"_s, u"n3"_s}) {
+        QVERIFY(!canListen(m_source->redisAddressOf(node)));
+        WAIT_FOR(table("redisTable").contains(redisCliLine(m_source->redisAddressOf(node))));
     }
     keepScreenshot(*m_window, u"settings-on"_s);
 }
 
 void AdminPagesTest::ringctlTurnsThemOff()
 {
-    const QString address = servicesOfCluster(m_source->place()).first().wanted.redisAddress;
+    const QString address = m_source->redisAddressOf(u"n1"_s);
     const QStringList configure{u"cluster"_s, u"configure"_s, u"--yes"_s, u"--dir"_s, m_source->place()};
     QCOMPARE(ringctl(configure + QStringList{u"--redis"_s, u"maybe"_s}).exitCode, 2);
     QCOMPARE(ringctl(configure + QStringList{u"--change-log"_s, u"much"_s}).exitCode, 2);

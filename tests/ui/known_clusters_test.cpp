@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the start screen says and remembers about clusters, without a window.
 #include "nodecore/admin/launch/local/cluster_file.h"
+#include "tests/support/paths/paths.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/clusters/known_cluster.h"
 #include "ui/flows/clusters/new_cluster.h"
@@ -26,6 +27,7 @@ private Q_SLOTS:
     void aNewClusterAvoidsThePortsOfOthers();
     void aWrongWishChangesNothing_data();
     void aWrongWishChangesNothing();
+    void aNewClusterGetsOnlySettingsThatItsNodesAccept();
     void anAddressNeedsNoScheme();
 
 private:
@@ -149,6 +151,25 @@ void KnownClustersTest::aWrongWishChangesNothing()
     QVERIFY(!created);
     QVERIFY(!created.error().message.isEmpty());
     QVERIFY(!QFileInfo::exists(folder));
+}
+
+void KnownClustersTest::aNewClusterGetsOnlySettingsThatItsNodesAccept()
+{
+    qputenv("PATH", QFile::encodeName(programFolder()) + ':' + qgetenv("PATH"));
+    NewCluster wanted{.name = QStringLiteral("tuned"),
+                      .replication = {},
+                      .basePort = 0,
+                      .folder = m_home.filePath(QStringLiteral("tuned")),
+                      .settings = {{QStringLiteral("cache-mb"), QStringLiteral("plenty")},
+                                   {QStringLiteral("redis"), QStringLiteral("6379")}}};
+    const Result<void> refused = createCluster(wanted);
+    QVERIFY(!refused && refused.error().message.contains(u"--cache-mb"));
+    QVERIFY(!QFileInfo::exists(wanted.folder));
+    wanted.settings.insert(QStringLiteral("cache-mb"), QStringLiteral("32"));
+    QVERIFY(createCluster(wanted));
+    const NodeSettings kept = settingsOf(ClusterFile::read(wanted.folder).value().value());
+    QCOMPARE(kept.value(QStringLiteral("cache-mb")), QStringLiteral("32"));
+    QVERIFY(kept.contains(QStringLiteral("redis")));
 }
 
 void KnownClustersTest::anAddressNeedsNoScheme()

@@ -1,10 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From the fields of a job to its request and its command, and the questions of ssh.
+#include "nodecore/admin/launch/local/local_settings.h"
 #include "ui/flows/changes/plan_job.h"
-#include "ui/flows/servers/job_fields.h"
+#include "ui/flows/servers/job_form.h"
 #include "ui/flows/servers/job_words.h"
+#include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 
+#include <QCheckBox>
+#include <QComboBox>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMainWindow>
 #include <QPushButton>
@@ -18,9 +23,9 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // Returns the command, or the field's error.
-QString commandFor(JobKind kind, const JobTexts& texts, const NodeSettings& present = {})
+QString commandFor(JobKind kind, const JobTexts& texts)
 {
-    const auto request = requestFrom({.kind = kind, .nodes = {u"n2"_s}}, texts, present);
+    const auto request = requestFrom({.kind = kind, .nodes = {u"n2"_s}}, texts, {});
     return request ? jobArguments(*request, {}).join(u' ') : request.error().message;
 }
 
@@ -61,23 +66,37 @@ private Q_SLOTS:
     void onlyChangedSettingsAreRequested()
     {
         const NodeSettings present =
-            settingsOfArguments({u"--history"_s, u"1h"_s, u"--insecure"_s, u"--redis=6379"_s});
-        QCOMPARE(commandFor(JobKind::Configure, textsOf({}, present), present), u"cluster configure"_s);
+            settingsOfArguments({u"--history"_s, u"1"_s, u"--insecure"_s, u"--redis=6379"_s, u"--index="_s,
+                                 u"--of-tomorrow=x"_s});
+        const JobForm form({.kind = JobKind::Configure}, present, nullptr);
+        const auto command = [&form] { return jobArguments(form.request().value(), {}).join(u' '); };
+        QCOMPARE(command(), u"cluster configure"_s);
+        form.findChild<QLineEdit*>(u"option-history"_s)->setText(u" 2"_s);
+        form.findChild<QLineEdit*>(u"option-redis"_s)->clear();
+        form.findChild<QCheckBox*>(u"option-insecure"_s)->click();
+        form.findChild<QComboBox*>(u"option-durability"_s)->setCurrentText(u"relaxed"_s);
         QCOMPARE(
-            commandFor(JobKind::Configure, {{JobField::Settings, u"--history 2h\n\ninsecure\n"_s}}, present),
-            u"cluster configure --set history=2h --unset redis"_s);
+            command(),
+            u"cluster configure --set durability=relaxed --set history=2 --unset insecure --unset redis"_s);
+        QCOMPARE(form.findChild<QLineEdit*>(u"option-of-tomorrow"_s)->text(), u"x"_s);
     }
 
-    void anEmptySettingStaysAsItIs()
+    void theFormHasEachOptionThatTheJobTakesWithItsHelp()
     {
-        const NodeSettings present = settingsOfArguments({u"--index="_s, u"--strict="_s});
-        QCOMPARE(commandFor(JobKind::Configure, textsOf({}, present), present), u"cluster configure"_s);
+        const JobForm form({.kind = JobKind::Configure}, {}, nullptr);
+        const auto* cache = form.findChild<QLineEdit*>(u"option-cache-mb"_s);
+        QCOMPARE(cache->placeholderText(), u"default: 64"_s);
+        QVERIFY(cache->accessibleDescription().startsWith(u"memory for recently used records"_s));
+        QVERIFY(!form.findChild<QWidget*>(u"option-data"_s) &&
+                !form.findChild<QWidget*>(u"option-replicas"_s));
+        form.findChild<QLineEdit*>(u"findOption"_s)->setText(u"MEMORY records"_s);
+        QVERIFY(cache->isVisibleTo(&form));
+        QVERIFY(!form.findChild<QWidget*>(u"option-history"_s)->isVisibleTo(&form));
     }
 
     void eachJobThatMayAskForForceCanBeForced()
     {
-        const JobTexts texts{{JobField::Settings, u"history=1"_s},
-                             {JobField::Force, u"true"_s},
+        const JobTexts texts{{JobField::Force, u"true"_s},
                              {JobField::ForceRestart, u"true"_s},
                              {JobField::ForceDestroy, u"true"_s}};
         for (const JobKind kind :
@@ -90,7 +109,7 @@ private Q_SLOTS:
     {
         const JobRequest shown{.kind = JobKind::Schedule,
                                .backup = ScheduleChange::to({.servers = {u"db2"_s}, .keep = 3})};
-        JobTexts texts = textsOf(shown, {});
+        JobTexts texts = textsOf(shown);
         texts.insert(JobField::When, u"04:00"_s);
         QCOMPARE(jobArguments(requestFrom(shown, texts, {}).value_or(JobRequest()), {}).join(u' '),
                  u"cluster schedule --when 04:00"_s);
@@ -129,6 +148,18 @@ private Q_SLOTS:
     void aJobThatEndsTakesItsPromptAway()
     {
         QVERIFY(!answerAfter([](SshQuestionDialog&, std::stop_source& stop) { stop.request_stop(); }));
+    }
+
+    void bannersAreShownAsTextInOneDialog()
+    {
+        QMainWindow window;
+        window.show();
+        tellInDialog()({.server = u"db1"_s, .text = u"<b>Keep out</b>"_s, .isOfJumpHost = true});
+        tellInDialog()({.server = u"db1"_s, .text = u"Welcome"_s});
+        QTRY_VERIFY(window.findChild<QLabel*>(u"sshBanners"_s) != nullptr);
+        const auto* text = window.findChild<QLabel*>(u"sshBanners"_s);
+        QTRY_COMPARE(text->text(), u"The jump host of db1 says:\n<b>Keep out</b>\n\ndb1 says:\nWelcome"_s);
+        QCOMPARE(text->textFormat(), Qt::PlainText);
     }
 
 private:

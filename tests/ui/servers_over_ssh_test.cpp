@@ -68,6 +68,7 @@ private Q_SLOTS:
     void aFailedCheckNamesTheServer();
     void theFormMakesAClusterThatOpensSignedIn();
     void aRowKillsItsNodeWhoseLogStaysReadable();
+    void theNodeThatEndsTheQuorumIsNotKilledUnasked();
     void aRowStartsItsNode();
     void aSettingOpensRedisPorts();
     void theSnippetsRunAsCopied();
@@ -257,6 +258,21 @@ void ServersOverSshTest::aRowKillsItsNodeWhoseLogStaysReadable()
     QTRY_VERIFY_WITH_TIMEOUT(lines->rowCount() > 0, patienceMs);
 }
 
+void ServersOverSshTest::theNodeThatEndsTheQuorumIsNotKilledUnasked()
+{
+    QVERIFY(m_cluster);
+    m_cluster->openPage(u"servers"_s);
+    clickQuickButton(2);
+    auto* prompt = m_cluster->findChild<QDialog*>(u"dangerPrompt"_s);
+    QVERIFY(prompt != nullptr);
+    QVERIFY(std::ranges::any_of(prompt->findChildren<QLabel*>(), [](const QLabel* words) {
+        return words->text().contains(u"Writes fail for all keys"_s);
+    }));
+    keepScreenshot(*prompt, u"servers-quorum"_s);
+    prompt->reject();
+    QVERIFY(becomes(u"n3"_s, NodeState::Up));
+}
+
 void ServersOverSshTest::aRowStartsItsNode()
 {
     QVERIFY(m_cluster);
@@ -270,7 +286,7 @@ void ServersOverSshTest::aRowStartsItsNode()
 void ServersOverSshTest::aSettingOpensRedisPorts()
 {
     QVERIFY(m_cluster && clickWhenOffered("configureButton"));
-    part<QPlainTextEdit>("jobSettings", front())->appendPlainText(u"redis=%1"_s.arg(m_basePort + 11));
+    type("option-redis", QString::number(m_basePort + 11), front());
     QVERIFY(clickWhenOffered("proceedJob"));
     QCOMPARE(finishJob(), QString());
     QTRY_VERIFY_WITH_TIMEOUT(m_source->serverFacts()->record.settings.contains(u"redis"_s), patienceMs);
@@ -317,8 +333,8 @@ void ServersOverSshTest::aLocalClusterHasSnippetsAndJobsToo()
     spec.program = programPath("ringnode");
     open(std::make_unique<LocalSource>(spec));
     QVERIFY(becomes(u"n3"_s, NodeState::Up) && clickWhenOffered("configureButton"));
-    QVERIFY(changeServices(spec.folder, {.hasRedis = true}).has_value()); // the job's restarts apply it
-    part<QPlainTextEdit>("jobSettings", front())->appendPlainText(u"change-log=1M"_s);
+    type("option-redis", u"6379"_s, front());
+    type("option-change-log", u"1M"_s, front());
     QVERIFY(clickWhenOffered("proceedJob"));
     QCOMPARE(finishJob(), QString());
     for (const QString& node : {u"n1"_s, u"n2"_s, u"n3"_s})

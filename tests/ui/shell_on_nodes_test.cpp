@@ -11,6 +11,7 @@
 #include "ui/pages/faults/faults_page.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/local_source.h"
+#include "ui/session/servers/job_keeper.h"
 #include "ui/shell/main_window.h"
 
 #include <QAction>
@@ -59,7 +60,14 @@ private Q_SLOTS:
         m_source->killNode(u"n5"_s);
         QVERIFY(comesTrue([this] { return session().facts().availability.membersUp == 4; }));
         m_window->openPage(u"changes"_s);
-        QVERIFY(click("turnLogOn") && click("agree"));
+        QVERIFY(click("turnLogOn"));
+        QVERIFY(comesTrue([this] { return part<QLabel>("jobProblem")->text().contains(u"Without n5"); }));
+        part<QCheckBox>("jobForce")->click();
+        QVERIFY(click("proceedJob"));
+        QVERIFY(comesTrue([this] { return part<QLabel>("jobState")->text().startsWith(u"The plan has"); }));
+        QVERIFY(click("proceedJob"));
+        QVERIFY(comesTrue([this] { return !session().jobs().isBusy(); }));
+        m_window->openPage(u"changes"_s);
         QVERIFY(comesTrue([this] { return part<QLabel>("changesState")->text().startsWith(u"Following"); }));
     }
 

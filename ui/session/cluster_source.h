@@ -3,6 +3,7 @@
 // thread; calls do not block.
 #pragma once
 
+#include "nodecore/admin/servers/job_request.h"
 #include "nodecore/client/member_calls.h"
 #include "ui/session/background_reads.h"
 #include "ui/session/key_value_port.h"
@@ -48,6 +49,10 @@ public:
     bool isOnServers() const { return serverFacts() != nullptr; }
     // The nodes are processes of this machine, in the folder place().
     bool isLocal() const { return managesProcesses() && !isOnServers(); }
+    // The options that the nodes start with; empty unless managesProcesses().
+    virtual NodeSettings settings() const { return {}; }
+    // Empty if the node has no Redis port, or unless managesProcesses().
+    virtual QString redisAddressOf(const QString& /*node*/) const { return {}; }
     // Reads and writes single keys.
     virtual KeyValuePort& port() = 0;
     // For the reads of single keys that no person has asked for.

@@ -3,7 +3,10 @@
 
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/fresh_start.h"
+#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/servers/record_copies.h"
+#include "nodecore/io/os/process_table.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>
@@ -50,6 +53,17 @@ QList<ProcessFacts> LocalSource::processes() const
                       .obstacle = node->obstacle()});
     }
     return facts;
+}
+
+NodeSettings LocalSource::settings() const
+{
+    return settingsOf(ClusterFile::read(m_spec.folder).value_or(std::nullopt).value_or(ClusterFile()));
+}
+
+QString LocalSource::redisAddressOf(const QString& node) const
+{
+    const NodeProcess* process = nodeNamed(node);
+    return process != nullptr ? servicesIn(argumentsOfProcess(process->pid())).redisAddress : QString();
 }
 
 void LocalSource::start()

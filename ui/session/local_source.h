@@ -26,6 +26,8 @@ public:
     qint64 snapshotAgeMs() const override;
     QList<ProcessFacts> processes() const override;
     bool managesProcesses() const override { return true; }
+    NodeSettings settings() const override;
+    QString redisAddressOf(const QString& node) const override;
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
 

@@ -14,9 +14,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
-#include "nodecore/admin/launch/local/node_services.h"
-#include "nodecore/admin/servers/jobs/local_job.h"
-#include "nodecore/admin/servers/node_settings.h"
+#include "nodecore/admin/launch/local/local_settings.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"
@@ -153,9 +151,7 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
                 "Nothing was created."_s.arg(zone));
     }
     const JobRequest further{.kind = JobKind::Create, .settings = settingsFrom(in)};
-    if (const Result<void> valid =
-            checkSettings(further).and_then([&] { return checkLocalSettings(further); });
-        !valid)
+    if (const Result<void> valid = checkLocalSettings(further); !valid)
         return tl::make_unexpected(valid.error());
     spec.extraArguments = withSettings(*arguments, further);
     spec.program = in.value(u"program"_s);
@@ -193,13 +189,16 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
             return tl::make_unexpected(fits.error());
     }
     auto cluster = LocalCluster::open(*spec);
-    if (!cluster || !in.isSet(u"redis"_s) || (*there && !(*there)->nodes.first().redis.isEmpty()))
+    const QString redis =
+        settingsFrom(in).value(u"redis"_s, in.isSet(u"redis"_s) ? usualRedisPort : QString());
+    if (!cluster || redis.isEmpty() || (*there && !(*there)->nodes.first().redis.isEmpty()))
         return cluster;
     if (std::ranges::any_of((*cluster)->nodes(), &NodeProcess::adoptRunning))
-        return failure(ErrorCode::Conflict,
-                       u"The cluster runs without Redis ports. Stop it, and start it again with --redis."_s);
+        return failure(
+            ErrorCode::Conflict,
+            u"The cluster runs without Redis ports. Open them with \"ringctl cluster configure --redis on\"."_s);
     cluster->reset();
-    return changeServices(spec->folder, {.hasRedis = true, .changeLog = {}}).and_then([&] {
+    return storeSettings(spec->folder, {.settings = {{u"redis"_s, redis}}}).and_then([&] {
         return LocalCluster::open(*spec);
     });
 }
@@ -316,12 +315,7 @@ Result<JobRequest> creationFrom(const Invocation& in)
     if (!arguments || !avro)
         return tl::make_unexpected(arguments ? avro.error() : arguments.error());
     return requestFrom(in, JobKind::Create).map([&](JobRequest request) {
-        for (qsizetype i = 0; i < arguments->size(); ++i) {
-            const QString option = arguments->at(i).mid(2);
-            const bool hasValue = option.contains(u'=');
-            request.settings.insert(option.section(u'=', 0, 0),
-                                    hasValue ? option.section(u'=', 1) : arguments->value(++i));
-        }
+        request.settings.insert(settingsOfArguments(*arguments));
         if (in.isSet(u"redis"_s) && !request.settings.contains(u"redis"_s))
             request.settings.insert(u"redis"_s, usualRedisPort);
         if (*avro != 0)

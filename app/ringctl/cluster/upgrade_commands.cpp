@@ -101,107 +101,49 @@ ExitCode restartNodes(const Invocation& in)
     return reportRestart(in, run.state());
 }
 
-Result<ServicesRequest> servicesRequestFrom(const Invocation& in)
+// --redis and --change-log are two more settings.
+Result<JobRequest> configurationFrom(const Invocation& in)
 {
-    ServicesRequest request;
-    if (in.isSet(u"redis"_s)) {
-        const QString word = in.value(u"redis"_s);
-        if (word != u"on" && word != u"off")
+    return requestFrom(in, JobKind::Configure).and_then([&](JobRequest request) -> Result<JobRequest> {
+        const QString redis = in.value(u"redis"_s);
+        if (redis == u"off")
+            request.unset.append(u"redis"_s);
+        else if (redis == u"on")
+            request.settings.insert(u"redis"_s, request.settings.value(u"redis"_s, usualRedisPort));
+        else if (in.isSet(u"redis"_s))
             return failure(ErrorCode::Malformed, u"--redis is on or off. Nothing was changed."_s);
-        request.hasRedis = word == u"on";
-    }
-    if (in.isSet(u"change-log"_s)) {
-        const Result<QString> size = changeLogSizeFrom(in);
-        if (!size)
-            return tl::make_unexpected(size.error());
-        request.changeLog = *size;
-    }
-    return request;
+        if (!in.isSet(u"change-log"_s))
+            return request;
+        return changeLogSizeFrom(in).map([&](const QString& size) {
+            request.settings.insert(u"change-log"_s, size);
+            return request;
+        });
+    });
 }
 
-ExitCode reportServices(const Invocation& in, const QString& folder)
+// A folder of a cluster on servers has no such nodes; "cluster status" shows its settings.
+JobReport servicesReport(const QString& folder)
 {
     QJsonArray nodes;
     QList<QStringList> rows;
-    for (const NodeServicesState& state : servicesOfCluster(folder)) {
-        const auto& [redis, changeLog] = state.wanted;
-        nodes.append(QJsonObject{{u"name"_s, state.node}, {u"redis"_s, redis}, {u"change_log"_s, changeLog}});
-        rows.append({state.node, changeLog.isEmpty() ? u"off"_s : changeLog,
-                     redis.isEmpty() ? u"off"_s : redisCliLine(redis)});
+    const ClusterFile file = ClusterFile::read(folder).value_or(std::nullopt).value_or(ClusterFile());
+    const QString changeLog = servicesIn(file.arguments).changeLog;
+    for (const ClusterFile::Node& node : file.nodes) {
+        if (node.isDone)
+            continue;
+        nodes.append(
+            QJsonObject{{u"name"_s, node.name}, {u"redis"_s, node.redis}, {u"change_log"_s, changeLog}});
+        rows.append({node.name, changeLog.isEmpty() ? u"off"_s : changeLog,
+                     node.redis.isEmpty() ? u"off"_s : redisCliLine(node.redis)});
     }
-    if (in.json)
-        printJson({{u"dir"_s, folder}, {u"nodes"_s, nodes}});
-    else
-        print(table({u"NODE"_s, u"CHANGE LOG"_s, u"REDIS"_s}, rows));
-    return ExitCode::Ok;
+    if (file.nodes.isEmpty())
+        return {};
+    return {.json = {{u"nodes"_s, nodes}}, .text = table({u"NODE"_s, u"CHANGE LOG"_s, u"REDIS"_s}, rows)};
 }
 
-ExitCode restartForServices(Invocation in, LocalCluster& cluster, const QStringList& nodes)
+ExitCode configureNodes(const Invocation& in)
 {
-    in.nodes = cluster.urls();
-    const auto members = membersOf(in);
-    if (!members)
-        return fail(members.error(), in.json);
-    QStringList due = membersToRestart(*members);
-    due.removeIf([&nodes](const QString& member) { return !nodes.contains(member); });
-    RestartRun run(*members, RollingRestart(due));
-    run.setReplacer([&cluster](const QString& name) {
-        NodeProcess* node = cluster.node(name);
-        if (node == nullptr || !node->adoptRunning())
-            return false;
-        node->restart();
-        return true;
-    });
-    followRestart(in, run);
-    // After Ctrl-C a node may still be stopping, and only this program would start it again.
-    for (const NodeProcess* node = cluster.node(run.state().node());
-         node && node->state() == NodeProcess::State::Stopping;)
-        pauseFor(upgradePollInterval);
-    if (run.state().stage() == RollingRestart::Stage::Done)
-        return reportServices(in, cluster.spec().folder);
-    return fail(ExitCode::Failed, u"failed"_s,
-                run.state().status() +
-                    u" The settings are kept. A node takes them at its next start, as after "
-                    "\"ringctl cluster stop\" and \"ringctl cluster start\"."_s,
-                in.json);
-}
-
-ExitCode configureByJob(const Invocation& in, const ServicesRequest& services)
-{
-    return runJob(in, requestFrom(in, JobKind::Configure).map([&](JobRequest request) {
-        if (services.changeLog)
-            request.settings.insert(u"change-log"_s, *services.changeLog);
-        if (services.hasRedis == true)
-            request.settings.insert(u"redis"_s, usualRedisPort);
-        if (services.hasRedis == false)
-            request.unset.append(u"redis"_s);
-        return request;
-    }));
-}
-
-ExitCode configureServices(const Invocation& in)
-{
-    const Result<ServicesRequest> request = servicesRequestFrom(in);
-    if (!request)
-        return fail(request.error(), in.json);
-    if (isOnServers(in) || in.isSet(u"set"_s) || in.isSet(u"unset"_s) || in.isSet(u"dry-run"_s))
-        return configureByJob(in, *request);
-    const auto cluster = openExisting(in);
-    if (!cluster)
-        return fail(cluster.error(), in.json);
-    const QString folder = (*cluster)->spec().folder;
-    const bool changes = request->hasRedis || request->changeLog;
-    if (!changes && nodesToRestart(servicesOfCluster(folder)).isEmpty())
-        return reportServices(in, folder);
-    if (!in.json)
-        print(u"The running nodes in %1 restart one at a time if their settings change.%2"_s.arg(
-            folder, request->changeLog == u"0"_s ? u" Their change logs are deleted."_s : QString()));
-    if (const auto declined = confirm(in))
-        return *declined;
-    if (const Result<void> stored = changeServices(folder, *request); !stored)
-        return fail(stored.error(), in.json);
-    const QStringList due = nodesToRestart(servicesOfCluster(folder));
-    return due.isEmpty() ? reportServices(in, folder) : restartForServices(in, **cluster, due);
+    return runJob(in, configurationFrom(in), servicesReport);
 }
 
 ExitCode reportFinalized(const Invocation& in, const ClusterVersions& versions, const QString& message)
@@ -295,7 +237,7 @@ QList<Command> upgradeCommands()
          {},
          0,
          u"Change options of all nodes, one node at a time."_s,
-         u"--set and --unset take any option of ringnode. It is checked first, and taken back on all nodes if one does not return.\nKeeps the settings in the cluster's folder, and restarts the running nodes one at a time, like \"ringctl cluster restart --rolling\". Each node gets a free Redis port. Without --redis and --change-log it shows the settings, and restarts only nodes that still run with earlier ones.\nExit code 1 if the restart stops at a node; the other nodes then take the settings at their next start."_s,
+         u"--set and --unset take any option of ringnode. It is checked first, and taken back on all nodes if one does not return.\nThe running nodes restart one at a time, like with \"ringctl cluster restart --rolling\"; a stopped node takes the settings at its next start. On this machine each node gets a free Redis port. Without any option it restarts only nodes that still run with earlier settings.\nExit code 6 if keys would lose their quorum during a restart, unless --force accepts that. Exit code 1 if the restart stops at a node."_s,
          {folderOption(),
           {u"redis"_s, u"Whether the nodes serve clients of Redis."_s, u"on|off"_s},
           {u"change-log"_s,
@@ -305,7 +247,7 @@ QList<Command> upgradeCommands()
           rollingForceOption(),
           dryRunOption(),
           yes},
-         configureServices,
+         configureNodes,
          0,
          false,
          {u"set"_s, u"unset"_s}},

@@ -169,7 +169,8 @@ QString failureText(const JobRun& run, const QString& folder)
                                                      : problem;
 }
 
-ExitCode runJobIn(const Invocation& in, const QString& folder, const JobRequest& request)
+ExitCode runJobIn(const Invocation& in, const QString& folder, const JobRequest& request,
+                  const JobReporter& reporter = {})
 {
     const QString stored = ClusterRecord::read(folder).value_or(ClusterRecord()).sshConfig;
     JobRun run(folder, request, terminalShell(request.sshConfig.isEmpty() ? stored : request.sshConfig));
@@ -186,10 +187,16 @@ ExitCode runJobIn(const Invocation& in, const QString& folder, const JobRequest&
     }
     const bool isWell = run.state() == JobRun::State::Done || run.state() == JobRun::State::Planned;
     const QString message = isWell ? successText(run, folder) : failureText(run, folder);
+    const JobReport report = isWell && !isDry && reporter ? reporter(folder) : JobReport();
     if (in.json) {
-        printJson(jobJson(run, folder, message));
+        QJsonObject object = jobJson(run, folder, message);
+        for (const QString& name : report.json.keys())
+            object.insert(name, report.json.value(name));
+        printJson(object);
     } else {
         printer.showNotes(run.plan());
+        if (!report.text.isEmpty())
+            print(report.text);
         isWell ? print(message) : note(u"ringctl: "_s + message);
     }
     return isWell                                    ? ExitCode::Ok
@@ -199,12 +206,12 @@ ExitCode runJobIn(const Invocation& in, const QString& folder, const JobRequest&
 
 } // namespace
 
-ExitCode runJob(const Invocation& in, const Result<JobRequest>& request)
+ExitCode runJob(const Invocation& in, const Result<JobRequest>& request, const JobReporter& reporter)
 {
     const Result<QString> folder = folderFrom(in);
     if (!folder || !request)
         return fail(folder ? request.error() : folder.error(), in.json);
-    return runJobIn(in, *folder, *request);
+    return runJobIn(in, *folder, *request, reporter);
 }
 
 ExitCode runJobOnNewServers(const Invocation& in, JobKind kind)

@@ -7,8 +7,15 @@
 
 namespace ringmaster::ctl {
 
+// What a command adds to the report of a job that is done.
+struct JobReport {
+    QJsonObject json = {};
+    QString text = {};
+};
+using JobReporter = std::function<JobReport(const QString& folder)>;
+
 // On the cluster in the command's folder. Reports the request's error, if it is one.
-ExitCode runJob(const Invocation& in, const Result<JobRequest>& request);
+ExitCode runJob(const Invocation& in, const Result<JobRequest>& request, const JobReporter& reporter = {});
 // kind: Add or Replace, with --on.
 ExitCode runJobOnNewServers(const Invocation& in, JobKind kind);
 // For Create and Adopt. Without --dir, the folder is named after the cluster.

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringnode/options/node_discovery_options.h"
 
-#include "app/common/node_option_specs.h"
 #include "app/ringnode/options/tls_plugin.h"
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/protocol/node_option_specs.h"
 #include "nodecore/server/discovery/listing.h"
 
 #include <QHostAddress>

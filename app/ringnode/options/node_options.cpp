@@ -2,7 +2,6 @@
 #include "app/ringnode/options/node_options.h"
 
 #include "app/common/nearest_word.h"
-#include "app/common/node_option_specs.h"
 #include "app/common/prefix_options.h"
 #include "app/common/value_reader.h"
 #include "app/ringnode/options/kafka_option_reader.h"
@@ -12,6 +11,7 @@
 #include "nodecore/engine/membership/rules/absence_watch.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/io/stream/address.h"
+#include "nodecore/protocol/node_option_specs.h"
 
 #include <QRegularExpression>
 

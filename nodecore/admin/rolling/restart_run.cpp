@@ -10,7 +10,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr std::chrono::milliseconds surveyInterval{200};
+constexpr std::chrono::milliseconds surveyInterval{100};
+constexpr std::chrono::seconds processCheckInterval{1};
 
 } // namespace
 
@@ -37,14 +38,32 @@ void RestartRun::survey()
     if (m_state.isOver())
         return;
     m_surveyor.survey([this](const ClusterSurvey& survey) {
+        const bool wasReturning = m_state.stage() == RollingRestart::Stage::Returning;
         m_state.observe(survey, RollingRestart::Time(m_clock.elapsed()));
+        if (wasReturning && m_state.stage() == RollingRestart::Stage::Stopped) {
+            m_outcome = failure(ErrorCode::PreconditionFailed, m_state.status());
+        } else if (m_process && m_state.stage() > RollingRestart::Stage::Asking && !m_state.isOver() &&
+                   m_nextCheck.hasExpired()) {
+            m_outcome = m_process->check();
+            m_nextCheck.setRemainingTime(processCheckInterval);
+        }
         proceed();
     });
 }
 
+Result<void> RestartRun::outcome() const
+{
+    if (!m_outcome || m_state.stage() == RollingRestart::Stage::Done)
+        return m_outcome;
+    return failure(ErrorCode::Unavailable, m_state.status());
+}
+
 void RestartRun::askToRestart()
 {
-    if (m_replace && m_replace(m_state.node())) {
+    if (m_process) {
+        Q_EMIT changed();
+        m_outcome = m_process->replace();
+        m_nextCheck.setRemainingTime(processCheckInterval);
         m_state.restartAccepted(RollingRestart::Time(m_clock.elapsed()));
         return proceed();
     }
@@ -61,6 +80,8 @@ void RestartRun::askToRestart()
 
 void RestartRun::proceed()
 {
+    if (!m_outcome)
+        m_state.cancel();
     if (m_state.stage() == RollingRestart::Stage::Asking)
         askToRestart();
     else if (!m_state.isOver())

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Carries out a RollingRestart over the API. Asynchronous, on one thread. Destroying the run cancels it.
+// Carries out a RollingRestart, for "cluster restart", the window and the jobs. Asynchronous, on one thread.
+// Destroying the run cancels it.
 #pragma once
 
 #include "nodecore/admin/rolling/rolling_restart.h"
 #include "nodecore/admin/rolling/surveyor.h"
 
+#include <QDeadlineTimer>
 #include <QElapsedTimer>
 
 namespace ringmaster {
@@ -15,13 +17,19 @@ public:
     // members: all members of the cluster. plan: not begun yet; its nodes must be among the members.
     RestartRun(const QList<MemberSnapshot>& members, RollingRestart plan, QObject* parent = nullptr);
 
-    // A node that restarts itself keeps its command line. `replace` is asked first for each node: it returns
-    // true if it stops the node's process and starts another one.
-    void setReplacer(std::function<bool(const QString& node)> replace) { m_replace = std::move(replace); }
+    // A node that restarts itself keeps its command line. Both functions may block.
+    struct Process {
+        std::function<Result<void>()> replace; // stops the process, and starts another one
+        std::function<Result<void>()> check;   // fails if the new process has ended
+    };
+    // Replaces the process instead of asking the node. REQUIRES: the plan has one node.
+    void setProcess(Process process) { m_process = std::move(process); }
 
     void start();
     void cancel();
     const RollingRestart& state() const { return m_state; }
+    // Fails with PreconditionFailed if a node has not returned. REQUIRES: the state is over.
+    [[nodiscard]] Result<void> outcome() const;
 
 Q_SIGNALS:
     // The state's status has changed. The last signal comes when the state is over.
@@ -34,7 +42,9 @@ private:
 
     RollingRestart m_state;
     Surveyor m_surveyor;
-    std::function<bool(const QString&)> m_replace; // may be empty
+    std::optional<Process> m_process;
+    QDeadlineTimer m_nextCheck;
+    Result<void> m_outcome; // of the process, or of the wait for a node's return
     QElapsedTimer m_clock;
     QString m_reported; // the status at the last signal
 };

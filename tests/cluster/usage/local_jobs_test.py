@@ -68,6 +68,28 @@ class LocalJobs(Usage):
             self.assertIn("was taken back", self.said(1, *configure, "--set", "audit-log=audit"))
         self.assertFalse([line for line in self.command_lines(folder) if "--audit-log" in line])
 
+    def test_the_flags_for_redis_and_the_change_log_are_settings_like_any_other(self):
+        folder = self.start("shop", "--nodes", 2)
+        configure = ["cluster", "configure", "--yes", "--dir", folder, "--redis", "on", "--change-log", "1M"]
+        self.assertIn("--force", self.said(6, *configure))
+        before = self.nodes(folder)
+        self.assertIn("Restart with", self.said(0, *configure, "--force", "--dry-run"))
+        self.assertEqual(self.nodes(folder), before)
+        report = json.loads(self.box.ctl(*configure, "--force", "--set", "cache-mb=32", "--json"))
+        self.assertEqual([node["change_log"] for node in report["nodes"]], ["1M", "1M"])
+        for node in report["nodes"]:
+            socket.create_connection(("127.0.0.1", int(node["redis"].split(":")[1]))).close()
+        self.assertIn("nothing to do", self.said(0, *configure))
+
+    def test_a_node_that_has_left_the_ring_or_was_killed_takes_the_settings_later(self):
+        folder = self.start("shop", "--nodes", 4)
+        self.said(0, "cluster", "leave", "n4", "--yes", "--dir", folder)
+        self.said(0, "cluster", "kill", "n3", "--dir", folder)
+        self.said(0, "cluster", "configure", "--redis", "on", "--force", "--yes", "--dir", folder)
+        self.assertEqual(self.nodes(folder)["n3"]["state"], "died")
+        self.said(0, "cluster", "start", "n3", "--dir", folder)
+        self.assertIn("--redis", self.command_lines(folder)[2])
+
     def test_a_node_retires_and_the_cluster_is_destroyed(self):
         folder = self.start("shop", "--nodes", 4)
         self.said(0, "put", "greeting", "hello", "--dir", folder)

@@ -4,6 +4,8 @@
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/admin/launch/local/node_program.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "ui/session/change_log_size.h"
 #include "ui/session/free_ports.h"
@@ -49,6 +51,18 @@ Result<void> check(const NewCluster& wanted)
         return failure(ErrorCode::Malformed,
                        NewCluster::tr("The folder needs a whole path, such as /srv/ring."));
     return {};
+}
+
+// A cluster whose nodes refuse their options could not be opened to correct them.
+Result<void> checkNewSettings(const LocalClusterSpec& spec, const JobRequest& request)
+{
+    if (request.settings == NewCluster().settings)
+        return {};
+    return checkLocalSettings(request)
+        .and_then([&] { return newClusterFile(spec); })
+        .and_then([&](const ClusterFile& file) {
+            return checkLocalOptions(findNodeProgram({}), file, spec.folder);
+        });
 }
 
 } // namespace
@@ -108,14 +122,18 @@ Result<void> createCluster(const NewCluster& wanted)
                            QStringLiteral("--read-quorum"),  QString::number(r.readQuorum),
                            QStringLiteral("--write-quorum"), QString::number(r.writeQuorum),
                            QStringLiteral("--partitioner"),  wanted.partitioner};
-    spec.extraArguments += nodeArgumentsForWindow();
+    const JobRequest settings{.kind = JobKind::Create, .settings = wanted.settings};
+    spec.extraArguments = withSettings(spec.extraArguments, settings);
     const bool holdsCluster = QFileInfo::exists(QDir(wanted.folder).filePath(QStringLiteral("cluster.json")));
     if (holdsCluster)
         return failure(
             ErrorCode::Conflict,
             NewCluster::tr("%1 already holds a cluster. Nothing was changed. Choose another folder.")
                 .arg(wanted.folder));
-    const auto created = LocalCluster::open(spec);
+    if (Result<void> checked = checkNewSettings(spec, settings); !checked)
+        return checked;
+    const auto created = LocalCluster::open(spec).and_then(
+        [&](const auto&) { return storeSettings(wanted.folder, settings); });
     if (!created)
         return tl::make_unexpected(created.error());
     rememberClusterFolder(wanted.folder);

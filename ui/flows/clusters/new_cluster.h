@@ -3,12 +3,16 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/launch/local/local_settings.h"
 #include "nodecore/engine/ring/replication.h"
 #include "ui/flows/clusters/known_cluster.h"
 
 #include <QSet>
 
 namespace ringmaster {
+
+// The options of ringnode with which the window makes a new cluster, unless the user changes them.
+QStringList nodeArgumentsForWindow();
 
 struct NewCluster {
     QString name;
@@ -17,6 +21,7 @@ struct NewCluster {
     int basePort = 8100; // the nodes serve from the port after it on; 0: any free ports
     QString partitioner = QStringLiteral("md5");
     QString folder;
+    NodeSettings settings = settingsOfArguments(nodeArgumentsForWindow()); // of all nodes
 
     Q_DECLARE_TR_FUNCTIONS(NewCluster)
 };
@@ -28,9 +33,6 @@ QString folderFor(const QString& name);
 // A base for this many nodes whose ports are free now and belong to no known cluster, running or stopped. 0
 // if there is none.
 int freeBasePort(const QList<KnownCluster>& known, int nodes);
-
-// The options of ringnode with which the window makes every new cluster.
-QStringList nodeArgumentsForWindow();
 
 // Creates the folder and its cluster.json, and remembers the folder. Starts nothing. Fails without changes,
 // with a reason for people.

@@ -4,6 +4,7 @@
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/form_grid.h"
+#include "ui/widgets/settings/settings_button.h"
 
 #include <QButtonGroup>
 #include <QFileDialog>
@@ -62,7 +63,11 @@ NewClusterForm::NewClusterForm(QWidget* parent)
     layout->addWidget(makeLabel(tr("New local cluster"), QStringLiteral("headline"), this));
     layout->addWidget(fields);
     layout->addWidget(m_problem);
-    layout->addWidget(m_create, 0, Qt::AlignLeft);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(m_create);
+    buttons->addStretch(1);
+    buttons->addWidget(makeSettings());
+    layout->addLayout(buttons);
     connect(m_create, &QPushButton::clicked, this, &NewClusterForm::create);
     for (QLineEdit* edit : findChildren<QLineEdit*>())
         connect(edit, &QLineEdit::returnPressed, this, &NewClusterForm::create);
@@ -84,6 +89,19 @@ void NewClusterForm::addFields()
     connect(m_nodes, &QButtonGroup::idClicked, this, &NewClusterForm::showDefaults);
     for (QLineEdit* edit : {m_replicas, m_readQuorum, m_writeQuorum})
         connect(edit, &QLineEdit::textChanged, this, &NewClusterForm::showMeaning);
+}
+
+QWidget* NewClusterForm::makeSettings()
+{
+    const auto isOffered = [](const QString& name) {
+        static const QStringList ownFields =
+            QStringLiteral("replicas read-quorum write-quorum partitioner").split(u' ');
+        return !ownFields.contains(name) && checkLocalSettings({.kind = JobKind::Create, .unset = {name}});
+    };
+    m_settings = new SettingsButton(NewCluster().settings, isOffered, this);
+    m_settings->setObjectName(QStringLiteral("newSettings"));
+    m_settings->setProperty("kind", QStringLiteral("link"));
+    return m_settings;
 }
 
 QWidget* NewClusterForm::makeNodeChoice()
@@ -219,6 +237,7 @@ NewCluster NewClusterForm::wanted() const
         cluster.basePort = -1; // refused with the range
     cluster.partitioner = m_partitioner->checkedButton()->text();
     cluster.folder = m_folder->text().trimmed();
+    cluster.settings = m_settings->settings();
     return cluster;
 }
 

@@ -16,6 +16,7 @@ class QPushButton;
 namespace ringmaster {
 
 class FormGrid;
+class SettingsButton;
 
 class NewClusterForm : public QFrame {
     Q_OBJECT
@@ -32,6 +33,7 @@ Q_SIGNALS:
 
 private:
     void addFields();
+    QWidget* makeSettings();
     QWidget* makeNodeChoice();
     QWidget* makeCopies();
     QWidget* makePartitioners();
@@ -54,6 +56,7 @@ private:
     QButtonGroup* m_partitioner = nullptr;
     QLineEdit* m_folder = nullptr;
     QLabel* m_problem = nullptr;
+    SettingsButton* m_settings = nullptr;
     QPushButton* m_create = nullptr;
 };
 

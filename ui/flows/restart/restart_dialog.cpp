@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/restart/restart_dialog.h"
 
-#include "nodecore/admin/launch/local/node_services.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
@@ -102,12 +101,6 @@ void RestartDialog::start()
 {
     const QList<MemberSnapshot>& members = m_session.source().snapshot().members;
     m_run = std::make_unique<RestartRun>(members, RollingRestart(membersToRestart(members)));
-    m_run->setReplacer([&source = m_session.source()](const QString& node) {
-        if (!source.isLocal() || !nodesToRestart(servicesOfCluster(source.place())).contains(node))
-            return false;
-        source.restartNode(node);
-        return true;
-    });
     connect(m_run.get(), &RestartRun::changed, this, &RestartDialog::showState);
     m_cancel->setFocus();
     m_run->start();

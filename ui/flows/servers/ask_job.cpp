@@ -3,7 +3,7 @@
 
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "ui/flows/servers/job_dialog.h"
-#include "ui/flows/servers/job_fields.h"
+#include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
@@ -31,7 +31,6 @@ QString rebootRemedies(const ServerFacts& facts)
 void fillFromServers(JobSetup& setup, const ServerFacts& facts)
 {
     JobRequest& request = setup.request;
-    setup.settings = facts.record.settings;
     if (request.kind == JobKind::Destroy)
         request.cluster = facts.record.name;
     if (request.kind == JobKind::Schedule)
@@ -49,7 +48,6 @@ void fillFromFolder(JobSetup& setup)
     const std::optional<ClusterFile> file = ClusterFile::read(setup.folder).value_or(std::nullopt);
     if (!file)
         return; // the job's plan says why
-    setup.settings = settingsOfArguments(file->arguments);
     if (setup.request.kind == JobKind::Destroy)
         setup.request.cluster = file->cluster;
 }
@@ -92,11 +90,13 @@ Result<void> askJob(JobRequest request, Session& session, const Theme& theme, QW
                    .folder = source.place(),
                    .shell =
                        [&source](const JobRequest& typed) {
-                           return typed.sshConfig.isEmpty()
-                                      ? source.shell()
-                                      : makeSshShell({.configFile = typed.sshConfig, .ask = askInDialogs()});
+                           return typed.sshConfig.isEmpty() ? source.shell()
+                                                            : makeSshShell({.configFile = typed.sshConfig,
+                                                                            .ask = askInDialogs(),
+                                                                            .tell = tellInDialog()});
                        },
                    .keeper = &jobs};
+    setup.settings = source.settings();
     if (const ServerFacts* facts = source.serverFacts())
         fillFromServers(setup, *facts);
     else

@@ -55,7 +55,8 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
         else
             reject();
     });
-    const bool asksNothing = m_setup.request.kind == JobKind::Configure && m_setup.request.settings.isEmpty();
+    const bool asksNothing = m_setup.request.kind == JobKind::Configure &&
+                             m_setup.request.settings.isEmpty() && m_setup.request.unset.isEmpty();
     if (m_form == nullptr || (m_form->request() && !asksNothing))
         makePlan();
     showState();

@@ -41,26 +41,13 @@ QString readBasePort(const QString& text, JobRequest& request)
     return {};
 }
 
-// Takes "name=value", "name value" and "name", each also with dashes before it. "name=" is an empty value.
-QString readSettings(const QString& text, const NodeSettings& present, JobRequest& request)
+void keepChangedSettings(const NodeSettings& present, JobRequest& request)
 {
-    static const QRegularExpression line(u"^-{0,2}([a-z][a-z0-9-]*)(?:(?:\\s*=\\s*|\\s+)(.*))?$"_s);
-    NodeSettings wanted;
-    for (const QString& typed : text.split(u'\n')) {
-        if (typed.trimmed().isEmpty())
-            continue;
-        const QRegularExpressionMatch match = line.match(typed.trimmed());
-        if (!match.hasMatch())
-            return JobFieldSpec::tr("\"%1\" is no option. Write name=value.").arg(typed.trimmed());
-        wanted.insert(match.captured(1), match.hasCaptured(2) ? match.captured(2) : u"true"_s);
-    }
     request.unset = present.keys();
-    request.unset.removeIf([&](const QString& name) { return wanted.contains(name); });
-    wanted.removeIf([&](NodeSettings::iterator each) {
+    request.unset.removeIf([&](const QString& name) { return request.settings.contains(name); });
+    request.settings.removeIf([&](NodeSettings::iterator each) {
         return present.contains(each.key()) && present.value(each.key()) == each.value();
     });
-    request.settings = wanted;
-    return {};
 }
 
 QString readServers(const QString& text, JobRequest& request)
@@ -95,7 +82,8 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
     case JobField::BasePort:
         return readBasePort(text, request);
     case JobField::Settings:
-        return readSettings(text, present, request);
+        keepChangedSettings(present, request);
+        break;
     case JobField::Zones:
         request.zones = wordsInField(text);
         break;
@@ -186,7 +174,7 @@ JobFieldSpec specOf(JobField field)
     case JobField::Faults:
         return {"jobFaults", Input::Flag, Spec::tr("Allow fault injection, for demos")};
     case JobField::Settings:
-        return {"jobSettings", Input::Lines, Spec::tr("Options"), Spec::tr("change-log=64M")};
+        return {"jobSettings", Input::Settings, Spec::tr("Settings of the nodes")};
     case JobField::Force:
         return {"jobForce", Input::Flag, Spec::tr("Force: also if keys are left with fewer replicas")};
     case JobField::ForceRestart:
@@ -206,7 +194,8 @@ JobFieldSet fieldsOf(const JobRequest& request)
         if (request.rebuilds)
             return rebuildFields();
         return {{Cluster, Servers},
-                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, Authority, SshConfig, Faults}};
+                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, Authority, SshConfig, Settings,
+                 Faults}};
     case JobKind::Adopt:
         return {{Cluster, Servers, Authority}, {ServerFolder, Installed, SshConfig}};
     case JobKind::Add:
@@ -230,20 +219,14 @@ JobFieldSet fieldsOf(const JobRequest& request)
     }
 }
 
-JobTexts textsOf(const JobRequest& request, const NodeSettings& present)
+JobTexts textsOf(const JobRequest& request)
 {
-    NodeSettings settings = present;
-    settings.insert(request.settings);
-    QString lines;
-    for (const auto& [name, value] : settings.asKeyValueRange())
-        lines += name + u'=' + value + u'\n';
     const bool hasUsualPort = request.httpPort == JobRequest().httpPort;
     JobTexts texts{{JobField::Cluster, request.cluster},
                    {JobField::Servers, request.servers.join(u' ')},
                    {JobField::ServerFolder, request.serverFolder},
                    {JobField::BasePort, hasUsualPort ? QString() : QString::number(request.httpPort - 1)},
-                   {JobField::Installed, request.installed},
-                   {JobField::Settings, lines}};
+                   {JobField::Installed, request.installed}};
     texts.insert(backupTextsOf(request));
     return texts;
 }
@@ -258,21 +241,6 @@ tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const Jo
             return tl::make_unexpected(JobFieldError{field, wrong});
     }
     return request;
-}
-
-NodeSettings settingsOfArguments(const QStringList& arguments)
-{
-    NodeSettings settings;
-    for (qsizetype at = 0; at < arguments.size(); ++at) {
-        const QString option = arguments.at(at).mid(2);
-        if (option.contains(u'=')) {
-            settings.insert(option.section(u'=', 0, 0), option.section(u'=', 1));
-            continue;
-        }
-        const bool hasValue = at + 1 < arguments.size() && !arguments.at(at + 1).startsWith(u"--");
-        settings.insert(option, hasValue ? arguments.at(++at) : u"true"_s);
-    }
-    return settings;
 }
 
 } // namespace ringmaster

@@ -36,7 +36,7 @@ enum class JobField {
 };
 
 struct JobFieldSpec {
-    enum class Input { Line, Lines, Flag, File, Folder };
+    enum class Input { Line, Settings, Flag, File, Folder };
     const char* name; // of its widget
     Input input;
     QString label;
@@ -61,10 +61,10 @@ struct JobFieldError {
 JobFieldSpec specOf(JobField field);
 JobFieldSet fieldsOf(const JobRequest& request);
 
-// present: the settings that the nodes have now.
-JobTexts textsOf(const JobRequest& request, const NodeSettings& present);
+JobTexts textsOf(const JobRequest& request);
 // Returns `request` with the values of its kind's fields. Checks only the form of the texts; the job's plan
-// checks their meaning.
+// checks their meaning. The field Settings has no text: `request` has all settings that the nodes are to
+// have, and the result those that differ from the `present` ones.
 [[nodiscard]] tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
                                                                   const NodeSettings& present);
 
@@ -72,8 +72,5 @@ QStringList wordsInField(const QString& text);
 QString pathInField(const QString& text);
 // Returns what is wrong with the text, or nothing. An empty text leaves the count as it is.
 QString readCount(const QString& text, int least, int most, int& count);
-
-// Returns the options of a command line of ringnode.
-NodeSettings settingsOfArguments(const QStringList& arguments);
 
 } // namespace ringmaster

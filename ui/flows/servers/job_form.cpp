@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/servers/job_form.h"
 
+#include "nodecore/admin/servers/node_settings.h"
 #include "ui/flows/servers/path_field.h"
+#include "ui/widgets/settings/settings_button.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLineEdit>
-#include <QPlainTextEdit>
 #include <QPushButton>
 
 namespace ringmaster {
 namespace {
 
-constexpr int settingsHeight = 132;
-
 QString typedIn(const QWidget* editor)
 {
     if (const auto* flag = qobject_cast<const QCheckBox*>(editor))
         return flag->isChecked() ? QStringLiteral("true") : QString();
-    if (const auto* lines = qobject_cast<const QPlainTextEdit*>(editor))
-        return lines->toPlainText();
-    return qobject_cast<const QLineEdit*>(editor)->text();
+    const auto* line = qobject_cast<const QLineEdit*>(editor);
+    return line != nullptr ? line->text() : QString();
 }
 
 } // namespace
@@ -37,7 +35,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
     , m_fold(new QPushButton(tr("More options"), this))
 {
     const JobFieldSet fields = fieldsOf(m_request);
-    const JobTexts texts = textsOf(m_request, m_present);
+    const JobTexts texts = textsOf(m_request);
     for (const JobField field : fields.main)
         addField(field, texts.value(field), m_mainGrid);
     for (const JobField field : fields.options)
@@ -73,14 +71,9 @@ void JobForm::addField(JobField field, const QString& text, FormGrid& grid)
         connect(flag, &QCheckBox::toggled, this, &JobForm::takeEdit);
         grid.addAcross(flag);
         input.editor = flag;
-    } else if (spec.input == Kind::Lines) {
-        auto* lines = new QPlainTextEdit(text, this);
-        lines->setPlaceholderText(spec.hint);
-        lines->setTabChangesFocus(true);
-        lines->setFixedHeight(settingsHeight);
-        lines->moveCursor(QTextCursor::End);
-        connect(lines, &QPlainTextEdit::textChanged, this, &JobForm::takeEdit);
-        input.editor = input.row = lines;
+    } else if (spec.input == Kind::Settings) {
+        input.editor = makeSettings();
+        grid.addAcross(input.editor);
     } else {
         const auto pathKind = spec.input == Kind::File ? PathField::Kind::File : PathField::Kind::Folder;
         auto* path = spec.input == Kind::Line ? nullptr : new PathField(pathKind, this);
@@ -96,6 +89,24 @@ void JobForm::addField(JobField field, const QString& text, FormGrid& grid)
         grid.addField(spec.label, input.row == input.editor ? name : name + QStringLiteral("Row"), input.row);
     input.editor->setObjectName(name);
     input.editor->setAccessibleName(spec.label);
+}
+
+QWidget* JobForm::makeSettings()
+{
+    m_request.settings = changedSettings(m_present, m_request);
+    const auto isOffered = [kind = m_request.kind](const QString& name) {
+        return checkSettings({.kind = kind, .unset = {name}}).has_value();
+    };
+    const auto follow = [this]<class Editor>(Editor* editor) {
+        connect(editor, &Editor::edited, this, [this, editor] {
+            m_request.settings = editor->settings();
+            takeEdit();
+        });
+        return editor;
+    };
+    if (m_request.kind == JobKind::Configure)
+        return follow(new SettingsForm(m_request.settings, isOffered, this));
+    return follow(new SettingsButton(m_request.settings, isOffered, this));
 }
 
 void JobForm::takeEdit()

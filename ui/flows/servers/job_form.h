@@ -35,6 +35,7 @@ private:
     };
 
     void addField(JobField field, const QString& text, FormGrid& grid);
+    QWidget* makeSettings();
     void takeEdit();
 
     JobRequest m_request;

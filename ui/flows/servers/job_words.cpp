@@ -54,10 +54,11 @@ JobWords wordsOfUpkeep(JobKind kind)
 {
     switch (kind) {
     case JobKind::Configure:
-        return {JobWords::tr("Settings of all nodes"),
-                JobWords::tr("Options of ringnode, one a line. They are checked first and applied node by "
-                             "node. If a node does not return, the change is taken back."),
-                JobWords::tr("Apply")};
+        return {
+            JobWords::tr("Settings of all nodes"),
+            JobWords::tr("An empty field has its default. The options are checked first and applied node by "
+                         "node. If a node does not return, the change is taken back."),
+            JobWords::tr("Apply")};
     case JobKind::Upgrade:
         return {JobWords::tr("Upgrade"),
                 JobWords::tr("The nodes restart one at a time with the new program. Clients are served "

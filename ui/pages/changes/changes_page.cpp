@@ -2,8 +2,8 @@
 #include "ui/pages/changes/changes_page.h"
 
 #include "nodecore/admin/servers/job_request.h"
-#include "ui/flows/restart/apply_services.h"
 #include "ui/pages/changes/change_pane.h"
+#include "ui/session/change_log_size.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
@@ -73,12 +73,7 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
     connect(&context.session, &Session::factsChanged, this, &ChangesPage::follow);
     connect(m_prefix, &QLineEdit::textChanged, this, &ChangesPage::restart);
     connect(m_settings, &QPushButton::clicked, this, [this] {
-        if (m_context.session.source().isOnServers())
-            m_context.askJob({.kind = JobKind::Configure, .settings = {{u"change-log"_s, changeLogSize}}});
-        else if (const auto on =
-                     applyServices({.changeLog = changeLogSize}, m_context.session, m_context.theme, this);
-                 !on)
-            m_context.say(on.error().message);
+        m_context.askJob({.kind = JobKind::Configure, .settings = {{u"change-log"_s, changeLogSize}}});
     });
     connect(m_pause, &QPushButton::toggled, this, [this](bool isPaused) {
         m_pause->setText(isPaused ? tr("Go on") : tr("Pause"));

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/servers/connect_card.h"
 
-#include "nodecore/admin/launch/local/node_services.h"
 #include "ui/pages/servers/app_token_dialog.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/access/permissions.h"
@@ -25,20 +24,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds directConnectTime{3};
-
-QString redisAddressOf(const QString& node, const ClusterSource& source)
-{
-    if (const ServerFacts* facts = source.serverFacts()) {
-        const NodeRecord* record = facts->record.node(node);
-        return record != nullptr ? record->redisAddress() : QString();
-    }
-    for (const NodeServicesState& state :
-         source.isLocal() ? servicesOfCluster(source.place()) : QList<NodeServicesState>()) {
-        if (state.node == node && state.running)
-            return state.running->redisAddress;
-    }
-    return {};
-}
 
 } // namespace
 
@@ -117,7 +102,7 @@ SnippetTarget ConnectCard::target() const
     return {.node = up.first().url(),
             .authority = source.access() != nullptr ? source.access()->login().files.authority : QString(),
             .token = m_token,
-            .redisAddress = wantsRedis ? redisAddressOf(up.first().name, source) : QString()};
+            .redisAddress = wantsRedis ? source.redisAddressOf(up.first().name) : QString()};
 }
 
 void ConnectCard::showSnippet()
@@ -171,11 +156,8 @@ void ConnectCard::probe(const QUrl& node)
 void ConnectCard::supplyWhatIsMissing()
 {
     ClusterSource& source = m_context.session.source();
-    if (m_snippet->toPlainText().isEmpty()) {
-        if (source.isOnServers())
-            return m_context.askJob({.kind = JobKind::Configure, .settings = {{u"redis"_s, u"6379"_s}}});
-        return m_context.openPage(u"settings"_s, {});
-    }
+    if (m_snippet->toPlainText().isEmpty())
+        return m_context.askJob({.kind = JobKind::Configure, .settings = {{u"redis"_s, u"6379"_s}}});
     auto* dialog = new AppTokenDialog(source, this);
     connect(dialog, &AppTokenDialog::made, this, [this](const ClientToken& token) {
         m_token = token.secret;

@@ -62,7 +62,7 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
     auto* right = new QVBoxLayout;
     right->addWidget(new PrefixesCard(context, this));
     right->addWidget(makeFeatures());
-    if (context.session.source().isLocal()) {
+    if (context.session.source().managesProcesses()) {
         m_services = new ServicesCard(context, this);
         right->addWidget(m_services);
     }

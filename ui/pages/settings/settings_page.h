@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The settings of the cluster: N, R and W, strict and indexed prefixes, the versions of the nodes, the state
-// of their optional features, and the services of a local cluster. Asks the nodes only while it is shown.
+// of their optional features, and the options of a managed cluster. Asks the nodes only while it is shown.
 #pragma once
 
 #include "ui/pages/page.h"
@@ -33,7 +33,7 @@ private:
     QTimer m_refresh;
     TextTable* m_features = nullptr;
     UpgradeCard* m_upgrade;
-    ServicesCard* m_services = nullptr; // null unless the cluster is local
+    ServicesCard* m_services = nullptr; // null unless the cluster is managed
 };
 
 } // namespace ringmaster

@@ -128,6 +128,12 @@ void ServerSource::publish()
     Q_EMIT changed();
 }
 
+QString ServerSource::redisAddressOf(const QString& node) const
+{
+    const NodeRecord* record = m_facts.record.node(node);
+    return record != nullptr ? record->redisAddress() : QString();
+}
+
 QString ServerSource::problem() const
 {
     return m_isSignedIn ? m_snapshot.problem : m_access->problem();

@@ -31,6 +31,8 @@ public:
     bool managesProcesses() const override { return true; }
     const ServerFacts* serverFacts() const override { return &m_facts; }
     std::shared_ptr<ServerShell> shell() const override { return m_shell; }
+    NodeSettings settings() const override { return m_facts.record.settings; }
+    QString redisAddressOf(const QString& node) const override;
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
     ClusterAccess* access() override { return m_access.get(); }

@@ -522,6 +522,11 @@ void LocalCluster::followOthers()
     m_impl->followOthers();
 }
 
+void LocalCluster::rereadFile()
+{
+    m_impl->rereadFile();
+}
+
 QString LocalCluster::nextName() const
 {
     return u"n%1"_s.arg(m_impl->nextNumber());

@@ -66,6 +66,8 @@ public:
     // Takes note of what other programs have done: nodes that they have added to cluster.json or moved to
     // other ports, and NodeProcess::followOthers(). Cheap enough to call a few times a second.
     void followOthers();
+    // Lets the nodes that do not run start with what cluster.json says now.
+    void rereadFile();
     bool anyRunning() const;
 
     // The remedies for a NodeObstacle. Each starts the nodes that it helps, and none deletes anything.

@@ -4,23 +4,23 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/fresh_start.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/launch/local/local_status.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
+#include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/admin/rolling/rolling_restart.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
-#include "nodecore/admin/servers/jobs/rolling_jobs.h"
-#include "nodecore/admin/servers/node_settings.h"
+#include "nodecore/admin/servers/jobs/rolling_steps.h"
 #include "nodecore/io/os/process_table.h"
 
 #include <QDir>
-#include <QProcess>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int localCheckTimeoutMs = 10'000;
 
 QUrl urlOfLocalNode(const NodeProcess& node)
 {
@@ -43,98 +43,91 @@ ProcessCheck checkOfLocalNode(const NodeProcess& node)
     };
 }
 
-Result<void> checkLocalOptions(const LocalCluster& cluster, const ClusterFile& file)
+// A node may have arguments of its own, so only the services and the options of the request count.
+bool runsWith(const NodeProcess& node, const QStringList& arguments, const JobRequest& request)
 {
-    const NodeProcessSpec spec = processSpecOf(file, file.nodes.size() - 1, cluster.spec().folder);
-    QProcess check;
-    check.setWorkingDirectory(cluster.spec().folder);
-    check.start(cluster.program(), argumentsOf(spec) << u"--check"_s, QIODevice::ReadOnly);
-    if (check.waitForFinished(localCheckTimeoutMs) && check.exitStatus() == QProcess::NormalExit &&
-        check.exitCode() == 0)
-        return {};
-    const QString said = QString::fromUtf8(check.readAllStandardError()).section(u'\n', 0, 0);
-    return failure(ErrorCode::Malformed,
-                   said.isEmpty() ? u"%1 cannot be run."_s.arg(cluster.program()) : said);
-}
-
-bool runsWith(const NodeProcess& node, const JobRequest& request)
-{
-    QStringList present = argumentsOfProcess(node.pid());
-    QStringList wanted = withSettings(present, request);
-    present.sort();
-    wanted.sort();
-    return present == wanted;
-}
-
-// The cluster reads its file again when the process has ended.
-Result<void> restartLocalNode(const Step& step, LocalCluster& cluster, NodeProcess& node,
-                              bool mayServe = true)
-{
-    const auto replace = [&node] {
-        node.restart();
-        awaitEndOf(node);
-        return Result<void>();
+    const QStringList present = argumentsOfProcess(node.pid()).mid(1);
+    QStringList names = request.settings.keys() + request.unset;
+    names.removeAll(u"change-log"_s); // among the services, 0 equals none
+    const auto isEqual = [has = settingsOfArguments(present),
+                          wants = settingsOfArguments(arguments)](const QString& name) {
+        return has.contains(name) == wants.contains(name) && has.value(name) == wants.value(name);
     };
-    const ProcessCheck check = checkOfLocalNode(node);
-    if (node.pid() != 0 && mayServe)
-        return restartInTurn(step, cluster.urls(),
-                             {.name = node.spec().name,
-                              .url = urlOfLocalNode(node),
-                              .replaceProcess = replace,
-                              .check = check});
-    cluster.followOthers();
-    return replace().and_then([&] { return awaitNode(step, node.spec().name, urlOfLocalNode(node), check); });
+    return servicesIn(present) == servicesIn(arguments) && std::ranges::all_of(names, isEqual);
 }
 
-Result<void> storeArguments(const QString& folder, const QStringList& arguments)
+// Other programs may have changed the rest of the file.
+Result<void> storeSettingsOf(const ClusterFile& wanted, const QString& folder)
 {
     return ClusterFile::read(folder).and_then([&](std::optional<ClusterFile> file) -> Result<void> {
         if (!file)
             return failure(ErrorCode::Absent, u"There is no cluster in %1."_s.arg(folder));
-        file->arguments = arguments;
+        file->arguments = wanted.arguments;
+        for (qsizetype i = 0; i < std::min(file->nodes.size(), wanted.nodes.size()); ++i)
+            file->nodes[i].redis = wanted.nodes.at(i).redis;
         return file->write(folder);
     });
 }
 
-Result<void> planLocalConfiguration(Job& job, LocalCluster& cluster, ClusterFile file)
+NodeTurn localTurn(LocalCluster& cluster, qsizetype index, const ClusterFile& wanted, JobRequest request)
 {
-    const QStringList before = std::exchange(file.arguments, withSettings(file.arguments, job.request));
-    QStringList due;
-    QStringList stopped;
-    for (const NodeProcess* node : cluster.nodes()) {
-        if (node->pid() != 0 && !runsWith(*node, job.request))
-            due.append(node->spec().name);
-        if (node->pid() == 0 && !cluster.isRemoved(*node))
-            stopped.append(node->spec().name);
-    }
-    const auto checked = checkLocalOptions(cluster, file).and_then([&] {
-        return checkRollingRestart(job, cluster.urls(), due, stopped);
-    });
-    if (!checked || (due.isEmpty() && before == file.arguments))
-        return checked;
+    NodeProcess& node = *cluster.nodes().at(index);
     const QString folder = cluster.spec().folder;
-    job.add({{}, u"Keep the settings in %1"_s.arg(folder), [folder, arguments = file.arguments](const Step&) {
-                 return storeArguments(folder, arguments);
-             }});
-    for (const QString& name : std::as_const(due)) {
-        const auto takeBack = [&cluster, folder, before,
-                               restarted = due.first(due.indexOf(name) + 1)](const Step& step) {
-            Result<void> undone = storeArguments(folder, before);
-            for (auto node = restarted.rbegin(); node != restarted.rend() && undone; ++node)
-                undone = restartLocalNode(step, cluster, *cluster.node(*node), node != restarted.rbegin());
-            return undone ? u"The change was taken back: all nodes have their previous settings."_s
-                          : u"The change could not be taken back. "_s + undone.error().message;
-        };
-        job.add({name, u"Restart with %1"_s.arg(settingsText(job.request)),
-                 [&cluster, name, takeBack](const Step& step) {
-                     return restartLocalNode(step, cluster, *cluster.node(name)).map_error([&](Error error) {
-                         if (error.code == ErrorCode::PreconditionFailed)
-                             error.message += u"\n\n"_s + takeBack(step);
-                         return error;
-                     });
-                 }});
+    const QStringList arguments = processSpecOf(wanted, index, folder).extraArguments;
+    const auto look = [&node, index, folder, arguments, request] {
+        const std::optional<ClusterFile> stored = ClusterFile::read(folder).value_or(std::nullopt);
+        ProcessStatus process = processStatusOf(node);
+        if (!process.isAlive()) // nothing supervises a local node, so it stays down however it has ended
+            process.state = ProcessStatus::State::Stopped;
+        return NodeTurn::State{
+            .process = process,
+            .isStored = stored && index < stored->nodes.size() &&
+                        settingsOfArguments(processSpecOf(*stored, index, folder).extraArguments) ==
+                            settingsOfArguments(arguments),
+            .isApplied = process.isAlive() && runsWith(node, arguments, request)};
+    };
+    const auto restart = [&cluster, &node] {
+        node.terminate();
+        awaitEndOf(node);
+        cluster.rereadFile();
+        node.start();
+        return Result<void>();
+    };
+    if (request.settings.contains(u"redis"_s))
+        request.settings.insert(u"redis"_s, wanted.nodes.at(index).redis.section(u':', -1));
+    return {.name = node.spec().name,
+            .url = urlOfLocalNode(node),
+            .change = settingsText(request),
+            .planned = look(),
+            .look = look,
+            .store = [wanted, folder] { return storeSettingsOf(wanted, folder); },
+            .restart = restart,
+            .check = checkOfLocalNode(node)};
+}
+
+Result<void> planLocalConfiguration(Job& job, LocalCluster& cluster, const ClusterFile& present,
+                                    const ClusterFile& wanted)
+{
+    // A node that has left the ring may still run. It takes the settings at its next start.
+    const auto members = cluster.anyRunning()
+                             ? membersAt(job, cluster.urls()).value_or(ClusterSnapshot()).members
+                             : MemberList();
+    SettingsChange change{
+        .forward = {.members = cluster.urls(), .turns = {}},
+        .back = {.members = cluster.urls(), .turns = {}},
+        .isKept = settingsOf(present) == settingsOf(wanted),
+        .check = [&] { return checkLocalOptions(cluster.program(), wanted, cluster.spec().folder); },
+        .keep = [wanted, folder = cluster.spec().folder] { return storeSettingsOf(wanted, folder); },
+        .forget = [] { return Result<void>(); }};
+    for (qsizetype index = 0; index < wanted.nodes.size(); ++index) {
+        const NodeProcess& node = *cluster.nodes().at(index);
+        if (cluster.isRemoved(node) ||
+            !(members.isEmpty() || membersToRestart(members).contains(node.spec().name)))
+            continue;
+        change.forward.turns.append(localTurn(cluster, index, wanted, job.request));
+        change.back.turns.append(localTurn(cluster, index, present, job.request));
     }
-    return {};
+    return planSettingsChange(job, change);
 }
 
 Result<void> stopLocalNodes(const QList<NodeProcess*>& nodes)
@@ -187,9 +180,11 @@ Result<void> planLocalJob(Job& job, LocalCluster& cluster, const ClusterFile& fi
 {
     switch (job.request.kind) {
     case JobKind::Configure:
-        return checkSettings(job.request)
-            .and_then([&] { return checkLocalSettings(job.request); })
-            .and_then([&] { return planLocalConfiguration(job, cluster, file); });
+        return checkLocalSettings(job.request)
+            .and_then([&] { return withSettings(file, job.request); })
+            .and_then([&](const ClusterFile& wanted) {
+                return planLocalConfiguration(job, cluster, file, wanted);
+            });
     case JobKind::Retire:
         return planLocalRetirement(job, cluster);
     case JobKind::Destroy:
@@ -228,37 +223,6 @@ Result<void> runLocalJob(Job& job, const QString& folder, const PlanReady& planR
             return planReady() ? job.run() : Result<void>();
         });
     });
-}
-
-Result<void> checkLocalSettings(const JobRequest& request)
-{
-    const QStringList changed = request.settings.keys() + request.unset;
-    if (changed.contains(u"redis"_s) || changed.contains(u"avro"_s) ||
-        changed.contains(u"enable-fault-injection"_s))
-        return failure(ErrorCode::Malformed,
-                       u"A local cluster chooses its ports and allows faults by itself. Turn "
-                       "the Redis port on with \"ringctl cluster configure --redis on\"."_s);
-    return {};
-}
-
-QStringList withSettings(QStringList arguments, const JobRequest& request)
-{
-    for (const QString& name : request.settings.keys() + request.unset) {
-        const QString option = u"--"_s + name;
-        if (const qsizetype at = arguments.indexOf(option); at >= 0) {
-            const bool hasValue = at + 1 < arguments.size() && !arguments.at(at + 1).startsWith("--"_L1);
-            arguments.remove(at, hasValue ? 2 : 1);
-        }
-        arguments.removeIf([&option](const QString& argument) { return argument.startsWith(option + u'='); });
-    }
-    for (const auto& [name, value] : request.settings.asKeyValueRange()) {
-        // Other code finds these two by the word before their value.
-        if (name == u"change-log" || name == u"tokens")
-            arguments << u"--"_s + name << value;
-        else
-            arguments << u"--%1=%2"_s.arg(name, value);
-    }
-    return arguments;
 }
 
 } // namespace ringmaster

@@ -10,9 +10,4 @@ namespace ringmaster {
 // The caller holds the lock of the folder if the steps are to run.
 [[nodiscard]] Result<void> runLocalJob(Job& job, const QString& folder, const PlanReady& planReady);
 
-// Refuses the options that a local cluster sets itself.
-[[nodiscard]] Result<void> checkLocalSettings(const JobRequest& request);
-// arguments: of a ClusterFile.
-QStringList withSettings(QStringList arguments, const JobRequest& request);
-
 } // namespace ringmaster

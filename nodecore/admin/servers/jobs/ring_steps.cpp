@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/changes/change_driver.h"
 #include "nodecore/admin/rolling/rolling_restart.h"
-#include "nodecore/admin/rolling/surveyor.h"
 #include "nodecore/protocol/route.h"
 
 #include <QDeadlineTimer>
@@ -30,12 +29,6 @@ ClientResult<ClusterSnapshot> askMembers(const Job& job, NodeClient& client)
 {
     return job.await<ClusterSnapshot>(
         [&](QObject* context, auto done) { askForMembers(client, context, done); });
-}
-
-// The surveyor must not outlive an interrupted survey: it would still call back.
-ClientResult<ClusterSurvey> takeSurvey(const Job& job, Surveyor& surveyor)
-{
-    return job.await<ClusterSurvey>([&](QObject*, auto done) { surveyor.survey(done); });
 }
 
 Result<void> checkNowAndThen(QDeadlineTimer& next, const ProcessCheck& check)
@@ -224,78 +217,6 @@ Result<void> awaitNode(const Step& step, const QString& name, const QUrl& url, c
         if (const Result<void> runs = checkNowAndThen(nextCheck, check); !runs)
             return runs;
     } while (step.pause(30ms));
-    return jobInterrupted();
-}
-
-Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster, const QStringList& nodes,
-                                 const QStringList& stopped)
-{
-    if (job.request.isForced || nodes.isEmpty())
-        return {};
-    return membersAt(job, cluster).and_then([&](const ClusterSnapshot& members) -> Result<void> {
-        Surveyor surveyor(members.members);
-        ClusterSurvey survey = takeSurvey(job, surveyor).value_or(ClusterSurvey());
-        // Any other node may be back when its turn comes.
-        for (const MemberSnapshot& member : members.members)
-            survey.members[member.name].answers = survey.members[member.name].isWell =
-                !stopped.contains(member.name);
-        const auto isNeeded = [&](const QString& node) { return !survey.couldKeepQuorumsWithout(node); };
-        const auto needed = std::ranges::find_if(nodes, isNeeded);
-        const auto keeps = [&](const QString& node) { return survey.keepsQuorumsWithout(node); };
-        if (!survey.snapshot.connected ||
-            (needed == nodes.end() && (stopped.isEmpty() || std::ranges::all_of(nodes, keeps))))
-            return {};
-        if (needed == nodes.end())
-            return failure(
-                ErrorCode::Conflict,
-                u"Without %1, some keys would lose their quorum during a restart. Start %1 first, or accept the pause with --force."_s
-                    .arg(stopped.join(u", "_s)));
-        return failure(
-            ErrorCode::Conflict,
-            u"While %1 restarts, some keys have too few replicas for R=%2 or W=%3. Add a node first, "
-            "or accept the pause with --force."_s.arg(*needed)
-                .arg(members.readQuorum)
-                .arg(members.writeQuorum));
-    });
-}
-
-Result<void> restartInTurn(const Step& step, const QList<QUrl>& cluster, const NodeRestart& node)
-{
-    if (step.job().request.isForced)
-        return node.replaceProcess().and_then(
-            [&] { return awaitNode(step, node.name, node.url, node.check); });
-    const Result<ClusterSnapshot> members = membersAt(step.job(), cluster);
-    if (!members)
-        return tl::make_unexpected(members.error());
-    using Stage = RollingRestart::Stage;
-    Surveyor surveyor(members->members);
-    RollingRestart restart({node.name});
-    QElapsedTimer clock;
-    clock.start();
-    QDeadlineTimer nextCheck(checkProcessEvery);
-    do {
-        const ClientResult<ClusterSurvey> survey = takeSurvey(step.job(), surveyor);
-        if (!survey)
-            break;
-        const bool wasReturning = restart.stage() == Stage::Returning;
-        restart.observe(*survey, RollingRestart::Time(clock.elapsed()));
-        if (restart.stage() == Stage::Done)
-            return {};
-        if (restart.isOver())
-            return failure(wasReturning ? ErrorCode::PreconditionFailed : ErrorCode::Unavailable,
-                           restart.status());
-        Result<void> acted;
-        if (restart.stage() == Stage::Asking) {
-            step.report(u"Restarting %1."_s.arg(node.name));
-            acted = node.replaceProcess();
-            restart.restartAccepted(RollingRestart::Time(clock.elapsed()));
-        } else if (restart.stage() != Stage::Checking) {
-            acted = checkNowAndThen(nextCheck, node.check);
-        }
-        if (!acted)
-            return acted;
-        step.report(restart.status());
-    } while (step.pause());
     return jobInterrupted();
 }
 

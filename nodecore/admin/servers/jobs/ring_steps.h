@@ -17,22 +17,6 @@ using ProcessCheck = std::function<Result<void>()>;
 [[nodiscard]] Result<void> awaitNode(const Step& step, const QString& name, const QUrl& url,
                                      const ProcessCheck& check);
 
-// Fails if keys would lose their quorums during a restart of one of these nodes, unless the job is forced.
-// stopped: nodes that stay down.
-[[nodiscard]] Result<void> checkRollingRestart(const Job& job, const QList<QUrl>& cluster,
-                                               const QStringList& nodes, const QStringList& stopped);
-
-struct NodeRestart {
-    QString name;
-    QUrl url;
-    std::function<Result<void>()> replaceProcess;
-    ProcessCheck check;
-};
-// Waits until the other nodes can do without this one, replaces its process, and waits until it has its links
-// and hints. Fails with PreconditionFailed if the new process does not return.
-[[nodiscard]] Result<void> restartInTurn(const Step& step, const QList<QUrl>& cluster,
-                                         const NodeRestart& node);
-
 // Returns what the change moves, as "about 1 200 keys move". Fails if the change could not end, or if it
 // leaves keys with fewer replicas and the job is not forced.
 [[nodiscard]] Result<QString> checkRingChange(const Job& job, const QList<QUrl>& cluster,

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/rolling/finalize.h"
 #include "nodecore/admin/servers/jobs/install_steps.h"
+#include "nodecore/admin/servers/jobs/rolling_steps.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_settings.h"
 
@@ -17,70 +18,59 @@ const QString rollingRemedy = u"This job needs all servers. Replace or retire on
 // The node as it is to be, for each node that is not retired.
 using Targets = QList<NodeRecord>;
 
-bool staysDown(const ProcessStatus& process)
+// Other steps of the job may have changed the rest of the node's record.
+NodeRecord withTarget(const ManagedCluster& cluster, const NodeRecord& target)
 {
-    return process.state == ProcessStatus::State::Stopped || process.state == ProcessStatus::State::Killed;
+    NodeRecord node = *cluster.record.node(target.name);
+    node.settings = target.settings;
+    node.build = target.build;
+    node.previousBuild = target.previousBuild;
+    return node;
 }
 
-bool runsAs(const ServerFindings& server, const NodeRecord& target)
+NodeTurn::State stateOnServer(const ManagedCluster& cluster, const ServerFindings& server,
+                              const NodeRecord& target)
 {
-    const NodeFindings node = server.nodes.value(target.name);
-    return node.process.isAlive() && node.generation == generationOf(target);
+    const NodeRecord wanted = withTarget(cluster, target);
+    const ProcessStatus process = server.processOf(target.name, cluster.record.id);
+    return {.process = process,
+            .isStored = *cluster.record.node(target.name) == wanted,
+            .isApplied =
+                process.isAlive() && server.nodes.value(target.name).generation == generationOf(wanted)};
 }
 
-// Only a node that serves is waited for before its restart: the cluster already does without any other.
-Result<void> bringTo(const Step& step, ManagedCluster& cluster, const NodeRecord& target,
-                     bool mayServe = true)
+NodeTurn turnOnServer(ManagedCluster& cluster, const NodeRecord& target, const QString& change)
 {
-    const ServerFindings now = cluster.agent(target.server).look(cluster.record.revision);
-    const ProcessStatus process = now.processOf(target.name, cluster.record.id);
-    if (!now.status.answers)
-        return failure(ErrorCode::Unavailable, process.problem);
-    const auto store = [&] {
-        NodeRecord& node = *cluster.record.node(target.name);
-        return std::exchange(node, target) == target ? Result<void>() : cluster.save();
+    const auto look = [&cluster, target]() -> Result<NodeTurn::State> {
+        const ServerFindings now = cluster.agent(target.server).look(cluster.record.revision);
+        const NodeTurn::State state = stateOnServer(cluster, now, target);
+        if (!now.status.answers)
+            return failure(ErrorCode::Unavailable, state.process.problem);
+        return state;
     };
-    const auto restart = [&] {
-        return store().and_then(
-            [&] { return cluster.agent(target.server).act(target.name, NodeAct::Restart); });
+    const auto store = [&cluster, target] {
+        const NodeRecord wanted = withTarget(cluster, target);
+        return std::exchange(*cluster.record.node(target.name), wanted) == wanted ? Result<void>()
+                                                                                  : cluster.save();
     };
-    const ProcessCheck check = cluster.checkOf(target.name);
-    const auto await = [&] { return awaitNode(step, target.name, target.url(), check); };
-    if (staysDown(process))
-        return store();
-    if (runsAs(now, target))
-        return store().and_then(await);
-    if (!process.isAlive() || !mayServe)
-        return restart().and_then(await);
-    return restartInTurn(
-        step, cluster.memberUrls(),
-        {.name = target.name, .url = target.url(), .replaceProcess = restart, .check = check});
+    return {.name = target.name,
+            .url = target.url(),
+            .change = change,
+            .planned = stateOnServer(cluster, cluster.found.value(target.server), target),
+            .look = look,
+            .store = store,
+            .restart = [&cluster,
+                        target] { return cluster.agent(target.server).act(target.name, NodeAct::Restart); },
+            .check = cluster.checkOf(target.name)};
 }
 
-// Returns false if every node is as it is to be.
-bool needsRolling(const ManagedCluster& cluster, const Targets& targets)
+// change: empty for that of each target's build.
+Rollout rolloutOnServers(ManagedCluster& cluster, const Targets& targets, const QString& change = {})
 {
-    return std::ranges::any_of(targets, [&](const NodeRecord& target) {
-        return *cluster.record.node(target.name) != target ||
-               !(staysDown(cluster.processOf(target)) || runsAs(cluster.found.value(target.server), target));
-    });
-}
-
-Result<void> checkRolling(const ManagedCluster& cluster, const Targets& targets)
-{
-    QStringList restarting;
-    QStringList stopped;
-    for (const NodeRecord& target : targets) {
-        const ProcessStatus process = cluster.processOf(target);
-        if (process.state == ProcessStatus::State::Paused)
-            return failure(ErrorCode::Conflict, u"%1 is paused. Resume it first."_s.arg(target.name));
-        if (process.isAlive() && !runsAs(cluster.found.value(target.server), target))
-            restarting.append(target.name);
-        if (staysDown(process))
-            stopped.append(target.name);
-    }
-    return cluster.connectToNodes().and_then(
-        [&] { return checkRollingRestart(cluster.job, cluster.memberUrls(), restarting, stopped); });
+    Rollout rollout{.members = cluster.memberUrls(), .turns = {}};
+    for (const NodeRecord& target : targets)
+        rollout.turns.append(turnOnServer(cluster, target, change.isEmpty() ? target.build : change));
+    return rollout;
 }
 
 // Returns the lowest of the newest peer protocols of the targets' builds.
@@ -96,50 +86,6 @@ Result<int> checkTargets(const ManagedCluster& cluster, const Targets& targets)
         lowest = std::min(lowest, *result);
     }
     return lowest;
-}
-
-// recover: called with the problem if the node does not return; it returns the job's error.
-void addRestarts(ManagedCluster& cluster, Targets targets,
-                 const std::function<QString(const NodeRecord&)>& change,
-                 const std::function<Error(const Step&, const NodeRecord&, const QString&)>& recover)
-{
-    // The others can restart only when those that have ended are back.
-    std::ranges::stable_partition(targets, [&](const NodeRecord& node) {
-        return cluster.processOf(node).state == ProcessStatus::State::Ended;
-    });
-    for (const NodeRecord& target : std::as_const(targets)) {
-        const QString text = staysDown(cluster.processOf(target)) ? u"Stay down, and start later with %1"_s
-                             : runsAs(cluster.found.value(target.server), target) ? u"Serve with %1"_s
-                                                                                  : u"Restart with %1"_s;
-        cluster.job.add(
-            {target.name, text.arg(change(target)), [&cluster, target, recover](const Step& step) {
-                 return bringTo(step, cluster, target).map_error([&](const Error& error) {
-                     return error.code == ErrorCode::PreconditionFailed ? recover(step, target, error.message)
-                                                                        : error;
-                 });
-             }});
-    }
-}
-
-Error takeSettingsBack(const Step& step, ManagedCluster& cluster, const NodeRecord& failed,
-                       const QString& why)
-{
-    Targets earlier = cluster.record.activeNodes();
-    std::ranges::stable_partition(earlier, [&](const NodeRecord& node) { return node.name == failed.name; });
-    Result<void> undone;
-    for (NodeRecord& node : earlier) {
-        const bool hasChanged =
-            std::exchange(node.settings, cluster.record.settings) != cluster.record.settings;
-        if (undone && hasChanged)
-            undone = bringTo(step, cluster, node, node.name != failed.name);
-    }
-    if (undone) {
-        cluster.record.unfinished.reset();
-        undone = cluster.save();
-    }
-    return {ErrorCode::Unavailable,
-            undone ? u"%1\n\nThe change was taken back: all nodes have their previous settings."_s.arg(why)
-                   : u"%1\n\nThe change could not be taken back. %2"_s.arg(why, undone.error().message)};
 }
 
 Result<void> checkBuilds(const ManagedCluster& cluster, const Targets& targets)
@@ -179,7 +125,10 @@ Result<void> planBuilds(ManagedCluster& cluster, const Targets& targets, const Q
         const ServerFindings found = cluster.found.value(server);
         problems.append(problemOfSpace(found, found.builds.contains(build.id) ? 0 : build.neededBytes()));
     }
-    if (const auto checked = allOf(problems).and_then([&] { return checkRolling(cluster, targets); });
+    const Rollout rollout = rolloutOnServers(cluster, targets);
+    if (const auto checked = allOf(problems).and_then([&] { return cluster.connectToNodes(); }).and_then([&] {
+            return checkRolling(cluster.job, rollout);
+        });
         !checked)
         return checked;
     addUploads(cluster, builds);
@@ -195,18 +144,17 @@ Result<void> planBuilds(ManagedCluster& cluster, const Targets& targets, const Q
                          }
                          return checked;
                      }});
-    const auto recover = [&cluster, before = cluster.record](const Step& step, const NodeRecord& failed,
+    const auto recover = [&cluster, before = cluster.record](const Step& step, const QString& failed,
                                                              const QString& why) {
-        NodeRecord earlier = *before.node(failed.name);
-        if (earlier.build == failed.build &&
+        NodeRecord earlier = *before.node(failed);
+        if (earlier.build == cluster.record.node(failed)->build &&
             !earlier.previousBuild.isEmpty()) // an earlier run has changed it
             earlier.build = earlier.previousBuild;
-        const Result<void> back = bringTo(step, cluster, earlier, false);
+        const Result<void> back = restartAtOnce(step, turnOnServer(cluster, earlier, earlier.build));
         return Error{ErrorCode::Unavailable,
-                     back ? u"%1\n\n%2 runs its previous build again."_s.arg(why, failed.name) : why};
+                     back ? u"%1\n\n%2 runs its previous build again."_s.arg(why, failed) : why};
     };
-    addRestarts(
-        cluster, targets, [](const NodeRecord& target) { return target.build; }, recover);
+    addRestarts(cluster.job, rollout, recover);
     cluster.job.add(
         {{}, u"Remove older builds"_s, [&cluster](const Step&) { return removeOldBuilds(cluster); }});
     return {};
@@ -230,29 +178,33 @@ Result<void> planConfiguration(ManagedCluster& cluster)
         if (!cluster.record.unfinished)
             problems.append(problemOfPorts(cluster.found.value(target.server), target.address, added));
     }
-    if (!needsRolling(cluster, targets) && settings == cluster.record.settings)
-        return {};
-    const Result<void> checked =
-        allOf(problems)
-            .and_then([&] {
-                return checkTargets(cluster, targets).map_error([](const Error& error) {
-                    return Error{error.code == ErrorCode::Conflict ? ErrorCode::Malformed : error.code,
-                                 error.message};
-                });
-            })
-            .and_then([&](int) { return checkRolling(cluster, targets); });
-    if (!checked)
-        return checked;
-    addRestarts(
-        cluster, targets, [&request](const NodeRecord&) { return settingsText(request); },
-        [&cluster](const Step& step, const NodeRecord& failed, const QString& why) {
-            return takeSettingsBack(step, cluster, failed, why);
-        });
-    cluster.job.add({{}, u"Keep the settings, also for further nodes"_s, [&cluster, settings](const Step&) {
-                         cluster.record.settings = settings;
-                         return cluster.save();
-                     }});
-    return {};
+    Targets present = cluster.record.activeNodes();
+    for (NodeRecord& node : present)
+        node.settings = cluster.record.settings;
+    const auto check = [&cluster, problems, targets] {
+        const auto asBadSetting = [](const Error& error) {
+            return Error{error.code == ErrorCode::Conflict ? ErrorCode::Malformed : error.code,
+                         error.message};
+        };
+        return allOf(problems)
+            .and_then([&] { return checkTargets(cluster, targets).map_error(asBadSetting); })
+            .and_then([&](int) { return cluster.connectToNodes(); });
+    };
+    const auto keep = [&cluster, settings] {
+        cluster.record.settings = settings;
+        return cluster.save();
+    };
+    const auto forget = [&cluster] {
+        cluster.record.unfinished.reset();
+        return cluster.save();
+    };
+    return planSettingsChange(cluster.job,
+                              {.forward = rolloutOnServers(cluster, targets, settingsText(request)),
+                               .back = rolloutOnServers(cluster, present),
+                               .isKept = settings == cluster.record.settings,
+                               .check = check,
+                               .keep = keep,
+                               .forget = forget});
 }
 
 Result<void> planUpgrade(ManagedCluster& cluster)
@@ -277,7 +229,7 @@ Result<void> planUpgrade(ManagedCluster& cluster)
         if (was != target.build && (!cluster.record.unfinished || target.previousBuild.isEmpty()))
             cluster.record.node(target.name)->previousBuild = target.previousBuild = was;
     }
-    if (!needsRolling(cluster, targets) && !cluster.record.unfinished) {
+    if (!needsRolling(rolloutOnServers(cluster, targets)) && !cluster.record.unfinished) {
         cluster.job.addNote(u"All nodes have the build %1."_s.arg(targets.first().build));
         return {};
     }
@@ -301,21 +253,11 @@ Result<void> planGoingBack(ManagedCluster& cluster)
             return tl::make_unexpected(build.error());
         builds.insert(target.server, *build);
     }
-    if (!needsRolling(cluster, targets) && !cluster.record.unfinished) {
+    if (!needsRolling(rolloutOnServers(cluster, targets)) && !cluster.record.unfinished) {
         cluster.job.addNote(u"No node has a previous build."_s);
         return {};
     }
     return planBuilds(cluster, targets, builds, cluster.record.nodes);
-}
-
-QString settingsText(const JobRequest& request)
-{
-    QStringList parts;
-    for (const auto& [name, value] : request.settings.asKeyValueRange())
-        parts.append(u"%1 = %2"_s.arg(name, value));
-    for (const QString& name : request.unset)
-        parts.append(u"%1 as by default"_s.arg(name));
-    return parts.isEmpty() ? u"the cluster's settings"_s : parts.join(u", "_s);
 }
 
 } // namespace ringmaster

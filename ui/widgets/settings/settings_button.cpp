@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/widgets/settings/settings_button.h"
+
+#include "ui/theme/focus.h"
+#include "ui/theme/style_sheet.h"
+
+#include <QBoxLayout>
+#include <QDialog>
+#include <QLabel>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+SettingsButton::SettingsButton(NodeSettings settings, OptionFilter isOffered, QWidget* parent)
+    : QPushButton(parent)
+    , m_settings(std::move(settings))
+    , m_isOffered(std::move(isOffered))
+{
+    setAutoDefault(false);
+    connect(this, &QPushButton::clicked, this, &SettingsButton::openForm);
+    showCount();
+}
+
+void SettingsButton::openForm()
+{
+    constexpr int formWidth = 620;
+    auto* dialog = new QDialog(window());
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Settings of all nodes"));
+    auto* form = new SettingsForm(m_settings, m_isOffered, dialog);
+    form->setFixedWidth(formWidth);
+    auto* cancel = new QPushButton(tr("Cancel"), dialog);
+    cancel->setAutoDefault(false);
+    auto* use = new QPushButton(tr("Use these settings"), dialog);
+    use->setObjectName(u"useSettings"_s);
+    use->setProperty("kind", u"primary"_s);
+    use->setDefault(true);
+    auto* buttons = new QHBoxLayout;
+    buttons->addWidget(cancel);
+    buttons->addStretch(1);
+    buttons->addWidget(use);
+    auto* layout = new QVBoxLayout(dialog);
+    layout->setSizeConstraint(QLayout::SetFixedSize);
+    layout->setContentsMargins(24, 20, 24, 20);
+    layout->setSpacing(12);
+    layout->addWidget(makeLabel(dialog->windowTitle(), u"headline"_s, dialog));
+    layout->addWidget(form);
+    layout->addLayout(buttons);
+    orderTabsAsLaidOut(dialog);
+    connect(cancel, &QPushButton::clicked, dialog, &QDialog::reject);
+    connect(use, &QPushButton::clicked, dialog, &QDialog::accept);
+    connect(dialog, &QDialog::accepted, this, [this, form] {
+        m_settings = form->settings();
+        showCount();
+        Q_EMIT edited();
+    });
+    dialog->open();
+    form->setFocus();
+}
+
+void SettingsButton::showCount()
+{
+    setText(tr("Settings of the nodes (%1)…").arg(m_settings.size()));
+}
+
+} // namespace ringmaster
