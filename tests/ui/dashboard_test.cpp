@@ -213,6 +213,7 @@ void DashboardTest::axesHaveRoundMarks()
     QCOMPARE(static_cast<qint64>(marks.first().at) % 60'000, 0);
     QCOMPARE(labelsOf(timeMarks({start, start + 10'000}, 3, 0)),
              QStringLiteral("22:13:20 22:13:25 22:13:30"));
+    QCOMPARE(labelsOf(timeMarks({start, start + 86'400'000}, 3, 0)), QStringLiteral("Wed 12:00"));
 }
 
 void DashboardTest::zoomingStaysWithinTheHour()
@@ -366,7 +367,7 @@ void DashboardTest::fourChartsHaveRoomAndTheOthersComeOnDemand()
     charts.resize(850, 480);
     charts.show();
     FigureHistory history;
-    history.add(frame(1, {{n1, figures(5)}}));
+    history.add(frame(60, {{n1, figures(5)}}));
     const TimeSpan minute{start, start + 60'000};
     charts.showContent({figurePoints(history, {}, minute), minute, {}, false});
     const auto whollyVisible = [&] {
@@ -386,6 +387,10 @@ void DashboardTest::fourChartsHaveRoomAndTheOthersComeOnDemand()
     QVERIFY(charts.picture().height() > charts.height());
     QTest::keyClick(&charts, Qt::Key_PageUp);
     QCOMPARE(whollyVisible(), mainCharts);
+    // The last figures of nodes that have gone silent are not the present ones.
+    const TimeSpan twoMinutes{start, start + 120'000};
+    charts.showContent({figurePoints(history, {}, twoMinutes), twoMinutes, {}, false});
+    QCOMPARE(charts.findChild<ChartCard*>()->words(), QStringLiteral("Requests –"));
 }
 
 void DashboardTest::errorsAreNoneOnlyIfTheTimeShownHasNone()

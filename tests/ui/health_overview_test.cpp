@@ -231,6 +231,18 @@ private Q_SLOTS:
         QCOMPARE(drawn({0, 120 * minute}), u"0-60:5 60-120:5 180-200:5 200-210:1"_s);
     }
 
+    void aDayIsDrawnWithFewPoints()
+    {
+        const TimeSpan day{0, 1440 * minute};
+        QList<FigureFrame> past;
+        for (qint64 ms = 0; ms < day.toMs; ms += minute)
+            past.append(frameOf(ms, ms + minute, ms / minute % 2 == 0 ? 10 : 30));
+        const QList<FigurePoint> points = figurePoints(withPast({}, past, day), {}, day);
+        QCOMPARE(points.size(), 145);
+        QCOMPARE(points.first().reads, 20.0);
+        QCOMPARE(points.last().reads, 30.0);
+    }
+
     void eachBeginIsMarkedOnce()
     {
         const Finding dead = deadServers();

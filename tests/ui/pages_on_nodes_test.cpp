@@ -7,6 +7,7 @@
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
 #include "ui/pages/dashboard/figures/figure_sampler.h"
+#include "ui/pages/dashboard/health/finding_list.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/session/local_source.h"
@@ -407,9 +408,12 @@ void PagesOnNodesTest::theDashboardSaysWhyReplicasDiffer()
     QTRY_VERIFY_WITH_TIMEOUT(label("convergenceHeadline").startsWith(QStringLiteral("20 writes")),
                              patienceMs);
     shoot(QStringLiteral("dashboard-differing"));
-    m_source->restartNode(QStringLiteral("n3"));
+    const auto* findings = part<FindingList>("findings");
+    QTRY_COMPARE_WITH_TIMEOUT(findings->shownLines().value(0).button, QStringLiteral("Start n3"), patienceMs);
+    findings->findChild<QPushButton*>()->click();
     QTRY_COMPARE_WITH_TIMEOUT(label("convergenceHeadline"), QStringLiteral("All replicas are equal"),
                               patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(findings->shownLines().size(), 0, patienceMs);
 }
 
 QTEST_MAIN(PagesOnNodesTest)

@@ -82,11 +82,12 @@ ConvergenceCard::ConvergenceCard(const Theme& theme, QWidget* parent)
     auto* state = new QHBoxLayout;
     state->addWidget(m_sign, 0, Qt::AlignTop);
     state->addWidget(m_headline, 1);
+    state->addWidget(m_since, 0, Qt::AlignVCenter);
     body()->addLayout(state);
-    body()->setSpacing(4);
-    for (QLabel* label : {m_reasons, m_since, m_hour})
+    body()->setSpacing(6);
+    for (QLabel* label : {m_reasons, m_hour})
         body()->addWidget(label);
-    for (QLabel* label : {m_headline, m_reasons, m_since, m_hour})
+    for (QLabel* label : {m_headline, m_reasons, m_hour})
         label->setWordWrap(true);
     addLinks();
     body()->addStretch(1);

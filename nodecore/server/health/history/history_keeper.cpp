@@ -58,6 +58,8 @@ NodeFigures HistoryKeeper::totals() const
 
 void HistoryKeeper::takeFindings()
 {
+    if (!m_settling.hasExpired())
+        return;
     const QList<Episode> changed =
         m_week.observe(m_ports.monitor.health().findings, QDateTime::currentDateTimeUtc());
     if (m_file && !changed.isEmpty())

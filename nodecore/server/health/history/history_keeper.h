@@ -8,6 +8,7 @@
 #include "nodecore/server/health/history/minute_meter.h"
 #include "nodecore/server/http/routing/route.h"
 
+#include <QDeadlineTimer>
 #include <QTimer>
 
 namespace ringmaster {
@@ -43,6 +44,8 @@ private:
     Week m_week;
     MinuteMeter m_meter;
     std::unique_ptr<HistoryFile> m_file; // null without a data folder
+    // A node that has just started misses members that it has not met yet.
+    QDeadlineTimer m_settling{std::chrono::seconds(8)};
     QTimer m_minute;
 };
 

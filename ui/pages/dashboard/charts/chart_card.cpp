@@ -12,7 +12,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int leastChartHeight = 112;
+constexpr int leastChartHeight = 110;
+constexpr qint64 oldestPresentMs = 15'000;
 
 } // namespace
 
@@ -31,7 +32,7 @@ ChartCard::ChartCard(const ChartSpec& spec, const Theme& theme, QWidget* parent)
     addToHead(m_value);
     body()->setSpacing(0);
     body()->addWidget(m_notes);
-    body()->addSpacing(4);
+    body()->addSpacing(6);
     body()->addWidget(m_canvas, 1);
     body()->addWidget(m_ruler);
 }
@@ -41,9 +42,11 @@ void ChartCard::showMarker(const ChartContent& content, const QList<FigurePoint>
 {
     m_canvas->setMarker(marker);
     m_ruler->showSpan(content.span, marker);
-    const FigurePoint* now = marker              ? pointAt(visible, *marker)
-                             : visible.isEmpty() ? nullptr
-                                                 : &visible.last();
+    const FigurePoint* now = nullptr;
+    if (marker)
+        now = pointAt(visible, *marker);
+    else if (!visible.isEmpty() && content.span.toMs - visible.last().span.toMs <= oldestPresentMs)
+        now = &visible.last();
     const ChartWords words =
         now != nullptr ? m_spec.words(*now, visible, content.isOneNode) : ChartWords{QStringLiteral("–"), {}};
     m_value->setText(words.value);

@@ -16,7 +16,7 @@ public:
     ChartCard(const ChartSpec& spec, const Theme& theme, QWidget* parent);
 
     // visible: the content's visible points. marker: the moment that the words describe; nothing: the last
-    // point.
+    // point, unless the figures have ended long before the span.
     void showMarker(const ChartContent& content, const QList<FigurePoint>& visible,
                     std::optional<qint64> marker);
     QString words() const; // "Requests 812/s"

@@ -2,6 +2,7 @@
 #include "ui/pages/dashboard/charts/chart_marks.h"
 
 #include <QPainter>
+#include <QSet>
 
 #include <algorithm>
 #include <cmath>
@@ -13,7 +14,6 @@ namespace {
 constexpr double markSignSize = 9;
 constexpr double markGap = 4;
 constexpr double markLineHeight = 16;
-constexpr double leastTitleWidth = 64;
 
 double xOfMark(const ChartMark& mark, const QRectF& plot, TimeSpan span)
 {
@@ -44,32 +44,27 @@ void paintChartMarks(QPainter& painter, const QList<ChartMark>& marks, const QRe
 {
     const Palette& palette = theme.palette();
     QList<QRectF> taken;
-    QStringList titles; // of the first places in taken
+    QSet<int> lines; // by their x
+    painter.setFont(theme.font(FontRole::Secondary));
     for (const ChartMark& mark : marks) {
-        const double x = std::floor(xOfMark(mark, plot, span)) + 0.5;
-        const QRectF sign(x - (markSignSize / 2), (markLineHeight - markSignSize) / 2, markSignSize,
-                          markSignSize);
+        const int x = static_cast<int>(xOfMark(mark, plot, span));
+        painter.setPen(QPen(palette.faint, 1, Qt::DashLine));
+        if (!lines.contains(x))
+            painter.drawLine(QPointF(x + 0.5, markLineHeight), QPointF(x + 0.5, plot.bottom()));
+        lines.insert(x);
+        QRectF sign(0, 0, markSignSize, markSignSize);
+        sign.moveCenter({x + 0.5, markLineHeight / 2});
         if (std::ranges::any_of(taken, [&](const QRectF& other) { return other.intersects(sign); }))
             continue;
-        painter.setPen(QPen(palette.faint, 1, Qt::DashLine));
-        painter.drawLine(QPointF(x, markLineHeight), QPointF(x, plot.bottom()));
         drawHealth(painter, sign, mark.sign, palette);
-        taken.append(sign);
-        titles.append(mark.title);
-    }
-    painter.setFont(theme.font(FontRole::Secondary));
-    painter.setPen(palette.secondary);
-    for (qsizetype i = 0; i < titles.size(); ++i) {
-        const QRectF sign = taken.at(i);
         const QRectF room = roomBeside(sign, taken, plot.right());
-        if (room.width() < leastTitleWidth)
-            continue;
         const QString title =
-            painter.fontMetrics().elidedText(titles.at(i), Qt::ElideRight, static_cast<int>(room.width()));
-        const Qt::Alignment side = room.left() < sign.left() ? Qt::AlignRight : Qt::AlignLeft;
-        QRectF used;
-        painter.drawText(room, static_cast<int>(side | Qt::AlignVCenter), title, &used);
-        taken.append(used);
+            painter.fontMetrics().elidedText(mark.title, Qt::ElideRight, static_cast<int>(room.width()));
+        QRectF words;
+        painter.setPen(palette.secondary);
+        if (taken.isEmpty() || title == mark.title)
+            painter.drawText(room, room.left() < sign.left() ? Qt::AlignRight : Qt::AlignLeft, title, &words);
+        taken.append(sign | words);
     }
 }
 

@@ -9,9 +9,9 @@ class QPainter;
 
 namespace ringmaster {
 
-inline constexpr int chartMarkHeight = 22; // above the plot
+inline constexpr int chartMarkHeight = 24; // above the plot
 
-// marks: the gravest first. A sign or a title is left out where an earlier one has taken its room.
+// marks: the gravest first. A later one has no sign or no title where the earlier ones leave no room.
 void paintChartMarks(QPainter& painter, const QList<ChartMark>& marks, const QRectF& plot, TimeSpan span,
                      const Theme& theme);
 // Returns the titles of the marks near x, one in each line.

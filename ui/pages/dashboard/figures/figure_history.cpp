@@ -5,15 +5,16 @@
 
 namespace ringmaster {
 
-namespace {
-
-bool haveSameNodes(const FigureFrame& a, const FigureFrame& b)
+bool joinInto(FigureFrame& last, const FigureFrame& next)
 {
-    return std::equal(a.nodes.begin(), a.nodes.end(), b.nodes.begin(), b.nodes.end(),
-                      [](const auto& one, const auto& other) { return one.first == other.first; });
+    const auto isSameNode = [](const auto& one, const auto& other) { return one.first == other.first; };
+    if (next.fromMs != last.toMs || !std::ranges::equal(last.nodes, next.nodes, isSameNode))
+        return false;
+    last.toMs = next.toMs;
+    for (auto& [name, figures] : last.nodes)
+        extend(figures, next.nodes.at(name));
+    return true;
 }
-
-} // namespace
 
 void FigureHistory::add(FigureFrame frame)
 {
@@ -34,15 +35,10 @@ void FigureHistory::joinOld()
     while (m_joined < m_frames.size() && m_frames[m_joined].toMs < m_frames.back().toMs - fineMs) {
         FigureFrame& next = m_frames[m_joined];
         FigureFrame* last = m_joined > 0 ? &m_frames[m_joined - 1] : nullptr;
-        const bool fits = last != nullptr && next.fromMs == last->toMs &&
-                          next.toMs - last->fromMs <= coarseFrameMs && haveSameNodes(*last, next);
-        if (!fits) {
+        if (last == nullptr || next.toMs - last->fromMs > coarseFrameMs || !joinInto(*last, next)) {
             ++m_joined;
             continue;
         }
-        last->toMs = next.toMs;
-        for (auto& [name, figures] : last->nodes)
-            extend(figures, next.nodes.at(name));
         m_frames.erase(m_frames.begin() + static_cast<ptrdiff_t>(m_joined));
     }
 }

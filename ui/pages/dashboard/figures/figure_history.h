@@ -21,6 +21,9 @@ struct TimeSpan {
     friend bool operator==(const TimeSpan&, const TimeSpan&) = default;
 };
 
+// Adds `next` to `last` if it follows without a gap and has the same nodes. Returns whether it has.
+bool joinInto(FigureFrame& last, const FigureFrame& next);
+
 class FigureHistory {
 public:
     static constexpr qint64 keptMs = 3600 * 1000;

@@ -37,12 +37,29 @@ void appendWithin(std::deque<FigureFrame>& frames, const QList<FigureFrame>& pas
     }
 }
 
+// Joins frames that would be narrower than a few pixels. The last one stays, because it has the present
+// values.
+std::deque<FigureFrame> coarsened(std::deque<FigureFrame> frames, TimeSpan span)
+{
+    constexpr qint64 pointsInSpan = 144; // ten minutes in a day
+    const qint64 stepMs = span.length() / pointsInSpan;
+    std::deque<FigureFrame> joined;
+    for (FigureFrame& frame : frames) {
+        const bool isInStep = !joined.empty() && &frame != &frames.back() &&
+                              joined.back().fromMs / stepMs == (frame.toMs - 1) / stepMs;
+        if (!isInStep || !joinInto(joined.back(), frame))
+            joined.push_back(std::move(frame));
+    }
+    return joined;
+}
+
 } // namespace
 
 FigureHistory withPast(const FigureHistory& gathered, const QList<FigureFrame>& past, TimeSpan span)
 {
     // The charts lead their curves to the frames beside the span.
-    const TimeSpan wanted{span.fromMs - span.length(), span.toMs + span.length()};
+    const qint64 marginMs = std::min(span.length(), FigureHistory::keptMs);
+    const TimeSpan wanted{span.fromMs - marginMs, span.toMs + marginMs};
     const bool prefersPast = span.length() > FigureHistory::keptMs && !past.isEmpty();
     const qint64 gatheredFromMs = std::max(wanted.fromMs, prefersPast ? past.last().toMs : 0);
     std::deque<FigureFrame> frames;
@@ -57,7 +74,7 @@ FigureHistory withPast(const FigureHistory& gathered, const QList<FigureFrame>& 
         coveredMs = frame.toMs;
     }
     appendWithin(frames, past, {coveredMs, wanted.toMs});
-    return FigureHistory(std::move(frames));
+    return FigureHistory(prefersPast ? coarsened(std::move(frames), span) : std::move(frames));
 }
 
 QList<ChartMark> findingMarks(const QList<Finding>& present, const QList<Episode>& past, TimeSpan span)
