@@ -15,6 +15,7 @@ class WebPageTest : public QObject {
 private Q_SLOTS:
     void initTestCase();
     void showsTheMembers();
+    void showsTheVerdictAndTheFindings();
     void resolvesOneOfTwoSiblings();
     void theWriteFormCarriesTheClockOfOneKey();
     void showsKeepsAndRemovesTheFacts();
@@ -33,9 +34,9 @@ private:
 void WebPageTest::initTestCase()
 {
     QVERIFY2(!Browser::program().isEmpty(), "Chromium is missing. On Debian: apt install chromium");
-    m_node =
-        std::make_unique<RingnodeProcess>(RingnodeProcess::alone(QStringLiteral("n1"), m_folder.path()) +
-                                          QStringList{QStringLiteral("--replicas"), QStringLiteral("1")});
+    m_node = std::make_unique<RingnodeProcess>(RingnodeProcess::alone(QStringLiteral("n1"), m_folder.path()) +
+                                               QStringList{QStringLiteral("--replicas"), QStringLiteral("1"),
+                                                           QStringLiteral("--enable-fault-injection")});
     QVERIFY2(m_node->waitUntilServing(), qPrintable(m_node->log()));
     m_browser = std::make_unique<Browser>();
     QVERIFY(m_browser->open(QStringLiteral("http://%1/").arg(m_node->listening(QStringLiteral("http")))));
@@ -86,6 +87,26 @@ void WebPageTest::showsTheMembers()
     QTRY_VERIFY_WITH_TIMEOUT(m_browser->evaluate(members).toString().contains(QStringLiteral("READY")),
                              Browser::deadlineMs);
     QVERIFY(m_browser->evaluate(members).toString().startsWith(QStringLiteral("n1")));
+}
+
+void WebPageTest::showsTheVerdictAndTheFindings()
+{
+    const auto shown = [this] {
+        return m_browser->evaluate(QStringLiteral("document.getElementById('health').innerText")).toString();
+    };
+    const auto setDisk = [this](const char* isFull) {
+        m_browser->evaluate(QStringLiteral("void fetch('api/v1/faults', { method: 'POST', headers: { "
+                                           "'Content-Type': 'application/json' }, "
+                                           "body: JSON.stringify({ disk: { full: %1 } }) })")
+                                .arg(QLatin1StringView(isFull)));
+    };
+    QTRY_VERIFY2_WITH_TIMEOUT(shown().startsWith(u"All is well"), qPrintable(shown()), Browser::deadlineMs);
+    setDisk("true");
+    QTRY_VERIFY2_WITH_TIMEOUT(shown().contains(u"The disk of n1 is full"), qPrintable(shown()),
+                              Browser::deadlineMs);
+    QVERIFY(shown().contains(u"critical, since") && shown().contains(u"Free some space"));
+    setDisk("false");
+    QTRY_VERIFY2_WITH_TIMEOUT(shown().startsWith(u"All is well"), qPrintable(shown()), Browser::deadlineMs);
 }
 
 void WebPageTest::resolvesOneOfTwoSiblings()

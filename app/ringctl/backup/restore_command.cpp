@@ -61,8 +61,9 @@ QStringList consequencesOf(const Invocation& in, const RestoreOptions& options, 
         sentences.append(
             u"Of the keys, only those with the prefix %1 are concerned."_s.arg(shown(options.prefix)));
     if (in.isSet(u"users"_s))
-        sentences.append(u"Users, grants and tokens become those of the backup: later ones are removed, and "
-                         "revoked ones become valid again."_s);
+        sentences.append(
+            u"Users, grants and tokens become those of the backup: later ones are removed, and "
+            "revoked ones become valid again. If the backup has alerts, this cluster sends its alerts to the same receivers."_s);
     return sentences;
 }
 

@@ -11,8 +11,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr qint64 leastFreeBytes = 16 << 20; // below this, a store refuses values
-
 ManagedNode::State managedStateOf(const ProcessStatus& process)
 {
     using enum ManagedNode::State;
@@ -51,7 +49,7 @@ ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, co
     managed.isMember = node.phase == NodeRecord::Phase::Member;
     if (managed.state == ManagedNode::State::Unknown || managed.state == ManagedNode::State::Missing)
         return managed;
-    managed.isServerFull = server.freeBytes < leastFreeBytes;
+    managed.isServerFull = server.freeBytes < fullDiskFreeBytes;
     managed.hasLostAddress = hasLostAddress(node, server);
     managed.certificateExpires = certificatesIn(process->certificate.toUtf8()).value(0).expires;
     const bool isForeign = stateOfCertificate(process->certificate, record,

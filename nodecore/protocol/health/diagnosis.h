@@ -10,6 +10,9 @@
 
 namespace ringmaster {
 
+// With less free space a store refuses values. It notices that only at its next write.
+inline constexpr qint64 fullDiskFreeBytes = 16LL << 20;
+
 // A node as its manager finds it, without asking the node.
 struct ManagedNode {
     enum class State : std::uint8_t {

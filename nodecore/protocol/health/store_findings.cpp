@@ -16,6 +16,8 @@ QStringList nodesWithFullDisks(const Evidence& evidence)
 {
     QStringList full = evidence.membersWhere([](const ManagedNode& node) { return node.isServerFull; });
     for (const NodeReport& report : evidence.snapshot.reports) {
+        if (report.diskBytes > 0 && report.freeBytes < fullDiskFreeBytes)
+            full.append(report.name);
         for (const QString& member : report.fullMembers) {
             // A member's own word is the latest.
             if (member == report.name || evidence.reportOf(member) == nullptr)

@@ -3,6 +3,7 @@
 
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -116,6 +117,18 @@ class OnServers(unittest.TestCase):
 
     def create(self, servers, *options):
         return self.job("start", "--on", servers, "--name", "shop", "--ssh-config", self.hosts.ssh_config, *options)
+
+    def second_build(self):
+        """A folder of programs that differ from ours in one word of the help. A bundle would drop appended bytes."""
+        folder = self.home / "second build"
+        if not folder.exists():
+            folder.mkdir()
+            shutil.copy(PROGRAMS / "ringctl", folder)
+            node = Path(shutil.copy(PROGRAMS / "ringnode", folder))
+            old, new = (words.encode("utf-16-le") for words in ("one node of a", "ONE node of a"))
+            self.assertTrue(old in node.read_bytes(), "the help of ringnode has other words now")
+            node.write_bytes(node.read_bytes().replace(old, new))
+        return folder
 
     def status(self):
         """The exit code depends on the nodes' states, so it does not count."""

@@ -4,9 +4,8 @@
 import contextlib
 import shutil
 import unittest
-from pathlib import Path
 
-from on_servers import PROGRAMS, Application, Host, OnServers
+from on_servers import Application, Host, OnServers
 
 
 class UnderLoadTest(OnServers):
@@ -118,18 +117,6 @@ class UnderLoadTest(OnServers):
         self.assertNotEqual(self.nodes()["n1"]["pid"], first_pid)
         self.assertEqual(self.at_each_node("put_at", 3000), [413] * 3)
         self.assertFalse(self.status().get("unfinished"))
-
-    def second_build(self):
-        """A folder of programs that differ from ours in one word of the help. A bundle would drop appended bytes."""
-        folder = self.home / "second build"
-        if not folder.exists():
-            folder.mkdir()
-            shutil.copy(PROGRAMS / "ringctl", folder)
-            node = Path(shutil.copy(PROGRAMS / "ringnode", folder))
-            old, new = (words.encode("utf-16-le") for words in ("one node of a", "ONE node of a"))
-            self.assertTrue(old in node.read_bytes(), "the help of ringnode has other words now")
-            node.write_bytes(node.read_bytes().replace(old, new))
-        return folder
 
     def running_builds(self):
         builds = set()

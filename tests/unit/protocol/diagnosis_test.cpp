@@ -235,6 +235,13 @@ private Q_SLOTS:
         QCOMPARE(shop.ofNodes().findings.value(0).title, u"The disk of db2 is 91 % full"_s);
     }
 
+    void aDiskIsFullBeforeAWriteHasFailed()
+    {
+        Shop shop;
+        shop.report(2).freeBytes = 0;
+        QCOMPARE(listOf(shop.ofNodes()), u"warning disk_full:db2 replace"_s);
+    }
+
     void aJobExplainsOnlyWhatHasBegunDuringIt()
     {
         Shop shop;

@@ -196,7 +196,8 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
     }
     if (options.includesUsers)
         parts.append(tr("Users, grants and tokens become those of the backup: later ones are removed, and "
-                        "revoked ones become valid again. You may have to sign in again."));
+                        "revoked ones become valid again. You may have to sign in again. If the backup has "
+                        "alerts, this cluster sends its alerts to the same receivers."));
     const QString since =
         options.prunes ? tr("A value written since is replaced too, and a key created since is deleted.")
         : options.mode == RestoreMode::Replace

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/dashboard_page.h"
 
+#include "ui/flows/alerts/alerts_link.h"
 #include "ui/pages/dashboard/charts/chart_grid.h"
 #include "ui/pages/dashboard/convergence_card.h"
 #include "ui/pages/dashboard/figures/past_figures.h"
@@ -137,11 +138,13 @@ QWidget* DashboardPage::buildHead()
 void DashboardPage::buildTools()
 {
     m_tools = new QWidget(this);
+    auto* alerts = new AlertsLink(m_context.session, m_context.theme, m_tools);
     m_moreButton = new QPushButton(tr("More charts"), m_tools);
     m_moreButton->setToolTip(tr("Hints, repair, disk and memory (M)"));
     m_keysButton = new QPushButton(tr("Hot keys"), m_tools);
     auto* layout = new QHBoxLayout(m_tools);
     layout->setContentsMargins(0, 0, 8, 0);
+    layout->addWidget(alerts, 1);
     for (QPushButton* button : {m_moreButton, m_keysButton}) {
         button->setCheckable(true);
         button->setProperty("kind", QStringLiteral("choice"));
