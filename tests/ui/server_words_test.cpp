@@ -3,6 +3,7 @@
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/sample_servers.h"
 #include "ui/flows/logs/log_feed.h"
+#include "ui/pages/backups/server_backups_card.h"
 #include "ui/pages/servers/job_banner.h"
 #include "ui/pages/servers/schedule_card.h"
 #include "ui/pages/servers/server_delegate.h"
@@ -107,6 +108,18 @@ private Q_SLOTS:
         QCOMPARE(scheduleWordsOf(m_servers, now).schedule, u"Every day at 03:00 on db1, 14 kept."_s);
         m_servers.servers[0].lastBackup = BackupResult{now.addSecs(-7200), false, u"The disk is full."_s};
         QCOMPARE(scheduleWordsOf(m_servers, now).result, u"The last one failed 2 h ago: The disk is full."_s);
+    }
+
+    void aFailedHandOverShowsOnBothPages()
+    {
+        const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000);
+        m_servers.record.backup = BackupSchedule{.servers = {u"db1"_s, u"db2"_s}, .handTo = u"rclone"_s};
+        m_servers.servers[0].lastBackup = m_servers.servers[1].lastBackup = BackupResult{now.addSecs(-60), true, {}};
+        m_servers.servers[1].lastCopy = BackupResult{now.addSecs(-30), false, u"No bucket."_s};
+        QCOMPARE(scheduleWordsOf(m_servers, now).result, u"db2: The last one was not handed over: No bucket."_s);
+        const QList<TextRow> rows = ServerBackupsCard::rowsOf(m_servers, now);
+        QCOMPARE(rows.size(), 2);
+        QCOMPARE(rows.last().cells.last().text, u"Failed 30 s ago: No bucket."_s);
     }
 
     void aJobHasOneStageForEachSubject()
