@@ -4,8 +4,8 @@
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
-#include "app/ringctl/servers/server_report.h"
 #include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/health/server_survey.h"
 #include "nodecore/admin/servers/backup_duty.h"
 #include "nodecore/admin/servers/backup_fetch.h"
 

@@ -6,11 +6,12 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
+#include "nodecore/admin/health/server_survey.h"
+#include "nodecore/admin/servers/backup_duty.h"
 #include "nodecore/admin/servers/borrowed_login.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
 #include "nodecore/admin/servers/node_routes.h"
-#include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/admin/servers/record_json.h"
 #include "nodecore/admin/servers/server_agent.h"
 #include "nodecore/admin/servers/store_remedies.h"
@@ -28,6 +29,7 @@ struct NodeReport {
     NodeRecord node;
     ServerStatus server;
     ProcessStatus process;
+    bool lacksTimer = false; // for backups
     bool serves = false;
     QString trouble; // of a process that runs
 };
@@ -157,6 +159,10 @@ void printServers(const ClusterRecord& record, const QList<NodeReport>& reports)
         lines << problemOf(report) << report.process.rebootRemedy;
         if (report.server.answers && report.server.freeBytes < leastBytesForNode)
             lines << u"WARNING: the disk of %1 is almost full."_s.arg(report.server.server);
+        if (report.lacksTimer && !record.unfinished)
+            lines
+                << u"WARNING: %1 has lost its timer, and makes no backups. \"ringctl cluster start\" sets it again."_s
+                       .arg(report.server.server);
         if (report.node.settings != record.settings && !record.unfinished)
             lines
                 << u"%1 has other settings than the cluster, from a job that was given up. The next \"ringctl cluster configure\" evens them out."_s
@@ -185,25 +191,6 @@ void printServers(const ClusterRecord& record, const QList<NodeReport>& reports)
 
 } // namespace
 
-QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record)
-{
-    QMap<QString, ServerFindings> found;
-    for (;;) {
-        QStringList unseen = record.servers();
-        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
-        if (unseen.isEmpty())
-            return found;
-        std::vector<ServerFindings> told(unseen.size());
-        inParallel(unseen.size(), [&](qsizetype index) {
-            told[index] = ServerAgent::of(shell, record, unseen.at(index)).look(record.revision);
-        });
-        for (const ServerFindings& server : told) {
-            found.insert(server.status.server, server);
-            record = keepNewerCopy(folder, record, server);
-        }
-    }
-}
-
 ExitCode showServers(const Invocation& in)
 {
     const QString folder = folderFrom(in).value_or(QString());
@@ -220,6 +207,8 @@ ExitCode showServers(const Invocation& in)
         reports.append({.node = node,
                         .server = server.status,
                         .process = server.processOf(node.name, record->id),
+                        .lacksTimer = server.clusterId == record->id && !server.hasTimer &&
+                                      BackupDuty(*record, node.server).needsTimer(),
                         .trouble = {}});
     }
     const Result<SharedCredentials> login = Credentials::load(loginFilesIn(folder));

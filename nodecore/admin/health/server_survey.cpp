@@ -12,11 +12,14 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record)
+QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record)
 {
     QMap<QString, ServerFindings> found;
-    // A newer record may name further servers.
-    for (QStringList unseen = record.servers(); !unseen.isEmpty();) {
+    for (;;) { // A newer record may name further servers.
+        QStringList unseen = record.servers();
+        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
+        if (unseen.isEmpty())
+            return found;
         std::vector<ServerFindings> told(unseen.size());
         inParallel(unseen.size(), [&](qsizetype index) {
             told[index] = ServerAgent::of(shell, record, unseen.at(index)).look(record.revision);
@@ -25,15 +28,18 @@ ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterReco
             found.insert(server.status.server, server);
             record = keepNewerCopy(folder, record, server);
         }
-        unseen = record.servers();
-        unseen.removeIf([&found](const QString& server) { return found.contains(server); });
     }
-    for (const ServerFindings& server : std::as_const(found))
+}
+
+ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record)
+{
+    const QMap<QString, ServerFindings> found = lookAtServers(shell, folder, record);
+    for (const ServerFindings& server : found)
         mendLogin(shell, folder, record, server);
     const QList<NodeRecord> nodes = record.activeNodes();
-    inParallel(nodes.size(), [&, &seen = std::as_const(found)](qsizetype index) {
+    inParallel(nodes.size(), [&](qsizetype index) {
         const NodeRecord& node = nodes.at(index);
-        if (seen.value(node.server).processOf(node.name, record.id).isAlive())
+        if (found.value(node.server).processOf(node.name, record.id).isAlive())
             std::ignore = openRoute(shell, record, node, {}); // without a route, the node is found silent
     });
     const QList<CertificateInfo> login =

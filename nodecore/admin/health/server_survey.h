@@ -3,12 +3,16 @@
 #pragma once
 
 #include "nodecore/admin/health/health_check.h"
+#include "nodecore/admin/servers/server_findings.h"
 
 namespace ringmaster {
 
 class ServerShell;
 
-// Takes a newer record from the servers, and opens the way to the nodes that run.
+// Also takes a newer record from the servers.
+QMap<QString, ServerFindings> lookAtServers(ServerShell& shell, const QString& folder, ClusterRecord& record);
+
+// Looks at the servers, and opens the way to the nodes that run.
 ManagerView surveyServers(ServerShell& shell, const QString& folder, ClusterRecord record);
 
 // For a folder without a cluster, as on a machine that has replaced a lost one.
