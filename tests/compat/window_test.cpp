@@ -95,7 +95,7 @@ private Q_SLOTS:
         QVERIFY(cluster_memory::launchOf(place()) == launch);
         QVERIFY(QFile::link(programFolder(), m_home.filePath(u"bin"_s)));
         const JobRequest offered = adoptionOf(cluster_memory::launchOf(place()).value());
-        QCOMPARE(problemOf(requestFrom(offered, textsOf(offered, {}), {}).value()), QString());
+        QCOMPARE(problemOf(requestFrom(offered, textsOf(offered), {}).value()), QString());
         QVERIFY(holdsAuthority(folder()));
         QCOMPARE(problemOf({.kind = JobKind::Start}), QString());
         QCOMPARE(ClusterRecord::read(folder())->urls().size(), 2);
