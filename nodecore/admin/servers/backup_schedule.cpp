@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/backup_schedule.h"
 
+#include "nodecore/protocol/health/backup_times.h"
+
 #include <QJsonArray>
 #include <QRegularExpression>
-#include <QTime>
 
 namespace ringmaster {
 
@@ -40,17 +41,8 @@ Result<void> checkSchedule(const BackupSchedule& schedule)
 
 Result<QString> calendarOf(const QString& when)
 {
-    static const QRegularExpression interval(u"\\Aevery (\\d{1,2}) ?([mh])\\z"_s);
-    if (when == u"hourly")
-        return when;
-    if (const QTime time = QTime::fromString(when, u"h:mm"_s); time.isValid())
-        return u"*-*-* "_s + time.toString(u"HH:mm"_s);
-    const QRegularExpressionMatch match = interval.match(when);
-    const int count = match.captured(1).toInt();
-    const bool isMinutes = match.captured(2) == u"m";
-    const int whole = isMinutes ? 60 : 24;
-    if (count > 0 && count < whole && whole % count == 0)
-        return (isMinutes ? u"*-*-* *:0/%1"_s : u"*-*-* 0/%1:00"_s).arg(count);
+    if (const std::optional<BackupTimes> times = backupTimesOf(when))
+        return times->calendar;
     return failure(
         ErrorCode::Malformed,
         u"\"%1\" is no time for backups. Use one such as 03:00, hourly, \"every 15m\" or \"every 6h\"; "
@@ -86,9 +78,7 @@ std::optional<ScheduleChange> scheduleChangeFrom(const QJsonValue& value)
 {
     if (!value.isObject())
         return std::nullopt;
-    ScheduleChange change{.servers = value["servers"_L1].toVariant().toStringList()};
-    if (const QString only = value["server"_L1].toString(); change.servers.isEmpty() && !only.isEmpty())
-        change.servers = {only};
+    ScheduleChange change{.servers = backupServersIn(value)};
     if (value["when"_L1].isString())
         change.when = value["when"_L1].toString();
     if (value["keep"_L1].isDouble())

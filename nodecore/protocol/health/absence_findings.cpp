@@ -215,6 +215,36 @@ QList<Finding> Absences::explain()
 
 } // namespace
 
+std::optional<Finding> exclusionFinding(const Evidence& evidence)
+{
+    const HealthSnapshot& snapshot = evidence.snapshot;
+    const NodeReport* own = evidence.reportOf(snapshot.observer);
+    if (own == nullptr)
+        return std::nullopt;
+    Finding finding{.code = FindingCode::NodeExcluded,
+                    .subjects = evidence.placesOf({own->name}),
+                    .effect = u"It cannot tell how the cluster is, and sends no heartbeat."_s};
+    if (snapshot.isObserverRemoved) {
+        finding.severity = FindingSeverity::Notice;
+        finding.title = u"%1 still runs, but has been removed from the cluster"_s.arg(own->name);
+        finding.remedy.advice = u"Ask a member for the findings."_s;
+        return finding;
+    }
+    QStringList refusers = snapshot.refusers;
+    refusers.removeIf([own](const QString& member) { return !own->silentMs.contains(member); });
+    refusers.sort();
+    // An expired certificate has a finding of its own. A few refusers may have missed a new authority.
+    const bool hasExpired = own->certificateExpires.isValid() && own->certificateExpires <= snapshot.now;
+    if (hasExpired || refusers.size() < snapshot.reports.size())
+        return std::nullopt;
+    finding.title = about(refusers, u"%1 answers, but refuses the certificate of "_s,
+                          u"%1 answer, but refuse the certificate of "_s) +
+                    own->name;
+    finding.remedy.advice = u"If this node has been replaced or retired, stop it for good. Otherwise run "
+                            "\"ringctl health\" on the machine that manages the cluster."_s;
+    return finding;
+}
+
 QList<Finding> absenceFindings(const Evidence& evidence)
 {
     if (evidence.members.isEmpty() && evidence.view == nullptr)

@@ -76,7 +76,33 @@ std::optional<Finding> ageFinding(const BackupState& state, const Evidence& evid
                    .remedy = {.action = RemedyAction::BackUp}};
 }
 
+// A backup that was overdue is not made by the silence of its server.
+std::optional<Finding> stillOverdue(const Evidence& evidence)
+{
+    const QList<Finding>& earlier = evidence.snapshot.earlier;
+    const bool wasOverdue = std::ranges::any_of(earlier, [](const Finding& finding) {
+        return finding.code == FindingCode::BackupOld && finding.severity != FindingSeverity::Notice;
+    });
+    if (!wasOverdue)
+        return std::nullopt;
+    return Finding{.code = FindingCode::BackupOld,
+                   .title = u"No new backup is known"_s,
+                   .effect = u"A backup was overdue when its server sent its last report."_s,
+                   .remedy = {.action = RemedyAction::BackUp}};
+}
+
 } // namespace
+
+QStringList unheardBackupServers(const Evidence& evidence)
+{
+    if (evidence.view == nullptr || !evidence.view->server)
+        return {};
+    const QStringList& servers = evidence.view->server->backupServers;
+    const QStringList heard = evidence.placesOf(
+        evidence.reporting([](const NodeReport& report) { return report.server.has_value(); }));
+    const auto isHeard = [&heard](const QString& server) { return heard.contains(server); };
+    return std::ranges::any_of(servers, isHeard) ? QStringList() : servers;
+}
 
 QList<Finding> backupFindings(const Evidence& evidence)
 {
@@ -106,8 +132,10 @@ QList<Finding> backupFindings(const Evidence& evidence)
     // Only its server knows of a backup, so the age is unknown while that server is away.
     const bool areAllHeard = evidence.placesOf(evidence.reporting([](const NodeReport&) { return true; })) ==
                              evidence.placesOf(evidence.members);
-    if (const auto old = ageFinding(state, evidence);
-        old && findings.isEmpty() && (areAllHeard || state.timerSet.isValid() || state.intervalSeconds == 0))
+    std::optional<Finding> old = ageFinding(state, evidence);
+    if (old && !areAllHeard && !state.timerSet.isValid() && state.intervalSeconds > 0)
+        old = stillOverdue(evidence);
+    if (old && findings.isEmpty())
         findings.append(*old);
     if (const QStringList servers = evidence.placesOf(state.failedCopies); !servers.isEmpty())
         findings.append({.code = FindingCode::BackupCopyFailed,

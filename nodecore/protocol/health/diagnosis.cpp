@@ -114,36 +114,49 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
                         "new authority, all clients need the new ca.crt."_s}});
 }
 
+void addEffectOnBackups(QList<Finding>& findings, const Evidence& evidence)
+{
+    const QStringList servers = unheardBackupServers(evidence);
+    const auto isOfBackups = [&servers](const QString& subject) { return servers.contains(subject); };
+    for (Finding& finding : findings) {
+        if (costsReplicas(finding) && std::ranges::any_of(finding.subjects, isOfBackups))
+            finding.effect += about(servers, u" Only %1 makes backups, so there may be no new ones."_s,
+                                    u" Only %1 make backups, so there may be no new ones."_s);
+    }
+}
+
+QDateTime startOf(const Finding& finding, const HealthSnapshot& snapshot)
+{
+    const auto earlier = std::ranges::find(snapshot.earlier, finding.identity(), &Finding::identity);
+    const QDateTime since =
+        earlier != snapshot.earlier.end() && earlier->since.isValid() ? earlier->since : finding.since;
+    return since.isValid() ? std::min(since, snapshot.now) : snapshot.now;
+}
+
 // A job restarts, adds and removes nodes one at a time, and keeps every quorum meanwhile.
 void markPlanned(QList<Finding>& findings, const Evidence& evidence)
 {
+    // With the wait of an alert after it, a death during a job is still told within two minutes.
+    constexpr qint64 longestRestartSeconds = 50;
+    const HealthSnapshot& snapshot = evidence.snapshot;
     for (Finding& finding : findings) {
-        const bool mayBeOfJob = hasCode(finding, {FindingCode::NodeDown, FindingCode::NodeNotServing,
-                                                  FindingCode::ServerBehind, FindingCode::Refilling}) ||
-                                (finding.code == FindingCode::ServerDown && !evidence.snapshot.manager);
+        const bool isAbsence = finding.code == FindingCode::NodeDown ||
+                               (finding.code == FindingCode::ServerDown && !snapshot.manager);
+        const bool mayBeOfJob = isAbsence
+                                    ? startOf(finding, snapshot).secsTo(snapshot.now) < longestRestartSeconds
+                                    : hasCode(finding, {FindingCode::NodeNotServing,
+                                                        FindingCode::ServerBehind, FindingCode::Refilling});
         // What was wrong before the job began is not the job's doing.
-        const bool wasWrong =
-            std::ranges::any_of(evidence.snapshot.earlier, [&finding](const Finding& earlier) {
-                return earlier.identity() == finding.identity() && !earlier.isPlanned &&
-                       earlier.severity != FindingSeverity::Notice;
-            });
+        const bool wasWrong = std::ranges::any_of(snapshot.earlier, [&finding](const Finding& earlier) {
+            return earlier.identity() == finding.identity() && !earlier.isPlanned &&
+                   earlier.severity != FindingSeverity::Notice;
+        });
         if (!evidence.isJobRunning || !mayBeOfJob || wasWrong ||
             finding.severity == FindingSeverity::Critical)
             continue;
         finding.isPlanned = true;
         finding.severity = FindingSeverity::Notice;
         finding.remedy = {.action = RemedyAction::Wait, .advice = u"A job runs."_s};
-    }
-}
-
-void keepStarts(QList<Finding>& findings, const HealthSnapshot& snapshot)
-{
-    for (Finding& finding : findings) {
-        const auto earlier = std::ranges::find(snapshot.earlier, finding.identity(), &Finding::identity);
-        if (earlier != snapshot.earlier.end() && earlier->since.isValid())
-            finding.since = earlier->since;
-        if (!finding.since.isValid() || finding.since > snapshot.now)
-            finding.since = snapshot.now;
     }
 }
 
@@ -216,6 +229,15 @@ void HealthSnapshot::take(const QString& node, const tl::expected<QJsonObject, Q
 ClusterHealth diagnose(const HealthSnapshot& snapshot)
 {
     const Evidence evidence(snapshot);
+    if (std::optional<Finding> exclusion = exclusionFinding(evidence)) {
+        exclusion->since = startOf(*exclusion, snapshot);
+        return {.cluster = snapshot.cluster,
+                .observer = snapshot.observer,
+                .time = snapshot.now,
+                .verdict = u"This node is not part of the cluster"_s,
+                .findings = {*exclusion},
+                .inOrder = {}};
+    }
     QList<Finding> findings = absenceFindings(evidence);
     if (!anyHasCode(findings, {FindingCode::ClusterLost})) {
         findings += networkFindings(evidence) + storeFindings(evidence);
@@ -225,9 +247,11 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
     if (anyHasCode(findings, {FindingCode::CertificateExpired}))
         findings.removeIf([](const Finding& finding) { return finding.code == FindingCode::NoAnswer; });
     addEffects(findings, evidence);
+    addEffectOnBackups(findings, evidence);
     markPlanned(findings, evidence);
     addMissingAuthority(findings, evidence);
-    keepStarts(findings, snapshot);
+    for (Finding& finding : findings)
+        finding.since = startOf(finding, snapshot);
     // Notices come last, unless the later remedies should wait for their end.
     std::ranges::stable_sort(findings, {}, [](const Finding& finding) {
         return std::pair(finding.severity == FindingSeverity::Notice &&
@@ -242,6 +266,14 @@ ClusterHealth diagnose(const HealthSnapshot& snapshot)
                          .inOrder = inOrderOf(findings, evidence)};
     health.verdict = verdictOf(health, evidence);
     return health;
+}
+
+bool speaksForCluster(const HealthSnapshot& snapshot)
+{
+    const Evidence evidence(snapshot);
+    const auto isUp = [&evidence](const QString& member) { return evidence.isUp(member); };
+    return !exclusionFinding(evidence) &&
+           2 * std::ranges::count_if(evidence.members, isUp) >= evidence.members.size();
 }
 
 } // namespace ringmaster

@@ -52,6 +52,8 @@ struct HealthSnapshot {
     QString observer = {}; // the node that has gathered the reports; empty for a manager
     QList<NodeReport> reports = {};
     QMap<QString, QString> unheard = {}; // by node, or by address: why it has sent no report
+    QStringList refusers = {};           // the members that have rejected the observer's certificate
+    bool isObserverRemoved = false;
     std::optional<ManagerFacts> manager = {};
     QList<Finding> earlier = {}; // a finding that still holds keeps its start
 
@@ -60,5 +62,8 @@ struct HealthSnapshot {
 };
 
 ClusterHealth diagnose(const HealthSnapshot& snapshot);
+// True if at least half of the members are up on the observer's side, and the cluster has not excluded the
+// observer. Any other node may be a leftover that outlives the cluster.
+bool speaksForCluster(const HealthSnapshot& snapshot);
 
 } // namespace ringmaster

@@ -40,6 +40,11 @@ QString about(const QStringList& names, const QString& one, const QString& sever
 // Says which requests fail, and which do not.
 QString effectOf(const FailingSlots& failing, bool isFragile);
 
+// Returns a finding if the observer is no longer part of the cluster, and so cannot judge the cluster.
+std::optional<Finding> exclusionFinding(const Evidence& evidence);
+// The servers that make the backups, if none of them has sent a report.
+QStringList unheardBackupServers(const Evidence& evidence);
+
 // Each returns its findings in any order. A finding needs a start only if the rule knows it.
 QList<Finding> absenceFindings(const Evidence& evidence); // nodes and servers that are not there
 QList<Finding> networkFindings(const Evidence& evidence);

@@ -39,6 +39,7 @@ struct ServerReport {
     bool isJobRunning = false;
     bool isJobUnfinished = false;
     qint64 backupIntervalSeconds = 0; // 0: there is no schedule
+    QStringList backupServers = {};   // of the schedule
     QDateTime timerSet = {};          // invalid: this server has no timer
     bool hasLostTimer = false;
     QDateTime lastGoodBackup = {};

@@ -25,6 +25,7 @@ inline constexpr auto wordsOf<FindingSeverity> = std::to_array<Word<FindingSever
 enum class FindingCode : std::uint8_t {
     NotManaged,
     ClusterLost,
+    NodeExcluded,
     AuthorityMissing,
     CertificateExpired,
     AddressChanged,
@@ -64,6 +65,7 @@ template <>
 inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::NotManaged, QLatin1StringView("not_managed")},
     {FindingCode::ClusterLost, QLatin1StringView("cluster_lost")},
+    {FindingCode::NodeExcluded, QLatin1StringView("node_excluded")},
     {FindingCode::AuthorityMissing, QLatin1StringView("authority_missing")},
     {FindingCode::CertificateExpired, QLatin1StringView("certificate_expired")},
     {FindingCode::AddressChanged, QLatin1StringView("address_changed")},

@@ -93,6 +93,10 @@ void AlertSender::sendHeartbeat(const AlertRound& round)
     if (url.isEmpty() || !round.leads || !m_heartbeat.mayTry(round.now) ||
         !m_heartbeat.needsRepeat(round.now))
         return;
+    if (!round.speaksForCluster) {
+        noteOutcome(m_heartbeat, u"it is held back while this node is cut off from most members"_s);
+        return;
+    }
     if (m_webhook.failsSince && round.now - *m_webhook.failsSince >= heartbeatOutlastsWebhook) {
         noteOutcome(m_heartbeat, u"it is held back while the webhook fails"_s);
         return;

@@ -3,6 +3,7 @@
 
 #include "nodecore/base/utc.h"
 #include "nodecore/engine/node/node.h"
+#include "nodecore/server/health/health_monitor.h"
 #include "nodecore/server/host/system_worker.h"
 
 #include <algorithm>
@@ -25,9 +26,13 @@ AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QStri
     });
 }
 
-void AlertService::takeRound(const QList<Finding>& findings, bool leads)
+void AlertService::takeRound(const HealthMonitor& monitor)
 {
-    m_sender.takeRound({.findings = findings, .now = m_clock.now(), .time = time(), .leads = leads});
+    m_sender.takeRound({.findings = monitor.health().findings,
+                        .now = m_clock.now(),
+                        .time = time(),
+                        .leads = monitor.leads(),
+                        .speaksForCluster = monitor.speaksForCluster()});
     m_file.save(m_sender.memory());
     // A read that fails leaves the copy as it is, and the findings tell why it has failed.
     if (m_settings.isIdle())

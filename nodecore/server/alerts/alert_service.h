@@ -9,6 +9,7 @@
 
 namespace ringmaster {
 
+class HealthMonitor;
 class Node;
 
 class AlertService {
@@ -16,8 +17,8 @@ public:
     // The references must outlive the service. dataFolder: empty for a node without files.
     AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder);
 
-    // Call this after each round of the HealthMonitor.
-    void takeRound(const QList<Finding>& findings, bool leads);
+    // Call this after each round of the monitor.
+    void takeRound(const HealthMonitor& monitor);
 
     AlertSettingsCache& settings() { return m_settings; }
     AlertSender& sender() { return m_sender; }

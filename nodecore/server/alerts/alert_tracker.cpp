@@ -18,6 +18,11 @@ bool hidesItsSubjects(const Finding& finding)
            finding.code == FindingCode::NoAnswer || finding.code == FindingCode::Unknown;
 }
 
+bool isExclusion(const Finding& finding)
+{
+    return finding.code == FindingCode::NodeExcluded;
+}
+
 // A full disk is not mended just because its server has stopped answering.
 bool isOutOfSight(const Alert& alert, const QList<Finding>& findings)
 {
@@ -33,6 +38,10 @@ QList<AlertEvent> AlertTracker::observe(const AlertRound& round)
 {
     const Duration elapsed = std::min(round.now - m_lastRound.value_or(round.now), longestAlertRound);
     m_lastRound = round.now;
+
+    // An excluded node cannot know whether its old alerts hold or have ended. The members tell that.
+    if (std::ranges::any_of(round.findings, isExclusion))
+        std::erase_if(m_entries, [](const auto& each) { return !isExclusion(each.second.alert.finding); });
 
     std::map<Entries::key_type, const Finding*> present;
     for (const Finding& finding : round.findings) {

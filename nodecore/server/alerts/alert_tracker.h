@@ -16,7 +16,8 @@ struct AlertRound {
     MonoTime now = {};
     QDateTime time = {}; // UTC
     bool leads = false;
-    bool isMuted = false; // no alert begins or worsens
+    bool speaksForCluster = true; // see the function of this name
+    bool isMuted = false;         // no alert begins or worsens
 };
 
 class AlertTracker {

@@ -17,12 +17,6 @@ constexpr std::chrono::milliseconds reportTimeout{2000};
 constexpr std::chrono::milliseconds listTimeout = reportTimeout + std::chrono::seconds(1);
 constexpr size_t mostLeadersTried = 2;
 
-bool isOnRing(const Member& member)
-{
-    return member.state == MemberState::Ready || member.state == MemberState::Pending ||
-           member.state == MemberState::Leaving;
-}
-
 } // namespace
 
 HealthMonitor::HealthMonitor(const ClusterSight& cluster, NodeReporter& reporter, MemberRequests& requests)
@@ -97,6 +91,8 @@ void HealthMonitor::gather()
     m_deadline.start(reportTimeout);
     // A member without a link is asked too: if it answers, the network is split.
     for (const MemberView& each : m_cluster.members().members) {
+        if (each.member.id == m_cluster.id())
+            m_snapshot.isObserverRemoved = each.member.state == MemberState::Removed;
         if (each.member.id == m_cluster.id() || !isOnRing(each.member))
             continue;
         ++m_awaited;
@@ -105,7 +101,11 @@ void HealthMonitor::gather()
         m_requests.get(
             each.member, route::report.data(), reportTimeout,
             [this, round = m_round, name, asked](const tl::expected<QJsonObject, QString>& answer) {
-                take(round, [&] { m_snapshot.take(name, answer, asked); });
+                take(round, [&] {
+                    m_snapshot.take(name, answer, asked);
+                    if (m_requests.isRefusedBy(name))
+                        m_snapshot.refusers.append(name);
+                });
             });
     }
     m_reporter.report([this, round = m_round, asked](const NodeReport& own) {
@@ -129,6 +129,7 @@ void HealthMonitor::endGathering()
         m_snapshot.reports.append(m_reporter.current()); // the disk has not answered
     m_snapshot.now = QDateTime::currentDateTimeUtc();
     m_snapshot.earlier = m_health.findings + std::exchange(m_remembered, {});
+    m_speaksForCluster = ringmaster::speaksForCluster(m_snapshot);
     endRound(diagnose(m_snapshot), true);
 }
 

@@ -38,6 +38,8 @@ public:
     const ClusterHealth& health() const { return m_health; }
     // True if no earlier member has given this node its list. One node on each side of a split leads.
     bool leads() const { return m_leads; }
+    // Of the last round that this node has led; see the free function.
+    bool speaksForCluster() const { return m_speaksForCluster; }
     // Takes findings from before this node's start, so that those that still hold keep their start.
     void remember(const QList<Finding>& earlier) { m_remembered = earlier; }
 
@@ -58,6 +60,7 @@ private:
     MemberRequests& m_requests;
     ClusterHealth m_health;
     bool m_leads = false;
+    bool m_speaksForCluster = false;
     QList<Finding> m_remembered;
     QTimer m_rounds;
     QElapsedTimer m_sinceRound;

@@ -56,17 +56,20 @@ HealthServices::HealthServices(Ports ports)
     : m_ports(std::move(ports))
     , m_reporter({.node = m_ports.node,
                   .clock = m_ports.clock,
-                  .worker = m_worker,
+                  .worker = m_diskWorker,
                   .security = m_ports.security,
                   .dataFolder = m_ports.dataFolder})
-    , m_requests(m_ports.tls, m_worker)
+    , m_requests(m_ports.tls, m_certificateWorker)
     , m_monitor(m_ports.node, m_reporter, m_requests)
     , m_alerts(m_ports.node, m_ports.clock, m_ports.log, m_ports.dataFolder)
-    , m_history(
-          {.node = m_ports.node, .monitor = m_monitor, .log = m_ports.log, .dataFolder = m_ports.dataFolder})
+    , m_history({.node = m_ports.node,
+                 .monitor = m_monitor,
+                 .reporter = m_reporter,
+                 .log = m_ports.log,
+                 .dataFolder = m_ports.dataFolder})
 {
     QObject::connect(&m_monitor, &HealthMonitor::checked, &m_monitor,
-                     [this] { m_alerts.takeRound(m_monitor.health().findings, m_monitor.leads()); });
+                     [this] { m_alerts.takeRound(m_monitor); });
     m_ports.http.add(alertRoutes(m_alerts));
     m_ports.http.add(m_history.routes());
     const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter};

@@ -37,7 +37,8 @@ public:
 
 private:
     Ports m_ports;
-    SystemWorker m_worker;
+    SystemWorker m_diskWorker;
+    SystemWorker m_certificateWorker; // apart, so that a hung data disk delays no request to a member
     NodeReporter m_reporter;
     MemberRequests m_requests;
     HealthMonitor m_monitor;

@@ -22,13 +22,18 @@ public:
     // worker: reads the certificates; its calls must end with this object.
     MemberRequests(std::optional<TlsFiles> tls, Worker& worker);
 
-    // Calls done once, from the event loop, unless this object is destroyed first.
+    // Calls done once, from the event loop, unless this object is destroyed first. The timeout includes the
+    // reading of the certificates.
     void get(const Member& member, const QByteArray& target, std::chrono::milliseconds timeout, Done done);
+    // True if the member has answered the last request by rejecting this node's certificate.
+    bool isRefusedBy(const QString& member) const;
 
 private:
     struct Link {
         NodePool pool;
         bool hasCredentials = false; // false again after a refusal, because they may have been renewed
+        bool isLoading = false;
+        bool isRefused = false;
     };
 
     std::optional<TlsFiles> m_tls;

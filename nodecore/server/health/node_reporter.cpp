@@ -28,8 +28,7 @@ void addMembersTo(NodeReport& report, const NodeHealth& node, const StatsView& s
     using namespace std::chrono_literals;
     for (const MemberView& view : node.members().members) {
         const Member& member = view.member;
-        if (member.state != MemberState::Ready && member.state != MemberState::Pending &&
-            member.state != MemberState::Leaving)
+        if (!isOnRing(member))
             continue;
         report.members.append(member.name);
         if (member.id == node.id())
@@ -67,6 +66,12 @@ QString backlogSentence(const StatsView& stats)
 }
 
 } // namespace
+
+bool isOnRing(const Member& member)
+{
+    return member.state == MemberState::Ready || member.state == MemberState::Pending ||
+           member.state == MemberState::Leaving;
+}
 
 NodeReporter::NodeReporter(Ports ports)
     : m_ports(std::move(ports))

@@ -13,6 +13,10 @@ namespace ringmaster {
 class Clock;
 class NodeHealth;
 class Worker;
+struct Member;
+
+// True if the member holds data or is about to. Only these members count in findings.
+bool isOnRing(const Member& member);
 
 class NodeReporter {
 public:
@@ -34,6 +38,8 @@ public:
     // Call this once in each round: the failing requests of a report are those of the last few rounds.
     void beginRound();
     // Of the last report.
+    qint64 storedBytes() const { return m_disk.storedBytes; }
+    qint64 freeBytes() const { return m_disk.freeBytes; }
     const std::optional<ServerReport>& server() const { return m_disk.server; }
 
 private:

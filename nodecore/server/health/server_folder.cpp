@@ -2,10 +2,10 @@
 #include "nodecore/server/health/server_folder.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/protocol/health/backup_times.h"
 
 #include <QDir>
 #include <QJsonArray>
-#include <QRegularExpression>
 
 #include <filesystem>
 #include <sys/stat.h>
@@ -56,15 +56,6 @@ DutyResult dutyResultIn(const QString& mark, const QString& words)
     return duty;
 }
 
-// when: "03:00", "hourly", "every 15m" or "every 6h".
-qint64 secondsBetweenBackups(const QString& when)
-{
-    static const QRegularExpression interval(u"\\Aevery (\\d{1,2}) ?([mh])\\z"_s);
-    if (const QRegularExpressionMatch match = interval.match(when); match.hasMatch())
-        return match.captured(1).toLongLong() * (match.captured(2) == u"m" ? 60 : 3600);
-    return when.isEmpty() ? 0 : when == u"hourly" ? 3600 : 86'400;
-}
-
 } // namespace
 
 std::optional<ServerReport> serverReportAround(const QString& dataFolder, const QString& node)
@@ -79,10 +70,13 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
         documentFrom(beginningOf(folder.filePath(u"cluster.json"_s), 4 << 20)).object();
     const QDateTime locked = whenMarked(folder.filePath(u"job.lock"_s));
     const QString timer = folder.filePath(u"backup/timer"_s);
+    const QJsonValue schedule = record["backup"_L1];
     ServerReport report{
         .isJobRunning = locked.isValid() && locked.secsTo(QDateTime::currentDateTimeUtc()) < lockLastsSeconds,
         .isJobUnfinished = record["unfinished"_L1].isObject(),
-        .backupIntervalSeconds = secondsBetweenBackups(record["backup"_L1]["when"_L1].toString()),
+        .backupIntervalSeconds =
+            backupTimesOf(schedule["when"_L1].toString()).value_or(BackupTimes()).interval.count(),
+        .backupServers = backupServersIn(schedule),
         .timerSet = whenMarked(timer),
         .lastGoodBackup = markedTime(markedText(folder.filePath(u"backup/verified"_s))),
         .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s)),

@@ -38,6 +38,22 @@ class Health(Usage):
             node.stop()
         self.assertIn("No node answers", self.said(2, "health"))
 
+    def test_a_node_with_a_revoked_key_says_that_it_is_refused(self):
+        self.box.use_tls()
+        one, _, three = self.cluster()
+        three.stop(signal.SIGKILL)
+        old = self.save("old-ca.crt", (self.box.pki / "ca.crt").read_bytes())
+        for option in "--tls-cert", "--tls-key", "--tls-ca":  # the dead server keeps its files
+            at = three.options.index(option) + 1
+            three.options[at] = old if option == "--tls-ca" else self.save(option[2:], three.options[at].read_bytes())
+            three.options[at].chmod(0o600)
+        self.box.ctl("pki", "revoke", self.box.pki, "n3")
+        self.await_text(one.log, "revoked keys: 1")
+        self.await_text(self.box.folder / "n2.log", "revoked keys: 1")
+        three.start([one])
+        self.await_findings(three, ("node_excluded", "warning", ["n3"]))
+        self.await_findings(one, ("node_down", "warning", ["n3"]))
+
     def test_a_split_a_full_disk_a_clock_and_a_slow_link(self):
         one, two, three = nodes = self.cluster()
         self.cut(three, [one, two])

@@ -17,7 +17,7 @@ class Shop {
 public:
     Shop()
     {
-        ServerReport server{.backupIntervalSeconds = 86'400};
+        ServerReport server{.backupIntervalSeconds = 86'400, .backupServers = {u"db1"_s}};
         for (int number = 1; number <= 5; ++number)
             server.servers.insert(u"n%1"_s.arg(number), u"db%1"_s.arg(number));
         for (const QString& name : server.servers.keys()) {
@@ -52,13 +52,13 @@ public:
     }
     ManagedNode& node(int number) { return manager.nodes[number - 1]; }
 
-    void lose(int number, ManagedNode::State state)
+    void lose(int number, ManagedNode::State state, qint64 silentMs = 60'000)
     {
         const QString name = node(number).name;
         node(number).state = state;
         snapshot.reports.removeIf([&name](const NodeReport& each) { return each.name == name; });
         for (NodeReport& each : snapshot.reports)
-            each.silentMs.insert(name, 60'000);
+            each.silentMs.insert(name, silentMs);
     }
     void fail(const FailingSlots& failing)
     {
@@ -224,6 +224,51 @@ private Q_SLOTS:
         shop.lose(1, State::Unknown);
         QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db1 replace"_s);
         QVERIFY(!shop.ofNodes().inOrder.contains(u"backups"_s));
+        QVERIFY(shop.ofNodes().findings.first().effect.contains(u"Only db1 makes backups"_s));
+        Shop other;
+        other.lose(2, State::Unknown);
+        QVERIFY(!other.ofNodes().findings.first().effect.contains(u"backups"_s));
+    }
+
+    void anOverdueBackupOutlastsItsServerUntilAnotherStandsIn()
+    {
+        Shop shop;
+        shop.serverOf(1).lastGoodBackup = shop.snapshot.now.addDays(-2);
+        shop.snapshot.earlier = shop.ofNodes().findings;
+        shop.lose(1, State::Unknown);
+        shop.snapshot.earlier = shop.ofNodes().findings;
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db1 replace; warning backup_old: back_up"_s);
+        shop.serverOf(2).lastGoodBackup = shop.snapshot.now;
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db1 replace"_s);
+    }
+
+    void aReplacedNodeSaysOnlyThatItIsRefused()
+    {
+        Shop shop;
+        shop.snapshot.observer = u"n1"_s;
+        for (int number = 2; number <= 5; ++number) {
+            QCOMPARE(speaksForCluster(shop.snapshot), number <= 4);
+            shop.lose(number, State::Unknown);
+        }
+        shop.snapshot.refusers = {u"n3"_s, u"n2"_s};
+        QCOMPARE(listOf(shop.ofNodes()), u"warning node_excluded:db1 none"_s);
+        QCOMPARE(shop.ofNodes().findings.first().title,
+                 u"n2 and n3 answer, but refuse the certificate of n1"_s);
+        shop.report(1).certificateExpires = shop.snapshot.now.addDays(-1);
+        QCOMPARE(shop.ofNodes().findings.first().code.text(), u"certificate_expired"_s);
+    }
+
+    void oneRefusalExcludesNobodyButARemovalDoes()
+    {
+        Shop shop;
+        shop.snapshot.observer = u"n1"_s;
+        shop.lose(2, State::Unknown);
+        shop.snapshot.refusers = {u"n2"_s};
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace"_s);
+        QVERIFY(speaksForCluster(shop.snapshot));
+        shop.snapshot.isObserverRemoved = true;
+        QCOMPARE(listOf(shop.ofNodes()), u"notice node_excluded:db1 none"_s);
+        QVERIFY(!speaksForCluster(shop.snapshot));
     }
 
     void aLargeDiskWithATenthFreeIsNoFinding()
@@ -245,7 +290,7 @@ private Q_SLOTS:
     void aJobExplainsOnlyWhatHasBegunDuringIt()
     {
         Shop shop;
-        shop.lose(2, State::Stopped);
+        shop.lose(2, State::Stopped, 5000);
         const QList<Finding> before = shop.ofNodes().findings;
         shop.serverOf(1).isJobRunning = true;
         QVERIFY(shop.ofNodes().findings.first().isPlanned);
@@ -254,6 +299,20 @@ private Q_SLOTS:
         shop.snapshot.earlier = {};
         shop.fail({.writes = 1});
         QCOMPARE(shop.ofNodes().severity(), FindingSeverity::Critical);
+    }
+
+    void aLongJobExplainsARefillButNoDeath()
+    {
+        Shop shop;
+        shop.serverOf(1).isJobRunning = true;
+        shop.report(3).isRefilling = true;
+        shop.lose(2, State::Unknown, 5000);
+        shop.snapshot.earlier = shop.ofNodes().findings;
+        shop.snapshot.now = shop.snapshot.now.addSecs(40);
+        QCOMPARE(listOf(shop.ofNodes()), u"notice server_down:db2 wait; notice refilling:db3 wait"_s);
+        shop.snapshot.now = shop.snapshot.now.addSecs(10);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace; notice refilling:db3 wait"_s);
+        QVERIFY(shop.ofNodes().findings.last().isPlanned);
     }
 
     void aFindingKeepsItsStart()

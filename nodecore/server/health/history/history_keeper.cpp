@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/health/history/history_keeper.h"
 
+#include "nodecore/io/os/this_process.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/server/health/health_monitor.h"
-#include "nodecore/server/host/process_stats.h"
+#include "nodecore/server/health/node_reporter.h"
 
 #include <algorithm>
 
@@ -23,6 +24,7 @@ HistoryKeeper::HistoryKeeper(const Ports& ports)
     QObject::connect(&m_minute, &QTimer::timeout, &m_minute, [this] {
         endMinute();
         awaitMinute();
+        m_ports.reporter.report([](const NodeReport&) {}); // Perhaps no leader asks this node for reports.
     });
     m_minute.setSingleShot(true);
     m_minute.setTimerType(Qt::PreciseTimer);
@@ -37,7 +39,6 @@ HistoryKeeper::~HistoryKeeper()
 NodeFigures HistoryKeeper::totals() const
 {
     const StatsView stats = m_ports.node.stats();
-    const ProcessStats process = processStats(m_ports.dataFolder);
     NodeFigures totals{.ms = std::chrono::duration_cast<std::chrono::milliseconds>(stats.uptime).count(),
                        .reads = static_cast<qint64>(stats.gets),
                        .writes = static_cast<qint64>(stats.puts + stats.deletes),
@@ -47,9 +48,9 @@ NodeFigures HistoryKeeper::totals() const
                        .readRepairs = static_cast<qint64>(stats.repair.readRepairs),
                        .hintsDelivered = static_cast<qint64>(stats.repair.hintsDelivered),
                        .hints = static_cast<qint64>(stats.hints),
-                       .diskBytes = process.diskBytes,
-                       .diskFreeBytes = process.diskFreeBytes,
-                       .memoryBytes = process.memoryBytes};
+                       .diskBytes = m_ports.reporter.storedBytes(),
+                       .diskFreeBytes = m_ports.reporter.freeBytes(),
+                       .memoryBytes = residentBytes()};
     for (const auto& [code, count] : stats.failures)
         totals.failures.at(static_cast<size_t>(failureKindOf(errorWordOf(code)))) +=
             static_cast<qint64>(count);
@@ -86,14 +87,18 @@ void HistoryKeeper::awaitMinute()
     m_minute.start(std::chrono::milliseconds(std::max<qint64>(leftMs, 0) + 1));
 }
 
-void HistoryKeeper::show(const ApiRequest& request, const HttpReply& reply) const
+void HistoryKeeper::show(const ApiRequest& request, const HttpReply& reply)
 {
-    if (!request.parameters.flag(history_word::figures).value_or(true))
-        return reply.send({.body = jsonTextOf(NodeHistory{.episodes = m_week.history().episodes})});
-    Week week = m_week;
-    if (const std::optional<FigureSpan> begun = m_meter.peek(totals(), QDateTime::currentMSecsSinceEpoch()))
-        week.add(*begun);
-    reply.send({.body = jsonTextOf(week.history())});
+    const auto episodes = [this] { return jsonTextOf(NodeHistory{.episodes = m_week.history().episodes}); };
+    const auto all = [this] {
+        Week week = m_week;
+        if (const std::optional<FigureSpan> begun =
+                m_meter.peek(totals(), QDateTime::currentMSecsSinceEpoch()))
+            week.add(*begun);
+        return jsonTextOf(week.history());
+    };
+    const bool hasFigures = request.parameters.flag(history_word::figures).value_or(true);
+    reply.send({.body = hasFigures ? m_withFigures.get(all) : m_withoutFigures.get(episodes)});
 }
 
 RouteFamily HistoryKeeper::routes()

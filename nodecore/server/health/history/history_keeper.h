@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/server/health/history/cached_answer.h"
 #include "nodecore/server/health/history/history_file.h"
 #include "nodecore/server/health/history/minute_meter.h"
 #include "nodecore/server/http/routing/route.h"
@@ -14,6 +15,7 @@
 namespace ringmaster {
 
 class HealthMonitor;
+class NodeReporter;
 
 class HistoryKeeper {
 public:
@@ -21,6 +23,7 @@ public:
     struct Ports {
         const NodeHealth& node;
         HealthMonitor& monitor;
+        NodeReporter& reporter;
         Log& log;
         QString dataFolder; // empty: the history ends with the process
     };
@@ -38,7 +41,7 @@ private:
     void takeFindings();
     void endMinute();
     void awaitMinute();
-    void show(const ApiRequest& request, const HttpReply& reply) const;
+    void show(const ApiRequest& request, const HttpReply& reply);
 
     Ports m_ports;
     Week m_week;
@@ -47,6 +50,8 @@ private:
     // A node that has just started misses members that it has not met yet.
     QDeadlineTimer m_settling{std::chrono::seconds(8)};
     QTimer m_minute;
+    CachedAnswer m_withFigures;
+    CachedAnswer m_withoutFigures;
 };
 
 } // namespace ringmaster

@@ -53,7 +53,11 @@ public:
     QByteArrayList run(Duration time, const QList<Finding>& findings = {})
     {
         for (const MonoTime end = m_now + time; m_now < end; m_now = m_now + 5s) {
-            sender.takeRound({.findings = findings, .now = m_now, .time = wallTime(), .leads = leads});
+            sender.takeRound({.findings = findings,
+                              .now = m_now,
+                              .time = wallTime(),
+                              .leads = leads,
+                              .speaksForCluster = speaksForCluster});
             for (const std::function<void()>& answer : std::exchange(m_answers, {}))
                 answer();
         }
@@ -70,6 +74,7 @@ public:
     QDateTime wallTime() const { return QDateTime::fromSecsSinceEpoch(m_now.sinceStart / 1s, utcZone); }
 
     bool leads = true;
+    bool speaksForCluster = true;
     QString problem; // of the webhook
     int attempts = 0;
     int heartbeats = 0;
@@ -222,6 +227,17 @@ private Q_SLOTS:
         QCOMPARE(rig.heartbeats, 0);
         rig.leads = true;
         QCOMPARE(rig.headlines(5min), none);
+    }
+
+    void anExcludedNodeSaysSoOnceAndSendsNoEndsOrHeartbeats()
+    {
+        Rig rig;
+        rig.run(1min, {full(u"db2"_s)});
+        rig.speaksForCluster = false;
+        rig.heartbeats = 0;
+        QCOMPARE(rig.headlines(1h, {findingOf(FindingCode::NodeExcluded, {u"db1"_s}, u"refused"_s)}),
+                 {u"Warning in shop: refused"_s});
+        QCOMPARE(rig.heartbeats, 0);
     }
 
     void aNewLeaderRepeatsWhatTheOldOneMayNotHaveSent()
