@@ -138,18 +138,20 @@ bool FileReplacement::open()
     // A write-protected file must not be replaced, even if its folder would permit this.
     if (isThere && ::access(path.constData(), W_OK) != 0)
         return failed();
+    // Whoever opens the new file keeps it open, so it must never have more permissions than the old one.
+    const mode_t mode = isThere ? old.st_mode & 0777 : 0666;
     // Never overwrite an existing file: it may belong to somebody.
     for (int number = 1; m_file < 0; ++number) {
         m_unfinished = QStringLiteral("%1.new%2").arg(m_path, QString::number(number));
         m_file = ::open(QFile::encodeName(m_unfinished).constData(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
-                        0666);
+                        mode);
         if (m_file < 0 && errno != EEXIST) {
             m_unfinished.clear();
             return failed();
         }
     }
     if (isThere)
-        (void)!::fchmod(m_file, old.st_mode & 0777); // some file systems have no modes
+        (void)!::fchmod(m_file, mode); // undoes the umask; some file systems have no modes
     return true;
 }
 
