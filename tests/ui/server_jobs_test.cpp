@@ -48,6 +48,43 @@ private Q_SLOTS:
         QCOMPARE(requestFrom({.kind = JobKind::Create}, texts, {})->peerPort, 8101);
     }
 
+    void serversCanGetNewAddressesAndANetworkForPeers()
+    {
+        const JobTexts texts{{JobField::Servers, u"db1"_s},
+                             {JobField::Addresses, u"db1=10.0.0.1"_s},
+                             {JobField::PeerAddresses, u"db1=10.1.0.1"_s}};
+        const QString addresses = u" --address db1=10.0.0.1 --peer-address db1=10.1.0.1"_s;
+        QCOMPARE(commandFor(JobKind::Start, texts), u"cluster start"_s + addresses);
+        QCOMPARE(commandFor(JobKind::Add, texts), u"cluster join --on db1"_s + addresses);
+        QCOMPARE(commandFor(JobKind::Replace, texts), u"cluster replace n2 --on db1"_s + addresses);
+    }
+
+    void eachReplacedServerNeedsOneNewServer()
+    {
+        const JobRequest both{.kind = JobKind::Replace, .nodes = {u"db4"_s, u"db5"_s}};
+        QCOMPARE(requestFrom(both, {{JobField::Servers, u"db6"_s}}, {}).error().message,
+                 u"Name 2 servers: one for each of db4 and db5."_s);
+        QCOMPARE(commandFor(JobKind::Replace, {{JobField::Servers, u"db6 db7"_s}}), u"Name one server."_s);
+    }
+
+    void aJobThatIsTriedAgainKeepsWhatWasTyped()
+    {
+        const JobRequest rebuild{.kind = JobKind::Create,
+                                 .cluster = u"shop"_s,
+                                 .servers = {u"db1"_s, u"db2"_s},
+                                 .nodesPerServer = 2,
+                                 .zones = {u"a"_s, u"b"_s},
+                                 .addresses = {{u"db1"_s, u"10.0.0.1"_s}},
+                                 .peerAddresses = {{u"db2"_s, u"10.1.0.2"_s}},
+                                 .bundles = {u"/bundle"_s},
+                                 .rebuilds = true,
+                                 .backupFolder = u"/backups"_s,
+                                 .authority = u"/authority"_s,
+                                 .sshConfig = u"/ssh"_s};
+        for (const JobRequest& typed : {rebuild, JobRequest{.kind = JobKind::Destroy, .isForced = true}})
+            QVERIFY(requestFrom(typed, textsOf(typed), {}).value_or(JobRequest()) == typed);
+    }
+
     void aWrongFieldIsNamed()
     {
         const JobTexts good{{JobField::Cluster, u"shop"_s}, {JobField::Servers, u"db1"_s}};
@@ -55,6 +92,7 @@ private Q_SLOTS:
                                           {JobField::Servers, u" , "_s},
                                           {JobField::PerServer, u"0"_s},
                                           {JobField::Addresses, u"db9=10.0.0.9"_s},
+                                          {JobField::PeerAddresses, u"db1="_s},
                                           {JobField::BasePort, u"80"_s}}) {
             JobTexts texts = good;
             texts.insert(field, text);

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the page Servers says about nodes, servers, backups and jobs, without a widget.
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/sample_servers.h"
 #include "ui/flows/logs/log_feed.h"
+#include "ui/pages/backups/backup_texts.h"
 #include "ui/pages/backups/server_backups_card.h"
 #include "ui/pages/servers/job_banner.h"
 #include "ui/pages/servers/schedule_card.h"
@@ -114,12 +117,32 @@ private Q_SLOTS:
     {
         const QDateTime now = QDateTime::fromSecsSinceEpoch(1'800'000'000);
         m_servers.record.backup = BackupSchedule{.servers = {u"db1"_s, u"db2"_s}, .handTo = u"rclone"_s};
-        m_servers.servers[0].lastBackup = m_servers.servers[1].lastBackup = BackupResult{now.addSecs(-60), true, {}};
+        m_servers.servers[0].lastBackup = m_servers.servers[1].lastBackup =
+            BackupResult{now.addSecs(-60), true, {}};
         m_servers.servers[1].lastCopy = BackupResult{now.addSecs(-30), false, u"No bucket."_s};
-        QCOMPARE(scheduleWordsOf(m_servers, now).result, u"db2: The last one was not handed over: No bucket."_s);
+        QCOMPARE(scheduleWordsOf(m_servers, now).result,
+                 u"db2: The last one was not handed over: No bucket."_s);
         const QList<TextRow> rows = ServerBackupsCard::rowsOf(m_servers, now);
         QCOMPARE(rows.size(), 2);
         QCOMPARE(rows.last().cells.last().text, u"Failed 30 s ago: No bucket."_s);
+    }
+
+    void aBackupTellsItsUsersFromItsAlerts()
+    {
+        for (const Partitioner partitioner : {Partitioner::Md5, Partitioner::Md5Mod10000}) {
+            for (const QByteArrayView bytes : allReservedKeys) {
+                const Slot slot = slotOf(partitioner, Key::fromBytes(bytes.toByteArray()).value());
+                Manifest manifest;
+                manifest.segments.at(static_cast<size_t>(segmentOf(slot))).counts.reserved = 1;
+                QCOMPARE(manifest.hasUsers(), bytes == usersKeyBytes);
+                QCOMPARE(manifest.hasAlerts(), bytes == alertsKeyBytes);
+            }
+        }
+        const ListedBackup backup{
+            .number = 2, .cluster = u"shop"_s, .counts = {.keys = 5, .reserved = 1}, .hasAlerts = true};
+        QCOMPARE(BackupTexts::details(backup).words,
+                 u"Backup 2 has 5 keys and the alerts' settings of the cluster shop."_s);
+        QCOMPARE(BackupTexts::reservedChoice(backup), u"Also the alerts' settings"_s);
     }
 
     void aJobHasOneStageForEachSubject()

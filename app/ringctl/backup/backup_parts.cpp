@@ -48,8 +48,10 @@ QString backupText(const Manifest& manifest)
         timeText(manifest.began.toMSecsSinceEpoch()), counted(counts.keys, u"key"_s));
     if (counts.siblings > counts.keys)
         text += u" with %1"_s.arg(counted(counts.siblings, u"sibling"_s));
-    if (counts.reserved > 0)
+    if (manifest.hasUsers())
         text += u", the users"_s;
+    if (manifest.hasAlerts())
+        text += u", the alerts' settings"_s;
     text += u", %1."_s.arg(backupSizeText(manifest.bytes()));
     if (manifest.strict && !manifest.strict->isEmpty())
         text += u" Strict prefixes: %1."_s.arg(shown(manifest.strict->describe().toUtf8()));

@@ -2,6 +2,8 @@
 #include "nodecore/admin/backup/manifest.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/base/reserved_keys.h"
+#include "nodecore/engine/ring/partitioner.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
 #include "nodecore/protocol/words/range_words.h"
@@ -103,6 +105,17 @@ Result<Manifest> manifestFrom(const QJsonObject& json)
     return manifest;
 }
 
+// A manifest counts the reserved keys of each segment. No two of them share one, whatever the partitioners.
+bool hasReservedKey(const Manifest& manifest, QByteArrayView bytes)
+{
+    const Key key = Key::fromBytes(bytes.toByteArray()).value_or(Key::placeholder());
+    return std::ranges::any_of(
+        std::array{Partitioner::Md5, Partitioner::Md5Mod10000}, [&](Partitioner partitioner) {
+            const auto segment = static_cast<size_t>(segmentOf(slotOf(partitioner, key)));
+            return manifest.segments.at(segment).counts.reserved > 0;
+        });
+}
+
 } // namespace
 
 QString sha256Of(QByteArrayView bytes)
@@ -122,6 +135,16 @@ BackupCounts Manifest::counts() const
     for (const SavedSegment& segment : segments)
         all += segment.counts;
     return all;
+}
+
+bool Manifest::hasUsers() const
+{
+    return hasReservedKey(*this, usersKeyBytes);
+}
+
+bool Manifest::hasAlerts() const
+{
+    return hasReservedKey(*this, alertsKeyBytes);
 }
 
 QList<DataFile> Manifest::files() const

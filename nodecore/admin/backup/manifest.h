@@ -42,6 +42,8 @@ struct Manifest {
     bool hasRedisDatabases = false;
 
     BackupCounts counts() const;
+    bool hasUsers() const;
+    bool hasAlerts() const; // their settings
     QList<DataFile> files() const;
     qint64 bytes() const; // of its data files, some of which other backups may share
     bool isOfCluster(const QStringList& ids) const;

@@ -5,10 +5,13 @@
 #include "ui/flows/servers/job_dialog.h"
 #include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
+#include "ui/session/backup_folders.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/session.h"
 #include "ui/widgets/confirm/danger_prompt.h"
+
+#include <QFileInfo>
 
 namespace ringmaster {
 namespace {
@@ -31,8 +34,12 @@ QString rebootRemedies(const ServerFacts& facts)
 void fillFromServers(JobSetup& setup, const ServerFacts& facts)
 {
     JobRequest& request = setup.request;
-    if (request.kind == JobKind::Destroy)
+    if (request.kind == JobKind::Destroy || request.rebuilds)
         request.cluster = facts.record.name;
+    if (request.rebuilds && request.backupFolder.isEmpty()) {
+        const QString fetched = backupFolderOf(setup.folder, facts.record.name);
+        request.backupFolder = QFileInfo::exists(fetched) ? fetched : QString();
+    }
     if (request.kind == JobKind::Schedule)
         request.backup = facts.record.backup ? ScheduleChange::to(*facts.record.backup) : ScheduleChange();
     if (request.kind == JobKind::Start)

@@ -77,7 +77,8 @@ JobFieldSet rebuildFields()
 {
     using enum JobField;
     return {{Cluster, Servers, BackupFolder, Authority},
-            {BackupNumber, PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, SshConfig}};
+            {BackupNumber, PerServer, Zones, Addresses, PeerAddresses, ServerFolder, BasePort, Bundle,
+             SshConfig}};
 }
 
 JobWords rebuildWords(const JobRequest& request)

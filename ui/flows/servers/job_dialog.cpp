@@ -41,7 +41,8 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(u"jobDialog"_s);
     setWindowTitle(jobWordsOf(m_setup.request).heading);
-    if (m_setup.hasFields && !fieldsOf(m_setup.request).main.isEmpty()) {
+    const JobFieldSet fields = m_setup.hasFields ? fieldsOf(m_setup.request) : JobFieldSet();
+    if (!fields.main.isEmpty() || !fields.options.isEmpty()) {
         m_form = new JobForm(m_setup.request, m_setup.settings, this);
         connect(m_form, &JobForm::edited, this, &JobDialog::dropPlan);
     }
@@ -63,7 +64,7 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
     // The dialog grows downwards with its plan, so it does not open in the middle.
     const QWidget* window = parent->window();
     move(window->mapToGlobal(QPoint((window->width() - sizeHint().width()) / 2, jobDialogTop)));
-    if (m_form != nullptr)
+    if (!fields.main.isEmpty())
         m_form->focusFirstField();
     else
         m_close->setFocus();
@@ -165,7 +166,7 @@ void JobDialog::follow()
         Q_EMIT succeeded(defaultRecordFolder(m_run->request().cluster), m_run->request());
     } else if (wasWaiting && !m_naming->isHidden()) {
         m_name->setFocus();
-    } else if (wasWaiting && m_proceed->isDefault() && m_proceed->isEnabled() && m_form == nullptr) {
+    } else if (wasWaiting && m_proceed->isDefault() && m_proceed->isEnabled() && focusWidget() == m_close) {
         m_proceed->setFocus();
     }
 }

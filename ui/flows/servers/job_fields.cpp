@@ -4,6 +4,7 @@
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/servers/cluster_record.h"
 #include "ui/flows/servers/backup_fields.h"
+#include "ui/session/words.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -19,14 +20,18 @@ constexpr int lowestServerBasePort = 2024; // the peer ports lie 1000 lower, and
 
 // Each of these returns what is wrong with the text, or nothing.
 
-QString readAddresses(const QString& text, JobRequest& request)
+// servers: those that the form names; empty if the job is for all of the cluster's.
+QString readAddresses(const QString& text, const QStringList& servers, QMap<QString, QString>& addresses)
 {
-    request.addresses.clear();
+    addresses.clear();
     for (const QString& word : wordsInField(text)) {
         const QString server = word.section(u'=', 0, 0);
-        if (!word.contains(u'=') || !request.servers.contains(server))
-            return JobFieldSpec::tr("Write server=address, for servers of the list above.");
-        request.addresses.insert(server, word.section(u'=', 1));
+        const QString address = word.section(u'=', 1);
+        if (server.isEmpty() || address.isEmpty())
+            return JobFieldSpec::tr("Write server=address, such as db1=10.0.0.1.");
+        if (!servers.isEmpty() && !servers.contains(server))
+            return JobFieldSpec::tr("%1 is not one of the servers above.").arg(visibleText(server));
+        addresses.insert(server, address);
     }
     return {};
 }
@@ -55,9 +60,12 @@ QString readServers(const QString& text, JobRequest& request)
     request.servers = wordsInField(text);
     if (request.servers.isEmpty())
         return JobFieldSpec::tr("Name a server as you would for ssh, such as db1 or op@10.0.0.5.");
-    return request.kind == JobKind::Replace && request.servers.size() > 1
+    if (request.kind != JobKind::Replace || request.servers.size() == request.nodes.size())
+        return {};
+    return request.nodes.size() == 1
                ? JobFieldSpec::tr("Name one server.")
-               : QString();
+               : JobFieldSpec::tr("Name %1 servers: one for each of %2.")
+                     .arg(QString::number(request.nodes.size()), namesOfTargets(request));
 }
 
 QString readCluster(const QString& text, JobRequest& request)
@@ -78,7 +86,9 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
     case JobField::PerServer:
         return readCount(text, 1, ClusterRecord::maxNodes, request.nodesPerServer);
     case JobField::Addresses:
-        return readAddresses(text, request);
+        return readAddresses(text, request.servers, request.addresses);
+    case JobField::PeerAddresses:
+        return readAddresses(text, request.servers, request.peerAddresses);
     case JobField::BasePort:
         return readBasePort(text, request);
     case JobField::Settings:
@@ -117,7 +127,33 @@ QString readJobField(JobField field, const QString& text, const NodeSettings& pr
     return {};
 }
 
+QString textOfAddresses(const QMap<QString, QString>& addresses)
+{
+    QStringList words;
+    for (const auto& [server, address] : addresses.asKeyValueRange())
+        words.append(server + u'=' + address);
+    return words.join(u' ');
+}
+
+JobFieldSpec specOfServers(const JobRequest& request)
+{
+    using Spec = JobFieldSpec;
+    constexpr const char* name = "jobServers";
+    if (request.kind != JobKind::Replace)
+        return {name, Spec::Input::Line, request.rebuilds ? Spec::tr("New servers") : Spec::tr("Servers"),
+                Spec::tr("as for ssh: db1 db2 op@db3")};
+    if (request.nodes.size() == 1)
+        return {name, Spec::Input::Line, Spec::tr("New server"), Spec::tr("as for ssh: db6 or op@10.0.0.6")};
+    return {name, Spec::Input::Line, Spec::tr("New servers"),
+            Spec::tr("as for ssh, one for each of %1").arg(namesOfTargets(request))};
+}
+
 } // namespace
+
+QString namesOfTargets(const JobRequest& request)
+{
+    return visibleText(listed(request.nodes, JobFieldSpec::tr("and")));
+}
 
 QStringList wordsInField(const QString& text)
 {
@@ -143,7 +179,7 @@ QString readCount(const QString& text, int least, int most, int& count)
                : JobFieldSpec::tr("Type a number from %1 to %2.").arg(least).arg(most);
 }
 
-JobFieldSpec specOf(JobField field)
+JobFieldSpec specOf(JobField field, const JobRequest& request)
 {
     using Input = JobFieldSpec::Input;
     using Spec = JobFieldSpec;
@@ -151,14 +187,19 @@ JobFieldSpec specOf(JobField field)
     case JobField::Cluster:
         return {"jobCluster", Input::Line, Spec::tr("Name"), Spec::tr("of the cluster")};
     case JobField::Servers:
-        return {"jobServers", Input::Line, Spec::tr("Servers"), Spec::tr("as for ssh: db1 db2 op@db3")};
+        return specOfServers(request);
     case JobField::PerServer:
         return {"jobPerServer", Input::Line, Spec::tr("Nodes each"), u"1"_s};
     case JobField::Zones:
         return {"jobZones", Input::Line, Spec::tr("Zones"), Spec::tr("a b c, taken in turn")};
     case JobField::Addresses:
-        return {"jobAddresses", Input::Line, Spec::tr("Addresses"),
+        return {"jobAddresses", Input::Line,
+                request.kind == JobKind::Start ? Spec::tr("New addresses") : Spec::tr("Addresses"),
                 Spec::tr("found by ssh, or db1=10.0.0.1")};
+    case JobField::PeerAddresses:
+        return {"jobPeerAddresses", Input::Line, Spec::tr("For peers"),
+                request.kind == JobKind::Start ? Spec::tr("unchanged, or db1=10.1.0.1")
+                                               : Spec::tr("the same, or db1=10.1.0.1")};
     case JobField::ServerFolder:
         return {"jobServerFolder", Input::Line, Spec::tr("Folder there"), Spec::tr("ringmaster/NAME")};
     case JobField::BasePort:
@@ -168,7 +209,9 @@ JobFieldSpec specOf(JobField field)
     case JobField::Installed:
         return {"jobInstalled", Input::Line, Spec::tr("Program there"), Spec::tr("only if it was installed")};
     case JobField::Authority:
-        return {"jobAuthority", Input::Folder, Spec::tr("Authority"), Spec::tr("if you have saved it")};
+        return {"jobAuthority", Input::Folder, Spec::tr("Authority"),
+                request.rebuilds ? Spec::tr("its saved folder, unless this machine still has it")
+                                 : Spec::tr("if you have saved it")};
     case JobField::SshConfig:
         return {"jobSshConfig", Input::File, Spec::tr("ssh settings"), Spec::tr("~/.ssh/config")};
     case JobField::Faults:
@@ -194,14 +237,16 @@ JobFieldSet fieldsOf(const JobRequest& request)
         if (request.rebuilds)
             return rebuildFields();
         return {{Cluster, Servers},
-                {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle, Authority, SshConfig, Settings,
-                 Faults}};
+                {PerServer, Zones, Addresses, PeerAddresses, ServerFolder, BasePort, Bundle, Authority,
+                 SshConfig, Settings, Faults}};
     case JobKind::Adopt:
         return {{Cluster, Servers, Authority}, {ServerFolder, Installed, SshConfig}};
     case JobKind::Add:
-        return {{Servers}, {PerServer, Zones, Addresses, ServerFolder, BasePort, Bundle}};
+        return {{Servers}, {PerServer, Zones, Addresses, PeerAddresses, ServerFolder, BasePort, Bundle}};
     case JobKind::Replace:
-        return {{Servers}, {Addresses, ServerFolder, BasePort, Bundle}};
+        return {{Servers}, {Addresses, PeerAddresses, ServerFolder, BasePort, Bundle}};
+    case JobKind::Start:
+        return {{}, {Addresses, PeerAddresses}};
     case JobKind::Retire:
         return {{Force}};
     case JobKind::Configure:
@@ -222,11 +267,23 @@ JobFieldSet fieldsOf(const JobRequest& request)
 JobTexts textsOf(const JobRequest& request)
 {
     const bool hasUsualPort = request.httpPort == JobRequest().httpPort;
+    const QString forced = request.isForced ? u"true"_s : QString();
     JobTexts texts{{JobField::Cluster, request.cluster},
                    {JobField::Servers, request.servers.join(u' ')},
+                   {JobField::PerServer,
+                    request.nodesPerServer == 1 ? QString() : QString::number(request.nodesPerServer)},
+                   {JobField::Zones, request.zones.join(u' ')},
+                   {JobField::Addresses, textOfAddresses(request.addresses)},
+                   {JobField::PeerAddresses, textOfAddresses(request.peerAddresses)},
                    {JobField::ServerFolder, request.serverFolder},
                    {JobField::BasePort, hasUsualPort ? QString() : QString::number(request.httpPort - 1)},
-                   {JobField::Installed, request.installed}};
+                   {JobField::Bundle, request.bundles.value(0)},
+                   {JobField::Installed, request.installed},
+                   {JobField::Authority, request.authority},
+                   {JobField::SshConfig, request.sshConfig},
+                   {JobField::Force, forced},
+                   {JobField::ForceRestart, forced},
+                   {JobField::ForceDestroy, forced}};
     texts.insert(backupTextsOf(request));
     return texts;
 }

@@ -15,6 +15,7 @@ enum class JobField {
     PerServer,
     Zones,
     Addresses,
+    PeerAddresses,
     ServerFolder,
     BasePort,
     Bundle,
@@ -58,7 +59,7 @@ struct JobFieldError {
     QString message;
 };
 
-JobFieldSpec specOf(JobField field);
+JobFieldSpec specOf(JobField field, const JobRequest& request);
 JobFieldSet fieldsOf(const JobRequest& request);
 
 JobTexts textsOf(const JobRequest& request);
@@ -68,6 +69,7 @@ JobTexts textsOf(const JobRequest& request);
 [[nodiscard]] tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
                                                                   const NodeSettings& present);
 
+QString namesOfTargets(const JobRequest& request); // "db4 and db5"
 QStringList wordsInField(const QString& text);
 QString pathInField(const QString& text);
 // Returns what is wrong with the text, or nothing. An empty text leaves the count as it is.

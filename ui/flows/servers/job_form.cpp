@@ -45,6 +45,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
     m_fold->setCheckable(true);
     m_fold->setAutoDefault(false);
     m_fold->setHidden(fields.options.isEmpty());
+    m_main->setHidden(fields.main.isEmpty());
     m_options->hide();
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -61,7 +62,7 @@ JobForm::JobForm(JobRequest request, NodeSettings present, QWidget* parent)
 void JobForm::addField(JobField field, const QString& text, FormGrid& grid)
 {
     using Kind = JobFieldSpec::Input;
-    const JobFieldSpec spec = specOf(field);
+    const JobFieldSpec spec = specOf(field, m_request);
     const QString name = QLatin1String(spec.name);
     Input& input = m_inputs[field];
     input.grid = &grid;
@@ -139,7 +140,10 @@ std::optional<JobRequest> JobForm::checkedRequest()
 
 void JobForm::focusFirstField()
 {
-    if (const QList<JobField> fields = fieldsOf(m_request).main; !fields.isEmpty())
+    const auto typed = request();
+    if (!typed)
+        m_inputs.value(typed.error().field).editor->setFocus();
+    else if (const QList<JobField> fields = fieldsOf(m_request).main; !fields.isEmpty())
         m_inputs.value(fields.first()).editor->setFocus();
 }
 

@@ -21,6 +21,7 @@ public:
     tl::expected<JobRequest, JobFieldError> request() const;
     // Like request(), but shows an error at its field, and moves the focus there.
     std::optional<JobRequest> checkedRequest();
+    // The first that needs an entry, or else the first that is not folded away.
     void focusFirstField();
 
 Q_SIGNALS:

@@ -2,6 +2,7 @@
 #include "ui/flows/servers/job_words.h"
 
 #include "ui/flows/servers/backup_fields.h"
+#include "ui/flows/servers/job_fields.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
@@ -10,9 +11,45 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+JobWords wordsOfReplacement(const JobRequest& request)
+{
+    const QString targets = namesOfTargets(request);
+    if (request.servers == request.nodes) {
+        const QString act = JobWords::tr("Reinstall %1").arg(targets);
+        return {act,
+                JobWords::tr("The nodes of %1 are installed anew, and the other replicas refill them. Their "
+                             "old certificates are revoked.")
+                    .arg(targets),
+                act, true};
+    }
+    const QString act = JobWords::tr("Replace %1").arg(targets);
+    const QString explanation =
+        request.nodes.size() == 1
+            ? JobWords::tr("The new server takes the place of %1 on the ring, and gets its keys from the "
+                           "other replicas. The old certificates are revoked.")
+            : JobWords::tr("The new servers take the places of %1 on the ring, in this order, and get their "
+                           "keys from the other replicas. The old certificates are revoked.");
+    return {act, explanation.arg(targets), act, true};
+}
+
+JobWords wordsOfRejoin(const JobRequest& request)
+{
+    const QString targets = namesOfTargets(request);
+    const QString act = JobWords::tr("Refill %1").arg(targets);
+    const QString explanation =
+        request.nodes.size() == 1
+            ? JobWords::tr("%1 sets its store aside and starts empty, and the other replicas refill it.")
+            : JobWords::tr("%1 set their stores aside and start empty, and the other replicas refill them.");
+    return {
+        act,
+        explanation.arg(targets) + u' ' +
+            JobWords::tr("Nothing is deleted, but writes that no other node has taken are no longer served."),
+        act, true};
+}
+
 JobWords wordsOfMembership(const JobRequest& request)
 {
-    const QString node = visibleText(request.nodes.join(u", "_s));
+    const QString node = namesOfTargets(request);
     const QString cluster = visibleText(request.cluster);
     switch (request.kind) {
     case JobKind::Create:
@@ -32,15 +69,14 @@ JobWords wordsOfMembership(const JobRequest& request)
                              "the keys. Clients are served throughout."),
                 JobWords::tr("Add")};
     case JobKind::Replace:
-        return {JobWords::tr("Replace %1").arg(node),
-                JobWords::tr("A new node takes the place of %1 on the ring, and gets its keys from the other "
-                             "replicas. The key of %1 is revoked.")
-                    .arg(node),
-                JobWords::tr("Replace %1").arg(node), true};
+        return wordsOfReplacement(request);
     case JobKind::Retire:
         return {
             JobWords::tr("Retire %1").arg(node),
-            JobWords::tr("The other nodes take over its keys, and %1 leaves the cluster for good.").arg(node),
+            (request.nodes.size() == 1
+                 ? JobWords::tr("The other nodes take over its keys, and %1 leaves the cluster for good.")
+                 : JobWords::tr("The other nodes take over their keys, and %1 leave the cluster for good."))
+                .arg(node),
             JobWords::tr("Retire %1").arg(node), true};
     default:
         return {JobWords::tr("Destroy %1").arg(cluster),
@@ -89,6 +125,16 @@ JobWords wordsOfUpkeep(JobKind kind)
     }
 }
 
+QStringList addressArguments(const JobRequest& request)
+{
+    QStringList words;
+    for (const auto& [server, address] : request.addresses.asKeyValueRange())
+        words << u"--address"_s << server + u'=' + address;
+    for (const auto& [server, address] : request.peerAddresses.asKeyValueRange())
+        words << u"--peer-address"_s << server + u'=' + address;
+    return words;
+}
+
 QStringList placementArguments(const JobRequest& request)
 {
     const JobRequest usual;
@@ -97,8 +143,7 @@ QStringList placementArguments(const JobRequest& request)
         words << u"--per-server"_s << QString::number(request.nodesPerServer);
     if (!request.zones.isEmpty())
         words << u"--zones"_s << request.zones.join(u',');
-    for (const auto& [server, address] : request.addresses.asKeyValueRange())
-        words << u"--address"_s << server + u'=' + address;
+    words += addressArguments(request);
     if (request.kind != JobKind::Adopt && request.httpPort != usual.httpPort)
         words << u"--base-port"_s << QString::number(request.httpPort - 1);
     return words;
@@ -109,6 +154,10 @@ QStringList commandOfJob(const JobRequest& request)
     switch (request.kind) {
     case JobKind::Create:
         return QStringList{u"start"_s, u"--name"_s, request.cluster} + placementArguments(request);
+    case JobKind::Start:
+        return QStringList{u"start"_s} + addressArguments(request);
+    case JobKind::Rejoin:
+        return {u"start"_s, request.nodes.join(u','), u"--"_s + optionOf(request.storeRemedy)};
     case JobKind::Adopt:
         return QStringList{u"adopt"_s, u"--name"_s, request.cluster} + placementArguments(request);
     case JobKind::Add:
@@ -144,12 +193,15 @@ JobWords jobWordsOf(const JobRequest& request)
     case JobKind::Retire:
     case JobKind::Destroy:
         return wordsOfMembership(request);
+    case JobKind::Rejoin:
+        return wordsOfRejoin(request);
     case JobKind::Start:
-        return {
-            JobWords::tr("Start all nodes"),
-            JobWords::tr("Starts the nodes that do not run. Where a server's systemd allows it, its nodes "
-                         "then return after a crash and after a reboot."),
-            JobWords::tr("Start")};
+        return {JobWords::tr("Start all nodes, and bring the servers up to date"),
+                JobWords::tr(
+                    "Starts the nodes that do not run, follows servers to their new addresses, and gives "
+                    "each server what it has missed. Where a server's systemd allows it, its nodes "
+                    "then return after a crash and after a reboot."),
+                JobWords::tr("Start")};
     case JobKind::Stop:
         return {JobWords::tr("Stop all nodes"),
                 JobWords::tr("No key can be read or written until you start them again. They stay down after "

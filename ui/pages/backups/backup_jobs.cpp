@@ -39,6 +39,8 @@ ListedBackup entryOf(int number, const Result<Manifest>& manifest)
             .began = manifest->began,
             .cluster = manifest->cluster,
             .counts = manifest->counts(),
+            .hasUsers = manifest->hasUsers(),
+            .hasAlerts = manifest->hasAlerts(),
             .bytes = manifest->bytes(),
             .missing = manifest->missing};
 }

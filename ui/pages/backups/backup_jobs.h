@@ -25,6 +25,8 @@ struct ListedBackup {
     QDateTime began = {};
     QString cluster = {};
     BackupCounts counts = {};
+    bool hasUsers = false;
+    bool hasAlerts = false;
     qint64 bytes = 0;
     QStringList missing = {}; // members that were not read
 };

@@ -77,14 +77,30 @@ TextRow BackupTexts::row(const ListedBackup& backup)
              {.text = sizeWords(backup.bytes), .font = FontRole::Secondary, .number = backup.bytes}}};
 }
 
+QStringList BackupTexts::reserved(const ListedBackup& backup)
+{
+    QStringList names;
+    if (backup.hasUsers)
+        names.append(tr("the users"));
+    if (backup.hasAlerts)
+        names.append(tr("the alerts' settings"));
+    return names;
+}
+
+QString BackupTexts::reservedChoice(const ListedBackup& backup)
+{
+    if (!backup.hasAlerts)
+        return tr("Also users and tokens");
+    return backup.hasUsers ? tr("Also users, tokens and alerts") : tr("Also the alerts' settings");
+}
+
 BackupOutcome BackupTexts::details(const ListedBackup& backup)
 {
     if (!backup.problem.isEmpty())
         return {visibleText(backup.problem), Health::Bad};
-    const QString words =
-        (backup.counts.reserved > 0 ? tr("Backup %1 has %2 and the users of the cluster %3.")
-                                    : tr("Backup %1 has %2 of the cluster %3."))
-            .arg(QString::number(backup.number), keys(backup.counts.keys), visibleText(backup.cluster));
+    const QString contents = listed(QStringList{keys(backup.counts.keys)} + reserved(backup), tr("and"));
+    const QString words = tr("Backup %1 has %2 of the cluster %3.")
+                              .arg(QString::number(backup.number), contents, visibleText(backup.cluster));
     if (backup.missing.isEmpty())
         return {words, Health::Unknown};
     return {tr("%1 It was made without %2.").arg(words, visibleText(listed(backup.missing, tr("and")))),
@@ -194,10 +210,11 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
             names.append(tr("%1 more").arg(grouped(sample.count - names.size())));
         parts.append(tr("The restore %1: %2.").arg(forecast({{effect, sample}}), listed(names, tr("and"))));
     }
-    if (options.includesUsers)
+    if (options.includesUsers && backup.hasUsers)
         parts.append(tr("Users, grants and tokens become those of the backup: later ones are removed, and "
-                        "revoked ones become valid again. You may have to sign in again. If the backup has "
-                        "alerts, this cluster sends its alerts to the same receivers."));
+                        "revoked ones become valid again. You may have to sign in again."));
+    if (options.includesUsers && backup.hasAlerts)
+        parts.append(tr("This cluster then sends its alerts to the receivers that the backup names."));
     const QString since =
         options.prunes ? tr("A value written since is replaced too, and a key created since is deleted.")
         : options.mode == RestoreMode::Replace
@@ -205,13 +222,16 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
             : tr("Your choice also applies to keys that have been written or deleted since.");
     parts.append(tr("The numbers are those of the preview. %1").arg(since));
     const qint64 changed = changedKeys(effects);
-    const QString actWithoutKeys = options.includesUsers ? tr("Restore the users") : tr("Add the prefixes");
+    const QString actWithoutKeys = options.includesUsers
+                                       ? tr("Restore %1").arg(listed(reserved(backup), tr("and")))
+                                       : tr("Add the prefixes");
     return {.question = tr("Restore backup %1?").arg(backup.number),
             .consequence = parts.join(u"\n\n"_s),
             .act = changed > 0 ? tr("Change %1").arg(keys(changed)) : actWithoutKeys};
 }
 
-BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancelled)
+BackupOutcome BackupTexts::restored(const ListedBackup& backup, const RestoreSummary& summary,
+                                    bool isCancelled)
 {
     const RestoreReport& report = summary.report;
     QStringList parts{tr("Restored %1.").arg(keys(report.count(RestoreOutcome::Written)))};
@@ -224,9 +244,9 @@ BackupOutcome BackupTexts::restored(const RestoreSummary& summary, bool isCancel
     add(report.expired, tr("Left out %1 whose values have expired."));
     add(report.count(RestoreOutcome::Newer), tr("Kept the later values of %1."));
     if (summary.users == UsersOutcome::Restored)
-        parts.append(tr("The users are those of the backup."));
+        parts.append(tr("Restored %1.").arg(listed(reserved(backup), tr("and"))));
     if (summary.users == UsersOutcome::Failed)
-        parts.append(tr("The users were not restored."));
+        parts.append(tr("Could not restore %1.").arg(listed(reserved(backup), tr("and"))));
     parts += missingPrefixes(report.strict, report.indexes, report.mode);
     add(report.refused, tr("The cluster refused %1."));
     for (const auto& [key, why] : report.firstRefused)

@@ -23,6 +23,8 @@ public:
     static QString progress(const BackupProgress& progress);
     static TextRow row(const ListedBackup& backup);
     static BackupOutcome details(const ListedBackup& backup);
+    // Of the choice that restores the users and the alerts' settings, as far as the backup has them.
+    static QString reservedChoice(const ListedBackup& backup);
     static BackupOutcome fetched(const QString& server, const FetchReport& report);
     static BackupOutcome made(const BackupReport& report);
 
@@ -36,12 +38,14 @@ public:
     static QStringList missingPrefixes(const StrictGap& strict, const IndexGap& indexes, RestoreMode mode);
     static Danger question(const ListedBackup& backup, const RestoreOptions& options,
                            const RestorePreview& preview);
-    static BackupOutcome restored(const RestoreSummary& summary, bool isCancelled);
+    static BackupOutcome restored(const ListedBackup& backup, const RestoreSummary& summary,
+                                  bool isCancelled);
 
     static QStringList restoreArguments(const BackupChoice& choice, const RestoreOptions& options);
 
 private:
     static QString meaning(RestoreEffect effect);
+    static QStringList reserved(const ListedBackup& backup); // "the users", "the alerts' settings"
 };
 
 } // namespace ringmaster

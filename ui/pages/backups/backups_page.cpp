@@ -2,10 +2,10 @@
 #include "ui/pages/backups/backups_page.h"
 
 #include "ui/pages/backups/backup_list.h"
-#include "ui/pages/backups/folder_memory.h"
 #include "ui/pages/backups/restore_card.h"
 #include "ui/pages/backups/server_backups_card.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/backup_folders.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
@@ -45,6 +45,7 @@ BackupsPage::BackupsPage(const PageContext& context, QWidget* parent)
     layout->setSpacing(4);
     m_servers = new ServerBackupsCard(context, this);
     layout->addWidget(m_servers);
+    layout->addSpacing(4);
     layout->addLayout(buildFolderRow());
     layout->addLayout(buildStatusRow());
     auto* columns = new QHBoxLayout;
@@ -273,9 +274,7 @@ void BackupsPage::askToRebuild()
     const int number = m_list->chosen().number;
     m_context.askJob(
         {.kind = JobKind::Create,
-         .cluster = m_context.session.source().serverFacts()->record.name,
          .rebuilds = true,
-         .backupFolder = number > 0 ? m_folder : QString(),
          .backupNumber = number > 0 && !m_list->isNewestChosen() ? std::optional(number) : std::nullopt});
 }
 
@@ -332,9 +331,9 @@ void BackupsPage::restore(const BackupChoice& choice, const RestoreOptions& opti
     begin(Act::Restore, tr("Verifying the backup…"));
     m_worker.run<RestoreSummary>(
         std::bind_front(backup_jobs::restore, choice, m_context.session.source().client().nodes(), options),
-        [this](const Result<RestoreSummary>& summary) {
+        [this, backup = m_list->chosen()](const Result<RestoreSummary>& summary) {
             m_card->setPreview({});
-            BackupOutcome outcome = summary ? BackupTexts::restored(*summary, m_isCancelled)
+            BackupOutcome outcome = summary ? BackupTexts::restored(backup, *summary, m_isCancelled)
                                             : outcomeOf(summary.error(), tr("Cancelled."));
             if (!summary)
                 outcome.words = tr("%1 Nothing was written.").arg(outcome.words);

@@ -88,7 +88,7 @@ QLayout* RestoreCard::buildScope()
     m_prefix->setProperty("data", true);
     m_prefix->setAccessibleName(tr("Restore only keys that begin with"));
     m_prefix->setPlaceholderText(tr("all keys"));
-    m_users = new QCheckBox(tr("Also users and tokens"), this);
+    m_users = new QCheckBox(this);
     m_users->setObjectName(u"restoreUsers"_s);
     auto* row = new QHBoxLayout;
     row->addWidget(makeLabel(tr("Only the prefix"), u"secondary"_s, this));
@@ -228,7 +228,10 @@ void RestoreCard::showActs()
     setAllowed(m_prunes,
                chosen.mode == RestoreMode::Replace ? QString() : tr("Only when going back to the backup."),
                true);
-    setAllowed(m_users, m_backup.counts.reserved > 0 ? QString() : tr("The backup has no users."), true);
+    m_users->setText(BackupTexts::reservedChoice(m_backup));
+    setAllowed(m_users,
+               m_backup.counts.reserved > 0 ? QString() : tr("The backup has neither users nor alerts."),
+               true);
     m_prefix->setReadOnly(m_isBusy);
 }
 

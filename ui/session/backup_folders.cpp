@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/pages/backups/folder_memory.h"
+#include "ui/session/backup_folders.h"
 
 #include "nodecore/admin/backup/manifest.h"
 
