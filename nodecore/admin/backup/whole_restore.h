@@ -7,6 +7,8 @@
 
 namespace ringmaster {
 
+// Of the reserved keys: the users, and the settings of the alerts. A manifest only counts these keys, so it
+// does not say which of the two a backup has.
 enum class UsersOutcome : quint8 {
     NotInBackup,
     LeftOut, // the options did not ask for them

@@ -82,11 +82,16 @@ void AlertSettingsCache::read(Reach reach)
 
 void AlertSettingsCache::takeRead(const SiblingSet& stored, Reach reach)
 {
-    AlertSettings settings = alertSettingsIn(stored);
-    if (reach == Reach::AnyNode || !stored.hasValue())
+    const AlertSettings answer = alertSettingsIn(stored);
+    AlertSettings settings = answer;
+    if (reach == Reach::AnyNode || !stored.hasValue() || !stored.context().descends(m_known))
         settings.merge(m_copy);
+    if (settings == answer)
+        m_known = stored.context();
+    else
+        m_known.merge(stored.context());
     adopt(settings);
-    const bool isLost = reach == Reach::Majority && !stored.hasValue() && m_copy != AlertSettings();
+    const bool isLost = reach == Reach::Majority && settings != answer;
     if (m_tasks.front().change)
         applyChange(stored.context(), reach);
     else if (isLost)
@@ -114,6 +119,7 @@ void AlertSettingsCache::write(const AlertSettings& settings, const VersionVecto
 {
     const auto take = [this, settings, context, reach](const RequestResult<PutResponse>& result) {
         if (result) {
+            m_known = result->siblings.context();
             adopt(alertSettingsIn(result->siblings));
             endTask({});
         } else if (reach == Reach::Majority) {

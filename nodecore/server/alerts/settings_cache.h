@@ -4,7 +4,8 @@
 //
 // Alerts matter most when the cluster is broken. So a read or a write that finds no majority of the key's
 // primaries takes any node that answers, and the copy never expires. A majority's answer replaces the copy,
-// because a restore brings back older revisions; any other answer is merged with it.
+// because a restore brings back older revisions. Any other answer is merged with the copy, and so is that of
+// a majority which has missed a write that the copy knows.
 //
 // On the node's thread. Callbacks run later, from the event loop, and not after the cache is destroyed.
 #pragma once
@@ -29,7 +30,7 @@ public:
 
     const AlertSettings& settings() const { return m_copy; }
     bool isIdle() const { return m_tasks.empty(); }
-    // Reads the key, and writes the copy back if all replicas have lost it.
+    // Reads the key, and writes the copy back if a majority of the replicas lacks it.
     void refresh(Done done);
     // Reads the key, applies the change, counts it, and stores the result.
     void change(Change change, Done done);
@@ -55,6 +56,7 @@ private:
     KeyService& m_keys;
     std::function<int()> m_replicas;
     AlertSettings m_copy;
+    VersionVector m_known;    // the writes behind the copy, as far as this process has seen them
     std::deque<Task> m_tasks; // one after another, so that a slow read cannot undo a write
 };
 

@@ -108,15 +108,17 @@ class Alerts(Usage):
         self.assertIn("Alerts are off", self.said(0, "alerts", "off"))
 
     def test_a_backup_brings_the_alerts_into_a_new_cluster(self):
+        self.box.use_tls()
         old = self.serve(name="old")
         self.set_webhook()
         self.box.ctl("backup", "backups")
         old.stop()
-        self.serve(name="new")
+        self.serve("--audit-log", self.box.folder / "audit.log", name="new")
         for other in "/one", "/two":  # more changes than the backup has
             self.set_webhook(self.receiver.url(other))
         self.box.ctl("restore", "backups", "--users", "--yes")
         wait_for("the URL is back", lambda: self.webhook in self.said(0, "alerts", "--show-urls"))
+        self.await_text(self.box.folder / "audit.log", "alerts-restored")
 
     def test_a_node_that_restarts_without_a_quorum_sends(self):
         n1, n2, n3 = nodes = self.cluster()

@@ -108,15 +108,17 @@ void sendOutcomes(const HttpReply& reply, const std::vector<RestoredKey>& keys)
 }
 
 // A write that has failed may still take effect, so it is recorded too.
-void auditRestoredUsers(const Principal& client, const CorrelationId& correlation,
-                        const Result<RestoreOutcome>& result)
+void auditReservedKey(const Key& key, const Principal& client, const CorrelationId& correlation,
+                      const Result<RestoreOutcome>& result)
 {
-    if (!client.audit)
+    const bool isOfUsers = key.bytes() == usersKeyBytes;
+    if (!client.audit || (!isOfUsers && key.bytes() != alertsKeyBytes))
         return;
     const QJsonObject details = result
                                     ? QJsonObject{{field::outcome, textOf(*result)}}
                                     : QJsonObject{{field::error, textOf(errorWordOf(result.error().code))}};
-    client.audit->recordChange(client, {"users-restored", correlation, details});
+    client.audit->recordChange(client,
+                               {isOfUsers ? "users-restored" : "alerts-restored", correlation, details});
 }
 
 void restoreAll(RestorePorts ports, std::vector<RestoredKey> given, RestoreRules rules,
@@ -127,8 +129,8 @@ void restoreAll(RestorePorts ports, std::vector<RestoredKey> given, RestoreRules
     ports.foundValue = [largest](qsizetype bytes) { *largest = std::max(*largest, bytes); };
     const auto keep = [keys, client = request.principal,
                        correlation = request.correlation](size_t i, Result<RestoreOutcome> result) {
-        if ((*keys)[i].key.bytes() == usersKeyBytes)
-            auditRestoredUsers(*client, correlation, result);
+        if (isReservedKey((*keys)[i].key.bytes()))
+            auditReservedKey((*keys)[i].key, *client, correlation, result);
         (*keys)[i].result = std::move(result);
     };
     const auto restoreOne = [ports, keys, rules, reply, keep](size_t i, std::function<void()> finished) {

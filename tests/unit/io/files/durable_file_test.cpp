@@ -92,6 +92,16 @@ private Q_SLOTS:
         QCOMPARE(QFile::permissions(m_path), before);
     }
 
+    void theUnfinishedFileHasTheRightsOfTheOldOne()
+    {
+        for (const QFile::Permissions others : {QFile::Permissions(), QFile::ReadOther | QFile::WriteOther}) {
+            QVERIFY(QFile::setPermissions(m_path, QFile::ReadOwner | QFile::WriteOwner | others));
+            FileReplacement file(m_path);
+            QVERIFY(file.open());
+            QCOMPARE(QFile::permissions(m_path + u".new1"_s), QFile::permissions(m_path));
+        }
+    }
+
 private:
     std::unique_ptr<QTemporaryDir> m_folder;
     QString m_path;

@@ -3,6 +3,7 @@
 #include "nodecore/base/json_document.h"
 #include "nodecore/base/utc.h"
 #include "nodecore/client/history/cluster_history.h"
+#include "nodecore/server/health/history/cached_answer.h"
 #include "nodecore/server/health/history/history_file.h"
 #include "nodecore/server/health/history/minute_meter.h"
 #include "tests/support/file_content.h"
@@ -107,6 +108,21 @@ NodeHistory storedIn(const QString& folder)
 class HealthHistoryTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void readersGetAHundredthOfTheTimeAtMost()
+    {
+        using namespace std::chrono_literals;
+        CachedAnswer::Time now;
+        CachedAnswer answer([&now] { return now; });
+        int made = 0;
+        const auto make = [&] {
+            now += 10ms;
+            return QByteArray::number(++made);
+        };
+        for (; now < CachedAnswer::Time(10s); now += 1ms)
+            QVERIFY(!answer.get(make).isEmpty());
+        QCOMPARE(made, 10);
+    }
+
     void anEpisodeEndsWhenItsFindingWasLastSeen()
     {
         Week week;
