@@ -9,7 +9,7 @@
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/io/files/file_system.h"
 #include "nodecore/io/sqlite/damage/rebuild.h"
-#include "nodecore/server/host/process_stats.h"
+#include "nodecore/server/health/process_stats.h"
 
 #include <QCoreApplication>
 #include <QRegularExpression>

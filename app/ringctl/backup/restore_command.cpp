@@ -84,7 +84,7 @@ UsersWords usersWordsOf(UsersOutcome outcome, const RestoreOptions& options)
     case UsersOutcome::Restored:
         break;
     }
-    return {"restored"_L1, "as in the backup, if it has them"_L1};
+    return {"restored"_L1, "as in the backup"_L1};
 }
 
 void printRestoreJson(const Manifest& manifest, const RestoreSummary& summary, const UsersWords& users)
@@ -126,7 +126,9 @@ void printRestoreText(const RestoreSummary& summary, const UsersWords& users, do
     line(report.expired, u"key"_s, u"expired since the backup, and NOT restored"_s);
     line(summary.pruned, u"key"_s, u"not in the backup, and deleted"_s);
     if (!users.text.isEmpty())
-        print(u"  users, tokens and alerts: "_s + users.text);
+        print(u"  users and tokens: "_s + users.text);
+    if (summary.alerts != UsersOutcome::NotInBackup)
+        print(u"  the alerts' settings: "_s + usersWordsOf(summary.alerts, {}).text);
     line(report.refused, u"key"_s, u"refused by this cluster, and NOT restored completely"_s);
     for (const auto& [key, why] : report.firstRefused)
         note(u"ringctl: %1: %2"_s.arg(shown(key), why));

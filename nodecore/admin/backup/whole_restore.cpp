@@ -142,9 +142,14 @@ RestoreSummary restoreWhole(ClusterPort& port, const SourceSurvey& target, const
     if (options.prunes && !summary.report.stoppedBy)
         pruneKeys(port, target, backup, options, summary);
     // Last, because the caller's credentials may be among those that go.
-    if (backup.manifest().counts().reserved > 0)
-        summary.users = options.includesUsers ? restoreUsersAfter(summary.report, port, target, backup)
-                                              : UsersOutcome::LeftOut;
+    const Manifest& manifest = backup.manifest();
+    const UsersOutcome outcome = options.includesUsers && manifest.counts().reserved > 0
+                                     ? restoreUsersAfter(summary.report, port, target, backup)
+                                     : UsersOutcome::LeftOut;
+    if (manifest.hasUsers())
+        summary.users = outcome;
+    if (manifest.hasAlerts())
+        summary.alerts = outcome;
     return summary;
 }
 

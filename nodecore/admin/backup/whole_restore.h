@@ -7,8 +7,6 @@
 
 namespace ringmaster {
 
-// Of the reserved keys: the users, and the settings of the alerts. A manifest only counts these keys, so it
-// does not say which of the two a backup has.
 enum class UsersOutcome : quint8 {
     NotInBackup,
     LeftOut, // the options did not ask for them
@@ -20,6 +18,7 @@ struct RestoreSummary {
     RestoreReport report; // stoppedBy also has a failure of the pruning or of the users
     qint64 pruned = 0;
     UsersOutcome users = UsersOutcome::NotInBackup;
+    UsersOutcome alerts = UsersOutcome::NotInBackup; // Their settings are restored with the users.
 };
 
 // A step runs only if the steps before it are complete.

@@ -3,8 +3,7 @@
 
 #include "nodecore/base/utc.h"
 #include "nodecore/engine/node/node.h"
-#include "nodecore/server/health/health_monitor.h"
-#include "nodecore/server/host/system_worker.h"
+#include "nodecore/io/eventloop/system_worker.h"
 
 #include <algorithm>
 
@@ -26,13 +25,11 @@ AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QStri
     });
 }
 
-void AlertService::takeRound(const HealthMonitor& monitor)
+void AlertService::takeRound(AlertRound round)
 {
-    m_sender.takeRound({.findings = monitor.health().findings,
-                        .now = m_clock.now(),
-                        .time = time(),
-                        .leads = monitor.leads(),
-                        .speaksForCluster = monitor.speaksForCluster()});
+    round.now = m_clock.now();
+    round.time = time();
+    m_sender.takeRound(std::move(round));
     m_file.save(m_sender.memory());
     // A read that fails leaves the copy as it is, and the findings tell why it has failed.
     if (m_settings.isIdle())

@@ -9,7 +9,6 @@
 
 namespace ringmaster {
 
-class HealthMonitor;
 class Node;
 
 class AlertService {
@@ -17,8 +16,8 @@ public:
     // The references must outlive the service. dataFolder: empty for a node without files.
     AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder);
 
-    // Call this after each round of the monitor.
-    void takeRound(const HealthMonitor& monitor);
+    // Call this after each round of the HealthMonitor. The service fills in the times.
+    void takeRound(AlertRound round);
 
     AlertSettingsCache& settings() { return m_settings; }
     AlertSender& sender() { return m_sender; }

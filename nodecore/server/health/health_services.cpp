@@ -68,8 +68,11 @@ HealthServices::HealthServices(Ports ports)
                  .log = m_ports.log,
                  .dataFolder = m_ports.dataFolder})
 {
-    QObject::connect(&m_monitor, &HealthMonitor::checked, &m_monitor,
-                     [this] { m_alerts.takeRound(m_monitor); });
+    QObject::connect(&m_monitor, &HealthMonitor::checked, &m_monitor, [this] {
+        m_alerts.takeRound({.findings = m_monitor.health().findings,
+                            .leads = m_monitor.leads(),
+                            .speaksForCluster = m_monitor.speaksForCluster()});
+    });
     m_ports.http.add(alertRoutes(m_alerts));
     m_ports.http.add(m_history.routes());
     const FindingPorts used{.monitor = m_monitor, .reporter = m_reporter};

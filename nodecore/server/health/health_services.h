@@ -2,12 +2,12 @@
 // A node's part in the findings: its report, the monitor, and their routes and metrics. On the node's thread.
 #pragma once
 
+#include "nodecore/io/eventloop/system_worker.h"
 #include "nodecore/server/alerts/alert_service.h"
 #include "nodecore/server/health/health_monitor.h"
 #include "nodecore/server/health/history/history_keeper.h"
 #include "nodecore/server/health/member_requests.h"
 #include "nodecore/server/health/node_reporter.h"
-#include "nodecore/server/host/system_worker.h"
 
 namespace ringmaster {
 

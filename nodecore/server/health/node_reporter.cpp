@@ -5,8 +5,8 @@
 #include "nodecore/base/env/worker.h"
 #include "nodecore/engine/node/services.h"
 #include "nodecore/protocol/words/error_word.h"
+#include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/health/server_folder.h"
-#include "nodecore/server/host/process_stats.h"
 
 #include <filesystem>
 

@@ -116,7 +116,8 @@ class Alerts(Usage):
         self.serve("--audit-log", self.box.folder / "audit.log", name="new")
         for other in "/one", "/two":  # more changes than the backup has
             self.set_webhook(self.receiver.url(other))
-        self.box.ctl("restore", "backups", "--users", "--yes")
+        said = self.box.ctl("restore", "backups", "--users", "--yes")
+        self.assertRegex(said, "users and tokens: not in the backup.*\n.*alerts' settings: as in the backup")
         wait_for("the URL is back", lambda: self.webhook in self.said(0, "alerts", "--show-urls"))
         self.await_text(self.box.folder / "audit.log", "alerts-restored")
 

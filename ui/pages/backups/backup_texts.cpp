@@ -245,6 +245,8 @@ BackupOutcome BackupTexts::restored(const ListedBackup& backup, const RestoreSum
     add(report.count(RestoreOutcome::Newer), tr("Kept the later values of %1."));
     if (summary.users == UsersOutcome::Restored)
         parts.append(tr("Restored %1.").arg(listed(reserved(backup), tr("and"))));
+    if (summary.alerts == UsersOutcome::Restored)
+        parts.append(tr("The alerts' settings are those of the backup."));
     if (summary.users == UsersOutcome::Failed)
         parts.append(tr("Could not restore %1.").arg(listed(reserved(backup), tr("and"))));
     parts += missingPrefixes(report.strict, report.indexes, report.mode);

@@ -8,8 +8,8 @@
 
 #include "nodecore/base/env/log.h"
 #include "nodecore/base/result.h"
+#include "nodecore/io/eventloop/system_worker.h"
 #include "nodecore/server/health/history/week.h"
-#include "nodecore/server/host/system_worker.h"
 
 #include <memory>
 

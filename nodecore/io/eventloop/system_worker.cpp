@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/host/system_worker.h"
+#include "nodecore/io/eventloop/system_worker.h"
 
 #include "nodecore/io/os/this_process.h"
 
@@ -7,7 +7,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int niceness = 10; // on a single processor, clients and peers have priority
+constexpr int workerNiceness = 10; // on a single processor, clients and peers have priority
 
 } // namespace
 
@@ -15,7 +15,7 @@ SystemWorker::SystemWorker()
 {
     m_there.moveToThread(&m_thread);
     connect(
-        &m_thread, &QThread::started, &m_there, [] { lowerPriorityOfThisThread(niceness); },
+        &m_thread, &QThread::started, &m_there, [] { lowerPriorityOfThisThread(workerNiceness); },
         Qt::QueuedConnection);
 }
 

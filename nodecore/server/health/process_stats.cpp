@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/host/process_stats.h"
+#include "nodecore/server/health/process_stats.h"
 
 #include "nodecore/io/os/this_process.h"
 
