@@ -422,7 +422,7 @@ QList<Command> clusterCommands()
          .optionalCount = 1,
          .asksNodes = false,
          .repeatable = {u"strict"_s, u"index"_s, u"set"_s, u"unset"_s, u"on"_s, u"address"_s,
-                        u"peer-address"_s, u"peer-address"_s, u"bundle"_s}}};
+                        u"peer-address"_s, u"bundle"_s}}};
 }
 
 } // namespace ringmaster::ctl

@@ -47,7 +47,8 @@ ExitCode upgrade(const Invocation& in)
 ExitCode renew(const Invocation& in)
 {
     return runJob(in,
-                  JobRequest{.kind = in.isSet(u"new-authority"_s) ? JobKind::NewAuthority : JobKind::Renew});
+                  JobRequest{.kind = in.isSet(u"new-authority"_s) ? JobKind::NewAuthority : JobKind::Renew,
+                             .isForced = in.isSet(u"force"_s)});
 }
 
 ExitCode adopt(const Invocation& in)
@@ -128,7 +129,8 @@ QList<Command> upkeepCommands()
              .summary = u"Renew the certificates of a cluster on servers, without a restart."_s,
              .help =
                  u"It needs only ssh, so it also works when certificates have expired. A server that does not answer gets its certificates from the first job after its return. With --new-authority, all nodes get new keys of a new authority, which helps when the authority's key is lost or stolen. All clients then need the new ca.crt."_s,
-             .options = {{u"new-authority"_s, u"Move the cluster to a new authority."_s}},
+             .options = {{u"new-authority"_s, u"Move the cluster to a new authority."_s},
+                         {u"force"_s, u"Also if that cuts off nodes that ssh does not reach."_s}},
              .run = renew}),
         asJob(scheduleCommand()),
         asJob(

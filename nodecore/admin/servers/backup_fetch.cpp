@@ -70,6 +70,9 @@ private:
             m_lastNumber = number;
             if (Result<Manifest> own = m_folder.manifest(number)) {
                 m_ownTimes.insert(own->began);
+                if (own->began <=
+                    QDateTime::currentDateTimeUtc()) // a wrong clock must not bar all later ones
+                    m_ownLatestTime = own->began;
                 m_ownNewest = std::move(*own);
             }
         }
@@ -89,10 +92,14 @@ private:
             return failure(ErrorCode::Conflict,
                            u"\"%1\" holds the backups of another cluster, or of an earlier one of this name. "
                            "Nothing was changed. Choose another folder."_s.arg(m_folder.path()));
-        if (!m_ownNewest || manifest->began > m_ownNewest->began)
+        if (m_ownTimes.contains(manifest->began)) { // the server's order counts, whatever its clock has said
+            m_report.leftOut += static_cast<int>(m_wanted.size());
+            m_wanted.clear();
+        } else if (!m_ownLatestTime.isValid() || manifest->began > m_ownLatestTime) {
             m_wanted.push_back(std::move(*manifest));
-        else if (!m_ownTimes.contains(manifest->began))
+        } else {
             ++m_report.leftOut;
+        }
         return {};
     }
 
@@ -201,6 +208,7 @@ private:
     int m_lastNumber = 0;
     std::optional<Manifest> m_ownNewest;
     QSet<QDateTime> m_ownTimes;
+    QDateTime m_ownLatestTime;
 
     // What the server has.
     bool m_hasOffer = false;

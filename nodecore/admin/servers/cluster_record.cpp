@@ -153,10 +153,10 @@ Result<ClusterRecord> ClusterRecord::fromCopy(const QByteArray& json, const QStr
 {
     const QJsonObject object = documentFrom(json).object();
     const int itsFormat = object.value("format"_L1).toInt();
-    if (itsFormat > format)
+    if (itsFormat > newestFormat)
         return failure(ErrorCode::Newer, u"%1 was written by a newer version of Ringmaster. Nothing was "
                                          "changed. Use the newer version."_s.arg(source));
-    if (const std::optional<ClusterRecord> record = recordFrom(object); record && itsFormat == format)
+    if (const std::optional<ClusterRecord> record = recordFrom(object); record && itsFormat >= oldestFormat)
         return *record;
     return failure(ErrorCode::Damaged,
                    u"%1 is damaged, or is not the record of a cluster on servers. Each server has a copy: "

@@ -43,7 +43,8 @@ struct NodeRecord {
 };
 
 struct ClusterRecord {
-    static constexpr int format = 2; // format 1 is a local cluster: see ClusterFile
+    static constexpr int oldestFormat = 2; // format 1 is a local cluster: see ClusterFile
+    static constexpr int newestFormat = 3;
     static constexpr int maxNodes = 100;
 
     QString id;

@@ -29,7 +29,7 @@ enum class JobKind {
     Upgrade,      // the programs
     GoBack,       // to the build before the last upgrade, also before an unfinished one
     Renew,        // the certificates
-    NewAuthority, //
+    NewAuthority, // isForced
     Schedule,     // backup; nothing ends the schedule
     BackUp,       // now, as the schedule would
     Adopt,        // servers, of which one is enough; cluster and serverFolder if known; authority; installed

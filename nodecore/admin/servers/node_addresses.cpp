@@ -34,10 +34,20 @@ QString successorOfAddress(const QString& lost, const ServerStatus& server)
     for (const int prefixBits : isV4 ? QList{24, 16} : QList{64, 48}) {
         for (const QString& own : QStringList{server.reachedAt} + server.addresses) {
             if (QHostAddress(own).isInSubnet(old, prefixBits))
-                return own;
+                return QHostAddress(own).toString();
         }
     }
-    return server.reachedAt;
+    return {};
+}
+
+bool isPublicAddress(const QString& address)
+{
+    const QHostAddress host(address);
+    const QStringList privateNetworks{u"10.0.0.0/8"_s, u"100.64.0.0/10"_s, u"172.16.0.0/12"_s,
+                                      u"192.168.0.0/16"_s, u"fc00::/7"_s};
+    return host.isGlobal() && std::ranges::none_of(privateNetworks, [&host](const QString& network) {
+               return host.isInSubnet(QHostAddress::parseSubnet(network));
+           });
 }
 
 bool listensElsewhere(const NodeRecord& node, const ProcessStatus& process)

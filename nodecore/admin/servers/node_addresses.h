@@ -11,8 +11,9 @@ namespace ringmaster {
 bool mayHaveAddress(const ServerStatus& server, const QString& address);
 // True if the server answers, and no longer has an address of the node. The job Start then moves the node.
 bool hasLostAddress(const NodeRecord& node, const ServerStatus& server);
-// Returns the server's address in the network of the lost one, or else the one at which ssh has arrived.
+// Returns the server's address in the network of the lost one; empty if it has none.
 QString successorOfAddress(const QString& lost, const ServerStatus& server);
+bool isPublicAddress(const QString& address);
 // True if the process was started with other addresses than the record has.
 bool listensElsewhere(const NodeRecord& node, const ProcessStatus& process);
 

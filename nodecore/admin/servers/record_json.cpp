@@ -73,6 +73,22 @@ std::optional<NodeRecord> nodeRecordFrom(const QJsonObject& object)
     return isValid ? std::optional(node) : std::nullopt;
 }
 
+// A program that knows only the oldest format drops the fields that it does not know when it saves. So it
+// must refuse a record in which they count, and may go on with any other.
+int formatOf(const ClusterRecord& record)
+{
+    const BackupSchedule backup = record.backup.value_or(BackupSchedule());
+    const JobRequest job = record.unfinished.value_or(JobRequest());
+    const bool ofNodes = std::ranges::any_of(record.activeNodes(), [](const NodeRecord& node) {
+        return node.isRefilled || !node.peerHost.isEmpty();
+    });
+    const bool ofPlaces = std::ranges::any_of(record.formerPlaces, &NodeRecord::isLeftBehind);
+    const bool ofBackups = backup.servers.size() > 1 || !backup.handTo.isEmpty();
+    const bool ofJob = job.rebuilds || job.backup || job.nodes.size() > 1 || !job.peerAddresses.isEmpty();
+    return ofNodes || ofPlaces || ofBackups || ofJob ? ClusterRecord::newestFormat
+                                                     : ClusterRecord::oldestFormat;
+}
+
 } // namespace
 
 QJsonObject recordJson(const ClusterRecord& record)
@@ -81,7 +97,7 @@ QJsonObject recordJson(const ClusterRecord& record)
     for (const NodeRecord& node : record.nodes)
         nodes.append(nodeRecordJson(node));
     QJsonObject object{{u"program"_s, u"ringmaster"_s},
-                       {u"format"_s, ClusterRecord::format},
+                       {u"format"_s, formatOf(record)},
                        {u"id"_s, record.id},
                        {u"cluster"_s, record.name},
                        {u"revision"_s, record.revision},

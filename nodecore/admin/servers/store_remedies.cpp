@@ -18,6 +18,14 @@ QString noteOf(StoreRemedy remedy)
     return u"The node serves from its outdated store. Deleted values may return."_s;
 }
 
+Result<void> nobodyCouldRefill(const QStringList& nodes)
+{
+    return failure(
+        ErrorCode::Unavailable,
+        u"No other member runs, so none could refill %1. Start the others first. If no sound store is left, start a damaged one with --rebuild, or make a new cluster from a backup."_s
+            .arg(nodes.join(u", "_s)));
+}
+
 bool asksForRejoin(const QString& said)
 {
     return said.contains("with --rejoin"_L1);

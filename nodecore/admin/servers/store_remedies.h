@@ -10,6 +10,9 @@ namespace ringmaster {
 // Says what the option does to the data.
 QString noteOf(StoreRemedy remedy);
 
+// The refusal to set aside the stores of these nodes while no other member runs.
+Result<void> nobodyCouldRefill(const QStringList& nodes);
+
 // said: a message of a node.
 bool asksForRejoin(const QString& said);
 // True if the node was started with --rejoin, and has found nothing to set aside.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The backups that servers make, keep and hand over, and their way to the laptop. The servers are folders of
 // this machine. The functions share one cluster, and continue each other.
+#include "nodecore/admin/backup/backup_folder.h"
 #include "nodecore/admin/servers/backup_fetch.h"
 #include "tests/cluster/servers/server_ringctl.h"
 
@@ -83,6 +84,21 @@ private Q_SLOTS:
         QCOMPARE(ringctlOn(m_cluster, {u"backup"_s, u"verify"_s, m_cluster.path(u"fetched"_s)}).exitCode, 0);
         QVERIFY(QFile::exists(m_cluster.path(u"fetched/cluster-record.json"_s)));
         QVERIFY(fetchFrom(u"db3"_s).error().code == ErrorCode::Absent);
+    }
+
+    void aBackupFromTheFutureBarsNoLaterOne()
+    {
+        Result<BackupFolder> folder =
+            BackupFolder::open(m_cluster.path(u"fetched"_s), BackupFolder::Access::Write);
+        Manifest early = folder->manifest().value();
+        early.number += 1;
+        early.began = early.began.addYears(1);
+        QVERIFY(folder->commit(early));
+        folder = failure(ErrorCode::Absent, u"closed"_s); // releases the folder's lock
+        VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
+        const FetchReport later = fetchFrom(u"db2"_s).value_or(FetchReport());
+        QCOMPARE(later.fetched, 1);
+        QVERIFY(later.newest.began < early.began);
     }
 
     void aDamagedBackupIsNotFetched()

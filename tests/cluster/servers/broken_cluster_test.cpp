@@ -86,6 +86,38 @@ private Q_SLOTS:
         verifyServing(3);
     }
 
+    void aRunningNodeStaysUntilTheOneBeforeItIsRefilled()
+    {
+        create(u"db1,db2,db3,db4,db5"_s);
+        ServerCluster::write(m_cluster->shell->homeOf(u"db2"_s) + u"/full"_s, {});
+        lose(u"db1,db5"_s, 3);
+        VERIFY_SAYS(replace(u"db1,db2"_s, u"db6,db7"_s), u"n2 may have the last copy"_s);
+        QCOMPARE(m_cluster->record().node(u"n2"_s)->server, u"db2"_s);
+        QVERIFY(m_cluster->processOf(u"n2"_s).isAlive());
+        m_cluster->shell->regain(u"db5"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Start}));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Continue}));
+        QCOMPARE(m_cluster->record().node(u"n2"_s)->server, u"db7"_s);
+        verifyServing(5);
+    }
+
+    void aRunningNodeIsNotReplacedWhileNoMemberAnswers()
+    {
+        create(u"db1,db2,db3"_s);
+        backdate(pkiFolderIn(m_cluster->folder()) + u"/root"_s, 366, -1);
+        VERIFY_SAYS(replace(u"db1"_s, u"db4"_s), u"n1 is running"_s);
+        QVERIFY(m_cluster->processOf(u"n1"_s).isAlive());
+    }
+
+    void aNewAuthorityCutsNoServingNodeOffUnasked()
+    {
+        create(u"db1,db2,db3"_s);
+        m_cluster->shell->setPrelude(u"case $HOME in */db3) exit 255 ;; esac"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::NewAuthority}), u"would cut it off"_s);
+        verifyServing(3);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::NewAuthority, .isForced = true}));
+    }
+
     void aServerThatMissesANewAuthorityGetsItsKeyWhenItReturns()
     {
         create(u"db1,db2,db3"_s);
@@ -153,6 +185,8 @@ private Q_SLOTS:
         QVERIFY(QFile::exists(m_cluster->pathOn(u"db2"_s, u"n2/data/set-aside-1"_s)));
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Rejoin, .nodes = {u"db2"_s}}));
         VERIFY_SAYS(notes(), u"nothing was set aside"_s);
+        VERIFY_SAYS(m_cluster->run({.kind = JobKind::Rejoin, .nodes = {u"n1"_s, u"n2"_s, u"n3"_s}}),
+                    u"none could refill"_s);
         verifyServing(3);
     }
 

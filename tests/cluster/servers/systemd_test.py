@@ -20,7 +20,7 @@ class SystemdTest(OnServers):
             self.create_in_an_odd_folder, self.the_status_says_which_nodes_stay_down, self.nodes_return_after_a_crash,
             self.nodes_return_after_a_reboot, self.other_nodes_stay_down_and_say_why, self.lingering_is_used_once_it_is_allowed,
             self.a_killed_node_stays_down_after_a_reboot, self.a_node_that_cannot_start_says_why,
-            self.the_timer_has_made_a_backup, self.a_bad_boot_loses_neither_node_nor_backup,
+            self.the_timer_has_made_a_backup, self.a_lost_timer_is_named_and_set_again, self.a_bad_boot_loses_neither_node_nor_backup,
             self.a_second_job_is_refused, self.destroy_removes_the_units)
 
     def await_the_laptop_is_off(self):
@@ -99,6 +99,12 @@ class SystemdTest(OnServers):
         self.wait_for("a backup is verified", lambda: (self.status()["backup"].get("last") or {}).get("verified"))
         self.assertIn("verified", self.ringctl("cluster", "status"))
         self.assertNotEqual(self.as_op("db1", 'ls "$1/backups"', FOLDER), "")
+
+    def a_lost_timer_is_named_and_set_again(self):
+        self.as_op("db1", "rm .config/systemd/user/*.timer")
+        self.assertIn("db1 has lost its timer", self.ringctl("cluster", "status"))
+        self.job("start")
+        self.assertNotIn("lost its timer", self.ringctl("cluster", "status"))
 
     def a_bad_boot_loses_neither_node_nor_backup(self):
         """The power fails in a restart, the backup falls due meanwhile, and the disk is mounted late."""

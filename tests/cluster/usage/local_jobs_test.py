@@ -52,6 +52,19 @@ class LocalJobs(Usage):
         self.assertIn("Writes fail for all keys", self.said(0, "cluster", "stop", "n2", "--dir", folder))
         self.assertEqual(self.nodes(folder)["n2"]["state"], "stopped")
 
+    def test_the_remedy_for_a_damaged_store_works(self):
+        folder = self.start("shop")
+        self.said(0, "put", "order", "paid", "--dir", folder)
+        self.said(0, "cluster", "stop", "n1", "--dir", folder)
+        (self.box.folder / folder / "n1/data/ringmaster.db").write_bytes(b"U" * 16384)
+        self.said(1, "cluster", "start", "n1", "--dir", folder)
+        finding = json.loads(self.box.run("ringctl", "health", "--json", "--dir", folder).stdout)["findings"][0]
+        self.assertEqual(finding["code"], "store_damaged")
+        self.said(0, *finding["remedy"]["command"], "--yes")
+        self.assertEqual(self.box.ctl("--url", self.nodes(folder)["n1"]["url"], "get", "order"), "paid\n")
+        self.assertIn("nothing was set aside", self.said(0, "cluster", "start", "n2", "--rejoin", "--yes", "--dir", folder))
+        self.said(0, "cluster", "status", "--dir", folder)
+
     def test_an_option_is_checked_applied_and_taken_back(self):
         folder = self.start("shop", "--set", "cache-mb=16", "--history", 2)
         configure = ["cluster", "configure", "--yes", "--dir", folder]

@@ -14,6 +14,7 @@ ProcessStatus processStatusOf(const NodeProcess& node)
     } else if (node.state() == NodeProcess::State::Died) {
         status.state = Ended;
         status.problem = node.lastProblem();
+        status.needsRejoin = node.obstacle() == NodeObstacle::DamagedData;
     }
     return status;
 }

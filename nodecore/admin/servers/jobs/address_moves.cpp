@@ -9,6 +9,20 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+// The interface of a private network may only be late. Its nodes must not move to the one for ssh then, where
+// strangers may reach them.
+bool mayFollowSsh(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    const bool hasNetworkOfItsOwn =
+        std::ranges::any_of(cluster.record.activeNodes(), [&cluster](const NodeRecord& other) {
+            const ServerStatus server = cluster.found.value(other.server).status;
+            return server.answers && mayHaveAddress(server, other.address) &&
+                   other.address != server.reachedAt;
+        });
+    const QString reachedAt = cluster.found.value(node.server).status.reachedAt;
+    return !hasNetworkOfItsOwn && (isPublicAddress(node.address) || !isPublicAddress(reachedAt));
+}
+
 // addresses: of the request. present: the node's.
 Result<QString> nextAddressOf(const ManagedCluster& cluster, const NodeRecord& node,
                               const QMap<QString, QString>& addresses, const QString& present)
@@ -25,8 +39,19 @@ Result<QString> nextAddressOf(const ManagedCluster& cluster, const NodeRecord& n
     }
     if (present.isEmpty() || mayHaveAddress(server, present))
         return present;
-    const QString successor = successorOfAddress(present, server);
-    return successor.isEmpty() ? present : successor;
+    if (const QString successor = successorOfAddress(present, server); !successor.isEmpty())
+        return successor;
+    const bool followsSsh =
+        present == node.address && !server.reachedAt.isEmpty() && mayFollowSsh(cluster, node);
+    return followsSsh ? server.reachedAt : present;
+}
+
+QString lostAddressProblem(const NodeRecord& node, const ServerStatus& server)
+{
+    const bool isOfPeers = mayHaveAddress(server, node.address);
+    return u"%1 has no address in the network of %2. Bring that network up, or choose one of %3 with \"ringctl cluster start --%4 %1=ADDRESS\"."_s
+        .arg(node.server, isOfPeers ? node.peerHost : node.address, server.addresses.join(u", "_s),
+             isOfPeers ? u"peer-address"_s : u"address"_s);
 }
 
 Result<void> checkServersOfAddresses(const ManagedCluster& cluster)
@@ -62,6 +87,11 @@ Result<QMap<QString, QString>> moveToNewAddresses(ManagedCluster& cluster)
         NodeRecord moved = node;
         moved.address = *address;
         moved.peerHost = *peerHost == *address ? QString() : *peerHost;
+        if (const ServerStatus server = cluster.found.value(node.server).status;
+            hasLostAddress(moved, server)) {
+            problems.insert(node.name, lostAddressProblem(moved, server));
+            continue;
+        }
         if (moved == node)
             continue;
         const QString problem = hasKey ? cluster.whyUnchangeable(node) : hasKey.error().message;
@@ -73,6 +103,9 @@ Result<QMap<QString, QString>> moveToNewAddresses(ManagedCluster& cluster)
         if (moved.address != node.address)
             cluster.job.addNote(
                 u"%1 moves from %2 to %3. Tell its clients."_s.arg(node.server, node.address, moved.address));
+        if (moved.peerHost != node.peerHost)
+            cluster.job.addNote(
+                u"The other nodes then reach %1 at %2."_s.arg(node.name, moved.peerAddress()));
     }
     return problems;
 }

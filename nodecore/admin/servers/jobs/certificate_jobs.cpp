@@ -139,6 +139,28 @@ void addForRunningNodes(ManagedCluster& cluster, const QString& text, const Node
     cluster.job.addTogether(tasks);
 }
 
+// A node that misses the new authority is cut off. That is a loss only if it serves now.
+Result<void> checkNoneIsCutOff(const ManagedCluster& cluster, const QStringList& withinReach)
+{
+    QList<NodeRecord> skipped = cluster.record.activeNodes();
+    skipped.removeIf([&](const NodeRecord& node) {
+        return withinReach.contains(node.name) || cluster.found.value(node.server).status.answers;
+    });
+    if (skipped.isEmpty() || cluster.job.request.isForced || !cluster.connectToNodes())
+        return {};
+    const MemberList members =
+        membersAt(cluster.job, cluster.memberUrls()).value_or(ClusterSnapshot()).members;
+    QStringList problems;
+    for (const NodeRecord& node : std::as_const(skipped)) {
+        if (const MemberSnapshot* member = findMember(members, node.name);
+            member != nullptr && member->reachable)
+            problems.append(
+                u"%1 serves, but ssh does not reach %2, so a new authority would cut it off. Try again, or accept that with --force."_s
+                    .arg(node.name, node.server));
+    }
+    return allOf(problems);
+}
+
 Result<void> awaitNewAuthority(const Step& step, const ManagedCluster& cluster, const NodeRecord& node)
 {
     ClusterRecord next = cluster.record;
@@ -274,7 +296,13 @@ Result<void> planNewAuthority(ManagedCluster& cluster)
     const Result<QStringList> nodes = nodesWithinReach(cluster);
     if (!nodes)
         return tl::make_unexpected(nodes.error());
+    if (const Result<void> isHarmless = checkNoneIsCutOff(cluster, *nodes); !isHarmless)
+        return isHarmless;
     Job& job = cluster.job;
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        if (!nodes->contains(node.name) && cluster.processOf(node).isAlive())
+            job.addNote(u"%1 runs, and is cut off from the others until then."_s.arg(node.name));
+    }
     job.add({{}, u"Make a new authority, and add it to the old one"_s, [&cluster](const Step&) {
                  ClusterAuthority authority = cluster.authority();
                  const bool isMade =

@@ -10,8 +10,10 @@
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/rolling/rolling_restart.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
+#include "nodecore/admin/servers/jobs/rejoin_job.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/rolling_steps.h"
+#include "nodecore/admin/servers/store_remedies.h"
 #include "nodecore/io/os/process_table.h"
 
 #include <QDir>
@@ -139,13 +141,18 @@ Result<void> stopLocalNodes(const QList<NodeProcess*>& nodes)
     return {};
 }
 
+Result<void> noLocalNode(const LocalCluster& cluster, const QString& name)
+{
+    return failure(ErrorCode::Absent,
+                   u"The cluster in %1 has no node \"%2\"."_s.arg(cluster.spec().folder, name));
+}
+
 Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 {
     const QString name = job.request.nodes.value(0);
     NodeProcess* node = cluster.node(name);
     if (node == nullptr)
-        return failure(ErrorCode::Absent,
-                       u"The cluster in %1 has no node \"%2\"."_s.arg(cluster.spec().folder, name));
+        return noLocalNode(cluster, name);
     QList<QUrl> others = cluster.urls();
     others.removeOne(urlOfLocalNode(*node));
     if (others.isEmpty())
@@ -159,6 +166,38 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
             job.add({name, u"Stop it; its folder stays"_s,
                      [node](const Step&) { return stopLocalNodes({node}); }});
         });
+}
+
+RejoiningNode localRejoiningNode(NodeProcess& node)
+{
+    const auto restart = [&node](const QString& option) {
+        return stopLocalNodes({&node}).map(
+            [&] { node.start(option.isEmpty() ? QStringList() : QStringList{u"--"_s + option}); });
+    };
+    return {.name = node.spec().name,
+            .url = urlOfLocalNode(node),
+            .startsAlone =
+                true, // a NodeProcess belongs to the job's thread, so its steps must not run side by side
+            .restart = restart,
+            .check = checkOfLocalNode(node)};
+}
+
+Result<void> planLocalRejoin(Job& job, const LocalCluster& cluster)
+{
+    const QStringList& names = job.request.nodes;
+    QList<RejoiningNode> nodes;
+    for (const QString& name : names) {
+        if (cluster.node(name) == nullptr)
+            return noLocalNode(cluster, name);
+        nodes.append(localRejoiningNode(*cluster.node(name)));
+    }
+    const bool anotherRuns = std::ranges::any_of(cluster.nodes(), [&names](const NodeProcess* node) {
+        return node->pid() != 0 && !names.contains(node->spec().name);
+    });
+    if (job.request.storeRemedy == StoreRemedy::Rejoin && !anotherRuns)
+        return nobodyCouldRefill(names);
+    addRejoins(job, nodes);
+    return {};
 }
 
 Result<void> deleteLocalFiles(const LocalCluster& cluster)
@@ -185,6 +224,8 @@ Result<void> planLocalJob(Job& job, LocalCluster& cluster, const ClusterFile& fi
             .and_then([&](const ClusterFile& wanted) {
                 return planLocalConfiguration(job, cluster, file, wanted);
             });
+    case JobKind::Rejoin:
+        return planLocalRejoin(job, cluster);
     case JobKind::Retire:
         return planLocalRetirement(job, cluster);
     case JobKind::Destroy:

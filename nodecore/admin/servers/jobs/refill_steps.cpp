@@ -6,6 +6,7 @@
 #include "nodecore/admin/servers/jobs/former_places.h"
 #include "nodecore/admin/servers/jobs/loss_risk.h"
 #include "nodecore/admin/servers/jobs/server_checks.h"
+#include "nodecore/admin/servers/store_remedies.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/store_words.h"
 
@@ -27,14 +28,19 @@ QString refillWaitsNote(const QStringList& down)
         down.join(u", "_s));
 }
 
-Result<void> awaitRefill(const Step& step, const ManagedCluster& cluster, const NodeRecord& node)
+bool awaitsAcceptance(const Step& step, const NodeRecord& node)
 {
     NodeClient client({node.url()});
+    const auto store = step.job().await<QJsonObject>(
+        [&](QObject* context, auto done) { client.json(route::store, context, done); });
+    return store && store->value(store_word::awaitsAcceptance).toBool();
+}
+
+Result<void> awaitRefill(const Step& step, const ManagedCluster& cluster, const NodeRecord& node)
+{
     QDeadlineTimer giveUp(longestWaitForMember);
     do {
-        const auto store = step.job().await<QJsonObject>(
-            [&](QObject* context, auto done) { client.json(route::store, context, done); });
-        if (store && store->value(store_word::awaitsAcceptance).toBool()) {
+        if (awaitsAcceptance(step, node)) {
             cluster.job.addNote(
                 u"All replicas of some keys are lost. Run \"ringctl cluster accept-loss\", and restore a backup."_s);
             return {};
@@ -138,6 +144,53 @@ void addWaitForRefill(ManagedCluster& cluster, const QStringList& nodes)
                           return awaitRefill(step, cluster, node);
                       }});
     cluster.job.addTogether(waits);
+}
+
+QStringList emptyMembersBesides(const ClusterSnapshot& ring, const QStringList& nodes)
+{
+    QStringList empty;
+    for (const MemberSnapshot& member : ring.members) {
+        if (member.isEmptied && !hasLeftRing(member) && !nodes.contains(member.name))
+            empty.append(member.name);
+    }
+    return empty;
+}
+
+Result<ClusterSnapshot> awaitOtherRefills(const Step& step, const ManagedCluster& cluster,
+                                          const QStringList& nodes)
+{
+    QDeadlineTimer giveUp(longestWaitForMember);
+    do {
+        const Result<ClusterSnapshot> ring = membersAt(step.job(), cluster.memberUrls());
+        const QStringList empty = emptyMembersBesides(ring.value_or(ClusterSnapshot()), nodes);
+        if (ring && empty.isEmpty())
+            return ring;
+        const bool mayEnd = ring && membersDown(ring->members).isEmpty() &&
+                            std::ranges::none_of(empty, [&](const QString& name) {
+                                const NodeRecord* node = cluster.record.node(name);
+                                return node == nullptr || awaitsAcceptance(step, *node);
+                            });
+        if (mayEnd)
+            giveUp.setRemainingTime(longestWaitForMember);
+        if (giveUp.hasExpired())
+            return ring.and_then([&](const ClusterSnapshot&) -> Result<ClusterSnapshot> {
+                return failure(
+                    ErrorCode::Unavailable,
+                    u"The refill of %1 does not end, so %2 may have the last copy of some writes, and stays. \"ringctl health\" says what the refill waits for."_s
+                        .arg(empty.join(u", "_s), nodes.join(u", "_s)));
+            });
+        step.report(u"The other members refill %1."_s.arg(empty.join(u", "_s)));
+    } while (step.pause(std::chrono::milliseconds(250)));
+    return jobInterrupted();
+}
+
+Result<void> checkSomeMemberStays(const ManagedCluster& cluster, const QStringList& emptied)
+{
+    const bool stays = std::ranges::any_of(cluster.record.activeNodes(), [&](const NodeRecord& node) {
+        return node.phase == NodeRecord::Phase::Member && !emptied.contains(node.name) &&
+               cluster.processOf(node).state == ProcessStatus::State::Running;
+    });
+    return stays ? Result<void>() : nobodyCouldRefill(emptied);
 }
 
 } // namespace ringmaster

@@ -15,4 +15,13 @@ namespace ringmaster {
 // Adds steps that wait until these nodes are refilled, or a note if other nodes are down.
 void addWaitForRefill(ManagedCluster& cluster, const QStringList& nodes);
 
+// Returns the members that have lost their store and are not refilled yet, apart from these.
+QStringList emptyMembersBesides(const ClusterSnapshot& ring, const QStringList& nodes);
+// Waits until there is no such member, and returns the ring. Fails if a refill cannot end.
+[[nodiscard]] Result<ClusterSnapshot> awaitOtherRefills(const Step& step, const ManagedCluster& cluster,
+                                                        const QStringList& nodes);
+
+// Fails unless a member runs that could refill these nodes.
+[[nodiscard]] Result<void> checkSomeMemberStays(const ManagedCluster& cluster, const QStringList& emptied);
+
 } // namespace ringmaster

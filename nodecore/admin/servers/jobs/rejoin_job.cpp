@@ -13,26 +13,35 @@ namespace {
 
 constexpr std::chrono::seconds restartTimeout{150};
 
-Result<void> startOnceWith(const Step& step, const ManagedCluster& cluster, const NodeRecord& node)
+Result<void> startWithRemedy(const Step& step, Job& job, const RejoiningNode& node)
 {
-    const ServerAgent server = cluster.agent(node.server);
-    const auto await = [&] { return awaitNode(step, node.name, node.url(), cluster.checkOf(node.name)); };
-    const QStringList words{u"start_once_with"_s, node.name, optionOf(cluster.job.request.storeRemedy)};
-    const Result<void> started = server.call(words, {.timeout = restartTimeout}).and_then(await);
+    const auto await = [&] { return awaitNode(step, node.name, node.url, node.check); };
+    const Result<void> started = node.restart(optionOf(job.request.storeRemedy)).and_then(await);
     if (started || !declinesRejoin(started.error().message))
         return started;
-    cluster.job.addNote(u"%1 accepts its store, so nothing was set aside."_s.arg(node.name));
-    return server.act(node.name, NodeAct::Start).and_then(await);
+    job.addNote(u"%1 accepts its store, so nothing was set aside."_s.arg(node.name));
+    return node.restart({}).and_then(await);
 }
 
-} // namespace
-
-Result<void> planRejoin(ManagedCluster& cluster)
+RejoiningNode rejoiningNodeOf(const ManagedCluster& cluster, const NodeRecord& node)
 {
-    Job& job = cluster.job;
+    const auto restart = [&cluster, node](const QString& option) {
+        const ServerAgent server = cluster.agent(node.server);
+        if (option.isEmpty())
+            return server.act(node.name, NodeAct::Restart);
+        return server.call({u"start_once_with"_s, node.name, option}, {.timeout = restartTimeout});
+    };
+    return {.name = node.name,
+            .url = node.url(),
+            .startsAlone = cluster.processOf(node).isAlive(),
+            .restart = restart,
+            .check = cluster.checkOf(node.name)};
+}
+
+Result<QStringList> nodesToRejoin(const ManagedCluster& cluster)
+{
     QStringList names;
-    QList<Job::Task> starts;
-    for (const QString& named : std::as_const(job.request.nodes)) {
+    for (const QString& named : std::as_const(cluster.job.request.nodes)) {
         QList<NodeRecord> nodes = cluster.record.activeNodes();
         nodes.removeIf(
             [&](const NodeRecord& node) { return node.name != named && !cluster.record.isOn(node, named); });
@@ -41,23 +50,49 @@ Result<void> planRejoin(ManagedCluster& cluster)
         for (const NodeRecord& node : std::as_const(nodes)) {
             if (const QString problem = cluster.whyUnchangeable(node); !problem.isEmpty())
                 return failure(ErrorCode::Unavailable, problem);
-            if (names.contains(node.name))
-                continue;
             names.append(node.name);
-            starts.append(
-                {node.name, u"Start on %1 with --%2"_s.arg(node.server, optionOf(job.request.storeRemedy)),
-                 [&cluster, node](const Step& step) { return startOnceWith(step, cluster, node); }});
         }
     }
+    names.removeDuplicates();
+    return names;
+}
+
+} // namespace
+
+void addRejoins(Job& job, const QList<RejoiningNode>& nodes)
+{
+    QList<Job::Task> together;
+    QList<Job::Task> inTurn;
+    for (const RejoiningNode& node : nodes)
+        (node.startsAlone ? inTurn : together)
+            .append({node.name, u"Start once with --"_s + optionOf(job.request.storeRemedy),
+                     [&job, node](const Step& step) { return startWithRemedy(step, job, node); }});
+    job.addTogether(together);
+    for (const Job::Task& restart : std::as_const(inTurn))
+        job.add(restart);
+    job.addNote(noteOf(job.request.storeRemedy));
+}
+
+Result<void> planRejoin(ManagedCluster& cluster)
+{
+    Job& job = cluster.job;
+    const Result<QStringList> names = nodesToRejoin(cluster);
+    if (!names)
+        return tl::make_unexpected(names.error());
     std::ignore = cluster.connectToNodes(); // the job can be planned without the nodes
+    if (job.request.storeRemedy == StoreRemedy::Rejoin) {
+        if (const Result<void> stays = checkSomeMemberStays(cluster, *names); !stays)
+            return stays;
+        noteRiskOfLoss(cluster, membersAt(job, cluster.memberUrls()).value_or(ClusterSnapshot()), *names);
+    }
     job.add({{}, u"Bring the record on the servers up to date"_s, [&cluster](const Step&) {
                  return cluster.save().and_then([&] { return cluster.connectToNodes(); });
              }});
-    job.addTogether(starts);
-    job.addNote(noteOf(job.request.storeRemedy));
-    if (job.request.storeRemedy == StoreRemedy::Rejoin)
-        noteRiskOfLoss(cluster, membersAt(job, cluster.memberUrls()).value_or(ClusterSnapshot()), names);
-    addWaitForRefill(cluster, names);
+    QList<RejoiningNode> nodes;
+    for (const QString& name : *names)
+        nodes.append(rejoiningNodeOf(cluster, *cluster.record.node(name)));
+    addRejoins(job, nodes);
+    addWaitForRefill(cluster, *names);
     return {};
 }
 

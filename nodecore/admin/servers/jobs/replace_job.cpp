@@ -21,7 +21,6 @@ using NewServers = QMap<QString, QString>; // by node; as the request names them
 
 constexpr std::chrono::seconds failureDetectionTime{20};
 constexpr qint64 leastBytesOfWellServer = 1'000'000'000;
-constexpr qint64 leastFreePercentOfWellServer = 10;
 
 // The node with another name that takes or has taken this one's tokens; null if there is none.
 const NodeRecord* successorOfNode(const ClusterRecord& record, const QString& name)
@@ -75,9 +74,7 @@ Result<NewServers> newServersOf(const ManagedCluster& cluster)
 
 bool isNodeWell(const ManagedCluster& cluster, const NodeRecord& node)
 {
-    const ServerStatus server = cluster.found.value(node.server).status;
-    if (server.freeBytes <
-        std::max(leastBytesOfWellServer, server.diskBytes / 100 * leastFreePercentOfWellServer))
+    if (cluster.found.value(node.server).status.freeBytes < leastBytesOfWellServer)
         return false;
     NodeClient client({node.url()});
     const auto health = cluster.job.await<QJsonObject>(
@@ -138,6 +135,11 @@ bool hasTokens(const NodeRecord& node, const ClusterSnapshot& ring)
 Result<void> checkReplaceable(const ManagedCluster& cluster, const ClusterSnapshot& ring,
                               const NodeRecord& node, const QString& server)
 {
+    if (ring.members.isEmpty() && stillRuns(cluster, node))
+        return failure(
+            ErrorCode::Unavailable,
+            u"%1 is running, and no member tells this machine whether it is needed. \"ringctl health\" says why; or stop %1 first."_s
+                .arg(node.name));
     const MemberSnapshot* member = findMember(ring.members, node.name);
     const bool isReached = member != nullptr && member->reachable && !node.isRefilled;
     const bool hasOnlyCopies = writeQuorumOf(cluster.record, ring) == 1 && hasTokens(node, ring);
@@ -149,20 +151,6 @@ Result<void> checkReplaceable(const ManagedCluster& cluster, const ClusterSnapsh
         ErrorCode::Conflict,
         u"%1 is running. Add %2 and retire %1, which keeps all replicas meanwhile; or stop %1 first."_s.arg(
             node.name, server));
-}
-
-Result<void> checkSomeMemberStays(const ManagedCluster& cluster, const QStringList& replaced)
-{
-    const bool stays = std::ranges::any_of(cluster.record.activeNodes(), [&](const NodeRecord& node) {
-        return node.phase == NodeRecord::Phase::Member && !replaced.contains(node.name) &&
-               cluster.processOf(node).state == ProcessStatus::State::Running;
-    });
-    if (stays)
-        return {};
-    return failure(
-        ErrorCode::Unavailable,
-        u"No other member runs, so none could refill %1. Start the cluster first. If all its data is lost, make a new one from a backup."_s
-            .arg(replaced.join(u", "_s)));
 }
 
 bool takesNewName(const ManagedCluster& cluster, const ClusterSnapshot& ring, const NewServers& servers)
@@ -199,9 +187,9 @@ void addDropping(ManagedCluster& cluster, const QStringList& nodes)
     }
 }
 
-// Nodes that are down come first. Those that run follow server by server, because each may hold writes that
-// the ones before it need.
-Result<void> addRefillsInTurn(ManagedCluster& cluster, const ClusterSnapshot& ring, const NewServers& servers)
+// Nodes that are down come first. Those that run follow server by server, and only while no other member is
+// empty, because each may hold the last copy of writes that an empty one needs.
+NewServers nextTurnOf(const ManagedCluster& cluster, const ClusterSnapshot& ring, const NewServers& servers)
 {
     const auto nodesWith = [&](auto condition) {
         NewServers some = servers;
@@ -209,25 +197,37 @@ Result<void> addRefillsInTurn(ManagedCluster& cluster, const ClusterSnapshot& ri
             [&](NewServers::iterator each) { return !condition(*cluster.record.node(each.key())); });
         return some;
     };
-    NewServers first = nodesWith([&](const NodeRecord& node) { return !stillRuns(cluster, node); });
-    if (first.isEmpty())
-        first = nodesWith([server = cluster.record.node(servers.firstKey())->server](const NodeRecord& node) {
-            return node.server == server;
+    const NewServers down = nodesWith([&](const NodeRecord& node) { return !stillRuns(cluster, node); });
+    if (!down.isEmpty() || !emptyMembersBesides(ring, servers.keys()).isEmpty())
+        return down;
+    const QString server = cluster.record.node(servers.firstKey())->server;
+    return nodesWith([&server](const NodeRecord& node) { return node.server == server; });
+}
+
+Result<void> addRefillsInTurn(ManagedCluster& cluster, const ClusterSnapshot& ring, const NewServers& servers)
+{
+    const NewServers first = nextTurnOf(cluster, ring, servers);
+    if (!first.isEmpty()) {
+        const Result<void> added = checkSomeMemberStays(cluster, first.keys()).and_then([&] {
+            return addRefill(cluster, ring, first);
         });
-    const NewServers rest =
-        nodesWith([&first](const NodeRecord& node) { return !first.contains(node.name); });
-    const Result<void> added =
-        checkSomeMemberStays(cluster, first.keys()).and_then([&] { return addRefill(cluster, ring, first); });
-    if (added && !rest.isEmpty())
-        cluster.job.add(
-            {rest.keys().join(u", "_s), u"Plan the replacement in the same way"_s,
-             [&cluster, rest](const Step&) {
-                 cluster.examineAgain();
-                 return addRefillsInTurn(cluster, ringForReplacement(cluster, {}), rest).and_then([&] {
-                     return cluster.save();
-                 });
-             }});
-    return added;
+        if (!added)
+            return added;
+    }
+    NewServers rest = servers;
+    rest.removeIf([&first](NewServers::iterator each) { return first.contains(each.key()); });
+    const auto planRest = [&cluster, rest](const Step& step) {
+        return awaitOtherRefills(step, cluster, rest.keys())
+            .and_then([&](const ClusterSnapshot& filled) {
+                cluster.examineAgain();
+                return addRefillsInTurn(cluster, filled, rest);
+            })
+            .and_then([&] { return cluster.save(); });
+    };
+    if (!rest.isEmpty())
+        cluster.job.add({rest.keys().join(u", "_s),
+                         u"Wait until no other member is empty, and plan the replacement"_s, planRest});
+    return {};
 }
 
 Result<void> planUnderOldNames(ManagedCluster& cluster, const ClusterSnapshot& ring, NewServers servers)

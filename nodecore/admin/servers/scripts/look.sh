@@ -9,9 +9,9 @@ units=${XDG_CONFIG_HOME:-$HOME/.config}/systemd/user
 # Not every server has "hostname -I", and it leaves out addresses on the loopback interface.
 own_addresses() {
     {
-        hostname -I | tr ' ' '\n'
+        hostname -I || sed -n '/^[0-9a-f]* [0-9a-f]* .. 00 /{s/ .*//; s/..../&:/g; s/:$//p;}' /proc/net/if_inet6
         sed -n '/|--/h; /32 host LOCAL/{g; s/.* //; /^127\./!p;}' /proc/net/fib_trie
-    } 2>/dev/null | sort -u | tr '\n' ' '
+    } 2>/dev/null | tr ' ' '\n' | sort -u | tr '\n' ' '
 }
 
 look_at_node() {

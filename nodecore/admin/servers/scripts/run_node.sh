@@ -36,7 +36,8 @@ if [ -L first-start ]; then
     export RINGNODE_FIRST_START=true
 fi
 if [ -L once ]; then
-    set -- "$@" "--$(marked once)"
+    # An older mark is left from a job that has failed, and nobody has asked for the option since.
+    [ $(($(date +%s) - $(stat -c %Y once))) -gt 60 ] || set -- "$@" "--$(marked once)"
     rm once
 fi
 exec "$PWD/build/bin/ringnode" "$@" </dev/null >>node.log 2>&1

@@ -74,8 +74,29 @@ private Q_SLOTS:
         }
         QVERIFY(own.authority.contains(u" n9"_s));
         QCOMPARE(own.sshConfig, u"mine"_s);
-        server.record.replace("\"format\": 2", "\"format\": 3");
+        server.record.replace("\"format\": 2", "\"format\": 4");
         QCOMPARE(takeNewerCopy(own, server).error().code, ErrorCode::Newer);
+    }
+
+    void anEarlierReleaseIsKeptOffARecordThatItWouldDamage()
+    {
+        const QList<std::function<void(ClusterRecord&)>> changes{
+            [](ClusterRecord& record) { record.nodes[0].peerHost = u"10.0.0.1"_s; },
+            [](ClusterRecord& record) { record.nodes[0].isRefilled = true; },
+            [](ClusterRecord& record) {
+                record.backup = {.servers = {u"db1"_s, u"db2"_s}};
+            },
+            [](ClusterRecord& record) { record.backup = {.servers = {u"db1"_s}, .handTo = u"true"_s}; },
+            [](ClusterRecord& record) { record.unfinished = {.kind = JobKind::Create, .rebuilds = true}; }};
+        for (const auto& change : changes) {
+            ClusterRecord record = sample();
+            change(record);
+            QVERIFY(record.copy().contains("\"format\": 3"));
+            QVERIFY(ClusterRecord::fromCopy(record.copy(), u"copy"_s) == record);
+        }
+        ClusterRecord plain = sample();
+        plain.backup = {.servers = {u"db1"_s}};
+        QVERIFY(plain.copy().contains("\"format\": 2"));
     }
 
     void onlyTheFirstNodeOfANewClusterJoinsNobody()

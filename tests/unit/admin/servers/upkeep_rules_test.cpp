@@ -36,7 +36,15 @@ private Q_SLOTS:
         server.addresses = {u"172.17.0.1"_s, u"10.1.7.7"_s, u"192.0.2.9"_s, u"fd00::7"_s};
         QCOMPARE(successorOfAddress(u"10.1.0.5"_s, server), u"10.1.7.7"_s);
         QCOMPARE(successorOfAddress(u"fd00::5"_s, server), u"fd00::7"_s);
-        QCOMPARE(successorOfAddress(u"172.31.0.5"_s, server), u"192.0.2.9"_s);
+        QCOMPARE(successorOfAddress(u"172.31.0.5"_s, server), QString());
+    }
+
+    void anAddressOfAPrivateNetworkIsNotPublic()
+    {
+        QVERIFY(isPublicAddress(u"203.0.113.7"_s) && isPublicAddress(u"2001:db8::7"_s));
+        for (const QString& other :
+             {u"10.8.0.2"_s, u"172.31.0.5"_s, u"100.101.1.1"_s, u"fd00::7"_s, u"::1"_s})
+            QVERIFY2(!isPublicAddress(other), qPrintable(other));
     }
 
     void onlyDnsNamesAreHostNames()
