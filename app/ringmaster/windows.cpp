@@ -107,19 +107,23 @@ MainWindow& Windows::openCluster()
 void Windows::followRequestsOf(MainWindow& window)
 {
     connect(&window, &MainWindow::clustersAsked, this, &Windows::openStartScreen);
-    connect(&window, &MainWindow::clusterRebuilt, this,
-            [this](const QString& folder) { openOnServers(folder, nullptr); });
+    connect(&window, &MainWindow::clusterRebuilt, this, [this, &window](const QString& folder) {
+        if (MainWindow* successor = openOnServers(folder, nullptr)) {
+            successor->restoreGeometry(window.saveGeometry());
+            successor->openPage(QStringLiteral("dashboard"));
+        }
+    });
     connect(&window, &MainWindow::recordingAsked, this, [this] { openReplay(); });
     connect(&window, &MainWindow::recordingDropped, this,
             [this](const QString& path) { openReplay(ReplaySubject(path)); });
 }
 
-void Windows::openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell)
+MainWindow* Windows::openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell)
 {
     const Result<ClusterRecord> record = ClusterRecord::read(folder);
     if (!record)
-        return; // its card says why
-    const SshSettings ssh{.configFile = record->sshConfig, .ask = askInDialogs()};
+        return nullptr; // its card says why
+    const SshSettings ssh{.configFile = record->sshConfig, .ask = askInDialogs(), .tell = tellInDialog()};
     auto* source = new ServerSource(folder, *record, shell ? shell : makeSshShell(ssh), this);
     auto* window = new MainWindow(*source, m_theme);
     m_others.append(window);
@@ -127,6 +131,7 @@ void Windows::openOnServers(const QString& folder, const std::shared_ptr<ServerS
     connect(window, &QObject::destroyed, source, &QObject::deleteLater);
     followRequestsOf(*window);
     window->show();
+    return window;
 }
 
 // Once the cluster answers, it is among the recent ones. The addresses of its nodes follow its members.

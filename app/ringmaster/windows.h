@@ -43,7 +43,8 @@ private:
     void closeCluster();
     void rememberAttached();
     void followRequestsOf(MainWindow& window);
-    void openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell);
+    // Returns null if the folder's record cannot be read.
+    MainWindow* openOnServers(const QString& folder, const std::shared_ptr<ServerShell>& shell);
     void openElsewhere(const QStringList& arguments);
 
     const Arguments& m_arguments;

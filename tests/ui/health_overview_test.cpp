@@ -17,6 +17,7 @@
 #include "ui/theme/elided_label.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
+#include <QLineEdit>
 #include <QPushButton>
 #include <QScrollBar>
 #include <QSignalSpy>
@@ -143,6 +144,20 @@ private Q_SLOTS:
         keepScreenshot(*prompt, u"overview-loss"_s);
         prompt->accept();
         QTRY_VERIFY(m_window->findChild<JobDialog*>() != nullptr);
+    }
+
+    void aLostClusterIsRebuiltUnderItsName()
+    {
+        const Finding lost{.code = FindingCode::ClusterLost,
+                           .severity = FindingSeverity::Critical,
+                           .title = u"No server answers"_s,
+                           .remedy = {.action = RemedyAction::Rebuild}};
+        QVERIFY(tell({lost}));
+        QCOMPARE(m_window->findChild<StatusLine*>()->sentence(),
+                 u"No server answers. See the page Health."_s);
+        buttonOf(lost)->click();
+        QCOMPARE(part<QLineEdit>("jobCluster")->text(), m_servers.record.name);
+        QCOMPARE(part<QWidget>("jobDialog")->focusWidget(), part<QWidget>("jobServers"));
     }
 
     void aClusterThatOthersManageGetsOnlyAdvice()

@@ -7,6 +7,7 @@
 
 #include <QLineEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -95,6 +96,22 @@ private Q_SLOTS:
             QCOMPARE(words.act, labelFor(remedy));
             QVERIFY(words.isHarmful);
         }
+    }
+
+    void theButtonsOfATallDialogStayOnTheScreen()
+    {
+        const QTemporaryDir folder;
+        QWidget window;
+        const QRect screen = window.screen()->availableGeometry();
+        window.setGeometry(screen.adjusted(0, screen.height() - 520, 0, 0));
+        window.show();
+        JobDialog dialog({.request = {.kind = JobKind::Create, .rebuilds = true}, .folder = folder.path()},
+                         m_theme, &window);
+        dialog.show();
+        const int folded = dialog.height();
+        dialog.findChild<QPushButton*>(u"jobOptions"_s)->click();
+        QTRY_VERIFY(dialog.height() > folded);
+        QTRY_VERIFY(dialog.geometry().bottom() <= screen.bottom());
     }
 
 private:

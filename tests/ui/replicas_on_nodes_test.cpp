@@ -226,6 +226,9 @@ void ReplicasOnNodesTest::hotAndLargeKeysAreRanked()
     tabTo("mostSiblings");
     press(Qt::Key_Return);
     QVERIFY(m_window->session().selection() == Selection(keyOf("votes")));
+    press(Qt::Key_6, Qt::ControlModifier);
+    press(Qt::Key_H); // the hot keys stand in the place of the charts and the card of the replicas
+    QVERIFY(part<QWidget>("charts")->isVisible());
     press(Qt::Key_1, Qt::ControlModifier);
 }
 

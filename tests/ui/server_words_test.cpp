@@ -64,6 +64,14 @@ private Q_SLOTS:
         QVERIFY(canBeReplaced(row().node));
     }
 
+    void aNodeOnItsWayToANewServerIsNotCalledMissing()
+    {
+        m_snapshot.members[1].reachable = false;
+        process().state = ProcessStatus::State::Missing;
+        m_servers.record.nodes[1].isRefilled = true;
+        QCOMPARE(cell(ServerColumn::State).text, u"Not installed yet"_s);
+    }
+
     void buildsOfOneVersionAreToldApart()
     {
         process().build = u"0.1.0-1a2b3c4d5e6f"_s;

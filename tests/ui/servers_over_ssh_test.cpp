@@ -11,6 +11,7 @@
 #include "ui/pages/logs/log_page.h"
 #include "ui/pages/servers/server_delegate.h"
 #include "ui/pages/servers/server_table.h"
+#include "ui/session/backup_folders.h"
 #include "ui/session/free_ports.h"
 #include "ui/session/local_source.h"
 #include "ui/session/servers/job_keeper.h"
@@ -72,6 +73,7 @@ private Q_SLOTS:
     void aRowStartsItsNode();
     void aSettingOpensRedisPorts();
     void theSnippetsRunAsCopied();
+    void aRebuiltClusterGetsABackupFolderOfItsOwn();
     void closingTheWindowStopsNothing();
     void destroyingNeedsTheName();
     void aLocalClusterHasSnippetsAndJobsToo();
@@ -301,6 +303,21 @@ void ServersOverSshTest::theSnippetsRunAsCopied()
         !part<QPlainTextEdit>("snippet", front())->toPlainText().contains(u"RINGCTL_TOKEN"_s), patienceMs);
     const QString wrong = wrongSnippets();
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong));
+}
+
+void ServersOverSshTest::aRebuiltClusterGetsABackupFolderOfItsOwn()
+{
+    QVERIFY(m_cluster);
+    m_cluster->openPage(u"backups"_s);
+    QVERIFY(clickWhenOffered("backUp"));
+    QTRY_VERIFY2_WITH_TIMEOUT(part<QPushButton>("backUp", front())->isEnabled(),
+                              qPrintable(label("backupStatus")), patienceMs);
+    ClusterRecord record = m_source->serverFacts()->record;
+    const QString folder = backupFolderOf(m_source->place(), record.name);
+    QCOMPARE(folderForNextBackup(folder, m_source->place(), record), folder);
+    record.id = u"0123456789abcdef"_s;
+    QCOMPARE(folderForNextBackup(folder, m_source->place(), record), folder + u"-01234567"_s);
+    QCOMPARE(folderForNextBackup(folder, u"/a place whose user has chosen it"_s, record), folder);
 }
 
 void ServersOverSshTest::closingTheWindowStopsNothing()

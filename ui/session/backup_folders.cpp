@@ -2,6 +2,8 @@
 #include "ui/session/backup_folders.h"
 
 #include "nodecore/admin/backup/manifest.h"
+#include "nodecore/admin/servers/job_request.h"
+#include "nodecore/admin/servers/lost_cluster.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -27,15 +29,29 @@ QString folderKeyOf(const QString& place)
     return u"folders/"_s + QString::fromLatin1(QUrl::toPercentEncoding(place));
 }
 
+QString defaultBackupFolder(const QString& place, const QString& cluster)
+{
+    static const QRegularExpression unsafe(u"[^\\w-]"_s);
+    return u"%1/ringmaster/backups/%2-%3"_s.arg(
+        QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation),
+        QString(cluster).replace(unsafe, u"_"_s), sha256Of(place.toUtf8()).left(6));
+}
+
 } // namespace
 
 QString backupFolderOf(const QString& place, const QString& cluster)
 {
-    static const QRegularExpression unsafe(u"[^\\w-]"_s);
-    const QString fallback = u"%1/ringmaster/backups/%2-%3"_s.arg(
-        QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation),
-        QString(cluster).replace(unsafe, u"_"_s), sha256Of(place.toUtf8()).left(6));
-    return BackupFolders().value(folderKeyOf(place), fallback).toString();
+    return BackupFolders().value(folderKeyOf(place), defaultBackupFolder(place, cluster)).toString();
+}
+
+QString folderForNextBackup(const QString& folder, const QString& place, const ClusterRecord& record)
+{
+    const QString usual = defaultBackupFolder(place, record.name);
+    if (!folder.startsWith(usual))
+        return folder;
+    const std::optional<ClusterRecord> saved =
+        LostCluster::read({.backupFolder = folder}).value_or(LostCluster()).record;
+    return saved && saved->id != record.id ? usual + u'-' + record.id.left(8) : folder;
 }
 
 void setBackupFolder(const QString& place, const QString& folder)

@@ -42,10 +42,12 @@ void ClusterChip::setFacts(const ClusterFacts& facts, const ClusterMark& mark, c
         update();
     m_name->setText(mark.name.isEmpty() ? tr("no cluster yet") : visibleText(mark.name));
     m_production->setVisible(mark.production);
-    QString numbers =
-        counted(std::ranges::count(facts.nodes, false, &NodeRow::isFormer), tr("node"), tr("nodes"));
-    if (s.replicas > 0)
-        numbers += tr(" · %1 of each key").arg(counted(s.replicas, tr("copy"), tr("copies")));
+    // Until a node has answered, the window knows only some of the nodes.
+    const qsizetype nodes = std::ranges::count(facts.nodes, false, &NodeRow::isFormer);
+    const QString numbers = s.replicas == 0 ? tr("no answer yet")
+                                            : tr("%1 · %2 of each key")
+                                                  .arg(counted(nodes, tr("node"), tr("nodes")),
+                                                       counted(s.replicas, tr("copy"), tr("copies")));
     m_numbers->setText(numbers + QStringLiteral("  ▾"));
     setAccessibleName(tr("Cluster %1, %2. Show all clusters").arg(m_name->text(), numbers));
     setToolTip(

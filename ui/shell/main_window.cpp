@@ -303,8 +303,8 @@ void MainWindow::showStartPage()
         m_start->showStopping(facts.nodes);
     else if (phase == Phase::Failed)
         m_start->showFailed(facts.nodes, m_source.place(), m_source.problem(), facts.snapshot.connected);
-    else if (m_source.isOnServers())
-        m_start->showLoggingIn();
+    else if (const ServerFacts* servers = m_source.serverFacts())
+        m_start->showLoggingIn(*servers);
     else
         m_start->showStarting(facts.nodes, m_source.place(), facts.managesProcesses,
                               facts.managesProcesses ? QString() : m_source.problem());

@@ -2,6 +2,8 @@
 #include "ui/shell/start_page.h"
 
 #include "ui/session/remedy.h"
+#include "ui/session/servers/server_facts.h"
+#include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/nodes/node_delegate.h"
 #include "ui/widgets/nodes/node_list_model.h"
@@ -104,11 +106,20 @@ void StartPage::showStarting(const QList<NodeRow>& nodes, const QString& place, 
     m_clusters->setVisible(!problem.isEmpty());
 }
 
-void StartPage::showLoggingIn()
+void StartPage::showLoggingIn(const ServerFacts& facts)
 {
     showStarting({}, {}, false);
     m_title->setText(tr("Logging in to the servers"));
-    m_words->setText(tr("With your own ssh, its settings and its agent."));
+    QStringList awaited;
+    for (const ServerStatus& server : facts.servers) {
+        if (!server.answers && server.problem.isEmpty())
+            awaited.append(visibleText(server.server));
+    }
+    QString words = tr("With your own ssh, its settings and its agent.");
+    if (!awaited.isEmpty())
+        words +=
+            tr("\nWaiting for %1. A dead server can take half a minute.").arg(listed(awaited, tr("and")));
+    m_words->setText(words);
 }
 
 void StartPage::showFailed(const QList<NodeRow>& nodes, const QString& place, const QString& problem,

@@ -13,6 +13,8 @@ class QPushButton;
 
 namespace ringmaster {
 
+struct ServerFacts;
+
 class NodeListModel;
 class Theme;
 
@@ -25,7 +27,7 @@ public:
     // place: the folder or the address. problem: why a cluster elsewhere does not answer; may be empty.
     void showStarting(const QList<NodeRow>& nodes, const QString& place, bool local,
                       const QString& problem = {});
-    void showLoggingIn(); // of a cluster on servers
+    void showLoggingIn(const ServerFacts& facts);
     // problem: a text for people. anyServing: some nodes serve, so the user may continue with them.
     void showFailed(const QList<NodeRow>& nodes, const QString& place, const QString& problem,
                     bool anyServing);

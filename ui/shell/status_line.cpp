@@ -105,7 +105,9 @@ void StatusLine::addGravest(const QList<Finding>& findings)
     const auto gravest = std::ranges::max_element(findings, {}, &Finding::severity);
     if (gravest == findings.end() || gravest->severity == FindingSeverity::Notice)
         return;
-    if (m_health == Health::Good)
+    if (gravest->code == FindingCode::ClusterLost) // the error of each address adds nothing to this
+        m_sentence = tr("%1. See the page Health.").arg(visibleText(gravest->title));
+    else if (m_health == Health::Good)
         m_sentence += tr(" %1.").arg(visibleText(gravest->title));
     if (m_health != Health::Bad)
         m_health = signOf(gravest->severity);

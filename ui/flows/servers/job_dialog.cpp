@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
+#include "ui/flows/servers/fitted_scroll.h"
 #include "ui/flows/servers/job_form.h"
 #include "ui/flows/servers/job_plan_view.h"
 #include "ui/flows/servers/job_words.h"
@@ -86,6 +87,14 @@ void JobDialog::buildLayout()
     naming->addWidget(
         makeLabel(tr("To continue, type %1:").arg(visibleText(m_setup.nameToType)), u"warning"_s, m_naming));
     naming->addWidget(m_name, 1);
+    auto* content = new QWidget(this);
+    auto* middle = new QVBoxLayout(content);
+    middle->setContentsMargins(0, 0, 0, 0);
+    middle->setSpacing(8);
+    if (m_form != nullptr)
+        middle->addWidget(m_form);
+    middle->addWidget(m_plan);
+    m_middle = new FittedScroll(content, jobDialogWidth, this);
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);
@@ -93,9 +102,7 @@ void JobDialog::buildLayout()
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(explanation);
     layout->addWidget(warning);
-    if (m_form != nullptr)
-        layout->addWidget(m_form);
-    layout->addWidget(m_plan);
+    layout->addWidget(m_middle);
     layout->addWidget(m_naming);
     layout->addSpacing(8);
     layout->addLayout(buildButtons());
@@ -160,6 +167,8 @@ void JobDialog::follow()
 {
     const bool wasWaiting = !m_proceed->isEnabled() && m_naming->isHidden();
     showState();
+    if (!m_run->isBusy())
+        m_middle->showEnd(); // the plan's warnings, or why it has failed
     if (m_run->state() == JobRun::State::Done) {
         m_run->disconnect(this);
         accept();

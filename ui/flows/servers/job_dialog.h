@@ -15,6 +15,7 @@ class QPushButton;
 
 namespace ringmaster {
 
+class FittedScroll;
 class JobForm;
 class JobKeeper;
 class JobPlanView;
@@ -57,6 +58,7 @@ private:
     JobSetup m_setup;
     JobForm* m_form = nullptr; // null if the request is complete
     JobPlanView* m_plan;
+    FittedScroll* m_middle = nullptr; // has the form and the plan
     QWidget* m_naming;
     QLineEdit* m_name;
     QPushButton* m_close;

@@ -189,6 +189,20 @@ void BackupsPage::takeTypedFolder()
     list();
 }
 
+void BackupsPage::leaveFolderOfLostCluster()
+{
+    const ClusterSource& source = m_context.session.source();
+    const ServerFacts* servers = source.serverFacts();
+    const QString next =
+        servers != nullptr ? folderForNextBackup(m_folder, source.place(), servers->record) : m_folder;
+    if (next == m_folder)
+        return;
+    m_context.say(
+        tr("The backups of the lost cluster stay in %1. New ones go to a folder beside it.").arg(m_folder));
+    m_folderField->setText(next);
+    takeTypedFolder();
+}
+
 void BackupsPage::list()
 {
     const auto take = [this, folder = m_folder](const Result<BackupListing>& listing) {
@@ -231,6 +245,7 @@ void BackupsPage::showStatus(const BackupOutcome& outcome)
 void BackupsPage::backUp()
 {
     takeTypedFolder();
+    leaveFolderOfLostCluster();
     begin(Act::Backup, tr("Backing up…"));
     ClusterSource& source = m_context.session.source();
     const ServerFacts* servers = source.serverFacts();
@@ -252,6 +267,7 @@ void BackupsPage::backUp()
 void BackupsPage::fetch()
 {
     takeTypedFolder();
+    leaveFolderOfLostCluster();
     const ClusterSource& source = m_context.session.source();
     const QString server = m_servers->chosenServer();
     const ServerAgent agent =

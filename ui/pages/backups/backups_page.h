@@ -41,6 +41,7 @@ private:
 
     void browse();
     void takeTypedFolder();
+    void leaveFolderOfLostCluster();
     void list();
     void showChosen();
     void showAllowed();

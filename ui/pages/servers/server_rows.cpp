@@ -62,6 +62,10 @@ ServerCell stateCell(const NodeRow& node, const NodeOnServer& on, qint64 uptime)
         if (isDown && on.server != nullptr && !on.server->problem.isEmpty())
             cell = {ServerRow::tr("Unknown"), ServerRow::tr("its server does not answer"), Health::Bad,
                     cell.tip};
+    } else if (isDown && on.process->state == ProcessStatus::State::Missing && on.record != nullptr &&
+               on.record->isRefilled) {
+        cell = {ServerRow::tr("Not installed yet"), ServerRow::tr("its replacement is not finished"),
+                Health::Warning};
     } else if (isDown && !on.process->isAlive()) {
         const bool isMissing = on.process->state == ProcessStatus::State::Missing;
         cell.text = isMissing ? ServerRow::tr("Missing") : ServerRow::tr("Has ended");
@@ -132,7 +136,7 @@ ServerRow rowOfNode(const NodeRow& node, const ServerRowSources& from)
         on.server = on.record != nullptr ? from.servers->server(on.record->server) : nullptr;
         on.process = from.servers->process(node.name);
     }
-    const NodeReport report = from.reports.value(node.name);
+    const NodeVitals report = from.reports.value(node.name);
     const MemberSnapshot* member = from.cluster.member(node.name);
     ServerRow row;
     row.node = node;

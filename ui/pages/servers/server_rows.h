@@ -34,7 +34,7 @@ struct ServerRow {
 };
 
 // What a node says of itself.
-struct NodeReport {
+struct NodeVitals {
     qint64 uptimeSeconds = 0;
     qint64 freeBytes = 0;
     NodeSecurity security = {};
@@ -43,7 +43,7 @@ struct NodeReport {
 struct ServerRowSources {
     const ClusterFacts& cluster;
     const ServerFacts* servers = nullptr; // null unless the cluster is managed on servers
-    QHash<QString, NodeReport> reports = {};
+    QHash<QString, NodeVitals> reports = {};
     QDateTime now = {};
 };
 

@@ -42,7 +42,7 @@ private:
 
     const PageContext m_context;
     MemberPoll<QJsonObject> m_stats;
-    QHash<QString, NodeReport> m_reports;
+    QHash<QString, NodeVitals> m_reports;
     JobStrip* m_strip;
     ServerTable* m_table;
     ServerTools* m_tools;
