@@ -2,6 +2,7 @@
 """The units of each release start this build, and this build manages the cluster that the release has created."""
 
 import json
+import re
 import unittest
 
 from processes import Sandbox
@@ -33,7 +34,9 @@ class ServersTest(StoredTest):
         for field in "settings", "backup":
             self.assertLessEqual(before[field].items(), after[field].items())
         self.assertEqual([node["previous_build"] for node in after["nodes"]], [node["build"] for node in before["nodes"]])
-        self.assertLessEqual(set(units), set(laptop.on_server(f"ls {UNITS}").split()))
+        # The units of the schedule gain a part that names their server.
+        upgraded = re.sub(rb"\.\w+\.backup\.", b".backup.", laptop.on_server(f"ls {UNITS}"))
+        self.assertLessEqual(set(units), set(upgraded.split()))
         self.assertEqual(laptop.ctl("get greeting")[0]["siblings"][0]["value"], "hello")
         laptop.ctl("cluster destroy shop --yes")
         self.assertEqual(laptop.on_server(f"find . -name '*.service' -o -name '*.timer'; ls {FOLDER}"), b"backups\n")

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From the fields of a job to its request and its command, and the questions of ssh.
-#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/servers/local_settings.h"
 #include "ui/flows/changes/plan_job.h"
 #include "ui/flows/servers/job_form.h"
 #include "ui/flows/servers/job_words.h"

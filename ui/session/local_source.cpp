@@ -3,8 +3,8 @@
 
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/fresh_start.h"
-#include "nodecore/admin/launch/local/local_settings.h"
 #include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/admin/servers/local_settings.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/io/os/process_table.h"
 #include "ui/session/free_ports.h"

@@ -14,7 +14,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
-#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/servers/local_settings.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/table/member.h"
 #include "nodecore/engine/storage/version_history.h"

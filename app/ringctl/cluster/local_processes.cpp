@@ -4,8 +4,8 @@
 #include "app/ringctl/cluster/local_options.h"
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/admin/launch/local/local_status.h"
 #include "nodecore/admin/launch/local/node_services.h"
+#include "nodecore/admin/servers/local_status.h"
 #include "nodecore/client/snapshot_builder.h"
 
 #include <QEventLoop>

@@ -10,7 +10,7 @@
 #include "nodecore/admin/health/health_check.h"
 #include "nodecore/admin/health/server_survey.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
-#include "nodecore/admin/launch/local/local_status.h"
+#include "nodecore/admin/servers/local_status.h"
 
 namespace ringmaster::ctl {
 

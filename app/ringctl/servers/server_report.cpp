@@ -25,7 +25,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-struct NodeReport {
+struct NodeLine {
     NodeRecord node;
     ServerStatus server;
     ProcessStatus process;
@@ -35,7 +35,7 @@ struct NodeReport {
 };
 
 // A node may serve although ssh does not reach its server.
-void askWhetherItServes(NodeReport& report, ServerShell& shell, const ClusterRecord& record,
+void askWhetherItServes(NodeLine& report, ServerShell& shell, const ClusterRecord& record,
                         const Result<SharedCredentials>& login)
 {
     const bool isUnknown = report.process.state == ProcessStatus::State::Unknown;
@@ -58,12 +58,12 @@ void askWhetherItServes(NodeReport& report, ServerShell& shell, const ClusterRec
                                report.node.name, withStoreCommands(report.node.name, health.error().message));
 }
 
-QString problemOf(const NodeReport& report)
+QString problemOf(const NodeLine& report)
 {
     return report.process.problem.isEmpty() ? report.trouble : report.process.problem;
 }
 
-QJsonObject nodeReportJson(const NodeReport& report)
+QJsonObject nodeReportJson(const NodeLine& report)
 {
     QJsonObject object{
         {u"name"_s, report.node.name},
@@ -86,20 +86,20 @@ QJsonObject nodeReportJson(const NodeReport& report)
     return object;
 }
 
-std::optional<BackupResult> lastBackupOf(const QList<NodeReport>& reports)
+std::optional<BackupResult> lastBackupOf(const QList<NodeLine>& reports)
 {
     std::optional<BackupResult> last;
-    for (const NodeReport& report : reports) {
+    for (const NodeLine& report : reports) {
         if (report.server.lastBackup && (!last || report.server.lastBackup->ended > last->ended))
             last = report.server.lastBackup;
     }
     return last;
 }
 
-QJsonObject serversJson(const QString& folder, const ClusterRecord& record, const QList<NodeReport>& reports)
+QJsonObject serversJson(const QString& folder, const ClusterRecord& record, const QList<NodeLine>& reports)
 {
     QJsonArray nodes;
-    for (const NodeReport& report : reports)
+    for (const NodeLine& report : reports)
         nodes.append(nodeReportJson(report));
     QJsonObject backup = record.backup ? scheduleJson(*record.backup) : QJsonObject();
     if (const std::optional<BackupResult> last = lastBackupOf(reports))
@@ -114,7 +114,7 @@ QJsonObject serversJson(const QString& folder, const ClusterRecord& record, cons
             {u"unfinished"_s, record.unfinished ? wordOf(record.unfinished->kind) : QJsonValue()}};
 }
 
-QStringList rowOf(const NodeReport& report)
+QStringList rowOf(const NodeLine& report)
 {
     const bool isKnown = report.process.state != ProcessStatus::State::Unknown &&
                          report.process.state != ProcessStatus::State::Missing;
@@ -150,11 +150,11 @@ QString backupsLine(const ClusterRecord& record, const std::optional<BackupResul
                             : u"%1 The last one FAILED at %2: %3"_s.arg(schedule, when, last->message);
 }
 
-void printServers(const ClusterRecord& record, const QList<NodeReport>& reports)
+void printServers(const ClusterRecord& record, const QList<NodeLine>& reports)
 {
     QList<QStringList> rows;
     QStringList lines;
-    for (const NodeReport& report : reports) {
+    for (const NodeLine& report : reports) {
         rows.append(rowOf(report));
         lines << problemOf(report) << report.process.rebootRemedy;
         if (report.server.answers && report.server.freeBytes < leastBytesForNode)
@@ -201,7 +201,7 @@ ExitCode showServers(const Invocation& in)
     const QMap<QString, ServerFindings> found = lookAtServers(*shell, folder, *record);
     for (const ServerFindings& server : found)
         mendLogin(*shell, folder, *record, server);
-    QList<NodeReport> reports;
+    QList<NodeLine> reports;
     for (const NodeRecord& node : record->activeNodes()) {
         const ServerFindings server = found.value(node.server);
         reports.append({.node = node,
@@ -219,7 +219,7 @@ ExitCode showServers(const Invocation& in)
         printJson(serversJson(folder, *record, reports));
     else
         printServers(*record, reports);
-    return std::ranges::all_of(reports, &NodeReport::serves) ? ExitCode::Ok : ExitCode::Failed;
+    return std::ranges::all_of(reports, &NodeLine::serves) ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/local_cluster.h"
-#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/servers/local_settings.h"
 #include "nodecore/engine/ring/replication.h"
 #include "ui/flows/clusters/known_cluster.h"
 

@@ -4,8 +4,6 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/fresh_start.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
-#include "nodecore/admin/launch/local/local_settings.h"
-#include "nodecore/admin/launch/local/local_status.h"
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/rolling/rolling_restart.h"
@@ -13,6 +11,8 @@
 #include "nodecore/admin/servers/jobs/rejoin_job.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/rolling_steps.h"
+#include "nodecore/admin/servers/local_settings.h"
+#include "nodecore/admin/servers/local_status.h"
 #include "nodecore/admin/servers/store_remedies.h"
 #include "nodecore/io/os/process_table.h"
 
@@ -114,7 +114,7 @@ Result<void> planLocalConfiguration(Job& job, LocalCluster& cluster, const Clust
     const auto members = cluster.anyRunning()
                              ? membersAt(job, cluster.urls()).value_or(ClusterSnapshot()).members
                              : MemberList();
-    SettingsChange change{
+    OptionsChange change{
         .forward = {.members = cluster.urls(), .turns = {}},
         .back = {.members = cluster.urls(), .turns = {}},
         .isKept = settingsOf(present) == settingsOf(wanted),
@@ -129,7 +129,7 @@ Result<void> planLocalConfiguration(Job& job, LocalCluster& cluster, const Clust
         change.forward.turns.append(localTurn(cluster, index, wanted, job.request));
         change.back.turns.append(localTurn(cluster, index, present, job.request));
     }
-    return planSettingsChange(job, change);
+    return planOptionsChange(job, change);
 }
 
 Result<void> stopLocalNodes(const QList<NodeProcess*>& nodes)

@@ -198,13 +198,13 @@ Result<void> planConfiguration(ManagedCluster& cluster)
         cluster.record.unfinished.reset();
         return cluster.save();
     };
-    return planSettingsChange(cluster.job,
-                              {.forward = rolloutOnServers(cluster, targets, settingsText(request)),
-                               .back = rolloutOnServers(cluster, present),
-                               .isKept = settings == cluster.record.settings,
-                               .check = check,
-                               .keep = keep,
-                               .forget = forget});
+    return planOptionsChange(cluster.job,
+                             {.forward = rolloutOnServers(cluster, targets, settingsText(request)),
+                              .back = rolloutOnServers(cluster, present),
+                              .isKept = settings == cluster.record.settings,
+                              .check = check,
+                              .keep = keep,
+                              .forget = forget});
 }
 
 Result<void> planUpgrade(ManagedCluster& cluster)

@@ -142,7 +142,7 @@ Result<void> restartAtOnce(const Step& step, const NodeTurn& turn)
     });
 }
 
-Result<void> planSettingsChange(Job& job, const SettingsChange& change)
+Result<void> planOptionsChange(Job& job, const OptionsChange& change)
 {
     if (!needsRolling(change.forward) && change.isKept)
         return {};

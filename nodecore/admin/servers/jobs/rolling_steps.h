@@ -42,7 +42,7 @@ void addRestarts(Job& job, Rollout rollout, const RestartRecovery& recover);
 // For a node that has not returned: the cluster already does without it.
 [[nodiscard]] Result<void> restartAtOnce(const Step& step, const NodeTurn& turn);
 
-struct SettingsChange {
+struct OptionsChange {
     Rollout forward;
     Rollout back;                        // to the present settings
     bool isKept = false;                 // the cluster has the new settings for further nodes
@@ -51,7 +51,7 @@ struct SettingsChange {
     std::function<Result<void>()> forget; // the job, after it was taken back
 };
 // Plans the job Configure. If a node does not return, all nodes get their previous settings again.
-[[nodiscard]] Result<void> planSettingsChange(Job& job, const SettingsChange& change);
+[[nodiscard]] Result<void> planOptionsChange(Job& job, const OptionsChange& change);
 
 // "cache-mb = 128, history as by default"
 QString settingsText(const JobRequest& request);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/launch/local/local_status.h"
+#include "nodecore/admin/servers/local_status.h"
 
 #include "nodecore/admin/launch/local/new_nodes.h"
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/launch/local/local_settings.h"
+#include "nodecore/admin/servers/local_settings.h"
 
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/launch/local/node_services.h"
