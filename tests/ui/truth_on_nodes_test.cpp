@@ -453,11 +453,13 @@ void TruthOnNodesTest::checkRequests(const ClusterSide& side, const ClusterFacts
     const bool hasCopy = std::ranges::any_of(primariesOf(facts, key), [&](int member) {
         return side.members.contains(facts.snapshot.members.at(member).name);
     });
+    const bool isRight = read && read->siblings.value(0).value == "old";
+    // A member that was a primary before a join may not have dropped its copy yet.
+    const bool mayHaveOldCopy = m_ledger.nodes.size() > firstNodes && claim.unreadableSlots < slotCount;
     if (claim.unreadableSlots == 0 || (isExact && hasCopy && claim.unreadableSlots < slotCount))
-        QVERIFY2(read && read->siblings.value(0).value == "old",
-                 qPrintable(claim.sentence + u' ' + (read ? QString() : read.error().message)));
+        QVERIFY2(isRight, qPrintable(claim.sentence + u' ' + (read ? QString() : read.error().message)));
     else if (isExact)
-        QVERIFY2(!read, qPrintable(claim.sentence));
+        QVERIFY2(!read || (isRight && mayHaveOldCopy), qPrintable(claim.sentence));
     ++m_checked[read ? u"reads that succeed"_s : u"reads that fail"_s];
 }
 

@@ -101,11 +101,14 @@ class AlertsTest(OnServers):
     def backup_timer(self, verb):
         self.as_op("db2", 'XDG_RUNTIME_DIR=/run/user/1000 systemctl --user "$1" "$(basename .config/systemd/user/*.timer)"', verb)
 
+    def last_backup(self):
+        return int(self.as_op("db2", f"readlink {FOLDER}/backup/verified || echo 0").split()[-1])
+
     def three_mishaps_begin(self):
         """The first node dies, so another one sends. That one has the full disk, and restarts on it."""
-        self.wait_for("a backup is made", lambda: bool(self.as_op("db2", f"readlink {FOLDER}/backup/verified || true")))
+        self.wait_for("a backup is made", lambda: self.last_backup() > 0)
         self.backup_timer("stop")
-        backed_up = int(self.as_op("db2", f"readlink {FOLDER}/backup/verified").split()[-1])
+        backed_up = self.last_backup()
         self.hosts.power_off("db1")
         died = time.time()
         used = int(self.hosts.shell("db2", "df -m --output=used /").split()[-1])
@@ -123,13 +126,14 @@ class AlertsTest(OnServers):
         self.backup_timer("start")
         self.hosts.power_on("db1")
         returned = time.time()
-        self.wait_for("a backup is made", lambda: int(self.as_op("db2", f"readlink {FOLDER}/backup/verified").split()[-1]) > freed)
+        self.wait_for("a backup is made", lambda: self.last_backup() > freed)
         backed_up = time.time()
         for protocol in "tcp", "udp":
             self.hosts.block(protocol, PEER_PORT, to="db4")
             self.hosts.block(protocol, PEER_PORT, source="db4")
         self.await_pages("firing", {("split", "db4"): time.time()})
-        self.await_pages("resolved", {("server_down", "db1"): returned, ("disk_full", "db2"): freed, ("backup_old", ""): backed_up})
+        self.await_pages("resolved", {("server_down", "db1"): returned, ("disk_full", "db2"): freed,
+                                      ("backup_old", ""): backed_up})
 
     def the_split_ends(self):
         self.hosts.unblock()

@@ -101,8 +101,9 @@ class Shop:
         pki, seconds = self.folder / "pki", 12
 
         def shortened(certificate):
-            signed = subprocess.run(["faketime", "-f", f"-{86400 - seconds}", "openssl", "x509", "-days", "1", "-CA", pki / "ca.crt",
-                                     "-CAkey", pki / "ca.key"], input=certificate, text=True, capture_output=True)
+            signed = subprocess.run(["faketime", "-f", f"-{86400 - seconds}", "openssl", "x509", "-days", "1",
+                                     "-CA", pki / "ca.crt", "-CAkey", pki / "ca.key"],
+                                    input=certificate, text=True, capture_output=True)
             return signed.stdout if signed.returncode == 0 else certificate  # an interrupted job may have changed the key
 
         record = json.loads((self.folder / "cluster.json").read_text())

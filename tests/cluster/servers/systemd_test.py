@@ -20,8 +20,8 @@ class SystemdTest(OnServers):
             self.create_in_an_odd_folder, self.the_status_says_which_nodes_stay_down, self.nodes_return_after_a_crash,
             self.nodes_return_after_a_reboot, self.other_nodes_stay_down_and_say_why, self.lingering_is_used_once_it_is_allowed,
             self.a_killed_node_stays_down_after_a_reboot, self.a_node_that_cannot_start_says_why,
-            self.the_timer_has_made_a_backup, self.a_lost_timer_is_named_and_set_again, self.a_bad_boot_loses_neither_node_nor_backup,
-            self.a_second_job_is_refused, self.destroy_removes_the_units)
+            self.the_timer_has_made_a_backup, self.a_lost_timer_is_named_and_set_again,
+            self.a_bad_boot_loses_neither_node_nor_backup, self.a_second_job_is_refused, self.destroy_removes_the_units)
 
     def await_the_laptop_is_off(self):
         self.wait_for("nothing runs on the laptop", self.hosts.laptop_processes, [])
@@ -109,8 +109,8 @@ class SystemdTest(OnServers):
     def a_bad_boot_loses_neither_node_nor_backup(self):
         """The power fails in a restart, the backup falls due meanwhile, and the disk is mounted late."""
         self.job("schedule", "--when", time.strftime("%H:%M", time.gmtime(time.time() - 7200)))
-        self.as_op("db1", 'touch -c -d "2 days ago" .local/share/systemd/timers/stamp-*; ln -s restarting "$1/n1/down"; mv "$1" disk',
-                   FOLDER)
+        self.as_op("db1", 'touch -c -d "2 days ago" .local/share/systemd/timers/stamp-*')
+        self.as_op("db1", 'ln -s restarting "$1/n1/down"; mv "$1" disk', FOLDER)
         self.hosts.reboot("db1")
         self.hosts.shell("db1", "systemctl start user@1000")
         before = self.as_op("db1", "readlink disk/backup/verified")
