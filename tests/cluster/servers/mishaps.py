@@ -7,12 +7,30 @@ import shutil
 import signal
 import subprocess
 import time
+from datetime import datetime, timezone
 
+from cryptography import x509
+from cryptography.exceptions import InvalidSignature
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric.ec import ECDSA
 from on_servers import CACHE, COMMAND_SECONDS, PROGRAMS
 
 SERVERS = ["db1", "db2", "db3", "db4"]
 FOLDER = "ringmaster/shop"
 SYSTEMCTL = "XDG_RUNTIME_DIR=/run/user/$(id -u) systemctl --user"
+
+
+def signed_again(certificate, key_file, end):
+    """Leaves a certificate of another authority as it is: an interrupted job may have changed the key."""
+    old = x509.load_pem_x509_certificate(certificate.encode())
+    key = serialization.load_pem_private_key(key_file.read_bytes(), None)
+    try:
+        key.public_key().verify(old.signature, old.tbs_certificate_bytes, ECDSA(old.signature_hash_algorithm))
+    except InvalidSignature:
+        return certificate
+    new = x509.CertificateBuilder(old.issuer, old.subject, old.public_key(), old.serial_number, old.not_valid_before,
+                                  datetime.fromtimestamp(end, timezone.utc), list(old.extensions))
+    return new.sign(key, hashes.SHA256()).public_bytes(serialization.Encoding.PEM).decode()
 
 
 class Shop:
@@ -98,13 +116,10 @@ class Shop:
 
     def expired(self, _):
         """The authority signs each certificate again, with a few seconds left."""
-        pki, seconds = self.folder / "pki", 12
+        pki, end = self.folder / "pki", int(time.time()) + 12
 
         def shortened(certificate):
-            signed = subprocess.run(["faketime", "-f", f"-{86400 - seconds}", "openssl", "x509", "-days", "1",
-                                     "-CA", pki / "ca.crt", "-CAkey", pki / "ca.key"],
-                                    input=certificate, text=True, capture_output=True)
-            return signed.stdout if signed.returncode == 0 else certificate  # an interrupted job may have changed the key
+            return signed_again(certificate, pki / "ca.key", end)
 
         record = json.loads((self.folder / "cluster.json").read_text())
         installed = self.installed()
@@ -121,7 +136,7 @@ class Shop:
                 node["certificate"] = certificates.get(node["name"], node["certificate"])
             self.as_op(name, f'printf %s "$1" >{FOLDER}/cluster.json', json.dumps(copy))
         (pki / "root.crt").write_text(shortened((pki / "root.crt").read_text()))
-        time.sleep(seconds)
+        time.sleep(max(0, end + 1 - time.time()))
 
     def lost(self, _):
         """The laptop is lost, and with it the authority."""

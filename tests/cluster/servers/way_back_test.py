@@ -93,6 +93,7 @@ class BadDay:
 
     def check(self):
         shop = self.shop
+        assert self.steps or set(self.mishaps) <= {"stale", "interrupted"}, "the mishaps have done no harm"
         status = json.loads(shop.ringctl("cluster", "status", "--json"))
         assert status["backup"]["last"]["verified"] and status["backup"]["when"] and not status["unfinished"], status
         timers = [shop.as_op(server, "ls .config/systemd/user/timers.target.wants 2>/dev/null || true")
