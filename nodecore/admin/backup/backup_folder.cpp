@@ -259,10 +259,12 @@ Result<void> BackupFolder::write(const QString& name, const QByteArray& bytes)
     const auto failed = [&](const QString& why) {
         return failure(ErrorCode::Unavailable, u"\"%1\" cannot be written: %2."_s.arg(target, why));
     };
-    if (!file.open() || file.write(bytes) != bytes.size() || !file.flush())
+    if (!file.open())
         return failed(file.errorString());
-    if (::fsync(file.handle()) != 0 || std::rename(QFile::encodeName(file.fileName()).constData(),
-                                                   QFile::encodeName(target).constData()) != 0)
+    // After a partial write, Qt has no error string.
+    if (file.write(bytes) != bytes.size() || !file.flush() || ::fsync(file.handle()) != 0 ||
+        std::rename(QFile::encodeName(file.fileName()).constData(), QFile::encodeName(target).constData()) !=
+            0)
         return failed(qt_error_string(errno));
     file.setAutoRemove(false);
     return {};

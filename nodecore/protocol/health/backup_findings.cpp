@@ -91,6 +91,19 @@ std::optional<Finding> stillOverdue(const Evidence& evidence)
                    .remedy = {.action = RemedyAction::BackUp}};
 }
 
+// A job that was given up, or ended by another, may have left them in the schedule.
+QStringList departedBackupServers(const Evidence& evidence, const ServerReport& known)
+{
+    const bool areAllPlaced = std::ranges::all_of(
+        evidence.members, [&evidence](const QString& member) { return evidence.servers.contains(member); });
+    if (evidence.isJobRunning || !areAllPlaced)
+        return {};
+    const QStringList places = evidence.placesOf(evidence.members);
+    QStringList servers = known.backupServers;
+    servers.removeIf([&places](const QString& server) { return places.contains(server); });
+    return servers;
+}
+
 } // namespace
 
 QStringList unheardBackupServers(const Evidence& evidence)
@@ -121,6 +134,15 @@ QList<Finding> backupFindings(const Evidence& evidence)
                                         u"%1 have lost their timers for backups"_s),
                          .effect = u"No backup is made there. "_s + age,
                          .remedy = {.action = RemedyAction::Start}});
+    if (const QStringList servers = departedBackupServers(evidence, *evidence.view->server);
+        !servers.isEmpty())
+        findings.append(
+            {.code = FindingCode::TimerLost,
+             .subjects = servers,
+             .title = about(servers, u"%1 has left the cluster, and no server makes its backups"_s,
+                            u"%1 have left the cluster, and no server makes their backups"_s),
+             .effect = age,
+             .remedy = {.action = RemedyAction::Start}});
     if (const QStringList servers = evidence.placesOf(state.failedBackups); !servers.isEmpty())
         findings.append({.code = FindingCode::BackupFailed,
                          .subjects = servers,

@@ -135,6 +135,18 @@ private Q_SLOTS:
         QVERIFY(hasTimer(u"db2"_s));
     }
 
+    void aStartPassesOnTheDutyOfAFormerServer()
+    {
+        ClusterRecord record = m_cluster.record();
+        record.backup = BackupSchedule{.servers = {u"db2"_s, u"db1"_s}};
+        record.sharedRevision = ++record.revision;
+        QVERIFY(record.write(m_cluster.folder()));
+        VERIFY_DONE(m_cluster.run({.kind = JobKind::Start}));
+        QCOMPARE(m_cluster.record().backup.value_or(BackupSchedule()).servers,
+                 QStringList({u"db2"_s, u"db3"_s}));
+        QVERIFY(hasTimer(u"db3"_s));
+    }
+
 private:
     QString schedule(const ScheduleChange& change)
     {

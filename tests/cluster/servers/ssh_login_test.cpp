@@ -39,7 +39,7 @@ QStringList processesWith(const QString& text)
 
 #define VERIFY_HAS(text, part)                                                                               \
     do {                                                                                                     \
-        const QString whole = (text);                                                                        \
+        const QString& whole = (text);                                                                       \
         QVERIFY2(whole.contains(QLatin1String(part)), qPrintable(whole));                                    \
     } while (false)
 

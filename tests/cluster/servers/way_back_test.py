@@ -96,9 +96,9 @@ class BadDay:
         assert self.steps or set(self.mishaps) <= {"stale", "interrupted"}, "the mishaps have done no harm"
         status = json.loads(shop.ringctl("cluster", "status", "--json"))
         assert status["backup"]["last"]["verified"] and status["backup"]["when"] and not status["unfinished"], status
-        timers = [shop.as_op(server, "ls .config/systemd/user/timers.target.wants 2>/dev/null || true")
-                  for server in {node["server"] for node in status["nodes"]}]
-        assert any(timers), "no server has a timer"
+        with_timer = {server for server in {node["server"] for node in status["nodes"]}
+                      if shop.as_op(server, "ls .config/systemd/user/timers.target.wants 2>/dev/null || true")}
+        assert with_timer == set(status["backup"]["servers"]), f"{with_timer} have a timer: {status['backup']}"
         shop.ringctl("export", shop.home / "left.jsonl")
         left = {row["key"]: row.get("value") for row in map(json.loads, (shop.home / "left.jsonl").read_text().splitlines())
                 if "key" in row}

@@ -218,6 +218,14 @@ private Q_SLOTS:
                  u"warning timer_lost:db1 start; warning backup_failed:db1 back_up"_s);
     }
 
+    void aScheduleThatNamesAFormerServerIsAFinding()
+    {
+        Shop shop;
+        for (int number = 1; number <= shop.snapshot.reports.size(); ++number)
+            shop.serverOf(number).backupServers.append(u"db9"_s);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning timer_lost:db9 start"_s);
+    }
+
     void backupsAreNotCalledGoodWhileTheirServerIsAway()
     {
         Shop shop;

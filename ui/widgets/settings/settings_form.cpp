@@ -11,6 +11,7 @@
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QScrollArea>
+#include <QWheelEvent>
 
 #include <algorithm>
 
@@ -31,7 +32,7 @@ public:
     using QComboBox::QComboBox;
 
 protected:
-    void wheelEvent(QWheelEvent* event) override { QWidget::wheelEvent(event); }
+    void wheelEvent(QWheelEvent* event) override { event->ignore(); }
 };
 
 // A managed cluster takes a port where ringnode takes an address.

@@ -136,25 +136,35 @@ Result<void> extendSchedule(ManagedCluster& cluster, BackupSchedule schedule, co
     });
 }
 
-Result<void> moveSchedule(ManagedCluster& cluster, const NodeRecord& retiring)
+// The servers of the schedule on which no member stays.
+QStringList vacatedServers(const ClusterRecord& record, const QString& retiring)
 {
-    BackupSchedule schedule = cluster.record.backup.value_or(BackupSchedule());
-    const QList<NodeRecord> there = cluster.record.nodesOn(retiring.server);
-    const bool staysInCluster = std::ranges::any_of(there, [&](const NodeRecord& node) {
-        return node.name != retiring.name && node.phase == NodeRecord::Phase::Member;
+    QStringList servers = record.backup.value_or(BackupSchedule()).servers;
+    servers.removeIf([&](const QString& server) {
+        return std::ranges::any_of(record.nodesOn(server), [&retiring](const NodeRecord& node) {
+            return node.name != retiring && (node.phase == NodeRecord::Phase::Member || node.isRefilled);
+        });
     });
-    if (staysInCluster || !schedule.servers.contains(retiring.server))
+    return servers;
+}
+
+Result<void> moveSchedule(ManagedCluster& cluster, const QString& retiring)
+{
+    const QStringList vacated = vacatedServers(cluster.record, retiring);
+    if (vacated.isEmpty())
         return {};
+    BackupSchedule schedule = cluster.record.backup.value_or(BackupSchedule());
     QStringList candidates = cluster.record.servers();
     for (const NodeRecord& node : cluster.record.activeNodes()) {
-        if (node.replaces == retiring.name)
+        if (!retiring.isEmpty() && node.replaces == retiring)
             candidates.prepend(node.server);
     }
+    candidates.removeDuplicates();
     candidates.removeIf([&](const QString& server) { return schedule.servers.contains(server); });
-    schedule.servers.removeAll(retiring.server);
-    return serversWithTimers(cluster, candidates, 1).and_then([&](const QStringList& successor) {
-        return extendSchedule(cluster, schedule, successor);
-    });
+    schedule.servers.removeIf([&vacated](const QString& server) { return vacated.contains(server); });
+    return serversWithTimers(cluster, candidates, vacated.size())
+        .and_then(
+            [&](const QStringList& successors) { return extendSchedule(cluster, schedule, successors); });
 }
 
 } // namespace
@@ -228,11 +238,17 @@ Result<void> planBackup(ManagedCluster& cluster)
     return {};
 }
 
-void addMoveOfSchedule(ManagedCluster& cluster, const NodeRecord& retiring)
+void addMoveOfSchedule(ManagedCluster& cluster, const QString& retiring)
 {
-    if (!BackupDuty(cluster.record, retiring.server).needsTimer())
+    QStringList leaving = vacatedServers(cluster.record, retiring);
+    // The job may retire the server's other nodes first.
+    if (const NodeRecord* node = cluster.record.node(retiring);
+        node != nullptr && BackupDuty(cluster.record, node->server).needsTimer())
+        leaving.append(node->server);
+    leaving.removeDuplicates();
+    if (leaving.isEmpty())
         return;
-    cluster.job.addNote(u"The backups on %1 stay there."_s.arg(retiring.server));
+    cluster.job.addNote(u"The backups on %1 stay there."_s.arg(leaving.join(u", "_s)));
     cluster.job.add({{},
                      u"Keep the schedule of backups on servers of the cluster"_s,
                      [&cluster, retiring](const Step&) { return moveSchedule(cluster, retiring); }});

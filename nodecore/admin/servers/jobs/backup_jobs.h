@@ -10,8 +10,9 @@ namespace ringmaster {
 [[nodiscard]] Result<void> planSchedule(ManagedCluster& cluster);
 [[nodiscard]] Result<void> planBackup(ManagedCluster& cluster);
 
-// If the server of this node makes backups, adds a step that passes the duty on with the server's last node.
-void addMoveOfSchedule(ManagedCluster& cluster, const NodeRecord& retiring);
+// Adds a step that passes on the duty of each server of the schedule that has no member left, also after an
+// earlier job, or will have none without the node `retiring`.
+void addMoveOfSchedule(ManagedCluster& cluster, const QString& retiring = {});
 // Gives the schedule to as many servers as it names, where they can have a timer, and begins their first
 // backups. For a step after the installation of the servers.
 [[nodiscard]] Result<void> resumeSchedule(ManagedCluster& cluster, BackupSchedule schedule);

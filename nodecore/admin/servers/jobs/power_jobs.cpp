@@ -137,6 +137,8 @@ Result<void> planStart(ManagedCluster& cluster)
             {{},
              u"Note the nodes that have joined meanwhile"_s,
              [&cluster, nodes = tasks.toAdmit](const Step&) { return admitJoinedNodes(cluster, nodes); }});
+    if (!cluster.record.unfinished)
+        addMoveOfSchedule(cluster);
     job.addTogether(tasks.impossible); // last, so that all else is done
     return {};
 }

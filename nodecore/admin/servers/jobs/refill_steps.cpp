@@ -11,7 +11,6 @@
 #include "nodecore/protocol/words/store_words.h"
 
 #include <QDeadlineTimer>
-#include <QSet>
 
 namespace ringmaster {
 
@@ -113,12 +112,7 @@ Result<void> addRefill(ManagedCluster& cluster, const ClusterSnapshot& ring,
     addInstallation(cluster, *newcomers,
                     [&] { addClearingOfFormerPlaces(cluster, formerPlaces, NodeData::Keep); });
     addStartsOfRefilled(cluster, newcomers->nodes);
-    QSet<QString> vacated;
-    for (const NodeRecord& place : std::as_const(formerPlaces)) {
-        if (cluster.record.nodesOn(place.server).isEmpty() && !vacated.contains(place.server))
-            addMoveOfSchedule(cluster, place);
-        vacated.insert(place.server);
-    }
+    addMoveOfSchedule(cluster);
     addWaitForRefill(cluster, newcomers->nodes);
     if (const QString shared = problemOfSharedServers(cluster.record.activeNodes(), ring.replicas);
         !shared.isEmpty())

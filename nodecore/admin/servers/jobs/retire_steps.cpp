@@ -191,7 +191,7 @@ void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
     if (node.phase == NodeRecord::Phase::Retired)
         return;
     Job& job = cluster.job;
-    addMoveOfSchedule(cluster, node);
+    addMoveOfSchedule(cluster, name);
     // Before the revocation, because the record's servers are those of the nodes that are not retired: a job
     // that is continued would not look at this one again.
     if (cluster.holdsCluster(node.server) && !cluster.found.value(node.server).unwritable.isEmpty()) {

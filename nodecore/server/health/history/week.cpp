@@ -70,10 +70,11 @@ QList<Episode> Week::observe(const QList<Finding>& findings, const QDateTime& no
             changed.append(seen);
             continue;
         }
-        const Episode before = *known;
-        known->join(seen);
-        if (differsInKind(before, *known))
-            changed.append(*known);
+        Episode joined = *known;
+        joined.join(seen);
+        if (differsInKind(*known, joined))
+            changed.append(joined);
+        *known = std::move(joined);
     }
     for (qsizetype i = 0; i < episodes.size(); ++i) {
         if (!episodes.at(i).isOpen || holds.at(i))
