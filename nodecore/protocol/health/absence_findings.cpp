@@ -19,6 +19,7 @@ private:
     QStringList take(const std::function<bool(const ManagedNode&)>& condition);
     QStringList take(State state);
     void add(const QStringList& nodes, Finding finding);
+    void noteLoss(const QStringList& nodes);
     Remedy withLoss(Remedy remedy) const;
 
     bool explainTotalLoss();
@@ -43,10 +44,17 @@ Absences::Absences(const Evidence& evidence)
         if (!mayRun || !evidence.isUp(member))
             m_unexplained.append(member);
     }
-    m_lost = evidence.placesOf(evidence.membersWhere([this](const ManagedNode& node) {
+    noteLoss(evidence.membersWhere([this](const ManagedNode& node) {
         const bool isGone = node.state == State::Unknown || node.state == State::Missing;
         return m_unexplained.contains(node.name) && (isGone || node.state == State::Damaged);
     }));
+}
+
+// A node that is being refilled has lost its data already.
+void Absences::noteLoss(const QStringList& nodes)
+{
+    m_lost = m_evidence.placesOf(
+        nodes + m_evidence.reporting([](const NodeReport& report) { return report.isRefilling; }));
 }
 
 QStringList Absences::take(const std::function<bool(const ManagedNode&)>& condition)
@@ -163,7 +171,7 @@ void Absences::explainWithoutManager()
     }
     m_unexplained.removeIf([this](const QString& node) { return m_evidence.managed(node) == nullptr; });
     const QStringList servers = m_evidence.placesOf(withServer);
-    m_lost = servers;
+    noteLoss(withServer);
     add(withServer,
         {.code = FindingCode::ServerDown,
          .title = about(servers, u"%1 does not answer"_s, u"%1 do not answer"_s),

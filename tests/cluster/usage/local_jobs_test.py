@@ -65,6 +65,14 @@ class LocalJobs(Usage):
         self.assertIn("nothing was set aside", self.said(0, "cluster", "start", "n2", "--rejoin", "--yes", "--dir", folder))
         self.said(0, "cluster", "status", "--dir", folder)
 
+    def test_a_plan_names_the_writes_that_it_may_give_up(self):
+        folder = self.start("shop")
+        plan = ["cluster", "start", "n1", "--rejoin", "--dry-run", "--dir", folder]
+        self.assertNotIn("may be lost", self.said(0, *plan))
+        for node in "n1", "n2":
+            self.said(0, "cluster", "stop", node, "--dir", folder)
+        self.assertIn("may be lost unless the data of n2 returns", self.said(0, *plan))
+
     def test_an_option_is_checked_applied_and_taken_back(self):
         folder = self.start("shop", "--set", "cache-mb=16", "--history", 2)
         configure = ["cluster", "configure", "--yes", "--dir", folder]

@@ -218,6 +218,16 @@ private Q_SLOTS:
                  u"warning timer_lost:db1 start; warning backup_failed:db1 back_up"_s);
     }
 
+    void aNodeThatIsBeingRefilledCountsAsLost()
+    {
+        Shop shop;
+        shop.lose(2, State::Damaged);
+        QCOMPARE(listOf(shop.ofManager()), u"warning store_damaged:db2 rejoin"_s);
+        shop.report(5).isRefilling = true;
+        QVERIFY(shop.ofManager().findings.first().remedy.losesData);
+        QVERIFY(shop.ofNodes().findings.first().remedy.losesData);
+    }
+
     void aScheduleThatNamesAFormerServerIsAFinding()
     {
         Shop shop;

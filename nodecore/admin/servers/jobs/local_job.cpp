@@ -8,6 +8,7 @@
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/rolling/rolling_restart.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
+#include "nodecore/admin/servers/jobs/loss_risk.h"
 #include "nodecore/admin/servers/jobs/rejoin_job.h"
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/rolling_steps.h"
@@ -160,6 +161,8 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
     return membersAt(job, others)
         .and_then([&](const ClusterSnapshot& members) {
             const std::optional<ChangeRequest> change = departureOf(members, name);
+            if (change && change->kind == ChangeWish::Kind::Remove)
+                noteRiskOfLoss(job, members, {name});
             return change ? addDeparture(job, others, *change) : Result<void>();
         })
         .map([&] {
@@ -194,8 +197,11 @@ Result<void> planLocalRejoin(Job& job, const LocalCluster& cluster)
     const bool anotherRuns = std::ranges::any_of(cluster.nodes(), [&names](const NodeProcess* node) {
         return node->pid() != 0 && !names.contains(node->spec().name);
     });
-    if (job.request.storeRemedy == StoreRemedy::Rejoin && !anotherRuns)
-        return nobodyCouldRefill(names);
+    if (job.request.storeRemedy == StoreRemedy::Rejoin) {
+        if (!anotherRuns)
+            return nobodyCouldRefill(names);
+        noteRiskOfLoss(job, membersAt(job, cluster.urls()).value_or(ClusterSnapshot()), names);
+    }
     addRejoins(job, nodes);
     return {};
 }

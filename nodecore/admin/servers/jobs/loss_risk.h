@@ -9,7 +9,9 @@ namespace ringmaster {
 // Returns W. ring: as a node has told it; empty if none answers.
 int writeQuorumOf(const ClusterRecord& record, const ClusterSnapshot& ring);
 // Adds a note if a write may be only on the nodes whose stores are given up, or on them and on nodes that are
-// down.
+// down or being refilled.
 void noteRiskOfLoss(ManagedCluster& cluster, const ClusterSnapshot& ring, const QStringList& givenUp);
+// For a local cluster, of which the ring tells everything.
+void noteRiskOfLoss(Job& job, const ClusterSnapshot& ring, const QStringList& givenUp);
 
 } // namespace ringmaster
