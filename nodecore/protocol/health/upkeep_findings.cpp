@@ -16,6 +16,13 @@ bool isInstalled(const ManagedNode& node)
     return node.state != ManagedNode::State::Unknown && node.state != ManagedNode::State::Missing;
 }
 
+// A job changes nothing on a server that is away or full. What waits there is no finding until that is
+// mended.
+bool isChangeable(const ManagedNode& node)
+{
+    return isInstalled(node) && !node.isServerFull;
+}
+
 std::optional<Finding> certificateFinding(const Evidence& evidence)
 {
     const HealthSnapshot& snapshot = evidence.snapshot;
@@ -23,9 +30,8 @@ std::optional<Finding> certificateFinding(const Evidence& evidence)
     for (const QString& member : evidence.members) {
         const NodeReport* report = evidence.reportOf(member);
         const ManagedNode* node = evidence.managed(member);
-        // A renewal cannot reach a server that is away, so its certificate is no finding of its own.
         const QDateTime expires = node != nullptr
-                                      ? (isInstalled(*node) ? node->certificateExpires : QDateTime())
+                                      ? (isChangeable(*node) ? node->certificateExpires : QDateTime())
                                   : report != nullptr ? report->certificateExpires
                                                       : QDateTime();
         if (expires.isValid() && (!first.isValid() || expires < first))
@@ -111,9 +117,8 @@ QList<Finding> serverUpkeepFindings(const Evidence& evidence)
 {
     QList<Finding> findings;
     const auto serversWhere = [&evidence](const std::function<bool(const ManagedNode&)>& condition) {
-        return evidence.placesOf(evidence.membersWhere([&](const ManagedNode& node) {
-            return isInstalled(node) && !node.isServerFull && condition(node);
-        }));
+        return evidence.placesOf(evidence.membersWhere(
+            [&](const ManagedNode& node) { return isChangeable(node) && condition(node); }));
     };
     if (const QStringList moved = serversWhere(&ManagedNode::hasLostAddress); !moved.isEmpty())
         findings.append({.code = FindingCode::AddressChanged,

@@ -63,6 +63,8 @@ private Q_SLOTS:
         VERIFY_SAYS(m_cluster.run({.kind = JobKind::BackUp}), u"its hand-over has failed: cp: "_s);
         const ServerStatus failed = statusOn(u"db2"_s);
         QVERIFY(failed.lastGoodBackup.isValid() && failed.lastCopy && !failed.lastCopy->isVerified);
+        QTRY_VERIFY_WITH_TIMEOUT(ringctlOn(m_cluster, {u"health"_s}).text.contains(u"cp: "_s),
+                                 ServerCluster::waitMs);
         const QDir safe(m_cluster.shell->homeOf(u"safe"_s));
         VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
         QVERIFY(statusOn(u"db2"_s).lastCopy.value_or(BackupResult()).isVerified);

@@ -166,6 +166,14 @@ private Q_SLOTS:
                                            "certificate_expired: renew; warning server_down:db3 replace"_s);
     }
 
+    void aFullServerComesBeforeItsExpiredCertificate()
+    {
+        Shop shop;
+        shop.node(3).certificateExpires = shop.snapshot.now.addDays(-1);
+        shop.node(3).isServerFull = true;
+        QCOMPARE(listOf(shop.ofManager()), u"warning disk_full:db3 replace"_s);
+    }
+
     void aSecondLaptopNeedsNoNewAuthorityWhileAllIsWell()
     {
         Shop shop;
