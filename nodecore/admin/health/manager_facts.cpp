@@ -52,10 +52,10 @@ ManagedNode managedNodeOf(const NodeRecord& node, const ServerStatus& server, co
     managed.isServerFull = server.freeBytes < fullDiskFreeBytes;
     managed.hasLostAddress = hasLostAddress(node, server);
     managed.certificateExpires = certificatesIn(process->certificate.toUtf8()).value(0).expires;
-    const bool isForeign = stateOfCertificate(process->certificate, record,
-                                              QDateTime::currentDateTimeUtc()) == CertificateState::Foreign;
+    managed.needsNewKey = stateOfCertificate(process->certificate, record, QDateTime::currentDateTimeUtc()) ==
+                          CertificateState::Foreign;
     const bool isOutdated =
-        server.revision < record.revision || isForeign || listensElsewhere(node, *process);
+        server.revision < record.revision || managed.needsNewKey || listensElsewhere(node, *process);
     managed.isServerBehind = isOutdated && !record.unfinished && !server.isLocked;
     managed.rebootRemedy = process->rebootRemedy;
     return managed;

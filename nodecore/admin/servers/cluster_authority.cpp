@@ -103,9 +103,10 @@ Result<void> ClusterAuthority::checkKey() const
     return failure(
         ErrorCode::Foreign,
         u"This job needs the key of the cluster's authority, which is not in %1. Bring a saved copy with "
-        "\"ringctl cluster adopt --on %2 --authority FOLDER\". If it is lost, move the cluster to a new "
+        "\"ringctl cluster adopt --on %2 --name %3 --authority FOLDER\". If it is lost, move the cluster to "
+        "a new "
         "authority with \"ringctl cluster renew --new-authority\"."_s.arg(
-            pkiFolderIn(m_folder), m_record.sshNameOf(m_record.servers().value(0))));
+            pkiFolderIn(m_folder), m_record.sshNameOf(m_record.servers().value(0)), m_record.name));
 }
 
 Result<CertifiedKey> ClusterAuthority::certify(const NodeRecord& node, const QByteArray& key,

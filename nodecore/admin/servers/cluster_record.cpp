@@ -160,7 +160,7 @@ Result<ClusterRecord> ClusterRecord::fromCopy(const QByteArray& json, const QStr
         return *record;
     return failure(ErrorCode::Damaged,
                    u"%1 is damaged, or is not the record of a cluster on servers. Each server has a copy: "
-                   "\"ringctl cluster adopt --on SERVER\" fetches it."_s.arg(source));
+                   "\"ringctl cluster adopt --on SERVER --name NAME\" fetches it."_s.arg(source));
 }
 
 QString clusterFolderNamed(const QString& named)

@@ -97,21 +97,24 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
     const std::optional<ManagerFacts>& manager = evidence.snapshot.manager;
     if (!manager || !manager->isOnServers || manager->holdsAuthority)
         return;
-    const bool isNeeded = std::ranges::any_of(findings, [](const Finding& finding) {
+    const bool owesKey = std::ranges::any_of(manager->nodes, &ManagedNode::needsNewKey);
+    const bool isNeeded = std::ranges::any_of(findings, [owesKey](const Finding& finding) {
         using enum RemedyAction;
         const ApiWord<RemedyAction>& action = finding.remedy.action;
         return action == Replace || action == Reinstall || action == Retire || action == AddServer ||
-               action == Renew || action == Continue || finding.code == FindingCode::AddressChanged;
+               action == Renew || action == Continue || finding.code == FindingCode::AddressChanged ||
+               (finding.code == FindingCode::ServerBehind && owesKey);
     });
     findings.append(
         {.code = FindingCode::AuthorityMissing,
          .severity = isNeeded ? FindingSeverity::Warning : FindingSeverity::Notice,
          .title = u"This machine lacks the key of the cluster's authority"_s,
          .effect = u"It can neither add nor retire nodes, nor renew certificates."_s,
-         .remedy = {.action = isNeeded ? RemedyAction::NewAuthority : RemedyAction::None,
-                    .advice =
-                        u"If the key is saved, \"ringctl cluster adopt --authority DIR\" takes it. After a "
-                        "new authority, all clients need the new ca.crt."_s}});
+         .remedy = {
+             .action = isNeeded ? RemedyAction::NewAuthority : RemedyAction::None,
+             .advice =
+                 u"Use the machine that has the key, or take a saved copy with \"ringctl cluster adopt --on %1 --name %2 --authority DIR\". After a new authority, all clients need the new ca.crt."_s
+                     .arg(manager->nodes.value(0).server, evidence.snapshot.cluster)}});
 }
 
 void addEffectOnBackups(QList<Finding>& findings, const Evidence& evidence)

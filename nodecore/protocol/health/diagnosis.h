@@ -33,6 +33,7 @@ struct ManagedNode {
     bool hasLostAddress = false;
     bool isServerFull = false;
     bool isServerBehind = false; // it has missed a job
+    bool needsNewKey = false;    // the cluster no longer accepts its certificate, whatever the time
     QDateTime certificateExpires = {};
     QString rebootRemedy = {}; // empty if it returns after a reboot
 };

@@ -47,12 +47,13 @@ QDateTime markedTime(const QString& text)
     return seconds > 0 ? QDateTime::fromSecsSinceEpoch(seconds, Qt::UTC) : QDateTime();
 }
 
-DutyResult dutyResultIn(const QString& mark, const QString& words, int lastLines)
+DutyResult dutyResultIn(const QString& mark, const QString& words)
 {
     const QString result = markedText(mark);
     DutyResult duty{.ended = markedTime(result), .hasFailed = result.startsWith("failed "_L1)};
     if (!duty.hasFailed)
         return duty;
+    constexpr int lastLines = 3;
     const QStringList lines = QString::fromUtf8(beginningOf(words, 65'536)).split(u'\n', Qt::SkipEmptyParts);
     for (const QString& line : lines.mid(std::max<qsizetype>(0, lines.size() - lastLines)))
         duty.reason += line.left(400) + u' ';
@@ -83,9 +84,8 @@ std::optional<ServerReport> serverReportAround(const QString& dataFolder, const 
         .backupServers = backupServersIn(schedule),
         .timerSet = whenMarked(timer),
         .lastGoodBackup = markedTime(markedText(folder.filePath(u"backup/verified"_s))),
-        .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s), 1),
-        .copy =
-            dutyResultIn(folder.filePath(u"backup/copied"_s), folder.filePath(u"backup/copy-words"_s), 3)};
+        .backup = dutyResultIn(folder.filePath(u"backup/result"_s), folder.filePath(u"backup/words"_s)),
+        .copy = dutyResultIn(folder.filePath(u"backup/copied"_s), folder.filePath(u"backup/copy-words"_s))};
     report.hasLostTimer = report.timerSet.isValid() && !QFile::exists(timer);
     // The scripts of the release 00c2173e keep only the last result.
     if (!report.backup.hasFailed)

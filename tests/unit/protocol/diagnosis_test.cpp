@@ -181,6 +181,18 @@ private Q_SLOTS:
         QCOMPARE(listOf(shop.ofManager()), u"notice authority_missing: none"_s);
     }
 
+    void aServerThatHasMissedANewAuthorityNeedsTheKey()
+    {
+        Shop shop;
+        shop.manager.holdsAuthority = false;
+        shop.node(3).isServerBehind = true;
+        QCOMPARE(listOf(shop.ofManager()),
+                 u"warning server_behind:db3 start; notice authority_missing: none"_s);
+        shop.node(3).needsNewKey = true;
+        QCOMPARE(listOf(shop.ofManager()),
+                 u"warning authority_missing: new_authority; warning server_behind:db3 start"_s);
+    }
+
     void nodesThatAnswerAndMissEachOtherAreASplit()
     {
         Shop shop;
@@ -337,7 +349,7 @@ private Q_SLOTS:
         shop.snapshot.now = shop.snapshot.now.addSecs(40);
         QCOMPARE(listOf(shop.ofNodes()), u"notice server_down:db2 wait; notice refilling:db3 wait"_s);
         shop.snapshot.now = shop.snapshot.now.addSecs(10);
-        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace; notice refilling:db3 wait"_s);
+        QCOMPARE(listOf(shop.ofNodes()), u"warning server_down:db2 replace!; notice refilling:db3 wait"_s);
         QVERIFY(shop.ofNodes().findings.last().isPlanned);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/power_jobs.h"
 
+#include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/address_moves.h"
 #include "nodecore/admin/servers/jobs/backup_jobs.h"
@@ -70,7 +71,7 @@ struct StartTasks {
     QStringList toAdmit;
 };
 
-void addStartOf(const ManagedCluster& cluster, const NodeRecord& before, StartTasks& tasks)
+void addStartOf(ManagedCluster& cluster, const NodeRecord& before, StartTasks& tasks)
 {
     using enum ProcessStatus::State;
     const NodeRecord& node = *cluster.record.node(before.name);
@@ -79,6 +80,11 @@ void addStartOf(const ManagedCluster& cluster, const NodeRecord& before, StartTa
         return;
     if (process.state == Unknown || process.state == Missing)
         return tasks.impossible.append(absentNodeTask(process));
+    const CertificateState certificate =
+        stateOfCertificate(process.certificate, cluster.record, QDateTime::currentDateTimeUtc());
+    if (certificate == CertificateState::Foreign && !holdsAuthority(cluster.folder))
+        return tasks.impossible.append({node.name, u"Not possible: it needs a new certificate"_s,
+                                        [&cluster](const Step&) { return cluster.authority().checkKey(); }});
     if (awaitsAdmission(cluster, node))
         tasks.toAdmit.append(node.name);
     // A node answers to a new DNS name only after a restart.

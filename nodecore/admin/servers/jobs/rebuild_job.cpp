@@ -126,7 +126,8 @@ Result<void> planInheritance(ManagedCluster& cluster, const std::optional<Cluste
     }
     if (lost) {
         revokeLostNodes(cluster, *lost);
-        job.addNote(u"The keys of the lost nodes are revoked."_s);
+        job.addNote(
+            u"The keys of the lost nodes are revoked. If their servers return, destroy the old cluster there: it would serve beside the new one."_s);
     }
     job.add({{},
              u"Take the saved authority, which the clients trust"_s,

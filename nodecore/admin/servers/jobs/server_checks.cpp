@@ -31,7 +31,8 @@ QString problemOfServer(const ServerFindings& server, const QString& clusterId)
     if (server.clusterId == clusterId)
         return {};
     if (!server.clusterId.isEmpty() || !server.nodes.isEmpty())
-        return u"%1 already holds a cluster in %2. Take it over with \"ringctl cluster adopt --on %1\", or "
+        return u"%1 already holds a cluster in %2. Take it over with \"ringctl cluster adopt --on %1 --name "
+               u"NAME\", or "
                "choose another name or folder."_s.arg(name, server.folder);
     if (!server.unwritable.isEmpty())
         return u"On %1, the account %2 cannot write %3. Choose another folder, or ask the administrator for "
