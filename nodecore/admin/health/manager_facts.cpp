@@ -82,6 +82,7 @@ std::optional<ManagerFacts> managerFactsOf(const ManagerView& view)
     facts.loginExpires = view.loginExpires;
     facts.isJobRunning = std::ranges::any_of(view.servers, &ServerStatus::isLocked);
     facts.unfinishedJob = record.unfinished ? titleOf(*record.unfinished) : QString();
+    facts.isIncomplete = record.unfinished && record.unfinished->kind == JobKind::Create;
     return facts;
 }
 

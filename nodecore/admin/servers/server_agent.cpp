@@ -73,7 +73,9 @@ ServerFindings findingsOf(const ServerAgent& agent, const Result<ToldFacts>& tol
 ServerAgent ServerAgent::of(ServerShell& shell, const ClusterRecord& record, const QString& server,
                             std::stop_token stop)
 {
-    const auto last = std::find_if(record.nodes.rbegin(), record.nodes.rend(),
+    // A retired node may have had another folder there.
+    const QList<NodeRecord> nodes = record.nodes + record.nodesOn(server);
+    const auto last = std::find_if(nodes.rbegin(), nodes.rend(),
                                    [&server](const NodeRecord& node) { return node.server == server; });
     return {.shell = &shell,
             .server = server,

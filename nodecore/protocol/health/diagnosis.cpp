@@ -179,6 +179,17 @@ QString verdictOf(const ClusterHealth& health, const Evidence& evidence)
     return health.findings.isEmpty() ? u"All is well"_s : u"Every key can be read and written"_s;
 }
 
+ClusterHealth healthWithOnly(Finding finding, const QString& verdict, const HealthSnapshot& snapshot)
+{
+    finding.since = startOf(finding, snapshot);
+    return {.cluster = snapshot.cluster,
+            .observer = snapshot.observer,
+            .time = snapshot.now,
+            .verdict = verdict,
+            .findings = {finding},
+            .inOrder = {}};
+}
+
 // Names only what was looked at.
 QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
 {
@@ -232,15 +243,10 @@ void HealthSnapshot::take(const QString& node, const tl::expected<QJsonObject, Q
 ClusterHealth diagnose(const HealthSnapshot& snapshot)
 {
     const Evidence evidence(snapshot);
-    if (std::optional<Finding> exclusion = exclusionFinding(evidence)) {
-        exclusion->since = startOf(*exclusion, snapshot);
-        return {.cluster = snapshot.cluster,
-                .observer = snapshot.observer,
-                .time = snapshot.now,
-                .verdict = u"This node is not part of the cluster"_s,
-                .findings = {*exclusion},
-                .inOrder = {}};
-    }
+    if (const std::optional<Finding> exclusion = exclusionFinding(evidence))
+        return healthWithOnly(*exclusion, u"This node is not part of the cluster"_s, snapshot);
+    if (const std::optional<Finding> incompleteness = incompletenessFinding(evidence))
+        return healthWithOnly(*incompleteness, u"The cluster is not complete"_s, snapshot);
     QList<Finding> findings = absenceFindings(evidence);
     if (!anyHasCode(findings, {FindingCode::ClusterLost})) {
         findings += networkFindings(evidence) + storeFindings(evidence);

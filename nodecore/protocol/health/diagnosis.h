@@ -45,6 +45,7 @@ struct ManagerFacts {
     QDateTime loginExpires = {}; // the certificate with which the manager signs in
     bool isJobRunning = false;
     QString unfinishedJob = {}; // its title
+    bool isIncomplete = false;  // that job is the cluster's creation or rebuild
 };
 
 struct HealthSnapshot {

@@ -91,8 +91,8 @@ QList<Finding> notServingIn(const Evidence& evidence)
         findings.append({.code = FindingCode::NodeNotServing,
                          .severity = FindingSeverity::Notice,
                          .subjects = evidence.placesOf(changing),
-                         .title = about(changing, u"%1 is starting, joining or leaving"_s,
-                                        u"%1 are starting, joining or leaving"_s),
+                         .title = about(changing, u"%1 is starting, or takes part in a change of the ring"_s,
+                                        u"%1 are starting, or take part in a change of the ring"_s),
                          .remedy = {.action = RemedyAction::Wait}});
     return findings;
 }

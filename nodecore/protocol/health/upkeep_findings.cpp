@@ -83,6 +83,35 @@ std::optional<Finding> clockFinding(const Evidence& evidence)
                    .remedy = {.advice = u"Set the clock, and let NTP keep it."_s}};
 }
 
+// Nodes that a job has not brought onto the ring.
+QStringList straysWhere(const Evidence& evidence, const std::function<bool(const ManagedNode&)>& condition)
+{
+    QStringList strays;
+    for (const ManagedNode& node : evidence.snapshot.manager.value_or(ManagerFacts()).nodes) {
+        if (!node.isMember && !evidence.members.contains(node.name) && condition(node))
+            strays.append(node.name);
+    }
+    return strays;
+}
+
+bool blocksJob(const ManagedNode& node)
+{
+    return node.state == ManagedNode::State::Unknown || node.isServerFull;
+}
+
+Remedy remedyForUnfinishedJob(const Evidence& evidence)
+{
+    const QStringList stuck = straysWhere(evidence, blocksJob);
+    if (stuck.isEmpty())
+        return {.action = RemedyAction::Continue};
+    const QStringList servers = evidence.placesOf(stuck);
+    return {.action = RemedyAction::Retire,
+            .targets = stuck,
+            .advice = about(servers, u"The job needs %1, which does not answer or is full."_s,
+                            u"The job needs %1, which do not answer or are full."_s) +
+                      u" Mend that and continue the job, or retire the new nodes, which hold no keys yet."_s};
+}
+
 QList<Finding> jobFindings(const Evidence& evidence)
 {
     if (evidence.isJobRunning)
@@ -96,12 +125,8 @@ QList<Finding> jobFindings(const Evidence& evidence)
                  .title =
                      manager ? u"A job is unfinished: "_s + manager->unfinishedJob : u"A job is unfinished"_s,
                  .effect = u"It was interrupted or has failed, and other changes wait for it."_s,
-                 .remedy = {.action = RemedyAction::Continue}}};
-    QStringList strays;
-    for (const ManagedNode& node : manager.value_or(ManagerFacts()).nodes) {
-        if (!node.isMember && !evidence.members.contains(node.name))
-            strays.append(node.name);
-    }
+                 .remedy = remedyForUnfinishedJob(evidence)}};
+    const QStringList strays = straysWhere(evidence, [](const ManagedNode&) { return true; });
     if (strays.isEmpty())
         return {};
     return {{.code = FindingCode::JobUnfinished,
@@ -156,6 +181,32 @@ QList<Finding> serverUpkeepFindings(const Evidence& evidence)
 }
 
 } // namespace
+
+std::optional<Finding> incompletenessFinding(const Evidence& evidence)
+{
+    const ManagerFacts manager = evidence.snapshot.manager.value_or(ManagerFacts());
+    if (!manager.isIncomplete || evidence.isJobRunning)
+        return std::nullopt;
+    QStringList stuck;
+    for (const ManagedNode& node : manager.nodes) {
+        if (blocksJob(node))
+            stuck.append(node.name);
+    }
+    Remedy remedy{.action = RemedyAction::Continue};
+    if (!stuck.isEmpty())
+        remedy = {
+            .advice =
+                about(evidence.placesOf(stuck), u"%1 does not answer or is full."_s,
+                      u"%1 do not answer or are full."_s) +
+                u" Mend that, or run \"ringctl cluster destroy %1 --force\" and begin again on other servers."_s
+                    .arg(evidence.snapshot.cluster)};
+    return Finding{
+        .code = FindingCode::JobUnfinished,
+        .severity = FindingSeverity::Critical,
+        .title = u"A job is unfinished: "_s + manager.unfinishedJob,
+        .effect = u"The cluster may lack nodes, and after a rebuild its keys and users. Keep clients away."_s,
+        .remedy = remedy};
+}
 
 QList<Finding> upkeepFindings(const Evidence& evidence)
 {

@@ -82,7 +82,7 @@ void AlertSender::sendMessage(const AlertRound& round)
             return;
         m_webhook.lastSent = time;
         m_log.write({.event = "alerts-sent",
-                     .text = u"has sent the begin or the end of {changes} alerts"_s,
+                     .text = u"has sent alerts; begins and ends: {changes}"_s,
                      .fields = {{"changes", events.size()}}});
     });
 }

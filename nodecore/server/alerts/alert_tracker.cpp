@@ -63,6 +63,9 @@ QList<AlertEvent> AlertTracker::observe(const AlertRound& round)
             aboutToBegin.append(key.second);
     }
 
+    for (const Finding& finding : round.findings)
+        ripenTogether(finding, elapsed);
+
     QList<AlertEvent> events;
     for (auto& [key, entry] : m_entries) {
         std::optional<AlertTurn> turn;
@@ -82,6 +85,23 @@ QList<AlertEvent> AlertTracker::observe(const AlertRound& round)
     std::ranges::stable_sort(events, {},
                              [](const AlertEvent& event) { return event.alert.finding.code.value(); });
     return events;
+}
+
+// The message for one subject names them all, so the others would only repeat it a moment later.
+void AlertTracker::ripenTogether(const Finding& finding, Duration elapsed)
+{
+    QList<Entry*> waiting;
+    for (const QString& subject : finding.subjects) {
+        const auto found = m_entries.find({finding.code.text(), subject});
+        if (found != m_entries.end() && !found->second.isOpen)
+            waiting.append(&found->second);
+    }
+    const auto isRipe = [elapsed](const Entry* entry) { return entry->held + elapsed >= beginsAfter; };
+    if (finding.isPlanned || finding.severity == FindingSeverity::Notice ||
+        std::ranges::none_of(waiting, isRipe))
+        return;
+    for (Entry* entry : waiting)
+        entry->held = std::max<Duration>(entry->held, beginsAfter);
 }
 
 std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding& finding, Duration elapsed,

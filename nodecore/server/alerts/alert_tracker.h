@@ -51,6 +51,7 @@ private:
     };
     using Entries = std::map<std::pair<QString, QString>, Entry>; // by code and subject
 
+    void ripenTogether(const Finding& finding, Duration elapsed);
     static std::optional<AlertTurn> takePresence(Entry& entry, const Finding& finding, Duration elapsed,
                                                  const AlertRound& round);
     static std::optional<AlertTurn> takeAbsence(Entry& entry, Duration elapsed);

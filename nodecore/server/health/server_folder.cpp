@@ -56,7 +56,7 @@ DutyResult dutyResultIn(const QString& mark, const QString& words)
     constexpr int lastLines = 3;
     const QStringList lines = QString::fromUtf8(beginningOf(words, 65'536)).split(u'\n', Qt::SkipEmptyParts);
     for (const QString& line : lines.mid(std::max<qsizetype>(0, lines.size() - lastLines)))
-        duty.reason += line.left(400) + u' ';
+        duty.reason += line.left(400) + (line.back().isPunct() ? u" "_s : u". "_s);
     duty.reason = duty.reason.trimmed();
     return duty;
 }

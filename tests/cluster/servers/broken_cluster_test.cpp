@@ -54,6 +54,19 @@ private Q_SLOTS:
         QVERIFY(m_cluster->lastPlan.steps.isEmpty());
     }
 
+    void theServerOfARetiredNodeReturnsWithAnotherFolder()
+    {
+        create(u"db1,db2,db3,db4,db5"_s);
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db5"_s}}));
+        lose(u"db1,db2"_s, 2);
+        JobRequest request{
+            .kind = JobKind::Replace, .servers = {u"db5"_s, u"db6"_s}, .nodes = {u"db1"_s, u"db2"_s}};
+        request.serverFolder = u"larger/shop"_s;
+        VERIFY_DONE(m_cluster->run(request));
+        QVERIFY(m_cluster->record().node(u"n1"_s)->folder.endsWith(u"/db5/larger/shop"_s));
+        verifyServing(4);
+    }
+
     void deadServersAreRetiredTogetherWithOneThatRuns()
     {
         create(u"db1,db2,db3,db4,db5,db6"_s);

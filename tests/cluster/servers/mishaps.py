@@ -40,6 +40,7 @@ class Shop:
         self.hosts, self.home, self.chance, self.say = hosts, home, chance, say
         self.folder = home / "shop"
         self.spares = [name for name in hosts.hosts if name.startswith("spare")]
+        self.newcomers = []  # the servers of an interrupted join
         self.acknowledged = {}
 
     def spawn(self, *words):
@@ -98,7 +99,8 @@ class Shop:
     def interrupted(self, server):
         kind = self.chance.choice(["configure", "join", "retire", "renew"])
         words = {"configure": ["--set", "cache-mb=48"], "retire": [server], "renew": ["--new-authority"]}.get(kind)
-        job = self.spawn("cluster", kind, *(words or ["--on", self.take_spare()]), "--yes", "--dir", self.folder)
+        self.newcomers = [] if words else [self.take_spare()]
+        job = self.spawn("cluster", kind, *(words or ["--on", *self.newcomers]), "--yes", "--dir", self.folder)
         record = self.folder / "cluster.json"
         while job.poll() is None and not json.loads(record.read_text()).get("unfinished"):
             time.sleep(0.02)
@@ -156,6 +158,10 @@ class Shop:
         used = int(self.hosts.shell(server, "df -m --output=used . | tail -n 1"))
         self.hosts.resize_disk(server, used + 8)
         self.hosts.shell(server, "cat /dev/zero >/var/tmp/filler 2>/dev/null || true")
+        try:
+            self.write(f"after {server}/")  # the full nodes fall behind
+        except AssertionError as refusal:  # as earlier mishaps may have it
+            self.say(str(refusal)[-200:])
 
     def moved(self, server):
         self.hosts.move(server)

@@ -54,7 +54,7 @@ class BadDay:
         self.shop.create(nodes_per_server)
         self.say(f"{nodes_per_server} on each server")
         for mishap, same in itertools.groupby(self.mishaps):
-            for server in self.chance.sample(SERVERS, len(list(same))):
+            for server in self.chance.sample(SERVERS + self.shop.newcomers, len(list(same))):
                 self.say(f"{mishap} {server if mishap in OF_ONE_SERVER else ''}")
                 getattr(self.shop, mishap)(server)
 
@@ -103,9 +103,11 @@ class BadDay:
         left = {row["key"]: row.get("value") for row in map(json.loads, (shop.home / "left.jsonl").read_text().splitlines())
                 if "key" in row}
         lost = [key for key, value in shop.acknowledged.items() if left.get(key) != value]
-        # Each key was on all its replicas before the mishaps, so even a warning excuses no loss while one is left.
-        may_lose = self.was_warned_of_loss and sum(mishap in DESTROYING for mishap in self.mishaps) >= REPLICAS
-        assert may_lose or not lost, f"{len(lost)} keys are lost, such as {lost[:3]}"
+        if self.was_warned_of_loss:
+            # A key from before the mishaps was on all its replicas, so even a warning excuses no loss while one is left.
+            are_all_gone = sum(mishap in DESTROYING for mishap in self.mishaps) >= REPLICAS
+            lost = [key for key in lost if not are_all_gone and not key.startswith("after ")]
+        assert not lost, f"{len(lost)} keys are lost, such as {lost[:3]}"
         shop.write("later/")
         shop.ringctl("put", "lock/b", "held")
 

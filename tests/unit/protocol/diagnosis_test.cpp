@@ -193,6 +193,38 @@ private Q_SLOTS:
                  u"warning authority_missing: new_authority; warning server_behind:db3 start"_s);
     }
 
+    void aJoinWhoseServerIsDeadIsRetired()
+    {
+        Shop shop;
+        shop.manager.unfinishedJob = u"Add db6"_s;
+        shop.manager.nodes.append(
+            {.name = u"n6"_s, .server = u"db6"_s, .state = State::Missing, .isMember = false});
+        QCOMPARE(listOf(shop.ofManager()), u"warning job_unfinished: continue"_s);
+        shop.node(6).state = State::Unknown;
+        QCOMPARE(listOf(shop.ofManager()), u"warning job_unfinished: retire"_s);
+        QCOMPARE(shop.ofManager().findings.first().remedy.targets, {u"n6"_s});
+    }
+
+    void anUnfinishedCreationIsTheOnlyFinding()
+    {
+        Shop shop;
+        shop.manager.unfinishedJob = u"Rebuilding shop"_s;
+        shop.manager.isIncomplete = true;
+        shop.lose(4, State::Ended);
+        QCOMPARE(listOf(shop.ofManager()), u"critical job_unfinished: continue"_s);
+        shop.lose(2, State::Unknown);
+        QCOMPARE(listOf(shop.ofManager()), u"critical job_unfinished: none"_s);
+        QVERIFY(shop.ofManager().findings.first().remedy.advice.startsWith(u"db2 does not answer"_s));
+    }
+
+    void aSplitComesBeforeAReplacement()
+    {
+        Shop shop;
+        shop.lose(3, State::Unknown);
+        shop.report(1).silentMs.insert(u"n5"_s, 60'000);
+        QCOMPARE(listOf(shop.ofManager()), u"warning split:db1 none; warning server_down:db3 replace"_s);
+    }
+
     void nodesThatAnswerAndMissEachOtherAreASplit()
     {
         Shop shop;

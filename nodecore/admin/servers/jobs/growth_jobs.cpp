@@ -103,9 +103,8 @@ Result<void> planCreation(ManagedCluster& cluster)
     if (!newcomers || newcomers->nodes.isEmpty())
         return newcomers.map([](const Newcomers&) {});
     Job& job = cluster.job;
-    job.add({{},
-             u"Make the cluster's authority, in %1"_s.arg(pkiFolderIn(cluster.folder)),
-             [&cluster](const Step&) {
+    const QString made = record.authority.isEmpty() ? u"the cluster's authority"_s : u"root's certificate"_s;
+    job.add({{}, u"Make %1, in %2"_s.arg(made, pkiFolderIn(cluster.folder)), [&cluster](const Step&) {
                  ClusterAuthority authority = cluster.authority();
                  return (cluster.record.authority.isEmpty() ? authority.create() : Result<void>())
                      .and_then([&] { return cluster.save(); })

@@ -2,6 +2,7 @@
 #include "nodecore/admin/servers/jobs/rebuild_job.h"
 
 #include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/folder_access.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
@@ -68,7 +69,9 @@ Result<QByteArray> inheritAuthority(ManagedCluster& cluster, const std::optional
         return takeAuthorityIn(cluster, named);
     if (!lost)
         return QByteArray();
-    for (const QString& source : {pkiFolderIn(cluster.folder), asideFolderOf(cluster.folder, *lost)}) {
+    const QString usualFolder = QDir(serversFolder()).filePath(lost->name);
+    for (const QString& source : {pkiFolderIn(cluster.folder), asideFolderOf(cluster.folder, *lost),
+                                  asideFolderOf(usualFolder, *lost)}) {
         if (ClusterRecord copy = *lost; ClusterAuthority({}, copy).keyIn(source))
             return takeAuthorityIn(cluster, source);
     }

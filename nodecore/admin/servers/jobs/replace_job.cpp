@@ -162,7 +162,7 @@ bool takesNewName(const ManagedCluster& cluster, const ClusterSnapshot& ring, co
         return cluster.record.isOn(*successor, servers.first());
     const bool isCalm = std::ranges::none_of(ring.members, [](const MemberSnapshot& member) {
         return member.state == MemberState::Pending || member.state == MemberState::Leaving ||
-               member.isBeingFilled;
+               member.isBeingFilled || (member.reachable && !member.takesWrites);
     });
     return isCalm && node.phase == NodeRecord::Phase::Member && !stillRuns(cluster, node) &&
            ring.replicas > 1 && membersDown(ring.members) == QStringList{node.name} &&

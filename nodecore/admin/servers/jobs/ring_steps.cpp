@@ -92,7 +92,7 @@ struct ChangeProgress {
     QSet<QString> beingRemoved;
 };
 
-// A change waits for ever for a member that is down, and the job would keep the remedy from running.
+// A change waits for ever for a member that is down or full, and the job would keep the remedy from running.
 class StallWatch {
 public:
     // gone: members that the change does without.
@@ -101,7 +101,8 @@ public:
         QStringList down;
         for (const MemberSnapshot& member : now.members) {
             const bool takesPart = member.tokens > 0 || member.state == MemberState::Pending;
-            if (takesPart && !member.reachable && !hasLeftRing(member) && !gone.contains(member.name))
+            const bool isHindered = !member.reachable || !member.takesWrites;
+            if (takesPart && isHindered && !hasLeftRing(member) && !gone.contains(member.name))
                 down.append(member.name);
         }
         if (down.isEmpty() || now.movedKeys != m_movedKeys)
@@ -111,8 +112,8 @@ public:
             return {};
         return failure(
             ErrorCode::Unavailable,
-            u"The change waits for %1, and goes on by itself when you have started or replaced %1."_s.arg(
-                down.join(u", "_s)));
+            u"The change waits for %1, and goes on by itself when you have started, freed or replaced %1."_s
+                .arg(down.join(u", "_s)));
     }
 
 private:
@@ -145,10 +146,13 @@ ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client
             askEachMember<ClientProgress>(reachableMembers(before.members), context, ask, done);
         });
         ChangeProgress progress;
-        for (const ClientProgress& each : successesOf(answers.value_or(MemberAnswers<ClientProgress>()))) {
+        for (const auto& [name, answer] : answers.value_or(MemberAnswers<ClientProgress>())) {
+            const ClientProgress each = answer.value_or(ClientProgress());
             progress.sight.isUnderWay |= each.of(node) != nullptr;
             progress.isRingChanging |= each.changing;
-            progress.movedKeys += each.incomingObjects;
+            if (findMember(before.members, name)
+                    ->takesWrites) // a full member gets the same keys again and again
+                progress.movedKeys += each.incomingObjects;
             for (const ClientProgress::Changing& changing : each.members) {
                 if (changing.kind == ChangeWish::Kind::Remove)
                     progress.beingRemoved.insert(changing.node);

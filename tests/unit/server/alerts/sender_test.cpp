@@ -140,6 +140,13 @@ private Q_SLOTS:
         QCOMPARE(rig.headlines(1h), none);
     }
 
+    void twoDeathsThatAreNoticedApartMakeOneMessage()
+    {
+        Rig rig;
+        QCOMPARE(rig.headlines(10s, {dead({u"db2"_s})}), none);
+        QCOMPARE(rig.headlines(1h, {dead({u"db2"_s, u"db5"_s})}), {u"Warning in shop: db2+db5 dead"_s});
+    }
+
     void restartsPlannedWorkAndNoticesAreQuiet()
     {
         Rig rig;
