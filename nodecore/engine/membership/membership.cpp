@@ -219,10 +219,16 @@ Result<void> Membership::cancel()
 
 void Membership::compared(NodeId peer, MonoTime began)
 {
+    if (const std::optional<StoreCondition> condition = m_conditions.since(peer, began))
+        m_picture.change().compared(rings(), peer, began, *condition == StoreCondition::Complete);
+    tookAllOf(peer, began);
+}
+
+void Membership::tookAllOf(NodeId peer, MonoTime began)
+{
     const std::optional<StoreCondition> condition = m_conditions.since(peer, began);
     if (!condition)
         return;
-    m_picture.change().compared(rings(), peer, began, *condition == StoreCondition::Complete);
     m_refill.compared(peer, began, *condition);
     m_refill.endIfOver();
     m_removals.refreshVetoes();

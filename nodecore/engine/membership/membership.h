@@ -120,6 +120,8 @@ public:
     // Call this when an anti-entropy round that started at `began` found no difference between this node and
     // peer.
     void compared(NodeId peer, MonoTime began);
+    // The same if only this node has got what it lacked. That is enough for a refill, but not for a change.
+    void tookAllOf(NodeId peer, MonoTime began);
 
     // ---- this node's store ----
 

@@ -332,10 +332,12 @@ Expirer::Delete Node::Impl::expiryDelete()
 
 void Node::Impl::afterComparison(const AntiEntropy::CompletedRound& compared)
 {
-    if (compared.coversAllKeys)
+    if (compared.coversAllKeys && compared.hasOnlyTaken) {
+        m_membership.tookAllOf(compared.peer, compared.began);
+    } else if (compared.coversAllKeys) {
         m_membership.compared(compared.peer, compared.began);
-    if (compared.coversAllKeys)
         m_coordinator.missedWrites().compared(compared.peer, compared.began);
+    }
     m_dropper.confirmHeld(compared.peer, compared.ringDigest, compared.unownedSlots);
 }
 

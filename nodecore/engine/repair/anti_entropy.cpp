@@ -217,15 +217,17 @@ void AntiEntropy::endRound(bool completed)
     m_bandwidthReadyAt.reset();
     m_ports.timers.cancel(m_restTimer);
     if (completed && !round->hasDamage && round->ringDigest == m_ports.peers.rings().digest()) {
-        std::erase_if(round->unowned,
-                      [&round](const SlotHash& unowned) { return round->skipped.contains(unowned.first); });
+        std::erase_if(round->unowned, [&round](const SlotHash& unowned) {
+            return round->onlyTakes || round->skipped.contains(unowned.first);
+        });
         m_delivered[round->peer] = {round->ringDigest, round->unowned};
-        m_roundCompleted(
-            {round->peer, round->ringDigest, round->began, round->unowned, round->skipped.empty()});
+        m_roundCompleted({round->peer, round->ringDigest, round->began, round->unowned,
+                          round->skipped.empty(), round->onlyTakes});
     }
-    if (completed && !round->hasDamage)
+    const bool isExchanged = completed && !round->onlyTakes;
+    if (isExchanged && !round->hasDamage)
         m_differences.repaired(round->peer, round->skipped.size());
-    m_counters.rounds += completed ? 1 : 0;
+    m_counters.rounds += isExchanged ? 1 : 0;
     m_ports.timers.cancel(m_roundTimer);
     beginLater();
 }

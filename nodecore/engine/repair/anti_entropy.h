@@ -83,6 +83,8 @@ public:
         // False if keys were skipped. Then the round proves nothing about the slots that both nodes
         // replicate, and unownedSlots lacks the slots of the skipped keys.
         bool coversAllKeys = true;
+        // The peer takes no writes. Then this node holds all that the peer held, but not the other way round.
+        bool hasOnlyTaken = false;
     };
     AntiEntropy(Ports ports, std::function<void(const CompletedRound&)> roundCompleted);
     ~AntiEntropy();

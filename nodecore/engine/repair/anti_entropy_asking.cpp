@@ -314,6 +314,7 @@ void AntiEntropy::requestSync()
     Round& round = *m_round;
     wire::SyncRequest request{m_ports.ids.next(), {}};
     Exchange exchange;
+    exchange.offersSets = !round.onlyTakes;
     qsizetype bytes = 0;
     QSet<Key> seen;
     const size_t mostKeys = std::min<size_t>(round.rate.itemsPerRequest, round.keysPerRequest);
@@ -333,6 +334,8 @@ void AntiEntropy::requestSync()
         if (!held)
             return endRound(false);
         m_ports.replica.renewFormat(key);
+        if (round.onlyTakes)
+            held = QByteArray();
         bytes += held->size() + key.bytes().size();
         exchange.keys.push_back(key);
         request.items.push_back({key, std::move(*held)});
@@ -349,6 +352,11 @@ void AntiEntropy::handle(NodeId from, const wire::SyncReply& reply)
     if (!exchange)
         return;
     const std::vector<Key>& keys = exchange->keys;
+    if (reply.error && reply.error->code == ErrorCode::ReadOnly && exchange->offersSets) {
+        m_round->onlyTakes = true;
+        m_round->keys.insert(m_round->keys.begin(), keys.begin(), keys.end());
+        return sendRequests();
+    }
     if (reply.error || reply.complete == 0 || reply.complete > keys.size())
         return endRound(false);
     requeueFrom(keys, reply.complete);

@@ -27,6 +27,7 @@ struct AntiEntropy::Exchange {
     MonoTime asked;
     wire::SlotsRequest listing = {}; // the request, if it asked for a listing
     std::vector<Key> keys = {};      // the keys, if it exchanged sets
+    bool offersSets = false;
 };
 
 struct AntiEntropy::SetsToMerge {
@@ -57,6 +58,8 @@ struct AntiEntropy::Round {
     bool isLoading = false; // what the next request reads
     // One node's copy of a key was damaged and could not be compared, so the round proves nothing.
     bool hasDamage = false;
+    // The peer's store takes no writes, so the rest of the round offers nothing.
+    bool onlyTakes = false;
 
     bool isDescending() const { return level < HashTree::leafLevel; }
     bool hasMore() const

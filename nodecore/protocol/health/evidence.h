@@ -42,7 +42,7 @@ QString effectOf(const FailingSlots& failing, bool isFragile);
 
 // Returns a finding if the observer is no longer part of the cluster, and so cannot judge the cluster.
 std::optional<Finding> exclusionFinding(const Evidence& evidence);
-// Returns a finding if the cluster's creation has stopped halfway. No other remedy works then.
+// Returns a finding until the cluster's creation has ended. No other remedy works then.
 std::optional<Finding> incompletenessFinding(const Evidence& evidence);
 // The servers that make the backups, if none of them has sent a report.
 QStringList unheardBackupServers(const Evidence& evidence);

@@ -96,14 +96,16 @@ QStringList straysWhere(const Evidence& evidence, const std::function<bool(const
 
 bool blocksJob(const ManagedNode& node)
 {
-    return node.state == ManagedNode::State::Unknown || node.isServerFull;
+    const bool isWiped = node.isMember && node.state == ManagedNode::State::Missing;
+    return node.state == ManagedNode::State::Unknown || isWiped || node.isServerFull;
 }
 
 Remedy remedyForUnfinishedJob(const Evidence& evidence)
 {
     const QStringList stuck = straysWhere(evidence, blocksJob);
     if (stuck.isEmpty())
-        return {.action = RemedyAction::Continue};
+        return {.action = RemedyAction::Continue,
+                .advice = u"If it cannot go on, \"ringctl cluster abandon\" gives it up."_s};
     const QStringList servers = evidence.placesOf(stuck);
     return {.action = RemedyAction::Retire,
             .targets = stuck,
@@ -185,27 +187,30 @@ QList<Finding> serverUpkeepFindings(const Evidence& evidence)
 std::optional<Finding> incompletenessFinding(const Evidence& evidence)
 {
     const ManagerFacts manager = evidence.snapshot.manager.value_or(ManagerFacts());
-    if (!manager.isIncomplete || evidence.isJobRunning)
+    if (!manager.isIncomplete)
         return std::nullopt;
+    Finding finding{
+        .code = FindingCode::JobUnfinished,
+        .title = u"A job is unfinished: "_s + manager.unfinishedJob,
+        .effect = u"The cluster may lack nodes, and after a rebuild its keys and users. Keep clients away."_s,
+        .remedy = {.action = RemedyAction::Wait}};
+    if (evidence.isJobRunning)
+        return finding;
     QStringList stuck;
     for (const ManagedNode& node : manager.nodes) {
         if (blocksJob(node))
             stuck.append(node.name);
     }
-    Remedy remedy{.action = RemedyAction::Continue};
+    finding.severity = FindingSeverity::Critical;
+    finding.remedy = {.action = stuck.isEmpty() ? RemedyAction::Continue : RemedyAction::None};
     if (!stuck.isEmpty())
-        remedy = {
-            .advice =
-                about(evidence.placesOf(stuck), u"%1 does not answer or is full."_s,
-                      u"%1 do not answer or are full."_s) +
-                u" Mend that, or run \"ringctl cluster destroy %1 --force\" and begin again on other servers."_s
-                    .arg(evidence.snapshot.cluster)};
-    return Finding{
-        .code = FindingCode::JobUnfinished,
-        .severity = FindingSeverity::Critical,
-        .title = u"A job is unfinished: "_s + manager.unfinishedJob,
-        .effect = u"The cluster may lack nodes, and after a rebuild its keys and users. Keep clients away."_s,
-        .remedy = remedy};
+        finding.remedy.advice =
+            about(evidence.placesOf(stuck), u"%1 does not answer, is full, or was wiped. "_s,
+                  u"%1 do not answer, are full, or were wiped. "_s);
+    finding.remedy.advice +=
+        u"If the job cannot go on, run \"ringctl cluster destroy %1 --force\", and begin again."_s.arg(
+            evidence.snapshot.cluster);
+    return finding;
 }
 
 QList<Finding> upkeepFindings(const Evidence& evidence)

@@ -215,6 +215,10 @@ private Q_SLOTS:
         shop.lose(2, State::Unknown);
         QCOMPARE(listOf(shop.ofManager()), u"critical job_unfinished: none"_s);
         QVERIFY(shop.ofManager().findings.first().remedy.advice.startsWith(u"db2 does not answer"_s));
+        shop.node(2).state = State::Missing;
+        QCOMPARE(listOf(shop.ofManager()), u"critical job_unfinished: none"_s);
+        shop.manager.isJobRunning = true;
+        QCOMPARE(listOf(shop.ofManager()), u"warning job_unfinished: wait"_s);
     }
 
     void aSplitComesBeforeAReplacement()

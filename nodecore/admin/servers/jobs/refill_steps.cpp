@@ -173,7 +173,8 @@ Result<ClusterSnapshot> awaitOtherRefills(const Step& step, const ManagedCluster
                     u"The refill of %1 does not end, so %2 may have the last copy of some writes, and stays. \"ringctl health\" says what the refill waits for."_s
                         .arg(empty.join(u", "_s), nodes.join(u", "_s)));
             });
-        step.report(u"The other members refill %1."_s.arg(empty.join(u", "_s)));
+        if (ring)
+            step.report(u"The other members refill %1."_s.arg(empty.join(u", "_s)));
     } while (step.pause(std::chrono::milliseconds(250)));
     return jobInterrupted();
 }

@@ -147,6 +147,11 @@ Result<void> checkReplaceable(const ManagedCluster& cluster, const ClusterSnapsh
         stillRuns(cluster, node) ? isReached && (hasOnlyCopies || isNodeWell(cluster, node)) : isReached;
     if (!isNeeded)
         return {};
+    if (cluster.record.unfinished == cluster.job.request)
+        return failure(
+            ErrorCode::Conflict,
+            u"%1 serves again. Give the job up with \"ringctl cluster abandon\", or stop %1 first."_s.arg(
+                node.name));
     return failure(
         ErrorCode::Conflict,
         u"%1 is running. Add %2 and retire %1, which keeps all replicas meanwhile; or stop %1 first."_s.arg(

@@ -27,8 +27,8 @@ public:
 
     // Forgets all comparisons: they were made with the replicas of the earlier ring.
     void ringChanged();
-    // Call this when an anti-entropy round that started at `began` found no difference between this node and
-    // peer. condition: that of the peer's store during the round.
+    // Call this when an anti-entropy round that started at `began` has brought this node all that peer
+    // held. condition: that of the peer's store during the round.
     void compared(NodeId peer, MonoTime began, StoreCondition condition);
     // Ends the refill if each slot was compared with enough of its other replicas, or reports a loss.
     void endIfOver();

@@ -13,6 +13,7 @@ private Q_SLOTS:
     void whatItIsGivenTheOthersTake();
     void whereNobodyHasRoomItSaysSo();
     void aRetryIsStoredOnceWheneverTheDiskFills();
+    void itRefillsAnotherNodeAlthoughItHasFallenBehind();
 };
 
 namespace {
@@ -81,6 +82,32 @@ void FullDiskTest::aRetryIsStoredOnceWheneverTheDiskFills()
         QVERIFY(putNamed(k) && putNamed(k));
         QCOMPARE(valuesOf(cluster.get(1, keyNumber(k)).value().siblings), QByteArrayList{"v"});
     }
+}
+
+void FullDiskTest::itRefillsAnotherNodeAlthoughItHasFallenBehind()
+{
+    VirtualCluster cluster({});
+    QVERIFY(cluster.startAll());
+    cluster.runFor(1s); // each has stored who is a member
+    cluster.crash(1);
+    QVERIFY(cluster.put(0, "early", "v"));
+    cluster.crash(2);
+    cluster.loseStore(2);
+    fillDisk(cluster, 0);
+    cluster.start(1);
+    cluster.start(2);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing() && cluster.node(2).isServing(); }));
+    QVERIFY(cluster.put(1, "late", "v"));
+    cluster.runFor(20s);
+
+    cluster.crash(2);
+    cluster.loseStore(2);
+    cluster.start(2);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).isServing(); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return cluster.node(2).stats().refill.condition == StoreCondition::Complete; }, 60s));
+    QCOMPARE(cluster.store(2).totals().objects, quint64{2});
+    QCOMPARE(cluster.store(0).totals().objects, quint64{1});
 }
 
 QTEST_GUILESS_MAIN(FullDiskTest)
