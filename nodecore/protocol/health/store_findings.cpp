@@ -35,21 +35,39 @@ bool isFillingUp(const NodeReport& report)
            report.freeBytes < std::max(ampleBytes, 2 * report.storedBytes);
 }
 
+// Full servers hand their data over in turn, unless their certificates have expired there.
+Remedy remedyForFullDisks(const Evidence& evidence, const QStringList& full)
+{
+    Remedy remedy{
+        .action = evidence.servers.isEmpty() ? RemedyAction::None : RemedyAction::Replace,
+        .targets = full,
+        .advice =
+            u"Free some space, and a node that runs recovers by itself. Otherwise move it to a larger disk."_s};
+    const QStringList lockedOut =
+        evidence.placesOf(evidence.membersWhere([&evidence](const ManagedNode& node) {
+            return node.isServerFull && node.certificateExpires.isValid() &&
+                   node.certificateExpires <= evidence.snapshot.now;
+        }));
+    remedy.losesData =
+        lockedOut.size() >= (evidence.view != nullptr ? std::max(1, evidence.view->writeQuorum) : 1);
+    if (remedy.losesData)
+        remedy.advice += about(
+            lockedOut, u" The certificate of %1 has expired, so a move loses the writes that only it has."_s,
+            u" The certificates of %1 have expired, so a move loses the writes that only they have."_s);
+    return remedy;
+}
+
 QList<Finding> diskFindings(const Evidence& evidence)
 {
     QList<Finding> findings;
     const bool isOnServers = !evidence.servers.isEmpty();
     const QStringList full = evidence.placesOf(nodesWithFullDisks(evidence));
     if (!full.isEmpty())
-        findings.append(
-            {.code = FindingCode::DiskFull,
-             .subjects = full,
-             .title = about(full, u"The disk of %1 is full or takes no writes"_s,
-                            u"The disks of %1 are full or take no writes"_s),
-             .remedy = {.action = isOnServers ? RemedyAction::Replace : RemedyAction::None,
-                        .targets = full,
-                        .advice = u"Free some space, and a node that runs recovers by itself. Otherwise move "
-                                  "it to a larger disk."_s}});
+        findings.append({.code = FindingCode::DiskFull,
+                         .subjects = full,
+                         .title = about(full, u"The disk of %1 is full or takes no writes"_s,
+                                        u"The disks of %1 are full or take no writes"_s),
+                         .remedy = remedyForFullDisks(evidence, full)});
     QStringList named = full;
     for (const QString& node : evidence.reporting(isFillingUp)) {
         const NodeReport& report = *evidence.reportOf(node);

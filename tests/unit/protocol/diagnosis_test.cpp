@@ -172,6 +172,9 @@ private Q_SLOTS:
         shop.node(3).certificateExpires = shop.snapshot.now.addDays(-1);
         shop.node(3).isServerFull = true;
         QCOMPARE(listOf(shop.ofManager()), u"warning disk_full:db3 replace"_s);
+        shop.node(4).certificateExpires = shop.snapshot.now;
+        shop.node(4).isServerFull = true;
+        QCOMPARE(listOf(shop.ofManager()), u"warning disk_full:db3,db4 replace!"_s);
     }
 
     void aSecondLaptopNeedsNoNewAuthorityWhileAllIsWell()

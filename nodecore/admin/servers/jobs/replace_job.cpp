@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/replace_job.h"
 
+#include "nodecore/admin/servers/certificate_rules.h"
 #include "nodecore/admin/servers/jobs/growth_jobs.h"
 #include "nodecore/admin/servers/jobs/loss_risk.h"
 #include "nodecore/admin/servers/jobs/refill_steps.h"
@@ -192,8 +193,16 @@ void addDropping(ManagedCluster& cluster, const QStringList& nodes)
     }
 }
 
-// Nodes that are down come first. Those that run follow server by server, and only while no other member is
-// empty, because each may hold the last copy of writes that an empty one needs.
+// A new node cannot link with one whose certificate has expired, as it may on a full disk.
+bool canRefillOthers(const ManagedCluster& cluster, const NodeRecord& node)
+{
+    return stillRuns(cluster, node) &&
+           isAccepted(stateOfCertificate(cluster.processOf(node).certificate, cluster.record,
+                                         QDateTime::currentDateTimeUtc()));
+}
+
+// Nodes that can refill nobody come first. The others follow server by server, and only while no other member
+// is empty, because each may hold the last copy of writes that an empty one needs.
 NewServers nextTurnOf(const ManagedCluster& cluster, const ClusterSnapshot& ring, const NewServers& servers)
 {
     const auto nodesWith = [&](auto condition) {
@@ -202,7 +211,8 @@ NewServers nextTurnOf(const ManagedCluster& cluster, const ClusterSnapshot& ring
             [&](NewServers::iterator each) { return !condition(*cluster.record.node(each.key())); });
         return some;
     };
-    const NewServers down = nodesWith([&](const NodeRecord& node) { return !stillRuns(cluster, node); });
+    const NewServers down =
+        nodesWith([&](const NodeRecord& node) { return !canRefillOthers(cluster, node); });
     if (!down.isEmpty() || !emptyMembersBesides(ring, servers.keys()).isEmpty())
         return down;
     const QString server = cluster.record.node(servers.firstKey())->server;
