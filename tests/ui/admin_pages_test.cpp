@@ -310,6 +310,8 @@ void AdminPagesTest::aRollingRestartTurnsOnRedisAndTheChangeLog()
     m_window->openPage(u"settings"_s);
     WAIT_FOR(table("featureTable").contains(u"Change log|all|keeps the latest 64 MiB"_s));
     for (const QString& node : {u"n1"_s, u"n2"_s, u"n3"_s}) {
+        // The job has restarted the node, and the window finds the new process a moment later.
+        WAIT_FOR(!m_source->redisAddressOf(node).isEmpty());
         QVERIFY(!canListen(m_source->redisAddressOf(node)));
         WAIT_FOR(table("redisTable").contains(redisCliLine(m_source->redisAddressOf(node))));
     }

@@ -342,11 +342,12 @@ void LiveOnNodesTest::aNodeIsAddedWithOneClick()
     const auto movesRanges = [](const Playing& each) {
         return !each.play->moves.isEmpty() && each.play->moves.first().to == u"n6";
     };
-    SOON(std::ranges::any_of(m_view->player().playing(), movesRanges));
+    // Later news, such as hints of an earlier test, may replace the sentence once the ranges have arrived.
+    SOON(std::ranges::any_of(m_view->player().playing(), movesRanges) &&
+         sentence().contains(u"of the ring, have moved from"));
     QVERIFY(m_view->isVisible());
     SOON(m_window->findChild<QAction*>(u"addNodeNow"_s)->isEnabled() &&
          scene().node(u"n6"_s)->state == NodeState::Up);
-    QVERIFY2(sentence().contains(u"of the ring, have moved from"), qPrintable(sentence()));
 }
 
 void LiveOnNodesTest::theTourShowsFailoverAndLeavesNothing()

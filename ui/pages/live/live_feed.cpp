@@ -235,8 +235,12 @@ void LiveFeed::tellOfHints()
                                  .arg(counted(home->hints, tr("hint"), tr("hints")), home.key(),
                                       groupWords(home->keepers)));
     }
-    if (!sentences.isEmpty() && m_keyNews.isEmpty())
-        m_player.mark(tr("hints"), {sentences.mid(0, mostHomecomingsTold).join(u' '), Health::Good});
+    if (sentences.isEmpty() || !m_keyNews.isEmpty())
+        return;
+    sentences = sentences.mid(0, mostHomecomingsTold);
+    if (!m_rangesAreNews.hasExpired())
+        sentences.prepend(m_movedRanges);
+    m_player.mark(tr("hints"), {sentences.join(u' '), Health::Good});
 }
 
 } // namespace ringmaster
