@@ -173,10 +173,10 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
 // Until there is a boundary, a release that knows no sheets may open the store.
 void Writer::delegateCommits()
 {
-    if (m_workspace->editor->manifest().boundary && room() == Room::Ample)
-        m_sheets->delegate(m_nextSeq, m_options.now()).or_else([this](const Error& error) {
-            pauseOrFail(error);
-        });
+    if (!m_workspace->editor->manifest().boundary || room() != Room::Ample)
+        return;
+    if (const auto delegated = m_sheets->delegate(m_nextSeq, m_options.now()); !delegated)
+        pauseOrFail(delegated.error());
 }
 
 void Writer::remember(CommittedRow row)

@@ -48,7 +48,8 @@ void Writer::reviewSheets()
     if (m_sheets->hasCommitter() && (now >= m_sheets->wantedUntil() || room() != Room::Ample))
         takeOver(m_sheets->retire(now));
     if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop()) {
-        m_sheets->drop().or_else([this](const Error& error) { pauseOrFail(error); });
+        if (const auto dropped = m_sheets->drop(); !dropped)
+            pauseOrFail(dropped.error());
         m_mustShrink = true; // frees the blocks that were reserved for the committer's backlog
     }
 }
@@ -95,7 +96,8 @@ void Writer::workBetween(bool idle)
 void Writer::foldWhatIsDue()
 {
     while (m_folds->isBehind() && m_state != State::Failed && m_options.now() >= m_noFoldBefore) {
-        stepFold().or_else([this](const Error& error) { pauseOrFail(error); });
+        if (const auto stepped = stepFold(); !stepped)
+            pauseOrFail(stepped.error());
         if (!m_folds->isRunning()) {
             m_merges->review(room());
             m_workspace->freePages->recount(m_state == State::Full);

@@ -258,8 +258,12 @@ void Committer::handOver(size_t sheetsWritten)
 // not after a failure of the disk: that sync could succeed without having written anything.
 void Committer::pause(std::optional<Error> error)
 {
-    if (!error || error->code == ErrorCode::ReadOnly)
-        sync().map([this] { handOver(0); }).or_else([&error](const Error& failed) { error = failed; });
+    if (!error || error->code == ErrorCode::ReadOnly) {
+        if (const Result<void> synced = sync())
+            handOver(0);
+        else
+            error = synced.error();
+    }
     const std::scoped_lock lock(m_mutex);
     m_state = State::Paused;
     m_report.error = std::move(error);
