@@ -3,6 +3,7 @@
 
 #include "nodecore/base/env/clock.h"
 #include "nodecore/base/env/worker.h"
+#include "nodecore/base/utc.h"
 #include "nodecore/engine/node/services.h"
 #include "nodecore/protocol/words/error_word.h"
 #include "nodecore/server/health/process_stats.h"
@@ -134,7 +135,7 @@ NodeReport NodeReporter::current() const
     NodeReport report{
         .name = node.config().name,
         .cluster = node.config().cluster,
-        .time = QDateTime::fromMSecsSinceEpoch(m_ports.clock.wallNow().msSinceEpoch, Qt::UTC),
+        .time = QDateTime::fromMSecsSinceEpoch(m_ports.clock.wallNow().msSinceEpoch, utcZone),
         .notServing = refusal && !isOffRing ? refusal->message : QString(),
         .isChanging = !isOffRing && (node.state() != MemberState::Ready || node.rings().isChanging() ||
                                      (!node.isServing() && stats.uptime < NodeHealth::startupBound)),
@@ -153,7 +154,7 @@ NodeReport NodeReporter::current() const
         .isRefilling = stats.refill.condition != StoreCondition::Complete,
         .backlog = backlogSentence(stats),
         .certificateExpires =
-            security.tls ? QDateTime::fromSecsSinceEpoch(security.certificateExpires, Qt::UTC) : QDateTime(),
+            security.tls ? QDateTime::fromSecsSinceEpoch(security.certificateExpires, utcZone) : QDateTime(),
         .server = m_disk.server};
     addMembersTo(report, node, stats);
     return report;

@@ -2,6 +2,7 @@
 #include "nodecore/server/health/server_folder.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/base/utc.h"
 #include "nodecore/protocol/health/backup_times.h"
 
 #include <QDir>
@@ -38,13 +39,13 @@ QDateTime whenMarked(const QString& path)
     struct stat link {};
     if (::lstat(QFile::encodeName(path).constData(), &link) != 0)
         return {};
-    return QDateTime::fromSecsSinceEpoch(link.st_mtime, Qt::UTC);
+    return QDateTime::fromSecsSinceEpoch(link.st_mtime, utcZone);
 }
 
 QDateTime markedTime(const QString& text)
 {
     const qint64 seconds = text.section(u' ', -1).toLongLong();
-    return seconds > 0 ? QDateTime::fromSecsSinceEpoch(seconds, Qt::UTC) : QDateTime();
+    return seconds > 0 ? QDateTime::fromSecsSinceEpoch(seconds, utcZone) : QDateTime();
 }
 
 DutyResult dutyResultIn(const QString& mark, const QString& words)

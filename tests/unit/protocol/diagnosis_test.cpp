@@ -74,7 +74,7 @@ public:
         return diagnose(all);
     }
 
-    HealthSnapshot snapshot{.now = QDateTime::fromSecsSinceEpoch(1'800'000'000, Qt::UTC)};
+    HealthSnapshot snapshot{.now = QDateTime::fromSecsSinceEpoch(1'800'000'000, utcZone)};
     ManagerFacts manager{.isOnServers = true, .holdsAuthority = true};
 };
 
@@ -455,3 +455,4 @@ private Q_SLOTS:
 
 QTEST_APPLESS_MAIN(DiagnosisTest)
 #include "diagnosis_test.moc"
+#include "nodecore/base/utc.h"
