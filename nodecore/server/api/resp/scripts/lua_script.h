@@ -4,6 +4,8 @@
 
 #include "nodecore/server/api/resp/cells/cell.h"
 
+#include <QCryptographicHash>
+
 #include <span>
 
 namespace ringmaster {
@@ -20,6 +22,10 @@ struct ScriptCall {
 void runScript(const ScriptCall& call, Cell& cell, RespWriter& to);
 // Returns the error's line; empty if the source compiles.
 QByteArray compileError(const QByteArray& source);
-QByteArray sha1Hex(QByteArrayView bytes);
+
+inline QByteArray sha1Hex(QByteArrayView bytes)
+{
+    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1).toHex();
+}
 
 } // namespace ringmaster

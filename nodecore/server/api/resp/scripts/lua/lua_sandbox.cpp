@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/scripts/lua_sandbox.h"
+#include "nodecore/server/api/resp/scripts/lua/lua_sandbox.h"
 
-#include "nodecore/server/api/resp/scripts/pattern_cost.h"
-#include "nodecore/server/api/resp/scripts/read_only_globals.h"
-#include "nodecore/server/api/resp/scripts/script_random.h"
+#include "nodecore/server/api/resp/scripts/lua/pattern_cost.h"
+#include "nodecore/server/api/resp/scripts/lua/read_only_globals.h"
+#include "nodecore/server/api/resp/scripts/lua/script_random.h"
 
 #include <QCache>
 

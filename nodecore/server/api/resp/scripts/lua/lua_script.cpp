@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/scripts/lua_script.h"
 
-#include "nodecore/server/api/resp/scripts/lua_sandbox.h"
-#include "nodecore/server/api/resp/scripts/read_only_globals.h"
+#include "nodecore/server/api/resp/scripts/lua/lua_sandbox.h"
+#include "nodecore/server/api/resp/scripts/lua/read_only_globals.h"
 #include "nodecore/server/api/resp/steps.h"
-
-#include <QCryptographicHash>
 
 #include <algorithm>
 #include <cmath>
@@ -298,11 +296,6 @@ QByteArray compileError(const QByteArray& source)
     LuaSandbox sandbox;
     const bool hasEnded = sandbox.run([&](lua_State* lua) { error = compile(lua, source); });
     return hasEnded ? error : limitError(sandbox);
-}
-
-QByteArray sha1Hex(QByteArrayView bytes)
-{
-    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha1).toHex();
 }
 
 } // namespace ringmaster

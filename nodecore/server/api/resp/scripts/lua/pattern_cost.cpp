@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/scripts/pattern_cost.h"
+#include "nodecore/server/api/resp/scripts/lua/pattern_cost.h"
 
 #include <algorithm>
 #include <vector>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/scripts/read_only_globals.h"
+#include "nodecore/server/api/resp/scripts/lua/read_only_globals.h"
 
 #include <initializer_list>
 #include <utility>

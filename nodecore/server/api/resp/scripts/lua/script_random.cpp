@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/scripts/script_random.h"
+#include "nodecore/server/api/resp/scripts/lua/script_random.h"
 
 #include <QRandomGenerator>
 
