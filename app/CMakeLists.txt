@@ -1,4 +1,4 @@
-# Three programs. common/ has what they share: options, help texts and the terminal.
+# Three programs, and their packer. common/ has what they share: options, help texts and the terminal.
 ringmaster_library(ringmaster_common FOLDER common HEADERS network USES ringmaster_io ringmaster_protocol COLD .)
 
 # ringmaster_program(NAME ARGUMENT...): a program of the ringmaster_library() NAME_main, which has its main().
@@ -19,3 +19,5 @@ ringmaster_program(ringctl HEADERS network USES ringmaster_common ringmaster_lab
     COLD . access+inspect cluster+ring+lab servers+health)
 
 ringmaster_program(ringmaster HEADERS window USES ringmaster_common ringmaster_ui COLD .)
+
+ringmaster_program(ringpack HEADERS network USES ringmaster_common ringmaster_admin COLD .)

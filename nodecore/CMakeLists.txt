@@ -27,8 +27,9 @@ ringmaster_group(io HEADERS network USES ringmaster_engine Qt6::Network Qt6::Sql
 ringmaster_optional(server RdKafka::rdkafka WITH kafka/rdkafka_client.cpp WITHOUT kafka/missing_client.cpp)
 ringmaster_optional(server ZooKeeper::mt WITH discovery/zookeeper/ WITHOUT zookeeper_absent.cpp)
 ringmaster_optional(server Avro::C WITH bitacora/avro/ WITHOUT avro_absent.cpp)
+ringmaster_optional(server Lua::lua WITH resp/scripts/lua/ WITHOUT lua_absent.cpp)
 ringmaster_group(server HEADERS network USES ringmaster_io ringmaster_protocol Qt6::HttpServer
-    PRIVATELY "${RINGMASTER_ARGON2}" Lua::lua OpenSSL::Crypto ${server_libraries} EXCLUDE ${server_excluded}
+    PRIVATELY "${RINGMASTER_ARGON2}" OpenSSL::Crypto ${server_libraries} EXCLUDE ${server_excluded}
     HOT api http+access+host api/resp+api/backup
     COLD .+api/accounts health api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
 
@@ -36,9 +37,10 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
     HOT batch+listing+merge+watch+call_options.cpp+client_json.cpp+node_client.cpp
     COLD .)
 
-ringmaster_group(admin HEADERS network USES ringmaster_client PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}"
+ringmaster_group(admin HEADERS network USES ringmaster_client
+    PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive
     HOT bulk
-    COLD . health servers servers/jobs servers/ssh+servers/bundle)
+    COLD . health servers servers/jobs servers/ssh bundle)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history

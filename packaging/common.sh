@@ -36,6 +36,33 @@ missing_packages() {
             sed 's/([^)]*)//g' | tr -s ', ' '\n' | sort -u)
 }
 
+# other_packages_advice: prints the command that installs what a build needs with dnf or pacman; nothing on other systems.
+other_packages_advice() {
+    local list="$ringmaster_source/packaging/other-packages.txt" column install
+    if command -v dnf >/dev/null; then
+        column=2 install="dnf install"
+    elif command -v pacman >/dev/null; then
+        column=3 install="pacman -S --needed"
+    else
+        return 0
+    fi
+    echo "On this system, run:"
+    awk -v column="$column" -v line="    sudo $install" \
+        '/^[^#]/ && $column !~ /^[-?]$/ { line = line " " $column } END { print line }' "$list"
+    awk -v column="$column" '/^[^#]/ && $column == "?" { print "We know of no package for " $1 ". If it is missing, " \
+        "name the folder above its include/ in CMAKE_PREFIX_PATH." }' "$list"
+}
+
+# refuse_old_qt: ends the script if apt offers a Qt that is too old, and no other Qt is named.
+refuse_old_qt() {
+    local least=6.4.2 offered
+    offered=$(LC_ALL=C apt-cache policy qt6-base-dev 2>/dev/null | sed -n 's/^ *Candidate: \([0-9][0-9.]*\).*/\1/p')
+    if [ -n "$offered" ] && [ -z "${CMAKE_PREFIX_PATH:-}" ] && dpkg --compare-versions "$offered" lt "$least"; then
+        fail "This system has Qt $offered, and Ringmaster needs $least or later. Nothing was installed." \
+            "The portable archive brings its own Qt, and runs here: see resources/manual/operating/install.md."
+    fi
+}
+
 # need_tools: on a system without apt, names the missing build tools. CMake then names the missing libraries.
 need_tools() {
     local -a missing=()
@@ -45,7 +72,7 @@ need_tools() {
     if [ ${#missing[@]} != 0 ]; then
         fail "This system has no apt, so nothing was installed. Install these, then run this script again:" \
             "${missing[@]/#/    }" \
-            "packaging/debian-packages.txt lists every tool and library with its purpose."
+            "packaging/debian-packages.txt lists every tool and library with its purpose." "$(other_packages_advice)"
     fi
 }
 
@@ -92,6 +119,7 @@ need_packages() {
     if [ ${#missing[@]} = 0 ]; then
         return
     fi
+    refuse_old_qt
     if ! can_be_root; then
         fail "These Debian packages are missing, and sudo is not available to install them:" \
             "    ${missing[*]}" \
@@ -103,9 +131,10 @@ need_packages() {
     as_root true || fail "Nothing was installed." # sudo asks for its password before progress is shown
     with_progress "Reading the list of packages" "$ringmaster_logs/apt.log" as_root apt-get update -q ||
         fail "apt-get update failed; see its message above. Nothing was installed."
+    refuse_old_qt # a new machine had no list of packages before
     with_progress "Installing" "$ringmaster_logs/apt.log" install_without_services "${missing[@]}" ||
         fail "apt-get could not install: ${missing[*]}" \
-            "See its message above. The packages are part of Debian 12 and 13."
+            "See its message above. The packages are part of Debian 12 and 13. The portable archive needs none of them."
     rm -f "$ringmaster_source"/build/*/.configured # so that CMake finds the new libraries
 }
 
@@ -119,7 +148,8 @@ configure() {
     grep -qs '^RINGMASTER_PREFERRED_CXX' "$build/CMakeCache.txt" || rm -rf "$build/CMakeCache.txt" "$build/CMakeFiles"
     with_progress "Configuring build/$preset" "$ringmaster_logs/configure.log" \
         cmake -S "$ringmaster_source" --preset "$preset" ||
-        fail "build/$preset could not be configured; see CMake's message above."
+        fail "build/$preset could not be configured; see CMake's message above." "$(other_packages_advice)"
+    sed -n '/nghttp2/d; s/^-- \(Building without .*\)/\1./p' "$ringmaster_logs/configure.log" >&2
     touch "$build/.configured"
 }
 

@@ -15,8 +15,12 @@ endif()
 if(NOT TARGET ZooKeeper::mt)
     list(APPEND left_out_tests usage_services_test)
 endif()
+if(NOT TARGET Lua::lua)
+    list(APPEND left_out_tests api_resp_server_test access_matrix_test usage_locale_test usage_raw_test usage_redis_test
+        usage_redis_databases_test usage_redis_equal_test usage_redis_libraries_test usage_redis_merging_test)
+endif()
 if(RINGMASTER_SANITIZE)
-    list(APPEND left_out_tests packaging_deb_test)
+    list(APPEND left_out_tests packaging_deb_test packaging_portable_test packaging_image_test)
 endif()
 
 # No other compile command may name this clone's folder, or ccache cannot reuse its object in another clone.

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/utf8_locale.h"
 
+#include "nodecore/io/os/callers_environment.h"
+
 #include <QByteArray>
 #include <QCoreApplication>
 #include <QLocale>
@@ -29,7 +31,7 @@ void useUtf8Locale()
 {
     // Qt would do the same, but with a warning on standard error.
     if (std::setlocale(LC_ALL, "") == nullptr || std::strcmp(nl_langinfo(CODESET), "UTF-8") != 0)
-        qputenv("LC_ALL", "C.UTF-8");
+        setOwnVariable("LC_ALL", "C.UTF-8");
     // The constructor of an application enters the user's locale, and so may its platform theme. It calls
     // this routine after both.
     qAddPreRoutine(leaveUsersLocale);

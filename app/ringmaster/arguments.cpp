@@ -81,6 +81,8 @@ void addOptions(QCommandLineParser& parser)
              "a browser, to a PDF with a page for each step, or "
              "the step of --select to an SVG or PNG file, or with --frames each message."),
          QStringLiteral("story")},
+        {QStringLiteral("add-to-menu"),
+         QStringLiteral("Puts this program into your desktop's menu of applications, and ends.")},
     });
 }
 
@@ -281,6 +283,10 @@ Result<Arguments> parseArguments(const QStringList& arguments)
         parsed.answer = QStringLiteral("ringmaster %1 (build %2)\n").arg(releaseVersion(), buildName());
         return parsed;
     }
+    parsed.addsMenuEntry = parser.isSet(QStringLiteral("add-to-menu"));
+    if (parsed.addsMenuEntry)
+        return arguments.size() == 2 ? Result<Arguments>(parsed)
+                                     : wrong(QStringLiteral("--add-to-menu stands alone."));
     Result<std::optional<Screenshot>> screenshot = screenshotFrom(parser);
     if (!screenshot)
         return tl::make_unexpected(screenshot.error());

@@ -41,6 +41,7 @@ struct Arguments {
     std::optional<ReplaySubject> replay;   // play this instead of showing a cluster
     std::optional<scenario::Script> story; // present this instead of showing a cluster
     bool presentsCluster = false;
+    bool addsMenuEntry = false;           // do only that, and exit
     std::optional<ThemeMode> theme;       // nothing: the one that is remembered
     std::optional<Screenshot> screenshot; // write this picture and exit
     QString answer;                       // the text for --help or --version: print it and exit

@@ -4,11 +4,13 @@
 #include "app/common/utf8_locale.h"
 #include "app/ringmaster/arguments.h"
 #include "app/ringmaster/display_check.h"
+#include "app/ringmaster/menu_entry.h"
 #include "app/ringmaster/screenshot.h"
 #include "app/ringmaster/story.h"
 #include "app/ringmaster/windows.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/base/build.h"
+#include "nodecore/io/os/callers_environment.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/shell/main_window.h"
 
@@ -37,6 +39,18 @@ Result<Arguments> readArguments(int argc, char* argv[])
     });
 }
 
+int addToMenu(int argc, char* argv[])
+{
+    const QCoreApplication application(argc, argv);
+    const Result<QString> entry = addMenuEntry();
+    if (!entry) {
+        std::fprintf(stderr, "ringmaster: %s\n", qPrintable(entry.error().message));
+        return 1;
+    }
+    const QString said = QStringLiteral("Ringmaster is in your menu. To take it out, delete %1.\n");
+    return cli::printAnswer(said.arg(*entry)) ? 0 : 1;
+}
+
 } // namespace
 
 int main(int argc, char* argv[])
@@ -52,8 +66,10 @@ int main(int argc, char* argv[])
     }
     if (!arguments->answer.isEmpty())
         return cli::printAnswer(arguments->answer) ? 0 : 1;
+    if (arguments->addsMenuEntry)
+        return addToMenu(argc, argv);
     if (arguments->screenshot)
-        qputenv("QT_QPA_PLATFORM", "offscreen");
+        setOwnVariable("QT_QPA_PLATFORM", "offscreen");
     std::optional<DisplayCheck> check(std::in_place);
     const QApplication app(argc, argv);
     check.reset();

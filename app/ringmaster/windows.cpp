@@ -2,6 +2,8 @@
 #include "app/ringmaster/windows.h"
 
 #include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/io/os/callers_environment.h"
+#include "nodecore/io/os/own_programs.h"
 #include "ui/flows/clusters/new_cluster.h"
 #include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
@@ -185,8 +187,10 @@ ReplayWindow& Windows::openReplay(const std::optional<ReplaySubject>& subject)
 
 void Windows::openElsewhere(const QStringList& arguments)
 {
-    if (!QProcess::startDetached(QCoreApplication::applicationFilePath(),
-                                 arguments + QStringList{QStringLiteral("--theme"), nameOf(m_theme.mode())}))
+    Subprocess window;
+    window.setProgram(ownProgramPath());
+    window.setArguments(arguments + QStringList{QStringLiteral("--theme"), nameOf(m_theme.mode())});
+    if (!window.startDetached())
         std::fprintf(stderr, "ringmaster: another window could not be started.\n");
 }
 

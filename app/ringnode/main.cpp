@@ -13,6 +13,7 @@
 #include "app/ringnode/systemd/service_notifier.h"
 #include "nodecore/base/build.h"
 #include "nodecore/io/eventloop/event_dispatcher.h"
+#include "nodecore/io/os/callers_environment.h"
 #include "nodecore/io/os/this_process.h"
 
 #include <QCoreApplication>
@@ -39,7 +40,7 @@ void prepareProcess()
 {
     EventDispatcher::installOnMainThread();
     // The other threads use Qt's plain event loop, which is cheaper than GLib's.
-    qputenv("QT_NO_GLIB", "1");
+    setOwnVariable("QT_NO_GLIB", "1");
     // Blocks of 8 MiB and more go back to the system when they are freed. glibc would raise this threshold by
     // itself and keep the memory of a burst. A lower threshold would cost a quarter more processor time with
     // values of 1 MiB.

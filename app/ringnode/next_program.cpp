@@ -3,6 +3,8 @@
 
 #include "nodecore/base/build.h"
 #include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/os/callers_environment.h"
+#include "nodecore/io/os/exec_strings.h"
 #include "nodecore/io/os/this_process.h"
 
 #include <QDir>
@@ -61,7 +63,7 @@ QString NextProgram::checkAnswer(quint16 newestProtocol)
 
 void NextProgram::check(quint16 protocolInUse, QObject* context, std::function<void(Result<void>)> done) const
 {
-    auto* process = new QProcess(context);
+    auto* process = new Subprocess(context);
     const auto ended = [process, protocolInUse, done = std::move(done)] {
         process->deleteLater();
         const QString problem = problemOfCheck(*process, protocolInUse);
@@ -83,16 +85,11 @@ void NextProgram::check(quint16 protocolInUse, QObject* context, std::function<v
 
 Error NextProgram::execute() const
 {
-    QByteArrayList words{QFile::encodeName(m_path)};
-    for (const QString& argument : m_arguments)
-        words.append(argument.toUtf8());
-    std::vector<char*> argv;
-    for (QByteArray& word : words)
-        argv.push_back(word.data());
-    argv.push_back(nullptr);
+    const ExecStrings words(QStringList(m_path) + m_arguments);
+    const ExecStrings environment(callersVariables());
     // Otherwise a descriptor that a library has left open would leak with every restart.
     closeDescriptorsOnExec();
-    ::execv(argv.front(), argv.data());
+    ::execve(*words.pointers(), words.pointers(), environment.pointers());
     return {ErrorCode::Unavailable, u"cannot run %1: %2. The data is kept; start the node again"_s.arg(
                                         m_path, qt_error_string(errno))};
 }

@@ -5,8 +5,8 @@ if(CCACHE)
     add_compile_options("$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
     add_compile_options("-ffile-prefix-map=${CMAKE_SOURCE_DIR}=." $<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
-# clang is faster with jemalloc on huge pages.
-if(RINGMASTER_JEMALLOC AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+# clang is faster with jemalloc on huge pages. In a cross build, the library that was found is the target's.
+if(RINGMASTER_JEMALLOC AND NOT CMAKE_CROSSCOMPILING AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env "LD_PRELOAD=${RINGMASTER_JEMALLOC}" MALLOC_CONF=thp:always)
 endif()
 find_program(MOLD mold)

@@ -2,6 +2,13 @@
 set(missing)
 set(qt_modules Core Gui Widgets Network Sql Charts HttpServer WebSockets Test)
 find_package(Qt6 6.4.2 QUIET OPTIONAL_COMPONENTS ${qt_modules})
+if(NOT TARGET Qt6::Core AND Qt6_CONSIDERED_VERSIONS)
+    list(GET Qt6_CONSIDERED_VERSIONS 0 found_version)
+    if(found_version VERSION_LESS 6.4.2)
+        message(FATAL_ERROR "This system has Qt ${found_version}, and Ringmaster needs 6.4.2 or later. Use the portable archive, "
+            "which brings its own Qt, or name a newer Qt in CMAKE_PREFIX_PATH.")
+    endif()
+endif()
 foreach(module IN LISTS qt_modules)
     if(NOT TARGET Qt6::${module})
         list(APPEND missing "Qt ${module}, 6.4.2 or later")
@@ -34,17 +41,13 @@ find_package(ZLIB QUIET)
 ringmaster_need(ZLIB_FOUND "zlib")
 find_library(RINGMASTER_LIBZIP zip DOC "For xlsx workbooks")
 ringmaster_need(RINGMASTER_LIBZIP "libzip")
-find_library(RINGMASTER_LUA lua5.1-c++ DOC "Lua 5.1 built as C++, for the scripts of Redis clients")
-ringmaster_need(RINGMASTER_LUA "Lua 5.1")
-find_path(RINGMASTER_LUA_HEADERS lua.hpp PATH_SUFFIXES lua5.1)
+find_package(LibArchive QUIET)
+ringmaster_need(LibArchive_FOUND "libarchive")
 if(missing)
     list(JOIN missing "\n  " missing)
     message(FATAL_ERROR "Install these libraries with their headers, then try again:\n  ${missing}\n"
         "packaging/debian-packages.txt has the names of Debian's packages.")
 endif()
-add_library(Lua::lua UNKNOWN IMPORTED)
-set_target_properties(Lua::lua PROPERTIES IMPORTED_LOCATION "${RINGMASTER_LUA}"
-    INTERFACE_INCLUDE_DIRECTORIES "${RINGMASTER_LUA_HEADERS}")
 # dtl 1.20 declares a setter as const, which clang refuses from version 19 on. So the build uses a corrected copy.
 file(GLOB dtl_headers RELATIVE "${RINGMASTER_DTL}" "${RINGMASTER_DTL}/dtl/*.hpp")
 foreach(header IN LISTS dtl_headers)
@@ -61,13 +64,13 @@ if(RINGMASTER_SANITIZE)
     target_link_libraries(Abseil::btree INTERFACE absl::btree)
 endif()
 
-# ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE): defines the imported TARGET if the library is installed.
-# -DRINGMASTER_<NAME>= leaves it out.
+# ringmaster_find_optional(TARGET NAME HEADER LIBRARY PURPOSE [HEADER_FOLDER]): defines the imported TARGET if the library is
+# installed. -DRINGMASTER_<NAME>= leaves it out. The scripts of packaging/ repeat the message to the user.
 function(ringmaster_find_optional target name header library purpose)
-    find_path(RINGMASTER_${name}_INCLUDE ${header} DOC "The headers of RINGMASTER_${name}")
+    find_path(RINGMASTER_${name}_INCLUDE ${header} PATH_SUFFIXES ${ARGN} DOC "The headers of RINGMASTER_${name}")
     find_library(RINGMASTER_${name} ${library} DOC "Optional: ${purpose}")
     if(NOT RINGMASTER_${name} OR NOT RINGMASTER_${name}_INCLUDE)
-        message(STATUS "Building without lib${library}: ${purpose}")
+        message(STATUS "Building without lib${library}, so this is missing: ${purpose}")
         return()
     endif()
     add_library(${target} UNKNOWN IMPORTED)
@@ -78,6 +81,8 @@ ringmaster_find_optional(RdKafka::rdkafka RDKAFKA librdkafka/rdkafka.h rdkafka "
 ringmaster_find_optional(ZooKeeper::mt ZOOKEEPER zookeeper/zookeeper.h zookeeper_mt "ringnode --discover zookeeper:")
 ringmaster_find_optional(Avro::C AVRO avro.h avro "ringnode --avro")
 ringmaster_find_optional(Systemd::journal SYSTEMD systemd/sd-journal.h systemd "levels and fields in the journal")
+# Lua that was built as C ends a script with longjmp(), which would skip our destructors.
+ringmaster_find_optional(Lua::lua LUA lua.hpp lua5.1-c++ "the scripts of Redis clients (EVAL)" lua5.1)
 
 # ringmaster_optional(PREFIX LIBRARY WITH REGEX WITHOUT REGEX): chooses between the sources that call an optional library
 # and those that tell the user that it is missing. Appends to PREFIX_libraries and PREFIX_excluded.

@@ -1,5 +1,5 @@
-# A closed cluster of three nodes. The manual's page Deploy makes the secret. No container of this file has been run;
-# a test runs its command line in three network namespaces.
+# A closed cluster of three nodes. The manual's page Deploy makes the secret. No container engine has run this file;
+# a test runs the unpacked image with its command line, in three network namespaces.
 apiVersion: v1
 kind: Service
 metadata:
@@ -52,7 +52,7 @@ spec:
             matchLabels: {app: ringmaster}
       containers:
         - name: ringnode
-          image: registry.example.org/ringmaster
+          image: localhost/ringmaster:0.3.0 # of "packaging/package --image"
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

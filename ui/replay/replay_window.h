@@ -2,6 +2,7 @@
 // The window that plays a recording or a seed of the simulator. It needs no cluster.
 #pragma once
 
+#include "nodecore/io/os/own_programs.h"
 #include "ui/replay/playback.h"
 #include "ui/replay/run_loader.h"
 #include "ui/theme/theme.h"
@@ -21,7 +22,7 @@ class ReplayWindow : public QMainWindow {
     Q_OBJECT
 public:
     // theme: must outlive the window. programFolder: where the simulator is looked for before PATH.
-    explicit ReplayWindow(Theme& theme, QString programFolder = QCoreApplication::applicationDirPath());
+    explicit ReplayWindow(Theme& theme, QString programFolder = ownProgramFolder());
     ~ReplayWindow() override;
 
     // Replaces the run that is shown. opened() or failed() follows; the window shows the reason too.

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/io/os/callers_environment.h"
 #include "nodecore/lab/recording/run.h"
 
 #include <QFutureWatcher>
@@ -40,7 +41,7 @@ private:
     void read(const QString& path);
 
     std::optional<QTemporaryDir> m_folder; // for the simulator's file
-    QProcess m_simulator;
+    Subprocess m_simulator;
     QFutureWatcher<Result<SharedRun>> m_reading;
 };
 

@@ -3,6 +3,7 @@
 // window is signed in as root. The node, its authority and its data end with this object.
 #pragma once
 
+#include "nodecore/io/os/callers_environment.h"
 #include "ui/session/remote_source.h"
 
 #include <QProcess>
@@ -27,7 +28,7 @@ private:
 
     QList<int> m_ports; // for HTTP and for peers
     QTemporaryDir m_folder;
-    QProcess m_node;
+    Subprocess m_node;
     QString m_failure;
 };
 

@@ -3,6 +3,7 @@
 
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/health/health_text.h"
+#include "app/ringctl/health/local_health.h"
 #include "app/ringctl/health/past_findings.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
@@ -94,6 +95,8 @@ ExitCode healthInFolder(const Invocation& in)
 
 ExitCode health(const Invocation& in)
 {
+    if (in.isSet(u"local"_s))
+        return checkLocalNodes(in);
     if (!in.folder.isEmpty())
         return ClusterRecord::isIn(in.folder) ? healthOnServers(in) : healthInFolder(in);
     if (const Result<void> used = useCredentials(in, PasswordPrompt::Allowed); !used)
@@ -116,7 +119,9 @@ QList<Command> healthCommands()
              "requests fail or no node answers, and 3 if the check cannot be made."_s,
          .options =
              {{u"history"_s,
-               u"List the findings of the last week, as the nodes remember them. The exit code is then 0 or 3."_s}},
+               u"List the findings of the last week, as the nodes remember them. The exit code is then 0 or 3."_s},
+              {u"local"_s,
+               u"Ask only whether the ringnode processes of this machine or container serve. It needs no address and no credentials. The exit code is then 0 or 1."_s}},
          .run = health,
          .asksNodes = false}};
 }

@@ -3,6 +3,7 @@
 
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/io/os/callers_environment.h"
 
 #include <QDir>
 #include <QProcess>
@@ -88,7 +89,7 @@ Result<QByteArray> editSiblings(const QList<ClientSibling>& siblings)
     QTemporaryFile file(QDir::tempPath() + u"/ringctl-XXXXXX.txt"_s);
     if (!file.open() || file.write(textToEdit(siblings)) < 0 || !file.flush())
         return nothingWritten(u"Cannot create a file for the editor: %1."_s.arg(file.errorString()));
-    QProcess editor;
+    Subprocess editor;
     editor.setInputChannelMode(QProcess::ForwardedInputChannel);
     editor.setProcessChannelMode(QProcess::ForwardedChannels);
     const QString command = editorCommand();

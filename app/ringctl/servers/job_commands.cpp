@@ -6,7 +6,7 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/job_command.h"
 #include "app/ringctl/servers/server_options.h"
-#include "nodecore/admin/servers/bundle/bundle.h"
+#include "nodecore/admin/bundle/bundle.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/base/typed_text.h"

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/servers/bundle/bundle.h"
+#include "nodecore/admin/bundle/bundle.h"
 
-#include "nodecore/admin/servers/bundle/bundle_content.h"
-#include "nodecore/admin/servers/bundle/bundle_licences.h"
+#include "nodecore/admin/bundle/bundle_archive.h"
+#include "nodecore/admin/bundle/node_files.h"
+#include "nodecore/io/os/own_programs.h"
 
 #include <QCryptographicHash>
 #include <QDateTime>
 #include <QDir>
 #include <QRegularExpression>
 #include <QStandardPaths>
+
+#include <unistd.h>
 
 namespace ringmaster {
 
@@ -61,17 +64,15 @@ QString fieldOfBundle(const BundleListing& listing, const QString& name)
     return line.match(QString::fromUtf8(listing.description)).captured(1);
 }
 
-} // namespace
-
-Result<Bundle> makeBundle(const QString& programFolder, std::stop_token stop)
+// key: the files that decide whether the cache has the bundle. files: finds all of them, which may be slow.
+Result<Bundle> cachedBundle(const QList<BundleFile>& key,
+                            const std::function<Result<QList<BundleFile>>()>& files,
+                            const std::stop_token& stop)
 {
-    const Result<QList<BundleFile>> content = findBundleContent(programFolder, stop);
-    if (!content)
-        return tl::make_unexpected(content.error());
     // The window and ringctl share the folder.
     const QDir cache(QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation) +
                      u"/ringmaster/bundles"_s);
-    const QString path = cache.filePath(bundleCacheName(*content));
+    const QString path = cache.filePath(bundleCacheName(key));
     markBundleUsed(path);
     if (Result<Bundle> cached = readBundle(path))
         return cached;
@@ -80,11 +81,46 @@ Result<Bundle> makeBundle(const QString& programFolder, std::stop_token stop)
             ErrorCode::Unavailable,
             u"Cannot make the folder %1 for the bundle. Set XDG_CACHE_HOME to a folder that you can "
             "write."_s.arg(cache.path()));
-    if (const auto written = writeBundleArchive(path, *content + licencesOfBundle(*content, stop), stop);
-        !written)
+    const Result<void> written = files().and_then(
+        [&](const QList<BundleFile>& all) { return writeBundleArchive(path, all, Compression::Gzip, stop); });
+    if (!written)
         return tl::make_unexpected(written.error());
     removeOldBundles(cache);
     return readBundle(path);
+}
+
+// The first folder is the user's own.
+QStringList foldersOfPublishedBundles()
+{
+    QStringList folders;
+    for (const QString& data : QStandardPaths::standardLocations(QStandardPaths::GenericDataLocation))
+        folders.append(data + u"/ringmaster/bundles"_s);
+    const QDir above(ownProgramFolder() + u"/.."_s);
+    if (above.exists(bundleDescriptionName))
+        folders << above.absolutePath() << above.absoluteFilePath(u".."_s);
+    else if (above.exists(u"CMakeCache.txt"_s))
+        folders << above.absoluteFilePath(u"../packages"_s);
+    return folders;
+}
+
+// The portable archive may lie in /tmp, where every user can put a program for our servers.
+bool isOfThisUserOrRoot(const QFileInfo& file)
+{
+    return file.ownerId() == ::getuid() || file.ownerId() == 0;
+}
+
+} // namespace
+
+Result<Bundle> makeBundle(const QString& programFolder, std::stop_token stop)
+{
+    if (const std::optional<QList<BundleFile>> files = filesOfUnpackedBundle(programFolder))
+        return cachedBundle(
+            *files, [&files] { return *files; }, stop);
+    const Result<BundleContent> content = findNodeContent(programFolder, SystemRoot(), stop);
+    return content.and_then(&BundleContent::files).and_then([&](const QList<BundleFile>& found) {
+        return cachedBundle(
+            found, [&] { return completeNodeFiles(*content, stop); }, stop);
+    });
 }
 
 Result<Bundle> readBundle(const QString& file)
@@ -113,10 +149,45 @@ Result<Bundle> readBundle(const QString& file)
     return Bundle{.file = QFileInfo(file).absoluteFilePath(),
                   .id = version + u'-' + checksum.left(bundleIdDigits),
                   .version = version,
+                  .commit = fieldOfBundle(*listing, u"commit"_s),
                   .architecture = architecture,
                   .checksum = checksum,
                   .bytes = opened.size(),
                   .unpackedBytes = listing->unpackedBytes};
+}
+
+QString publishedBundleName(const QString& version, const QString& architecture)
+{
+    return u"ringmaster-node-%1-linux-%2.tar.gz"_s.arg(version, architecture);
+}
+
+Result<Bundle> findSisterBundle(const Bundle& own, const QString& architecture)
+{
+    const QString name = publishedBundleName(own.version, architecture);
+    const QStringList folders = foldersOfPublishedBundles();
+    QString unfit;
+    for (const QString& folder : folders) {
+        const QFileInfo file(QDir::cleanPath(folder + u'/' + name));
+        if (!file.exists())
+            continue;
+        Result<Bundle> found = readBundle(file.filePath());
+        if (!found)
+            unfit = found.error().message;
+        else if (!isOfThisUserOrRoot(file))
+            unfit = u"%1 belongs to another user."_s.arg(found->file);
+        else if (found->architecture != architecture || found->commit != own.commit)
+            unfit = u"%1 is the build %2 for %3, and this machine has the build %4."_s.arg(
+                found->file, found->commit, found->architecture, own.commit);
+        else
+            return found;
+    }
+    const QString source =
+        architecture == "aarch64"_L1
+            ? u"It is published with the portable archive, and \"packaging/package --arch arm64\" makes it."_s
+            : u"On a machine of that kind, \"ringctl cluster bundle FILE\" makes it."_s;
+    return failure(ErrorCode::Absent, u"%1 Put %2 into %3, or name it with --bundle. %4"_s
+                                          .arg(unfit, name, folders.value(0), source)
+                                          .trimmed());
 }
 
 } // namespace ringmaster

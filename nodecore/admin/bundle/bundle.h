@@ -11,8 +11,9 @@ namespace ringmaster {
 
 struct Bundle {
     QString file;
-    QString id;           // "0.2.0-1a2b3c4d5e6f": equal for equal content, and safe as the name of a folder
-    QString version;      // "0.2.0"
+    QString id;      // "0.2.0-1a2b3c4d5e6f": equal for equal content, and safe as the name of a folder
+    QString version; // "0.2.0"
+    QString commit;  // of its ringnode, as buildName() returns it; empty in the bundles of earlier releases
     QString architecture; // as "uname -m" prints it
     QString checksum;     // SHA-256 of the file, in hexadecimal
     qint64 bytes = 0;
@@ -20,9 +21,16 @@ struct Bundle {
 };
 
 // Packs the two programs of a folder, or returns the bundle from the user's cache. Blocks for seconds.
-// programFolder: empty for the programs beside this one, or in PATH.
+// programFolder: empty for the programs beside this one, or in PATH. It may be an unpacked bundle.
 [[nodiscard]] Result<Bundle> makeBundle(const QString& programFolder, std::stop_token stop = {});
 // Describes a bundle that was made earlier or elsewhere. Fails with Malformed if the file is none.
 [[nodiscard]] Result<Bundle> readBundle(const QString& file);
+
+// The name under which a bundle is published: "ringmaster-node-0.3.0-linux-aarch64.tar.gz".
+QString publishedBundleName(const QString& version, const QString& architecture);
+// Finds the published bundle of the same build as `own` for another architecture: in and beside this
+// program's own bundle, in build/packages of its source, or in ringmaster/bundles of the data folders. The
+// error says which file belongs where.
+[[nodiscard]] Result<Bundle> findSisterBundle(const Bundle& own, const QString& architecture);
 
 } // namespace ringmaster

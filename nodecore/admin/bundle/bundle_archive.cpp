@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/admin/servers/bundle/bundle_archive.h"
+#include "nodecore/admin/bundle/bundle_archive.h"
 
-#include "nodecore/admin/servers/bundle/elf_program.h"
-#include "nodecore/io/files/durable_file.h"
+#include "nodecore/admin/bundle/gzip_writer.h"
+#include "nodecore/io/os/elf_file.h"
 
 #include <QFile>
+#include <QSet>
 
-#include <deque>
-#include <future>
+#include <archive.h>
+#include <archive_entry.h>
 #include <memory>
-#include <thread>
 #include <zlib.h>
 
 namespace ringmaster {
@@ -18,67 +18,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype tarBlockBytes = 512;
-// Each piece is a gzip member of its own, so that pieces can be packed side by side.
-constexpr qsizetype gzipPieceBytes = qsizetype{4} * 1024 * 1024;
-constexpr int bundlePackingLevel = 6;
-constexpr int gzipWindowBits = MAX_WBITS + 16;
 constexpr qint64 largestUnpackedBundle = qint64{4} * 1024 * 1024 * 1024;
 constexpr qsizetype mostBundleFiles = 10000;
 constexpr qint64 longestBundleDescription = 4096;
 
-struct TarField {
-    qsizetype offset;
-    qsizetype size;
-};
-constexpr TarField tarName{0, 100};
-constexpr TarField tarMode{100, 8};
-constexpr TarField tarOwner{108, 8};
-constexpr TarField tarGroup{116, 8};
-constexpr TarField tarSize{124, 12};
-constexpr TarField tarTime{136, 12};
-constexpr TarField tarChecksum{148, 8};
-constexpr TarField tarType{156, 1};
-constexpr TarField tarMagic{257, 6};
-constexpr TarField tarVersion{263, 2};
+using ArchiveHandle = std::unique_ptr<archive, decltype(&archive_free)>;
 
-qint64 paddedToTarBlocks(qint64 bytes)
+Result<QByteArray> packedContentOf(const BundleFile& file)
 {
-    return (bytes + tarBlockBytes - 1) / tarBlockBytes * tarBlockBytes;
-}
-
-QByteArray tarHeader(const BundleFile& file, qint64 size)
-{
-    // GNU tar warns of the time 0.
-    constexpr qint64 startOf2000 = 946684800;
-    QByteArray header(tarBlockBytes, '\0');
-    const auto setText = [&header](TarField field, const QByteArray& text) {
-        header.replace(field.offset, field.size, text.leftJustified(field.size, '\0', true));
-    };
-    const auto setNumber = [&setText](TarField field, qint64 number) {
-        setText(field, QByteArray::number(number, 8).rightJustified(field.size - 1, '0'));
-    };
-    setText(tarName, file.name.toUtf8());
-    setNumber(tarMode, file.kind == BundleFile::Kind::Data ? 0644 : 0755);
-    setNumber(tarOwner, 0);
-    setNumber(tarGroup, 0);
-    setNumber(tarSize, size);
-    setNumber(tarTime, startOf2000);
-    setText(tarChecksum, QByteArray(tarChecksum.size, ' '));
-    setText(tarType, "0");
-    setText(tarMagic, "ustar");
-    setText(tarVersion, "00");
-    qint64 sum = 0;
-    for (const char byte : std::as_const(header))
-        sum += static_cast<uchar>(byte);
-    setNumber(tarChecksum, sum);
-    return header;
-}
-
-Result<QByteArray> tarEntry(const BundleFile& file)
-{
-    if (file.name.toUtf8().size() > tarName.size)
-        return failure(ErrorCode::TooLarge, u"The name %1 is too long for a bundle."_s.arg(file.name));
     QByteArray content = file.content;
     if (!file.source.isEmpty()) {
         QFile source(file.source);
@@ -89,151 +36,178 @@ Result<QByteArray> tarEntry(const BundleFile& file)
                            u"Cannot read %1 for the bundle: %2."_s.arg(file.source, source.errorString()));
     }
     if (file.kind == BundleFile::Kind::Program)
-        content = withoutElfSections(content);
-    return tarHeader(file, content.size()) + content.leftJustified(paddedToTarBlocks(content.size()), '\0');
+        return withoutElfSections(content);
+    return file.kind == BundleFile::Kind::Loader ? withoutPreloadList(content) : content;
 }
 
-// Returns no bytes if zlib has no memory.
-QByteArray gzipMember(QByteArray bytes)
+mode_t tarModeOf(BundleFile::Kind kind)
 {
-    z_stream stream{};
-    if (deflateInit2(&stream, bundlePackingLevel, Z_DEFLATED, gzipWindowBits, MAX_MEM_LEVEL,
-                     Z_DEFAULT_STRATEGY) != Z_OK)
-        return {};
-    QByteArray packed(static_cast<qsizetype>(deflateBound(&stream, static_cast<uLong>(bytes.size()))), '\0');
-    stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
-    stream.avail_in = static_cast<uInt>(bytes.size());
-    stream.next_out = reinterpret_cast<Bytef*>(packed.data());
-    stream.avail_out = static_cast<uInt>(packed.size());
-    const bool isComplete = deflate(&stream, Z_FINISH) == Z_STREAM_END;
-    packed.truncate(isComplete ? static_cast<qsizetype>(stream.total_out) : 0);
-    deflateEnd(&stream);
-    return packed;
+    switch (kind) {
+    case BundleFile::Kind::Data:
+        return AE_IFREG | 0644;
+    case BundleFile::Kind::Link:
+        return AE_IFLNK | 0777;
+    case BundleFile::Kind::SharedFolder:
+        return AE_IFDIR | 01777;
+    default:
+        return AE_IFREG | 0755;
+    }
 }
 
-// Packs pieces on other threads, and writes them in their order.
-class GzipPieceWriter {
+class TarWriter {
 public:
-    explicit GzipPieceWriter(FileReplacement& file)
-        : m_file(file)
+    explicit TarWriter(ArchiveSink sink)
+        : m_sink(std::move(sink))
+    {}
+    Q_DISABLE_COPY_MOVE(TarWriter)
+
+    bool open()
+    {
+        const auto write = [](archive*, void* self, const void* bytes, size_t size) -> la_ssize_t {
+            const QByteArrayView view(static_cast<const char*>(bytes), static_cast<qsizetype>(size));
+            return static_cast<TarWriter*>(self)->m_sink(view) ? view.size() : -1;
+        };
+        return archive_write_set_format_pax_restricted(m_archive.get()) == ARCHIVE_OK &&
+               archive_write_open(m_archive.get(), this, nullptr, write, nullptr) == ARCHIVE_OK;
+    }
+
+    // Adds the file's folders first, or their modes would depend on the program that unpacks them.
+    bool add(const BundleFile& file, const QByteArray& content)
+    {
+        for (qsizetype end = file.name.indexOf(u'/'); end >= 0; end = file.name.indexOf(u'/', end + 1)) {
+            const QString folder = file.name.first(end);
+            if (!m_folders.contains(folder) && !addEntry(folder, AE_IFDIR | 0755, {}))
+                return false;
+            m_folders.insert(folder);
+        }
+        return addEntry(file.name, tarModeOf(file.kind), content);
+    }
+
+    bool close() { return archive_write_close(m_archive.get()) == ARCHIVE_OK; }
+    QString errorString() const { return QString::fromUtf8(archive_error_string(m_archive.get())); }
+
+private:
+    bool addEntry(const QString& name, mode_t mode, const QByteArray& content)
+    {
+        constexpr time_t startOf2000 = 946684800; // GNU tar warns of the time 0
+        const std::unique_ptr<archive_entry, decltype(&archive_entry_free)> entry(archive_entry_new(),
+                                                                                  &archive_entry_free);
+        archive_entry_set_pathname(entry.get(), name.toUtf8());
+        archive_entry_set_mode(entry.get(), mode);
+        archive_entry_set_mtime(entry.get(), startOf2000, 0);
+        const qsizetype size = (mode & AE_IFMT) == AE_IFREG ? content.size() : 0;
+        archive_entry_set_size(entry.get(), size);
+        if ((mode & AE_IFMT) == AE_IFLNK)
+            archive_entry_set_symlink(entry.get(), content);
+        return archive_write_header(m_archive.get(), entry.get()) == ARCHIVE_OK &&
+               archive_write_data(m_archive.get(), content.constData(), static_cast<size_t>(size)) == size;
+    }
+
+    ArchiveSink m_sink; // the archive writes to it while it is freed
+    ArchiveHandle m_archive{archive_write_new(), &archive_free};
+    QSet<QString> m_folders;
+};
+
+// libarchive can read gzip too, but it verifies no checksum.
+class GzipReader {
+public:
+    explicit GzipReader(const QString& path)
+        : m_file(gzopen(QFile::encodeName(path).constData(), "rbe"), &gzclose)
     {}
 
-    [[nodiscard]] bool write(const QByteArray& bytes)
+    bool isGzip() const { return m_file && gzdirect(m_file.get()) == 0; }
+
+    static la_ssize_t read(archive*, void* self, const void** bytes)
     {
-        m_unpacked += bytes;
-        while (m_unpacked.size() >= gzipPieceBytes) {
-            if (!writeUntil(std::max(1U, std::thread::hardware_concurrency()) - 1))
-                return false;
-            startPiece();
-        }
-        return true;
+        auto* reader = static_cast<GzipReader*>(self);
+        *bytes = reader->m_buffer.constData();
+        return reader->readPiece();
     }
-    [[nodiscard]] bool finish()
+
+    // The last checksum stands behind tar's padding.
+    bool isWholeAndAtEnd()
     {
-        startPiece();
-        return writeUntil(0);
+        const bool isAtEnd = readPiece() < m_buffer.size();
+        int error = Z_OK;
+        gzerror(m_file.get(), &error);
+        return isAtEnd && error == Z_OK;
     }
 
 private:
-    void startPiece()
-    {
-        m_pieces.push_back(std::async(std::launch::async, gzipMember, m_unpacked.left(gzipPieceBytes)));
-        m_unpacked.remove(0, gzipPieceBytes);
-    }
-    bool writeUntil(size_t piecesLeft)
-    {
-        while (m_pieces.size() > piecesLeft) {
-            const QByteArray packed = m_pieces.front().get();
-            m_pieces.pop_front();
-            if (packed.isEmpty() || !m_file.write(packed))
-                return false;
-        }
-        return true;
-    }
+    int readPiece() { return gzread(m_file.get(), m_buffer.data(), static_cast<unsigned>(m_buffer.size())); }
 
-    FileReplacement& m_file;
-    QByteArray m_unpacked;
-    std::deque<std::future<QByteArray>> m_pieces;
+    std::unique_ptr<gzFile_s, decltype(&gzclose)> m_file;
+    QByteArray m_buffer{qsizetype{4} * 1024 * 1024, Qt::Uninitialized};
 };
-
-QByteArray readUnpacked(gzFile file, qint64 count)
-{
-    QByteArray bytes(count, Qt::Uninitialized);
-    bytes.truncate(std::max(0, gzread(file, bytes.data(), static_cast<unsigned>(count))));
-    return bytes;
-}
-
-// Returns how many bytes there were.
-qint64 skipUnpacked(gzFile file, qint64 count)
-{
-    qint64 skipped = 0;
-    for (qint64 step = 1; step > 0 && skipped < count; skipped += step)
-        step = readUnpacked(file, std::min<qint64>(count - skipped, gzipPieceBytes)).size();
-    return skipped;
-}
-
-QByteArray textOfTarField(const QByteArray& header, TarField field)
-{
-    return header.mid(field.offset, field.size).split('\0').first();
-}
 
 } // namespace
 
-Result<void> writeBundleArchive(const QString& path, const QList<BundleFile>& files,
-                                const std::stop_token& stop)
+Result<void> writeTar(const QList<BundleFile>& files, const ArchiveSink& sink, const std::stop_token& stop)
 {
-    FileReplacement archive(path);
-    const auto unwritable = [&] {
+    TarWriter writer(sink);
+    const auto failed = [&writer] {
         return failure(ErrorCode::Unavailable,
-                       u"Cannot write the bundle %1: %2."_s.arg(path, archive.errorString()));
+                       u"The archive cannot be made: %1."_s.arg(writer.errorString()));
     };
-    if (!archive.open())
-        return unwritable();
-    GzipPieceWriter writer(archive);
+    if (!writer.open())
+        return failed();
     for (const BundleFile& file : files) {
         if (stop.stop_requested())
             return failure(ErrorCode::Unavailable, u"Packing the programs was interrupted."_s);
-        const Result<QByteArray> entry = tarEntry(file);
-        if (!entry)
-            return tl::make_unexpected(entry.error());
-        if (!writer.write(*entry))
-            return unwritable();
+        const Result<QByteArray> content = packedContentOf(file);
+        if (!content)
+            return tl::make_unexpected(content.error());
+        if (!writer.add(file, *content))
+            return failed();
     }
-    if (!writer.write(QByteArray(2 * tarBlockBytes, '\0')) || !writer.finish() || !archive.commit())
-        return unwritable();
-    return {};
+    return writer.close() ? Result<void>() : failed();
+}
+
+Result<void> writeBundleArchive(const QString& path, const QList<BundleFile>& files, Compression compression,
+                                const std::stop_token& stop)
+{
+    FileReplacement file(path);
+    GzipPieceWriter gzip(file);
+    const bool isPlain = compression == Compression::None;
+    bool isWritable = file.open();
+    const auto write = [&](QByteArrayView bytes) {
+        isWritable = isWritable && (isPlain ? file.write(bytes) : gzip.write(bytes));
+        return isWritable;
+    };
+    if (Result<void> written = writeTar(files, write, stop); !written && isWritable)
+        return written;
+    if (isWritable && (isPlain || gzip.finish()) && file.commit())
+        return {};
+    return failure(ErrorCode::Unavailable,
+                   u"Cannot write the bundle %1: %2."_s.arg(path, file.errorString()));
 }
 
 std::optional<BundleListing> listBundleArchive(const QString& path)
 {
-    const std::unique_ptr<gzFile_s, decltype(&gzclose)> file(
-        gzopen(QFile::encodeName(path).constData(), "rbe"), &gzclose);
-    if (!file || gzdirect(file.get()) != 0)
+    GzipReader gzip(path);
+    const ArchiveHandle tar(archive_read_new(), &archive_free);
+    archive_read_support_format_tar(tar.get());
+    if (!gzip.isGzip() ||
+        archive_read_open(tar.get(), &gzip, nullptr, GzipReader::read, nullptr) != ARCHIVE_OK)
         return std::nullopt;
     BundleListing listing;
-    for (QByteArray header;
-         (header = readUnpacked(file.get(), tarBlockBytes)) != QByteArray(tarBlockBytes, '\0');) {
-        bool isNumber = false;
-        const qint64 size = textOfTarField(header, tarSize).trimmed().toLongLong(&isNumber, 8);
-        if (header.size() != tarBlockBytes || !isNumber || size < 0 ||
-            size > largestUnpackedBundle - listing.unpackedBytes || listing.names.size() == mostBundleFiles)
+    archive_entry* entry = nullptr;
+    int status = ARCHIVE_OK;
+    while ((status = archive_read_next_header(tar.get(), &entry)) == ARCHIVE_OK || status == ARCHIVE_WARN) {
+        const qint64 size = archive_entry_size(entry);
+        if (size < 0 || size > largestUnpackedBundle - listing.unpackedBytes ||
+            listing.names.size() == mostBundleFiles)
             return std::nullopt;
-        const QString name = QString::fromUtf8(textOfTarField(header, tarName));
+        const QString name = QString::fromUtf8(archive_entry_pathname(entry));
         listing.names.append(name.startsWith("./"_L1) ? name.mid(2) : name);
         listing.unpackedBytes += size;
-        qint64 rest = paddedToTarBlocks(size);
-        if (listing.names.last() == bundleDescriptionName && size <= longestBundleDescription) {
-            listing.description = readUnpacked(file.get(), size);
-            rest -= listing.description.size();
-        }
-        if (skipUnpacked(file.get(), rest) != rest)
+        if (listing.names.last() != bundleDescriptionName || size > longestBundleDescription)
+            continue;
+        listing.description.resize(size);
+        if (archive_read_data(tar.get(), listing.description.data(), static_cast<size_t>(size)) != size)
             return std::nullopt;
     }
-    // The last checksum of gzip stands behind tar's padding.
-    const bool isAtEnd = skipUnpacked(file.get(), gzipPieceBytes) < gzipPieceBytes;
-    int error = Z_OK;
-    gzerror(file.get(), &error);
-    return isAtEnd && error == Z_OK ? std::optional(listing) : std::nullopt;
+    return status == ARCHIVE_EOF && gzip.isWholeAndAtEnd() ? std::optional(listing) : std::nullopt;
 }
 
 } // namespace ringmaster

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/proxy/reload_command.h"
 
+#include "nodecore/io/os/callers_environment.h"
+
 #include <csignal>
 #include <unistd.h>
 
@@ -11,7 +13,7 @@ using namespace Qt::StringLiterals;
 ReloadCommand::ReloadCommand(const QString& command, std::chrono::milliseconds timeout, Done done)
     : m_done(std::move(done))
 {
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = callersEnvironment();
     environment.remove(u"RINGCTL_TOKEN"_s);
     environment.remove(u"RINGCTL_PASSWORD"_s);
     m_process.setProcessEnvironment(environment);

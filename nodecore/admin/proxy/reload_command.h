@@ -7,6 +7,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/io/os/callers_environment.h"
 
 #include <QProcess>
 #include <QTimer>
@@ -34,7 +35,7 @@ private:
     Result<void> outcome() const;
 
     Done m_done;
-    QProcess m_process;
+    Subprocess m_process;
     QTimer m_timeout;
     bool m_hasTimedOut = false;
 };

@@ -4,6 +4,7 @@
 #include "nodecore/admin/launch/local/new_nodes.h"
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/servers/node_settings.h"
+#include "nodecore/io/os/callers_environment.h"
 
 #include <QFileInfo>
 #include <QProcess>
@@ -27,7 +28,7 @@ Result<void> checkLocalOptions(const QString& program, const ClusterFile& file, 
 {
     constexpr int checkTimeoutMs = 10'000;
     const NodeProcessSpec spec = processSpecOf(file, file.nodes.size() - 1, folder);
-    QProcess check;
+    Subprocess check;
     if (QFileInfo::exists(folder))
         check.setWorkingDirectory(folder);
     check.start(program, argumentsOf(spec) << u"--check"_s, QIODevice::ReadOnly);

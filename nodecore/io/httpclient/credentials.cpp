@@ -3,6 +3,7 @@
 
 #include "nodecore/io/tls/certificate.h"
 #include "nodecore/io/tls/openssl.h"
+#include "nodecore/io/tls/system_authorities.h"
 #include "nodecore/io/tls/trust_anchor.h"
 
 #include <QFile>
@@ -119,6 +120,7 @@ Result<SharedCredentials> Credentials::load(const CredentialFiles& files, const 
         const auto revoked = revokedKeysInFile(files.authority);
         if (!revoked)
             return tl::make_unexpected(revoked.error());
+        credentials.m_hasAuthority = true;
         credentials.m_revokedKeys = *revoked;
     }
     if (!files.certificate.isEmpty()) {
@@ -142,6 +144,11 @@ SharedCredentials Credentials::anonymous()
 {
     static const SharedCredentials credentials = std::make_shared<const Credentials>(Credentials());
     return credentials;
+}
+
+QSslConfiguration Credentials::tls() const
+{
+    return m_hasAuthority ? m_tls : withSystemAuthorities(m_tls);
 }
 
 bool Credentials::isRevoked(const QSslCertificate& certificate) const

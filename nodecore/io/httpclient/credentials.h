@@ -38,7 +38,7 @@ public:
     static SharedCredentials anonymous();
 
     // Always verifies the node's certificate and its name; TLS 1.2 or later. Knows no revocations.
-    const QSslConfiguration& tls() const { return m_tls; }
+    QSslConfiguration tls() const;
     // Whether the authority's file listed the key of this certificate as revoked when it was read. Every
     // connection must ask this after its handshake, before it sends or reads anything.
     bool isRevoked(const QSslCertificate& certificate) const;
@@ -51,6 +51,7 @@ private:
     Credentials();
 
     QSslConfiguration m_tls;
+    bool m_hasAuthority = false;
     QByteArrayList m_revokedKeys;
     QByteArray m_authorization;
     QString m_member;

@@ -7,6 +7,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/io/os/callers_environment.h"
 
 #include <QProcessEnvironment>
 #include <QStringList>
@@ -22,7 +23,7 @@ namespace ringmaster {
 struct ChildCommand {
     QString program;   // a path
     QStringList words; // the program's name, then its arguments
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = callersEnvironment();
     QString errorFile = {}; // standard error is appended to this file; empty: exchange() reads it
 };
 

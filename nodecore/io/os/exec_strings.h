@@ -16,6 +16,11 @@ public:
         for (const QString& string : strings)
             append(QFile::encodeName(string));
     }
+    explicit ExecStrings(const QByteArrayList& strings)
+    {
+        for (const QByteArray& string : strings)
+            append(string);
+    }
     Q_DISABLE_COPY_MOVE(ExecStrings)
 
     void append(const QByteArray& bytes)

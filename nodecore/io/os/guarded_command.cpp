@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/guarded_command.h"
 
+#include "nodecore/io/os/callers_environment.h"
 #include "nodecore/io/os/exec_strings.h"
 
 #include <QScopeGuard>
@@ -64,16 +65,14 @@ tl::unexpected<Error> guardNotStarted()
 Result<std::unique_ptr<GuardedCommand>> GuardedCommand::start(const QStringList& words,
                                                               const QString& variable, Deadlines deadlines)
 {
-    QFile original(u"/proc/self/environ"_s);
     std::array<int, 2> ends{};
-    if (!original.open(QIODevice::ReadOnly) ||
-        ::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0)
+    if (::socketpair(AF_UNIX, SOCK_SEQPACKET | SOCK_CLOEXEC, 0, ends.data()) != 0)
         return guardNotStarted();
     const ExecStrings arguments(words);
     ExecStrings environment(QStringList{variable});
     const QByteArray replaced = variable.first(variable.indexOf(u'=') + 1).toUtf8();
-    for (const QByteArray& entry : original.readAll().split('\0')) {
-        if (!entry.isEmpty() && !entry.startsWith(replaced))
+    for (const QByteArray& entry : callersVariables()) {
+        if (!entry.startsWith(replaced))
             environment.append(entry);
     }
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);

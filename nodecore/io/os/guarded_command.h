@@ -3,7 +3,7 @@
 // Processes that the command leaves behind end with it.
 //
 // The command shares the descriptors, the process group and the terminal of this process, and gets the
-// environment that this process began with. Create one object at a time: while it exists, SIGHUP, SIGINT,
+// environment of this program's caller. Create one object at a time: while it exists, SIGHUP, SIGINT,
 // SIGQUIT, SIGTERM, SIGUSR1 and SIGUSR2 go to the command instead.
 #pragma once
 

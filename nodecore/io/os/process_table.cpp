@@ -27,6 +27,9 @@ QStringList argumentsOfProcess(qint64 pid)
     QStringList arguments;
     for (const QByteArray& argument : line.isEmpty() ? QByteArrayList() : line.split('\0'))
         arguments.append(QFile::decodeName(argument));
+    // The loader of a bundle has options of its own. The last is "--argv0 NAME", and the program follows it.
+    if (arguments.value(1) == "--inhibit-cache"_L1)
+        return arguments.mid(arguments.indexOf("--argv0"_L1) + 2);
     return arguments;
 }
 

@@ -2,6 +2,7 @@
 #include "nodecore/server/alerts/alert_transport.h"
 
 #include "nodecore/base/build.h"
+#include "nodecore/io/tls/system_authorities.h"
 
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
@@ -54,6 +55,8 @@ QString problemOfAlertReply(const QNetworkReply& reply)
 QNetworkRequest headOfAlertRequest(const AlertRequest& request)
 {
     QNetworkRequest head(request.url.adjusted(QUrl::RemoveUserInfo));
+    if (request.url.scheme() == "https"_L1)
+        head.setSslConfiguration(withSystemAuthorities(QSslConfiguration::defaultConfiguration()));
     head.setAttribute(QNetworkRequest::Http2AllowedAttribute, false);
     head.setAttribute(QNetworkRequest::CookieSaveControlAttribute, QNetworkRequest::Manual);
     head.setRawHeader("Accept-Encoding", "identity");

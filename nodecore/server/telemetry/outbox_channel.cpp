@@ -3,6 +3,7 @@
 
 #include "nodecore/io/os/sockets.h"
 #include "nodecore/io/stream/socket.h"
+#include "nodecore/io/tls/system_authorities.h"
 #include "nodecore/io/tls/trust_anchor.h"
 
 #include <QDeadlineTimer>
@@ -35,7 +36,9 @@ public:
         QSslConfiguration configuration = m_tls->sslConfiguration();
         configuration.setProtocol(QSsl::TlsV1_2OrLater);
         configuration.setPeerVerifyMode(QSslSocket::VerifyPeer);
-        if (!destination.authorities.isEmpty())
+        if (destination.authorities.isEmpty())
+            configuration = withSystemAuthorities(configuration);
+        else
             configuration.setCaCertificates(trustAnchorsIn(destination.authorities));
         m_tls->setSslConfiguration(configuration);
         m_tls->connectToHostEncrypted(address.toString(), destination.address.port, destination.address.host);

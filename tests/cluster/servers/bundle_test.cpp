@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Packs the real programs, and runs them in a root that has only a shell and readlink.
+#include "nodecore/admin/bundle/bundle.h"
 #include "nodecore/admin/launch/local/ports.h"
-#include "nodecore/admin/servers/bundle/bundle.h"
 #include "nodecore/base/build.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"

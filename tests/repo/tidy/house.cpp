@@ -300,6 +300,7 @@ static QList<Room> roomsOfCore()
         {QStringLiteral("nodecore/lab/recording/recorder"), 7},
         {QStringLiteral("nodecore/admin/bulk"), 7},
         {QStringLiteral("nodecore/admin/backup"), 7},
+        {QStringLiteral("nodecore/admin/bundle"), 7},
         {QStringLiteral("nodecore/admin/changes"), 7},
         {QStringLiteral("nodecore/lab/check"), 7},
         {QStringLiteral("nodecore/server/health"), 7},
@@ -394,7 +395,8 @@ Findings checkFloors(const SourceFile& file)
 
 Findings checkHeadless(const SourceFile& file, const QString& qtHeaders)
 {
-    static const QRegularExpression headless(QStringLiteral("^(nodecore|app/(ringnode|ringctl|common))/"));
+    static const QRegularExpression headless(
+        QStringLiteral("^(nodecore|app/(ringnode|ringctl|ringpack|common))/"));
     if (!file.isCpp() || !headless.match(file.path).hasMatch()) {
         return {};
     }

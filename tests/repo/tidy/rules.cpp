@@ -78,6 +78,20 @@ QList<Forbidden> readersForbiddenIn(const SourceFile& file)
     return readers;
 }
 
+QList<Forbidden> environmentCallsForbiddenIn(const SourceFile& file)
+{
+    static const QList<Forbidden> calls{
+        forbid(
+            R"(\b(new\s+QProcess\b|QProcess\s+\w+\s*[;({]|QProcess::(startDetached|execute)\b|QDesktopServices\b)"
+            R"(|::(execl|execlp|execv|execvp|popen|system)\s*\())",
+            "the child would get a bundle's variables; use io/os/callers_environment.h"),
+        forbid(R"(\b(qputenv|qunsetenv|setenv|unsetenv|putenv)\s*\()",
+               "children would inherit the change; use setOwnVariable() of io/os/callers_environment.h")};
+    const bool isExempt = file.path.startsWith(QLatin1String("tests/")) ||
+                          file.path.startsWith(QLatin1String("nodecore/io/os/callers_environment."));
+    return isExempt ? QList<Forbidden>() : calls;
+}
+
 } // namespace
 
 Findings checkPurity(const SourceFile& file)
@@ -139,7 +153,7 @@ Findings checkLinuxCalls(const SourceFile& file)
             R"(|CLOCK_(BOOTTIME|MONOTONIC_RAW|\w+_COARSE)|RUSAGE_THREAD|MAP_POPULATE|MADV_\w*HUGEPAGE)\b)",
             instead),
         forbid(
-            R"(<(linux/[\w/]+|malloc|sys/(epoll|eventfd|signalfd|timerfd|inotify|prctl|syscall|auxv|sendfile)"
+            R"(<(linux/[\w/]+|malloc|elf|link|sys/(epoll|eventfd|signalfd|timerfd|inotify|prctl|syscall|auxv|sendfile)"
             R"(|sysinfo|vfs))\.h>)",
             instead),
     };
@@ -168,11 +182,13 @@ Findings checkQtTraps(const SourceFile& file)
     static const QList<Forbidden> traps{
         forbid(R"(\bQSaveFile\b)", "it replaces a file by a part of the new one where the disk is full; "
                                    "io/files/durable_file.h does not"),
+        forbid(R"(\bQt::UTC\b(?!;))", "a newer Qt warns of it; use utcZone of base/utc.h"),
         forbid(R"(\bsetFocusProxy\b)", "Tab would skip controls; use forwardFocus() of ui/theme/focus.h"),
         forbid(R"(\b(set|use)locale\b|\bQLocale::(system|setDefault)\b|\bQCollator\b|\blocaleAwareCompare\b)",
                "nothing may depend on the user's locale; see app/common/utf8_locale.h"),
     };
-    return matches(file, file.codeLines(), traps + readersForbiddenIn(file));
+    return matches(file, file.codeLines(),
+                   traps + readersForbiddenIn(file) + environmentCallsForbiddenIn(file));
 }
 
 Findings checkWindowWrites(const SourceFile& file)

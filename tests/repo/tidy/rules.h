@@ -18,7 +18,7 @@ Findings checkPurity(const SourceFile& file);
 Findings checkLinuxCalls(const SourceFile& file);
 // Waiting a fixed time makes a test slow and wrong: it waits for a condition, with a deadline.
 Findings checkWaits(const SourceFile& file);
-// No QSaveFile, no focus proxy and nothing of the user's locale; the findings say why.
+// No QSaveFile, no focus proxy, nothing of the user's locale, and no plain QProcess; the findings say why.
 Findings checkQtTraps(const SourceFile& file);
 // The window writes keys only through KeyWriter, which knows the production mark.
 Findings checkWindowWrites(const SourceFile& file);

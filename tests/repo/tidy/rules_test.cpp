@@ -51,6 +51,7 @@ private Q_SLOTS:
     void findsFixedWaits_data();
     void findsFixedWaits();
     void findsFilesThatAFullDiskTakes();
+    void findsChildrenWithTheProgramsOwnVariables();
     void findsTheUsersLocale();
     void findsReadersOfQt();
     void findsWritesBesideTheWriter();
@@ -282,6 +283,13 @@ void RulesTest::findsFilesThatAFullDiskTakes()
 {
     QCOMPARE(linesOf(checkQtTraps(file("app/a.cpp", "// No QSaveFile\nQFile f;\nQSaveFile s(path);\n"))),
              QStringLiteral("3"));
+}
+
+void RulesTest::findsChildrenWithTheProgramsOwnVariables()
+{
+    const char* code = "Subprocess a;\nQProcess b;\nvoid f(QProcess& c);\nqputenv(n, v);\n::execv(p, w);\n";
+    QCOMPARE(linesOf(checkQtTraps(file("ui/a.cpp", code))), QStringLiteral("2 4 5"));
+    QCOMPARE(linesOf(checkQtTraps(file("tests/a.cpp", code))), QString());
 }
 
 void RulesTest::findsTheUsersLocale()

@@ -8,6 +8,7 @@
 #include "nodecore/admin/launch/local/node_problems.h"
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/io/os/callers_environment.h"
 #include "nodecore/io/os/lock_holder.h"
 #include "nodecore/io/os/process_watch.h"
 #include "nodecore/io/sqlite/folder/store_lock.h"
@@ -224,13 +225,13 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
     if (const QString inUse = portProblem(spec); !inUse.isEmpty())
         return fail(inUse, NodeObstacle::PortInUse);
     rotateLog(logFile());
-    QProcess process;
+    Subprocess process;
     process.setProgram(program);
     process.setArguments(argumentsOf(spec) + onceArguments);
     process.setWorkingDirectory(spec.folder);
     if (std::exchange(isNew, false)) {
         // An older ringnode would refuse the option, but only warns of the variable.
-        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        QProcessEnvironment environment = callersEnvironment();
         environment.insert(u"RINGNODE_FIRST_START"_s, u"true"_s);
         process.setProcessEnvironment(environment);
     }

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/node_program.h"
 
-#include <QCoreApplication>
+#include "nodecore/io/os/own_programs.h"
+
 #include <QDir>
 #include <QStandardPaths>
 
@@ -14,7 +15,7 @@ QString findNodeProgram(const QString& given)
     // The nodes run in their own folders.
     if (!given.isEmpty())
         return given.contains(u'/') ? QFileInfo(given).absoluteFilePath() : given;
-    const QString beside = QDir(QCoreApplication::applicationDirPath()).filePath(u"ringnode"_s);
+    const QString beside = QDir(ownProgramFolder()).filePath(u"ringnode"_s);
     if (QFileInfo(beside).isExecutable())
         return beside;
     const QString found = QStandardPaths::findExecutable(u"ringnode"_s);

@@ -112,6 +112,16 @@ const Result<Bundle>& BuildChooser::own()
     return *m_own;
 }
 
+// REQUIRES: own() has succeeded.
+const Result<Bundle>& BuildChooser::ownFor(const QString& architecture)
+{
+    if (own()->architecture == architecture)
+        return own();
+    if (!m_sisters.contains(architecture))
+        m_sisters.insert(architecture, findSisterBundle(*own(), architecture));
+    return m_sisters[architecture];
+}
+
 Result<Build> BuildChooser::requested(const QString& server)
 {
     const JobRequest& request = m_cluster.job.request;
@@ -129,17 +139,17 @@ Result<Build> BuildChooser::requested(const QString& server)
         if (!named || named->architecture == found.architecture)
             return named.map(buildOfBundle);
     }
-    if (!own() || own()->architecture == found.architecture)
-        return own().and_then([&](const Bundle& bundle) {
-            return checkNotOlder(m_cluster, bundle).map([&] { return buildOfBundle(bundle); });
-        });
+    if (!own())
+        return tl::make_unexpected(own().error());
+    const Result<Bundle>& bundle = ownFor(found.architecture);
+    if (bundle)
+        return checkNotOlder(m_cluster, *bundle).map([&] { return buildOfBundle(*bundle); });
     if (installed)
         return *installed;
-    return failure(
-        ErrorCode::Unavailable,
-        u"%1 has the architecture %2, and this machine has %3. Install the package ringnode-core "
-        "there, or make a bundle on a machine of that kind with \"ringctl cluster bundle FILE\" and "
-        "name it with --bundle."_s.arg(server, found.architecture, own()->architecture));
+    return failure(ErrorCode::Unavailable,
+                   u"%1 has the architecture %2, and this machine has %3. %4 Or install the package "
+                   "ringnode-core there."_s.arg(server, found.architecture, own()->architecture,
+                                                bundle.error().message));
 }
 
 Result<Build> BuildChooser::installedOrRequested(const QString& server)

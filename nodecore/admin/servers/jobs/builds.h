@@ -2,7 +2,7 @@
 // Chooses the program for a server, and brings it there.
 #pragma once
 
-#include "nodecore/admin/servers/bundle/bundle.h"
+#include "nodecore/admin/bundle/bundle.h"
 #include "nodecore/admin/servers/jobs/managed_cluster.h"
 
 namespace ringmaster {
@@ -34,9 +34,11 @@ public:
 
 private:
     const Result<Bundle>& own();
+    const Result<Bundle>& ownFor(const QString& architecture);
 
     const ManagedCluster& m_cluster;
     std::optional<Result<Bundle>> m_own;
+    QMap<QString, Result<Bundle>> m_sisters; // by architecture
 };
 
 // True if the bundle has a lower version than the node's build, or is the build that the node had before.

@@ -46,6 +46,14 @@ put_key() {
     put "$1/tls/node.crt" "$3"
 }
 
+# advice_on_failed_start WORDS: only the bundles of earlier releases read the list of preloaded libraries.
+advice_on_failed_start() {
+    case $1 in
+    *"ermission denied"*) echo " Choose a folder that is not mounted noexec." ;;
+    *) [ ! -s /etc/ld.so.preload ] || echo " A library in /etc/ld.so.preload may be the cause; a newer release ignores that file." ;;
+    esac
+}
+
 # unpack_build BUILD CHECKSUM: reads the archive from the standard input.
 unpack_build() {
     enter
@@ -57,7 +65,7 @@ unpack_build() {
     [ "$(sha256sum <"$staging/archive" | cut -c 1-64)" = "$2" ] || die "The upload was damaged on its way."
     tar -C "$staging/files" -xzof "$staging/archive" || exit
     words=$("$staging/files/bin/ringnode" --version 2>&1 </dev/null) ||
-        die "The uploaded program does not run in $folder: $(echo "$words" | tail -n 1). Choose a folder that is not mounted noexec."
+        die "The uploaded program does not run in $folder: $(echo "$words" | tail -n 1).$(advice_on_failed_start "$words")"
     rm "$staging/archive"
     sync -f "$staging/files" 2>/dev/null
     rm -rf "builds/$1"
