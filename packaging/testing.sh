@@ -88,7 +88,7 @@ offer_consul() {
 
 prepare_tests() {
     if [ -n "$(chosen_with_label outside)" ]; then
-        need_packages outside deb lint
+        need_packages outside deb pack lint
     fi
     if [[ " ${chosen[*]} " == *" cluster_discovery_registries_test "* ]]; then
         offer_consul

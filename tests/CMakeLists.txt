@@ -20,7 +20,7 @@ if(NOT TARGET Lua::lua)
         usage_redis_databases_test usage_redis_equal_test usage_redis_libraries_test usage_redis_merging_test)
 endif()
 if(RINGMASTER_SANITIZE)
-    list(APPEND left_out_tests packaging_deb_test packaging_portable_test packaging_image_test)
+    list(APPEND left_out_tests packaging_deb_test packaging_image_test packaging_portable_test)
 endif()
 
 # No other compile command may name this clone's folder, or ccache cannot reuse its object in another clone.

@@ -1,11 +1,12 @@
 # Labels that tests get by name. An entry is a regular expression for a whole name, without "_test".
 
-# These need a package of the groups "outside", "lint" or "deb". Only packaging/test --all runs them.
+# These need a package of the groups "outside", "lint", "deb" or "pack". Only packaging/test --all runs them.
 set(outside_tests
     cluster_avro_client cluster_closed_node cluster_discovery_registries cluster_monitoring
     cluster_proxy_load_balancer cluster_redis_clients cluster_web_page
     cluster_servers_bundle cluster_servers_ssh_.* compat_clients compat_servers
-    hosts_.* packaging_deb packaging_lint packaging_train ui_every_value_outside ui_servers_over_ssh ui_stories_in_browser
+    hosts_.* packaging_deb packaging_image packaging_lint packaging_portable packaging_train
+    ui_every_value_outside ui_servers_over_ssh ui_stories_in_browser
     usage_etcd_equal usage_examples usage_redis_databases usage_redis_equal usage_redis_libraries usage_services)
 
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.

@@ -26,8 +26,8 @@ QString desktopValueOf(QString text)
 // See "The Exec key". GLib looks for the first word before it has undone "%%", so env starts such a path.
 QString desktopCommandOf(QString path)
 {
-    static const QRegularExpression special(uR"(["`$\\])"_s);
-    path.replace(special, uR"(\\0)"_s);
+    static const QRegularExpression special(uR"((["`$\\]))"_s);
+    path.replace(special, uR"(\\1)"_s);
     const QString start = path.contains(u'%') ? u"/usr/bin/env "_s : QString();
     return desktopValueOf(start + u'"' + path.replace(u'%', u"%%"_s) + u'"');
 }

@@ -50,6 +50,7 @@ public:
     {
         return m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
     }
+    qint64 pid() const { return m_process.processId(); }
     void signal(int number) const { ::kill(static_cast<pid_t>(m_process.processId()), number); }
 
     // Standard error so far.

@@ -70,7 +70,7 @@ QList<QCommandLineOption> programOptions()
 {
     return {
         {u"bundle"_s,
-         u"Upload this file of \"ringctl cluster bundle\" to servers of its architecture. May be repeated."_s,
+         u"Upload this file of \"ringctl cluster bundle\", or a published bundle, to servers of its architecture. May be repeated."_s,
          u"FILE"_s},
         {u"programs"_s, u"Upload ringnode and ringctl of this folder (default: those beside ringctl)."_s,
          u"DIR"_s},

@@ -36,6 +36,9 @@ for library in $(ldd /bin/sh /bin/readlink | grep -o '[[:space:]]/[^ ]*'); do
     case $library in */ld-*) cp -L --parents "$library" "$1" ;; *) cp -L "$library" "$1/host" ;; esac
 done
 tar -xzf "$2" -C "$1$3/a"
+mkdir "$1/etc"
+cp "$1$3/a/lib/libz.so.1" "$1/host/preloaded.so"
+echo /host/preloaded.so >"$1/etc/ld.so.preload"
 tar -xzf "$2" -C "$1$3/b"
 ln -s a "$1$3/build"
 )sh"_s;
@@ -90,7 +93,8 @@ void BundleTest::describesItself()
     QCOMPARE(runScript(uR"(tar -xzOf "$1" | wc -c)"_s, {m_bundle.file}).output.trimmed().toLongLong(),
              m_bundle.unpackedBytes);
     QCOMPARE(QString::fromUtf8(runScript(uR"(tar -xzOf "$1" bundle.txt)"_s, {m_bundle.file}).output),
-             u"version %1\narchitecture %2\n"_s.arg(releaseVersion(), m_bundle.architecture));
+             u"version %1\ncommit %2\narchitecture %3\n"_s.arg(releaseVersion(), buildName(),
+                                                               m_bundle.architecture));
 }
 
 void BundleTest::namesItsLibrariesAndTheirLicences()
@@ -172,6 +176,8 @@ void BundleTest::servesTlsAndRestartsInABareRoot()
     QVERIFY2(!restart.startsWith("failed"), restart.constData());
     QCOMPARE(node.log().count(" serving "_L1), 2);
     QVERIFY(node.isRunning());
+    const QByteArray mapped = contentOf(u"/proc/%1/maps"_s.arg(node.pid()));
+    QVERIFY(mapped.contains("/b/lib/libc.so.6") && !mapped.contains("/host/"));
     QCOMPARE(control(login + u"get k"_s).trimmed(), "v");
     QVERIFY2(!node.log().contains("locale"_L1, Qt::CaseInsensitive), qPrintable(node.log()));
 }

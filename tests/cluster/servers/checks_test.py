@@ -52,7 +52,7 @@ class ChecksTest(OnServers):
     def test_another_architecture(self):
         self.hosts.set_machine("db2", "riscv64")
         self.addCleanup(self.hosts.set_machine, "db2", "")
-        self.assert_refused("db2.*riscv64", "--bundle")
+        self.assert_refused("db2.*riscv64", "ringmaster-node-.*-riscv64.tar.gz", "--bundle")
 
     def test_a_small_disk(self):
         self.hosts.resize_disk("db2", 40)

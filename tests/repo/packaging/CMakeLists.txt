@@ -2,6 +2,10 @@
 if(NOT RINGMASTER_SANITIZE)
     ringmaster_test(packaging_deb_test COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/deb_test" "${CMAKE_BINARY_DIR}"
         LABELS slow NEEDS ${ringmaster_programs})
+    foreach(kind image portable)
+        ringmaster_python_test(packaging_${kind}_test ${kind}_test.py slow)
+        add_dependencies(packaging_${kind}_test ringpack)
+    endforeach()
 endif()
 
 if(CCACHE AND CMAKE_EXPORT_COMPILE_COMMANDS)

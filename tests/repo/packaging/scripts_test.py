@@ -97,6 +97,38 @@ class TestScriptTest(unittest.TestCase):
         self.assertEqual(started(), "cluster start\n")
         self.assertEqual(started("--dir=new"), "cluster start --nodes 5 --dir=new\n")
 
+    def run_with_tools(self, **tools):
+        """Runs packaging/run with the usual programs of a shell, and with scripts of these names."""
+        folder = self.root / "tools"
+        folder.mkdir()
+        for name in "bash", "dirname", "cat", "awk", "sed", "sort", "tr", "comm", "id", "nproc", "dpkg":
+            (folder / name).symlink_to(shutil.which(name))
+        for name, script in tools.items():
+            (folder / name.replace("_", "-")).write_text(f"#!/bin/sh\n{script}\n")
+            (folder / name.replace("_", "-")).chmod(0o755)
+        shutil.copy(SOURCE / "packaging/debian-packages.txt", self.root / "packaging")
+        done = subprocess.run([self.root / "packaging/run"], text=True, capture_output=True, env={"PATH": str(folder)})
+        self.assertEqual(done.returncode, 1, done.stderr)
+        return done.stderr
+
+    def test_an_old_qt_is_named_before_anything_is_installed(self):
+        said = self.run_with_tools(apt_get=f"echo >{self.root}/installed", dpkg_query="",
+                                   apt_cache="echo '  Candidate: 6.2.4+dfsg-2ubuntu1.1'")
+        self.assertRegex(said, "This system has Qt 6.2.4, .*\n.*portable archive")
+        self.assertFalse((self.root / "installed").exists())
+
+    def test_fedora_gets_its_packages_named(self):
+        self.assertRegex(self.run_with_tools(dnf=""), "sudo dnf install gcc-c.. .* qt6-qthttpserver-devel ")
+
+    def test_arch_gets_its_packages_named(self):
+        self.assertRegex(self.run_with_tools(pacman=""), "sudo pacman -S --needed gcc .* qt6-httpserver ")
+
+    def test_each_package_of_a_build_has_a_line_for_other_systems(self):
+        def rows(name):
+            return [line.split() for line in (SOURCE / "packaging" / name).read_text().splitlines() if line[:1] not in "#"]
+        self.assertEqual([row[0] for row in rows("other-packages.txt")],
+                         [row[1] for row in rows("debian-packages.txt") if row[0] in ("build", "run")])
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -32,18 +32,22 @@ def folder() -> Path:
 
 
 def root_of(debian: int) -> Path:
+    return kept_root("host", SUITES[debian], PACKAGES, CUSTOMISE)
+
+
+def kept_root(kind: str, suite: str, packages: str, script: str) -> Path:
     """Makes the root from Debian's mirror if it is missing. Another process that needs it waits."""
-    root = folder() / f"host-{SUITES[debian]}-{REVISION}"
+    root = folder() / f"{kind}-{suite}-{REVISION}"
     if not root.is_dir():
         root.parent.mkdir(parents=True, exist_ok=True)
         with open(root.with_suffix(".lock"), "w") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             if not root.is_dir():
-                make(SUITES[debian], root)
+                make(suite, root, packages, script)
     return root
 
 
-def make(suite: str, root: Path) -> None:
+def make(suite: str, root: Path, packages: str, script: str) -> None:
     print(f"Making a Debian {suite} in {root}", file=sys.stderr)
     unfinished = root.with_suffix(".new")
     shutil.rmtree(unfinished, ignore_errors=True)
@@ -52,8 +56,8 @@ def make(suite: str, root: Path) -> None:
     unread = [f"--dpkgopt=path-exclude=/usr/share/{part}/*" for part in ("doc", "man", "locale", "info")]
     # The mount namespace keeps the mounts of an interrupted mmdebstrap out of the folder.
     subprocess.run(["unshare", "--mount", "mmdebstrap", "--quiet", "--mode=root", "--variant=essential",
-                    f"--include={PACKAGES}", "--dpkgopt=force-unsafe-io", *unread, *proxies, suite, str(unfinished)],
+                    f"--include={packages}", "--dpkgopt=force-unsafe-io", *unread, *proxies, suite, str(unfinished)],
                    check=True, stdin=subprocess.DEVNULL)
-    subprocess.run(["chroot", str(unfinished), "sh", "-ec", CUSTOMISE], check=True,
-                   env={"PATH": "/usr/sbin:/usr/bin"})
+    subprocess.run(["chroot", str(unfinished), "sh", "-ec", script], check=True,
+                   env={"PATH": "/usr/sbin:/usr/bin:/bin"})
     unfinished.rename(root)
