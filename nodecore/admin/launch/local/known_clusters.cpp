@@ -83,7 +83,7 @@ private:
     {
         if (const QString option = optionIn(m_arguments, name); !option.isEmpty())
             return option;
-        const QByteArray variable = "RINGNODE_" + name.toUpper().replace(u'-', u'_').toLatin1() + '=';
+        const QByteArray variable = "RINGNODE_" + name.toUpper().toLatin1() + '=';
         for (const QByteArray& entry : m_environment) {
             if (entry.startsWith(variable))
                 return QFile::decodeName(entry.mid(variable.size()));
@@ -114,13 +114,9 @@ QList<RunningNode> runningNodes()
         QString data = settings.value(u"data"_s);
         if (!data.isEmpty())
             data = QDir::cleanPath(QDir(process.workingFolder).absoluteFilePath(data));
-        nodes.append({.pid = process.pid,
-                      .name = settings.value(u"name"_s),
-                      .cluster = settings.value(u"cluster"_s, u"ringmaster"_s),
-                      .httpAddress = settings.value(u"http"_s, u"127.0.0.1:8101"_s),
-                      .dataFolder = data,
-                      .peerAddress = settings.value(u"peer"_s, u"127.0.0.1:7101"_s),
-                      .hasCertificate = !settings.value(u"tls-cert"_s).isEmpty()});
+        nodes.append({process.pid, settings.value(u"name"_s), settings.value(u"cluster"_s, u"ringmaster"_s),
+                      settings.value(u"http"_s, u"127.0.0.1:8101"_s), data,
+                      settings.value(u"peer"_s, u"127.0.0.1:7101"_s)});
     }
     std::sort(nodes.begin(), nodes.end(),
               [](const RunningNode& a, const RunningNode& b) { return a.pid < b.pid; });

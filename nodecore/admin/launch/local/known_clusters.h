@@ -19,7 +19,6 @@ struct RunningNode {
     QString httpAddress;
     QString dataFolder; // absolute path
     QString peerAddress = {};
-    bool hasCertificate = false;
 
     // The folder with cluster.json if this node belongs to a local cluster.
     std::optional<QString> clusterFolder() const;

@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/servers/ssh/askpass_pipes.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
-#include "nodecore/admin/servers/ssh/ssh_log.h"
 
 #include <QDir>
 #include <QRegularExpression>
@@ -25,8 +24,9 @@ QString jumpHostScript(const QString& ssh)
     return uR"(#!/bin/sh
 PATH=${PATH#*:}
 export RINGMASTER_ASKING=jump
-exec %1 -oControlMaster=no -oControlPersist=no -oPermitLocalCommand=no -oLogLevel=INFO %2 "$@"
-)"_s.arg(shellQuoted(ssh), shellQuoted(sshPacketLogOption()));
+exec %1 -oControlMaster=no -oControlPersist=no -oPermitLocalCommand=no -oLogLevel=INFO \
+    ${RINGMASTER_LOG_OPTION:+"$RINGMASTER_LOG_OPTION"} "$@"
+)"_s.arg(shellQuoted(ssh));
 }
 
 // The path of a socket has at most 107 bytes, of which ssh needs 17 for a suffix. ssh expands '%' and '$' in
@@ -103,14 +103,19 @@ ChildCommand SshFolder::command(const QStringList& arguments) const
     return command;
 }
 
-ChildCommand SshFolder::loginCommand(const QStringList& arguments, const QString& pipes) const
+ChildCommand SshFolder::loginCommand(const QStringList& arguments, const QString& pipes,
+                                     const QString& logOption) const
 {
     ChildCommand login = command(arguments);
     QProcessEnvironment& values = login.environment;
     values.insert(u"PATH"_s, m_folder.path() + u':' + values.value(u"PATH"_s, u"/usr/bin:/bin"_s));
     values.insert(u"SSH_ASKPASS"_s, m_folder.filePath(u"askpass"_s));
     values.insert(u"SSH_ASKPASS_REQUIRE"_s, u"force"_s);
+    if (values.value(u"DISPLAY"_s).isEmpty())
+        values.insert(u"DISPLAY"_s,
+                      u"none"_s); // before OpenSSH 8.4, only this makes ssh ask through a program
     values.remove(u"SSH_ASKPASS_PROMPT"_s);
+    values.insert(u"RINGMASTER_LOG_OPTION"_s, logOption);
     values.insert(u"RINGMASTER_ASKPASS_PIPES"_s, pipes);
     values.insert(u"RINGMASTER_ASKING"_s, u"server"_s);
     return login;

@@ -23,8 +23,9 @@ public:
     // ssh with these arguments, and with messages in English.
     ChildCommand command(const QStringList& arguments) const;
     // The same for a login. ssh and the ssh of a jump host send their questions to the AskpassPipes at
-    // `pipes`.
-    ChildCommand loginCommand(const QStringList& arguments, const QString& pipes) const;
+    // `pipes`. logOption: for the ssh of a jump host; may be empty.
+    ChildCommand loginCommand(const QStringList& arguments, const QString& pipes,
+                              const QString& logOption) const;
 
 private:
     SshFolder(QString ssh, const QString& parent);

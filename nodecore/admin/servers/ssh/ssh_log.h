@@ -4,7 +4,7 @@
 // ssh has one limit for a silent server, ServerAliveInterval times ServerAliveCountMax, and applies it during
 // the login too. But a login may wait minutes for a person, and a lost connection must be noticed in seconds.
 // So that limit is long, and ssh logs the type of each packet that carries no data (RFC 4250, section 4.1.2).
-// The types tell what ssh waits for. With an ssh that logs none, only the long limit applies.
+// The types tell what ssh waits for. An older ssh logs none, and gets a limit of one minute for both.
 #pragma once
 
 #include <QStringList>

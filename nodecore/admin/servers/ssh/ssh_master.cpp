@@ -137,6 +137,7 @@ Result<SshRoute> findSshRoute(const SshFolder& folder, const QString& server, co
     if (settings.exitCode != 0)
         return tl::make_unexpected(sshProblem(server, settings.exitCode ? settings.errors : u"timed out"_s));
     SshRoute route{.server = server, .configFile = configFile};
+    route.hasOldSsh = !settings.output.contains("\nforkafterauthentication "_L1);
     for (const QString& line : settings.output.split(u'\n')) {
         const QString name = line.section(u' ', 0, 0);
         const QString value = line.section(u' ', 1);
@@ -225,18 +226,20 @@ Result<void> SshMaster::start(const SshRoute& route)
                                                 : route.connectTimeout > 0s ? route.connectTimeout
                                                                             : 10s;
     // The user's settings are meant for a terminal. They may name a command, or forward ports that are taken.
-    const QStringList options =
-        u"-N -T -a -x -oControlMaster=yes -oControlPersist=no -oForkAfterAuthentication=no "
+    QStringList options =
+        u"-N -T -a -x -oControlMaster=yes -oControlPersist=no "
         "-oRemoteCommand=none -oClearAllForwardings=yes -oTunnel=no -oPermitLocalCommand=no -oLogLevel=INFO "
-        "-oServerAliveInterval=%1 -oServerAliveCountMax=%2 -oConnectTimeout=%3 %4"_s
+        "-oServerAliveInterval=%1 -oServerAliveCountMax=%2 -oConnectTimeout=%3"_s
             .arg(sshKeepAliveInterval.count())
-            .arg(longestSshApproval / sshKeepAliveInterval)
+            .arg((route.hasOldSsh ? longestSshLogin : longestSshApproval) / sshKeepAliveInterval)
             .arg(connectTimeout.count())
-            .arg(sshPacketLogOption())
             .split(u' ');
+    const QString logOption = route.hasOldSsh ? QString() : sshPacketLogOption();
+    if (!route.hasOldSsh)
+        options << u"-oForkAfterAuthentication=no"_s << logOption;
     ChildCommand command = m_folder.loginCommand(sshConfigOption(route.configFile) + options +
                                                      QStringList{u"-S"_s, m_socket, u"--"_s, m_server},
-                                                 m_socket);
+                                                 m_socket, logOption);
     command.errorFile = logFile();
     auto ssh = ChildProcess::start(command);
     if (!ssh)

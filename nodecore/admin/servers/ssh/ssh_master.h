@@ -22,6 +22,7 @@ struct SshRoute {
     QString jumpHost = {};
     QString proxy = {};                     // ProxyJump or ProxyCommand; empty for a direct connection
     std::chrono::seconds connectTimeout{0}; // 0: none is set
+    bool hasOldSsh = false; // before OpenSSH 8.7, as on Debian 11 and RHEL 8; it cannot log its packets
 
     int jumpHosts() const; // on the way; each needs a login
     // Equal for the servers behind one jump host or proxy.
