@@ -4,7 +4,9 @@ ringmaster_library(ringmaster_common FOLDER common HEADERS network USES ringmast
 # ringmaster_program(NAME ARGUMENT...): a program of the ringmaster_library() NAME_main, which has its main().
 function(ringmaster_program name)
     ringmaster_library(${name}_main FOLDER ${name} ${ARGN})
-    add_executable(${name} "${CMAKE_BINARY_DIR}/empty.cxx")
+    # The packer finds the program's name in its file: see nodecore/admin/bundle/program_mark.h.
+    file(GENERATE OUTPUT ${name}_mark.cxx CONTENT "[[gnu::used]] static const char programMark[] = \"@(#)${name}\";\n")
+    add_executable(${name} "${CMAKE_CURRENT_BINARY_DIR}/${name}_mark.cxx")
     target_link_libraries(${name} PRIVATE ${name}_main)
     target_link_options(${name} PRIVATE LINKER:-z,relro,-z,now) # the table of library functions is read-only
 endfunction()

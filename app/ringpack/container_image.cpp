@@ -27,6 +27,17 @@ void addPublicAuthorities(BundleContent& content)
                     u"ca-certificates"_s);
 }
 
+QByteArray joinedAuthorities(const QList<BundleFile>& bundle)
+{
+    QByteArray joined;
+    for (const BundleFile& file : bundle) {
+        if (QFile source(file.source);
+            file.name.startsWith(authoritiesInBundle) && source.open(QIODevice::ReadOnly))
+            joined += source.readAll().trimmed() + '\n';
+    }
+    return joined;
+}
+
 // A program takes the place of its start script, and the loader goes where the programs look for it.
 QList<BundleFile> layerFiles(const QList<BundleFile>& bundle, const QString& loader)
 {
@@ -39,15 +50,14 @@ QList<BundleFile> layerFiles(const QList<BundleFile>& bundle, const QString& loa
         {.name = u"etc/nsswitch.conf"_s, .content = "passwd: files\ngroup: files\nhosts: files dns\n"},
         {.name = u"etc/host.conf"_s, .content = "multi on\n"},
         {.name = home + u"bin/qt.conf"_s, .content = "[Paths]\nPrefix=..\nPlugins=plugins\n"}};
+    files.append({.name = u"etc/ssl/certs/ca-certificates.crt"_s, .content = joinedAuthorities(bundle)});
     for (BundleFile file : bundle) {
         if (file.kind == BundleFile::Kind::Program)
             file.name = home + u"bin/"_s + file.name.section(u'/', 1, 1);
         else if (file.name == "libexec/ringnode/ringnode"_L1)
             file.name = loader.mid(1);
-        else if (file.name.startsWith(authoritiesInBundle))
-            file.name = u"etc/ssl/certs/%1.crt"_s.arg(files.size()); // their own names are not ASCII
-        else if (file.name.startsWith("bin/"_L1) || file.name.startsWith("libexec/"_L1) ||
-                 file.name == bundleIndexName)
+        else if (file.name.startsWith(authoritiesInBundle) || file.name.startsWith("bin/"_L1) ||
+                 file.name.startsWith("libexec/"_L1) || file.name == bundleIndexName)
             continue;
         else
             file.name.prepend(home);
@@ -58,9 +68,7 @@ QList<BundleFile> layerFiles(const QList<BundleFile>& bundle, const QString& loa
 
 QJsonArray imageVariables()
 {
-    QJsonArray variables{u"PATH=%1/bin"_s.arg(imageHome), u"LD_LIBRARY_PATH=%1/lib"_s.arg(imageHome),
-                         u"RINGNODE_DATA=/data/node"_s, u"RINGNODE_HTTP=0.0.0.0:8101"_s,
-                         u"RINGNODE_PEER=0.0.0.0:7101"_s};
+    QJsonArray variables{u"PATH=%1/bin"_s.arg(imageHome), u"LD_LIBRARY_PATH=%1/lib"_s.arg(imageHome)};
     for (BundleVariable variable : commonBundleVariables()) {
         if (!variable.value.isEmpty())
             variables.append(

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/health/local_health.h"
 
+#include "app/common/file_bytes.h"
+#include "app/common/option_values.h"
 #include "app/ringctl/parts/output.h"
-#include "nodecore/admin/launch/local/known_clusters.h"
+#include "nodecore/io/os/process_table.h"
 
+#include <QDir>
 #include <QEventLoop>
 #include <QJsonArray>
 #include <QNetworkAccessManager>
@@ -17,6 +20,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int localHealthTimeoutMs = 3000;
+constexpr qint64 longestNodeConfig = qint64{1024} * 1024;
 
 // The certificate is not verified: it need not name a loopback address, and the request carries no secret.
 bool answersAsHealthy(const QString& scheme, const QString& address)
@@ -36,42 +40,58 @@ bool answersAsHealthy(const QString& scheme, const QString& address)
     return reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt() == 200;
 }
 
-// A certificate may also be named in a file of settings, which is not read.
-bool servesLocally(const RunningNode& node)
+// Reads them as ringnode has read them. Empty if the process has none that a node would accept.
+cli::OptionValues optionsOfProcess(const ListedProcess& process)
 {
-    return (!node.hasCertificate && answersAsHealthy(u"http"_s, node.httpAddress)) ||
-           answersAsHealthy(u"https"_s, node.httpAddress);
+    QStringList arguments = process.arguments.mid(1);
+    if (arguments.endsWith(QString()))
+        arguments.removeLast(); // the end of the last argument
+    const Result<cli::OptionValues> fromArguments = cli::optionsFromArguments(arguments, nodeOptionSpecs());
+    if (!fromArguments)
+        return {};
+    QMap<QString, QString> variables;
+    for (const QByteArray& entry : process.environment)
+        variables.insert(QString::fromUtf8(entry).section(u'=', 0, 0),
+                         QString::fromUtf8(entry).section(u'=', 1));
+    QStringList unknown;
+    const cli::OptionValues given = cli::mergedOptions(
+        {*fromArguments, cli::optionsFromEnvironment(variables, u"RINGNODE"_s, nodeOptionSpecs(), &unknown)});
+    if (!given.contains(u"config"_s))
+        return given;
+    const QString path = QDir(process.workingFolder).absoluteFilePath(given.value(u"config"_s).text);
+    const Result<cli::OptionValues> fromFile =
+        cli::bytesOfFile(path, longestNodeConfig).and_then([&path](const QByteArray& bytes) {
+            return cli::optionsFromFile(QString::fromUtf8(bytes), path, nodeOptionSpecs());
+        });
+    return cli::mergedOptions({given, fromFile.value_or(cli::OptionValues())});
 }
 
 } // namespace
 
 ExitCode checkLocalNodes(const Invocation& in)
 {
-    const QList<RunningNode> nodes = runningNodes();
-    bool allServe = !nodes.isEmpty();
     QJsonArray listed;
     QStringList lines;
-    for (const RunningNode& node : nodes) {
-        const bool isKnown = !node.httpAddress.isEmpty();
-        const bool serves = isKnown && servesLocally(node);
+    bool allServe = true;
+    for (const ListedProcess& process : processesNamed("ringnode")) {
+        const cli::OptionValues options = optionsOfProcess(process);
+        if (options.isEmpty()) // as for --version
+            continue;
+        const QString name = options.value(u"name"_s, {u"Process %1"_s.arg(process.pid), {}}).text;
+        const QString address = options.value(u"http"_s, {u"127.0.0.1:8101"_s, {}}).text;
+        const bool serves =
+            answersAsHealthy(options.contains(u"tls-cert"_s) ? u"https"_s : u"http"_s, address);
         allServe = allServe && serves;
-        listed.append(QJsonObject{{u"name"_s, node.name},
-                                  {u"pid"_s, node.pid},
-                                  {u"address"_s, node.httpAddress},
-                                  {u"serving"_s, serves}});
-        const QString name = node.name.isEmpty() ? u"The process %1"_s.arg(node.pid) : node.name;
-        if (isKnown)
-            lines.append(
-                (serves ? u"%1 serves at %2."_s : u"%1 does not serve at %2."_s).arg(name, node.httpAddress));
-        else
-            lines.append(
-                u"%1 has its address only in a file of settings. Ask its /health instead."_s.arg(name));
+        listed.append(QJsonObject{
+            {u"name"_s, name}, {u"pid"_s, process.pid}, {u"address"_s, address}, {u"serving"_s, serves}});
+        lines.append((serves ? u"%1 serves at %2."_s : u"%1 does not serve at %2."_s).arg(name, address));
     }
+    lines.sort();
     if (in.json)
         printJson({{u"nodes"_s, listed}});
     else
-        print(nodes.isEmpty() ? u"No ringnode runs here."_s : lines.join(u'\n'));
-    return allServe ? ExitCode::Ok : ExitCode::Failed;
+        print(lines.isEmpty() ? u"No ringnode runs here."_s : lines.join(u'\n'));
+    return allServe && !lines.isEmpty() ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

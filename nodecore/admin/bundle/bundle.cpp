@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/bundle/bundle_archive.h"
 #include "nodecore/admin/bundle/node_files.h"
+#include "nodecore/base/build.h"
 #include "nodecore/io/os/own_programs.h"
 
 #include <QCryptographicHash>
@@ -11,6 +12,7 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace ringmaster {
@@ -103,10 +105,38 @@ QStringList foldersOfPublishedBundles()
     return folders;
 }
 
-// The portable archive may lie in /tmp, where every user can put a program for our servers.
-bool isOfThisUserOrRoot(const QFileInfo& file)
+// The portable archive may lie in /tmp, where every user could put a program for our servers. The file is
+// opened by its path several times, so nobody else may be able to replace it either.
+bool canOthersChange(const QString& path)
 {
-    return file.ownerId() == ::getuid() || file.ownerId() == 0;
+    const auto isOurs = [](const struct stat& status) {
+        return status.st_uid == ::getuid() || status.st_uid == 0;
+    };
+    const auto isShared = [](const struct stat& status) {
+        return (status.st_mode & S_IWOTH) != 0 && !S_ISLNK(status.st_mode);
+    };
+    struct stat entry {};
+    struct stat file {};
+    struct stat folder {};
+    if (::lstat(QFile::encodeName(path), &entry) != 0 || ::stat(QFile::encodeName(path), &file) != 0 ||
+        ::stat(QFile::encodeName(QFileInfo(path).path()), &folder) != 0)
+        return true;
+    return !isOurs(entry) || !isOurs(file) || isShared(file) || !isOurs(folder) ||
+           (isShared(folder) && (folder.st_mode & S_ISVTX) == 0);
+}
+
+Result<Bundle> readSisterBundle(const QString& path, const Bundle& own, const QString& architecture)
+{
+    if (canOthersChange(path))
+        return failure(ErrorCode::Conflict, u"Another user can change %1."_s.arg(path));
+    return readBundle(path).and_then([&](const Bundle& found) -> Result<Bundle> {
+        if (found.architecture == architecture && found.commit == own.commit)
+            return found;
+        return failure(
+            ErrorCode::Conflict,
+            u"%1 is the build %2 for %3, and this machine has the build %4."_s.arg(
+                path, found.commit.isEmpty() ? found.id : found.commit, found.architecture, own.commit));
+    });
 }
 
 } // namespace
@@ -165,29 +195,22 @@ Result<Bundle> findSisterBundle(const Bundle& own, const QString& architecture)
 {
     const QString name = publishedBundleName(own.version, architecture);
     const QStringList folders = foldersOfPublishedBundles();
-    QString unfit;
+    Result<Bundle> found = failure(ErrorCode::Absent, {});
     for (const QString& folder : folders) {
-        const QFileInfo file(QDir::cleanPath(folder + u'/' + name));
-        if (!file.exists())
-            continue;
-        Result<Bundle> found = readBundle(file.filePath());
-        if (!found)
-            unfit = found.error().message;
-        else if (!isOfThisUserOrRoot(file))
-            unfit = u"%1 belongs to another user."_s.arg(found->file);
-        else if (found->architecture != architecture || found->commit != own.commit)
-            unfit = u"%1 is the build %2 for %3, and this machine has the build %4."_s.arg(
-                found->file, found->commit, found->architecture, own.commit);
-        else
-            return found;
+        if (const QString path = QDir::cleanPath(folder + u'/' + name); !found && QFileInfo::exists(path))
+            found = readSisterBundle(path, own, architecture);
     }
-    const QString source =
-        architecture == "aarch64"_L1
-            ? u"It is published with the portable archive, and \"packaging/package --arch arm64\" makes it."_s
-            : u"On a machine of that kind, \"ringctl cluster bundle FILE\" makes it."_s;
-    return failure(ErrorCode::Absent, u"%1 Put %2 into %3, or name it with --bundle. %4"_s
-                                          .arg(unfit, name, folders.value(0), source)
-                                          .trimmed());
+    if (found)
+        return found;
+    const QString remedy =
+        architecture == "aarch64"_L1 && own.commit == buildName()
+            ? u"Put %1 of this build into %2, or name it with --bundle. It is published with the portable "
+              u"archive, "
+              "and \"packaging/package --arch arm64\" makes it."_s.arg(name, folders.value(0))
+            : u"Make a bundle on a machine of that kind with \"ringctl cluster bundle %1\". Put it into %2, "
+              u"or name "
+              "it with --bundle."_s.arg(name, folders.value(0));
+    return failure(found.error().code, QString(found.error().message + u' ' + remedy).trimmed());
 }
 
 } // namespace ringmaster

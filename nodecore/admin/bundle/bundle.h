@@ -30,7 +30,7 @@ struct Bundle {
 QString publishedBundleName(const QString& version, const QString& architecture);
 // Finds the published bundle of the same build as `own` for another architecture: in and beside this
 // program's own bundle, in build/packages of its source, or in ringmaster/bundles of the data folders. The
-// error says which file belongs where.
+// error says which file belongs where, and is Absent only if there is no file of that name.
 [[nodiscard]] Result<Bundle> findSisterBundle(const Bundle& own, const QString& architecture);
 
 } // namespace ringmaster

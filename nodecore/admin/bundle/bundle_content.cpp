@@ -40,14 +40,14 @@ void BundleContent::addProgram(const QString& name, const QString& path,
     add({.name = folder + u"program"_s, .source = path, .kind = BundleFile::Kind::Program});
     add({.name = folder + u"qt.conf"_s, .content = "[Paths]\nPrefix=../..\nPlugins=plugins\n"});
     takeMark(name, path);
-    addNeededBy(QFileInfo(path).canonicalFilePath(), facts);
+    addNeededBy(QFileInfo(path).canonicalFilePath(), facts, {});
 }
 
 void BundleContent::addLibrary(const QString& name, const QString& package)
 {
     if (m_failure)
         return;
-    const QString path = m_root.findLibrary(name, m_firstProgram.architecture, {});
+    const QString path = m_root.findLibrary(name, m_firstProgram.architecture);
     if (path.isEmpty())
         return noteMissing(name, package);
     addShared(u"lib/"_s + name, path);
@@ -95,11 +95,13 @@ Result<QList<BundleFile>> BundleContent::files() const
     return m_files.values();
 }
 
-void BundleContent::addNeededBy(const QString& path, const ElfFacts& facts)
+void BundleContent::addNeededBy(const QString& path, const ElfFacts& facts, const QStringList& inheritedRpath)
 {
-    const QString origin = QFileInfo(path).path();
-    QStringList ownFolders = facts.searchFolders;
-    ownFolders.replaceInStrings(u"$ORIGIN"_s, origin).replaceInStrings(u"${ORIGIN}"_s, origin);
+    const auto expanded = [origin = QFileInfo(path).path()](QStringList folders) -> QStringList {
+        return folders.replaceInStrings(u"$ORIGIN"_s, origin).replaceInStrings(u"${ORIGIN}"_s, origin);
+    };
+    const QStringList rpath = expanded(facts.rpath) + inheritedRpath;
+    const OwnFolders ownFolders{facts.runpath.isEmpty() ? rpath : QStringList(), expanded(facts.runpath)};
     for (const QString& name : facts.needed) {
         if (m_files.contains(u"lib/"_s + name) || name == QFileInfo(m_firstProgram.loader).fileName())
             continue;
@@ -107,15 +109,15 @@ void BundleContent::addNeededBy(const QString& path, const ElfFacts& facts)
         if (found.isEmpty())
             return fail({ErrorCode::Absent,
                          u"%1 cannot be packed, because its library %2 is not installed."_s.arg(path, name)});
-        addShared(u"lib/"_s + name, found);
+        addShared(u"lib/"_s + name, found, rpath);
     }
 }
 
-void BundleContent::addShared(const QString& name, const QString& path)
+void BundleContent::addShared(const QString& name, const QString& path, const QStringList& inheritedRpath)
 {
     const QString source = m_root.sourceOf(path);
     add({.name = name, .source = source});
-    addNeededBy(m_root.realPath(path), elfFactsOf(source).value_or(ElfFacts()));
+    addNeededBy(m_root.realPath(path), elfFactsOf(source).value_or(ElfFacts()), inheritedRpath);
 }
 
 void BundleContent::takeMark(const QString& name, const QString& path)

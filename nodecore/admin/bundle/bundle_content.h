@@ -46,8 +46,8 @@ public:
     [[nodiscard]] Result<QList<BundleFile>> files() const;
 
 private:
-    void addNeededBy(const QString& path, const ElfFacts& facts);
-    void addShared(const QString& name, const QString& path);
+    void addNeededBy(const QString& path, const ElfFacts& facts, const QStringList& inheritedRpath);
+    void addShared(const QString& name, const QString& path, const QStringList& inheritedRpath = {});
     void takeMark(const QString& name, const QString& path);
     void noteMissing(const QString& what, const QString& package);
     void fail(Error error);

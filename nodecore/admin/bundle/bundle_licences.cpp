@@ -111,7 +111,10 @@ QList<BundleFile> licencesOfBundle(const QString& listName, const QList<BundleFi
         "Abseil (Apache-2.0), xxHash (BSD-2-clause), dtl (BSD-3-clause) and tl::expected (CC0-1.0).\n"
         "The files below are copies from the system that made the bundle. Only the loader in libexec/ is "
         "changed:\n"
-        "its path of the list of preloaded libraries is replaced by one that cannot exist.\n\n"_s +
+        "its path of the list of preloaded libraries is replaced by one that cannot exist.\n"
+        "On Debian, \"apt-get source NAME=VERSION\" fetches the source that a line names; Debian's archive "
+        "of\n"
+        "snapshots keeps the versions that were replaced.\n\n"_s +
         lines.join(QString());
     return QList{BundleFile{.name = u"licences/"_s + listName, .content = list.toUtf8()}} + licences.values();
 }

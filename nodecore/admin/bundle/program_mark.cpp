@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // Each program with this code also contains the bare prefix, which is no mark.
-std::optional<ProgramMark> markInFile(const QString& path)
+std::optional<ProgramMark> markInFile(const QString& name, const QString& path)
 {
     static const QRegularExpression mark(uR"(^(\d[\w.+-]*) ([\w-]+)\x00)"_s);
     constexpr QByteArrayView prefix = "@(#)Ringmaster ";
@@ -21,6 +21,8 @@ std::optional<ProgramMark> markInFile(const QString& path)
     QFile file(path);
     const uchar* mapped = file.open(QIODevice::ReadOnly) ? file.map(0, file.size()) : nullptr;
     QByteArrayView rest(mapped, mapped != nullptr ? file.size() : 0);
+    if (!rest.contains(QByteArray("@(#)" + name.toLatin1() + '\0')))
+        return std::nullopt;
     for (qsizetype at = rest.indexOf(prefix); at >= 0; at = rest.indexOf(prefix)) {
         rest = rest.sliced(at + prefix.size());
         const QString words = QString::fromLatin1(rest.first(std::min(rest.size(), longestMark)));
@@ -34,7 +36,7 @@ std::optional<ProgramMark> markInFile(const QString& path)
 
 Result<ProgramMark> markOfProgram(const QString& name, const QString& path, const std::stop_token& stop)
 {
-    if (std::optional<ProgramMark> mark = markInFile(path))
+    if (std::optional<ProgramMark> mark = markInFile(name, path))
         return *mark;
     ChildCommand command{.program = path, .words = {path, u"--version"_s}};
     command.environment.remove(u"LD_PRELOAD"_s);

@@ -13,8 +13,8 @@ struct ProgramMark {
     QString commit;  // as buildName() returns it
 };
 
-// Reads the mark that base/build.cpp.in has put into the file. Releases up to 0.3.0 may have none, and only
-// such a program is run, with --version. name: "ringnode", for example.
+// Reads the marks that base/build.cpp.in and app/CMakeLists.txt have put into the file. Releases up to 0.3.0
+// may have none, and only such a program is run, with --version. name: "ringnode", for example.
 [[nodiscard]] Result<ProgramMark> markOfProgram(const QString& name, const QString& path,
                                                 const std::stop_token& stop);
 

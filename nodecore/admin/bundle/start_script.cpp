@@ -46,7 +46,10 @@ QByteArray bundleStartScript(const QString& program, const QList<BundleVariable>
 RINGMASTER_SCRIPT=$(readlink -f -- "$0") || exit
 RINGMASTER_BUNDLE=${RINGMASTER_SCRIPT%/bin/*}
 RINGMASTER_START=$RINGMASTER_BUNDLE/libexec/%1
-case $RINGMASTER_BUNDLE in *:*) exec 8<"$RINGMASTER_BUNDLE" && RINGMASTER_BUNDLE=/dev/fd/8 ;; esac
+case $RINGMASTER_BUNDLE in *:*)
+    for RINGMASTER_FD in 9 8 7 6 5 4 3; do [ -e /dev/fd/$RINGMASTER_FD ] || break; done
+    eval "exec $RINGMASTER_FD<\"\$RINGMASTER_BUNDLE\"" && RINGMASTER_BUNDLE=/dev/fd/$RINGMASTER_FD ;;
+esac
 %2exec "$RINGMASTER_START/%1" --inhibit-cache --library-path '$ORIGIN/../../lib' --argv0 "$0" \
     "$RINGMASTER_START/program" "$@"
 )"_s.arg(program, settings)

@@ -22,8 +22,8 @@ SystemRoot::SystemRoot(const QString& folder)
     : m_folder(folder.isEmpty() ? folder : QDir(folder).absolutePath())
 {
     if (isThisMachine())
-        m_libraryFolders = qEnvironmentVariable("LD_LIBRARY_PATH").split(u':', Qt::SkipEmptyParts);
-    m_libraryFolders += foldersInLoaderSettings(u"/etc/ld.so.conf"_s, 0);
+        m_foldersOfVariable = qEnvironmentVariable("LD_LIBRARY_PATH").split(u':', Qt::SkipEmptyParts);
+    m_foldersOfSettings = foldersInLoaderSettings(u"/etc/ld.so.conf"_s, 0);
 }
 
 QString SystemRoot::realPath(const QString& path) const
@@ -58,8 +58,7 @@ QString SystemRoot::sourceOf(const QString& path) const
     return real.isEmpty() ? real : m_folder + real;
 }
 
-QString SystemRoot::findLibrary(const QString& name, const QString& architecture,
-                                const QStringList& firstFolders) const
+QString SystemRoot::findLibrary(const QString& name, const QString& architecture, const OwnFolders& own) const
 {
     const QStringList builtIn{u"/usr/lib/%1-linux-gnu"_s.arg(architecture),
                               u"/lib/%1-linux-gnu"_s.arg(architecture),
@@ -67,7 +66,8 @@ QString SystemRoot::findLibrary(const QString& name, const QString& architecture
                               u"/lib64"_s,
                               u"/usr/lib"_s,
                               u"/lib"_s};
-    for (const QString& folder : firstFolders + m_libraryFolders + builtIn) {
+    for (const QString& folder :
+         own.rpath + m_foldersOfVariable + own.runpath + m_foldersOfSettings + builtIn) {
         const QString path = QDir::cleanPath(folder + u'/' + name);
         if (const QString source = sourceOf(path);
             !source.isEmpty() && elfFactsOf(source).value_or(ElfFacts()).architecture == architecture)

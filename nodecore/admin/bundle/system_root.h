@@ -7,6 +7,12 @@
 
 namespace ringmaster {
 
+// Where a file wants its libraries to be looked for: see ElfFacts.
+struct OwnFolders {
+    QStringList rpath;
+    QStringList runpath;
+};
+
 class SystemRoot {
 public:
     // folder: of the sysroot; empty for this machine.
@@ -20,16 +26,16 @@ public:
     // The inverse of sourceOf().
     QString pathOfSource(const QString& source) const { return source.mid(m_folder.size()); }
 
-    // Searches as the dynamic loader would, with `firstFolders` first. Empty if the system has no library of
-    // this name for the architecture.
-    QString findLibrary(const QString& name, const QString& architecture,
-                        const QStringList& firstFolders) const;
+    // Searches in the order of ld.so(8). Empty if the system has no library of this name for the
+    // architecture.
+    QString findLibrary(const QString& name, const QString& architecture, const OwnFolders& own = {}) const;
 
 private:
     QStringList foldersInLoaderSettings(const QString& path, int depth) const;
 
     QString m_folder;
-    QStringList m_libraryFolders;
+    QStringList m_foldersOfVariable; // LD_LIBRARY_PATH
+    QStringList m_foldersOfSettings; // /etc/ld.so.conf
 };
 
 } // namespace ringmaster

@@ -123,11 +123,13 @@ std::optional<ElfFacts> elfFactsOf(const QString& path)
     if (!strings)
         return facts;
     for (const ElfDynamicEntry& entry : entries) {
+        const auto text = [&] { return elfTextAt(bytes, *strings + entry.d_un.d_val); };
         if (entry.d_tag == DT_NEEDED)
-            facts.needed.append(elfTextAt(bytes, *strings + entry.d_un.d_val));
-        if (entry.d_tag == DT_RUNPATH || entry.d_tag == DT_RPATH)
-            facts.searchFolders +=
-                elfTextAt(bytes, *strings + entry.d_un.d_val).split(u':', Qt::SkipEmptyParts);
+            facts.needed.append(text());
+        else if (entry.d_tag == DT_RPATH)
+            facts.rpath = text().split(u':', Qt::SkipEmptyParts);
+        else if (entry.d_tag == DT_RUNPATH)
+            facts.runpath = text().split(u':', Qt::SkipEmptyParts);
     }
     return facts;
 }

@@ -11,10 +11,12 @@
 namespace ringmaster {
 
 struct ElfFacts {
-    QString architecture;      // as "uname -m" prints it
-    QString loader;            // the path of the dynamic loader; empty for most libraries
-    QStringList needed;        // the names of shared libraries
-    QStringList searchFolders; // its RUNPATH or RPATH; "$ORIGIN" is not expanded
+    QString architecture; // as "uname -m" prints it
+    QString loader;       // the path of the dynamic loader; empty for most libraries
+    QStringList needed;   // the names of shared libraries
+    QStringList rpath;    // folders for its libraries and for theirs, before LD_LIBRARY_PATH
+    QStringList
+        runpath; // folders for its own libraries, after LD_LIBRARY_PATH; "$ORIGIN" is not expanded in either
 };
 
 // Returns nothing if the file cannot be read, or is no such file.

@@ -10,10 +10,20 @@ using namespace Qt::StringLiterals;
 namespace {
 
 // Empty if Qt finds all by itself. It then reads only the authority that a handshake needs.
-QString fileOfSystemAuthorities()
+QList<QSslCertificate> readSystemAuthorities()
 {
-    if (QString named = qEnvironmentVariable("SSL_CERT_FILE"); !named.isEmpty())
-        return named;
+    QList<QSslCertificate> found;
+    for (const QString& path : {qEnvironmentVariable("SSL_CERT_FILE"), foreignAuthorityFile()}) {
+        if (QFile file(path); !path.isEmpty() && file.open(QIODevice::ReadOnly))
+            found += QSslCertificate::fromDevice(&file);
+    }
+    return found.isEmpty() ? found : found + QSslConfiguration::systemCaCertificates();
+}
+
+} // namespace
+
+QString foreignAuthorityFile()
+{
     if (QFile::exists(u"/usr/lib/ssl/certs/ca-certificates.crt"_s))
         return {};
     for (const QString& path :
@@ -25,16 +35,6 @@ QString fileOfSystemAuthorities()
     }
     return {};
 }
-
-QList<QSslCertificate> readSystemAuthorities()
-{
-    QFile file(fileOfSystemAuthorities());
-    if (file.fileName().isEmpty() || !file.open(QIODevice::ReadOnly))
-        return {};
-    return QSslCertificate::fromDevice(&file) + QSslConfiguration::systemCaCertificates();
-}
-
-} // namespace
 
 QSslConfiguration withSystemAuthorities(QSslConfiguration tls)
 {

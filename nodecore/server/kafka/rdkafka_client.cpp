@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // kafka_client.h with librdkafka. The properties are described in the library's CONFIGURATION.md.
+#include "nodecore/io/tls/system_authorities.h"
 #include "nodecore/server/kafka/kafka_client.h"
 
 #include <QDeadlineTimer>
@@ -97,6 +98,15 @@ std::vector<KafkaProperty> propertiesFor(rd_kafka_type_t type, const KafkaOption
     }
     if (type == RD_KAFKA_CONSUMER)
         all.push_back({"fetch.max.bytes", QByteArray::number(fetchBytes)});
+    // Otherwise OpenSSL follows SSL_CERT_FILE, or looks in its own folders.
+    const auto namesAuthority = [](const KafkaProperty& property) {
+        const auto& [name, value] = property;
+        return name.startsWith("ssl.ca.");
+    };
+    if (const QString authorities = foreignAuthorityFile();
+        !authorities.isEmpty() && qEnvironmentVariableIsEmpty("SSL_CERT_FILE") &&
+        std::ranges::none_of(options.properties, namesAuthority))
+        all.push_back({"ssl.ca.location", authorities.toUtf8()});
     for (const auto* more : {type == RD_KAFKA_PRODUCER ? &ofProducer : &ofConsumer, &options.properties})
         all.insert(all.end(), more->begin(), more->end());
     return all;

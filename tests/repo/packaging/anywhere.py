@@ -76,7 +76,7 @@ class Desktop(ExitStack):
     def window(self):
         """Yields the seconds since the start of the window, which has a new local cluster."""
         started = time.monotonic()
-        shell = 'echo $$ >window.pid; exec ringmaster --nodes 5 --base-port 0 --present live'
+        shell = 'echo $$ >window.pid; exec ringmaster --nodes 5 --base-port 0'
         with subprocess.Popen(self.command("sh", "-c", shell), stdin=subprocess.DEVNULL):
             try:
                 yield lambda: time.monotonic() - started
@@ -176,8 +176,9 @@ class Anywhere(unittest.TestCase):
         hosts.set_machine("arm", "aarch64")
         laptop = self.laptop_of(hosts)
         start = ["ringctl", "cluster", "start", "--on", "db1,db2,arm", "--name", "shop", "--yes"]
-        refusal = subprocess.run(laptop.command(*start), text=True, capture_output=True).stderr
-        name = re.search(r"Put (\S+) into", " ".join(refusal.split()))[1]
+        refusal = " ".join(subprocess.run(laptop.command(*start), text=True, capture_output=True).stderr.split())
+        self.assertRegex(refusal, "arm has the architecture aarch64")
+        name = re.search(r"Put (\S+) into", refusal)[1]
         shutil.copy(PACKAGES / name, laptop.folder / "opt/my programs")
         laptop.run(*start)
 

@@ -107,7 +107,7 @@ class Portable(unittest.TestCase):
         self.serve()
         self.box.environment |= tracing(self.box.folder)
         self.import_japanese()
-        self.assertEqual(traced_libraries(self.box.folder, moved)[1] - {"/dev/fd/8/gconv/SJIS.so"}, set())
+        self.assertEqual(traced_libraries(self.box.folder, moved)[1] - {"/dev/fd/9/gconv/SJIS.so"}, set())
 
     def test_the_menu_entry_starts_the_window_from_a_folder_with_any_name(self):
         moved = self.copy_of_bundle("it's \"my\" $HOME \\ 100%")

@@ -244,6 +244,8 @@ const QList<Agreement>& agreements()
              QStringLiteral("the routes of the web page check the client, then call Qt HttpServer")},
             {QStringLiteral("nodecore/admin/backup"), QStringLiteral("nodecore/admin/bulk"),
              QStringLiteral("a restore prunes with a KeyRemover")},
+            {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/tls"),
+             QStringLiteral("a broker's certificate is checked with the system's authorities")},
             {QStringLiteral("nodecore/admin/health"), QStringLiteral("nodecore/admin/servers"),
              QStringLiteral("the manager adds what it sees on the servers to the nodes' findings")},
             {QStringLiteral("nodecore/lab/check"), QStringLiteral("nodecore/admin/bulk"),

@@ -144,12 +144,13 @@ Result<Build> BuildChooser::requested(const QString& server)
     const Result<Bundle>& bundle = ownFor(found.architecture);
     if (bundle)
         return checkNotOlder(m_cluster, *bundle).map([&] { return buildOfBundle(*bundle); });
-    if (installed)
+    const bool isAbsent = bundle.error().code == ErrorCode::Absent;
+    if (installed && isAbsent)
         return *installed;
     return failure(ErrorCode::Unavailable,
-                   u"%1 has the architecture %2, and this machine has %3. %4 Or install the package "
-                   "ringnode-core there."_s.arg(server, found.architecture, own()->architecture,
-                                                bundle.error().message));
+                   u"%1 has the architecture %2, and this machine has %3. %4%5"_s.arg(
+                       server, found.architecture, own()->architecture, bundle.error().message,
+                       isAbsent ? u" Or install the package ringnode-core there."_s : QString()));
 }
 
 Result<Build> BuildChooser::installedOrRequested(const QString& server)

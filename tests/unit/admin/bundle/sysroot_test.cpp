@@ -24,7 +24,8 @@ QByteArray bytesOfElfRecord(const T& record)
 QByteArray elfFileThatNeeds(const QByteArrayList& libraries, ElfW(Half) machine = EM_AARCH64)
 {
     constexpr size_t stringsAt = sizeof(ElfW(Ehdr)) + (3 * sizeof(ElfW(Phdr)));
-    QByteArray strings = QByteArray("/lib/ld.so") + '\0' + "@(#)Ringmaster 9.1.0 0123abcd" + '\0';
+    QByteArray strings =
+        QByteArray("/lib/ld.so") + '\0' + "@(#)Ringmaster 9.1.0 0123abcd" + '\0' + "@(#)ringnode" + '\0';
     QByteArray entries = bytesOfElfRecord(ElfW(Dyn){DT_STRTAB, {stringsAt}});
     for (const QByteArray& library : libraries) {
         entries += bytesOfElfRecord(ElfW(Dyn){DT_NEEDED, {static_cast<size_t>(strings.size())}});
@@ -137,8 +138,10 @@ void SysrootTest::findsThePublishedBundleOfTheSameBuild()
         const Result<Bundle> found = findSisterBundle(own, u"aarch64"_s);
         return found ? found->file : found.error().message;
     };
-    QVERIFY(find(u"aaaa"_s).startsWith(
-        u"Put %1 into %2, "_s.arg(QFileInfo(path).fileName(), QFileInfo(path).path())));
+    QVERIFY(find(buildName())
+                .startsWith(u"Put %1 of this build into %2, "_s.arg(QFileInfo(path).fileName(),
+                                                                    QFileInfo(path).path())));
+    QVERIFY(find(u"aaaa"_s).startsWith("Make a bundle on a machine of that kind"_L1));
 
     QVERIFY(QFileInfo(path).dir().mkpath(u"."_s));
     const QList<BundleFile> files{
@@ -149,9 +152,16 @@ void SysrootTest::findsThePublishedBundleOfTheSameBuild()
     QCOMPARE(find(u"aaaa"_s), path);
     QVERIFY(
         find(u"bbbb"_s).contains("is the build aaaa for aarch64, and this machine has the build bbbb"_L1));
+    for (const QString& shared : {path, QFileInfo(path).path()}) {
+        const QFile::Permissions before = QFile::permissions(shared);
+        QVERIFY(QFile::setPermissions(shared, before | QFile::WriteOther));
+        QVERIFY(find(u"aaaa"_s).startsWith("Another user can change "_L1));
+        QVERIFY(QFile::setPermissions(shared, before));
+    }
     QVERIFY(QFile::resize(path, QFileInfo(path).size() - 1));
     QVERIFY(find(u"aaaa"_s).contains("is not a bundle"_L1));
 }
 
 QTEST_GUILESS_MAIN(SysrootTest)
+#include "nodecore/base/build.h"
 #include "sysroot_test.moc"
