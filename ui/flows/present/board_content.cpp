@@ -165,7 +165,7 @@ TreeComparison treeComparison(const scenario::RunKey& key, const scenario::TreeS
         return comparison;
     const ClientTreePath& first = trees.paths.first();
     const ClientTreePath& second = trees.paths.last();
-    comparison.levels.append({.differs = {first.root != second.root}});
+    comparison.levels.append(TreeComparison::Level{.differs = {first.root != second.root}});
     int slotsBelow = slotCount;
     for (size_t depth = 0; depth < first.children.size(); ++depth) {
         const auto branches = static_cast<int>(first.children.at(depth).size());
