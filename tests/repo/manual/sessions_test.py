@@ -51,9 +51,16 @@ def steps_of(page: str) -> list[Step]:
     return steps
 
 
+def with_sorted_siblings(lines: list[str]) -> list[str]:
+    """The order of siblings follows the random ids of their coordinators. So this sorts numbered rows by their last word."""
+    rows = [index for index, line in enumerate(lines) if re.match(r"[1-9] (\.\.\.|[0-9a-f]{16}:)", line)]
+    ordered = iter(sorted((lines[index][2:] for index in rows), key=lambda row: row.split()[-1]))
+    return [next(ordered) if index in rows else line for index, line in enumerate(lines)]
+
+
 def matches(shown: list[str], output: str) -> bool:
     def squeezed(lines: list[str]) -> list[str]:
-        return [" ".join(line.split()) for line in lines if line.strip()]
+        return with_sorted_siblings([" ".join(line.split()) for line in lines if line.strip()])
 
     pattern = "".join("(?:.*\n)*" if line == "..." else ".*".join(map(re.escape, line.split("..."))) + "\n"
                       for line in squeezed(shown))

@@ -81,10 +81,9 @@ QList<Forbidden> readersForbiddenIn(const SourceFile& file)
 QList<Forbidden> environmentCallsForbiddenIn(const SourceFile& file)
 {
     static const QList<Forbidden> calls{
-        forbid(
-            R"(\b(new\s+QProcess\b|QProcess\s+\w+\s*[;({]|QProcess::(startDetached|execute)\b|QDesktopServices\b)"
-            R"(|::(execl|execlp|execv|execvp|popen|system)\s*\())",
-            "the child would get a bundle's variables; use io/os/callers_environment.h"),
+        forbid(R"(\bnew\s+QProcess\b|\bQProcess\s+\w+\s*[;({]|\bQProcess::(startDetached|execute)\b)"
+               R"(|\bQDesktopServices\b|(?<!\w)(std)?::(execl|execlp|execv|execvp|popen|system)\s*\()",
+               "the child would get a bundle's variables; use io/os/callers_environment.h"),
         forbid(R"(\b(qputenv|qunsetenv|setenv|unsetenv|putenv)\s*\()",
                "children would inherit the change; use setOwnVariable() of io/os/callers_environment.h")};
     const bool isExempt = file.path.startsWith(QLatin1String("tests/")) ||
