@@ -38,7 +38,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
     COLD .)
 
 ringmaster_group(admin HEADERS network USES ringmaster_client
-    PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive
+    PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive "${RINGMASTER_DEFLATE}"
     HOT bulk
     COLD . health servers servers/jobs servers/ssh bundle)
 

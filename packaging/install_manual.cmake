@@ -6,7 +6,7 @@
 foreach(folder images/charts images/screenshots examples stories)
     if(EXISTS "${resources}/${folder}")
         file(INSTALL "${resources}/${folder}/" DESTINATION "${destination}/${folder}" USE_SOURCE_PERMISSIONS
-            PATTERN "*.qrc" EXCLUDE PATTERN __pycache__ EXCLUDE)
+            PATTERN "*.qrc" EXCLUDE PATTERN __pycache__ EXCLUDE PATTERN failover.gif EXCLUDE) # only the README has the film
     endif()
 endforeach()
 file(INSTALL "${resources}/manual" DESTINATION "${destination}")

@@ -154,7 +154,7 @@ Result<Layer> packLayer(const QList<BundleFile>& files)
                        u"No temporary folder can be made: %1."_s.arg(folder.errorString()));
     QFile packed(folder.filePath(u"layer"_s));
     return writeTar(files, addToHash)
-        .and_then([&] { return writeBundleArchive(packed.fileName(), files, Compression::Gzip); })
+        .and_then([&] { return writeBundleArchive(packed.fileName(), files, Compression::SmallGzip); })
         .and_then([&]() -> Result<Layer> {
             if (!packed.open(QIODevice::ReadOnly))
                 return failure(ErrorCode::Unavailable,

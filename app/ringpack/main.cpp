@@ -37,7 +37,7 @@ Result<QString> packNode(const BundleContent& node, const QDir& folder)
         folder.filePath(publishedBundleName(node.mark().version, node.firstProgram().architecture));
     return completeNodeFiles(node)
         .and_then([&](const QList<BundleFile>& files) {
-            return writeBundleArchive(path, files, Compression::Gzip);
+            return writeBundleArchive(path, files, Compression::SmallGzip);
         })
         .map([&path] { return QString(path); });
 }
@@ -51,7 +51,7 @@ Result<QString> packPortable(const BundleContent& node, const QDir& folder, cons
         .and_then([&](QList<BundleFile> files) {
             for (BundleFile& file : files)
                 file.name.prepend(name + u'/');
-            return writeBundleArchive(path, files, Compression::Gzip);
+            return writeBundleArchive(path, files, Compression::SmallGzip);
         })
         .map([&path] { return QString(path); });
 }

@@ -16,8 +16,7 @@ endif()
 
 # Line tables are all that a profile or a backtrace needs, and half of what full debug information costs.
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
-set(RINGMASTER_COLD_FLAG -O0 CACHE STRING "How RINGMASTER_QUICK compiles the code that is not hot")
-set(ringmaster_unoptimised ${RINGMASTER_COLD_FLAG} $<$<CONFIG:RelWithDebInfo>:-g0>)
+set(ringmaster_unoptimised -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
 
 # Only mold lets hot code keep its optimised templates; see ringmaster_library().
 include(CMakeDependentOption)

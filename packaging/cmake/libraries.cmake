@@ -43,6 +43,8 @@ find_library(RINGMASTER_LIBZIP zip DOC "For xlsx workbooks")
 ringmaster_need(RINGMASTER_LIBZIP "libzip")
 find_package(LibArchive QUIET)
 ringmaster_need(LibArchive_FOUND "libarchive")
+find_library(RINGMASTER_DEFLATE deflate DOC "Compresses bundles")
+ringmaster_need(RINGMASTER_DEFLATE "libdeflate")
 if(missing)
     list(JOIN missing "\n  " missing)
     message(FATAL_ERROR "Install these libraries with their headers, then try again:\n  ${missing}\n"

@@ -83,8 +83,9 @@ Result<Bundle> cachedBundle(const QList<BundleFile>& key,
             ErrorCode::Unavailable,
             u"Cannot make the folder %1 for the bundle. Set XDG_CACHE_HOME to a folder that you can "
             "write."_s.arg(cache.path()));
-    const Result<void> written = files().and_then(
-        [&](const QList<BundleFile>& all) { return writeBundleArchive(path, all, Compression::Gzip, stop); });
+    const Result<void> written = files().and_then([&](const QList<BundleFile>& all) {
+        return writeBundleArchive(path, all, Compression::QuickGzip, stop);
+    });
     if (!written)
         return tl::make_unexpected(written.error());
     removeOldBundles(cache);

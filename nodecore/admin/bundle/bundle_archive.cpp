@@ -167,7 +167,7 @@ Result<void> writeBundleArchive(const QString& path, const QList<BundleFile>& fi
                                 const std::stop_token& stop)
 {
     FileReplacement file(path);
-    GzipPieceWriter gzip(file);
+    GzipPieceWriter gzip(file, compression == Compression::SmallGzip ? 10 : 6);
     const bool isPlain = compression == Compression::None;
     bool isWritable = file.open();
     const auto write = [&](QByteArrayView bytes) {

@@ -20,7 +20,11 @@ using ArchiveSink = std::function<bool(QByteArrayView)>;
 [[nodiscard]] Result<void> writeTar(const QList<BundleFile>& files, const ArchiveSink& sink,
                                     const std::stop_token& stop = {});
 
-enum class Compression { None, Gzip };
+enum class Compression {
+    None,
+    QuickGzip, // while a user waits
+    SmallGzip, // for what is published: 3 % smaller, in six times the time
+};
 
 // Replaces `path` only if all is written. Gzip uses all cores.
 [[nodiscard]] Result<void> writeBundleArchive(const QString& path, const QList<BundleFile>& files,

@@ -1,32 +1,28 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bundle/gzip_writer.h"
 
+#include <libdeflate.h>
+#include <memory>
 #include <thread>
-#include <zlib.h>
 
 namespace ringmaster {
 
 namespace {
 
 constexpr qsizetype gzipPieceBytes = qsizetype{4} * 1024 * 1024;
-constexpr int bundlePackingLevel = 6;
-constexpr int gzipWindowBits = MAX_WBITS + 16;
 
-// Returns no bytes if zlib has no memory.
-QByteArray gzipMember(QByteArray bytes)
+// Returns no bytes if there is no memory.
+QByteArray gzipMember(const QByteArray& bytes, int level)
 {
-    z_stream stream{};
-    if (deflateInit2(&stream, bundlePackingLevel, Z_DEFLATED, gzipWindowBits, MAX_MEM_LEVEL,
-                     Z_DEFAULT_STRATEGY) != Z_OK)
+    const std::unique_ptr<libdeflate_compressor, decltype(&libdeflate_free_compressor)> compressor(
+        libdeflate_alloc_compressor(level), &libdeflate_free_compressor);
+    if (!compressor)
         return {};
-    QByteArray packed(static_cast<qsizetype>(deflateBound(&stream, static_cast<uLong>(bytes.size()))), '\0');
-    stream.next_in = reinterpret_cast<Bytef*>(bytes.data());
-    stream.avail_in = static_cast<uInt>(bytes.size());
-    stream.next_out = reinterpret_cast<Bytef*>(packed.data());
-    stream.avail_out = static_cast<uInt>(packed.size());
-    const bool isComplete = deflate(&stream, Z_FINISH) == Z_STREAM_END;
-    packed.truncate(isComplete ? static_cast<qsizetype>(stream.total_out) : 0);
-    deflateEnd(&stream);
+    const auto size = static_cast<size_t>(bytes.size());
+    const size_t room = libdeflate_gzip_compress_bound(compressor.get(), size);
+    QByteArray packed(static_cast<qsizetype>(room), Qt::Uninitialized);
+    packed.truncate(static_cast<qsizetype>(
+        libdeflate_gzip_compress(compressor.get(), bytes.constData(), size, packed.data(), room)));
     return packed;
 }
 
@@ -51,7 +47,7 @@ bool GzipPieceWriter::finish()
 
 void GzipPieceWriter::startPiece()
 {
-    m_pieces.push_back(std::async(std::launch::async, gzipMember, m_unpacked.left(gzipPieceBytes)));
+    m_pieces.push_back(std::async(std::launch::async, gzipMember, m_unpacked.left(gzipPieceBytes), m_level));
     m_unpacked.remove(0, gzipPieceBytes);
 }
 

@@ -12,9 +12,10 @@ namespace ringmaster {
 
 class GzipPieceWriter {
 public:
-    // The file must be open, and outlive the writer.
-    explicit GzipPieceWriter(FileReplacement& file)
+    // The file must be open, and outlive the writer. level: of libdeflate, from 1 to 12.
+    GzipPieceWriter(FileReplacement& file, int level)
         : m_file(file)
+        , m_level(level)
     {}
 
     [[nodiscard]] bool write(QByteArrayView bytes);
@@ -25,6 +26,7 @@ private:
     bool writeUntil(size_t piecesLeft);
 
     FileReplacement& m_file;
+    int m_level;
     QByteArray m_unpacked;
     std::deque<std::future<QByteArray>> m_pieces;
 };

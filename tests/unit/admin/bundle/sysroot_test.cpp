@@ -148,7 +148,7 @@ void SysrootTest::findsThePublishedBundleOfTheSameBuild()
         {.name = bundleDescriptionName, .content = "version 9.1.0\ncommit aaaa\narchitecture aarch64\n"},
         {.name = u"bin/ringnode"_s},
         {.name = u"bin/ringctl"_s}};
-    QVERIFY(writeBundleArchive(path, files, Compression::Gzip));
+    QVERIFY(writeBundleArchive(path, files, Compression::QuickGzip));
     QCOMPARE(find(u"aaaa"_s), path);
     QVERIFY(
         find(u"bbbb"_s).contains("is the build aaaa for aarch64, and this machine has the build bbbb"_L1));
