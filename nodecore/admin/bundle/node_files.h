@@ -20,7 +20,7 @@ namespace ringmaster {
                                                           const std::stop_token& stop = {});
 
 // If the folder is an unpacked bundle, or its bin/, this returns the files of its index. Packed again, they
-// give the bytes of the original. The portable archive is such a bundle with more files.
+// give the bundle that the original programs give. The portable archive is such a bundle with more files.
 std::optional<QList<BundleFile>> filesOfUnpackedBundle(const QString& programFolder);
 
 } // namespace ringmaster

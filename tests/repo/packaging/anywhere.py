@@ -158,6 +158,9 @@ class Anywhere(unittest.TestCase):
             shutil.copy(hosts.folder / name, settings)
         (settings / "config").write_text(hosts.ssh_config.read_text().replace(str(hosts.folder), f"{HOME}/.ssh"))
         output_of("chown", "-R", USER, settings)
+        # ssh closes the loader's descriptor, so a trace would go into its sockets.
+        (desktop.home / "bin/ssh").write_text('#!/bin/sh\nunset LD_DEBUG\nexec /usr/bin/ssh "$@"\n')
+        (desktop.home / "bin/ssh").chmod(0o755)
         return desktop
 
     def second_build_for(self, desktop):
@@ -178,7 +181,7 @@ class Anywhere(unittest.TestCase):
         start = ["ringctl", "cluster", "start", "--on", "db1,db2,arm", "--name", "shop", "--yes"]
         refusal = " ".join(subprocess.run(laptop.command(*start), text=True, capture_output=True).stderr.split())
         self.assertRegex(refusal, "arm has the architecture aarch64")
-        name = re.search(r"Put (\S+) into", refusal)[1]
+        name = re.search(r"Put (\S+) of this build", refusal)[1]
         shutil.copy(PACKAGES / name, laptop.folder / "opt/my programs")
         laptop.run(*start)
 
