@@ -25,7 +25,7 @@ PACKAGES = Path(os.environ["RINGMASTER_PACKAGES"]).resolve()
 PICTURES = PACKAGES / "pictures"
 MEGABYTES = {"ringmaster-[0-9]*.tar.gz": 65, "ringmaster-node-*-aarch64.tar.gz": 40, "ringmaster-image-*.tar": 45}
 USER = "1000"
-HOME = "/home/ada"
+HOME = "/srv/ada"
 # libssl-dev and the module for host names are libraries that a bundle could borrow.
 DESKTOP_PACKAGES = "openssh-client,passwd,libssl-dev,libnss-myhostname"
 # The header of a program for arm64, and the bits of it that count.
@@ -35,7 +35,7 @@ ARM64_MASK = 7 * r"\xff" + r"\x00" + 8 * r"\xff" + r"\xfe\xff\xff\xff"
 
 def busybox_root(folder):
     """A static busybox, and nothing else: no C library, no users, no fonts."""
-    for part in "bin", "dev", "proc", "tmp", "home", "opt":
+    for part in "bin", "dev", "proc", "tmp", "srv", "opt":
         (folder / part).mkdir(parents=True)
     shutil.copy("/bin/busybox", folder / "bin")
     output_of("chroot", folder, "/bin/busybox", "--install", "-s", "/bin")
@@ -50,8 +50,8 @@ class Desktop(ExitStack):
         self.system, self.prefix, self.binds = system, list(prefix), []
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory()))
         self.root = (busybox_root(self.folder / "root") if system == "busybox"
-                     else roots.kept_root("desktop", system, DESKTOP_PACKAGES, f"useradd --uid {USER} ada"))
-        self.home = self.folder / "home/ada"
+                     else roots.kept_root("desktop", system, DESKTOP_PACKAGES, f"useradd -u {USER} -d {HOME} ada"))
+        self.home = self.folder / "srv/ada"
         for owned in self.home, self.home / "traces", self.home / "run", self.folder / "opt":
             output_of("install", "-d", "-m", "700", "-o", USER, owned)
         self.variables = {"PATH": f"{HOME}/bin:/usr/bin:/bin", "HOME": HOME, "XDG_RUNTIME_DIR": f"{HOME}/run"}
@@ -64,7 +64,7 @@ class Desktop(ExitStack):
 
     def command(self, *words):
         system = ["bwrap", "--ro-bind", self.root, "/", "--dev", "/dev", "--proc", "/proc", "--perms", "1777", "--tmpfs", "/tmp",
-                  "--ro-bind-try", "/tmp/.X11-unix", "/tmp/.X11-unix", "--bind", self.folder / "home", "/home",
+                  "--ro-bind-try", "/tmp/.X11-unix", "/tmp/.X11-unix", "--bind", self.folder / "srv", "/srv",
                   self.opt, self.folder / "opt", "/opt", *self.binds, "--ro-bind", "/bin/busybox", "/tmp/busybox", "--chdir", HOME]
         become = ["/tmp/busybox", "nsenter", "-F", "-S", USER, "-G", USER, "env", "-i"]
         return list(map(str, [*self.prefix, *system, *become, *(f"{name}={value}" for name, value in self.variables.items()), *words]))

@@ -59,8 +59,8 @@ def traced_libraries(folder, bundle):
 
 @contextmanager
 def x_display():
-    """Yields the name of a new display."""
-    with subprocess.Popen(["Xvfb", "-displayfd", "1", "-screen", "0", "1440x900x24", "-nolisten", "tcp"], text=True,
+    """Yields the name of a new display. Without -noreset, the end of one client would drop another that is connecting."""
+    with subprocess.Popen(["Xvfb", "-displayfd", "1", "-noreset", "-screen", "0", "1440x900x24", "-nolisten", "tcp"], text=True,
                           stdout=subprocess.PIPE, stderr=subprocess.DEVNULL) as server:
         try:
             yield ":" + server.stdout.readline().strip()

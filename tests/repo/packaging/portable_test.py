@@ -55,9 +55,10 @@ class Portable(unittest.TestCase):
         display = self.enterContext(x_display())
         self.box.environment["DISPLAY"] = display
         self.box.callback(self.box.run, "ringctl", "cluster", "stop", "--dir", "local")
-        self.box.spawn([self.box.programs / "ringmaster", "--nodes", 3, "--base-port", 0, "--dir", "local"],
-                       self.box.folder / "window.log")
-        wait_for("the window is visible", lambda: shows_window(display))
+        log = self.box.folder / "window.log"
+        window = self.box.spawn([self.box.programs / "ringmaster", "--nodes", 3, "--base-port", 0, "--dir", "local"], log)
+        wait_for("the window is visible", lambda: shows_window(display) or window.poll() is not None)
+        self.assertIsNone(window.poll(), log.read_text())
         wait_for("its nodes take a write", lambda: self.box.run("ringctl", "put", "k", "v", "--dir", "local").returncode == 0)
 
     def test_it_has_a_checksum_and_names_each_library_with_its_version_and_licence(self):
