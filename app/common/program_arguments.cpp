@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/program_arguments.h"
 
+#include "app/common/written_path.h"
 #include "nodecore/base/utf8.h"
+#include "nodecore/io/os/this_process.h"
 
 namespace ringmaster::cli {
 
@@ -25,6 +27,11 @@ QString visible(const QByteArray& bytes)
 
 Result<QStringList> programArguments(int argc, char** argv)
 {
+    // Only a bundle has its programs there, and it needs the files beside them.
+    if (const QString program = startedProgramPath(); program.contains("/libexec/"_L1)) {
+        if (const Result<void> named = checkFoldersAreUtf8(program); !named)
+            return tl::make_unexpected(named.error());
+    }
     QStringList arguments;
     for (int i = 1; i < argc; ++i) {
         const QByteArray given(argv[i]);

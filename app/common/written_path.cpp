@@ -31,4 +31,16 @@ QString meantPath(const QString& written)
     return path != written && QFileInfo::exists(written) ? written : path;
 }
 
+Result<void> checkFoldersAreUtf8(const QString& path)
+{
+    const QString absolute = QDir(path).absolutePath();
+    const qsizetype replaced = absolute.indexOf(QChar::ReplacementCharacter);
+    const QString folder = absolute.left(absolute.indexOf(u'/', replaced));
+    if (replaced < 0 || QFileInfo::exists(folder))
+        return {};
+    return failure(ErrorCode::Malformed,
+                   QStringLiteral("The name of the folder %1 is not UTF-8. Rename it, or use another folder.")
+                       .arg(folder));
+}
+
 } // namespace ringmaster::cli

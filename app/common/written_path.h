@@ -3,6 +3,8 @@
 // file, or after "--option=".
 #pragma once
 
+#include "nodecore/base/result.h"
+
 #include <QString>
 
 namespace ringmaster::cli {
@@ -16,5 +18,9 @@ QString withoutQuotes(const QString& text);
 // Removes quotes, and replaces "~", "~USER" and "$HOME" at the beginning. A path that exists as it is written
 // stays, because it may hold data.
 QString meantPath(const QString& written);
+
+// Fails with Malformed if the path lies below a folder whose name is not UTF-8, such as the working folder or
+// the home. Qt cannot name that folder, and would make another one beside it.
+[[nodiscard]] Result<void> checkFoldersAreUtf8(const QString& path);
 
 } // namespace ringmaster::cli

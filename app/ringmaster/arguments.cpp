@@ -233,6 +233,8 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
                 : QStringLiteral(
                       "The default folder is unknown, because $HOME is not set. Name a folder with --dir."));
     parsed.folder = QDir(clusterFolderNamed(folder)).absolutePath();
+    if (const Result<void> named = cli::checkFoldersAreUtf8(parsed.folder); !named && !isSet("attach"))
+        return wrong(named.error().message);
     Result<std::optional<QUrl>> attach = attachUrl(parser);
     if (!attach)
         return tl::make_unexpected(attach.error());

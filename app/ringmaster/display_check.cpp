@@ -26,8 +26,7 @@ void take(QtMsgType type, const QMessageLogContext&, const QString& message)
         said.append(message);
         return;
     }
-    std::fputs(u"ringmaster: No display is available: %1.\nTo start a cluster without a window, use "
-               u"packaging/run in the source tree, or: "
+    std::fputs(u"ringmaster: No display is available: %1.\nTo start a cluster without a window, use: "
                "ringctl cluster start\n"_s.arg(reason())
                    .toUtf8(),
                stderr);

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/menu_entry.h"
 
+#include "app/common/written_path.h"
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/os/own_programs.h"
 
 #include <QDir>
 #include <QRegularExpression>
 #include <QStandardPaths>
+
+#include <cerrno>
 
 namespace ringmaster {
 
@@ -40,8 +43,13 @@ QByteArray bytesOfResource(const QString& name)
 
 Result<void> writeWithFolder(const QString& path, const QByteArray& bytes)
 {
-    QFileInfo(path).dir().mkpath(u"."_s); // if this fails, the write says why
-    return writeDurably(path, bytes);
+    return cli::checkFoldersAreUtf8(path).and_then([&]() -> Result<void> {
+        const QDir folder = QFileInfo(path).dir();
+        if (!folder.mkpath(u"."_s))
+            return failure(ErrorCode::Unavailable,
+                           u"Cannot make the folder %1: %2."_s.arg(folder.path(), qt_error_string(errno)));
+        return writeDurably(path, bytes);
+    });
 }
 
 } // namespace

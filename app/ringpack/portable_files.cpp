@@ -17,18 +17,19 @@ QList<BundleVariable> windowVariables()
 {
     // Qt 6.4 draws a title bar under Wayland only with an EGL driver, which belongs to the system and cannot
     // be loaded. So X11 comes first, unless the user has chosen.
-    const QString platforms =
-        u"${QT_QPA_PLATFORM:+$QT_QPA_PLATFORM;}${DISPLAY:+xcb;}${WAYLAND_DISPLAY:+wayland}"_s;
+    const QString platforms = u"${QT_QPA_PLATFORM:+$QT_QPA_PLATFORM;}${DISPLAY:+xcb;}wayland"_s;
     return commonBundleVariables() +
-           QList<BundleVariable>{{u"QT_QPA_PLATFORM"_s, platforms},
-                                 {u"QT_QPA_PLATFORM_PLUGIN_PATH"_s, {}},
-                                 {u"QT_QPA_GENERIC_PLUGINS"_s, {}},
-                                 {u"QT_STYLE_OVERRIDE"_s, {}},
-                                 {u"QT_WAYLAND_SHELL_INTEGRATION"_s, {}},
-                                 {u"FONTCONFIG_FILE"_s, bundleFolderWord + u"/share/fonts.conf"_s},
-                                 {u"FONTCONFIG_SYSROOT"_s, {}},
-                                 {u"XKB_CONFIG_ROOT"_s, bundleFolderWord + u"/share/xkb"_s},
-                                 {u"XLOCALEDIR"_s, bundleFolderWord + u"/share/compose"_s}};
+           QList<BundleVariable>{
+               {u"QT_QPA_PLATFORM"_s, platforms},
+               {u"QT_QPA_PLATFORM_PLUGIN_PATH"_s, {}},
+               {u"QT_QPA_GENERIC_PLUGINS"_s, {}},
+               {u"QT_STYLE_OVERRIDE"_s, {}},
+               {u"QT_WAYLAND_SHELL_INTEGRATION"_s, {}},
+               {u"FONTCONFIG_FILE"_s, bundleFolderWord + u"/share/fonts.conf"_s},
+               {u"FONTCONFIG_SYSROOT"_s, {}},
+               {u"DBUS_FATAL_WARNINGS"_s, u"0"_s}, // IBus would abort on a system without a machine id
+               {u"XKB_CONFIG_ROOT"_s, bundleFolderWord + u"/share/xkb"_s},
+               {u"XLOCALEDIR"_s, bundleFolderWord + u"/share/compose"_s}};
 }
 
 void addWindowPlugins(BundleContent& content)

@@ -2,6 +2,7 @@
 #include "app/ringctl/cluster/local_options.h"
 
 #include "app/common/value_reader.h"
+#include "app/common/written_path.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 
@@ -37,7 +38,7 @@ Result<QString> folderFrom(const Invocation& in)
 {
     const QString folder = in.isSet(u"dir"_s) || !in.folder.isEmpty() ? in.folder : defaultClusterFolder();
     if (!folder.isEmpty())
-        return folder;
+        return cli::checkFoldersAreUtf8(folder).map([&folder] { return QString(folder); });
     return failure(
         ErrorCode::Malformed,
         in.isSet(u"dir"_s)

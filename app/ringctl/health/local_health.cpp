@@ -75,7 +75,7 @@ ExitCode checkLocalNodes(const Invocation& in)
     bool allServe = true;
     for (const ListedProcess& process : processesNamed("ringnode")) {
         const cli::OptionValues options = optionsOfProcess(process);
-        if (options.isEmpty()) // as for --version
+        if (options.isEmpty() || hasAnotherNetwork(process.pid))
             continue;
         const QString name = options.value(u"name"_s, {u"Process %1"_s.arg(process.pid), {}}).text;
         const QString address = options.value(u"http"_s, {u"127.0.0.1:8101"_s, {}}).text;

@@ -129,7 +129,10 @@ bool canOthersChange(const QString& path)
 Result<Bundle> readSisterBundle(const QString& path, const Bundle& own, const QString& architecture)
 {
     if (canOthersChange(path))
-        return failure(ErrorCode::Conflict, u"Another user can change %1."_s.arg(path));
+        return failure(
+            ErrorCode::Conflict,
+            u"Another user can change %1, as the owner or through the mode of the file or of its folder."_s
+                .arg(path));
     return readBundle(path).and_then([&](const Bundle& found) -> Result<Bundle> {
         if (found.architecture == architecture && found.commit == own.commit)
             return found;

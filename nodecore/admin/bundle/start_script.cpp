@@ -33,8 +33,8 @@ QList<BundleVariable> commonBundleVariables()
             {u"PX_MODULE_PATH"_s, nowhere}};
 }
 
-// The loader expands $ORIGIN after it has split its list, so the folder may have any name. The other lists
-// are split at each colon, so a folder with a colon is named by a descriptor.
+// The loader expands $ORIGIN after it has split its list, so the folder may have a space or a semicolon in
+// its name. The other lists are split at each colon, so a folder with a colon is named by a descriptor.
 QByteArray bundleStartScript(const QString& program, const QList<BundleVariable>& variables)
 {
     QString settings;
@@ -46,7 +46,11 @@ QByteArray bundleStartScript(const QString& program, const QList<BundleVariable>
 RINGMASTER_SCRIPT=$(readlink -f -- "$0") || exit
 RINGMASTER_BUNDLE=${RINGMASTER_SCRIPT%/bin/*}
 RINGMASTER_START=$RINGMASTER_BUNDLE/libexec/%1
-case $RINGMASTER_BUNDLE in *:*)
+case $RINGMASTER_BUNDLE in
+*\$ORIGIN* | *\$LIB* | *\$PLATFORM* | *\${*)
+    echo "%1: The loader would expand the \$ in $RINGMASTER_BUNDLE. Rename that folder." >&2
+    exit 2 ;;
+*:*)
     for RINGMASTER_FD in 9 8 7 6 5 4 3; do [ -e /dev/fd/$RINGMASTER_FD ] || break; done
     eval "exec $RINGMASTER_FD<\"\$RINGMASTER_BUNDLE\"" && RINGMASTER_BUNDLE=/dev/fd/$RINGMASTER_FD ;;
 esac

@@ -6,6 +6,8 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
+#include <sys/stat.h>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -27,10 +29,22 @@ QStringList argumentsOfProcess(qint64 pid)
     QStringList arguments;
     for (const QByteArray& argument : line.isEmpty() ? QByteArrayList() : line.split('\0'))
         arguments.append(QFile::decodeName(argument));
+    // An emulator puts its own name and the program's path first.
+    while (arguments.size() > 2 && arguments.at(1).startsWith(u'/'))
+        arguments.removeFirst();
     // The loader of a bundle has options of its own. The last is "--argv0 NAME", and the program follows it.
     if (arguments.value(1) == "--inhibit-cache"_L1)
         return arguments.mid(arguments.indexOf("--argv0"_L1) + 2);
     return arguments;
+}
+
+bool hasAnotherNetwork(qint64 pid)
+{
+    // Unlike the link to a namespace, these files can be seen by every user, and each namespace has its own.
+    struct stat own {};
+    struct stat other {};
+    return ::stat("/proc/self/net/dev", &own) == 0 &&
+           ::stat(u"/proc/%1/net/dev"_s.arg(pid).toLatin1(), &other) == 0 && own.st_ino != other.st_ino;
 }
 
 QList<ListedProcess> processesNamed(const QByteArray& name)

@@ -23,6 +23,9 @@ QStringList argumentsOfProcess(qint64 pid);
 // The processes whose program file has this name, of at most 15 bytes. In no particular order.
 QList<ListedProcess> processesNamed(const QByteArray& name);
 
+// True if the process is known to have other network interfaces than this one, as in a container.
+bool hasAnotherNetwork(qint64 pid);
+
 struct ProcessDescriptor {
     qint64 process = 0;
     int number = -1;

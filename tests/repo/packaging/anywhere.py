@@ -47,7 +47,7 @@ class Desktop(ExitStack):
 
     def __init__(self, system, prefix=()):
         super().__init__()
-        self.system, self.prefix, self.binds = system, list(prefix), []
+        self.prefix = list(prefix)
         self.folder = Path(self.enter_context(tempfile.TemporaryDirectory()))
         self.root = (busybox_root(self.folder / "root") if system == "busybox"
                      else roots.kept_root("desktop", system, DESKTOP_PACKAGES, f"useradd -u {USER} -d {HOME} ada"))
@@ -58,16 +58,18 @@ class Desktop(ExitStack):
         archive = Path(shutil.copy(package("portable", None), self.home))
         self.bundle = f"/opt/my programs/{archive.name.removesuffix('.tar.gz')}"
         self.opt = "--bind"
-        self.run("sh", "-ec", 'mkdir bin "${2%/*}"; tar -xzf "$1" -C "${2%/*}"; ln -s "$2"/bin/* bin', "sh", archive.name, self.bundle)
+        unpack = 'mkdir bin "${2%/*}"; tar -xzf "$1" -C "${2%/*}"; ln -s "$2"/bin/* bin'
+        self.run("sh", "-ec", unpack, "sh", archive.name, self.bundle)
         self.opt = "--ro-bind"
         self.variables |= tracing(f"{HOME}/traces")
 
     def command(self, *words):
         system = ["bwrap", "--ro-bind", self.root, "/", "--dev", "/dev", "--proc", "/proc", "--perms", "1777", "--tmpfs", "/tmp",
                   "--ro-bind-try", "/tmp/.X11-unix", "/tmp/.X11-unix", "--bind", self.folder / "srv", "/srv",
-                  self.opt, self.folder / "opt", "/opt", *self.binds, "--ro-bind", "/bin/busybox", "/tmp/busybox", "--chdir", HOME]
+                  self.opt, self.folder / "opt", "/opt", "--ro-bind", "/bin/busybox", "/tmp/busybox", "--chdir", HOME]
         become = ["/tmp/busybox", "nsenter", "-F", "-S", USER, "-G", USER, "env", "-i"]
-        return list(map(str, [*self.prefix, *system, *become, *(f"{name}={value}" for name, value in self.variables.items()), *words]))
+        variables = [f"{name}={value}" for name, value in self.variables.items()]
+        return list(map(str, [*self.prefix, *system, *become, *variables, *words]))
 
     def run(self, *words):
         return output_of(*self.command(*words), stdin=subprocess.DEVNULL)
@@ -120,7 +122,7 @@ class Anywhere(unittest.TestCase):
     def test_the_window_under_x11(self):
         for system in "bullseye", "sid", "busybox":
             with self.subTest(system), x_display() as display, Desktop(system) as desktop:
-                desktop.variables["DISPLAY"] = display
+                desktop.variables |= {"DISPLAY": display, "QT_IM_MODULE": "ibus"}
                 with desktop.window() as seconds:
                     wait_for("the window is visible", lambda: shows_window(display))
                     print(f"{system}: the window is visible after {seconds():.2f} s")
@@ -196,7 +198,8 @@ class Anywhere(unittest.TestCase):
         print(laptop.run("ringctl", "check", "--dir", "shop"))
         self.assertEqual(laptop.foreign_libraries(), set())
 
-        laptop.run(self.second_build_for(laptop), "cluster", "upgrade", "--dir", "shop", "--yes", "--bundle", f"/opt/my programs/{name}")
+        shutil.copy(PACKAGES / name, laptop.home)
+        laptop.run(self.second_build_for(laptop), "cluster", "upgrade", "--dir", "shop", "--yes")
         self.assertEqual([old != new for old, new in zip(before, builds())], [True, True, False])
         self.assertEqual(laptop.run("ringctl", "get", "tea", "--quorum", "3", "--dir", "shop").strip(), "緑茶")
 

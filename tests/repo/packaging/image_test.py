@@ -121,6 +121,7 @@ class Image(unittest.TestCase):
             self.start(pod)
         wait_for("three replicas take a write", lambda: self.box.run("ringctl", "put", "k", "tea", "--quorum=3").returncode == 0)
         wait_for("all are healthy", lambda: [self.health_check(pod) for pod in PODS] == [0, 0, 0])
+        self.assertEqual(self.box.run("ringctl", "health", "--local").stdout, "No ringnode runs here.\n")
         self.box.ctl("check", "--seconds", "3")
         self.assertRegex(Path(f"/proc/{self.process_of(first)}/status").read_text(), r"Uid:\t10001\t(?s:.*)CapEff:\t0+\n")
 

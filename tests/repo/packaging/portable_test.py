@@ -99,7 +99,7 @@ class Portable(unittest.TestCase):
 
     def test_it_gives_servers_the_bundle_that_it_was_made_of(self):
         def build_of(*options):
-            return json.loads(self.box.ctl("cluster", "bundle", tempfile.mktemp(dir=self.box.folder), "--json", *options))["build"]
+            return json.loads(self.box.ctl("cluster", "bundle", f"bundle{len(options)}", "--json", *options))["build"]
         self.assertEqual(build_of(), build_of("--programs", os.environ["RINGMASTER_BIN_DIR"]))
 
     def test_a_colon_in_the_folder_keeps_locale_and_encodings(self):
@@ -122,6 +122,31 @@ class Portable(unittest.TestCase):
         # Within double quotes, the specification has the rules of the shell.
         command = parser["Desktop Entry"]["Exec"].replace("\\\\", "\\").replace("%%", "%")
         self.assertRegex(output_of("sh", "-c", f"{command} --version"), "^ringmaster ")
+
+    def test_a_folder_that_cannot_be_used_is_named(self):
+        latin1 = os.fsdecode(b"caf\xe9")
+        for name, reason in (latin1, "is not UTF-8"), ("x$LIB", "expand the $"):
+            self.box.programs = self.copy_of_bundle(name) / "bin"
+            for program in "ringmaster", "ringnode", "ringctl":
+                done = self.box.run(program, "--version")
+                self.assertEqual((done.returncode, reason in done.stderr), (2, True), done.stderr)
+        self.box.programs = self.bundle / "bin"
+        before = set(self.box.folder.iterdir())
+        for command in ("ringmaster", "--add-to-menu"), ("ringctl", "cluster", "start", "--base-port", "0", "--detach"):
+            self.assertIn("is not UTF-8", self.box.run(*command, environment={"HOME": str(self.box.folder / latin1)}).stderr)
+        self.assertEqual(set(self.box.folder.iterdir()), before)
+
+    def test_the_health_check_reads_the_nodes_file_of_settings(self):
+        self.box.use_tls()
+        self.box.ctl("pki", "issue", "pki", "--node", "n7")
+        address = self.box.free_address()
+        (self.box.folder / "n7.conf").write_text(f"""name = n7\ndata = n7\nhttp = {address}\npeer = {self.box.free_address()}
+            replicas = 1\ntls-ca = pki/ca.crt\ntls-cert = pki/n7.crt\ntls-key = pki/n7.key\n""")
+        # In a namespace of their own, the two see no node of another test.
+        script = '"$1/ringnode" --config n7.conf --first-start & until "$1/ringctl" health --local; do sleep 0.1; done'
+        said = output_of("unshare", "--map-root-user", "--pid", "--kill-child", "--mount-proc", "sh", "-c", script, "sh",
+                         self.box.programs, cwd=self.box.folder, timeout=60)
+        self.assertTrue(said.endswith(f"n7 serves at {address}.\n"), said)
 
     def test_a_list_of_authorities_is_found_by_its_variable(self):
         self.box.use_tls()
