@@ -3,9 +3,9 @@
 #include "app/common/utf8_locale.h"
 #include "app/ringpack/container_image.h"
 #include "app/ringpack/portable_files.h"
-#include "nodecore/admin/bundle/bundle.h"
 #include "nodecore/admin/bundle/bundle_archive.h"
 #include "nodecore/admin/bundle/node_files.h"
+#include "nodecore/admin/bundle/published_bundles.h"
 #include "nodecore/io/files/durable_file.h"
 
 #include <QCommandLineParser>

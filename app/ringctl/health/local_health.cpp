@@ -50,9 +50,10 @@ cli::OptionValues optionsOfProcess(const ListedProcess& process)
     if (!fromArguments)
         return {};
     QMap<QString, QString> variables;
-    for (const QByteArray& entry : process.environment)
-        variables.insert(QString::fromUtf8(entry).section(u'=', 0, 0),
-                         QString::fromUtf8(entry).section(u'=', 1));
+    for (const QByteArray& bytes : process.environment) {
+        const QString entry = QString::fromUtf8(bytes);
+        variables.insert(entry.section(u'=', 0, 0), entry.section(u'=', 1));
+    }
     QStringList unknown;
     const cli::OptionValues given = cli::mergedOptions(
         {*fromArguments, cli::optionsFromEnvironment(variables, u"RINGNODE"_s, nodeOptionSpecs(), &unknown)});

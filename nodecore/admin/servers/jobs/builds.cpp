@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/jobs/builds.h"
 
+#include "nodecore/admin/bundle/published_bundles.h"
+
 #include <QCryptographicHash>
 #include <QTemporaryFile>
 #include <QVersionNumber>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Packs from a sysroot whose programs and libraries are headers for arm64, which nothing can run.
-#include "nodecore/admin/bundle/bundle.h"
 #include "nodecore/admin/bundle/bundle_archive.h"
 #include "nodecore/admin/bundle/bundle_content.h"
+#include "nodecore/admin/bundle/published_bundles.h"
 
 #include <QDir>
 #include <QTemporaryDir>
