@@ -39,6 +39,11 @@ void printHints(const LocalCluster& cluster, bool detached)
     }
     const QString first = serving.first();
     const QString last = serving.last();
+    const NodeSettings settings = settingsOfArguments(cluster.nodes().first()->spec().extraArguments);
+    if (cluster.nodes().size() == 1 && !settings.contains(u"replicas"_s) &&
+        !settings.contains(u"write-quorum"_s))
+        print(u"\nWith N=3, a request needs two nodes. Add one with \"ringctl cluster join\", or start a new "
+              "cluster with --replicas 1."_s);
     print(u"\nTry these commands:\n"
           "  curl -X PUT --data-binary hello %1/api/v1/kv/greeting\n"
           "  curl %2/api/v1/kv/greeting\n"

@@ -125,17 +125,19 @@ public:
     }
 
     // The last checksum stands behind tar's padding.
-    bool isWholeAndAtEnd()
-    {
-        const bool isAtEnd = readPiece() < m_buffer.size();
-        int error = Z_OK;
-        gzerror(m_file.get(), &error);
-        return isAtEnd && error == Z_OK;
-    }
+    bool isWholeAndAtEnd() { return readPiece() < m_buffer.size() && !m_isDamaged; }
 
 private:
-    int readPiece() { return gzread(m_file.get(), m_buffer.data(), static_cast<unsigned>(m_buffer.size())); }
+    int readPiece()
+    {
+        const int count = gzread(m_file.get(), m_buffer.data(), static_cast<unsigned>(m_buffer.size()));
+        int error = Z_OK;
+        gzerror(m_file.get(), &error); // a newer zlib forgets a cut file at the next read
+        m_isDamaged = m_isDamaged || error != Z_OK;
+        return count;
+    }
 
+    bool m_isDamaged = false;
     std::unique_ptr<gzFile_s, decltype(&gzclose)> m_file;
     QByteArray m_buffer{qsizetype{4} * 1024 * 1024, Qt::Uninitialized};
 };

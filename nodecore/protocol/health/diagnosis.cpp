@@ -105,6 +105,10 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
                action == Renew || action == Continue || finding.code == FindingCode::AddressChanged ||
                (finding.code == FindingCode::ServerBehind && owesKey);
     });
+    const auto holder = std::ranges::find_if(manager->nodes, [](const ManagedNode& node) {
+        return node.state != ManagedNode::State::Unknown && node.state != ManagedNode::State::Missing;
+    });
+    const QString server = holder != manager->nodes.end() ? holder->server : u"SERVER"_s;
     findings.append(
         {.code = FindingCode::AuthorityMissing,
          .severity = isNeeded ? FindingSeverity::Warning : FindingSeverity::Notice,
@@ -114,7 +118,7 @@ void addMissingAuthority(QList<Finding>& findings, const Evidence& evidence)
              .action = isNeeded ? RemedyAction::NewAuthority : RemedyAction::None,
              .advice =
                  u"Use the machine that has the key, or take a saved copy with \"ringctl cluster adopt --on %1 --name %2 --authority DIR\". After a new authority, all clients need the new ca.crt."_s
-                     .arg(manager->nodes.value(0).server, evidence.snapshot.cluster)}});
+                     .arg(server, evidence.snapshot.cluster)}});
 }
 
 void addEffectOnBackups(QList<Finding>& findings, const Evidence& evidence)

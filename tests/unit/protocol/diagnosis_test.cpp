@@ -184,6 +184,14 @@ private Q_SLOTS:
         QCOMPARE(listOf(shop.ofManager()), u"notice authority_missing: none"_s);
     }
 
+    void theKeyIsTakenOverThroughAServerThatAnswers()
+    {
+        Shop shop;
+        shop.lose(1, State::Unknown);
+        shop.manager.holdsAuthority = false;
+        QVERIFY(shop.ofManager().findings.first().remedy.advice.contains("adopt --on db2 "_L1));
+    }
+
     void aServerThatHasMissedANewAuthorityNeedsTheKey()
     {
         Shop shop;

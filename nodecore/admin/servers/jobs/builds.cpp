@@ -50,6 +50,26 @@ Result<void> checkNotOlder(const ManagedCluster& cluster, const Bundle& own)
     return {};
 }
 
+// The first node of another architecture gets a bundle that was found on this machine, whose release may
+// differ.
+Result<void> checkVersionOfMembers(const ManagedCluster& cluster, const QString& server, const Build& build)
+{
+    const QString architecture = cluster.found.value(server).architecture;
+    QStringList versions;
+    for (const NodeRecord& node : cluster.record.activeNodes()) {
+        const QString version = cluster.processOf(node).version;
+        if (node.phase == NodeRecord::Phase::Member && !version.isEmpty())
+            versions.append(version);
+    }
+    if (!build.isSister || versions.isEmpty() || versions.contains(build.version))
+        return {};
+    return failure(
+        ErrorCode::Conflict,
+        u"%1 would get Ringmaster %2, but the cluster runs %3. Run \"ringctl cluster upgrade\" first, "
+        "or name a bundle for %4 with --bundle."_s.arg(server, build.version, versions.first(),
+                                                       architecture));
+}
+
 Result<void> uploadBundle(const ServerAgent& server, const QString& id, const QString& file,
                           const QString& checksum)
 {
@@ -145,7 +165,11 @@ Result<Build> BuildChooser::requested(const QString& server)
         return tl::make_unexpected(own().error());
     const Result<Bundle>& bundle = ownFor(found.architecture);
     if (bundle)
-        return checkNotOlder(m_cluster, *bundle).map([&] { return buildOfBundle(*bundle); });
+        return checkNotOlder(m_cluster, *bundle).map([&] {
+            Build build = buildOfBundle(*bundle);
+            build.isSister = bundle->architecture != own()->architecture;
+            return build;
+        });
     const bool isAbsent = bundle.error().code == ErrorCode::Absent;
     if (installed && isAbsent)
         return *installed;
@@ -196,7 +220,9 @@ Result<Build> BuildChooser::forNewNode(const QString& server)
         const std::optional<Build> installed = installedBuildOf(m_cluster.found.value(server));
         return installed && installed->id == node.build ? *installed : known(server, node.build);
     }
-    return requested(server);
+    return requested(server).and_then([&](const Build& build) {
+        return checkVersionOfMembers(m_cluster, server, build).map([&build] { return Build(build); });
+    });
 }
 
 bool isOlderThanBuildOf(const NodeRecord& node, const QString& nodeVersion, const Bundle& bundle)

@@ -14,6 +14,7 @@ struct Build {
     std::optional<Bundle> bundle = {}; // a file of this machine
     QString installed = {};            // the path of a ringnode on the server
     QString holder = {};               // another server of the cluster
+    bool isSister = false;             // `bundle` is one of findSisterBundle()
 
     qint64 neededBytes() const;
 };

@@ -244,9 +244,12 @@ Result<void> planGoingBack(ManagedCluster& cluster)
     Targets targets = cluster.record.activeNodes();
     BuildChooser chooser(cluster);
     QMap<QString, Build> builds;
+    QStringList staying;
     for (NodeRecord& target : targets) {
-        if (target.previousBuild.isEmpty())
+        if (target.previousBuild.isEmpty()) {
+            staying.append(target.name);
             continue;
+        }
         target.build = std::exchange(target.previousBuild, QString());
         const Result<Build> build = chooser.known(target.server, target.build);
         if (!build)
@@ -257,6 +260,9 @@ Result<void> planGoingBack(ManagedCluster& cluster)
         cluster.job.addNote(u"No node has a previous build."_s);
         return {};
     }
+    if (!staying.isEmpty() && !cluster.record.unfinished)
+        cluster.job.addNote(
+            u"These nodes have no previous build, and keep theirs: %1."_s.arg(staying.join(u", "_s)));
     return planBuilds(cluster, targets, builds, cluster.record.nodes);
 }
 
