@@ -114,6 +114,21 @@ book.save('a.xlsx')""")
                       self.said(0, "import", self.save("a.csv", "k1,a\nk2,b\nk1,c\nk1,d\n")))
         self.assertEqual(self.box.ctl("get", "k1", "--raw"), "d")
 
+    def test_the_last_letter_counts_in_an_encoding_with_accents(self):
+        self.serve()
+        for encoding, word in ("windows-1255", "שלום"), ("windows-1258", "Hanoi"):
+            for suffix, pack in ("csv", bytes), ("csv.gz", gzip.compress):
+                file = self.save(f"a.{suffix}", pack(f"key,value\n{encoding}{suffix},{word}".encode(encoding)))
+                self.said(0, "import", file, "--encoding", encoding)
+                self.assertEqual(self.box.ctl("get", encoding + suffix).strip(), word)
+
+    def test_a_backslash_that_becomes_a_yen_sign_is_noted(self):
+        self.serve()
+        file = self.save("a.csv", "key,value\npath,C:\\表\n".encode("cp932"))
+        self.assertIn("windows-31j keeps both", self.said(0, "import", file, "--encoding", "shift_jis", "--dry-run"))
+        self.assertNotIn("keeps both", self.said(0, "import", file, "--encoding", "windows-31j"))
+        self.assertEqual(self.box.ctl("get", "path").strip(), "C:\\表")
+
 
 if __name__ == "__main__":
     unittest.main()

@@ -5,16 +5,27 @@
 #include "nodecore/admin/bulk/files/packing.h"
 #include "nodecore/base/utf8.h"
 
+#include <array>
 #include <cerrno>
 
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
+namespace {
+
+bool isStrictShiftJis(const QString& encoding)
+{
+    const QString name = encoding.toUpper().remove(u'_').remove(u'-');
+    return name.startsWith("SHIFTJIS"_L1) || name == "SJIS"_L1 || name == "MSKANJI"_L1;
+}
+
+} // namespace
+
 bool TextDecoder::step(PendingBytes& from, PendingBytes& to)
 {
     if (from.view().isEmpty())
-        return false;
+        return from.hasEnded() && m_state == State::Converting && flushConverter(to);
     switch (m_state) {
     case State::AtStart:
         return start(from);
@@ -115,7 +126,7 @@ bool TextDecoder::decide(const PendingBytes& from)
     case NonUtf8::OtherText:
         m_findings.refuse(
             u"Line %1 is not UTF-8, and the file's encoding is unclear or mixed."_s.arg(m_line),
-            u"--encoding, such as windows-1252, windows-1251 or shift_jis; \"bytes\" converts nothing"_s);
+            u"--encoding, such as windows-1252, windows-1251 or windows-31j; \"bytes\" converts nothing"_s);
     }
     return true;
 }
@@ -146,10 +157,24 @@ bool TextDecoder::convert(PendingBytes& from, PendingBytes& to)
     text.truncate(out - text.data());
     m_line += text.count('\n');
     to.append(text);
+    if (isStrictShiftJis(m_findings.encoding) && (text.contains("¥") || text.contains("‾")))
+        m_findings.note(
+            u"Shift_JIS reads a backslash as ¥, and a tilde as ‾. The encoding windows-31j keeps both."_s);
     if (taken == 0 && (isInvalid || from.hasEnded()))
         m_findings.refuse(u"Line %1 is not valid in the encoding %2."_s.arg(m_line).arg(m_findings.encoding),
                           u"--encoding"_s);
     return taken > 0;
+}
+
+// For Hebrew and Vietnamese, iconv holds each letter back until it knows that no accent follows.
+bool TextDecoder::flushConverter(PendingBytes& to)
+{
+    std::array<char, 64> text{};
+    char* out = text.data();
+    size_t outLeft = text.size();
+    iconv(m_converter.get(), nullptr, nullptr, &out, &outLeft);
+    to.append(QByteArrayView(text.data(), out));
+    return out != text.data();
 }
 
 } // namespace ringmaster

@@ -31,6 +31,7 @@ private:
     bool decide(const PendingBytes& from);
     void convertFrom(const QString& encoding);
     bool convert(PendingBytes& from, PendingBytes& to);
+    bool flushConverter(PendingBytes& to);
 
     const ReadOptions& m_options;
     FileFindings& m_findings;
