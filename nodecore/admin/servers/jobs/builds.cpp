@@ -61,7 +61,9 @@ Result<void> checkVersionOfMembers(const ManagedCluster& cluster, const QString&
         if (node.phase == NodeRecord::Phase::Member && !version.isEmpty())
             versions.append(version);
     }
-    if (!build.isSister || versions.isEmpty() || versions.contains(build.version))
+    // A replacement must not wait for an upgrade, which needs all servers.
+    if (cluster.job.request.kind != JobKind::Add || !build.isSister || versions.isEmpty() ||
+        versions.contains(build.version))
         return {};
     return failure(
         ErrorCode::Conflict,
