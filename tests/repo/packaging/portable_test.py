@@ -27,7 +27,8 @@ class Portable(unittest.TestCase):
 
     def setUp(self):
         self.box = self.enterContext(Sandbox(self.folder / "links"))
-        self.box.environment.pop("SSL_CERT_FILE", None)
+        for name in "SSL_CERT_FILE", "QT_QPA_PLATFORM":  # ctest chooses a platform without a display
+            self.box.environment.pop(name, None)
 
     def serve(self, *options):
         node = Node(self.box, "n1", ["--replicas", 1, "--first-start", *options])
