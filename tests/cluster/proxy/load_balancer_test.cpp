@@ -158,8 +158,11 @@ private Q_SLOTS:
         nodes.node(1).signal(SIGTERM);
 
         // n2 is the node that ringctl asks for the members now.
+        // A dying process still accepts connections. The clients send nothing until it has ended, so only the
+        // request that each has under way can fail.
         nodes.node(2).signal(SIGKILL);
-        QVERIFY(change.follow("n2 was killed", nodes.address(2), [&] { return !nodes.node(2).isRunning(); }));
+        QVERIFY(nodes.node(2).waitForEnd());
+        QVERIFY(change.follow("n2 was killed", nodes.address(2), [] { return true; }));
         QVERIFY(change.failures.size() <= SteadyClients::count);
         for (const SteadyClients::Failure& failure : change.failures)
             QCOMPARE(failure.method, "PUT");
