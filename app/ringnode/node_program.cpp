@@ -26,8 +26,16 @@ constexpr std::chrono::seconds refusalPatience{10};
 constexpr std::chrono::seconds logInterval{10};
 // How long systemd waits for the node to serve before the node counts as started anyway.
 constexpr std::chrono::seconds readyWithin{5};
-// Every release that speaks this peer protocol reads store schema 2.
-constexpr quint16 firstVersionWithSegments = 10;
+
+// Returns the latest store schema that every release with this peer protocol reads.
+quint32 schemaReadBy(quint16 protocol)
+{
+    if (protocol >= 12)
+        return schemaWithAllSegments;
+    if (protocol >= 11)
+        return schemaWithIndexSegments;
+    return protocol >= 10 ? schemaWithSegments : firstSchemaVersion;
+}
 
 bool hasObjectsToMigrate(const SqliteStore& store)
 {
@@ -219,12 +227,8 @@ void NodeProgram::watch()
     connect(m_host.get(), &NodeHost::serving, this, [this] {
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
     });
-    connect(m_host.get(), &NodeHost::protocolSettled, this, [this](quint16 version) {
-        if (version >= firstVersionWithIndexes)
-            m_store->allowSchema(schemaWithIndexSegments);
-        else if (version >= firstVersionWithSegments)
-            m_store->allowSchema(schemaWithSegments);
-    });
+    connect(m_host.get(), &NodeHost::protocolSettled, this,
+            [this](quint16 version) { m_store->allowSchema(schemaReadBy(version)); });
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,
             Qt::QueuedConnection);

@@ -45,6 +45,8 @@ find_package(LibArchive QUIET)
 ringmaster_need(LibArchive_FOUND "libarchive")
 find_library(RINGMASTER_DEFLATE deflate DOC "Compresses bundles")
 ringmaster_need(RINGMASTER_DEFLATE "libdeflate")
+find_library(RINGMASTER_ZSTD zstd DOC "Compresses the values in a store")
+ringmaster_need(RINGMASTER_ZSTD "Zstandard")
 if(missing)
     list(JOIN missing "\n  " missing)
     message(FATAL_ERROR "Install these libraries with their headers, then try again:\n  ${missing}\n"

@@ -140,7 +140,7 @@ private:
         options.stepBytes = 2000;
         // or it migrates after a restart
         options.allowedSchema = m_random() % 2 == 0 ? ourSchemaVersion : firstSchemaVersion;
-        options.indexStripeBytes = 600;
+        options.tableStripeBytes = 600;
         options.cacheBytes = m_memory == Memory::Scarce ? 1'000 : 8'000;
         options.checkpointBytes = 256'000;
         options.hasThread = false;

@@ -97,12 +97,14 @@ void DiskReader::countPreloaded(const Value& value, DiskGauge::Wait waited)
 
 void DiskReader::noteWritten(Area area, QByteArrayView name)
 {
-    if (m_filtersObjects || !isSlot(area))
+    if (isSlot(area) ? m_filtersObjects : m_filtersCompanions || !isCompanion(area))
         m_names.add(area, name);
 }
 
 bool DiskReader::isFilterOutdated(quint64 objects) const
 {
+    if (m_filtersCompanions && m_manifest->current()->coversAllOf(companionAreasEnd - 1))
+        return true;
     if (!m_filtersObjects)
         return m_names.isOutdated(0);
     return m_names.isOutdated(objects) || m_manifest->current()->coversAllObjects();
@@ -111,6 +113,7 @@ bool DiskReader::isFilterOutdated(quint64 objects) const
 void DiskReader::restartFilter(const std::vector<SlotSummary>& slots)
 {
     m_filtersObjects = !m_manifest->current()->coversAllObjects();
+    m_filtersCompanions = !m_manifest->current()->coversAllOf(companionAreasEnd - 1);
     m_names.restart(m_filtersObjects ? slots : std::span<const SlotSummary>());
     if (!m_filtersObjects)
         shrinkPageCache();

@@ -28,6 +28,12 @@ public:
     }
     DiskView viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots);
 
+    // A damaged page of the keyed table would stop a fold, so a write to the companions there looks first.
+    bool isWrittenBlindly(Area area) const
+    {
+        return isLargeTable(area) && !(isCompanion(area) && m_filtersCompanions);
+    }
+
     // For Preloads. peek() returns what read() would, if that needs no disk.
     std::optional<Value> peek(Area area, const QByteArray& name) const;
     LoadedRanges& loaded() { return m_loaded; }
@@ -70,7 +76,9 @@ private:
     // A page of the index reads a block of each run, and the next page goes on in the same blocks.
     segments::BlockCache m_ranged{64};
     StoredNames m_names;
-    bool m_filtersObjects = true; // the keyed table had some when m_names was restarted
+    // The keyed table could have such records when m_names was restarted.
+    bool m_filtersObjects = true;
+    bool m_filtersCompanions = true;
     LoadedRanges m_loaded;
     DiskGauge m_gauge;
     StoreCounters m_counters;

@@ -95,10 +95,10 @@ void DiskScan::chooseStripes()
 {
     const segments::Manifest& manifest = m_disk.manifest;
     m_stripe = m_endStripe = 0;
-    if (m_first > m_last || !segments::mayBeInSegments(m_first))
+    if (m_first > m_last || !manifest.hasStripesOf(m_first))
         return;
     m_stripe = manifest.stripeOf({m_first, m_after ? QByteArrayView(*m_after) : QByteArrayView()});
-    m_endStripe = isSlot(m_last) ? manifest.stripeOf({m_last}) + 1 : manifest.stripes.size();
+    m_endStripe = manifest.stripeOf({m_last, segments::afterAllNames()}) + 1;
 }
 
 Result<std::optional<Row>> DiskScan::nextInSegments()

@@ -61,10 +61,8 @@ Memtable::Entry& Memtable::addClean(Area area, const QByteArray& name, Value val
     return entry;
 }
 
-Memtable::Entry& Memtable::findOrAddUnread(Area area, const QByteArray& name)
+Memtable::Entry& Memtable::addUnread(Area area, const QByteArray& name)
 {
-    if (Entry* const known = m_areas[area].find(name))
-        return *known;
     Entry& entry = add(area, name);
     entry.m_isUnread = true;
     entry.m_durable.present = true; // so that a fold never skips its removal
@@ -127,7 +125,7 @@ void Memtable::markFolded(quint64 seq)
 {
     while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= seq) {
         Entry& entry = *m_unfolded.first;
-        if (entry.m_pending == 0 && (!entry.m_durable.present || isWrittenBlindly(entry.m_area))) {
+        if (entry.m_pending == 0 && (!entry.m_durable.present || isReadOnlyInRanges(entry.m_area))) {
             evict(entry); // or every scan would have to pass it
             continue;
         }

@@ -77,8 +77,8 @@ public:
 
     // Adds a record as the disk has it. There must be no entry for it yet.
     Entry& addClean(Area area, const QByteArray& name, Value value);
-    // Returns the record's entry without a read of the disk; see isWrittenBlindly(). Call stage() next.
-    Entry& findOrAddUnread(Area area, const QByteArray& name);
+    // The same for a record that was not read; see isLargeTable(). Call stage() next.
+    Entry& addUnread(Area area, const QByteArray& name);
     // Makes `next` the latest version. It then waits for commit() or rollBack().
     void stage(Entry& entry, const Value& next);
     // The oldest waiting version, `next`, is durable in journal row seq. seq never decreases.

@@ -20,9 +20,9 @@ bool isWholeRead(const std::vector<Row>& rows, const SideRange& range)
 
 Result<void> appendFromSegments(const DiskView& disk, const SideRange& range, std::vector<Row>& rows)
 {
-    if (range.table != SideTable::Index || !disk.manifest.hasIndex())
+    if (!disk.manifest.hasStripesOf(areaOf(range.table)))
         return {};
-    segments::IntervalCursor cursor(disk.blobs, *disk.cache, disk.manifest, range.names, range.order);
+    segments::IntervalCursor cursor(disk.blobs, *disk.cache, disk.manifest, range);
     for (int markers = 0; !isWholeRead(rows, range);) {
         const Result<const segments::Entry*> entry = cursor.next();
         if (!entry || *entry == nullptr)
@@ -32,7 +32,7 @@ Result<void> appendFromSegments(const DiskView& disk, const SideRange& range, st
         Result<Value> value = disk.blobs.valueOf(**entry);
         if (!value)
             return tl::make_unexpected(value.error());
-        rows.push_back({indexArea, (*entry)->place.name.toByteArray(), *std::move(value)});
+        rows.push_back({areaOf(range.table), (*entry)->place.name.toByteArray(), *std::move(value)});
     }
     return {};
 }

@@ -231,7 +231,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     }
     // First all steps that can fail, then those that change something.
     for (PendingChange& change : pending.changes) {
-        if (isWrittenBlindly(change.change.area))
+        if (m_reader->isWrittenBlindly(change.change.area))
             continue;
         Result<Memtable::Entry*> entry = entryOf(change.change.area, change.change.name);
         if (!entry)
@@ -256,10 +256,22 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     return {};
 }
 
+// A fold drops a row that was created and removed again, if the row is known to have been absent before.
+Memtable::Entry& SqliteStore::entryWithoutRead(const Change& change)
+{
+    if (Memtable::Entry* const known = m_memtable.find(change.area, change.name))
+        return *known;
+    if (change.next.present && !isReadOnlyInRanges(change.area)) {
+        if (std::optional<Value> stored = m_reader->peek(change.area, change.name))
+            return m_memtable.addClean(change.area, change.name, *std::move(stored));
+    }
+    return m_memtable.addUnread(change.area, change.name);
+}
+
 void SqliteStore::stage(PendingChange& change)
 {
     if (change.entry == nullptr)
-        change.entry = &m_memtable.findOrAddUnread(change.change.area, change.change.name);
+        change.entry = &entryWithoutRead(change.change);
     change.previous = change.entry->latest();
     change.previousHash = change.entry->latestHash();
     if (change.change.next.present)

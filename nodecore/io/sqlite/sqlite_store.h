@@ -128,6 +128,7 @@ private:
     void fillFilterByReaders();
     Result<ObjectPage> pageOf(MergedScan::Version version, const PrefixScan& wanted);
     Result<void> admit(PendingBatch& pending);
+    Memtable::Entry& entryWithoutRead(const Change& change);
     void stage(PendingChange& change);
     void stageDigest(PendingBatch& pending, Memtable::Entry& entry);
     Result<void> recountFor(PendingChange& change);

@@ -34,9 +34,9 @@ struct SqliteStoreOptions {
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;
     size_t foldStep = 512;
-    // A stripe of the index is split when its oldest run has this size. Smaller stripes have shorter merges,
-    // but a fold of scattered keys writes a segment for each.
-    qint64 indexStripeBytes = qint64{16} << 20;
+    // A stripe of a large table is split when its oldest run has this size. Smaller stripes have shorter
+    // merges, but a fold of scattered keys writes a segment for each.
+    qint64 tableStripeBytes = qint64{16} << 20;
     // Folds, merges and the migration keep pace with the writes. They hurry if nothing was written for this
     // long. It must outlast most checkpoints: while clients wait for one node's, the others get no writes. If
     // they hurried then, their own checkpoints would hold up the clients next.

@@ -39,7 +39,7 @@ bool StoredNames::isOutdated(quint64 objects) const
 
 void StoredNames::add(Area area, QByteArrayView name)
 {
-    if (m_state != State::Damaged && !isWrittenBlindly(area))
+    if (m_state != State::Damaged && !isReadOnlyInRanges(area))
         m_filter.add(area, name);
 }
 
@@ -100,7 +100,7 @@ bool StoredNames::finish(const TableStep& step)
         add(each.area, each.name);
     if (std::ssize(*names) == namesAtOnce) {
         m_readUpTo = (*names)[namesAtOnce - 2];
-        if (isWrittenBlindly(m_readUpTo.area))
+        if (isReadOnlyInRanges(m_readUpTo.area))
             m_readUpTo = {m_readUpTo.area + 1, {}};
     } else {
         m_state = State::Complete;

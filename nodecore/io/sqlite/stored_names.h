@@ -44,7 +44,7 @@ public:
     // False if there certainly is no such record.
     bool mayContain(Area area, QByteArrayView name) const
     {
-        return m_state != State::Complete || isWrittenBlindly(area) || m_filter.mayContain(area, name);
+        return m_state != State::Complete || isReadOnlyInRanges(area) || m_filter.mayContain(area, name);
     }
 
     size_t bytes() const { return m_filter.bytes(); }

@@ -60,7 +60,7 @@ SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& p
                                  const segments::Manifest& manifest)
 {
     options.directory = paths.rebuilding;
-    options.allowedSchema = manifest.boundary ? schemaWithSegments : firstSchemaVersion;
+    options.allowedSchema = manifest.schema();
     options.durability = Durability::Relaxed; // closing syncs it
     options.hasThread = false;
     options.sheets.createAtBytes = std::numeric_limits<qsizetype>::max();

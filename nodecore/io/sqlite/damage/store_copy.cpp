@@ -108,8 +108,10 @@ Result<StoreCopy> copyReadableRecords(Connection& source, const segments::Manife
 {
     RecordSink sink(target);
     segments::BlobTables blobs(source);
-    for (const auto& stripe : manifest.stripes)
-        copyStripe(blobs, *stripe, sink);
+    for (const auto& stripe : manifest.stripes) {
+        if (stripe->after.place().area != indexArea)
+            copyStripe(blobs, *stripe, sink);
+    }
     const StoreCopy copy{.lacksRows = !copyKeyedTable(source, manifest, sink)};
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         for (const Change& change : row.changes)

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/blob_tables.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/io/sqlite/segments/packing.h"
 
 #include <QSqlError>
 
@@ -104,9 +105,10 @@ Result<Value> BlobTables::valueOf(const Entry& entry)
     if (!entry.present)
         return Value();
     if (entry.largeRow == 0)
-        return Value{true, entry.live, entry.bytes.toByteArray()};
+        return Value{true, entry.live,
+                     entry.isPacked ? unpacked(entry.bytes, entry.size) : entry.bytes.toByteArray()};
     return largeValues.read(entry.largeRow).map([&](QByteArray bytes) {
-        return Value{true, entry.live, std::move(bytes)};
+        return Value{true, entry.live, entry.isPacked ? unpacked(bytes, entry.size) : std::move(bytes)};
     });
 }
 

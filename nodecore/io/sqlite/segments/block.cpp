@@ -13,6 +13,7 @@ namespace {
 constexpr quint8 presentFlag = 1;
 constexpr quint8 liveFlag = 2;
 constexpr quint8 largeFlag = 4;
+constexpr quint8 packedFlag = 8;
 
 } // namespace
 
@@ -41,10 +42,12 @@ void BlockBuilder::add(const Entry& entry)
 {
     writePlace(m_directory, entry.place);
     m_directory.u8((entry.present ? presentFlag : 0) | (entry.live ? liveFlag : 0) |
-                   (entry.largeRow != 0 ? largeFlag : 0));
+                   (entry.largeRow != 0 ? largeFlag : 0) | (entry.isPacked ? packedFlag : 0));
     m_directory.varint(static_cast<quint64>(entry.size));
     if (entry.largeRow != 0)
         m_directory.varint(entry.largeRow);
+    else if (entry.isPacked)
+        m_directory.varint(static_cast<quint64>(entry.bytes.size()));
     m_values.raw(entry.bytes);
 }
 
@@ -88,11 +91,15 @@ bool BlockReader::read(Entry& entry)
     entry.present = (flags & presentFlag) != 0;
     entry.live = (flags & liveFlag) != 0;
     entry.largeRow = (flags & largeFlag) != 0 ? m_entries.varint() : 0;
-    const qsizetype most = entry.largeRow != 0 ? maxBatchBytes : m_values.size();
-    if (m_entries.failed() || size > static_cast<quint64>(most))
+    entry.isPacked = (flags & packedFlag) != 0;
+    quint64 inBlock = 0;
+    if (entry.largeRow == 0)
+        inBlock = entry.isPacked ? m_entries.varint() : size;
+    if (m_entries.failed() || size > quint64{maxBatchBytes} ||
+        inBlock > static_cast<quint64>(m_values.size()))
         return false;
     entry.size = static_cast<qsizetype>(size);
-    entry.bytes = m_values.first(entry.largeRow != 0 ? 0 : entry.size);
+    entry.bytes = m_values.first(static_cast<qsizetype>(inBlock));
     m_values = m_values.sliced(entry.bytes.size());
     return true;
 }

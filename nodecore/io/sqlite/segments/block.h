@@ -2,7 +2,8 @@
 // A block: some records in order, which are stored and read together.
 //
 //   block = length:u16, the same length:u16, directory (sealed), value...
-//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large), size:var, row:var (if large)
+//   entry = area:var, name:bytes, flags:u8 (1 present, 2 live, 4 large, 8 packed), size:var,
+//           row:var (if large), packed size:var (if packed and not large)
 //
 // The seal covers only the directory of entries. Values have checksums of their own, so a damaged value costs
 // one key, which the engine repairs.
@@ -22,8 +23,9 @@ struct Entry {
     Place place;
     bool present = false; // false: a removal marker, which hides older versions
     bool live = false;
-    qsizetype size = 0;        // of the value
-    QByteArrayView bytes = {}; // empty if the value has a row of its own
+    bool isPacked = false;     // see packing.h
+    qsizetype size = 0;        // of the value, unpacked
+    QByteArrayView bytes = {}; // as stored; empty if the value has a row of its own
     RowId largeRow = 0;        // 0: it has none
 
     static Entry of(Place place, const Value& value);

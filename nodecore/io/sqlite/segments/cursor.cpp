@@ -17,11 +17,10 @@ bool RunCursor::chooseNextBlock()
         return true;
     if (m_segments.empty())
         return false;
-    static const QByteArray afterAllKeys(maxNameBytes, '\xFF');
     const Segment& segment = m_segments.front();
     m_segments = m_segments.subspan(1);
     m_blockId = std::max(segment.blockOf(m_range.after), segment.id() + 1);
-    m_lastBlockId = segment.blockOf({m_range.last, afterAllKeys});
+    m_lastBlockId = segment.blockOf({m_range.last, afterAllNames()});
     return m_blockId <= m_lastBlockId;
 }
 

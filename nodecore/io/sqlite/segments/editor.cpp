@@ -2,6 +2,8 @@
 #include "nodecore/io/sqlite/segments/editor.h"
 
 #include "nodecore/io/sqlite/segments/lookup.h"
+#include "nodecore/io/sqlite/segments/packing.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 
 namespace ringmaster::segments {
 
@@ -72,6 +74,18 @@ void Editor::setBoundary(Place boundary)
     m_isChanged = true;
 }
 
+void Editor::setCompanionBoundary(Place boundary)
+{
+    if (!m_draft.companionBoundary) {
+        std::vector<Stripe> empty;
+        for (Area area = firstCompanionArea; area < companionAreasEnd; ++area)
+            empty.push_back({.runs = {}, .after = Bound({area})});
+        replaceStripes(stripeCount, 0, std::move(empty));
+    }
+    m_draft.companionBoundary.emplace(boundary);
+    m_isChanged = true;
+}
+
 // A change from the journal of an earlier process may have been folded already. Writing it again would be
 // correct, but nobody has reserved the space.
 Result<Value> Editor::storedBefore(const Change& change)
@@ -93,14 +107,20 @@ Result<void> Editor::put(const Change& change)
     const Result<Value> stored = storedBefore(change);
     if (!stored || (stored->present && *stored == change.next))
         return stored.map([](const Value&) {});
-    if (!isWrittenBlindly(change.area)) {
+    if (isSlot(change.area)) {
         editStripe(stripe).deadBytes += change.replacedWeight.value_or(weightOf(change.name, *stored)) +
                                         (entry.present ? 0 : entry.weight());
     }
-    if (entry.size > maxInlineBytes) {
+    // A range passes many rows of the index, and their copies are small.
+    const bool mayPack = m_draft.schema() >= schemaWithAllSegments && !isReadOnlyInRanges(change.area);
+    const QByteArray smaller = mayPack ? packed(change.next.bytes) : QByteArray();
+    entry.isPacked = !smaller.isEmpty();
+    const QByteArray& bytes = entry.isPacked ? smaller : change.next.bytes;
+    entry.bytes = bytes;
+    if (bytes.size() > maxInlineBytes) {
         entry.bytes = {};
         entry.largeRow = ++m_lastLargeId;
-        if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, change.next.bytes); !done)
+        if (Result<void> done = m_tables.largeValues.insert(entry.largeRow, bytes); !done)
             return done;
     }
     if (!m_open || m_open->stripe != stripe) {

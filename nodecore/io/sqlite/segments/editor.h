@@ -28,9 +28,10 @@ public:
 
     // The remaining functions may be called only from edit().
     Stripe& editStripe(size_t stripe);
-    // Puts other stripes of the index in the place of `count` neighbours. Not in a transaction with put().
+    // Puts other stripes of a table in the place of `count` neighbours. Not after put() in one transaction.
     void replaceStripes(size_t first, size_t count, std::vector<Stripe> others);
     void setBoundary(Place boundary);
+    void setCompanionBoundary(Place boundary); // not after put() either
     // Stores the newest version of a record that the manifest covers. Changes must come in ascending order.
     [[nodiscard]] Result<void> put(const Change& change);
 

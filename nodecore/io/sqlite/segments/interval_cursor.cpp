@@ -20,13 +20,14 @@ const Item& takeNextOf(std::span<const Item>& items, KeyOrder order)
 } // namespace
 
 IntervalCursor::IntervalCursor(BlobTables& tables, BlockCache& cache, const Manifest& manifest,
-                               const KeyInterval& names, KeyOrder order)
+                               const SideRange& range)
     : m_tables(tables)
     , m_cache(cache)
-    , m_names(names)
-    , m_order(order)
+    , m_area(areaOf(range.table))
+    , m_names(range.names)
+    , m_order(range.order)
 {
-    if (!names.isEmpty())
+    if (!m_names.isEmpty())
         m_stripes = std::span(manifest.stripes)
                         .first(manifest.stripeOf(end()) + 1)
                         .subspan(manifest.stripeOf(start()));

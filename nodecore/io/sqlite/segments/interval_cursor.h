@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads an interval of the index from its stripes, in either order. It reads no block outside the interval,
-// so damage there does not matter.
+// Reads an interval of a large table from its stripes, in either order. It reads no block outside the
+// interval, so damage there does not matter.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/block_cache.h"
@@ -14,8 +14,7 @@ namespace ringmaster::segments {
 class IntervalCursor {
 public:
     // All arguments must outlive the cursor. Stands before the first record.
-    IntervalCursor(BlobTables& tables, BlockCache& cache, const Manifest& manifest, const KeyInterval& names,
-                   KeyOrder order);
+    IntervalCursor(BlobTables& tables, BlockCache& cache, const Manifest& manifest, const SideRange& range);
 
     // Returns the newest version of the next record, which may be a removal marker; null at the end. The
     // entry is valid until the next call. After an error the cursor is useless.
@@ -36,11 +35,12 @@ private:
     void enterNextSegment(RunRest& run) const;
     Result<void> refill(RunRest& run);
     Result<void> readEntries(RunRest& run, RowId id);
-    Place start() const { return {indexArea, m_names.start}; }
-    Place end() const { return m_names.end ? Place{indexArea, *m_names.end} : Place{indexArea + 1}; }
+    Place start() const { return {m_area, m_names.start}; }
+    Place end() const { return m_names.end ? Place{m_area, *m_names.end} : Place{m_area + 1}; }
 
     BlobTables& m_tables;
     BlockCache& m_cache;
+    const Area m_area;
     const KeyInterval& m_names;
     const KeyOrder m_order;
     std::span<const std::shared_ptr<const Stripe>> m_stripes; // not entered yet

@@ -22,14 +22,14 @@ QVarLengthArray<const Segment*, 32> candidatesFor(const Stripe& stripe, Place pl
         if (rest.empty() || place <= run->after.place())
             continue;
         const Segment& segment = rest.front();
-        if (isSlot(place.area))
+        if (hasFilters(place.area))
             prefetchBucket(segment.filter(), hash);
         found.append(&segment);
     }
     // Each filter is a miss of the processor's cache. In a pass of their own, these waits overlap.
     found.removeIf([&](const Segment* segment) {
-        return isSlot(place.area) ? !mayContain(segment->filter(), hash)
-                                  : segment->blockOf(place) == segment->id();
+        return hasFilters(place.area) ? !mayContain(segment->filter(), hash)
+                                      : segment->blockOf(place) == segment->id();
     });
     return found;
 }

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/segments/manifest.h"
 
 #include "nodecore/io/sqlite/segments/seal.h"
+#include "nodecore/io/sqlite/tables/schema.h"
 
 #include <algorithm>
 #include <numeric>
@@ -19,7 +20,7 @@ RowId rowOfStripe(size_t stripe)
 
 size_t storedStripes(const Manifest& manifest)
 {
-    return manifest.hasIndex() ? manifest.stripes.size() : manifest.boundary ? stripeCount : 0;
+    return manifest.hasStripesOf(indexArea) ? manifest.stripes.size() : manifest.boundary ? stripeCount : 0;
 }
 
 template <class Part>
@@ -50,6 +51,17 @@ QByteArray encodeStripe(size_t number, const Stripe& stripe)
         for (const Segment& segment : run.segments)
             to.varint(segment.id());
     }
+    return to.take();
+}
+
+QByteArray encodeBoundaries(const Manifest& manifest)
+{
+    ByteWriter to;
+    writePlace(to, manifest.boundary->place());
+    if (manifest.hasStripesOf(indexArea))
+        to.varint(manifest.stripes.size() - stripeCount);
+    if (manifest.companionBoundary)
+        writePlace(to, manifest.companionBoundary->place());
     return to.take();
 }
 
@@ -125,11 +137,23 @@ Manifest::Manifest()
     stripes.push_back(std::make_shared<const Stripe>(Stripe{.runs = {}, .after = Bound({indexArea})}));
 }
 
-size_t Manifest::indexStripeOf(Place place) const
+quint32 Manifest::schema() const
 {
-    const auto later =
-        std::partition_point(stripes.begin() + stripeCount + 1, stripes.end(),
-                             [place](const auto& each) { return each->after.place() < place; });
+    if (companionBoundary)
+        return schemaWithAllSegments;
+    if (hasStripesOf(indexArea))
+        return schemaWithIndexSegments;
+    return boundary ? schemaWithSegments : firstSchemaVersion;
+}
+
+// The empty name stands before all rows of its table, and belongs to the table's first stripe.
+size_t Manifest::tableStripeOf(Place place) const
+{
+    const auto beginsEarlier = [place](const auto& stripe) {
+        const Place after = stripe->after.place();
+        return after < place || after == Place{place.area};
+    };
+    const auto later = std::partition_point(stripes.begin() + stripeCount + 1, stripes.end(), beginsEarlier);
     return static_cast<size_t>(later - stripes.begin()) - 1;
 }
 
@@ -138,13 +162,15 @@ Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
     Manifest manifest;
     if (tables.manifest.lastId() == RowId{0} && tables.blocks.lastId() == RowId{0})
         return manifest;
-    quint64 indexStripes = 0;
+    quint64 tableStripes = 0;
     Result<void> loaded = decodeRow(tables.manifest, boundaryRow, [&](ByteReader& from) {
         manifest.boundary.emplace(readPlace(from));
-        indexStripes = manifest.hasIndex() ? from.varint() : 0;
+        tableStripes = manifest.hasStripesOf(indexArea) ? from.varint() : 0;
+        if (from.remaining() > 0)
+            manifest.companionBoundary.emplace(readPlace(from));
         return Result<void>();
     });
-    const size_t stripes = stripeCount + (loading == Loading::Whole ? indexStripes : 0);
+    const size_t stripes = stripeCount + tableStripes;
     for (size_t i = 0; loaded && i < stripes; ++i) {
         auto stripe = std::make_shared<Stripe>();
         loaded = decodeRow(tables.manifest, rowOfStripe(i), [&](ByteReader& from) {
@@ -174,13 +200,10 @@ Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Man
         if (Result<void> done = put(rowOfStripe(i), encodeStripe(i, *next.stripes[i])); !done)
             return done;
     }
-    if (before == after && stored.boundary->place() == next.boundary->place())
+    const QByteArray boundaries = encodeBoundaries(next);
+    if (stored.boundary && boundaries == encodeBoundaries(stored))
         return {};
-    ByteWriter boundary;
-    writePlace(boundary, next.boundary->place());
-    if (next.hasIndex())
-        boundary.varint(after - stripeCount);
-    return put(boundaryRow, boundary.take()).and_then([&] {
+    return put(boundaryRow, boundaries).and_then([&] {
         return after < before ? tables.manifest.remove(rowOfStripe(after), rowOfStripe(before))
                               : Result<void>();
     });

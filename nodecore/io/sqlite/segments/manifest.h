@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Says which segments make up the store. Plain values.
 //
-// The slots are divided into 64 equal stripes, and the index by key into further ones, whose bounds follow
+// The slots are divided into 64 equal stripes, and each large table into further ones, whose bounds follow
 // its names. A stripe is a list of runs, and a run is a list of segments that do not overlap. A record's
 // value is its version in the newest run that has one.
 //
 //   stripe      = dead bytes:var, [after:place, [id of a segment:var]]
 //   row 1 to 64 = stripe                                                      sealed
-//   row 65      = the boundary:place, {stripes of the index:var}              sealed
-//   from row 66 = after:place, stripe                                         of the index; sealed
+//   row 65      = boundary:place, {stripes of tables:var, {place}}            sealed
+//   from row 66 = after:place, stripe                                         of a table; sealed
 #pragma once
 
 #include "nodecore/io/sqlite/segments/blob_tables.h"
@@ -24,7 +24,7 @@ inline constexpr size_t stripeCount = 64; // of objects
 
 constexpr bool mayBeInSegments(Area area)
 {
-    return isSlot(area) || area == indexArea;
+    return isSlot(area) || isLargeTable(area);
 }
 
 struct Run {
@@ -43,7 +43,7 @@ struct Run {
 struct Stripe {
     std::vector<Run> runs; // oldest first
     qint64 deadBytes = 0;  // the weight of hidden versions and of removal markers; only of objects
-    Bound after = {};      // only in the index: the stripe reaches from here to the next one's `after`
+    Bound after = {};      // only in a table: the stripe reaches from here to the next one's `after`
 
     qint64 bytes() const;
 };
@@ -55,33 +55,43 @@ struct Manifest {
     // True if the record belongs into segments, false if it belongs into the keyed table.
     bool covers(Place place) const
     {
-        return boundary && mayBeInSegments(place.area) && place <= boundary->place();
+        const std::optional<Bound>& reached = boundaryFor(place.area);
+        return reached && mayBeInSegments(place.area) && place <= reached->place();
     }
     // True if no record of the area belongs into the keyed table.
     bool coversAllOf(Area area) const
     {
-        return boundary && mayBeInSegments(area) && area < boundary->place().area;
+        const std::optional<Bound>& reached = boundaryFor(area);
+        return reached && mayBeInSegments(area) && area < reached->place().area;
     }
     bool coversAllObjects() const { return coversAllOf(slotCount - 1); }
-    bool hasIndex() const { return covers({indexArea}); }
+    bool hasStripesOf(Area area) const { return covers({area}); }
+    // The least schema that a store with this manifest has.
+    quint32 schema() const;
 
-    // Returns the number of the place's stripe. REQUIRES: mayBeInSegments(place.area).
+    // Returns the number of the place's stripe. REQUIRES: hasStripesOf(place.area), or it is a slot.
     size_t stripeOf(Place place) const
     {
-        return isSlot(place.area) ? place.area / (slotCount / stripeCount) : indexStripeOf(place);
+        return isSlot(place.area) ? place.area / (slotCount / stripeCount) : tableStripeOf(place);
     }
     const Stripe& stripeAt(Place place) const { return *stripes[stripeOf(place)]; }
 
-    // Those of the objects, then at least one of the index.
+    // Those of the objects, then those of the tables in their order. No stripe has rows of two tables.
     std::vector<std::shared_ptr<const Stripe>> stripes;
-    std::optional<Bound> boundary; // how far the migration has come; nothing: it has not begun
+    // How far the migrations have come; nothing: it has not begun.
+    std::optional<Bound> boundary; // through the objects, and then the index
+    std::optional<Bound> companionBoundary;
 
 private:
-    size_t indexStripeOf(Place place) const;
+    const std::optional<Bound>& boundaryFor(Area area) const
+    {
+        return isCompanion(area) ? companionBoundary : boundary;
+    }
+    size_t tableStripeOf(Place place) const;
 };
 
-// Reads the manifest and all indexes. Returns Damaged if one of them cannot be read. WhatIsLeft leaves
-// out the index by key.
+// Reads the manifest and all indexes. Returns Damaged if one of them cannot be read. With WhatIsLeft, a
+// stripe that cannot be read is empty and has no bound.
 [[nodiscard]] Result<Manifest> loadManifest(BlobTables& tables, Loading loading = Loading::Whole);
 // Writes the rows in which `next` differs from `stored`.
 [[nodiscard]] Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Manifest& next);

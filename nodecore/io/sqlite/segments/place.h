@@ -10,8 +10,14 @@
 
 namespace ringmaster::segments {
 
-// The name of a row of the index is a key behind one byte.
-inline constexpr qsizetype maxNameBytes = Key::maxBytes + 1;
+// The longest names are those of expiries: a key behind a byte and a time.
+inline constexpr qsizetype maxNameBytes = Key::maxBytes + 9;
+
+inline QByteArrayView afterAllNames()
+{
+    static const QByteArray name(maxNameBytes, '\xFF');
+    return name;
+}
 
 // Refers to a name that somebody else owns. An empty name stands before all keys of its slot.
 struct Place {

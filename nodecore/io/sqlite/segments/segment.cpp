@@ -19,10 +19,9 @@ std::optional<Segment> Segment::decode(RowId id, QByteArrayView index)
     segment.m_last = readPlace(from);
     segment.m_filter = from.view(index.size());
     segment.m_fences = from.view(index.size());
-    const bool hasObjects = isSlot(segment.m_last.area);
-    if (!hasObjects)
+    if (!isSlot(segment.m_last.area))
         segment.m_counts = {static_cast<qint64>(from.varint()), static_cast<qint64>(from.varint())};
-    if (!from.finished() || isFilter(segment.m_filter) != hasObjects)
+    if (!from.finished() || isFilter(segment.m_filter) != hasFilters(segment.m_last.area))
         return std::nullopt;
     return segment;
 }
@@ -43,7 +42,9 @@ void SegmentBuilder::add(const Entry& entry)
     if (m_block.isEmpty())
         writePlace(m_fences, fenceBefore(entry.place));
     m_block.add(entry);
-    if (isSlot(entry.place.area))
+    if (entry.isPacked && entry.largeRow == 0)
+        m_bytes += static_cast<quint64>(entry.size - entry.bytes.size());
+    if (hasFilters(entry.place.area))
         m_hashes.push_back(filterHashOf(entry.place));
     ++m_counts.entries;
     m_counts.markers += entry.present ? 0 : 1;
@@ -73,7 +74,7 @@ std::vector<QByteArray> SegmentBuilder::finish()
     index.varint(m_rows.size() - 1);
     index.varint(m_bytes);
     writePlace(index, {m_lastArea, m_lastName});
-    index.bytes(isSlot(m_lastArea) ? filterOf(m_hashes) : QByteArray());
+    index.bytes(hasFilters(m_lastArea) ? filterOf(m_hashes) : QByteArray());
     index.bytes(m_fences.result());
     if (!isSlot(m_lastArea)) {
         index.varint(static_cast<quint64>(m_counts.entries));

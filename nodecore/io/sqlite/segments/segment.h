@@ -7,8 +7,8 @@
 // A block's fence is a short place that stands after the previous block, and not after the block's first
 // record.
 //
-// A segment of the index by key is read in ranges and written blindly. So its filter is empty, its first
-// fence is its first record, and it has counts, from which merges learn how much is dead.
+// A segment of a large table is written blindly. So its first fence is its first record, and it has counts,
+// from which merges learn how much is dead.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/block.h"
@@ -16,6 +16,12 @@
 #include <vector>
 
 namespace ringmaster::segments {
+
+// The index is read in ranges, and the change log has no gaps for which a filter could answer.
+constexpr bool hasFilters(Area area)
+{
+    return !isReadOnlyInRanges(area) && area != areaOf(SideTable::Changes);
+}
 
 // A decoded index. Copies share its bytes.
 class Segment {
@@ -30,7 +36,8 @@ public:
 
     RowId id() const { return m_id; }
     RowId lastBlock() const { return m_id + m_blocks; }
-    qint64 bytes() const { return m_bytes; } // of the blocks
+    // Of the blocks, if their values were not packed. Dead bytes are counted in the same way.
+    qint64 bytes() const { return m_bytes; }
     Place last() const { return m_last; }
     QByteArrayView filter() const { return m_filter; }
     Counts counts() const { return m_counts; } // zero in a segment of objects

@@ -41,9 +41,24 @@ constexpr bool isSlot(Area area)
 
 inline constexpr Area indexArea = areaOf(SideTable::Index);
 
-// The index has a row for each key, and only ranges read it. So its rows get neither a place in the filter
-// nor one in the cache, and a write does not look for the row that it replaces.
-constexpr bool isWrittenBlindly(Area area)
+// The neighbouring tables that writes fill beside their objects: history, change log and expiries.
+inline constexpr Area firstCompanionArea = areaOf(SideTable::History);
+inline constexpr Area companionAreasEnd = areaOf(SideTable::Expiry) + 1;
+
+constexpr bool isCompanion(Area area)
+{
+    return area >= firstCompanionArea && area < companionAreasEnd;
+}
+
+// The side tables that grow with the data. In segments they keep the order of their names, and a write does
+// not read the row that it replaces.
+constexpr bool isLargeTable(Area area)
+{
+    return isCompanion(area) || area == indexArea;
+}
+
+// Such rows get neither a place in a filter nor one in the cache.
+constexpr bool isReadOnlyInRanges(Area area)
 {
     return area == indexArea;
 }

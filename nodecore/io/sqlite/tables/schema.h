@@ -10,8 +10,8 @@
 // The state of the store is the content of records plus all journal rows, applied in order of seq. The
 // summary of a slot is its value in slots plus the deltas of the journal rows with a larger seq.
 //
-// Schema 2 keeps objects in segments instead of records, and schema 3 also the index; see
-// segments/manifest.h.
+// Schema 2 keeps objects in segments instead of records, schema 3 also the index, and schema 4 all other
+// large tables; see segments/manifest.h. Schema 4 also compresses values.
 #pragma once
 
 #include "nodecore/io/sqlite/tables/connection.h"
@@ -23,7 +23,8 @@ inline constexpr quint32 ourApplicationId = 0x524e474d; // "RNGM"
 inline constexpr quint32 firstSchemaVersion = 1;
 inline constexpr quint32 schemaWithSegments = 2;
 inline constexpr quint32 schemaWithIndexSegments = 3;
-inline constexpr quint32 ourSchemaVersion = schemaWithIndexSegments;
+inline constexpr quint32 schemaWithAllSegments = 4;
+inline constexpr quint32 ourSchemaVersion = schemaWithAllSegments;
 
 // Creates a database, completely or not at all, even if the machine stops meanwhile. maxPages: maximum size
 // in pages, 0 for none.

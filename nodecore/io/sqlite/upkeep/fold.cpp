@@ -138,10 +138,10 @@ Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
         const auto& [change, shareOfPages] = m_sorted[next];
         const segments::Place place{change.area, change.name};
         const bool isInSegment = editor.manifest().covers(place);
-        // The index may have any number of stripes, and each has a row in the manifest.
+        // Large tables may have any number of stripes, and each has a row in the manifest.
         if (isInSegment && !isSlot(place.area)) {
             const size_t stripe = editor.manifest().stripeOf(place);
-            step.done.logBytes += std::exchange(step.indexStripe, stripe) != stripe ? m_file.pageBytes : 0;
+            step.done.logBytes += std::exchange(step.tableStripe, stripe) != stripe ? m_file.pageBytes : 0;
         }
         if (Result<void> done =
                 isInSegment ? editor.put(change) : editor.keyed().put(change.area, change.name, change.next);

@@ -60,7 +60,7 @@ private:
         Work limit;
         Progress reached;
         Work done = {};
-        size_t indexStripe = 0; // the last one that it has written
+        size_t tableStripe = 0; // the last one that it has written
         bool hasRoom() const
         {
             return done.rows == 0 ||

@@ -49,9 +49,9 @@ struct FoldBuffer {
     // Adds a change of the row. isNew: the slots table does not include its delta yet.
     void addChange(Change change, bool isNew = true)
     {
-        // A row of the index is tiny in the journal, but takes nearly as much memory as an object.
-        constexpr qsizetype indexRowOverhead = 96;
-        bytes += isWrittenBlindly(change.area) ? indexRowOverhead : 0;
+        // A row of a large table may be tiny in the journal, but takes nearly as much memory as an object.
+        constexpr qsizetype tableRowOverhead = 96;
+        bytes += isLargeTable(change.area) ? tableRowOverhead : 0;
         if (!isSlot(change.area))
             return side.add(std::move(change));
         if (!isNew)

@@ -28,21 +28,30 @@ constexpr qint64 leastMarkers = 64;
 constexpr double indexGrowthAtRest = 1.25;
 constexpr qint64 fewBlocksBytes = 32 * 1024;
 
+// At rest, this share of markers makes a merge of another table's stripe due. Each may stand for a large
+// value.
+constexpr double companionMarkerShareAtRest = 1.0 / 16;
+
+bool isIndex(const Stripe& stripe)
+{
+    return stripe.after.place().area == indexArea;
+}
+
 bool isAtRest(Space space)
 {
     return !space.isScarce && space.slackBytes == 0;
 }
 
 // From 6 to 10. Scattered keys fill all stripes evenly, so with one factor all would be due at the same time.
-double growthOf(size_t stripe, qint64 bytes, Space space)
+double growthOf(size_t stripe, qint64 bytes, bool isIndexAtRest)
 {
-    if (stripe >= stripeCount && isAtRest(space) && bytes >= fewBlocksBytes)
+    if (isIndexAtRest && bytes >= fewBlocksBytes)
         return indexGrowthAtRest;
     return 6 + 4 * static_cast<double>(stripe % stripeCount) / stripeCount;
 }
 
 // In both functions, sizes are those of the runs from `first` on.
-MergePlan planByGrowth(size_t stripe, size_t first, const std::vector<qint64>& sizes, Space space)
+MergePlan planByGrowth(size_t stripe, size_t first, const std::vector<qint64>& sizes, bool isIndexAtRest)
 {
     MergePlan plan;
     qint64 sum = 0;
@@ -51,7 +60,7 @@ MergePlan planByGrowth(size_t stripe, size_t first, const std::vector<qint64>& s
         sum += sizes[i];
         largest = std::max(largest, sizes[i]);
         const double urgency =
-            static_cast<double>(sum) / static_cast<double>(largest) / growthOf(stripe, sum, space);
+            static_cast<double>(sum) / static_cast<double>(largest) / growthOf(stripe, sum, isIndexAtRest);
         if (urgency >= 1)
             plan = {.stripe = stripe,
                     .firstRun = first + i,
@@ -75,8 +84,20 @@ MergePlan planByCount(size_t stripe, size_t first, const std::vector<qint64>& si
             .urgency = static_cast<double>(sizes.size()) / tooManyRuns};
 }
 
-// Writes to the index are blind, so any newer row may hide an older one. REQUIRES: there are runs.
-double urgencyOfWholeIndex(const Stripe& stripe, Space space)
+double urgencyOfMarkers(const Stripe& stripe, Segment::Counts all, Space space)
+{
+    const auto markers = static_cast<double>(all.markers);
+    const double share = markers / static_cast<double>(all.entries);
+    if (!isIndex(stripe))
+        return share / (isAtRest(space) ? companionMarkerShareAtRest : markerShare);
+    // A stripe that may be empty is merged however small it is, so that it can be given up.
+    if (!space.isScarce && all.markers < leastMarkers && 2 * all.markers < all.entries)
+        return 0;
+    return std::max(share / markerShare, markers / (isAtRest(space) ? markersAtRest : markersUnderLoad));
+}
+
+// Writes to a table are blind, so any newer row may hide an older one. REQUIRES: there are runs.
+double urgencyOfWholeTable(const Stripe& stripe, Space space)
 {
     Segment::Counts all;
     for (const Run& run : stripe.runs) {
@@ -88,14 +109,9 @@ double urgencyOfWholeIndex(const Stripe& stripe, Space space)
     const qint64 oldest = stripe.runs.front().bytes();
     const double ofRows = static_cast<double>(stripe.bytes() - oldest) /
                           static_cast<double>(oldest + fewBlocksBytes + 4 * space.slackBytes);
-    const auto markers = static_cast<double>(all.markers);
-    const double ofMarkers = std::max(markers / static_cast<double>(all.entries) / markerShare,
-                                      markers / (isAtRest(space) ? markersAtRest : markersUnderLoad));
-    // A stripe that may be empty is merged however small it is, so that it can be given up.
-    const bool isWorthwhile = space.isScarce || all.markers >= leastMarkers || 2 * all.markers >= all.entries;
     // On a full disk, those merges come first that are known to free something.
     const double lastOfAll = ofRows > 0 ? std::numeric_limits<double>::min() : 0;
-    return std::max(ofRows >= 1 ? ofRows : lastOfAll, isWorthwhile ? ofMarkers : 0);
+    return std::max(ofRows >= 1 ? ofRows : lastOfAll, urgencyOfMarkers(stripe, all, space));
 }
 
 // Returns 1 or more if merging the runs from `first` on frees enough; less if it frees only a little.
@@ -103,7 +119,7 @@ double urgencyOfWhole(size_t number, const Stripe& stripe, size_t first, Space s
 {
     const size_t runs = stripe.runs.size() - first;
     if (number >= stripeCount)
-        return first == 0 && runs > 0 ? urgencyOfWholeIndex(stripe, space) : 0;
+        return first == 0 && runs > 0 ? urgencyOfWholeTable(stripe, space) : 0;
     const qint64 deadBytes = stripe.deadBytes - (space.isScarce ? 0 : space.slackBytes);
     // Above damage, the dead bytes may be out of reach.
     const bool canFree = first == 0 ? runs > 0 : space.isScarce && runs > 1;
@@ -127,7 +143,8 @@ MergePlan planFor(size_t number, const Stripe& stripe, Space space)
                           .urgency = urgencyOfWhole(number, stripe, first, space)};
     if (whole.urgency >= 1)
         return whole;
-    if (const MergePlan plan = planByGrowth(number, first, sizes, space); plan.runs > 0)
+    if (const MergePlan plan = planByGrowth(number, first, sizes, isIndex(stripe) && isAtRest(space));
+        plan.runs > 0)
         return plan;
     if (sizes.size() >= tooManyRuns)
         return planByCount(number, first, sizes);

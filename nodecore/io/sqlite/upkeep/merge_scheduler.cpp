@@ -7,7 +7,7 @@ MergeScheduler::MergeScheduler(const SqliteStoreOptions& options, Workspace& wor
     : m_options(options)
     , m_workspace(workspace)
     , m_upkeep(*workspace.connection, *workspace.editor, workspace.log,
-               {options.stepBytes, options.indexStripeBytes})
+               {options.stepBytes, options.tableStripeBytes})
 {
     m_load.assumeHeavy(options.now()); // a node that starts has to catch up
 }

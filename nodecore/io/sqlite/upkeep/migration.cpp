@@ -85,13 +85,18 @@ Result<void> removeRows(Connection& connection, const Migration& migration, cons
 
 std::optional<Migration> nextMigration(const Manifest& manifest)
 {
-    if (manifest.coversAllOf(indexArea))
+    if (manifest.coversAllOf(companionAreasEnd - 1))
         return std::nullopt;
+    if (manifest.coversAllOf(indexArea))
+        return Migration{.schema = schemaWithAllSegments,
+                         .first = firstCompanionArea,
+                         .end = companionAreasEnd,
+                         .hasBegun = manifest.companionBoundary.has_value()};
     if (manifest.coversAllObjects())
         return Migration{.schema = schemaWithIndexSegments,
                          .first = indexArea,
                          .end = indexArea + 1,
-                         .hasBegun = manifest.hasIndex()};
+                         .hasBegun = manifest.hasStripesOf(indexArea)};
     return Migration{.schema = schemaWithSegments,
                      .first = 0,
                      .end = firstSideArea,
@@ -112,12 +117,19 @@ Result<bool> raiseSchema(Connection& connection, Editor& editor, WriteAheadLog& 
 
 Result<StepCost> stepMigration(Connection& connection, Editor& editor, qint64 bytes)
 {
-    const Bound boundary = editor.manifest().boundary.value_or(Bound());
-    const Migration migration = *nextMigration(editor.manifest());
+    const Manifest& manifest = editor.manifest();
+    const Migration migration = *nextMigration(manifest);
+    const bool movesCompanions = isCompanion(migration.first);
+    const Bound boundary =
+        (movesCompanions ? manifest.companionBoundary : manifest.boundary).value_or(Bound());
     const Result<FirstRows> first = readFirstRows(connection, migration, boundary.place(), bytes);
     if (!first)
         return tl::make_unexpected(first.error());
-    editor.setBoundary(first->areAll ? Place{migration.end} : placeOf(first->rows.back()));
+    const Place reached = first->areAll ? Place{migration.end} : placeOf(first->rows.back());
+    if (movesCompanions)
+        editor.setCompanionBoundary(reached);
+    else
+        editor.setBoundary(reached);
     // Deleting comes first, so that the segments get the freed pages.
     Result<void> done = removeRows(connection, migration, first->rows);
     for (auto row = first->rows.begin(); done && row != first->rows.end(); ++row)

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Moves records from the keyed table into segments, in order and in small steps: the objects for schema 2,
-// and then the index for schema 3.
+// then the index for schema 3, and then the other large tables for schema 4.
 //
-// Records up to the manifest's boundary are in segments, and all others are rows. So each record has one home
-// at any time, and a migration may stop after any step.
+// Records up to the manifest's boundaries are in segments, and all others are rows. So each record has one
+// home at any time, and a migration may stop after any step.
 #pragma once
 
 #include "nodecore/io/sqlite/tables/schema.h"

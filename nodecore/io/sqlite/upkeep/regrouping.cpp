@@ -114,7 +114,8 @@ std::optional<Regrouping> chooseRegrouping(const Manifest& manifest, qint64 stri
             break;
         const Stripe& next = *manifest.stripes[number + 1];
         const bool areSmall = stripe.bytes() + next.bytes() < stripeBytes / 4;
-        if (!hasDamage(next) && (areSmall || stripe.runs.empty() || next.runs.empty()))
+        const bool isSameTable = stripe.after.place().area == next.after.place().area;
+        if (isSameTable && !hasDamage(next) && (areSmall || stripe.runs.empty() || next.runs.empty()))
             return Regrouping{number, std::nullopt};
     }
     return std::nullopt;

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Splits and joins the stripes of the index.
+// Splits and joins the stripes of the large tables.
 //
-// No hash spreads its names, so its stripes follow them, as the pages of a B-tree do. That bounds each merge
-// and each row of the manifest, and leaves those stripes alone that nobody writes. A join changes only the
-// manifest. A split first cuts the segments that lie on both sides, one in each step.
+// No hash spreads their names, so the stripes follow them, as the pages of a B-tree do. That bounds each
+// merge and each row of the manifest, and leaves those stripes alone that nobody writes. A join changes only
+// the manifest. A split first cuts the segments that lie on both sides, one in each step.
 #pragma once
 
 #include "nodecore/io/sqlite/upkeep/merge.h"

@@ -27,7 +27,7 @@ void Upkeep::review(Space space)
     const Manifest& manifest = m_editor.manifest();
     if (!m_merge || !isMerging(*manifest.stripes[m_merge->stripe])) {
         m_regrouping =
-            space.isScarce || !m_mayRegroup ? std::nullopt : chooseRegrouping(manifest, m_indexStripeBytes);
+            space.isScarce || !m_mayRegroup ? std::nullopt : chooseRegrouping(manifest, m_tableStripeBytes);
         m_merge = m_regrouping ? std::nullopt : chooseMerge(manifest, space);
     }
     if (!hasWork())

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The writer's background work on segments: one merge at a time, between merges a regrouping of the index,
+// The writer's background work on segments: one merge at a time, between merges a regrouping of a table,
 // and a migration while neither is due.
 //
 // Under load the work keeps pace with the writes, so that its cost is spread evenly over all commits. Damage
@@ -16,7 +16,7 @@ class Upkeep {
 public:
     struct Sizes {
         qint64 stepBytes = 0; // about how much one transaction reads
-        qint64 indexStripeBytes = 0;
+        qint64 tableStripeBytes = 0;
     };
 
     // All references must outlive this object.
@@ -25,7 +25,7 @@ public:
         , m_editor(editor)
         , m_log(log)
         , m_stepBytes(sizes.stepBytes)
-        , m_indexStripeBytes(sizes.indexStripeBytes)
+        , m_tableStripeBytes(sizes.tableStripeBytes)
         , m_pacer(sizes.stepBytes)
     {}
 
@@ -60,7 +60,7 @@ private:
     Editor& m_editor;
     WriteAheadLog& m_log;
     const qint64 m_stepBytes;
-    const qint64 m_indexStripeBytes;
+    const qint64 m_tableStripeBytes;
     UpkeepPacer m_pacer;
     std::optional<MergePlan> m_merge;
     std::optional<Regrouping> m_regrouping; // never beside a merge

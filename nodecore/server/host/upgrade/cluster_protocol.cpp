@@ -38,6 +38,8 @@ void ClusterProtocol::start()
     m_ports.transport.assumeVersionInUse(m_latest.version);
     if (m_latest.isSettled)
         m_ports.settled(m_latest.version);
+    QObject::connect(&m_ownDataCheck, &QTimer::timeout, &m_ownDataCheck, [this] { followOwnData(); });
+    m_ownDataCheck.start(std::chrono::seconds(1));
     // A program that does not know the way back may have settled the version, and left that entry.
     if (!m_latest.isSettled || strict::keepsWayBack(m_ports.store))
         record(m_latest, [](const Result<void>&) {});
@@ -61,11 +63,27 @@ void ClusterProtocol::followPeers()
 }
 
 // A node with addresses of others may have lost its disk. It must not finalize their cluster.
+bool ClusterProtocol::isAlone() const
+{
+    return m_ports.cluster.config().join.isEmpty() &&
+           m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()};
+}
+
+// No older program has run in such a folder. The version stays open, so that one can still join.
+void ClusterProtocol::followOwnData()
+{
+    if (m_latest.isSettled || m_latest.keepsWayBack)
+        return m_ownDataCheck.stop();
+    if (isAlone() && m_ports.store.totals().objects > 0) {
+        m_ownDataCheck.stop();
+        m_ports.settled(m_latest.version);
+    }
+}
+
 void ClusterProtocol::followPrefixes()
 {
     const bool hasPrefixes = hasStrictPrefixes() || !m_ports.cluster.indexedPrefixes().isEmpty();
-    if (!m_latest.isSettled && hasPrefixes && m_ports.cluster.config().join.isEmpty() &&
-        m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()})
+    if (!m_latest.isSettled && hasPrefixes && isAlone())
         record({m_latest.version, true}, [](const Result<void>&) {});
 }
 

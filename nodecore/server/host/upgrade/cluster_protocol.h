@@ -9,6 +9,8 @@
 #include "nodecore/io/peer/transport.h"
 #include "nodecore/server/host/upgrade/version_in_use.h"
 
+#include <QTimer>
+
 #include <map>
 
 namespace ringmaster {
@@ -19,7 +21,8 @@ struct ClusterProtocolPorts {
     PeerTransport& transport;
     Store& store;
     Log& log;
-    // Gets the version in use when it is settled and durable, and at the start if it already was.
+    // Gets a version below which no program will have to open the store: the version in use when it is
+    // settled and durable, or the version of a single node's own folder. May be called repeatedly.
     std::function<void(quint16)> settled;
 };
 
@@ -50,6 +53,8 @@ private:
     ProtocolOffer offer() const;
     ProtocolOffer shownOffer() const;
     bool hasStrictPrefixes() const { return !m_ports.cluster.settings().strict.isEmpty(); }
+    bool isAlone() const;
+    void followOwnData();
     void record(VersionInUse next, Store::WriteDone done);
 
     ClusterProtocolPorts m_ports;
@@ -57,6 +62,7 @@ private:
     VersionInUse m_durable;
     VersionInUse m_latest;                    // may still be on its way to the disk
     std::map<NodeId, ProtocolOffer> m_offers; // of linked peers
+    QTimer m_ownDataCheck;
 };
 
 } // namespace ringmaster

@@ -24,7 +24,7 @@ public:
     IndexedDisk()
     {
         options().allowedSchema = schemaWithIndexSegments;
-        options().indexStripeBytes = 60'000;
+        options().tableStripeBytes = 60'000;
     }
 
     std::vector<segments::Stripe> indexStripes()
@@ -204,7 +204,7 @@ private Q_SLOTS:
     void atRestAStripeHasFewRunsAndLittleThatIsDead()
     {
         IndexedDisk disk;
-        disk.options().indexStripeBytes = 1 << 20;
+        disk.options().tableStripeBytes = 1 << 20;
         for (size_t round = 0; round < 100; ++round)
             disk.fold(indexRowsNamed(numberedNames(round % 5, 3000, 5), QByteArray(100, 'v')));
         disk.rest();
@@ -216,7 +216,7 @@ private Q_SLOTS:
     void aPageEndsAmongManyRemovalsUntilTheyAreMerged()
     {
         IndexedDisk disk;
-        disk.options().indexStripeBytes = 1 << 20;
+        disk.options().tableStripeBytes = 1 << 20;
         disk.fold(indexRowsNamed(numberedNames(0, 30'000)));
         disk.rest();
         disk.fold(indexRowsNamed(numberedNames(0, 3000), std::nullopt));
@@ -252,13 +252,13 @@ private Q_SLOTS:
     void aSplitThatMeetsDamageEndsAndWritesGoOn()
     {
         IndexedDisk disk;
-        disk.options().indexStripeBytes = 1 << 20;
+        disk.options().tableStripeBytes = 1 << 20;
         disk.fold(indexRowsNamed(numberedNames(0, 2000), QByteArray(100, 'v')));
         disk.rest();
         disk.fold(indexRowsNamed(
             {numberedName(0), numberedName(1) + " a long name in the directory", numberedName(1998)}));
         disk.replaceInFile("a long name in the directory", "A LONG NAME IN THE DIRECTORY");
-        disk.options().indexStripeBytes = 60'000;
+        disk.options().tableStripeBytes = 60'000;
         disk.rest();
         QVERIFY(!disk.store().health().damage.isEmpty());
         QCOMPARE(disk.indexStripes().size(), size_t{1});

@@ -78,8 +78,8 @@ private Q_SLOTS:
     {
         const Area area = areaOf(SideTable::Index);
         Memtable memtable(1000);
-        Memtable::Entry& removed = memtable.findOrAddUnread(area, "old");
-        Memtable::Entry& added = memtable.findOrAddUnread(area, "new");
+        Memtable::Entry& removed = memtable.addUnread(area, "old");
+        Memtable::Entry& added = memtable.addUnread(area, "new");
         memtable.stage(removed, {});
         memtable.stage(added, {true, false, "1"});
         memtable.stage(added, {true, false, "2"});

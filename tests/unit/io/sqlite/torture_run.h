@@ -31,6 +31,7 @@ struct Told {
     bool sawMigration;       // half done
     bool sawMerge;           // half done
     bool sawIndexSegments;
+    bool sawHistorySegments;
     bool sawReusedSheet;
     char calls[8000];  // that were made, a letter each
     char problem[500]; // a promise that was broken; else empty
@@ -95,7 +96,7 @@ private:
 
     bool runFreely(const Script::Session& session)
     {
-        m_store->allowSchema(schemaWithIndexSegments);
+        m_store->allowSchema(ourSchemaVersion);
         bool going = true;
         for (size_t next = 0; going && next < session.size(); ++next) {
             writeGroup(session[next]);
@@ -113,7 +114,7 @@ private:
         const int asked = m_turnstile->asked();
         writeGroup(group);
         if (++m_groups >= groupsOnRows)
-            m_store->allowSchema(schemaWithIndexSegments);
+            m_store->allowSchema(ourSchemaVersion);
         noteLayout();
         if (struck())
             return endure();
@@ -129,6 +130,8 @@ private:
         m_told.sawReusedSheet |= m_store->counters().sheetsWritten > tortureOptions({}).sheets.count;
         m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
         m_told.sawIndexSegments |= !manifest->stripes.back()->runs.empty();
+        const segments::Place history{areaOf(SideTable::History)};
+        m_told.sawHistorySegments |= manifest->covers(history) && !manifest->stripeAt(history).runs.empty();
         for (const auto& stripe : manifest->stripes)
             m_told.sawMerge |= segments::isMerging(*stripe);
     }

@@ -15,6 +15,7 @@ struct Content {
     std::map<std::pair<quint16, QByteArray>, std::pair<QByteArray, bool>> objects;
     std::map<QByteArray, QByteArray> hints;
     std::map<QByteArray, QByteArray> index;
+    std::map<QByteArray, QByteArray> history;
     friend bool operator==(const Content&, const Content&) = default;
 
     void apply(const WriteBatch& batch)
@@ -29,7 +30,9 @@ struct Content {
         for (const WriteBatch::SideChange& change : batch.side) {
             if (change.table == SideTable::Meta)
                 continue;
-            auto& table = change.table == SideTable::Index ? index : hints;
+            auto& table = change.table == SideTable::Index     ? index
+                          : change.table == SideTable::History ? history
+                                                               : hints;
             if (change.bytes)
                 table[change.name] = *change.bytes;
             else
@@ -91,6 +94,8 @@ private:
             batch.put(SideTable::Index, first.key.bytes().right(1), first.bytes->left(60));
         else
             batch.remove(SideTable::Index, first.key.bytes().right(1));
+        batch.put(SideTable::History, QByteArray::number(number), QByteArray(number % 9 * 50, 'h'));
+        batch.remove(SideTable::History, QByteArray::number(number - 12));
         batch.put(SideTable::Meta, counterName(), QByteArray::number(number));
         if (number == 1)
             batch.put(SideTable::Meta, actorEntryName.toByteArray(), "actor");
@@ -102,7 +107,9 @@ private:
     QByteArray bytes()
     {
         const quint64 size = below(40) == 0 ? below(9000) : below(60);
-        return QByteArray(static_cast<int>(size), static_cast<char>('a' + below(26)));
+        QByteArray value(static_cast<int>(size), static_cast<char>('a' + below(26)));
+        std::generate_n(value.begin(), size / 2, std::minstd_rand(size)); // a half that cannot be packed
+        return value;
     }
 
     std::mt19937_64 m_random;
@@ -132,7 +139,8 @@ inline std::optional<Content> contentOf(Store& store)
     const auto records = scanAll(store);
     const auto hints = store.sideScan(SideTable::Hints, {}, 1000);
     const auto index = store.sideRange({.table = SideTable::Index, .names = {}, .max = 1000});
-    if (!records || !hints || !index)
+    const auto history = store.sideScan(SideTable::History, {}, 1000);
+    if (!records || !hints || !index || !history)
         return std::nullopt;
     Content content;
     for (const ObjectRecord& record : *records)
@@ -141,6 +149,8 @@ inline std::optional<Content> contentOf(Store& store)
         content.hints[entry.name] = entry.bytes;
     for (const SideEntry& entry : index->entries)
         content.index[entry.name] = entry.bytes;
+    for (const SideEntry& entry : *history)
+        content.history[entry.name] = entry.bytes;
     return content;
 }
 

@@ -88,7 +88,8 @@ public:
     int runs() const { return m_runs; }
     bool sawUpkeep() const
     {
-        return m_told.sawMigration && m_told.sawMerge && m_told.sawIndexSegments && m_told.sawReusedSheet;
+        return m_told.sawMigration && m_told.sawMerge && m_told.sawIndexSegments &&
+               m_told.sawHistorySegments && m_told.sawReusedSheet;
     }
     bool sawReusedSheet() const { return m_told.sawReusedSheet; }
     bool struck() const { return m_told.struck; }

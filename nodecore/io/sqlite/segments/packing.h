@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Compresses single values, so that a read unpacks only its own value, and a merge unpacks nothing.
+//
+//   packed = xxh3(frame):u64, frame        one frame of Zstandard, without the size of its content
+//
+// Each thread that uses these functions keeps a context of Zstandard.
+#pragma once
+
+#include <QByteArray>
+
+namespace ringmaster::segments {
+
+// Returns no bytes if packing would save less than an eighth.
+QByteArray packed(QByteArrayView value);
+
+// Returns `size` bytes. If the packed bytes are damaged, all of these are FF. No checksum of the engine
+// accepts that, so the damage costs one record, like damage to a value that is not packed.
+QByteArray unpacked(QByteArrayView bytes, qsizetype size);
+
+} // namespace ringmaster::segments
