@@ -15,8 +15,7 @@ KEYS = 1_000_000
 
 def ringctl(bin_folder, ring, *arguments):
     """What it prints as JSON."""
-    urls = ",".join(f"http://{servers.LOOPBACK}:{port}" for port in ring.http)
-    done = subprocess.run([bin_folder / "ringctl", "--url", urls, "--json", *arguments], capture_output=True,
+    done = subprocess.run([bin_folder / "ringctl", *ring.ringctl_options(), "--json", *arguments], capture_output=True,
                           text=True, check=False)
     if done.returncode != 0:
         raise servers.ServerFailed(f"ringctl {arguments[0]} failed:\n{done.stdout[-500:]}{done.stderr[-500:]}")

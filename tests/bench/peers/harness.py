@@ -53,7 +53,7 @@ def run_rounds(chosen: Sequence[Measure], running: Mapping[str, Any], options: a
             ticks = server.cpu_ticks()
             began = time.monotonic()
             sample = each.run(server, number, options.seconds)
-            requests = sample.per_second * (time.monotonic() - began)
+            requests = sample.requests or sample.per_second * (time.monotonic() - began)
             servers.wait_until_idle(server)
             sample.cpu_us = sample.cpu_us or (server.cpu_ticks() - ticks) * 10_000 / max(1, requests)
             results[each.name].append(sample)

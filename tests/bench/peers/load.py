@@ -26,6 +26,7 @@ class Sample:
     p99_ms: float
     errors: int
     cpu_us: float = 0.0  # processor time of all processes of the server, for each request
+    requests: int = 0  # 0: the load does not count them
 
 
 class Series(list):
@@ -72,7 +73,7 @@ def sample_of(line: str) -> Sample:
     """Reads the line that load.lua and etcd_load end with."""
     said = json.loads(line)
     return Sample(said["requests"] / (said["microseconds"] / 1e6), said["p50_ms"], said["p99_ms"],
-                  said["refused"] + said["broken"])
+                  said["refused"] + said["broken"], requests=said["requests"])
 
 
 def fill(url, template, tag, keys):

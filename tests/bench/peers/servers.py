@@ -3,6 +3,7 @@
 
 import base64
 import contextlib
+import ctypes
 import json
 import pathlib
 import shutil
@@ -54,10 +55,13 @@ def answers(url, body=None, tls=None):
         return None
 
 
-def ticks_of(pid):
-    """A process's user and system time in ticks of 10 ms."""
+def ticks_of(pid: int) -> float:
+    """The processor time of a process in units of 10 ms, with its threads and children that have ended."""
+    clock = ctypes.c_int()
+    if ctypes.CDLL(None).clock_getcpuclockid(pid, ctypes.byref(clock)) != 0:
+        raise ServerFailed(f"the process {pid} has ended")
     fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()
-    return int(fields[11]) + int(fields[12])
+    return time.clock_gettime(clock.value) * 100 + int(fields[13]) + int(fields[14])
 
 
 def wait_until_idle(server, most_seconds=10):
@@ -213,6 +217,9 @@ class Ring:
     def url(self):
         return f"http://{LOOPBACK}:{self.http[0]}"
 
+    def ringctl_options(self) -> list[str]:
+        return ["--url", ",".join(f"http://{LOOPBACK}:{port}" for port in self.http)]
+
     def put(self):
         return http_request("PUT", "/api/v1/kv/{key}?w=2", self.http[0], VALUE, self.fields)
 
@@ -226,11 +233,12 @@ class Ring:
 class ClosedRing(Ring):
     """The same with TLS on every port. The load shows the bearer token of a writer in each request."""
 
-    def __init__(self, bin_folder, folder):
-        super().__init__(bin_folder, folder, "closed")
+    def __init__(self, bin_folder, folder, options=()):
+        super().__init__(bin_folder, folder, "closed", options)
         self.ringctl = program(bin_folder / "ringctl", "build it with ninja ringctl")
         self.pki = self.folder / "pki"
         self.as_root = None
+        self.token = ""
 
     def start(self):
         self.run_pki("init")
@@ -240,8 +248,12 @@ class ClosedRing(Ring):
         self.as_root.load_cert_chain(self.pki / "root.crt", self.pki / "root.key")
         super().start()
         self.call("PUT", "/api/v1/users/bench", {"role": "writer"})
-        token = json.loads(self.call("POST", "/api/v1/tokens", {"user": "bench", "ttl_s": 86400}))["token"]
-        self.fields = f"Authorization: Bearer {token}\r\n"
+        self.token = json.loads(self.call("POST", "/api/v1/tokens", {"user": "bench", "ttl_s": 86400}))["token"]
+        self.fields = f"Authorization: Bearer {self.token}\r\n"
+
+    def ringctl_options(self) -> list[str]:
+        return ["--url", ",".join(f"https://{LOOPBACK}:{port}" for port in self.http),
+                "--ca", str(self.pki / "ca.crt"), "--cert", str(self.pki / "root.crt")]
 
     def run_pki(self, command, *options):
         subprocess.run([self.ringctl, "pki", command, self.pki, *options], check=True, stdout=subprocess.DEVNULL)
@@ -287,7 +299,7 @@ class Etcd:
                        "--listen-client-urls", client, "--advertise-client-urls", client,
                        "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
                        "--initial-cluster", cluster, "--initial-cluster-state", "new",
-                       "--logger", "zap", "--log-level", "error"]
+                       "--quota-backend-bytes", str(8 << 30), "--logger", "zap", "--log-level", "error"]
             self.members.append(Process(name, command, self.folder))
         self.members[-1].wait_until(self.find_leader)
 
