@@ -2,6 +2,7 @@
 """Nodes with an index, and the loads that measure it."""
 
 import json
+from collections.abc import Sequence
 from pathlib import Path
 
 import big
@@ -18,8 +19,9 @@ OTHER_KEYS = "other/"
 class FilledRing(servers.Ring):
     """Starts with so many keys. index: the prefix to index first, or None."""
 
-    def __init__(self, programs: Path, folder: Path, keys: int, index: str | None, size: int = 3) -> None:
-        super().__init__(programs, folder, options=["--replicas", str(min(size, 3))], size=size)
+    def __init__(self, programs: Path, folder: Path, keys: int, index: str | None, size: int = 3,
+                 options: Sequence[str] = ()) -> None:
+        super().__init__(programs, folder, options=["--replicas", str(min(size, 3)), *options], size=size)
         self.programs, self.keys, self.index = programs, keys, index
 
     def start(self) -> None:

@@ -3,11 +3,8 @@
 
 import argparse
 import contextlib
-import dataclasses
-import tempfile
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
-from typing import Any
 
 import cold_reads
 import etcd_grpc
@@ -20,16 +17,12 @@ import measures
 import merging
 import page_cache
 import ranges
-import ratios
 import servers
 from cold_reads import ColdNode
-from measures import Measure
+from parts import NO_FIGURE, Part, Results, Row, Run, ratio_cell
 
-Row = list[str]  # a title, and a cell for each build
-Results = dict[str, dict[str, load.Series]]  # by the name of the load, then of the server
 ColdLoads = dict[str, Callable[[ColdNode, int, int], load.Sample]]
 
-NO_FIGURE = "none: a round had errors or no answers"
 COLD_READS: ColdLoads = {
     "one reader": lambda node, _, seconds: node.read(seconds, 1),
     "readers": lambda node, _, seconds: node.read(seconds, cold_reads.CLIENTS),
@@ -37,38 +30,6 @@ COLD_READS: ColdLoads = {
 COLD_WRITES: ColdLoads = {
     "one writer": lambda node, _, seconds: node.overwrite(seconds, 1),
     "writers": lambda node, _, seconds: node.overwrite(seconds, cold_reads.CLIENTS)}
-
-
-@dataclasses.dataclass
-class Run:
-    options: argparse.Namespace
-    folder: Path
-    builds: dict[str, Path]  # the folders of the programs, by the title of their column
-
-    def start(self, stack: contextlib.ExitStack, make: Callable[[Path, Path], Any]) -> dict[str, Any]:
-        """A server for each build. make gets its programs and a folder."""
-        return {build: stack.enter_context(servers.running(make(programs, self.folder / build)))
-                for build, programs in self.builds.items()}
-
-    def filled(self, stack: contextlib.ExitStack, keys: int, index: str | None = ranges.ALL_KEYS, size: int = 3) -> Any:
-        """Without an index, the nodes are of the earlier build."""
-        programs = self.options.before if index is None else self.options.bin
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(dir=self.folder)))
-        return stack.enter_context(servers.running(ranges.FilledRing(programs, folder, keys, index, size)))
-
-    def measure(self, loads: Mapping[str, Mapping[str, measures.Load]], running: Mapping[str, Any]) -> Results:
-        """loads: by their name, then by that of the server."""
-        chosen = [Measure(f"{name}, {server}", f"{name}, {server}", server, run)
-                  for name, runs in loads.items() for server, run in runs.items()]
-        series = harness.run_rounds(chosen, running, self.options)
-        return {name: {server: series[f"{name}, {server}"] for server in runs} for name, runs in loads.items()}
-
-
-def ratio_cell(ours: load.Series, theirs: load.Series, field: str = "per_second") -> str:
-    if not (ours.counts() and theirs.counts()):
-        return NO_FIGURE
-    ratio = ratios.ratio_of(ours.values(field), theirs.values(field))
-    return f"{ratio.text()}; {ours.median(field):,.0f} ÷ {theirs.median(field):,.0f}".replace(",", " ")
 
 
 def etcd_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
@@ -181,7 +142,7 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
         yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
 
 
-PARTS: dict[str, Callable[[Run, contextlib.ExitStack], Iterator[Row]]] = {
+PARTS: dict[str, Part] = {
     "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows,
     "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows,
     "merging": merging_rows, "churn": churn_rows, "before": before_rows}
