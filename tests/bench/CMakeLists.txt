@@ -1,5 +1,5 @@
 # Benchmarks: programs that print figures, run by hand. Only their statistics are tested.
-foreach(part store_bench http_hello etcd_load slow_pread ring_bench window)
+foreach(part store_bench http_hello etcd_load app_load slow_pread ring_bench window)
     if(EXISTS "${CMAKE_CURRENT_SOURCE_DIR}/${part}/CMakeLists.txt")
         add_subdirectory(${part})
     endif()

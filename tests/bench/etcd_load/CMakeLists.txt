@@ -1,6 +1,6 @@
 ringmaster_find_optional(Nghttp2::nghttp2 NGHTTP2 nghttp2/nghttp2.h nghttp2 "the benchmark's client of etcd")
 if(TARGET Nghttp2::nghttp2)
     add_executable(etcd_load)
-    ringmaster_add_sources(etcd_load etcd_load main.cpp grpc_channel.cpp grpc_channel.h)
+    ringmaster_add_sources(etcd_load etcd_load main.cpp grpc_channel.cpp grpc_channel.h protobuf.h)
     target_link_libraries(etcd_load PRIVATE ringmaster_options Qt6::Core Qt6::Network Nghttp2::nghttp2)
 endif()

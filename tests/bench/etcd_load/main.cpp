@@ -3,6 +3,7 @@
 // ../peers/load.lua. The clients share one connection, as those of etcd's own library do. Field numbers are
 // those of etcd's rpc.proto.
 #include "tests/bench/etcd_load/grpc_channel.h"
+#include "tests/bench/etcd_load/protobuf.h"
 
 #include <QCoreApplication>
 #include <QRandomGenerator>
@@ -16,6 +17,7 @@
 
 namespace {
 
+using ringmaster::bench::field;
 using Clock = std::chrono::steady_clock;
 
 enum class Mode {
@@ -34,24 +36,6 @@ struct Options {
     std::chrono::seconds duration{};
     QByteArray value;
 };
-
-QByteArray varint(qint64 number)
-{
-    QByteArray bytes;
-    for (; number >= 0x80; number >>= 7)
-        bytes.append(static_cast<char>(number | 0x80));
-    return bytes.append(static_cast<char>(number));
-}
-
-QByteArray field(int number, qint64 content)
-{
-    return varint(number << 3) + varint(content);
-}
-
-QByteArray field(int number, const QByteArray& content)
-{
-    return varint(number << 3 | 2) + varint(content.size()) + content;
-}
 
 // An answer begins with a header of less than 128 bytes. Field 2 follows if a range has found its key, or if
 // the comparison of a transaction has held.
