@@ -53,7 +53,7 @@ def filled_key(number: int) -> str:
     return f"{FILLED}{number:09}"
 
 
-def run(url, template, mode, tag, keys, seconds, connections=CONNECTIONS):
+def run(url: str, template: str, mode: str, tag: str, keys: int, seconds: int, connections: int = CONNECTIONS) -> Sample:
     """One run of wrk; see load.lua for mode, tag and template. A fill ends as soon as it is done."""
     command = ["wrk", "--threads", "1", "--connections", str(connections), "--duration", f"{seconds}s",
                "--timeout", "10s", "--script", str(SCRIPT), url, "--", mode, tag, str(keys), template,
