@@ -6,6 +6,12 @@ import contextlib
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
+import application_chart
+import applications
+import cliffs_of_collections
+import cliffs_of_reads
+import cliffs_of_storage
+import cliffs_of_watchers
 import cold_reads
 import etcd_grpc
 import far_replica
@@ -110,9 +116,11 @@ def index_write_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
 
 
 def index_memory_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
-    node = run.filled(stack, 10_000_000, size=1)
+    node = run.serve(stack, lambda folder: ranges.FilledRing(run.options.bin, folder, 10_000_000, ranges.ALL_KEYS, size=1,
+                                                             options=["--cache-mb", "64"]))
     pages = run.measure({"pages": {"node": ranges.read_pages}}, {"node": node})["pages"]["node"]
-    yield ["peak memory of a node with 10 M indexed keys", f"{growth.peak_mb(node):.0f} MB" if pages.counts() else NO_FIGURE]
+    yield ["peak memory of a node with 10 M indexed keys and `--cache-mb 64`",
+           f"{growth.peak_mb(node):.0f} MB" if pages.counts() else NO_FIGURE]
 
 
 def merging_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
@@ -142,28 +150,39 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
         yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
 
 
+CLIFFS = cliffs_of_reads.PARTS | cliffs_of_collections.PARTS | cliffs_of_storage.PARTS | cliffs_of_watchers.PARTS
+GROUPS = {"applications": list(applications.PARTS), "cliffs": list(CLIFFS)}
 PARTS: dict[str, Part] = {
     "etcd": etcd_rows, "far-replica": far_replica_rows, "slow-disk": slow_disk_rows, "small-memory": small_memory_rows,
     "ranges": range_rows, "range-growth": range_growth_rows, "index-writes": index_write_rows, "index-memory": index_memory_rows,
-    "merging": merging_rows, "churn": churn_rows, "before": before_rows}
+    "merging": merging_rows, "churn": churn_rows, "before": before_rows, **applications.PARTS, **CLIFFS}
 
 
 def main(options: argparse.Namespace, folder: Path) -> None:
     run = Run(options, folder, {"this build": options.bin} | ({"before": options.before} if options.before else {}))
     rows: list[Row] = []
     try:
-        for part in dict.fromkeys(options.only):
+        for part in dict.fromkeys(part for name in options.only for part in GROUPS.get(name, [name])):
             harness.say(f"preparing {part}")
             with contextlib.ExitStack() as stack:
                 rows += PARTS[part](run, stack)
     finally:  # a part that fails does not cost the rows before it
         print(f"| load | {' | '.join(run.builds)} |\n|---|{'--:|' * len(run.builds)}")
         print("".join(f"| {' | '.join(row)} |\n" for row in rows))
+    if options.chart and run.charted:
+        options.chart.write_text(application_chart.chart(run.charted), encoding="utf-8")
     machine.print_facts(folder)
 
 
 if __name__ == "__main__":
     parser = harness.argument_parser(__doc__, seconds=1)
-    parser.add_argument("--only", nargs="+", choices=PARTS, default=["etcd", "far-replica", "slow-disk"], metavar="PART",
-                        help=f"some of: {' '.join(PARTS)} (default: the first three; small-memory needs root)")
+    parser.add_argument("--only", nargs="+", choices=[*PARTS, *GROUPS], default=["etcd", "far-replica", "slow-disk"],
+                        metavar="PART", help=f"some of: {' '.join(PARTS)}, or the groups {' and '.join(GROUPS)} "
+                                             "(default: the first three; small-memory needs root)")
+    parser.add_argument("--keys", type=int, default=1_000_000,
+                        help="keys of an application and of large-get, and the most of scan and disk-at-rest (default 1 M)")
+    parser.add_argument("--documents", type=int, default=applications.DOCUMENTS,
+                        help=f"the most keys of the application documents (default {applications.DOCUMENTS})")
+    parser.add_argument("--json", type=Path, metavar="FILE", help="documents, one a line, in place of the generated ones")
+    parser.add_argument("--chart", type=Path, metavar="FILE", help="draws the ratios of the applications as SVG")
     harness.run_in_folder(main, parser.parse_args())
