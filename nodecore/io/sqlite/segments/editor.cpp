@@ -14,6 +14,10 @@ Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& 
     const Result<RowId> large = made->m_tables.largeValues.lastId();
     if (!block || !large)
         return tl::make_unexpected(block ? large.error() : block.error());
+    const Result<QVariant> schema = connection.value(QStringLiteral("PRAGMA user_version"));
+    if (!schema)
+        return tl::make_unexpected(schema.error());
+    made->m_schema = schema->toUInt();
     made->m_lastBlockId = *block;
     made->m_lastLargeId = *large;
     return made;
@@ -112,7 +116,7 @@ Result<void> Editor::put(const Change& change)
                                         (entry.present ? 0 : entry.weight());
     }
     // A range passes many rows of the index, and their copies are small.
-    const bool mayPack = m_draft.schema() >= schemaWithAllSegments && !isReadOnlyInRanges(change.area);
+    const bool mayPack = m_schema >= schemaWithAllSegments && !isReadOnlyInRanges(change.area);
     const QByteArray smaller = mayPack ? packed(change.next.bytes) : QByteArray();
     entry.isPacked = !smaller.isEmpty();
     const QByteArray& bytes = entry.isPacked ? smaller : change.next.bytes;

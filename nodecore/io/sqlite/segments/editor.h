@@ -23,6 +23,9 @@ public:
 
     // Includes the changes of the running transaction.
     const Manifest& manifest() const { return m_draft; }
+    // Of the database file. It decides whether values are packed.
+    quint32 schema() const { return m_schema; }
+    void setSchema(quint32 schema) { m_schema = schema; }
     BlobTables& tables() { return m_tables; }
     KeyedTables& keyed() { return m_keyed; }
 
@@ -60,6 +63,7 @@ private:
     BlobTables m_tables;
     KeyedTables& m_keyed;
     SharedManifest& m_shared;
+    quint32 m_schema = 0;
     RowId m_lastBlockId = 0;
     RowId m_lastLargeId = 0;
     bool m_hasMetDamage = false; // in storedBefore(), which then looks nothing up any more

@@ -96,12 +96,15 @@ Result<void> Upkeep::untilDamage(const Result<void>& done, bool& mayGoOn)
 Result<void> Upkeep::migrate()
 {
     if (const Migration next = *nextMigration(m_editor.manifest()); !next.hasBegun) {
-        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log, next.schema);
+        // At once as far as allowed, so that the first migration packs the values that it moves.
+        const quint32 schema = std::max(m_allowedSchema, m_editor.schema());
+        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log, schema);
         if (!isRaised)
             return tl::make_unexpected(isRaised.error());
         if (!*isRaised)
             return failure(ErrorCode::Unavailable,
                            QStringLiteral("Another program is reading the database."));
+        m_editor.setSchema(schema);
     }
     return untilDamage(transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); }),
                        m_mayMigrate);

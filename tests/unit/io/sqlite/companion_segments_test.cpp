@@ -167,14 +167,17 @@ private Q_SLOTS:
     void valuesArePackedOnlyFromSchema4On_data()
     {
         QTest::addColumn<quint32>("schema");
-        QTest::newRow("3") << schemaWithIndexSegments;
-        QTest::newRow("4") << schemaWithAllSegments;
+        QTest::addColumn<bool>("beginsInRows");
+        QTest::newRow("3") << schemaWithIndexSegments << false;
+        QTest::newRow("4") << schemaWithAllSegments << false;
+        QTest::newRow("from 1 to 4") << schemaWithAllSegments << true;
     }
     void valuesArePackedOnlyFromSchema4On()
     {
         QFETCH(const quint32, schema);
+        QFETCH(const bool, beginsInRows);
         SteppedStore disk;
-        disk.options().allowedSchema = schema;
+        disk.options().allowedSchema = beginsInRows ? firstSchemaVersion : schema;
         disk.rest(20);
         const auto valueOf = [](unsigned number) { return noise(200 + 3 * number, number).repeated(8); };
         const auto keyOf = [](unsigned number) { return *Key::fromBytes(nameOfRow(number)); };
@@ -185,6 +188,8 @@ private Q_SLOTS:
             bytes += valueOf(number).size();
         }
         disk.fold(batch);
+        disk.store().allowSchema(schema);
+        disk.rest(1000);
         disk.reopen();
         QCOMPARE(usedBytes(disk) < bytes / 4, schema == schemaWithAllSegments);
         for (unsigned number = 0; number < 500; ++number)
