@@ -2,6 +2,7 @@
 #include "nodecore/io/httpclient/credentials.h"
 
 #include "nodecore/io/tls/certificate.h"
+#include "nodecore/io/tls/key_exchange.h"
 #include "nodecore/io/tls/openssl.h"
 #include "nodecore/io/tls/system_authorities.h"
 #include "nodecore/io/tls/trust_anchor.h"
@@ -106,6 +107,7 @@ Credentials::Credentials()
     : m_tls(QSslConfiguration::defaultConfiguration())
 {
     m_tls.setProtocol(QSsl::TlsV1_2OrLater);
+    m_tls.setBackendConfigurationOption("Groups", QByteArray(keyExchangeGroups));
     m_tls.setPeerVerifyMode(QSslSocket::VerifyPeer);
     m_tls.setAllowedNextProtocols({QSslConfiguration::NextProtocolHttp1_1});
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/tls/context.h"
 
+#include "nodecore/io/tls/key_exchange.h"
 #include "nodecore/io/tls/openssl.h"
 
 #include <algorithm>
@@ -56,6 +57,7 @@ bool setProtocol(SSL_CTX* context)
     SSL_CTX_set_security_level(context, 2); // RSA with at least 2048 bits, no SHA-1
     return SSL_CTX_set_num_tickets(context, 0) == 1 &&
            SSL_CTX_set_min_proto_version(context, TLS1_2_VERSION) == 1 &&
+           SSL_CTX_set1_groups_list(context, keyExchangeGroups) == 1 &&
            SSL_CTX_set_cipher_list(context, "ECDHE+AESGCM:ECDHE+CHACHA20") == 1 &&
            SSL_CTX_set_ciphersuites(
                context, "TLS_AES_128_GCM_SHA256:TLS_AES_256_GCM_SHA384:TLS_CHACHA20_POLY1305_SHA256") == 1;
