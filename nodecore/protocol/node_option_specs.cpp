@@ -155,7 +155,8 @@ const QList<OptionSpec>& processSpecs()
         {QStringLiteral("max-value-bytes"), QStringLiteral("BYTES"),
          QStringLiteral("largest value that clients may write (default 1048576; at most 16 MiB)")},
         {QStringLiteral("cache-mb"), QStringLiteral("MIB"),
-         QStringLiteral("memory for recently used records (default 64)")},
+         QStringLiteral("memory for recently used records (default: a 32nd of the machine's memory, or an "
+                        "eighth of a container's, from 64 to 1024)")},
         {QStringLiteral("client-memory"), QStringLiteral("MIB"),
          QStringLiteral("memory for the buffered requests and answers of all clients (default 256); above it "
                         "the node closes the slowest connections")},

@@ -10,6 +10,7 @@
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/rules/absence_watch.h"
 #include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/os/this_process.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/protocol/node_option_specs.h"
 
@@ -254,12 +255,20 @@ void readAbsence(ValueReader& from, NodeOptions& to)
                                                   std::chrono::hours(24), seconds(1), std::chrono::days(365));
 }
 
+// A machine may run many nodes, and the system's file cache serves the misses of all.
+qint64 defaultCacheMib()
+{
+    const MemoryLimits limits = memoryLimits();
+    const qint64 bytes = std::min(limits.ofMachine / 32, limits.ofGroup.value_or(limits.ofMachine) / 8);
+    return std::clamp<qint64>(bytes / mib, 64, 1024);
+}
+
 void readStorage(ValueReader& from, NodeOptions& to)
 {
     const QStringList words{QStringLiteral("fsync"), QStringLiteral("relaxed")};
     const bool isRelaxed = from.choice(QStringLiteral("durability"), words, 0) == 1;
     to.store.durability = isRelaxed ? Durability::Relaxed : Durability::Fsync;
-    to.store.cacheBytes = from.number(QStringLiteral("cache-mb"), 64, 0, maxCacheMib) * mib;
+    to.store.cacheBytes = from.number(QStringLiteral("cache-mb"), defaultCacheMib(), 0, maxCacheMib) * mib;
     to.host.changeLogBytes = from.size(QStringLiteral("change-log"), 0);
     to.host.node.maxValueBytes = from.number(QStringLiteral("max-value-bytes"), mib, 1, maxValueMib * mib);
     to.host.http.maxBodyBytes = to.host.node.maxValueBytes;

@@ -5,10 +5,19 @@
 
 #include <QString>
 
+#include <optional>
+
 namespace ringmaster {
 
 // The memory that the process has in RAM; 0 if unknown.
 qint64 residentBytes();
+
+struct MemoryLimits {
+    qint64 ofMachine = 0;
+    std::optional<qint64> ofGroup; // the least limit of the process's control group and its parents
+};
+// root: where /proc and /sys are.
+MemoryLimits memoryLimits(const QString& root = {});
 
 // The path by which the program was started, relative to the working folder of that time. After an upgrade it
 // names the new file, whereas /proc/self/exe names the old one; argv[0] need not be a path.
