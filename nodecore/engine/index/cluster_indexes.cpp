@@ -112,6 +112,8 @@ void ClusterIndexes::refresh()
         m_ports.prefixesChanged();
     m_announced = {};
     m_builder.follow(m_prefixes);
+    if (!m_prefixes.isEmpty())
+        m_expired.review();
     announceNews();
 }
 

@@ -3,6 +3,7 @@
 // the catalog and the builder's progress with all peers. A cluster that never had an index sends nothing.
 #pragma once
 
+#include "nodecore/engine/index/expired_names.h"
 #include "nodecore/engine/index/index_builder.h"
 #include "nodecore/engine/index/index_catalog.h"
 #include "nodecore/engine/request/range_request.h"
@@ -43,6 +44,7 @@ private:
 
     const IndexPorts& m_ports;
     IndexBuilder m_builder{m_ports, [this] { announceNews(); }};
+    ExpiredNames m_expired{m_ports};
     IndexCatalog m_catalog;
     bool m_isUnstored = false; // the store has refused the catalog
     QByteArrayList m_prefixes;

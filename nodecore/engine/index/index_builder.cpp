@@ -163,6 +163,12 @@ void IndexBuilder::inspect(const ObjectRecord& record)
     // The repair of a damaged object writes its row.
     if (!startsWithAny(record.key.bytes(), complete()) || m_ports.replica.integrity().find(record.key))
         return;
+    if (SiblingSet::hasExpiry(record.bytes)) {
+        SiblingSet set = SiblingSet::decode(record.key, record.bytes).value_or(SiblingSet());
+        set.hideExpired(m_ports.clock.wallNow());
+        if (!set.hasValue()) // see ExpiredNames
+            return;
+    }
     WriteBatch batch;
     m_ports.store.addRow(batch, record);
     if (batch.side.empty() || !IndexedStore::lacksRow(m_ports.store, record.key, *batch.side.front().bytes))

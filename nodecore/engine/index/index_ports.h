@@ -22,8 +22,8 @@ struct IndexPorts {
     Transport& notices;
     IndexedStore& store;
     Log& log;
-    const Replica& replica;
-    const HintStore& hints;
+    Replica& replica;
+    HintStore& hints;
     const PeerDirectory& peers;
     const Membership& membership;
     const strict::Voter& voter;

@@ -59,14 +59,15 @@ bool IndexedStore::covers(const Key& key) const
     return startsWithAny(key.bytes(), m_prefixes) && !isReservedKey(key.bytes());
 }
 
-// The writer has just read the object, so this needs no disk.
+// The writer has just read the object, so this needs no disk. An expired object may have lost its row.
 bool IndexedStore::keepsItsRow(const WriteBatch::ObjectChange& change)
 {
     if (change.bytes->size() <= wire::maxCopyBytes || change.replacesDamaged ||
         m_leaving.contains(change.key))
         return false;
     const std::optional<QByteArray> before = latestObject(change.slot, change.key).value_or(std::nullopt);
-    return before && before->size() > wire::maxCopyBytes && SiblingSet::hasValue(*before);
+    return before && before->size() > wire::maxCopyBytes && SiblingSet::hasValue(*before) &&
+           !SiblingSet::hasExpiry(*before);
 }
 
 // A tombstone has lost its row already.
@@ -154,6 +155,12 @@ void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)
                                                  : durable.bytes;
     if (latest && mayHaveValue(key, *latest))
         batch.put(SideTable::Index, indexRowName(key.bytes()), indexRow(key, *latest));
+}
+
+void IndexedStore::removeRow(WriteBatch& batch, const Key& key)
+{
+    if (pendingFor(indexRowCheck(key)) == 0)
+        batch.remove(SideTable::Index, indexRowName(key.bytes()));
 }
 
 bool IndexedStore::lacksRow(StoreReader& reader, const Key& key, QByteArrayView row)

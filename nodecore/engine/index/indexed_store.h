@@ -24,6 +24,7 @@ public:
     using ForwardingStore::ForwardingStore;
 
     void setPrefixes(QByteArrayList prefixes) { m_prefixes = std::move(prefixes); }
+    bool covers(const Key& key) const;
     void write(WriteBatch batch, WriteDone done) override;
 
     struct Rows {
@@ -36,6 +37,8 @@ public:
 
     // Adds the row of a durable object to the batch, if the object still needs one.
     void addRow(WriteBatch& batch, const ObjectRecord& durable);
+    // Adds the removal of the row of an expired object, unless a write of the key is pending.
+    void removeRow(WriteBatch& batch, const Key& key);
     // True if the row is missing or is not this one; false if the store cannot read it.
     static bool lacksRow(StoreReader& reader, const Key& key, QByteArrayView row);
 
@@ -45,7 +48,6 @@ public:
                                                           const QByteArray& start) const;
 
 private:
-    bool covers(const Key& key) const;
     bool keepsItsRow(const WriteBatch::ObjectChange& change);
     int& pendingFor(quint32 check) { return m_pending.at(check % m_pending.size()); }
     bool isReaping(const WriteBatch::ObjectChange& change);

@@ -50,7 +50,7 @@ Result<IndexedStore::Rows> indexedNames(const IndexPorts& ports, IndexBuilder& b
 wire::NamesReply ownNames(const IndexPorts& ports, IndexBuilder& builder, const wire::NamesRequest& request)
 {
     wire::NamesReply reply{.to = wire::replyTo(request)};
-    Candidates found = candidatesIn(ports.hints.byKey(), request);
+    Candidates found = candidatesIn(ports.hints.values().keys(), request);
     // A vote for a delete counts too: it may have replaced the vote for a chosen value, and never be chosen.
     if (!isMutant(Mutant::OverlookOpenVotes))
         found.merge(candidatesIn(ports.voter.votes.votes(), request), request);

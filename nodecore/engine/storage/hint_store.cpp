@@ -140,6 +140,7 @@ Result<void> HintStore::load()
     m_index.clear();
     m_byKey.clear();
     m_bySlot.clear();
+    m_values = {};
     m_leaving.clear();
     m_byOwner.clear();
     m_owed.clear();
@@ -156,7 +157,8 @@ Result<void> HintStore::load()
                 foundDamaged(entry, QStringLiteral("it was read when the node started"));
                 continue;
             }
-            insert(hint->number, {hint->owner, hint->slot, hint->key, quint64(entry.bytes.size()), true});
+            insert(hint->number, {hint->owner, hint->slot, hint->key, quint64(entry.bytes.size()), true},
+                   hint->set);
             m_last = std::max(m_last, hint->number);
         }
         if (entries->size() < entriesAtOnce)
@@ -165,9 +167,10 @@ Result<void> HintStore::load()
     }
 }
 
-void HintStore::insert(HintNumber number, Entry entry)
+void HintStore::insert(HintNumber number, Entry entry, const QByteArray& set)
 {
     m_hasRefused = false;
+    m_values.add(number, entry.key, set);
     Tally& owed = m_owed[entry.owner];
     for (Tally* tally : {&owed, &m_total}) {
         ++tally->hints;
@@ -185,6 +188,7 @@ void HintStore::erase(HintNumber number)
     if (found == m_index.end())
         return;
     m_hasRefused = false;
+    m_values.remove(number);
     const Entry& entry = found->second;
     Tally& owed = m_owed[entry.owner];
     for (Tally* tally : {&owed, &m_total}) {
@@ -326,7 +330,7 @@ void HintStore::keep(NodeId owner, Slot slot, const Key& key, const QByteArray& 
         hint->origins.erase(hint->origins.begin());
     const Result<SiblingSet> kept = SiblingSet::decode(key, hint->set);
     QByteArray bytes = encoded(*hint);
-    insert(number, {owner, slot, key, quint64(bytes.size()), false});
+    insert(number, {owner, slot, key, quint64(bytes.size()), false}, hint->set);
 
     WriteBatch batch;
     batch.put(SideTable::Hints, nameOf(number), std::move(bytes));
@@ -451,7 +455,7 @@ void HintStore::forget(const std::vector<HintNumber>& numbers, std::function<voi
                           if (--m_leaving[entry.key] == 0)
                               m_leaving.remove(entry.key);
                           if (!stored)
-                              insert(number, entry);
+                              insert(number, entry, {});
                       }
                       done(stored);
                   });

@@ -10,6 +10,7 @@
 // it is dropped (dropDamaged()).
 #pragma once
 
+#include "nodecore/engine/storage/hinted_values.h"
 #include "nodecore/engine/storage/integrity_log.h"
 #include "nodecore/engine/storage/store.h"
 #include "nodecore/engine/version/sibling_set.h"
@@ -92,7 +93,7 @@ public:
     qsizetype bytesFor(const Key& key) const;
     bool isEmpty() const { return m_index.empty(); }
     // Durable or not.
-    const std::map<Key, std::vector<HintNumber>>& byKey() const { return m_byKey; }
+    HintedValues& values() { return m_values; }
     struct Place {
         Slot slot;
         Key key;
@@ -138,7 +139,7 @@ private:
         quint64 bytes = 0;
         bool durable = false;
     };
-    void insert(HintNumber number, Entry entry);
+    void insert(HintNumber number, Entry entry, const QByteArray& set);
     void erase(HintNumber number);
     // True if the store has refused this hint but has not run its callback yet.
     bool isRefused(HintNumber number) const;
@@ -154,6 +155,7 @@ private:
     std::map<HintNumber, Entry> m_index;
     std::map<Key, std::vector<HintNumber>> m_byKey;
     std::map<Slot, std::vector<HintNumber>> m_bySlot;
+    HintedValues m_values;
     QHash<Key, int> m_leaving; // number of the key's hints whose deletion is not durable yet
     std::map<NodeId, std::set<HintNumber>> m_byOwner;
     std::map<NodeId, Tally> m_owed;

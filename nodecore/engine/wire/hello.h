@@ -47,6 +47,8 @@ inline constexpr quint16 firstVersionWithRedisDatabases = 12;
 inline constexpr quint16 firstVersionWithCrdts = 11;
 // An older program would take a state whose expiry is unknown for one that never expires.
 inline constexpr quint16 firstVersionWithUnknownExpiry = 12;
+// An older program would not bring back the row of an expired key when it overwrites a large value.
+inline constexpr quint16 firstVersionWithoutExpiredRows = 12;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;
@@ -62,9 +64,10 @@ struct ProtocolOffer {
     static constexpr quint64 reportsClocks = 128;       // see VoteReply::clock
     static constexpr quint64 knowsRedisDatabases = 256; // see Members::redisDatabases
     static constexpr quint64 catchesUp = 512;           // see request/catch_up.h
+    static constexpr quint64 understandsDeltas = 1024;  // see version/crdt/delta.h, ReadRequest::digest
     quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
                            confirmsForwards | understandsStops | reportsClocks | knowsRedisDatabases |
-                           catchesUp;
+                           catchesUp | understandsDeltas;
     // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
 

@@ -29,6 +29,20 @@ struct IndexedCluster : VirtualCluster {
             put(0, keys.emplace_back(prefix + QByteArray::number(10'000 + i)), value).value();
         return keys;
     }
+    bool overwrite(const QByteArray& key, const QByteArray& value, Ttl ttl)
+    {
+        std::optional<bool> isWritten;
+        node(0).put(
+            {.key = keyOf(key),
+             .content = value,
+             .context = {},
+             .options = {},
+             .replacesAll = true,
+             .ttl = ttl},
+            [&isWritten](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
+        touched(0);
+        return runUntil([&isWritten] { return isWritten.has_value(); }) && *isWritten;
+    }
     void erase(const QByteArray& key)
     {
         put(0, key, std::nullopt, get(0, key).value().siblings.context()).value();
@@ -115,6 +129,52 @@ private Q_SLOTS:
         while (keys.size() > 1)
             cluster.erase(keys.takeFirst());
         QCOMPARE(cluster.page({.keys = {}, .limit = 1}).value().items.at(0).key.bytes(), keys.first());
+    }
+
+    void deadKeysCostNoReadWhileAPrimaryIsDown_data()
+    {
+        QTest::addColumn<bool>("expire");
+        QTest::addColumn<int>("valueBytes");
+        QTest::newRow("deleted") << false << 1;
+        QTest::newRow("expired") << true << 1;
+        QTest::newRow("expired, without copies") << true << 1000;
+    }
+    void deadKeysCostNoReadWhileAPrimaryIsDown()
+    {
+        QFETCH(const bool, expire);
+        QFETCH(const int, valueBytes);
+        IndexedCluster cluster(3);
+        cluster.crash(2);
+        const QByteArray value(valueBytes, 'v');
+        for (int i = 0; i < 200; ++i) {
+            const QByteArray key = "job" + QByteArray::number(i);
+            QVERIFY(cluster.overwrite(key, value, expire ? Ttl(3s) : noTtl));
+            if (!expire)
+                cluster.erase(key);
+        }
+        QVERIFY(cluster.overwrite("last", value, 1h));
+        cluster.runFor(10s);
+        qsizetype bytes = 0;
+        cluster.network().watch([&bytes](int, int, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
+            bytes += message.size();
+        });
+        QCOMPARE(cluster.page({.keys = {}, .limit = 1}).value().items.at(0).key.bytes(), "last");
+        QCOMPARE_LT(bytes, 600);
+        QCOMPARE(cluster.rows(0), 1);
+        QVERIFY(cluster.overwrite("job7", value, noTtl));
+        QCOMPARE(cluster.rows(1), 2);
+        QCOMPARE(cluster.keysOf(), (QByteArrayList{"job7", "last"}));
+    }
+
+    void aJumpOfTheClockTakesNoKeyOutOfTheIndex()
+    {
+        IndexedCluster cluster(3);
+        cluster.crash(2);
+        QVERIFY(cluster.overwrite("k", "v", 1h));
+        cluster.clock(0).jump(24h);
+        cluster.runFor(10s);
+        QCOMPARE(cluster.rows(0), 1);
+        QCOMPARE(cluster.keysOf(), {"k"});
     }
 
     void aPageIsBoundedInBytes()
