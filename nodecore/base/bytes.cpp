@@ -16,12 +16,6 @@ void ByteWriter::longVarint(quint64 value)
     *next = static_cast<char>(value);
 }
 
-void ByteWriter::bytes(QByteArrayView value)
-{
-    varint(static_cast<quint64>(value.size()));
-    raw(value);
-}
-
 void ByteWriter::patchU32(qsizetype offset, quint32 value)
 {
     qToBigEndian(value, m_buffer.data() + offset);
@@ -75,16 +69,6 @@ quint64 ByteReader::count(qsizetype minBytesEach, quint64 most)
         return 0;
     }
     return n;
-}
-
-QByteArrayView ByteReader::view(qsizetype maxBytes)
-{
-    const quint64 n = varint();
-    if (m_failed || n > static_cast<quint64>(maxBytes)) {
-        m_failed = true;
-        return {};
-    }
-    return take(static_cast<qsizetype>(n));
 }
 
 QByteArray ByteReader::bytes(qsizetype maxBytes)

@@ -30,7 +30,11 @@ public:
     // Unsigned LEB128: 1 byte for values below 128, at most 10 bytes.
     void varint(quint64 value) { value < 0x80 ? u8(static_cast<quint8>(value)) : longVarint(value); }
     // Writes the length as a varint, then the bytes.
-    void bytes(QByteArrayView value);
+    void bytes(QByteArrayView value)
+    {
+        varint(static_cast<quint64>(value.size()));
+        raw(value);
+    }
     // Writes only the bytes. They must not be a part of result().
     void raw(QByteArrayView value) { std::copy(value.begin(), value.end(), extend(value.size())); }
     // Writes UTF-8 like bytes().
@@ -76,7 +80,12 @@ public:
     // contain that many, so the caller may reserve memory for them.
     quint64 count(qsizetype minBytesEach, quint64 most);
     QByteArray bytes(qsizetype maxBytes);
-    QByteArrayView view(qsizetype maxBytes);
+    QByteArrayView view(qsizetype maxBytes)
+    {
+        const quint64 n = varint();
+        m_failed |= n > static_cast<quint64>(maxBytes);
+        return take(static_cast<qsizetype>(n));
+    }
     // Fails if the bytes are not valid UTF-8.
     QString text(qsizetype maxBytes);
 

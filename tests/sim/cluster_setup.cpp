@@ -46,6 +46,8 @@ VirtualClusterConfig clusterFor(const Scenario& scenario)
     config.node.writeQuorum = scenario.writeQuorum;
     config.node.reap = scenario.reap;
     config.node.maxValueBytes = scenario.values.most;
+    if (scenario.seed % 4 != 0) // the values are too small to earn deltas
+        config.node.leastDeltaSaving = -1000;
     config.node.hintLimits = scenario.hints;
     config.node.transferBytesPerSecond = scenario.transferBytesPerSecond;
     config.node.scrubWithin = scrubWithin;

@@ -2,6 +2,7 @@
 #include "tests/sim/trace.h"
 
 #include "nodecore/engine/membership/table/member.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "tests/sim/recording/run_recorder.h"
 
 #include <QStringList>
@@ -30,6 +31,8 @@ QString text(const VersionVector& context)
 
 QString textOfSet(const QByteArray& encoded)
 {
+    if (crdt::isDelta(encoded))
+        return QStringLiteral("a delta");
     // Decodes without verifying checksums, because the key is unknown here.
     const Result<SiblingSet> set = SiblingSet::decodeForRepair(Key::placeholder(), encoded);
     if (encoded.isEmpty() || !set)
@@ -70,7 +73,9 @@ struct Details {
     }
     QString operator()(const wire::ReadReply& m) const
     {
-        return QStringLiteral("#%1 %2%3").arg(m.to.id.toString()).arg(textOfSet(m.set), textOf(m.error));
+        return QStringLiteral("#%1 %2%3")
+            .arg(m.to.id.toString())
+            .arg(m.hasDigest ? QStringLiteral("the same") : textOfSet(m.set), textOf(m.error));
     }
     QString operator()(const wire::WriteRequest& m) const
     {

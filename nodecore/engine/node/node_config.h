@@ -46,6 +46,8 @@ struct NodeConfig {
     double capacity = 1.0;        // relative to other nodes; scales the number of chosen tokens
     qsizetype maxValueBytes = 1024 * 1024;
     qsizetype maxSetBytes = 60 * 1024 * 1024; // of all siblings of a key together; see Replica::maxSetBytes
+    // A delta or a digest travels instead of a set if that saves at least so many bytes.
+    qsizetype leastDeltaSaving = 2048;
     bool standby = false; // a new node knows the ring and forwards requests, but joins only on request
     QString replaces;     // a new node takes over the tokens of this member, which is gone
     // Members that are down for this long are removed automatically; see absence_watch.h. 0: never.

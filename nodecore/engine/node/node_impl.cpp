@@ -166,6 +166,7 @@ Node::Impl::Impl(NodeConfig config, NodePorts ports, Remembered remembered, Acto
         m_actors.replaceSpent();
     });
     m_replica.setMaxSetBytes(m_config.maxSetBytes);
+    m_replica.setLeastDeltaSaving(m_config.leastDeltaSaving);
     m_replica.onSkipped([this](const Key& key, const Error& why) {
         const Result<Replica::HeldHashes> held = m_replica.heldHashes(key);
         m_skipped.skip(key, held ? held->durable.value_or(0) : 0, why.message, m_ports.clock.now());

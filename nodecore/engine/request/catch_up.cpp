@@ -179,7 +179,8 @@ wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWri
         return {};
     wire::ForwarderView view{.distrustsCoordinator = missed.mayHaveMissedAt(coordinator, ports.clock.now()) ||
                                                      ports.hints.holds(write.key),
-                             .asksOnlyForRepeat = write.forwarder.asksOnlyForRepeat};
+                             .asksOnlyForRepeat = write.forwarder.asksOnlyForRepeat,
+                             .needsNoState = write.needsNoState};
     if (isUnconditionalOverwrite(write))
         view.clockDigest = ownClockDigest(ports, write.key, ports.peers.actorOf(coordinator));
     return view;

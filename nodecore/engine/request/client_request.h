@@ -91,8 +91,10 @@ struct PutRequest {
     // Set by the node that receives the request, after a primary with a full disk has refused the write: that
     // primary does not remember the idempotency id.
     bool isNewToFullPrimary = false;
-    bool isUpdate = false;              // the content is an encoded crdt::Update; see update_request.h
-    QByteArray originalState = {};      // for a value that becomes an update; see crdt::Update::original
+    bool isUpdate = false;         // the content is an encoded crdt::Update; see update_request.h
+    QByteArray originalState = {}; // for a value that becomes an update; see crdt::Update::original
+    // The response may lack the bytes of a counter, a set or a map; see crdt::withoutSoleState().
+    bool needsNoState = false;
     wire::ForwarderView forwarder = {}; // set by the node that forwards the write
     // Both are set by the coordinator; see catch_up.h.
     std::shared_ptr<const SiblingSet> priorRead = {};

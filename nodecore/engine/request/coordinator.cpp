@@ -263,6 +263,8 @@ void Coordinator::handle(NodeId from, const wire::ForwardCheck& check)
 
 void Coordinator::handle(NodeId from, const wire::WriteReply& reply)
 {
+    if (asksForWholeSet(reply.error))
+        m_batchedWrites.flush();
     feedReply(m_writes, from, reply);
 }
 

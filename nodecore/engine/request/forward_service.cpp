@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/trace_budget.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <memory>
@@ -31,10 +32,13 @@ void ForwardService::handle(NodeId from, wire::ForwardRequest&& request)
 
 PutCallback ForwardService::replyingTo(NodeId from, const wire::ForwardRequest& request) const
 {
-    return [this, from, to = wire::replyTo(request), trace = request.trace,
-            wantsSteps = request.wantsSteps](RequestResult<PutResponse>&& result) {
+    return [this, from, to = wire::replyTo(request), trace = request.trace, wantsSteps = request.wantsSteps,
+            key = request.key,
+            needsNoState = request.forwarder.needsNoState](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
             result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
+        if (result && needsNoState)
+            result->siblings = crdt::withoutSoleState(key, result->siblings);
         wire::ForwardReply reply = forwardReply(to, result);
         if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
             reply.shownAt.reset();

@@ -43,6 +43,8 @@ void PriorReadOperation::start()
 {
     addPrimaries(m_tally, m_replicas, m_slot, m_ports.peers);
     addNearestFallbacks();
+    if (isReplica(m_ports.peers.self()))
+        m_own = OwnCopy(m_ports.replica.ownWithHints(m_slot, key()), m_ports.replica.leastDeltaSaving());
     while (const std::optional<NodeId> next = m_tally.nextToAsk())
         ask(*next);
     conclude();
@@ -82,7 +84,8 @@ void PriorReadOperation::ask(NodeId node)
                                     .budget = m_time.budget(m_ports.clock),
                                     .key = key(),
                                     .standsIn = !isReplica(node),
-                                    .needsNoProof = understands && m_ports.peers.isUnfilled(node)};
+                                    .needsNoProof = understands && m_ports.peers.isUnfilled(node),
+                                    .digest = m_own.digestFor(m_ports.transport.termsWith(node))};
     sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message));
 }
 
@@ -121,10 +124,7 @@ bool PriorReadOperation::replied(NodeId from, const wire::ReadReply& reply)
         return m_tally.markMissing(from, MissingReason::NoAnswer);
     if (reply.clock)
         m_earliestClock = std::min(*reply.clock, m_earliestClock.value_or(*reply.clock));
-    if (reply.error)
-        addReply(from, tl::make_unexpected(*reply.error));
-    else
-        addReply(from, reply.set);
+    addReply(from, m_own.setIn(reply));
     conclude();
     return true;
 }
@@ -181,6 +181,7 @@ void PriorReadOperation::conclude()
     if (isWaiting && needsMoreAnswers(siblings))
         return;
     m_merged = {};
+    m_own = {};
     const auto done = std::exchange(m_request.done, nullptr);
     if (std::optional<RequestFailure> why = isComplete() ? std::nullopt : whyNotToWriteUninformed())
         return done(tl::make_unexpected(std::move(*why)));

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/own_copy.h"
 
 #include <functional>
 #include <optional>
@@ -69,6 +70,7 @@ private:
     std::vector<NodeId> m_replicas;
     std::vector<NodeId> m_fallbacks; // in the order of the walk
     QuorumTally m_tally;             // only complete primaries count
+    OwnCopy m_own;
     SiblingSet m_merged;
     std::optional<WallTime> m_earliestClock; // in the replies of other nodes
     bool m_hasHeardPrimary = false;          // one that is complete, or has a value

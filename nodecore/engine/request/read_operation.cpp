@@ -95,12 +95,18 @@ void ReadOperation::ask(NodeId node)
 {
     m_tally.markAsked(node);
     if (node == m_ports.peers.self()) {
-        addReply(node, m_ports.replica.readWithHints(m_request.key));
+        const Result<QByteArray> held = m_ports.replica.readWithHints(m_request.key);
+        m_own = OwnCopy(held, m_ports.replica.leastDeltaSaving());
+        addReply(node, held);
         return;
     }
     if (!wasCompared(node))
         note(TraceEvent::Asked, node);
-    const wire::ReadRequest message{m_id, m_time.budget(m_ports.clock), m_request.key, !isPrimary(node)};
+    const wire::ReadRequest message{.id = m_id,
+                                    .budget = m_time.budget(m_ports.clock),
+                                    .key = m_request.key,
+                                    .standsIn = !isPrimary(node),
+                                    .digest = m_own.digestFor(m_ports.transport.termsWith(node))};
     if (sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message)))
         m_ranking.asked(node, m_id, m_ports.clock.now());
     else
@@ -149,10 +155,7 @@ bool ReadOperation::replied(NodeId from, const wire::ReadReply& reply)
         return false;
     if (reply.clock)
         m_earliestClock = std::min(*reply.clock, m_earliestClock.value_or(*reply.clock));
-    if (reply.error)
-        addReply(from, tl::make_unexpected(*reply.error));
-    else
-        addReply(from, reply.set);
+    addReply(from, m_own.setIn(reply));
     askForShortfall();
     conclude();
     return true;

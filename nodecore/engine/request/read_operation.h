@@ -14,6 +14,7 @@
 #pragma once
 
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/request/own_copy.h"
 #include "nodecore/engine/request/replica_ranking.h"
 
 namespace ringmaster {
@@ -90,6 +91,7 @@ private:
     int m_n = 0;
     quint64 m_ringDigest = 0; // of the rings in which the read began
     QuorumTally m_tally;
+    OwnCopy m_own;
     std::vector<Reply> m_replies;
     std::vector<NodeId> m_damaged; // primaries whose copy fails its checksum
     std::vector<NodeId> m_primaries;

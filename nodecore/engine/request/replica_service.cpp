@@ -98,6 +98,7 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
     wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
     if (SiblingSet::hasExpiry(copy.set) && m_ports.transport.termsWith(from).version >= firstVersionWithTtl)
         copy.clock = m_ports.clock.wallNow();
+    copy.hasDigest = request.digest && *request.digest == checksumOf(copy.set);
     if (m_ports.transport.send(from, wire::encode(copy)) != SendResult::Overloaded)
         return;
     // Answer with an error, so that the coordinator can ask another replica before its deadline.
@@ -128,11 +129,15 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     answer(tl::make_unexpected(sound.error()));
 }
 
-void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer)
+void ReplicaService::mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer)
 {
     if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
-        answer(tl::make_unexpected(*refused));
-    else if (hasLaterWritesOf(from, request))
+        return answer(tl::make_unexpected(*refused));
+    const Result<QByteArray> set = m_ports.replica.wholeSetOf(request.key, request.set);
+    if (!set)
+        return answer(tl::make_unexpected(set.error()));
+    request.set = *set;
+    if (hasLaterWritesOf(from, request))
         refuseAsOvertaken(from, request, answer);
     else
         m_ports.replica.merge(request.key, request.set, std::move(answer));

@@ -51,7 +51,7 @@ private:
     void admitRead(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void waitForRoom(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void answer(NodeId from, const wire::ReadRequest& request);
-    void mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer);
+    void mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer);
     bool hasLaterWritesOf(NodeId from, const wire::WriteRequest& request) const;
     void refuseAsOvertaken(NodeId from, const wire::WriteRequest& request,
                            const std::function<void(const Result<void>&)>& answer);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/write_operation.h"
 
+#include "nodecore/engine/wire/hello.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -11,6 +13,13 @@ PutResponse takeResponse(Replica::Minted& minted, QuorumReport report)
     // At the time of the write, so that the answer shows the write itself, however short its TTL.
     response.siblings.hideExpired(minted.written);
     return response;
+}
+
+const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const Replica::Minted& minted)
+{
+    const bool takesDelta = !minted.delta.isEmpty() && (ports.transport.termsWith(primary).capabilities &
+                                                        ProtocolOffer::understandsDeltas) != 0;
+    return takesDelta ? minted.delta : minted.encoded;
 }
 
 void keepOwnHint(const OperationPorts& ports, NodeId primary, const PutRequest& request,
@@ -207,22 +216,46 @@ void WriteOperation::minted(const Result<Replica::Minted>& minted)
 
 void WriteOperation::sendToReplicas()
 {
-    wire::WriteRequest message{
-        m_id, m_time.budget(m_ports.clock), m_request.key, m_minted->encoded, std::nullopt, m_request.trace};
-    const QByteArray toPrimary = wire::encode(message);
+    wire::WriteRequest message{m_id,           m_time.budget(m_ports.clock), m_request.key, {}, std::nullopt,
+                               m_request.trace};
+    QByteArray encoded; // of the message; most primaries get the same
     while (const std::optional<NodeId> next = m_tally.nextToAsk()) {
         m_tally.markAsked(*next);
         const auto standsIn = m_primaryOfFallback.find(*next);
         const bool isFallback = standsIn != m_primaryOfFallback.end();
-        if (isFallback)
-            message.hintFor = standsIn->second;
-        const QByteArray encoded = isFallback ? wire::encode(message) : toPrimary;
+        const std::optional<NodeId> hintFor = isFallback ? std::optional(standsIn->second) : std::nullopt;
+        const QByteArray& set = isFallback ? m_minted->encoded : setOrDeltaFor(m_ports, *next, *m_minted);
+        if (!message.set.isSharedWith(set) || message.hintFor != hintFor) {
+            message.set = set;
+            message.hintFor = hintFor;
+            encoded = wire::encode(message);
+        }
         note(TraceEvent::Asked, *next);
         if (sendOrMarkMissing(m_tally, m_ports.transport, *next, encoded))
             continue;
         note(TraceEvent::Missing, *next, QStringLiteral("could not be asked"));
         assignFallback(isFallback ? standsIn->second : *next);
     }
+}
+
+// Later writes of the key may have been sent meanwhile, and a replica refuses a set that they have overtaken.
+// The present set includes them, and also lets the next delta fit.
+void WriteOperation::sendWholeSet(NodeId primary)
+{
+    m_refusedDelta.push_back(primary);
+    const QByteArray present = m_ports.replica.read(m_request.key).value_or(QByteArray());
+    const bool hasThisWrite =
+        SiblingSet::decode(m_request.key, present).value_or(SiblingSet()).context().covers(m_minted->dot);
+    const wire::WriteRequest message{.id = m_id,
+                                     .budget = m_time.budget(m_ports.clock),
+                                     .key = m_request.key,
+                                     .set = hasThisWrite ? present : m_minted->encoded,
+                                     .hintFor = std::nullopt,
+                                     .trace = m_request.trace};
+    if (sendOrMarkMissing(m_tally, m_ports.transport, primary, wire::encode(message)))
+        return;
+    note(TraceEvent::Missing, primary, QStringLiteral("could not be asked"));
+    replaceFailed(primary);
 }
 
 void WriteOperation::keepOwnHints()
@@ -235,7 +268,9 @@ bool WriteOperation::replied(NodeId from, const wire::WriteReply& reply)
 {
     if (!m_tally.isWaiting(from) || !isAbout(reply.to, wire::subjectOf(m_request.key)))
         return false;
-    if (reply.error) {
+    if (asksForWholeSet(reply.error) && m_minted && std::ranges::count(m_refusedDelta, from) == 0) {
+        sendWholeSet(from);
+    } else if (reply.error) {
         m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
         note(TraceEvent::Missing, from, describeMissing(MissingReason::Refused, reply.error->message));
         // In the node's own ring it is not a replica of the key, so no fallback can replace it.

@@ -22,6 +22,13 @@ namespace ringmaster {
 // Returns the answer to a write that has met its quorum. Takes the set out of `minted`.
 PutResponse takeResponse(Replica::Minted& minted, QuorumReport report);
 
+// Returns the delta of a write if it has one that the primary understands, and otherwise its set.
+const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const Replica::Minted& minted);
+inline bool asksForWholeSet(const std::optional<Error>& reply)
+{
+    return reply && reply->code == ErrorCode::PreconditionFailed;
+}
+
 // Keeps the minted set on this node for a primary that misses the write. A hint that cannot be stored fails
 // no request: anti-entropy brings the write to the replica later.
 void keepOwnHint(const OperationPorts& ports, NodeId primary, const PutRequest& request,
@@ -75,6 +82,7 @@ private:
     // Recounts the quorum if the ring has changed since the last call.
     void adoptRingChange();
     void sendToReplicas();
+    void sendWholeSet(NodeId primary);
     void keepOwnHints();
     void conclude();
     void fail(RequestFailure failure);
@@ -92,6 +100,7 @@ private:
     size_t m_nextFallback = 0;      // index into m_walk
     std::map<NodeId, NodeId> m_primaryOfFallback; // fallback → primary
     std::vector<NodeId> m_ownHints;               // primaries for which this node will keep a hint itself
+    std::vector<NodeId> m_refusedDelta;
     QuorumTally m_tally;
     std::optional<Replica::Minted> m_minted;
     bool m_isStopped = false;

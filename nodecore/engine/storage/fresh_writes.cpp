@@ -44,10 +44,14 @@ bool Replica::FreshWrites::noteIfNew(const Key& key)
     return true;
 }
 
-bool Replica::FreshWrites::add(Slot at, const Key& key, const QByteArray& encoded)
+bool Replica::FreshWrites::add(Slot at, const Key& key, const QByteArray& setOrDelta)
 {
     if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) || !noteIfNew(key))
         return false;
+    const Result<QByteArray> whole = m_replica.wholeSetOf(key, setOrDelta);
+    if (!whole)
+        return false;
+    const QByteArray& encoded = *whole;
     if (replacesOwnCopy(at, key, encoded)) {
         m_batch.putObject(at, key, encoded, true);
         m_replica.watch(key, 0, 1);

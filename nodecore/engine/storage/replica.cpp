@@ -4,6 +4,7 @@
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/history_index.h"
 #include "nodecore/engine/storage/version_history.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/seen.h"
@@ -281,11 +282,14 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
     const std::vector<Sibling> versionsBefore = m_history ? held->set.allSiblings() : std::vector<Sibling>();
     const size_t siblingsBefore = held->set.siblingCount();
     QByteArray before = hasCaughtUp || m_hints.holds(key) ? held->set.encoded() : std::move(held->stored);
+    const std::optional<Sibling> updated = edit.isUpdate ? crdt::soleStateOf(held->set) : std::nullopt;
     Result<Minted> minted = mintOnto(key, *held, edit);
     if (!minted)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(tl::make_unexpected(fits.error()));
+    if (updated && edit.content && updated->value.size() - edit.content->size() >= m_leastDeltaSaving)
+        minted->delta = crdt::deltaOf(updated->checksum, *edit.content, held->set, minted->encoded);
     watch(key, siblingsBefore, held->set.siblingCount());
     WriteBatch batch;
     m_healed.clear();
@@ -362,6 +366,7 @@ void Replica::confirm(std::optional<NodeId> owner, const Key& key, Minted earlie
     if (earlier.set.isEmpty())
         earlier.set = held->set;
     earlier.encoded = held->set.encoded();
+    earlier.delta.clear();
     const QByteArray encoded = earlier.encoded;
     Store::WriteDone stored = afterCommit(std::move(earlier), std::move(done));
     if (owner)
@@ -452,6 +457,16 @@ void Replica::watch(const Key& key, size_t before, size_t after)
     ++m_siblings.keysAbove;
     if (m_onManySiblings)
         m_onManySiblings(key, after);
+}
+
+Result<QByteArray> Replica::wholeSetOf(const Key& key, const QByteArray& setOrDelta)
+{
+    if (!crdt::isDelta(setOrDelta))
+        return setOrDelta;
+    const Result<Held> held = latest(slot(key), key);
+    if (std::optional<QByteArray> set = held ? crdt::applyDelta(key, setOrDelta, held->set) : std::nullopt)
+        return *std::move(set);
+    return failure(ErrorCode::PreconditionFailed, QStringLiteral("it needs the whole set"));
 }
 
 void Replica::merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)

@@ -56,6 +56,9 @@ public:
     Replica(Store& store, HintStore& hints, const Clock& clock, Partitioner partitioner);
     // Replaces maxSetBytes.
     void setMaxSetBytes(qsizetype bytes) { m_maxSetBytes = bytes; }
+    // A write gets a delta if that is at least so much smaller than its set.
+    void setLeastDeltaSaving(qsizetype bytes) { m_leastDeltaSaving = bytes; }
+    qsizetype leastDeltaSaving() const { return m_leastDeltaSaving; }
     // From now on versions that a write or a merge supersedes here are kept in history, in the same commit,
     // and new versions say what their writer had seen. history must outlive the replica.
     void keepHistoryIn(VersionHistory& history) { m_history = &history; }
@@ -182,6 +185,7 @@ public:
         SiblingSet set; // the key's set after the write
         QByteArray encoded;
         WallTime written = {}; // the time of the new version
+        QByteArray delta = {}; // may be sent instead of `encoded`; see crdt/delta.h
     };
     // Applies the edit with a new dot of this node, and calls done when it is durable. Returns
     // PreconditionFailed, and writes nothing, if the latest set, durable or not, does not meet the
@@ -231,6 +235,9 @@ public:
     // The same for keys that other nodes hold, even if they have values.
     size_t drop(const std::vector<Reaped>& keys) { return forget(keys, true); }
 
+    // Returns a set from another node as it is, and a delta as the set that it stands for. Returns
+    // PreconditionFailed if the delta does not fit this node's latest copy.
+    [[nodiscard]] Result<QByteArray> wholeSetOf(const Key& key, const QByteArray& setOrDelta);
     // Merges a set from another node. Calls done when the key's durable set includes it. Returns TooLarge if
     // the merged set would exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
@@ -245,7 +252,7 @@ public:
         FreshWrites(Replica& replica, ActorId minter, size_t expected);
         // Returns false, and changes nothing, if the batch is full or has the key, or in any special case.
         // Use another batch then, or holdsLostDotsOf() and merge().
-        [[nodiscard]] bool add(Slot at, const Key& key, const QByteArray& encoded);
+        [[nodiscard]] bool add(Slot at, const Key& key, const QByteArray& setOrDelta);
         // Calls done when the durable sets include all that were added.
         void commit(Store::WriteDone done);
 
@@ -337,6 +344,7 @@ private:
     ExpiryIndex m_expiries{m_store, m_clock};
     std::vector<Key> m_healed; // keys that the current batch repairs
     qsizetype m_maxSetBytes = maxSetBytes;
+    qsizetype m_leastDeltaSaving = 0;
     std::function<void(const Key&, const Error&)> m_onSkipped;
     std::function<void(const Key&, size_t)> m_onManySiblings;
 };

@@ -61,6 +61,8 @@ struct ReadRequest {
     bool standsIn = false; // the receiver is asked in place of an unreachable replica
     // A replica that is being refilled answers even if it has no value. Needs ProtocolOffer::catchesUp.
     bool needsNoProof = false;
+    // checksumOf() the sender's own copy; see request/own_copy.h. Needs ProtocolOffer::understandsDeltas.
+    std::optional<quint64> digest = {};
     friend bool operator==(const ReadRequest&, const ReadRequest&) = default;
 };
 struct ReadReply {
@@ -69,6 +71,7 @@ struct ReadReply {
     QByteArray set; // an encoded SiblingSet; empty: nothing held
     // The sender's wall clock, if SiblingSet::hasExpiry().
     std::optional<WallTime> clock = {};
+    bool hasDigest = false; // the sender's set has the request's digest, and is left out
     friend bool operator==(const ReadReply&, const ReadReply&) = default;
 };
 
@@ -77,7 +80,7 @@ struct WriteRequest {
     RequestId id;
     Budget budget;
     Key key;
-    QByteArray set;
+    QByteArray set;                // or, for a primary with ProtocolOffer::understandsDeltas, a delta
     std::optional<NodeId> hintFor; // the receiver keeps a hint for this primary
     // Of the client's request; the node that keeps the hint reports its delivery.
     TraceId trace = {};
@@ -85,7 +88,9 @@ struct WriteRequest {
 };
 struct WriteReply {
     ReplyTo to;
-    std::optional<Error> error; // Unavailable: in the receiver's ring it is no replica of the key
+    // Unavailable: in the receiver's ring it is no replica of the key. PreconditionFailed: the delta does not
+    // fit its copy, and it needs the whole set.
+    std::optional<Error> error;
     friend bool operator==(const WriteReply&, const WriteReply&) = default;
 };
 
@@ -96,6 +101,7 @@ struct ForwarderView {
     // then goes to a primary with room.
     bool asksOnlyForRepeat = false;
     std::optional<quint64> clockDigest = {}; // of its own copy, if it is a complete primary
+    bool needsNoState = false;               // see PutRequest
     friend bool operator==(const ForwarderView&, const ForwarderView&) = default;
 };
 

@@ -58,25 +58,43 @@ void write(ByteWriter& to, const ReadRequest& m)
     write(to, m.budget);
     writeKey(to, m.key);
     to.u8(m.standsIn ? 1 : 0);
-    writeTrailingFlag(to, m.needsNoProof);
+    if (!m.digest)
+        return writeTrailingFlag(to, m.needsNoProof);
+    to.u8(m.needsNoProof ? 3 : 2);
+    to.u64(*m.digest);
 }
 
 ReadRequest read(ByteReader& from, std::in_place_type_t<ReadRequest>)
 {
-    return {readRequestId(from), readBudget(from), readKey(from), readFlag(from), readTrailingFlag(from)};
+    ReadRequest m{readRequestId(from), readBudget(from), readKey(from), readFlag(from)};
+    if (from.remaining() == 0)
+        return m;
+    const quint8 flags = from.u8();
+    if (flags == 0 || flags > 3)
+        from.fail();
+    m.needsNoProof = (flags & 1U) != 0;
+    if ((flags & 2U) != 0)
+        m.digest = from.u64();
+    return m;
 }
+
+constexpr QByteArrayView setWithDigest("\xff\xff\x45", 3); // no sibling set begins so
 
 void write(ByteWriter& to, const ReadReply& m)
 {
     writeReplyTo(to, m.to);
     writeError(to, m.error);
-    to.bytes(m.set);
+    to.bytes(m.hasDigest ? setWithDigest : QByteArrayView(m.set));
     writeTrailingTime(to, m.clock);
 }
 
 ReadReply read(ByteReader& from, std::in_place_type_t<ReadReply>)
 {
-    return {readReplyTo(from), readError(from), from.bytes(maxSetBytes), readTrailingTime(from)};
+    ReadReply m{readReplyTo(from), readError(from), from.bytes(maxSetBytes), readTrailingTime(from)};
+    m.hasDigest = QByteArrayView(m.set) == setWithDigest;
+    if (m.hasDigest)
+        m.set.clear();
+    return m;
 }
 
 void write(ByteWriter& to, const WriteRequest& m)
@@ -201,6 +219,7 @@ void writeForwarderView(ByteWriter& to, const ForwarderView& view)
     to.u8(view.clockDigest ? 1 : 0);
     if (view.clockDigest)
         to.u64(*view.clockDigest);
+    to.u8(view.needsNoState ? 1 : 0);
 }
 
 ForwarderView readForwarderView(ByteReader& from)
@@ -208,6 +227,7 @@ ForwarderView readForwarderView(ByteReader& from)
     ForwarderView view{.distrustsCoordinator = readFlag(from), .asksOnlyForRepeat = readFlag(from)};
     if (readFlag(from))
         view.clockDigest = from.u64();
+    view.needsNoState = readFlag(from);
     if (view == ForwarderView())
         from.fail();
     return view;

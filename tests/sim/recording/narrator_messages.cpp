@@ -26,7 +26,7 @@ public:
     }
     Event operator()(const wire::ReadReply& m) const
     {
-        return reply(m, u"reply"_s, u"holds "_s + textOf(m.set));
+        return reply(m, u"reply"_s, u"holds "_s + (m.hasDigest ? u"the same"_s : textOf(m.set)));
     }
 
     Event operator()(const wire::WriteRequest& m) const

@@ -130,15 +130,18 @@ std::vector<NodeId> BatchedWrites::sendShares(wire::RequestId id, Batch& batch, 
         quint64 subject = 0;
         size_t writeCount = 0;
     } encoded;
+    const bool hasDeltas =
+        std::ranges::any_of(batch.writes, [](const Write& write) { return !write.minted->delta.isEmpty(); });
     std::vector<NodeId> unasked;
     for (Share& share : shares) {
-        // Peers that get the whole batch get the same message.
-        if (share.writeCount < batch.writes.size() || encoded.writeCount < batch.writes.size()) {
+        // Peers that get the whole batch get the same message, unless only some may understand it.
+        if (share.writeCount < batch.writes.size() || encoded.writeCount < batch.writes.size() || hasDeltas) {
             wire::WriteBatchRequest request{id, budget, {}};
             request.items.reserve(share.writeCount);
             for (const Write& write : batch.writes) {
                 if (write.goesTo(share.peer))
-                    request.items.push_back({write.request.key, write.minted->encoded});
+                    request.items.push_back(
+                        {write.request.key, setOrDeltaFor(m_ports.node, share.peer, *write.minted)});
             }
             const quint64 subject = wire::subjectOf(request);
             encoded = {wire::encode(wire::Message(std::move(request))), subject, share.writeCount};
@@ -171,6 +174,8 @@ BatchedWrites::Share* BatchedWrites::Batch::awaitedFrom(NodeId peer)
 
 void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
 {
+    if (std::ranges::any_of(reply.errors, asksForWholeSet))
+        flush();
     const auto found = m_sent.find(reply.to.id);
     if (found == m_sent.end())
         return m_ports.ids.droppedAsUnknown(reply.to.id);

@@ -4,6 +4,7 @@
 #include "nodecore/base/decimal.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/engine/version/crdt/limits.h"
+#include "nodecore/engine/version/crdt/state.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -34,7 +35,7 @@ std::vector<UpdatePart> partsOfUpdate(Type type)
 }
 
 // Qt drops a byte order mark at the start of a string.
-bool isJsonText(const QByteArray& bytes)
+bool isJsonText(QByteArrayView bytes)
 {
     return bytes.isValidUtf8() && !bytes.startsWith("\xEF\xBB\xBF");
 }
@@ -44,6 +45,42 @@ QJsonValue jsonOfBytes(const QByteArray& bytes)
     if (isJsonText(bytes))
         return QString::fromUtf8(bytes);
     return QJsonObject{{u"base64"_s, QString::fromLatin1(bytes.toBase64())}};
+}
+
+// For each byte: how many bytes its escape adds. Bytes beyond ASCII count in the upper half.
+constexpr std::array<quint64, 256> jsonSurcharges = [] {
+    std::array<quint64, 256> added{};
+    std::fill_n(added.begin(), ' ', 5);
+    for (const char letter : {'\b', '\f', '\n', '\r', '\t', '"', '\\'})
+        added.at(letter) = 1;
+    std::fill(added.begin() + 0x80, added.end(), quint64{1} << 32U);
+    return added;
+}();
+
+struct JsonSize {
+    qsizetype bytes = 0;
+    bool isText = true;
+};
+
+JsonSize jsonSizeOf(QByteArrayView bytes)
+{
+    quint64 added = 0;
+    for (const char byte : bytes)
+        added += jsonSurcharges[static_cast<quint8>(byte)];
+    if (added >> 32U == 0 || isJsonText(bytes))
+        return {bytes.size() + 2 + static_cast<quint32>(added), true};
+    return {QByteArrayView(R"({"base64":""})").size() + (bytes.size() + 2) / 3 * 4, false};
+}
+
+// Returns nothing if the entries are no item.
+std::optional<qsizetype> jsonBytesOfContent(std::span<const Entry> entries)
+{
+    if (entries.size() == 1 && entries.front().kind == Entry::Kind::Bytes)
+        return jsonSizeOf(entries.front().payload).bytes;
+    const std::optional<Item> item = itemOf(entries);
+    if (!item)
+        return std::nullopt;
+    return item->number ? QByteArray::number(*item->number).size() : jsonSizeOf(item->bytes).bytes;
 }
 
 QJsonValue jsonOfItems(const Value& value)
@@ -115,6 +152,26 @@ QByteArray toJson(const Value& value)
     const QJsonValue json = jsonOfItems(value);
     return (json.isArray() ? QJsonDocument(json.toArray()) : QJsonDocument(json.toObject()))
         .toJson(QJsonDocument::Compact);
+}
+
+qsizetype jsonBytesOf(const State& state, Type type)
+{
+    if (type == Type::Counter)
+        return toJson(state.value(type)).size();
+    qsizetype bytes = 0;
+    qsizetype items = 0;
+    bool areNamesText = true;
+    state.forEachName(type, [&](std::span<const Entry> entries) {
+        const std::optional<qsizetype> content = jsonBytesOfContent(entries);
+        if (!content)
+            return;
+        const JsonSize name = jsonSizeOf(entries.front().name);
+        areNamesText &= name.isText;
+        bytes += name.bytes + (type == Type::Map ? 1 + *content : 0);
+        ++items;
+    });
+    const qsizetype bracketsOfPairs = type == Type::Map && !areNamesText ? 2 * items : 0;
+    return 2 + bytes + std::max<qsizetype>(items - 1, 0) + bracketsOfPairs;
 }
 
 QByteArray toJson(const Update& update)

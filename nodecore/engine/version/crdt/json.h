@@ -16,7 +16,11 @@
 
 namespace ringmaster::crdt {
 
+class State;
+
 QByteArray toJson(const Value& value);
+// Returns the size of toJson(state.value(type)), without building either.
+qsizetype jsonBytesOf(const State& state, Type type);
 // REQUIRES: the update is of a set or a map, and has each verb at most once for a name.
 QByteArray toJson(const Update& update);
 

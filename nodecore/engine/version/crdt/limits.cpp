@@ -7,7 +7,6 @@
 #include <QList>
 
 #include <algorithm>
-#include <utility>
 
 namespace ringmaster::crdt {
 
@@ -54,7 +53,7 @@ Result<void> checkGrowth(const State& before, const State& after, qsizetype stor
     const auto isRemoval = [](const Change& change) { return change.verb == Change::Verb::Remove; };
     if (std::ranges::all_of(update.changes, isRemoval))
         return {};
-    if (std::cmp_greater(storedBytes, maxItems) && hasTooManyItems(before, after, update))
+    if (after.entries().size() > maxItems && hasTooManyItems(before, after, update))
         return tl::make_unexpected(tooManyItems());
     if (storedBytes > maxStateBytes)
         return failure(
@@ -65,8 +64,8 @@ Result<void> checkGrowth(const State& before, const State& after, qsizetype stor
                 .arg(maxStateBytes));
     if (mostJsonPerStoredByte * storedBytes <= update.maxValueBytes)
         return {};
-    const qsizetype bytes = toJson(after.value(update.type)).size();
-    if (bytes <= update.maxValueBytes || bytes <= toJson(before.value(update.type)).size())
+    const qsizetype bytes = jsonBytesOf(after, update.type);
+    if (bytes <= update.maxValueBytes || bytes <= jsonBytesOf(before, update.type))
         return {};
     return failure(ErrorCode::TooLarge,
                    u"The %1 would have %2 bytes; this cluster takes up to %3. Nothing was written."_s

@@ -20,17 +20,12 @@ std::span<const Entry> entriesWith(std::span<const Entry> entries, const Wanted&
             std::ranges::upper_bound(entries, wanted, {}, of)};
 }
 
-// Calls visit with the entries of each name.
-template <class Visit>
-void forEachName(const std::vector<Entry>& entries, Type type, Visit visit)
+void replaceEntries(std::vector<Entry>& entries, ptrdiff_t first, ptrdiff_t end,
+                    std::span<const Entry> others)
 {
-    const std::span<const Entry> all = entriesWith(entries, type, &Entry::type);
-    for (auto first = all.begin(); first != all.end();) {
-        const auto next = std::find_if(
-            first + 1, all.end(), [name = first->name](const Entry& entry) { return entry.name != name; });
-        visit(std::span<const Entry>(first, next));
-        first = next;
-    }
+    const ptrdiff_t common = std::min(end - first, std::ssize(others));
+    const auto rest = std::copy_n(others.begin(), common, entries.begin() + first);
+    entries.insert(entries.erase(rest, entries.begin() + end), others.begin() + common, others.end());
 }
 
 // Only its own actor can end a subtotal: any other has to expect further increments.
@@ -41,6 +36,11 @@ void dropEndedSubtotals(std::vector<Entry>& entries, ActorId actor)
 }
 
 } // namespace
+
+std::span<const Entry> State::entriesOf(Type type) const
+{
+    return entriesWith(m_entries, type, &Entry::type);
+}
 
 std::string_view State::keep(QByteArray bytes)
 {
@@ -218,32 +218,35 @@ Result<void> State::change(Entries& item, const Change& change, Entry fresh)
     return {};
 }
 
-// One pass over the entries, however many changes there are.
+// One pass over the entries, however many changes there are. Most updates change one name, and move only the
+// entries behind it.
 Result<void> State::apply(const Update& update, Dot dot)
 {
     const auto nameIn = [](const Change& each) { return viewOf(each.item.name); };
     std::vector<Change> changes = update.changes;
     std::ranges::stable_sort(changes, {}, nameIn);
-    Entries next;
-    next.reserve(m_entries.size() + changes.size());
+    Entries next; // replaces the entries from `first` up to `rest`
     Entries item;
     std::span<const Entry> rest = m_entries;
+    ptrdiff_t first = 0;
     for (auto each = changes.cbegin(); each != changes.cend();) {
         const Entry fresh{.type = update.type, .name = nameIn(*each), .dot = dot, .payload = {}};
         const std::span<const Entry> old = entriesWith(rest, fresh.place(), &Entry::place);
+        if (each == changes.cbegin())
+            first = old.begin() - rest.begin();
+        else
+            next.insert(next.end(), rest.begin(), old.begin());
         item.assign(old.begin(), old.end());
         for (; each != changes.cend() && nameIn(*each) == fresh.name; ++each) {
             if (Result<void> changed = change(item, *each, fresh); !changed)
                 return changed;
         }
         std::ranges::sort(item, {}, &Entry::identity);
-        next.insert(next.end(), rest.begin(), old.begin());
         next.insert(next.end(), item.begin(), item.end());
         rest = {old.end(), rest.end()};
     }
-    next.insert(next.end(), rest.begin(), rest.end());
-    dropEndedSubtotals(next, dot.actor);
-    m_entries = std::move(next);
+    replaceEntries(m_entries, first, std::ssize(m_entries) - std::ssize(rest), next);
+    dropEndedSubtotals(m_entries, dot.actor);
     m_seen.raise(dot.actor, dot.counter);
     return {};
 }
@@ -252,7 +255,7 @@ std::vector<Type> State::types() const
 {
     std::vector<Type> live;
     for (const Type type : {Type::Counter, Type::Set, Type::Map}) {
-        if (std::ranges::any_of(entriesWith(m_entries, type, &Entry::type), &Entry::isLive))
+        if (std::ranges::any_of(entriesOf(type), &Entry::isLive))
             live.push_back(type);
     }
     return live;
@@ -262,7 +265,7 @@ Value State::value(Type type) const
 {
     Value value{type};
     value.items.reserve(m_entries.size());
-    forEachName(m_entries, type, [&value](std::span<const Entry> entries) {
+    forEachName(type, [&value](std::span<const Entry> entries) {
         if (std::optional<Item> item = itemOf(entries))
             value.items.push_back(*std::move(item));
     });
@@ -277,7 +280,7 @@ std::optional<Item> State::item(Type type, QByteArrayView name) const
 size_t State::itemCount(Type type) const
 {
     size_t count = 0;
-    forEachName(m_entries, type, [&count](std::span<const Entry> entries) {
+    forEachName(type, [&count](std::span<const Entry> entries) {
         count += std::ranges::any_of(entries, &Entry::isLive) ? 1 : 0;
     });
     return count;

@@ -9,6 +9,7 @@
 
 #include "nodecore/engine/version/crdt/entry.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace ringmaster::crdt {
@@ -58,6 +59,19 @@ public:
     Value value(Type type) const;
     std::optional<Item> item(Type type, QByteArrayView name) const;
     size_t itemCount(Type type) const;
+    // Calls visit with the entries of each name, ascending.
+    template <class Visit>
+    void forEachName(Type type, Visit visit) const
+    {
+        const std::span<const Entry> all = entriesOf(type);
+        for (auto first = all.begin(); first != all.end();) {
+            const auto next = std::find_if(first + 1, all.end(), [name = first->name](const Entry& entry) {
+                return entry.name != name;
+            });
+            visit(std::span<const Entry>(first, next));
+            first = next;
+        }
+    }
     const VersionVector& seen() const { return m_seen; }
     const Folding& folding() const { return m_folding; }
     // Ascending by identity.
@@ -66,6 +80,7 @@ public:
 private:
     using Entries = std::vector<Entry>;
 
+    std::span<const Entry> entriesOf(Type type) const;
     std::string_view keep(QByteArray bytes);
     bool isSealed(const Entry& entry) const;
     Entry joined(Entry mine, const Entry& theirs);

@@ -47,6 +47,12 @@ Folding readFolding(ByteReader& from)
     return folding;
 }
 
+// Neighbours mostly differ in their names, which are then compared only once.
+bool isBefore(const Entry& one, const Entry& next)
+{
+    return (one.type == next.type && one.name < next.name) || one.identity() < next.identity();
+}
+
 bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
 {
     const quint64 head = from.varint();
@@ -82,10 +88,11 @@ std::optional<State> State::decode(const QByteArray& bytes)
         return std::nullopt;
     const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
     Entries& entries = state.m_entries;
-    entries.reserve(std::min<size_t>(count, maxItems));
+    constexpr size_t roomForUpdate = 4;
+    entries.reserve(std::min<size_t>(count, maxItems) + roomForUpdate);
     for (size_t at = 0; at < count; ++at) {
         if (!readEntry(from, state.m_seen, entries.emplace_back()) ||
-            (at > 0 && entries[at - 1].identity() >= entries[at].identity()))
+            (at > 0 && !isBefore(entries[at - 1], entries[at])))
             return std::nullopt;
     }
     return from.finished() ? std::optional(std::move(state)) : std::nullopt;

@@ -72,8 +72,9 @@ void updateValue(const KeyPorts& ports, ApiRequest& request, const HttpReply& re
         return reply.fail(write.error());
     const AnswerParts with{.siblings = request.parameters.has(parameter::returned),
                            .trace = write->options.wantsTrace};
-    auto answer = [reply, ports, with, key = request.key,
-                   counted = nameOfSoleIncrement(*update)](const RequestResult<PutResponse>& result) {
+    const std::optional<QByteArray> counted = nameOfSoleIncrement(*update);
+    write->needsNoState = !with.siblings && !counted;
+    auto answer = [reply, ports, with, key = request.key, counted](const RequestResult<PutResponse>& result) {
         JsonWriter json(1024);
         const int status = result ? beginWritten(json, *result, key, {}, with, ports)
                                   : beginFailure(json, result.error(), &key, with, ports);

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// The coordinator's own copy of a key during a read. A large copy does not travel again: the request has its
+// digest, and a replica with the same bytes only says so.
+#pragma once
+
+#include "nodecore/base/env/link_terms.h"
+#include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/wire/hello.h"
+#include "nodecore/engine/wire/message.h"
+
+#include <optional>
+
+namespace ringmaster {
+
+class OwnCopy {
+public:
+    OwnCopy() = default;
+    // leastBytes: a smaller set gets no digest.
+    OwnCopy(const Result<QByteArray>& set, qsizetype leastBytes)
+    {
+        if (set && !set->isEmpty() && set->size() >= leastBytes) {
+            m_set = *set;
+            m_digest = checksumOf(m_set);
+        }
+    }
+
+    std::optional<quint64> digestFor(LinkTerms peer) const
+    {
+        return (peer.capabilities & ProtocolOffer::understandsDeltas) != 0 ? m_digest : std::nullopt;
+    }
+    // Returns the set that the replica holds, or its error.
+    Result<QByteArray> setIn(const wire::ReadReply& reply) const
+    {
+        if (reply.error)
+            return tl::make_unexpected(*reply.error);
+        if (reply.hasDigest && !m_digest)
+            return failure(ErrorCode::Malformed,
+                           QStringLiteral("it has confirmed a digest that nobody sent"));
+        return reply.hasDigest ? m_set : reply.set;
+    }
+
+private:
+    QByteArray m_set;
+    std::optional<quint64> m_digest;
+};
+
+} // namespace ringmaster

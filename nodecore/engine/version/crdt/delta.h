@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Sends the update of a large counter, set or map in the place of its result. Pure.
+//
+//   delta = FF FF 44, checksum of the updated version:u64, update:bytes, the new set without its state's
+//   bytes
+//
+// A replica that holds the updated version applies the update itself. The new set's own checksums then show
+// whether the result has exactly the coordinator's bytes. So a lost or reordered delta, or a write that did
+// more than its update says, only costs a message with the whole set.
+//
+// Source: Almeida, Shoker, Baquero, "Delta state replicated data types" (2018).
+#pragma once
+
+#include "nodecore/engine/version/sibling_set.h"
+
+#include <optional>
+
+namespace ringmaster::crdt {
+
+// Returns the set's only version, if that is a state.
+std::optional<Sibling> soleStateOf(const SiblingSet& set);
+
+// updated: the checksum of the version to which the encoded update was applied. Returns no bytes unless the
+// result is a sole state. encoded: the bytes of `result`.
+QByteArray deltaOf(quint64 updated, const QByteArray& update, const SiblingSet& result,
+                   QByteArrayView encoded);
+bool isDelta(QByteArrayView bytes);
+// Returns the encoded set, verified; nothing if the delta is damaged or does not fit the held set.
+std::optional<QByteArray> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held);
+
+// For the answer to a client that is shown no value: returns the set without the bytes of its sole state.
+// The result has the dot of another version, so it must never be stored or merged.
+SiblingSet withoutSoleState(const Key& key, const SiblingSet& set);
+
+} // namespace ringmaster::crdt

@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// An update or a read of a large set moves few bytes between nodes. In virtual time.
+#include "nodecore/engine/request/update_request.h"
+#include "nodecore/engine/version/crdt/delta.h"
+#include "nodecore/engine/version/crdt/reading.h"
+#include "tests/support/virtual_cluster.h"
+
+#include <QTest>
+
+#include <algorithm>
+#include <optional>
+#include <vector>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+class SetCluster : public VirtualCluster {
+public:
+    explicit SetCluster(int members)
+        : VirtualCluster({.nodes = 3})
+    {
+        QVERIFY(startAll());
+        runFor(3s);
+        QByteArrayList names;
+        for (int i = 0; i < members; ++i)
+            names << "member" + QByteArray::number(i);
+        beginAdd(0, names);
+        runFor(100ms);
+        network().watch([this](int, int, VirtualNetwork::Fate, QByteArrayView message, MonoTime) {
+            bytes += message.size();
+        });
+    }
+
+    void beginAdd(int through, const QByteArrayList& names, RequestOptions options = {.quorum = 3})
+    {
+        crdt::Update update{.type = crdt::Type::Set};
+        for (const QByteArray& name : names)
+            update.changes.push_back({crdt::Change::Verb::Put, {name}});
+        PutRequest write{.key = key, .content = {}, .context = {}, .options = options, .needsNoState = true};
+        setUpdate(write, update);
+        node(through).put(std::move(write), [this](const RequestResult<PutResponse>& result) {
+            acknowledged += result && result->siblings.siblingCount() == 1 ? 1 : 0;
+        });
+        touched(through);
+    }
+    QByteArray copyOn(int i)
+    {
+        return store(i).durableObject(slotOf(Partitioner::Md5, key), key).value().value_or(QByteArray());
+    }
+    size_t membersOn(int i)
+    {
+        return crdt::joinedState(SiblingSet::decode(key, copyOn(i)).value()).itemCount(crdt::Type::Set);
+    }
+    int primary(size_t place)
+    {
+        const NodeId id = node(0).ring().preferenceList(slotOf(Partitioner::Md5, key)).at(place);
+        return node(0).id() == id ? 0 : node(1).id() == id ? 1 : 2;
+    }
+
+    const Key key = keyOf("set");
+    qsizetype bytes = 0;
+    int acknowledged = 0;
+};
+
+void addSizes()
+{
+    QTest::addColumn<int>("members");
+    QTest::newRow("in a batch") << 600;
+    QTest::newRow("alone") << 10'000;
+}
+
+} // namespace
+
+class DeltasTest : public QObject {
+    Q_OBJECT
+
+private Q_SLOTS:
+    void anAddThroughAnyNodeSendsOnlyItsChange_data() { addSizes(); }
+    void anAddThroughAnyNodeSendsOnlyItsChange()
+    {
+        QFETCH(const int, members);
+        SetCluster cluster(members);
+        for (int i = 0; i < 6; ++i) // two through each node, all under way at once
+            cluster.beginAdd(i % 3, {"new" + QByteArray::number(i)});
+        cluster.runFor(50ms);
+        QCOMPARE(cluster.acknowledged, 7);
+        QCOMPARE_LT(cluster.bytes / 6, 1200);
+        QCOMPARE(cluster.membersOn(0), size_t(members + 6));
+        QVERIFY(cluster.copyOn(0) == cluster.copyOn(1) && cluster.copyOn(0) == cluster.copyOn(2));
+    }
+
+    void aReplicaThatHasMissedAnUpdateGetsTheWholeSet_data() { addSizes(); }
+    void aReplicaThatHasMissedAnUpdateGetsTheWholeSet()
+    {
+        QFETCH(const int, members);
+        SetCluster cluster(members);
+        const int first = cluster.primary(0);
+        const int behind = cluster.primary(2);
+        cluster.disk(behind).becomeReadOnly(QStringLiteral("full"));
+        cluster.beginAdd(first, {"missed"}, {.quorum = 2, .sloppy = false});
+        cluster.runFor(10ms);
+        cluster.disk(behind).recover();
+        cluster.runFor(10ms);
+        QCOMPARE(cluster.membersOn(behind), size_t(members));
+        for (const char* name : {"a", "b", "c"})
+            cluster.beginAdd(first, {name});
+        cluster.runFor(50ms);
+        QCOMPARE(cluster.acknowledged, 5);
+        QCOMPARE(cluster.membersOn(behind), size_t(members + 4));
+        QVERIFY(cluster.copyOn(behind) == cluster.copyOn(first));
+    }
+
+    void aReadOfEqualCopiesSendsOnlyADigest()
+    {
+        SetCluster cluster(10'000);
+        const RequestResult<GetResponse> read = cluster.get(1, "set");
+        QCOMPARE(crdt::joinedState(read.value().siblings).itemCount(crdt::Type::Set), size_t{10'000});
+        QCOMPARE(read->quorum.answered.size(), size_t{2});
+        QCOMPARE_LT(cluster.bytes, 400);
+    }
+
+    void aReadOfDifferentCopiesGetsTheOtherOne()
+    {
+        SetCluster cluster(10'000);
+        const int behind = cluster.primary(2);
+        cluster.disk(behind).becomeReadOnly(QStringLiteral("full"));
+        cluster.beginAdd(cluster.primary(0), {"missed"}, {.quorum = 2, .sloppy = false});
+        cluster.runFor(10ms);
+        const SiblingSet read = cluster.get(behind, "set").value().siblings;
+        QCOMPARE(crdt::joinedState(read).itemCount(crdt::Type::Set), size_t{10'001});
+    }
+
+    void aDeltaGivesTheExactSetOrNothing()
+    {
+        SetCluster cluster(3);
+        const auto held = [&cluster] { return SiblingSet::decode(cluster.key, cluster.copyOn(0)).value(); };
+        const SiblingSet before = held();
+        cluster.beginAdd(0, {"new"});
+        cluster.runFor(50ms);
+        const crdt::Update update{.type = crdt::Type::Set, .changes = {{crdt::Change::Verb::Put, {"new"}}}};
+        const QByteArray delta =
+            crdt::deltaOf(before.allSiblings().front().checksum, update.encoded(), held(), cluster.copyOn(0));
+        QCOMPARE(crdt::applyDelta(cluster.key, delta, before), cluster.copyOn(0));
+        QCOMPARE(crdt::applyDelta(cluster.key, delta, held()), std::nullopt);
+        QCOMPARE(crdt::applyDelta(keyOf("other"), delta, before), std::nullopt);
+        for (qsizetype at = 0; at < delta.size(); ++at) {
+            QByteArray damaged = delta;
+            damaged[at] = char(damaged[at] ^ 1);
+            const std::optional<QByteArray> set = crdt::applyDelta(cluster.key, damaged, before);
+            QVERIFY(!set || set == cluster.copyOn(0));
+            QCOMPARE(crdt::applyDelta(cluster.key, delta.left(at), before), std::nullopt);
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(DeltasTest)
+#include "deltas_test.moc"
