@@ -79,6 +79,19 @@ class Commands(random.Random):
     def on_one_key(self):
         return self.words(self.choice([""] * 6 + ["EVAL script 1 k ", "EVALSHA sha 1 k "]) + self.choice(self.forms))
 
+    def pipeline(self, length):
+        """Mostly commands that can share a round, among others that have to wait for them."""
+        several = ["MGET other other k", "EXISTS other k k", "DEL other", "MSET k value other value", "PING"]
+        commands = []
+        while len(commands) < length:
+            self.key = self.choice(self.keys)
+            kind = self.random()
+            if kind < 0.05:
+                commands.append(self.words(self.choice(several)))
+            else:
+                commands.append(self.on_one_key() if kind < 0.1 else self.words(self.choice(self.forms)))
+        return commands
+
     def group(self):
         self.key = self.choice(self.keys)
         kind = self.random()
@@ -146,6 +159,19 @@ class SameReplies(Usage):
                     sent |= {command[0].lower() for command in group}
                     self.compare(group, ours, theirs, commands.key)
         self.assertEqual({command[0].decode() for command in ours("COMMAND")} - sent, NOT_COMPARED)
+
+    def test_long_pipelines_get_the_same_replies_in_order(self):
+        nodes = self.cluster("--strict", "s/")
+        address = self.start_redis()
+        for seed, forms in product(range(int(os.environ.get("RINGMASTER_SEEDS", 3))), (ON_ONE_KEY, ON_ALL_TYPES)):
+            ours, theirs = Resp(self.box, nodes[seed % 3].redis), Resp(self.box, address)
+            commands = Commands(seed, ["o/a", "o/b", "o/c", "s/a", "s/b"], forms)
+            for server in ours, theirs:
+                server.pipeline([["DEL", *commands.keys], *(["SCRIPT", "LOAD", s] for s in SCRIPTS)])
+            for _ in range(4):
+                sent = commands.pipeline(400)
+                for command, got, wanted in zip(sent, replies(ours, sent), replies(theirs, sent)):
+                    self.assertTrue(agree(got, wanted, slack_of([command])), f"seed {seed}: {command}: {got}, not {wanted}")
 
     def test_the_options_of_scan_and_draws_from_one_item(self):
         servers = Resp(self.box, self.cluster("--replicas", 1, size=1)[0].redis), Resp(self.box, self.start_redis())

@@ -79,6 +79,7 @@ struct RespCall {
     // clients hold too much.
     std::function<bool(qsizetype bytes)> mayHold = {};
     RespShared* shared = nullptr;
+    bool isInLine = false; // see CellUpdate
 
     RespWriter writer() const { return RespWriter(session.version); }
     RespKeyspace keyspace() const { return {ports.node, session.database}; }

@@ -4,6 +4,7 @@
 #include "nodecore/server/access/audit_log.h"
 #include "nodecore/server/api/resp/leading_gets.h"
 #include "nodecore/server/api/resp/server.h"
+#include "nodecore/server/api/resp/steps.h"
 
 #include <QPointer>
 
@@ -23,6 +24,13 @@ bool controlsTransaction(QByteArrayView name)
 {
     static constexpr QByteArrayView names[] = {"multi", "exec", "discard", "watch", "quit"};
     return std::ranges::count(names, name) > 0;
+}
+
+std::vector<QByteArray> distinct(std::vector<QByteArray> keys)
+{
+    std::ranges::sort(keys);
+    keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
+    return keys;
 }
 
 qsizetype memoryOfWords(const std::vector<QByteArray>& words)
@@ -50,7 +58,7 @@ RespConnection::RespConnection(RespServer& server, std::unique_ptr<ByteStream> s
 bool RespConnection::isBusy() const
 {
     return m_login.isWaiting() || m_replies.size() >= static_cast<size_t>(m_server.options().maxCalls) ||
-           m_replyBytes >= maxReplyBytes || (m_waiting && !mayBegin(*m_waiting));
+           m_replyBytes >= maxReplyBytes || (m_waiting && !mayEnter(*m_waiting));
 }
 
 qint64 RespConnection::heldBytes() const
@@ -62,7 +70,7 @@ qint64 RespConnection::heldBytes() const
 bool RespConnection::takeRequest(QByteArrayView& from)
 {
     if (m_waiting) {
-        begin(*std::exchange(m_waiting, std::nullopt));
+        enter(*std::exchange(m_waiting, std::nullopt));
         return true;
     }
     if (from.isEmpty() && !m_unidentified)
@@ -163,7 +171,7 @@ void RespConnection::handle(RespCommand received)
     Command command{spec, std::move(received.words), {}, 0, *client};
     if (m_session.database != 0)
         prefixKeys(*spec, command.words, prefixOfDatabase(m_session.database));
-    command.keys = keysOf(*spec, command.words);
+    command.keys = distinct(keysOf(*spec, command.words));
     // All keys or none, as in Redis.
     const ClientKeys keys = m_server.ports().keys.forClient(*client);
     for (const QByteArray& key : command.keys) {
@@ -177,8 +185,8 @@ void RespConnection::handle(RespCommand received)
     if (spec->permission == Permission::Administer && command.client->audit)
         command.client->audit->recordChange(
             *command.client, {"request", {}, {{QStringLiteral("command"), QString::fromLatin1(spec->name)}}});
-    if (mayBegin(command))
-        begin(std::move(command));
+    if (mayEnter(command))
+        enter(std::move(command));
     else
         m_waiting = std::move(command);
 }
@@ -197,77 +205,99 @@ void RespConnection::queue(Command command)
     answer(m_firstReply + m_replies.size() - 1, QByteArrayLiteral("+QUEUED\r\n"));
 }
 
-bool RespConnection::mayBegin(const Command& command) const
+// A command without keys may change the session, and a script may load itself for later ones. So these two
+// neither overtake a blocked command nor are overtaken.
+bool RespConnection::mayEnter(const Command& command) const
 {
     if (command.spec->runsAlone || m_isRunningAlone)
         return calls() == 0;
-    if (command.spec->isScript && m_replies.size() >= maxRepliesBeforeScript)
-        return false;
-    return std::none_of(command.keys.begin(), command.keys.end(), [&](const QByteArray& key) {
-        const auto use = m_keysInUse.constFind(key);
-        return use != m_keysInUse.cend() && (use->isWritten || command.spec->isWrite);
-    });
+    if (command.spec->isScript)
+        return m_replies.size() < maxRepliesBeforeScript && m_locks.areFree(command.keys);
+    return !command.keys.empty() || m_blocked.empty();
 }
 
-void RespConnection::begin(Command command)
+void RespConnection::enter(Command command)
 {
     if (!beginCall(command.bytes))
         return decline(command.spec,
                        {QByteArrayLiteral("BUSY"),
                         QStringLiteral("This node holds as much for its clients as it may. Nothing was "
                                        "done. Try again, or ask another node.")});
-    const quint64 number = m_firstReply + m_replies.size();
+    command.number = m_firstReply + m_replies.size();
+    command.mode = modeOf(command);
     m_replies.emplace_back();
-    const auto running = std::make_shared<Command>(std::move(command));
-    const RespPorts ports{m_server.ports().keys.forClient(running->client), m_server.ports().node};
-    RespCall call{ports, m_session, std::move(running->words),
-                  [self = QPointer(this), running, number](QByteArray reply) {
+    m_isRunningAlone = command.spec->runsAlone;
+    const auto entered = std::make_shared<Command>(std::move(command));
+    if (!m_locks.areFree(entered->keys))
+        lock(*entered);
+    if (entered->awaitedKeys > 0)
+        m_blocked.emplace(entered->number, entered);
+    else
+        begin(entered);
+}
+
+KeyLocks::Mode RespConnection::modeOf(const Command& command) const
+{
+    const RespCommandSpec& spec = *command.spec;
+    const bool isOnCell = spec.handle == answerOnCell && !spec.isScript && command.keys.size() == 1;
+    if (isOnCell && (spec.isWrite || m_locks.endsInLine(command.keys.front())))
+        return KeyLocks::Mode::InLine;
+    return spec.isWrite ? KeyLocks::Mode::Write : KeyLocks::Mode::Read;
+}
+
+void RespConnection::lock(Command& command)
+{
+    command.hasLocks = true;
+    command.awaitedKeys = m_locks.request(command.number, command.keys, command.mode);
+}
+
+void RespConnection::begin(const CommandPtr& command)
+{
+    const RespPorts ports{m_server.ports().keys.forClient(command->client), m_server.ports().node};
+    RespCall call{ports, m_session, std::move(command->words),
+                  [self = QPointer(this), command](QByteArray reply) {
                       if (self)
-                          self->finish(*running, number, std::move(reply));
+                          self->finish(*command, std::move(reply));
                   }};
     call.shared = &m_server.shared();
-    m_isRunningAlone = running->spec->runsAlone;
-    if (running->spec->lastKey < 0 || running->spec->runsAlone) {
-        call.mayHold = [self = QPointer(this), running](qsizetype bytes) {
+    call.isInLine = command->mode == KeyLocks::Mode::InLine;
+    if (command->spec->lastKey < 0 || command->spec->runsAlone) {
+        call.mayHold = [self = QPointer(this), command](qsizetype bytes) {
             const bool isHeld = self && self->growCall(bytes);
-            running->bytes += isHeld ? bytes : 0;
+            command->bytes += isHeld ? bytes : 0;
             return isHeld;
         };
     }
-    running->spec->handle(std::move(call));
+    command->spec->handle(std::move(call));
     // A local read has finished by now, and never needs its keys.
-    if (!running->isFinished)
-        hold(*running);
+    if (!command->isFinished && !command->hasLocks)
+        lock(*command);
     if (m_session.hasQuit)
         closeWhenSent();
 }
 
-void RespConnection::finish(Command& command, quint64 number, QByteArray reply)
+void RespConnection::finish(Command& command, QByteArray reply)
 {
     command.isFinished = true;
-    if (command.holdsKeys)
-        release(command);
+    if (command.hasLocks) {
+        for (const quint64 number : m_locks.release(command.keys)) {
+            if (--m_blocked.at(number)->awaitedKeys == 0)
+                m_granted.push_back(std::move(m_blocked.extract(number).mapped()));
+        }
+    }
     endCall(command.bytes);
-    answer(number, std::move(reply));
+    answer(command.number, std::move(reply));
+    beginGranted();
 }
 
-void RespConnection::hold(Command& command)
+// A command may finish at once, and grant its keys to the next. The loop keeps that from recursing.
+void RespConnection::beginGranted()
 {
-    command.holdsKeys = true;
-    for (const QByteArray& key : command.keys) {
-        KeyUse& use = m_keysInUse[key];
-        use.readers += command.spec->isWrite ? 0 : 1;
-        use.isWritten = use.isWritten || command.spec->isWrite;
-    }
-}
-
-void RespConnection::release(const Command& command)
-{
-    for (const QByteArray& key : command.keys) {
-        const auto use = m_keysInUse.find(key);
-        if (use != m_keysInUse.end() && (command.spec->isWrite || --use->readers == 0))
-            m_keysInUse.erase(use);
-    }
+    if (std::exchange(m_isBeginningGranted, true))
+        return;
+    for (; isOpen() && !m_granted.empty(); m_granted.pop_front())
+        begin(m_granted.front());
+    m_isBeginningGranted = false;
 }
 
 // The client may have sent its whole transaction already, and takes it for ended after EXEC or DISCARD.

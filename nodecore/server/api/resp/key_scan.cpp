@@ -2,7 +2,9 @@
 #include "nodecore/server/api/resp/key_scan.h"
 
 #include "nodecore/protocol/glob.h"
+#include "nodecore/protocol/index_budget.h"
 #include "nodecore/server/api/resp/scan_options.h"
+#include "nodecore/server/api/resp/shared.h"
 #include "nodecore/server/api/side_by_side.h"
 
 #include <QSet>
@@ -22,20 +24,28 @@ namespace {
 constexpr int leastScanned = 100;
 constexpr size_t typesReadAtOnce = 64;
 
-// A cursor is a slot, because clients expect a number. So a reply always holds all keys of its slots.
+constexpr qsizetype mostIndexedBytes = qsizetype{4} * 1024 * 1024;
+
+// A cursor is a slot, because clients expect a number. So a reply always holds all keys of its slots. If an
+// index has only a few keys with the pattern's prefix, the first reply holds them all.
 struct Scan : std::enable_shared_from_this<Scan> {
     RespPorts ports;
+    RespShared& shared;
     RespKeyspace keyspace;
     Slot from;
     ScanOptions options;
     RespWriter reply;
     RespDone done;
+    QByteArray prefix = keyspace.prefix() + literalPrefixOf(options.pattern);
     std::vector<Key> keys;
+    int indexBudgetLeft = indexBudget(prefix);
+    qsizetype indexedBytes = 0;
     QSet<Key> ofOtherTypes;
     std::optional<Error> readError;
 
     Scan(RespCall call, Slot first, ScanOptions given)
         : ports(call.ports)
+        , shared(*call.shared)
         , keyspace(call.keyspace())
         , from(first)
         , options(std::move(given))
@@ -43,13 +53,48 @@ struct Scan : std::enable_shared_from_this<Scan> {
         , done(std::move(call.done))
     {}
 
+    void begin()
+    {
+        if (from == Slot{} && indexBudgetLeft > 0 && startsWithAny(prefix, ports.node.indexedPrefixes()))
+            readIndex(KeyInterval::withPrefix(prefix));
+        else
+            readFrom({from, std::nullopt});
+    }
+
+    void readIndex(const KeyInterval& rest)
+    {
+        ports.keys.range({.keys = rest, .detail = RangeRequest::Detail::Names},
+                         [self = shared_from_this(), rest](const RequestResult<RangePage>& page) {
+                             self->takeIndexed(rest, page);
+                         });
+    }
+
+    void takeIndexed(const KeyInterval& asked, const RequestResult<RangePage>& page)
+    {
+        if (!page && page.error().error.code == ErrorCode::Foreign) // one refusal in the audit log
+            return done(errorReply(page.error().error));
+        for (const RangeItem& item : page.value_or(RangePage()).items)
+            indexedBytes += keys.emplace_back(item.key).bytes().size();
+        if (page && !page->next)
+            return filter(0);
+        indexBudgetLeft -= maxRangeItems;
+        if (!page || indexBudgetLeft <= 0 || indexedBytes >= mostIndexedBytes) {
+            keys.clear();
+            return readFrom({});
+        }
+        // Other work gets a turn between two pages.
+        const KeyInterval rest = asked.after(page->next->bytes(), KeyOrder::Ascending);
+        QMetaObject::invokeMethod(
+            &shared.updates, [self = shared_from_this(), rest] { self->readIndex(rest); },
+            Qt::QueuedConnection);
+    }
+
     void readFrom(const ObjectCursor& cursor)
     {
         const auto count =
             static_cast<int>(std::clamp<qint64>(options.count, leastScanned, wire::maxKeysInPage));
         ports.keys.keys(
-            {ports.node.config().partitioner, cursor, keyspace.prefix() + literalPrefixOf(options.pattern),
-             count},
+            {ports.node.config().partitioner, cursor, prefix, count},
             [self = shared_from_this()](const RequestResult<PageOfKeys>& page) { self->take(page); });
     }
 
@@ -129,7 +174,7 @@ void answerScan(RespCall call)
         return call.done(errorReply(options.error()));
     const auto scan = std::make_shared<Scan>(std::move(call), Slot{static_cast<quint16>(slot)}, *options);
     if (scan->wants(RespType::String) || scan->wants(RespType::Hash) || scan->wants(RespType::Set))
-        scan->readFrom({scan->from, std::nullopt});
+        scan->begin();
     else
         scan->finish(0);
 }

@@ -69,6 +69,8 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
 {
     CellUpdate update{.keys = call.ports.keys,
                       .key = {},
+                      .isInLine = call.isInLine,
+                      .needsNoState = true,
                       .connection = call.session.id,
                       .isLong = steps.size() > mostStepsInline,
                       .function = {},

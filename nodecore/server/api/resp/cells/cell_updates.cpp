@@ -5,6 +5,7 @@
 
 #include <QElapsedTimer>
 #include <QPointer>
+#include <QSet>
 
 #include <algorithm>
 #include <utility>
@@ -20,10 +21,27 @@ constexpr int scriptThreads = 2;
 // A round leaves further updates to the next one after this time.
 constexpr qint64 roundMs = 10;
 
-// The audit log names the client of each write, so audited clients share none.
-bool sharesWrite(const CellUpdate& update)
+// A value of this size is decoded and changed beside the engine's thread.
+constexpr qsizetype largeStateBytes = qsizetype{48} * 1024;
+
+// The audit log names the client of each request, so audited clients share none. No read waits for a script.
+bool sharesRound(const CellUpdate& update)
 {
-    return !update.options && !update.writesAlone && !update.keys.isAudited();
+    return !update.options && !update.writesAlone && !update.keys.isAudited() &&
+           (update.isWrite || !update.isLong);
+}
+
+// Its client reads and writes the key for all.
+const CellUpdate& leaderOf(const std::vector<CellUpdate>& updates)
+{
+    const auto write = std::ranges::find_if(updates, &CellUpdate::isWrite);
+    return write != updates.end() ? *write : updates.front();
+}
+
+bool hasLargeState(const SiblingSet& siblings)
+{
+    const auto isLarge = [](const Sibling& version) { return version.value.size() >= largeStateBytes; };
+    return siblings.hasStates() && std::ranges::any_of(siblings.allSiblings(), isLarge);
 }
 
 RequestOptions writeOptionsOf(const CellUpdate& update)
@@ -40,10 +58,14 @@ RequestOptions readOptionsOf(const CellUpdate& update)
     return {.sloppy = write.sloppy, .timeout = write.timeout, .correlation = write.correlation};
 }
 
-// True if one update of a shared write may have caused the failure, such as by making a set too large.
-bool isAboutContent(const RequestFailure& why)
+// True if some updates of a failed write may succeed by themselves: its reads, or all but the one that has
+// made a set too large.
+bool maySomeSucceed(const std::vector<CellUpdate>& updates, const RequestFailure& why)
 {
-    return !why.mayExist && (why.error.code == ErrorCode::TooLarge || why.error.code == ErrorCode::Conflict);
+    const bool isAboutContent =
+        why.error.code == ErrorCode::TooLarge || why.error.code == ErrorCode::Conflict;
+    return updates.size() > 1 && !why.mayExist &&
+           (isAboutContent || !std::ranges::all_of(updates, &CellUpdate::isWrite));
 }
 
 void refuseUpdate(const CellUpdate& update, const Error& why)
@@ -70,52 +92,67 @@ void CellUpdates::run(CellUpdate update)
     const std::optional<Key> key = update.key;
     if (!key)
         return compute(std::make_shared<Round>(Round{{}, {std::move(update)}}), {});
-    if (!update.isWrite)
-        return read(std::make_shared<Round>(Round{key, {std::move(update)}}));
-    // Another client may make the shared write.
-    if (const std::optional<Error> refusal = update.keys.refusalOf(key->bytes(), UserRole::Writer))
+    // Another client may make the shared request.
+    const UserRole role = update.isWrite ? UserRole::Writer : UserRole::Reader;
+    if (const std::optional<Error> refusal = update.keys.refusalOf(key->bytes(), role))
         return refuseUpdate(update, *refusal);
-    const bool isRunning = m_waiting.contains(*key);
-    m_waiting[*key].push_back(std::move(update));
-    if (!isRunning)
-        beginNext(*key);
+    const bool isInLine = update.isWrite || update.isInLine;
+    if (isInLine && !m_waiting.contains(*key))
+        m_dueLines.push_back(*key);
+    (isInLine ? m_waiting : m_reads)[*key].push_back(std::move(update));
+    beginSoon();
 }
 
-void CellUpdates::beginNext(const Key& key)
+void CellUpdates::beginSoon()
 {
-    std::deque<CellUpdate>& waiting = m_waiting[key];
-    const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = true});
+    if (!std::exchange(m_isBeginPosted, true))
+        QMetaObject::invokeMethod(
+            this, [this] { beginDue(); }, Qt::QueuedConnection);
+}
+
+void CellUpdates::beginDue()
+{
+    m_isBeginPosted = false;
+    for (const Key& key : std::exchange(m_dueLines, {}))
+        beginRound(key, m_waiting[key], true);
+    QHash<Key, std::deque<CellUpdate>> reads = std::exchange(m_reads, {});
+    for (auto waiting = reads.begin(); waiting != reads.end(); ++waiting) {
+        while (!waiting->empty())
+            beginRound(waiting.key(), *waiting, false);
+    }
+}
+
+void CellUpdates::beginRound(const Key& key, std::deque<CellUpdate>& waiting, bool isQueued)
+{
+    const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = isQueued});
     do {
         round->updates.push_back(std::move(waiting.front()));
         waiting.pop_front();
     } while (!waiting.empty() && round->updates.size() < updatesPerRound &&
-             sharesWrite(round->updates.front()) && sharesWrite(waiting.front()));
+             sharesRound(round->updates.front()) && sharesRound(waiting.front()));
     read(round);
 }
 
 void CellUpdates::read(const RoundPtr& round)
 {
-    const CellUpdate& first = round->updates.front();
-    first.keys.get({.key = round->key.value_or(Key::placeholder()),
-                    .options = readOptionsOf(first),
-                    .decidesWrite = first.isWrite},
-                   [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
-                       if (self && found)
-                           self->compute(round, found->siblings);
-                       else if (self)
-                           self->fail(round, found.error());
-                   });
+    const CellUpdate& leader = leaderOf(round->updates);
+    leader.keys.get({.key = round->key.value_or(Key::placeholder()),
+                     .options = readOptionsOf(leader),
+                     .decidesWrite = leader.isWrite},
+                    [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
+                        if (self && found)
+                            self->compute(round, found->siblings);
+                        else if (self)
+                            self->fail(round, found.error());
+                    });
 }
 
 void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
 {
-    const std::optional<Key> key = round->key;
-    round->cell = Cell::of(key ? key->bytes() : QByteArray(), siblings, m_maxValueBytes);
+    round->read = siblings;
     round->results.clear();
-    constexpr qsizetype manyItems = 2000; // each step of a transaction may pass all of them
-    const bool isLarge = round->cell.items && round->cell.items->size() > manyItems;
-    const auto slow =
-        isLarge ? round->updates.begin() : std::ranges::find_if(round->updates, &CellUpdate::isLong);
+    const auto slow = hasLargeState(siblings) ? round->updates.begin()
+                                              : std::ranges::find_if(round->updates, &CellUpdate::isLong);
     if (slow == round->updates.end()) {
         apply(*round);
         return write(round);
@@ -126,8 +163,9 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
         applyOnThread(slow->connection);
 }
 
-void CellUpdates::apply(Round& round)
+void CellUpdates::apply(Round& round) const
 {
+    round.cell = Cell::of(round.key ? round.key->bytes() : QByteArray(), round.read, m_maxValueBytes);
     QElapsedTimer clock;
     clock.start();
     for (const CellUpdate& update : round.updates) {
@@ -168,13 +206,14 @@ void CellUpdates::write(const RoundPtr& round)
         return finish(round);
     putBack(*round, round->results.size());
     const Cell& cell = round->cell;
-    const ClientKeys& keys = round->updates.front().keys;
+    const ClientKeys& keys = leaderOf(round->updates).keys;
     if (m_notices && cell.needsAgreement && !keys.isStrict(*key))
         m_notices->noteOrdinaryLock(cell.key);
     if (!cell.isChanged)
         return finish(round);
     PutRequest request = writeOfCell(*key, cell, keys.tokens());
     request.options = writeOptionsOf(round->updates.front());
+    request.needsNoState = std::ranges::all_of(round->updates, &CellUpdate::needsNoState);
     keys.put(std::move(request), [self = QPointer(this), round](const RequestResult<PutResponse>& written) {
         if (!self)
             return;
@@ -182,7 +221,7 @@ void CellUpdates::write(const RoundPtr& round)
             return self->finish(round, written);
         if (const std::optional<SiblingSet> present = written.error().present)
             self->repeat(round, *present);
-        else if (round->updates.size() > 1 && isAboutContent(written.error()))
+        else if (maySomeSucceed(round->updates, written.error()))
             self->separate(round);
         else
             self->fail(round, written.error());
@@ -193,7 +232,7 @@ void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
 {
     const std::optional<Key> key = round->key;
     if (key && !std::exchange(round->hasTurn, true))
-        return round->updates.front().keys.askForTurn(*key, [self = QPointer(this), round] {
+        return leaderOf(round->updates).keys.askForTurn(*key, [self = QPointer(this), round] {
             if (self)
                 self->read(round);
         });
@@ -211,8 +250,10 @@ void CellUpdates::separate(const RoundPtr& round)
 
 void CellUpdates::putBack(Round& round, size_t kept)
 {
-    for (; round.updates.size() > kept; round.updates.pop_back())
-        m_waiting[*round.key].push_front(std::move(round.updates.back()));
+    for (; round.updates.size() > kept; round.updates.pop_back()) {
+        (round.isQueued ? m_waiting : m_reads)[*round.key].push_front(std::move(round.updates.back()));
+        beginSoon();
+    }
 }
 
 void CellUpdates::fail(const RoundPtr& round, const RequestFailure& why)
@@ -221,16 +262,32 @@ void CellUpdates::fail(const RoundPtr& round, const RequestFailure& why)
     finish(round, tl::make_unexpected(why));
 }
 
+// The time of an update counts from the end of its connection's previous one, however long a pipeline is.
+void CellUpdates::advanceLine(const Round& ended)
+{
+    const auto line = m_waiting.find(*ended.key);
+    if (line->empty()) {
+        m_waiting.erase(line);
+        return;
+    }
+    QSet<quint64> connections;
+    for (const CellUpdate& update : ended.updates)
+        connections.insert(update.connection);
+    const QDeadlineTimer renewed(defaultRequestTimeout);
+    for (CellUpdate& update : *line) {
+        if (update.isInLine && connections.contains(update.connection))
+            update.deadline = renewed;
+    }
+    m_dueLines.push_back(*ended.key);
+    beginSoon();
+}
+
 void CellUpdates::finish(const RoundPtr& round, const RequestResult<PutResponse>& written)
 {
     if (const std::optional<Key> key = round->key; key && round->isQueued) {
         if (round->hasTurn)
             round->updates.front().keys.endTurn(*key);
-        if (m_waiting[*key].empty())
-            m_waiting.remove(*key);
-        else
-            QMetaObject::invokeMethod(
-                this, [this, next = *key] { beginNext(next); }, Qt::QueuedConnection);
+        advanceLine(*round);
     }
     for (size_t i = 0; i < round->updates.size(); ++i) {
         if (round->results[i])

@@ -3,7 +3,10 @@
 // the key is unchanged. If it has changed, the function runs again. A write whose outcome is unknown is never
 // repeated.
 //
-// The updates that wait for one key share the next read and write, so clients of one node do not compete.
+// The writes of one key stand in a line, and those that wait share the next read and write. So clients of one
+// node do not compete, and a pipeline needs few commits. Other reads of one key share their read if they
+// arrive in the same turn of the event loop.
+//
 // Lives on the engine's thread; scripts run on threads of their own.
 #pragma once
 
@@ -27,6 +30,8 @@ struct CellUpdate {
     ClientKeys keys; // of the client
     std::optional<Key> key;
     bool isWrite = false;
+    bool isInLine = false; // also a read takes effect after the key's earlier writes, and before later ones
+    bool needsNoState = false; // see PutRequest
     quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
     std::function<void(Cell&)> function; // only its last run counts
@@ -51,15 +56,19 @@ private:
         std::vector<CellUpdate> updates;
         bool isQueued = false; // the key's other writes wait for it
         bool hasTurn = false;
+        SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};
     };
     using RoundPtr = std::shared_ptr<Round>;
 
-    void beginNext(const Key& key);
+    void beginSoon();
+    void beginDue();
+    // Takes the first of the updates, and the next ones that may share its round.
+    void beginRound(const Key& key, std::deque<CellUpdate>& waiting, bool isQueued);
     void read(const RoundPtr& round);
     void compute(const RoundPtr& round, const SiblingSet& siblings);
-    static void apply(Round& round);
+    void apply(Round& round) const;
     void applyOnThread(quint64 connection);
     void write(const RoundPtr& round);
     void repeat(const RoundPtr& round, const SiblingSet& present);
@@ -67,11 +76,16 @@ private:
     // Leaves the updates after the first `kept` to the next rounds.
     void putBack(Round& round, size_t kept);
     void fail(const RoundPtr& round, const RequestFailure& why);
+    void advanceLine(const Round& ended);
     void finish(const RoundPtr& round, const RequestResult<PutResponse>& written = {});
 
     qsizetype m_maxValueBytes;
     RespNotices* m_notices;
     QHash<Key, std::deque<CellUpdate>> m_waiting; // has an entry for each key with a running write
+    // What begins at the end of this turn: the next rounds of these lines, and the reads outside of lines.
+    std::vector<Key> m_dueLines;
+    QHash<Key, std::deque<CellUpdate>> m_reads;
+    bool m_isBeginPosted = false;
     // Each connection uses one thread at a time, for the first of its rounds.
     QHash<quint64, std::deque<RoundPtr>> m_longRounds;
     QThreadPool m_scriptThreads;
