@@ -4,6 +4,7 @@
 #include <QtEndian>
 
 #include <array>
+#include <bit>
 #include <charconv>
 #include <cmath>
 #include <cstring>
@@ -31,17 +32,29 @@ constexpr std::array<char, 256> makeEscapes()
 }
 constexpr auto escapes = makeEscapes();
 
-// Returns true if none of eight bytes needs escaping; may return false even then. Large values are written in
-// one turn of the node's thread, and checking single bytes would take most of that time. (Sean Eron Anderson,
-// "Bit Twiddling Hacks": determine if a word has a byte less than n.)
-bool arePlain(const char* bytes)
+constexpr quint64 eachByte = 0x0101010101010101;
+constexpr quint64 highBits = 0x80 * eachByte;
+// Long texts are escaped in chunks, with a bit for each byte.
+constexpr int chunkBytes = 64;
+
+// Returns the high bit of each byte that needs an escape. Large values are written in one turn of the node's
+// thread, and checking single bytes would take most of that time. (Warren, "Hacker's Delight", section 6-1.)
+quint64 escapedIn(quint64 word)
 {
-    constexpr quint64 ones = 0x0101010101010101;
-    constexpr quint64 highs = 0x80 * ones;
-    quint64 word = 0;
-    std::memcpy(&word, bytes, sizeof(word));
-    const auto hasLess = [](quint64 in, quint64 n) { return (in - ones * n) & ~in & highs; };
-    return (hasLess(word, 0x20) | hasLess(word ^ ones * '"', 1) | hasLess(word ^ ones * '\\', 1)) == 0;
+    const quint64 low = word & ~highBits;
+    const quint64 isNoControl = low + (0x80 - ' ') * eachByte;
+    const quint64 isNoQuote = (low ^ '"' * eachByte) + ~highBits;
+    const quint64 isNoBackslash = (low ^ '\\' * eachByte) + ~highBits;
+    return ~((isNoControl & isNoQuote & isNoBackslash) | word) & highBits;
+}
+
+quint64 escapedInChunk(const char* chunk)
+{
+    constexpr quint64 gathersHighBits = 0x0002040810204081;
+    quint64 bits = 0;
+    for (int at = 0; at < chunkBytes; at += 8)
+        bits |= escapedIn(qFromLittleEndian<quint64>(chunk + at)) * gathersHighBits >> 56 << at;
+    return bits;
 }
 
 bool isPlainAscii(char16_t unit)
@@ -53,7 +66,8 @@ bool isPlainAscii(char16_t unit)
 bool isPlainAscii(QByteArrayView text)
 {
     for (; text.size() >= 8; text = text.sliced(8)) {
-        if (!arePlain(text.data()) || (qFromUnaligned<quint64>(text.data()) & 0x8080808080808080) != 0)
+        const auto word = qFromUnaligned<quint64>(text.data());
+        if ((escapedIn(word) | (word & highBits)) != 0)
             return false;
     }
     return std::ranges::all_of(text, [](char byte) { return isPlainAscii(static_cast<uchar>(byte)); });
@@ -71,27 +85,45 @@ void JsonWriter::quote(QByteArrayView validUtf8)
 {
     separate();
     append('"');
-    const char* run = validUtf8.begin();
-    const char* const end = validUtf8.end();
-    for (const char* at = run; at != end; ++at) {
-        while (end - at > 8 && arePlain(at))
-            at += 8;
-        const auto byte = static_cast<uchar>(*at);
-        const char escape = escapes[byte];
-        if (escape == 0)
-            continue;
-        append({run, at - run});
-        run = at + 1;
-        append('\\');
-        append(escape);
-        if (escape == 'u') {
-            append("00");
-            append(hexDigits[byte >> 4]);
-            append(hexDigits[byte & 15]);
-        }
-    }
-    append({run, end - run});
+    if (const qsizetype likely = validUtf8.size() / 4 * 5; m_buffer.size() - m_size < likely)
+        grow(likely + 2048); // what follows a large value must not double the buffer
+    QByteArrayView rest = validUtf8;
+    for (; rest.size() >= 2 * chunkBytes; rest = rest.sliced(chunkBytes))
+        appendEscaped(rest.data(), chunkBytes);
+    std::array<char, 3 * chunkBytes> padded{};
+    std::ranges::copy(rest, padded.begin());
+    for (int at = 0; at < rest.size(); at += chunkBytes)
+        appendEscaped(&padded.at(at), std::min(chunkBytes, static_cast<int>(rest.size()) - at));
     append('"');
+}
+
+// Copies of a fixed size need no branch, so each run is copied with the bytes that follow it. Twice
+// chunkBytes must be readable.
+void JsonWriter::appendEscaped(const char* chunk, int size)
+{
+    constexpr int longestEscape = 6;
+    char* to = extend((longestEscape + 1) * chunkBytes);
+    int from = 0;
+    for (quint64 left = escapedInChunk(chunk) & ~quint64{0} >> (chunkBytes - size); left != 0;
+         left &= left - 1) {
+        const int at = std::countr_zero(left);
+        std::memcpy(to, chunk + from, chunkBytes);
+        to += at - from;
+        from = at + 1;
+        const auto byte = static_cast<uchar>(chunk[at]);
+        *to++ = '\\';
+        *to++ = escapes[byte];
+        if (escapes[byte] == 'u')
+            to = std::ranges::copy(std::array{'0', '0', hexDigits[byte >> 4], hexDigits[byte & 15]}, to).out;
+    }
+    std::memcpy(to, chunk + from, chunkBytes);
+    m_size = to + (size - from) - m_bytes;
+}
+
+void JsonWriter::written(QByteArrayView json)
+{
+    separate();
+    append(json);
 }
 
 char* JsonWriter::quoted(qsizetype size)

@@ -46,6 +46,8 @@ public:
     void milliseconds(Duration value);
     void boolean(bool value);
     void null();
+    // A value that another writer has written.
+    void written(QByteArrayView json);
     // Writes 16 lower-case hexadecimal digits, as text.
     void hex(quint64 value);
     // Writes "<actor>:<counter>".
@@ -86,6 +88,7 @@ private:
     void separate();
     void open(char bracket);
     void quote(QByteArrayView validUtf8);
+    void appendEscaped(const char* chunk, int size);
     // Writes the quotes, and returns the place between them.
     char* quoted(qsizetype size);
     void utf16Text(const QString& value);

@@ -57,6 +57,7 @@ class ApiJsonWriterTest : public QObject {
 private Q_SLOTS:
     void nestsAndSeparates();
     void saysAnyBytesLosslessly();
+    void escapesLongTextsAsQtDoes();
     void writesNumbersExactly();
     void roundsToThousandths();
     void cursorsComeBack();
@@ -114,6 +115,22 @@ void ApiJsonWriterTest::saysAnyBytesLosslessly()
             QCOMPARE(object.value(key("v")).toString().toUtf8(), bytes);
         else
             QCOMPARE(QByteArray::fromBase64(object.value(key("v_base64")).toString().toLatin1()), bytes);
+    }
+}
+
+void ApiJsonWriterTest::escapesLongTextsAsQtDoes()
+{
+    QRandomGenerator random(1);
+    for (int length = 0; length < 1000; ++length) {
+        const int span = length % 3 == 0 ? 0x24 : length % 3 == 1 ? 0x80 : 0x300;
+        QString text;
+        while (text.size() < length)
+            text += QChar(random.bounded(span));
+        JsonWriter json(1);
+        json.beginArray();
+        json.text(text.toUtf8());
+        json.endArray();
+        QCOMPARE(json.take(), QJsonDocument(QJsonArray{text}).toJson(QJsonDocument::Compact));
     }
 }
 
