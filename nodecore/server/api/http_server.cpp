@@ -103,7 +103,11 @@ private:
 HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     : m_owner(owner)
     , m_options(std::move(given))
-    , m_feed({.feed = m_options.feed, .keys = node, .node = node, .warn = m_options.warn})
+    , m_feed({.feed = m_options.feed,
+              .keys = node,
+              .node = node,
+              .warn = m_options.warn,
+              .maxReaders = m_options.maxFeedReaders})
     , m_router(QRandomGenerator::global()->generate64())
     , m_events(node, [this] { return outside(); })
 {
@@ -189,6 +193,7 @@ HttpListenerOptions HttpServer::Impl::listenerOptions()
     options.limits.fields = m_options.maxHeaders;
     options.limits.bodyBytes = m_options.maxBodyBytes;
     options.maxConnections = m_options.maxConnections;
+    options.uncountedConnections = [this] { return static_cast<int>(m_feed.readerCount()); };
     options.idleTimeout = m_options.idleTimeout;
     options.headTimeout = m_options.headTimeout;
     options.bodyTimeout = m_options.bodyTimeout;

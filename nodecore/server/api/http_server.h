@@ -34,7 +34,8 @@ struct HttpServerOptions {
     qsizetype maxHeadBytes = HttpLimits().headBytes;
     int maxHeaders = 64;
     qsizetype maxBodyBytes = 1024 * 1024; // larger bodies get status 413; usually the node's maxValueBytes
-    int maxConnections = 4096;
+    int maxConnections = 4096;            // besides those of the feed's readers
+    size_t maxFeedReaders = 20'000;
     Duration idleTimeout = std::chrono::seconds(75);
     Duration headTimeout = std::chrono::seconds(10); // from the first byte of a head to its end
     Duration bodyTimeout = std::chrono::seconds(60);

@@ -78,7 +78,7 @@ bool HttpListener::hasRoomFor(int descriptor)
     const bool isSpare = isDescriptorSpare(descriptor, DescriptorUse::Client);
     if (isSpare && !std::exchange(m_isOutOfDescriptors, true))
         warn(outOfDescriptors(DescriptorUse::Client));
-    return !isSpare && connectionCount() < m_options.maxConnections;
+    return !isSpare && connectionCount() - m_options.uncountedConnections() < m_options.maxConnections;
 }
 
 void HttpListener::warn(const QString& line) const

@@ -29,6 +29,7 @@ class HttpReply;
 struct HttpListenerOptions {
     HttpLimits limits = {};
     int maxConnections = 4096;
+    std::function<int()> uncountedConnections = [] { return 0; }; // they have a limit of their own
     Duration idleTimeout = std::chrono::seconds(75);
     Duration headTimeout = std::chrono::seconds(10);
     Duration bodyTimeout = std::chrono::seconds(60);

@@ -6,8 +6,9 @@
 
 namespace ringmaster {
 
-void FeedJson::writeChange(JsonWriter& json, const KeyChange& change) const
+QByteArray FeedJson::textOf(const KeyChange& change) const
 {
+    JsonWriter json;
     const SiblingSet set = SiblingSet::decode(change.key, change.set).value_or(SiblingSet());
     json.beginObject();
     json.textField(field::token, change.position.token());
@@ -16,15 +17,16 @@ void FeedJson::writeChange(JsonWriter& json, const KeyChange& change) const
     writeSiblings(json, shown);
     writeContext(json, shown);
     json.endObject();
+    return json.take();
 }
 
-void FeedJson::writeInto(JsonWriter& json, const FeedPage& page) const
+void FeedJson::writeInto(JsonWriter& json, const FeedText& page) const
 {
     json.textField(field::node, m_names.config().name);
     json.name(field::changes);
     json.beginArray();
-    for (const KeyChange& change : page.changes)
-        writeChange(json, change);
+    for (const QByteArray& change : page.changes)
+        json.written(change);
     json.endArray();
     json.textField(field::token, page.next.token());
     json.booleanField(field::more, page.hasMore);
@@ -39,16 +41,10 @@ void FeedJson::writeInto(JsonWriter& json, const FeedRefusal& refusal) const
         json.textField(field::token, refusal.resumeAt->token());
 }
 
-QByteArray FeedJson::linesOf(const FeedPage& page) const
+QByteArray FeedJson::linesOf(const FeedText& page)
 {
-    QByteArray lines;
-    for (const KeyChange& change : page.changes) {
-        JsonWriter json;
-        writeChange(json, change);
-        lines += json.take() + '\n';
-    }
-    if (!page.changes.empty())
-        return lines;
+    if (!page.changes.isEmpty())
+        return page.changes.join('\n') + '\n';
     JsonWriter json;
     json.beginObject();
     json.textField(field::token, page.next.token());

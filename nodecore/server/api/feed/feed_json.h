@@ -15,6 +15,13 @@ struct FeedRefusal {
     std::optional<FeedPosition> resumeAt = {}; // after a gap
 };
 
+// A FeedPage as one reader gets it.
+struct FeedText {
+    QByteArrayList changes; // JSON objects
+    FeedPosition next;
+    bool hasMore = false;
+};
+
 // Cheap to copy. Both services must outlive it.
 class FeedJson {
 public:
@@ -23,8 +30,9 @@ public:
         , m_names(names)
     {}
 
+    QByteArray textOf(const KeyChange& change) const;
     // Write the fields of an open object.
-    void writeInto(JsonWriter& json, const FeedPage& page) const;
+    void writeInto(JsonWriter& json, const FeedText& page) const;
     void writeInto(JsonWriter& json, const FeedRefusal& refusal) const;
     template <class Content>
     QByteArray objectOf(const Content& content) const
@@ -36,11 +44,9 @@ public:
         return json.take();
     }
     // Returns one line for each change; for a page without changes, one line with only its token.
-    QByteArray linesOf(const FeedPage& page) const;
+    static QByteArray linesOf(const FeedText& page);
 
 private:
-    void writeChange(JsonWriter& json, const KeyChange& change) const;
-
     const KeyService& m_keys;
     const NodeNames& m_names;
 };

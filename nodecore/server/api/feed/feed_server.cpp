@@ -6,6 +6,9 @@
 #include "nodecore/server/access/client_keys.h"
 #include "nodecore/server/http/web_socket.h"
 
+#include <algorithm>
+#include <iterator>
+
 namespace ringmaster {
 
 using namespace std::chrono_literals;
@@ -18,8 +21,12 @@ constexpr int defaultWaitMs = 30'000;
 constexpr int mostWaitMs = 300'000;
 // Commits that follow each other within this time share a page.
 constexpr auto gatherTime = 5ms;
-// How often the readers' deadlines, connections and rights are checked while nothing is written.
+// How often the readers' deadlines, connections and rights are checked. Very many readers are checked less
+// often.
 constexpr auto checkInterval = 250ms;
+constexpr size_t readersCheckedPerMs = 20;
+// Sending a page takes about as long as reading so many changes.
+constexpr quint64 workOfSending = 8;
 
 std::vector<ParameterRule> feedParameters(std::vector<ParameterRule> own)
 {
@@ -53,6 +60,15 @@ quint64 workFor(const FeedPage& page)
     return std::max<quint64>(page.changes.size(), bytes * mostChangesInPage / pageBytes);
 }
 
+quint64 workFor(const FeedText& page)
+{
+    constexpr qsizetype bytesSentPerChange = 4096;
+    qsizetype bytes = 0;
+    for (const QByteArray& change : page.changes)
+        bytes += change.size();
+    return workOfSending + static_cast<quint64>(bytes / bytesSentPerChange);
+}
+
 Result<FeedPosition> startOf(const Parameters& parameters, const ChangeFeed& feed)
 {
     if (startsNow(parameters))
@@ -66,6 +82,7 @@ Result<FeedPosition> startOf(const Parameters& parameters, const ChangeFeed& fee
 FeedServer::FeedServer(Ports ports)
     : m_ports(std::move(ports))
     , m_json(m_ports.keys, m_ports.node)
+    , m_waiting(m_ports.feed ? m_ports.feed->newest() : FeedPosition())
 {
     if (!m_ports.feed)
         return;
@@ -73,6 +90,8 @@ FeedServer::FeedServer(Ports ports)
     m_subscription = m_ports.feed->subscribe([this] { serveWithin(gatherTime); });
     m_timer.setSingleShot(true);
     QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] { serveAll(); });
+    m_checkTimer.setSingleShot(true);
+    QObject::connect(&m_checkTimer, &QTimer::timeout, &m_checkTimer, [this] { checkWaiting(); });
 }
 
 // ---- new readers ----------------------------------------------------------------------------------------
@@ -163,10 +182,10 @@ std::optional<HttpRefusal> FeedServer::refusalOfNewReaders() const
     if (m_ports.keys.secrets().isEmpty())
         return HttpRefusal{ErrorWord::Unavailable,
                            QStringLiteral("%1 has not met its cluster yet. Try again.").arg(node)};
-    if (m_readers.size() >= maxReaders)
+    if (readerCount() >= m_ports.maxReaders)
         return HttpRefusal{ErrorWord::Unavailable,
                            QStringLiteral("%1 clients already follow the changes of %2. Try again.")
-                               .arg(maxReaders)
+                               .arg(m_ports.maxReaders)
                                .arg(node)};
     return std::nullopt;
 }
@@ -191,62 +210,123 @@ FeedRefusal FeedServer::refusalFor(const FeedGap& gap)
     return {{ErrorWord::TooFarBehind, sentenceOf(gap.cause) + advice}, gap.resumeAt};
 }
 
-quint64 FeedServer::sendPage(Reader& reader)
+// mayWait: becomes true if the reader has got all that the log or the dispatch had for it.
+quint64 FeedServer::sendPage(Reader& reader, bool& mayWait)
 {
     if (const auto refusal = refusalOf(reader)) {
         std::exchange(reader.sink, nullptr)->refuse({*refusal});
-        return 0;
+        return workOfSending;
+    }
+    if (reader.dispatched) {
+        reader.position = reader.dispatched->next;
+        reader.sink->send(*reader.dispatched);
+        mayWait = true;
+        return workFor(*reader.dispatched);
     }
     if (!reader.loader.isReady(*m_ports.feed, reader.position, reader.limit, pageBytes,
                                [this] { serveWithin(0ms); }))
         return 0;
-    auto page = m_ports.feed->read(reader.position, reader.limit, pageBytes);
+    const auto page = m_ports.feed->read(reader.position, reader.limit, pageBytes);
     if (!page) {
         std::exchange(reader.sink, nullptr)->refuse(refusalFor(page.error()));
-        return 0;
+        return workOfSending;
     }
-    const quint64 read = workFor(*page);
     reader.position = page->next;
-    std::erase_if(page->changes, [&reader](const KeyChange& change) {
-        return !change.key.bytes().startsWith(reader.prefix);
-    });
-    if (!page->changes.empty() || reader.sink->isDue())
-        reader.sink->send(*page);
-    return read;
+    FeedText text{.changes = {}, .next = page->next, .hasMore = page->hasMore};
+    for (const KeyChange& change : page->changes) {
+        if (change.key.bytes().startsWith(reader.prefix))
+            text.changes.append(m_json.textOf(change));
+    }
+    if (!text.changes.isEmpty() || reader.sink->isDue())
+        reader.sink->send(text);
+    mayWait = !page->hasMore;
+    return workOfSending + workFor(*page);
 }
 
-// Keeps the reader for another turn unless it has ended.
+// Keeps the reader unless it has ended.
 quint64 FeedServer::serve(Reader reader)
 {
-    const quint64 read = reader.sink->state() == FeedSink::State::Ready ? sendPage(reader) : 0;
-    if (reader.sink && reader.sink->state() != FeedSink::State::Closed) {
-        m_readers.push_back(std::move(reader));
-        serveWithin(read >= mostChangesInPage ? 0ms : checkInterval);
-    }
-    return read;
+    bool mayWait = false;
+    const quint64 work = reader.sink->state() == FeedSink::State::Ready ? sendPage(reader, mayWait) : 0;
+    reader.dispatched.reset();
+    if (!reader.sink || reader.sink->state() == FeedSink::State::Closed)
+        return work;
+    const bool isBehind = reader.position.number < m_ports.feed->newest().number;
+    if (mayWait && reader.position.number >= m_waiting.front().number)
+        m_waiting.add(std::move(reader));
+    else
+        m_turns.push_back(std::move(reader));
+    if (!m_checkTimer.isActive())
+        m_checkTimer.start(checkInterval);
+    if (work > 0 && isBehind)
+        serveWithin(mayWait ? gatherTime : 0ms);
+    return work;
 }
 
+quint64 FeedServer::dispatch()
+{
+    const FeedPosition front = m_waiting.front();
+    if (m_waiting.size() == 0 || front == m_ports.feed->newest() ||
+        !m_frontLoader.isReady(*m_ports.feed, front, mostChangesInPage, pageBytes,
+                               [this] { serveWithin(0ms); }))
+        return 0;
+    const auto page = m_ports.feed->read(front, mostChangesInPage, pageBytes);
+    if (!page) { // each reader meets the gap itself, unless it is beyond it
+        giveTurns(m_waiting.takeIf([](const Reader&) { return true; }));
+        return 0;
+    }
+    giveTurns(m_waiting.dispatch(*page, m_json));
+    if (page->hasMore)
+        serveWithin(0ms);
+    return workFor(*page);
+}
+
+// The front stays until each reader has had its turn, so that those of a dispatch can wait again.
 void FeedServer::serveAll()
 {
-    size_t left = m_readers.size();
-    for (quint64 read = 0; left > 0 && read < mostChangesInPage; --left) {
-        Reader next = std::move(m_readers.front());
-        m_readers.pop_front();
-        read += serve(std::move(next));
+    quint64 work = 0;
+    if (m_turnsLeft == 0) {
+        work = std::min<quint64>(dispatch(), mostChangesInPage - 1);
+        m_turnsLeft = m_turns.size();
+    } else {
+        serveWithin(gatherTime); // for the dispatch that this call leaves out
     }
-    if (left > 0)
+    for (; m_turnsLeft > 0 && work < mostChangesInPage; --m_turnsLeft) {
+        Reader next = std::move(m_turns.front());
+        m_turns.pop_front();
+        work += serve(std::move(next));
+    }
+    if (m_turnsLeft > 0)
         serveWithin(0ms);
+}
+
+void FeedServer::checkWaiting()
+{
+    giveTurns(m_waiting.takeIf([this](const Reader& reader) {
+        return reader.sink->state() == FeedSink::State::Closed || reader.sink->isDue() || refusalOf(reader);
+    }));
+    serveWithin(0ms);
+    if (readerCount() > 0)
+        m_checkTimer.start(
+            std::max(checkInterval, std::chrono::milliseconds(m_waiting.size() / readersCheckedPerMs)));
+}
+
+void FeedServer::giveTurns(std::vector<Reader> readers)
+{
+    std::ranges::move(readers, std::back_inserter(m_turns));
 }
 
 void FeedServer::serveWithin(std::chrono::milliseconds delay)
 {
-    if (!m_readers.empty() && (!m_timer.isActive() || m_timer.intervalAsDuration() > delay))
+    if (readerCount() > 0 && (!m_timer.isActive() || m_timer.intervalAsDuration() > delay))
         m_timer.start(delay);
 }
 
 void FeedServer::drain()
 {
-    for (const Reader& reader : std::exchange(m_readers, {})) {
+    giveTurns(m_waiting.takeIf([](const Reader&) { return true; }));
+    m_turnsLeft = 0;
+    for (const Reader& reader : std::exchange(m_turns, {})) {
         if (reader.sink->state() == FeedSink::State::Ready)
             reader.sink->send({.changes = {}, .next = reader.position, .hasMore = false});
     }
@@ -262,7 +342,7 @@ FeedStats FeedServer::stats() const
             .bytes = held.bytes,
             .changes = held.changes,
             .logged = feed->newest().number - m_newestAtStart,
-            .readers = static_cast<int>(m_readers.size()),
+            .readers = static_cast<int>(readerCount()),
             .gaps = m_gaps};
 }
 

@@ -29,7 +29,7 @@ public:
     State state() const override { return m_reply.isAwaited() ? State::Ready : State::Closed; }
     // A client that has closed its connection must not keep its place among the readers.
     bool isDue() const override { return m_deadline.hasExpired() || m_reply.hasClientFinished(); }
-    void send(const FeedPage& page) override
+    void send(const FeedText& page) override
     {
         m_reply.send({.body = m_json.objectOf(page), .moreFields = "Cache-Control: no-store\r\n"});
     }
@@ -59,14 +59,14 @@ public:
         return m_stream->awaitsPart() ? State::Ready : State::Busy;
     }
     bool isDue() const override { return m_nextHeartbeat.hasExpired(); }
-    void send(const FeedPage& page) override
+    void send(const FeedText& page) override
     {
         m_nextHeartbeat.setRemainingTime(heartbeat);
         if (m_stream)
-            return m_stream->send(m_json.linesOf(page));
+            return m_stream->send(FeedJson::linesOf(page));
         // nginx would otherwise keep the lines until its buffer is full.
         m_stream = m_reply.beginStream({.contentType = "application/x-ndjson",
-                                        .body = m_json.linesOf(page),
+                                        .body = FeedJson::linesOf(page),
                                         .moreFields = "Cache-Control: no-store\r\nX-Accel-Buffering: no\r\n"},
                                        m_onReady);
     }
@@ -100,7 +100,7 @@ public:
         return m_socket->queuedBytes() == 0 ? State::Ready : State::Busy;
     }
     bool isDue() const override { return m_nextHeartbeat.hasExpired(); }
-    void send(const FeedPage& page) override { sendEvent(page); }
+    void send(const FeedText& page) override { sendEvent(page); }
     void refuse(const FeedRefusal& refusal) override { sendEvent(refusal); }
 
 private:

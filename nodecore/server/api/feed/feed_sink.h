@@ -20,7 +20,7 @@ public:
     // True if the client should get a page now even if the page has no changes.
     virtual bool isDue() const = 0;
     // REQUIRE: the state is Ready. Destroy the sink after refuse().
-    virtual void send(const FeedPage& page) = 0;
+    virtual void send(const FeedText& page) = 0;
     virtual void refuse(const FeedRefusal& refusal) = 0;
 };
 

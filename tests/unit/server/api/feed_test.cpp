@@ -5,6 +5,7 @@
 #include "tests/unit/server/access/closed_cluster.h"
 
 #include <QJsonArray>
+#include <QRandomGenerator>
 #include <QWebSocket>
 
 using namespace ringmaster;
@@ -39,10 +40,13 @@ QStringList changesIn(const QJsonObject& page)
 
 class FeedNode {
 public:
+    static constexpr size_t mostReaders = 256;
+
     explicit FeedNode(qint64 capacity = mib)
         : hosted(u"n1"_s, {}, [capacity](NodeHostOptions& options, MemoryStore&) {
             options.node.replicas = 1;
             options.changeLogBytes = capacity;
+            options.http.maxFeedReaders = mostReaders;
         })
     {
         if (!QTest::qWaitFor([this] { return hosted.node().isServing(); }, patience))
@@ -220,6 +224,45 @@ private Q_SLOTS:
         QCOMPARE(changesIn(objectIn(poll->next().body)), QStringList{u"cart/1=v"_s});
     }
 
+    void eachOfManyStreamsGetsExactlyTheChangesUnderItsPrefix()
+    {
+        FeedNode node;
+        const QByteArrayList prefixes{"", "a", "a", "aa", "ab", "aba", "abb", "b", "bab", "c"};
+        QRandomGenerator random(1);
+        QStringList written;
+        const auto writeSome = [&] {
+            for (int i = 0; i < 30; ++i) {
+                QByteArray key = QByteArray::number(random.bounded(16, 32), 2).right(random.bounded(1, 5));
+                key = key.replace('0', 'a').replace('1', 'b') + QByteArray::number(written.size());
+                QCOMPARE(node.put(key).status, 200);
+                written << QString::fromLatin1(key) + u"=v"_s;
+            }
+        };
+        std::vector<std::unique_ptr<HttpRawClient>> streams;
+        for (const QByteArray& prefix :
+             prefixes) { // each begins behind the others, and some with small pages
+            streams.push_back(
+                node.open("stream=1&since=oldest&limit=" + QByteArray::number(1 + streams.size() % 2 * 999) +
+                          "&prefix=" + prefix));
+            writeSome();
+        }
+        for (size_t i = 0; i < streams.size(); ++i) {
+            const QByteArray& prefix = prefixes[qsizetype(i)];
+            const QString last = QString::fromLatin1(prefix + "z" + QByteArray::number(qulonglong{i}));
+            node.put(last.toLatin1());
+            written << last + u"=v"_s;
+            QStringList expected = written;
+            expected.removeIf([&prefix](const QString& each) { return !each.toLatin1().startsWith(prefix); });
+            Lines lines(*streams[i]);
+            QStringList got;
+            for (QJsonObject line = lines.next(); !line.isEmpty(); line = lines.next()) {
+                if (line.contains("key"_L1) && got.emplaceBack(summaryOf(line)) == expected.last())
+                    break;
+            }
+            QCOMPARE(got, expected);
+        }
+    }
+
     void theTokenAdvancesOverOtherKeys()
     {
         FeedNode node;
@@ -286,9 +329,9 @@ private Q_SLOTS:
         FeedNode node;
         const QByteArray since = "wait_ms=300000&since=" + node.now();
         std::vector<std::unique_ptr<HttpRawClient>> readers;
-        for (size_t i = 0; i < FeedServer::maxReaders; ++i)
+        for (size_t i = 0; i < FeedNode::mostReaders; ++i)
             readers.push_back(node.open(since + (i % 2 == 0 ? "&stream=1" : "")));
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), int(FeedServer::maxReaders), patience);
+        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), int(FeedNode::mostReaders), patience);
         QCOMPARE(node.changes(since).status, 503);
         readers.clear();
         QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), 0, patience);
