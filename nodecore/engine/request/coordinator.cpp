@@ -264,7 +264,7 @@ void Coordinator::handle(NodeId from, const wire::ForwardCheck& check)
 void Coordinator::handle(NodeId from, const wire::WriteReply& reply)
 {
     if (asksForWholeSet(reply.error))
-        m_batchedWrites.flush();
+        m_batchedWrites.flush(); // the whole set would overtake the writes that it includes
     feedReply(m_writes, from, reply);
 }
 

@@ -4,6 +4,7 @@
 #include "nodecore/engine/request/local_listing.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
@@ -129,11 +130,23 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     answer(tl::make_unexpected(sound.error()));
 }
 
+Result<QByteArray> ReplicaService::wholeSetOf(const wire::WriteRequest& request)
+{
+    if (!crdt::isDelta(request.set))
+        return request.set;
+    if (m_rebuiltBytes >= maxRebuiltBytesInTurn)
+        return tl::make_unexpected(crdt::needsWholeSet());
+    Result<QByteArray> set = m_ports.replica.wholeSetOf(request.key, request.set);
+    if (set && std::exchange(m_rebuiltBytes, m_rebuiltBytes + set->size()) == 0)
+        m_ports.timers.startAt(m_ports.clock.now(), [this] { m_rebuiltBytes = 0; });
+    return set;
+}
+
 void ReplicaService::mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer)
 {
     if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
         return answer(tl::make_unexpected(*refused));
-    const Result<QByteArray> set = m_ports.replica.wholeSetOf(request.key, request.set);
+    const Result<QByteArray> set = wholeSetOf(request);
     if (!set)
         return answer(tl::make_unexpected(set.error()));
     request.set = *set;

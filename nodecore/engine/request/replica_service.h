@@ -17,6 +17,10 @@ public:
     // A large answer waits until the link to the peer has at most this many bytes queued.
     static constexpr qint64 maxQueuedBytes = 4 * 1024 * 1024;
 
+    // A delta is small, so one read of a socket may bring hundreds. When those of one turn have rebuilt so
+    // many bytes, this node asks for whole sets, which arrive at the pace of the link.
+    static constexpr qsizetype maxRebuiltBytesInTurn = 16 * 1024 * 1024;
+
     // All must outlive the service.
     struct Ports {
         const Clock& clock;
@@ -51,6 +55,7 @@ private:
     void admitRead(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void waitForRoom(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void answer(NodeId from, const wire::ReadRequest& request);
+    Result<QByteArray> wholeSetOf(const wire::WriteRequest& request);
     void mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer);
     bool hasLaterWritesOf(NodeId from, const wire::WriteRequest& request) const;
     void refuseAsOvertaken(NodeId from, const wire::WriteRequest& request,
@@ -67,6 +72,7 @@ private:
     std::optional<Error> whyNoHintsKept() const;
 
     Ports m_ports;
+    qsizetype m_rebuiltBytes = 0; // in this turn
 };
 
 } // namespace ringmaster

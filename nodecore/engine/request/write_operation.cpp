@@ -268,7 +268,11 @@ bool WriteOperation::replied(NodeId from, const wire::WriteReply& reply)
 {
     if (!m_tally.isWaiting(from) || !isAbout(reply.to, wire::subjectOf(m_request.key)))
         return false;
-    if (asksForWholeSet(reply.error) && m_minted && std::ranges::count(m_refusedDelta, from) == 0) {
+    const bool needsWholeSet = asksForWholeSet(reply.error) && m_minted;
+    // A store that was rolled back may have minted the dot twice. A replica notices that only as long as the
+    // actor is the sender's.
+    const bool isDotDoubtful = needsWholeSet && !m_ports.replica.vouchesFor(m_minted->dot.actor);
+    if (needsWholeSet && !isDotDoubtful && std::ranges::count(m_refusedDelta, from) == 0) {
         sendWholeSet(from);
     } else if (reply.error) {
         m_tally.markMissing(from, MissingReason::Refused, reply.error->message);
@@ -277,7 +281,7 @@ bool WriteOperation::replied(NodeId from, const wire::WriteReply& reply)
         const bool isNoReplica =
             reply.error->code == ErrorCode::Unavailable && !m_primaryOfFallback.contains(from);
         // The node may hold another write with the same dot. Handing off a hint would then lose this write.
-        const bool knowsMore = reply.error->code == ErrorCode::Conflict;
+        const bool knowsMore = reply.error->code == ErrorCode::Conflict || isDotDoubtful;
         if (!isNoReplica && !knowsMore)
             replaceFailed(from);
     } else {

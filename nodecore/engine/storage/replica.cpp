@@ -466,7 +466,7 @@ Result<QByteArray> Replica::wholeSetOf(const Key& key, const QByteArray& setOrDe
     const Result<Held> held = latest(slot(key), key);
     if (std::optional<QByteArray> set = held ? crdt::applyDelta(key, setOrDelta, held->set) : std::nullopt)
         return *std::move(set);
-    return failure(ErrorCode::PreconditionFailed, QStringLiteral("it needs the whole set"));
+    return tl::make_unexpected(crdt::needsWholeSet());
 }
 
 void Replica::merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)

@@ -80,6 +80,8 @@ public:
     // returned until setActor(). Pending mints are then repeated with the new actor.
     void onSpentActor(std::function<void()> tell) { m_onSpentActor = std::move(tell); }
     bool isActorSpent() const { return m_isSpent; }
+    // True if a dot of this actor in this node's copy still names the write that this node has minted.
+    bool vouchesFor(ActorId actor) const { return !m_isSpent && isOwn(actor); }
     // Reports the same condition if the caller knows of it otherwise.
     void actorIsSpent();
     // The store cannot store a new actor now. Fails all mints that wait for one, and later ones, with this
@@ -236,7 +238,7 @@ public:
     size_t drop(const std::vector<Reaped>& keys) { return forget(keys, true); }
 
     // Returns a set from another node as it is, and a delta as the set that it stands for. Returns
-    // PreconditionFailed if the delta does not fit this node's latest copy.
+    // crdt::needsWholeSet() if the delta does not fit this node's latest copy.
     [[nodiscard]] Result<QByteArray> wholeSetOf(const Key& key, const QByteArray& setOrDelta);
     // Merges a set from another node. Calls done when the key's durable set includes it. Returns TooLarge if
     // the merged set would exceed maxSetBytes.

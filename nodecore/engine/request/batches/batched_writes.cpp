@@ -175,7 +175,7 @@ BatchedWrites::Share* BatchedWrites::Batch::awaitedFrom(NodeId peer)
 void BatchedWrites::handle(NodeId from, const wire::WriteBatchReply& reply)
 {
     if (std::ranges::any_of(reply.errors, asksForWholeSet))
-        flush();
+        flush(); // the whole set would overtake the writes that it includes
     const auto found = m_sent.find(reply.to.id);
     if (found == m_sent.end())
         return m_ports.ids.droppedAsUnknown(reply.to.id);

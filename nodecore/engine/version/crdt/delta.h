@@ -27,6 +27,11 @@ QByteArray deltaOf(quint64 updated, const QByteArray& update, const SiblingSet& 
 bool isDelta(QByteArrayView bytes);
 // Returns the encoded set, verified; nothing if the delta is damaged or does not fit the held set.
 std::optional<QByteArray> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held);
+// A replica's reply to a delta that it does not apply. No other reply to a write has this code.
+inline Error needsWholeSet()
+{
+    return {ErrorCode::PreconditionFailed, QStringLiteral("it needs the whole set")};
+}
 
 // For the answer to a client that is shown no value: returns the set without the bytes of its sole state.
 // The result has the dot of another version, so it must never be stored or merged.

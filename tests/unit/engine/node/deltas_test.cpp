@@ -112,6 +112,32 @@ private Q_SLOTS:
         QVERIFY(cluster.copyOn(behind) == cluster.copyOn(first));
     }
 
+    void aCoordinatorThatWasRolledBackAcknowledgesOnlyWhatItKeeps_data() { addSizes(); }
+    void aCoordinatorThatWasRolledBackAcknowledgesOnlyWhatItKeeps()
+    {
+        QFETCH(const int, members);
+        SetCluster cluster(members);
+        const int first = cluster.primary(0);
+        const int slow = cluster.primary(2);
+        const QByteArray old = cluster.copyOn(first);
+        for (const char* name : {"a", "b", "c"})
+            cluster.beginAdd(first, {name});
+        cluster.runFor(50ms);
+        WriteBatch rollBack;
+        rollBack.putObject(slotOf(Partitioner::Md5, cluster.key), cluster.key, old, true);
+        cluster.store(first).write(std::move(rollBack), [](const Result<void>&) {});
+        cluster.touched(first);
+        cluster.runFor(1ms);
+        cluster.pause(slow);
+        cluster.beginAdd(first, {"late"}, {.quorum = 2});
+        cluster.runFor(100ms);
+        cluster.resume(slow);
+        cluster.runFor(6s);
+        const crdt::State state = crdt::joinedState(cluster.get(slow, "set", {.quorum = 3}).value().siblings);
+        QVERIFY(state.item(crdt::Type::Set, "c"));
+        QVERIFY(cluster.acknowledged == 4 || state.item(crdt::Type::Set, "late"));
+    }
+
     void aReadOfEqualCopiesSendsOnlyADigest()
     {
         SetCluster cluster(10'000);
