@@ -24,6 +24,9 @@ constexpr Duration indexRefreshInterval = std::chrono::seconds(2);
 ClusterIndexes::ClusterIndexes(const IndexPorts& ports)
     : m_ports(ports)
 {
+    m_ports.store.watchDeletes([&hinted = ports.hints.values()](const Key& key, const QByteArray& set) {
+        hinted.forgetDeleted(key, set);
+    });
     const auto entry =
         m_ports.store.side(SideTable::Meta, catalogEntryName.toByteArray()).value_or(std::nullopt);
     if (!entry)

@@ -25,8 +25,14 @@ void ExpiredNames::review()
 {
     m_ports.hints.values().forgetExpired(m_ports.clock.now());
     const quint16 version = m_ports.notices.versionInUse().value_or(protocolVersion);
-    if (!m_isInPass && version >= firstVersionWithoutExpiredRows && areDeletesBlocked())
-        loadStep();
+    if (m_isInPass || version < firstVersionWithoutExpiredRows || !areDeletesBlocked())
+        return;
+    const bool wasClockSetBack = !m_place.isEmpty() && steadyWallTime() < ExpiryIndex::dueTimeAt(m_place);
+    if (wasClockSetBack || (m_beginsAnewAt && *m_beginsAnewAt <= m_ports.clock.now())) {
+        m_place.clear();
+        m_beginsAnewAt.reset();
+    }
+    loadStep();
 }
 
 bool ExpiredNames::areDeletesBlocked() const
@@ -75,10 +81,14 @@ void ExpiredNames::step()
             continue;
         const QByteArray set = m_ports.replica.read(key).value_or(QByteArray());
         bytes += set.size();
-        if (hasExpired(key, set, now))
+        const std::optional<Ttl> ttl = expiredTtlOf(key, set, now);
+        if (ttl && *ttl <= began - m_began)
             m_ports.store.removeRow(batch, key);
+        else if (ttl && !m_beginsAnewAt)
+            m_beginsAnewAt = began + (began - m_began);
     }
-    const bool goesOn = taken < page.keys.size() ? taken > 0 : !page.next.isEmpty();
+    const bool isNextDue = !page.next.isEmpty() && ExpiryIndex::dueTimeAt(page.next) < now;
+    const bool goesOn = taken < page.keys.size() ? taken > 0 : isNextDue;
     if (goesOn && taken == page.keys.size())
         m_place = page.next;
     if (!goesOn && batch.side.empty()) {
@@ -91,16 +101,20 @@ void ExpiredNames::step()
     });
 }
 
-bool ExpiredNames::hasExpired(const Key& key, const QByteArray& encoded, WallTime now) const
+std::optional<Ttl> ExpiredNames::expiredTtlOf(const Key& key, const QByteArray& encoded, WallTime now) const
 {
-    const Result<SiblingSet> set = SiblingSet::decode(key, encoded);
-    if (!set || !set->hasValue())
-        return false;
     const std::vector<Dot> due = m_ports.replica.expiries().dueValuesOf(key);
-    return std::ranges::all_of(set->effectiveSiblings(), [&](const Sibling& version) {
+    std::optional<Ttl> longest;
+    for (const Sibling& version :
+         SiblingSet::decode(key, encoded).value_or(SiblingSet()).effectiveSiblings()) {
+        if (version.tombstone)
+            continue;
         const std::optional<WallTime> end = expiryOf(version);
-        return version.tombstone || (end && *end <= now && std::ranges::binary_search(due, version.dot));
-    });
+        if (!end || now < *end || !std::ranges::binary_search(due, version.dot))
+            return std::nullopt;
+        longest = std::max(longest.value_or(noTtl), ttlIn(version.metadata));
+    }
+    return longest;
 }
 
 } // namespace ringmaster

@@ -3,12 +3,15 @@
 // a ring at rest. Otherwise every range would have to read each of these keys.
 //
 // A row goes when all of its object's values are due on this node (ExpiryIndex), and have also expired by
-// their own times. A jump of the wall clock ends nothing early. Any later write of the key brings the row
-// back.
+// their own times. A wrong wall clock ends nothing early: a jump forward does not count, and no TTL ends
+// before the node has run that long, because the clock may have been ahead at its start. Any later write of
+// the key brings the row back.
 #pragma once
 
 #include "nodecore/engine/index/index_ports.h"
 #include "nodecore/engine/storage/preloader.h"
+
+#include <optional>
 
 namespace ringmaster {
 
@@ -22,7 +25,8 @@ public:
 private:
     bool areDeletesBlocked() const;
     WallTime steadyWallTime() const;
-    bool hasExpired(const Key& key, const QByteArray& encoded, WallTime now) const;
+    // Returns the longest TTL in the set if all its values have expired.
+    std::optional<Ttl> expiredTtlOf(const Key& key, const QByteArray& encoded, WallTime now) const;
     void loadStep();
     void step();
 
@@ -31,6 +35,8 @@ private:
     const MonoTime m_began;
     const WallTime m_beganOnWall;
     QByteArray m_place; // in the ExpiryIndex; the keys up to here have been handled
+    // When to look at these keys again, because the node had not run long enough for some.
+    std::optional<MonoTime> m_beginsAnewAt;
     bool m_isInPass = false;
 };
 

@@ -80,7 +80,7 @@ bool IndexedStore::isReaping(const WriteBatch::ObjectChange& change)
 
 void IndexedStore::write(WriteBatch batch, WriteDone done)
 {
-    std::vector<Key> leaving;
+    std::vector<WriteBatch::ObjectChange> leaving;
     std::vector<quint32> pending;
     for (const WriteBatch::ObjectChange& change : batch.objects) {
         if (!covers(change.key) || isReaping(change) || batch.skipsIndex)
@@ -88,7 +88,7 @@ void IndexedStore::write(WriteBatch batch, WriteDone done)
         ++pendingFor(pending.emplace_back(indexRowCheck(change.key)));
         if (!change.bytes || !(change.live || mayHaveValue(change.key, *change.bytes))) {
             batch.remove(SideTable::Index, indexRowName(change.key.bytes()));
-            ++m_leaving[leaving.emplace_back(change.key)];
+            ++m_leaving[leaving.emplace_back(change).key];
         } else if (!keepsItsRow(change)) {
             batch.put(SideTable::Index, indexRowName(change.key.bytes()),
                       indexRow(change.key, *change.bytes));
@@ -100,9 +100,11 @@ void IndexedStore::write(WriteBatch batch, WriteDone done)
                                      done = std::move(done)](const Result<void>& stored) {
         for (const quint32 check : pending)
             --pendingFor(check);
-        for (const Key& key : leaving) {
-            if (const auto entry = m_leaving.find(key); --entry->second == 0)
+        for (const WriteBatch::ObjectChange& change : leaving) {
+            if (const auto entry = m_leaving.find(change.key); --entry->second == 0)
                 m_leaving.erase(entry);
+            if (stored && change.bytes && m_deleteWatcher)
+                m_deleteWatcher(change.key, *change.bytes);
         }
         if (done)
             done(stored);

@@ -13,6 +13,7 @@
 #include <QHash>
 
 #include <array>
+#include <functional>
 #include <map>
 #include <optional>
 #include <utility>
@@ -25,6 +26,9 @@ public:
 
     void setPrefixes(QByteArrayList prefixes) { m_prefixes = std::move(prefixes); }
     bool covers(const Key& key) const;
+    // The watcher is called when a covered key's set without a value is durable.
+    using DeleteWatcher = std::function<void(const Key& key, const QByteArray& set)>;
+    void watchDeletes(DeleteWatcher watcher) { m_deleteWatcher = std::move(watcher); }
     void write(WriteBatch batch, WriteDone done) override;
 
     struct Rows {
@@ -53,6 +57,7 @@ private:
     bool isReaping(const WriteBatch::ObjectChange& change);
 
     QByteArrayList m_prefixes;
+    DeleteWatcher m_deleteWatcher;
     // For each key, the removals of its row that are not durable yet. Reads still find such a key.
     std::map<Key, int> m_leaving;
     // The writes that are not durable yet, by a hash of their key. A collision costs one read.

@@ -92,7 +92,7 @@ public:
     // How much these two would have to read.
     qsizetype bytesFor(const Key& key) const;
     bool isEmpty() const { return m_index.empty(); }
-    // Durable or not.
+    // Of all hints, durable or not.
     HintedValues& values() { return m_values; }
     struct Place {
         Slot slot;

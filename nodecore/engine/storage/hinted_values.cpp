@@ -8,33 +8,21 @@
 
 namespace ringmaster {
 
-namespace {
-
-// Returns noTtl if a value has none.
-Ttl longestTtlIn(const Key& key, const QByteArray& encoded)
-{
-    if (!SiblingSet::hasExpiry(encoded))
-        return noTtl;
-    Ttl longest = noTtl;
-    for (const Sibling& version : SiblingSet::decode(key, encoded).value_or(SiblingSet()).allSiblings()) {
-        if (!version.tombstone && ttlIn(version.metadata) == noTtl)
-            return noTtl;
-        longest = std::max(longest, ttlIn(version.metadata));
-    }
-    return std::min<Ttl>(longest, maxTtl);
-}
-
-} // namespace
-
 void HintedValues::add(quint64 hint, const Key& key, const QByteArray& set)
 {
     if (SiblingSet::hasChecksums(set) && !SiblingSet::hasValue(set))
         return;
-    const auto counted = m_keys.try_emplace(key).first;
-    ++counted->second;
-    m_hints.emplace(hint, counted);
-    if (const Ttl ttl = longestTtlIn(key, set); ttl != noTtl)
-        m_expiring.emplace(hint, Countdown{ttl, std::nullopt});
+    Hint& added = m_hints.emplace(hint, Hint{m_keys.try_emplace(key).first}).first->second;
+    added.key->second.push_back(hint);
+    std::vector<Ttl> ttls;
+    for (const Sibling& version : SiblingSet::decode(key, set).value_or(SiblingSet()).allSiblings()) {
+        if (!version.tombstone) {
+            added.values.push_back(version.dot);
+            ttls.push_back(ttlIn(version.metadata));
+        }
+    }
+    if (!ttls.empty() && std::ranges::find(ttls, noTtl) == ttls.end())
+        m_uncounted.emplace(hint, std::min<Ttl>(std::ranges::max(ttls), maxTtl));
 }
 
 void HintedValues::remove(quint64 hint)
@@ -42,21 +30,36 @@ void HintedValues::remove(quint64 hint)
     const auto found = m_hints.find(hint);
     if (found == m_hints.end())
         return;
-    if (--found->second->second == 0)
-        m_keys.erase(found->second);
+    const Hint& leaving = found->second;
+    std::erase(leaving.key->second, hint);
+    if (leaving.key->second.empty())
+        m_keys.erase(leaving.key);
+    if (leaving.end)
+        m_ends.erase({*leaving.end, hint});
+    m_uncounted.erase(hint);
     m_hints.erase(found);
-    m_expiring.erase(hint);
+}
+
+void HintedValues::forgetDeleted(const Key& key, const QByteArray& set)
+{
+    const auto found = m_keys.find(key);
+    if (found == m_keys.end())
+        return;
+    const VersionVector deleted = SiblingSet::decode(key, set).value_or(SiblingSet()).context();
+    for (const quint64 hint : std::vector(found->second)) {
+        const std::vector<Dot>& values = m_hints.at(hint).values;
+        if (!values.empty() &&
+            std::ranges::all_of(values, [&deleted](Dot dot) { return deleted.covers(dot); }))
+            remove(hint);
+    }
 }
 
 void HintedValues::forgetExpired(MonoTime now)
 {
-    for (auto next = m_expiring.begin(); next != m_expiring.end();) {
-        auto& [hint, countdown] = *next++;
-        if (!countdown.end)
-            countdown.end = now + countdown.ttl;
-        else if (*countdown.end < now)
-            remove(hint);
-    }
+    while (!m_ends.empty() && m_ends.begin()->first < now)
+        remove(m_ends.begin()->second);
+    for (const auto& [hint, ttl] : std::exchange(m_uncounted, {}))
+        m_ends.emplace(m_hints.at(hint).end.emplace(now + ttl), hint);
 }
 
 } // namespace ringmaster

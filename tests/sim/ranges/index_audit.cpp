@@ -17,7 +17,14 @@ using namespace std::chrono_literals;
 
 namespace {
 
-std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefixes)
+bool hasExpired(const ObjectRecord& record, WallTime now)
+{
+    SiblingSet set = SiblingSet::decode(record.key, record.bytes).value();
+    set.hideExpired(now);
+    return !set.hasValue();
+}
+
+std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefixes, WallTime now)
 {
     std::map<QByteArray, QByteArray> rows; // with their copies
     for (const SideEntry& entry : disk.durableSide(SideTable::Index)) {
@@ -33,7 +40,8 @@ std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefix
             if (const auto row = rows.find(key);
                 row != rows.end() && !row->second.isEmpty() && row->second != record.bytes)
                 return u"an outdated copy of "_s + QString::fromUtf8(key);
-            if (record.live && startsWithAny(key, prefixes) && !isReservedKey(key) && rows.erase(key) == 0)
+            if (record.live && startsWithAny(key, prefixes) && !isReservedKey(key) && rows.erase(key) == 0 &&
+                !hasExpired(record, now))
                 return u"no row for "_s + QString::fromUtf8(key);
         }
         cursor = page->next;
@@ -52,7 +60,8 @@ std::optional<QString> indexesApart(VirtualCluster& cluster)
             return u"%1 and %2 have different indexes"_s.arg(nodeName(nodes.front()), nodeName(node));
         if (!std::ranges::all_of(cluster.node(node).indexes(), &IndexView::isComplete))
             return nodeName(node) + u" sees an incomplete index"_s;
-        if (const std::optional<QString> apart = rowsApart(cluster.disk(node), prefixes))
+        if (const std::optional<QString> apart =
+                rowsApart(cluster.disk(node), prefixes, cluster.clock(node).wallNow()))
             return u"the index of %1: %2"_s.arg(nodeName(node), *apart);
     }
     return std::nullopt;

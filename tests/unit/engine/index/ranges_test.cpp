@@ -166,12 +166,23 @@ private Q_SLOTS:
         QCOMPARE(cluster.keysOf(), (QByteArrayList{"job7", "last"}));
     }
 
+    void aJumpOfTheClockTakesNoKeyOutOfTheIndex_data()
+    {
+        QTest::addColumn<bool>("restarts");
+        QTest::newRow("while the node runs") << false;
+        QTest::newRow("before it starts") << true;
+    }
     void aJumpOfTheClockTakesNoKeyOutOfTheIndex()
     {
+        QFETCH(const bool, restarts);
         IndexedCluster cluster(3);
         cluster.crash(2);
         QVERIFY(cluster.overwrite("k", "v", 1h));
         cluster.clock(0).jump(24h);
+        if (restarts) {
+            cluster.stop(0);
+            cluster.start(0);
+        }
         cluster.runFor(10s);
         QCOMPARE(cluster.rows(0), 1);
         QCOMPARE(cluster.keysOf(), {"k"});
