@@ -4,7 +4,9 @@
 A preloaded library slows each pread, and notes the thread that made it.
 """
 
+import base64
 import contextlib
+import random
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
@@ -18,6 +20,11 @@ MOST_ON_EVENT_LOOPS = 50
 
 def some(prefix, first=0):
     return [f"{prefix}{number}".encode() for number in range(first, first + SOME)]
+
+
+def noise(seed):
+    """Returns 500 letters that the store cannot compress much."""
+    return base64.b64encode(random.Random(seed).randbytes(375)).decode()
 
 
 def side_by_side(act, items):
@@ -35,7 +42,7 @@ class SlowDisk(Usage):
     def fill(self, *options):
         self.nodes = self.cluster(*options)
         self.box.ctl("cluster", "finalize", "--yes")
-        self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\t{'v' * 500}\n" for number in range(KEYS))))
+        self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\t{noise(number)}\n" for number in range(KEYS))))
         return self.nodes
 
     def restart_cold(self, nodes):

@@ -25,6 +25,7 @@ struct DamagedSource {
     LoadedStore loaded;
     Examination examination;
     segments::Manifest manifest;
+    quint32 schema = firstSchemaVersion;
 };
 
 Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading)
@@ -51,16 +52,17 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
         })
         .map([&](segments::Manifest manifest) {
             source.manifest = std::move(manifest);
+            source.schema = source.connection->value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
             return std::move(source);
         });
 }
 
-// The copy gets no later schema, so that a node can still go back to an earlier release.
-SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& paths,
-                                 const segments::Manifest& manifest)
+// The copy gets no later schema, so that a node can still go back to an earlier release. It gets no earlier
+// one, which would need more room.
+SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& paths, quint32 schema)
 {
     options.directory = paths.rebuilding;
-    options.allowedSchema = manifest.schema();
+    options.allowedSchema = schema;
     options.durability = Durability::Relaxed; // closing syncs it
     options.hasThread = false;
     options.sheets.createAtBytes = std::numeric_limits<qsizetype>::max();
@@ -137,7 +139,7 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
     if (!rules.isForced && !source->examination.provenTotals)
         return mayBeOutdated();
     const Result<std::unique_ptr<SqliteStore>> copy = checkRoomToRebuild(options).and_then(
-        [&] { return SqliteStore::open(optionsOfCopy(options, paths, source->manifest)); });
+        [&] { return SqliteStore::open(optionsOfCopy(options, paths, source->schema)); });
     if (!copy)
         return tl::make_unexpected(copy.error());
     const Result<RebuiltStore> rebuilt = fillCopy(**copy, *source, rules);

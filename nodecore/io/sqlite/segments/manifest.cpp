@@ -2,7 +2,6 @@
 #include "nodecore/io/sqlite/segments/manifest.h"
 
 #include "nodecore/io/sqlite/segments/seal.h"
-#include "nodecore/io/sqlite/tables/schema.h"
 
 #include <algorithm>
 #include <numeric>
@@ -135,15 +134,6 @@ Manifest::Manifest()
     : stripes(stripeCount, std::make_shared<const Stripe>())
 {
     stripes.push_back(std::make_shared<const Stripe>(Stripe{.runs = {}, .after = Bound({indexArea})}));
-}
-
-quint32 Manifest::schema() const
-{
-    if (companionBoundary)
-        return schemaWithAllSegments;
-    if (hasStripesOf(indexArea))
-        return schemaWithIndexSegments;
-    return boundary ? schemaWithSegments : firstSchemaVersion;
 }
 
 // The empty name stands before all rows of its table, and belongs to the table's first stripe.

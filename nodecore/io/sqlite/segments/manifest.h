@@ -66,8 +66,6 @@ struct Manifest {
     }
     bool coversAllObjects() const { return coversAllOf(slotCount - 1); }
     bool hasStripesOf(Area area) const { return covers({area}); }
-    // The least schema that a store with this manifest has.
-    quint32 schema() const;
 
     // Returns the number of the place's stripe. REQUIRES: hasStripesOf(place.area), or it is a slot.
     size_t stripeOf(Place place) const

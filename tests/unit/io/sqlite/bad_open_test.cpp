@@ -94,7 +94,7 @@ private Q_SLOTS:
             executeOn(path, {QStringLiteral("CREATE TABLE songs(title TEXT)")});
         });
         row("newer", ErrorCode::Newer,
-            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=4")}); });
+            [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=99")}); });
         row("schema version 0", ErrorCode::Damaged,
             [](const QString& path) { executeOn(path, {QStringLiteral("PRAGMA user_version=0")}); });
         row("all pages but the first overwritten", ErrorCode::Damaged, [](const QString& path) {

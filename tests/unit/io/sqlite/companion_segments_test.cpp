@@ -132,9 +132,10 @@ private Q_SLOTS:
         }
         disk.fold(removal);
         disk.rest(400);
-        QCOMPARE(
-            disk.sql(u"SELECT (SELECT count(*) FROM blocks) + (SELECT count(*) FROM large_values)"_s).toInt(),
-            0);
+        // The index does not merge a small stripe for a few markers.
+        for (const auto manifest = disk.store().manifest(); const auto& stripe : manifest->stripes)
+            QVERIFY(stripe->runs.empty() || stripe->after.place().area == indexArea);
+        QCOMPARE_LT(usedBytes(disk), 256 * 1024);
     }
 
     void aLogTakesLittleMoreThanItsEntries_data()
