@@ -147,6 +147,8 @@ void ClientConnection::flush()
         m_sent = 0;
     }
     account();
+    if (!isOutputFull())
+        outputTaken();
     if (!isFull())
         resume();
     closeIfDone();
@@ -154,12 +156,19 @@ void ClientConnection::flush()
 
 bool ClientConnection::isFull() const
 {
-    return m_isEnding || isBusy() || m_stream->isBlocked() || m_out.size() - m_sent >= mostUnsent;
+    return m_isEnding || isBusy() || isOutputFull();
+}
+
+bool ClientConnection::isOutputFull() const
+{
+    return m_stream->isBlocked() || m_out.size() - m_sent >= mostUnsent;
 }
 
 void ClientConnection::streamWritable()
 {
     flush();
+    if (m_isOpen && !isOutputFull())
+        outputTaken();
     if (m_isOpen && !m_stream->isBlocked())
         process(m_in); // what came while the client did not take its answers
 }

@@ -41,6 +41,10 @@ protected:
     // Returns the memory that the protocol's state holds.
     virtual qint64 heldBytes() const { return 0; }
 
+    // The client has taken answers, and isOutputFull() is false. Must not call send().
+    virtual void outputTaken() {}
+
+    bool isOutputFull() const;
     bool isOpen() const { return m_isOpen; }
     const ByteStream& clientStream() const { return *m_stream; }
     // Takes requests again, from the event loop, after isBusy() has become false.

@@ -28,6 +28,14 @@ class Cost(Usage):
         self.assertIn("Nothing was written", replies.pop(2))
         self.assertEqual(replies, [1, 1, 1, 1, [b"a", b"c"]])
 
+    def test_reads_behind_a_write_wait_for_a_slow_client(self):
+        node, client = self.alone()
+        value = b"v" * 1_000_000
+        client.send(["SET", "k", value], *[["GET", "k"]] * 400)  # more than --client-memory
+        wait_for("the value is stored", lambda: Resp(self.box, node.redis)("EXISTS", "k") == 1)
+        self.assertEqual(client.reply(), "+OK")
+        self.assertTrue(all(client.reply() == value for _ in range(400)))
+
     def test_a_waiting_command_keeps_the_protocol_in_which_it_was_sent(self):
         _, client = self.alone()
         replies = client.pipeline([["SET", "k", 1], ["DEL", "k"], ["HSET", "k", "f", "v"], ["HGETALL", "k"], ["HELLO", 3],

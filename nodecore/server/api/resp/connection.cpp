@@ -205,15 +205,15 @@ void RespConnection::queue(Command command)
     answer(m_firstReply + m_replies.size() - 1, QByteArrayLiteral("+QUEUED\r\n"));
 }
 
-// A command without keys may change the session, and a script may load itself for later ones. So these two
-// neither overtake a blocked command nor are overtaken.
+// A command without keys may change the session, and a script may load itself for later ones. So no later
+// command overtakes these two, and the first waits until all earlier ones have begun.
 bool RespConnection::mayEnter(const Command& command) const
 {
     if (command.spec->runsAlone || m_isRunningAlone)
         return calls() == 0;
     if (command.spec->isScript)
         return m_replies.size() < maxRepliesBeforeScript && m_locks.areFree(command.keys);
-    return !command.keys.empty() || m_blocked.empty();
+    return !command.keys.empty() || (m_blocked.empty() && m_granted.empty());
 }
 
 void RespConnection::enter(Command command)
@@ -239,7 +239,8 @@ void RespConnection::enter(Command command)
 KeyLocks::Mode RespConnection::modeOf(const Command& command) const
 {
     const RespCommandSpec& spec = *command.spec;
-    const bool isOnCell = spec.handle == answerOnCell && !spec.isScript && command.keys.size() == 1;
+    const bool isOnCell = spec.handle == answerOnCell && !spec.isScript && command.keys.size() == 1 &&
+                          !m_server.ports().keys.forClient(command.client).isAudited();
     if (isOnCell && (spec.isWrite || m_locks.endsInLine(command.keys.front())))
         return KeyLocks::Mode::InLine;
     return spec.isWrite ? KeyLocks::Mode::Write : KeyLocks::Mode::Read;
@@ -290,12 +291,19 @@ void RespConnection::finish(Command& command, QByteArray reply)
     beginGranted();
 }
 
+void RespConnection::outputTaken()
+{
+    if (!m_granted.empty())
+        QMetaObject::invokeMethod(
+            this, [this] { beginGranted(); }, Qt::QueuedConnection);
+}
+
 // A command may finish at once, and grant its keys to the next. The loop keeps that from recursing.
 void RespConnection::beginGranted()
 {
     if (std::exchange(m_isBeginningGranted, true))
         return;
-    for (; isOpen() && !m_granted.empty(); m_granted.pop_front())
+    for (; isOpen() && !m_granted.empty() && !isOutputFull(); m_granted.pop_front())
         begin(m_granted.front());
     m_isBeginningGranted = false;
 }

@@ -43,6 +43,7 @@ private:
     bool isInRequest() const override { return m_reader.isInCommand(); }
     bool isBusy() const override;
     qint64 heldBytes() const override;
+    void outputTaken() override;
 
     bool answerLocalGets(QByteArrayView& from);
     void handle(RespCommand received);

@@ -7,7 +7,7 @@ namespace ringmaster {
 
 bool KeyLocks::Lock::tryGrant(Mode wanted)
 {
-    if (holders > 0 && (wanted != mode || wanted == Mode::Write))
+    if (holders > 0 && (wanted != mode || wanted == Mode::Write || holders == maxHolders))
         return false;
     mode = wanted;
     ++holders;

@@ -22,6 +22,8 @@ public:
         InLine, // CellUpdates keeps the order of such commands
     };
     using Command = quint64;
+    // So a long pipeline takes turns with other clients, and its replies come in portions.
+    static constexpr int maxHolders = 128;
 
     bool areFree(std::span<const QByteArray> keys) const;
     // True if the latest request for the key has the mode InLine.
