@@ -123,7 +123,8 @@ private Q_SLOTS:
     {
         const JobForm form({.kind = JobKind::Configure}, {}, nullptr);
         const auto* cache = form.findChild<QLineEdit*>(u"option-cache-mb"_s);
-        QCOMPARE(cache->placeholderText(), u"default: 64"_s);
+        QCOMPARE(cache->placeholderText(), u"MIB"_s);
+        QCOMPARE(form.findChild<QLineEdit*>(u"option-client-memory"_s)->placeholderText(), u"default: 256"_s);
         QVERIFY(cache->accessibleDescription().startsWith(u"memory for recently used records"_s));
         QVERIFY(!form.findChild<QWidget*>(u"option-data"_s) &&
                 !form.findChild<QWidget*>(u"option-replicas"_s));

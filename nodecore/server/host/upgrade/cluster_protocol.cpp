@@ -69,7 +69,8 @@ bool ClusterProtocol::isAlone() const
            m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()};
 }
 
-// No older program has run in such a folder. The version stays open, so that one can still join.
+// Such a node needs no way back beyond the program that has created its folder. The version stays open, so
+// that an older program can still join.
 void ClusterProtocol::followOwnData()
 {
     if (m_latest.isSettled || m_latest.keepsWayBack)
