@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <memory>
 
 namespace ringmaster {
 
@@ -302,9 +303,15 @@ void FeedServer::serveAll()
 
 void FeedServer::checkWaiting()
 {
-    giveTurns(m_waiting.takeIf([this](const Reader& reader) {
+    std::vector<Reader> due = m_waiting.takeIf([this](const Reader& reader) {
         return reader.sink->state() == FeedSink::State::Closed || reader.sink->isDue() || refusalOf(reader);
-    }));
+    });
+    // They get only their token. If each read on from there, a burst of changes would be read once for each.
+    for (Reader& reader : due) {
+        const bool isBehind = reader.position.number < m_ports.feed->newest().number;
+        reader.dispatched = std::make_shared<const FeedText>(FeedText{{}, reader.position, isBehind});
+    }
+    giveTurns(std::move(due));
     serveWithin(0ms);
     if (readerCount() > 0)
         m_checkTimer.start(
