@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The coordinator's own copy of a key during a read. A large copy does not travel again: the request has its
 // digest, and a replica with the same bytes only says so.
+//
+// A read often follows a write that only W replicas have committed. So the digest is of the set that is
+// arriving, and a replica waits for its own commit of that set.
 #pragma once
 
 #include "nodecore/base/env/link_terms.h"
+#include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/engine/wire/message.h"
@@ -15,11 +19,10 @@ namespace ringmaster {
 class OwnCopy {
 public:
     OwnCopy() = default;
-    // leastBytes: a smaller set gets no digest.
-    OwnCopy(const Result<QByteArray>& set, qsizetype leastBytes)
+    OwnCopy(Replica& replica, const Key& key, const Result<QByteArray>& durable)
     {
-        if (set && !set->isEmpty() && set->size() >= leastBytes) {
-            m_set = *set;
+        if (durable && !durable->isEmpty() && durable->size() >= replica.leastDeltaSaving()) {
+            m_set = replica.arriving(key, *durable);
             m_digest = checksumOf(m_set);
         }
     }

@@ -44,7 +44,7 @@ void PriorReadOperation::start()
     addPrimaries(m_tally, m_replicas, m_slot, m_ports.peers);
     addNearestFallbacks();
     if (isReplica(m_ports.peers.self()))
-        m_own = OwnCopy(m_ports.replica.ownWithHints(m_slot, key()), m_ports.replica.leastDeltaSaving());
+        m_own = OwnCopy(m_ports.replica, key(), m_ports.replica.ownWithHints(m_slot, key()));
     while (const std::optional<NodeId> next = m_tally.nextToAsk())
         ask(*next);
     conclude();

@@ -96,7 +96,7 @@ void ReadOperation::ask(NodeId node)
     m_tally.markAsked(node);
     if (node == m_ports.peers.self()) {
         const Result<QByteArray> held = m_ports.replica.readWithHints(m_request.key);
-        m_own = OwnCopy(held, m_ports.replica.leastDeltaSaving());
+        m_own = OwnCopy(m_ports.replica, m_request.key, held);
         addReply(node, held);
         return;
     }

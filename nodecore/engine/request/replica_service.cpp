@@ -82,7 +82,7 @@ void ReplicaService::waitForRoom(MonoTime deadline, NodeId from, const wire::Rea
     });
 }
 
-void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
+void ReplicaService::answer(NodeId from, const wire::ReadRequest& request, bool hasWaited)
 {
     const Slot at = m_ports.replica.slot(request.key);
     if (const auto refused = request.standsIn ? std::nullopt : whyNotReplica(at))
@@ -100,6 +100,10 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request)
     if (SiblingSet::hasExpiry(copy.set) && m_ports.transport.termsWith(from).version >= firstVersionWithTtl)
         copy.clock = m_ports.clock.wallNow();
     copy.hasDigest = request.digest && *request.digest == checksumOf(copy.set);
+    if (request.digest && !copy.hasDigest && !hasWaited &&
+        *request.digest == checksumOf(m_ports.replica.arriving(request.key, {})))
+        return m_ports.replica.afterCommits(
+            [this, from, request](const Result<void>&) { answer(from, request, true); });
     if (m_ports.transport.send(from, wire::encode(copy)) != SendResult::Overloaded)
         return;
     // Answer with an error, so that the coordinator can ask another replica before its deadline.

@@ -54,7 +54,7 @@ public:
 private:
     void admitRead(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void waitForRoom(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
-    void answer(NodeId from, const wire::ReadRequest& request);
+    void answer(NodeId from, const wire::ReadRequest& request, bool hasWaited = false);
     Result<QByteArray> wholeSetOf(const wire::WriteRequest& request);
     void mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer);
     bool hasLaterWritesOf(NodeId from, const wire::WriteRequest& request) const;

@@ -459,6 +459,13 @@ void Replica::watch(const Key& key, size_t before, size_t after)
         m_onManySiblings(key, after);
 }
 
+QByteArray Replica::arriving(const Key& key, const QByteArray& durable)
+{
+    if (std::ranges::find(m_underWay, key, &UnderWay::key) != m_underWay.end())
+        return durable;
+    return m_store.latestObject(slot(key), key).value_or(std::nullopt).value_or(durable);
+}
+
 Result<QByteArray> Replica::wholeSetOf(const Key& key, const QByteArray& setOrDelta)
 {
     if (!crdt::isDelta(setOrDelta))

@@ -166,6 +166,11 @@ public:
     [[nodiscard]] Result<QByteArray> readWithHints(Slot at, const Key& key);
     // The same, but also an answer that proves nothing.
     [[nodiscard]] Result<QByteArray> ownWithHints(Slot at, const Key& key);
+    // Returns the set that is being committed for another node's write, or else `durable`. It is not
+    // verified, and no reader may see it as this node's copy.
+    QByteArray arriving(const Key& key, const QByteArray& durable);
+    // Calls done when all earlier batches are committed or have failed.
+    void afterCommits(Store::WriteDone done) { m_store.write({}, std::move(done)); }
     struct DecodedSet {
         QByteArray bytes;
         SiblingSet set;

@@ -138,6 +138,26 @@ private Q_SLOTS:
         QVERIFY(cluster.acknowledged == 4 || state.item(crdt::Type::Set, "late"));
     }
 
+    void aReadBeforeTheThirdCommitSendsOnlyADigest_data()
+    {
+        QTest::addColumn<int>("reader");
+        QTest::newRow("through the slow node") << 2;
+        QTest::newRow("through another") << 1;
+    }
+    void aReadBeforeTheThirdCommitSendsOnlyADigest()
+    {
+        QFETCH(const int, reader);
+        SetCluster cluster(10'000);
+        cluster.setCommitDelay(cluster.primary(2), 40ms);
+        cluster.beginAdd(cluster.primary(0), {"new"}, {.quorum = 2});
+        cluster.runFor(20ms);
+        QCOMPARE(cluster.acknowledged, 2);
+        const RequestResult<GetResponse> read = cluster.get(cluster.primary(reader), "set", {.quorum = 3});
+        QVERIFY(crdt::joinedState(read.value().siblings).item(crdt::Type::Set, "new"));
+        cluster.runFor(50ms);
+        QCOMPARE_LT(cluster.bytes, 3000);
+    }
+
     void aReadOfEqualCopiesSendsOnlyADigest()
     {
         SetCluster cluster(10'000);
