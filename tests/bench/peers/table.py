@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Prints the table of resources/manual/reference/performance.md: few and many clients, a slow disk, a far replica, ranges."""
+"""Prints the tables of resources/manual/reference/performance.md: applications, the cost of requests, and further parts."""
 
 import argparse
 import contextlib
