@@ -61,7 +61,8 @@ class StrictKeys(Usage):
             for race in range(60):
                 both = [pool.submit(put, node, f"lock{race}", If_None_Match="*") for node in (one, two)]
                 self.assertEqual(sorted(each.result().status for each in both), [200, 412])
-        put(one, "lock")
+        self.assertEqual(put(one, "lock").status, 200)
+        wait_for("n1 has its own copy", lambda: one.read(b"lock", "?stale=true")["siblings"])
         self.cut(one, [two, three])
         wait_for("n1 is alone", lambda: one.reaches() == {"n1"})
         refused = put(one, "lock")
