@@ -4,16 +4,11 @@
 #include <QStringDecoder>
 #include <QtEndian>
 
-#include <bit>
-
 namespace ringmaster {
 
 void ByteWriter::longVarint(quint64 value)
 {
-    char* next = extend((std::bit_width(value | 1) + 6) / 7);
-    for (; value >= 0x80; value >>= 7)
-        *next++ = static_cast<char>(value | 0x80);
-    *next = static_cast<char>(value);
+    putVarint(extend(varintBytes(value)), value);
 }
 
 void ByteWriter::patchU32(qsizetype offset, quint32 value)

@@ -12,9 +12,28 @@
 #include <QtEndian>
 
 #include <algorithm>
+#include <bit>
 #include <utility>
 
 namespace ringmaster {
+
+constexpr qsizetype varintBytes(quint64 value)
+{
+    return value < 0x80 ? 1 : (std::bit_width(value) + 6) / 7;
+}
+
+// For hot loops; see ByteWriter::extend(). Both return the place after what they have written.
+inline char* putVarint(char* to, quint64 value)
+{
+    for (; value >= 0x80; value >>= 7)
+        *to++ = static_cast<char>(value | 0x80);
+    *to = static_cast<char>(value);
+    return to + 1;
+}
+inline char* putBytes(char* to, QByteArrayView value)
+{
+    return std::copy(value.begin(), value.end(), putVarint(to, static_cast<quint64>(value.size())));
+}
 
 class ByteWriter {
 public:
@@ -32,8 +51,8 @@ public:
     // Writes the length as a varint, then the bytes.
     void bytes(QByteArrayView value)
     {
-        varint(static_cast<quint64>(value.size()));
-        raw(value);
+        const auto size = static_cast<quint64>(value.size());
+        putBytes(extend(varintBytes(size) + value.size()), value);
     }
     // Writes only the bytes. They must not be a part of result().
     void raw(QByteArrayView value) { std::copy(value.begin(), value.end(), extend(value.size())); }
@@ -46,15 +65,16 @@ public:
     // Valid until the next write.
     const QByteArray& result();
     QByteArray take();
-
-private:
-    // Returns the place for the next `count` bytes. QByteArray::append() costs several times as much.
+    // Returns the place for the next `count` bytes, which the caller must fill. QByteArray::append() costs
+    // several times as much.
     char* extend(qsizetype count)
     {
         if (count > m_buffer.size() - m_size)
             grow(count);
         return m_buffer.data() + std::exchange(m_size, m_size + count);
     }
+
+private:
     void grow(qsizetype count);
     void longVarint(quint64 value);
 

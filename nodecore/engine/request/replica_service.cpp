@@ -122,9 +122,9 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
         return mergeAsPrimary(from, request, answer);
     if (const auto refused = whyNoHintsKept())
         return answer(tl::make_unexpected(*refused));
-    if (hasLaterWritesOf(from, request))
-        return refuseAsOvertaken(from, request, answer);
     const Result<SiblingSet> sound = SiblingSet::decode(request.key, request.set);
+    if (sound && hasLaterWritesOf(from, request, *sound))
+        return refuseAsOvertaken(from, request, answer);
     if (sound) {
         m_ports.hints.keep(*request.hintFor, m_ports.replica.slot(request.key), request.key, request.set,
                            {from, request.trace.value}, answer);
@@ -134,30 +134,28 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     answer(tl::make_unexpected(sound.error()));
 }
 
-Result<QByteArray> ReplicaService::wholeSetOf(const wire::WriteRequest& request)
+Result<Replica::DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
 {
-    if (!crdt::isDelta(request.set))
-        return request.set;
-    if (m_rebuiltBytes >= maxRebuiltBytesInTurn)
+    const bool isDelta = crdt::isDelta(request.set);
+    if (isDelta && m_rebuiltBytes >= maxRebuiltBytesInTurn)
         return tl::make_unexpected(crdt::needsWholeSet());
-    Result<QByteArray> set = m_ports.replica.wholeSetOf(request.key, request.set);
-    if (set && std::exchange(m_rebuiltBytes, m_rebuiltBytes + set->size()) == 0)
+    Result<Replica::DecodedSet> fresh = m_ports.replica.receive(request.key, request.set);
+    if (isDelta && fresh && std::exchange(m_rebuiltBytes, m_rebuiltBytes + fresh->bytes.size()) == 0)
         m_ports.timers.startAt(m_ports.clock.now(), [this] { m_rebuiltBytes = 0; });
-    return set;
+    return fresh;
 }
 
-void ReplicaService::mergeAsPrimary(NodeId from, wire::WriteRequest request, Store::WriteDone answer)
+void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer)
 {
     if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
         return answer(tl::make_unexpected(*refused));
-    const Result<QByteArray> set = wholeSetOf(request);
-    if (!set)
-        return answer(tl::make_unexpected(set.error()));
-    request.set = *set;
-    if (hasLaterWritesOf(from, request))
+    const Result<Replica::DecodedSet> fresh = receive(request);
+    if (!fresh)
+        return answer(tl::make_unexpected(fresh.error()));
+    if (hasLaterWritesOf(from, request, fresh->set))
         refuseAsOvertaken(from, request, answer);
     else
-        m_ports.replica.merge(request.key, request.set, std::move(answer));
+        m_ports.replica.merge(request.key, *fresh, std::move(answer));
 }
 
 void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
@@ -219,12 +217,12 @@ void ReplicaService::handle(NodeId from, const wire::WriteBatchRequest& request)
 
 // True if this node knows writes minted by the coordinator that the coordinator's own new set does not
 // contain.
-bool ReplicaService::hasLaterWritesOf(NodeId from, const wire::WriteRequest& request) const
+bool ReplicaService::hasLaterWritesOf(NodeId from, const wire::WriteRequest& request,
+                                      const SiblingSet& fresh) const
 {
     if (request.id.isNone())
         return false; // read repair: nobody counts an acknowledgement
-    const Result<SiblingSet> fresh = SiblingSet::decode(request.key, request.set);
-    return fresh && m_ports.replica.holdsLostDotsOf(m_ports.peers.actorOf(from), request.key, *fresh);
+    return m_ports.replica.holdsLostDotsOf(m_ports.peers.actorOf(from), request.key, fresh);
 }
 
 // Usually a later write has overtaken this one. But if the coordinator's store was restored from an old copy,

@@ -39,6 +39,11 @@ public:
     {
         return m_under.scanPrefix(wanted);
     }
+    bool writesBlindly(SideTable table) const override { return m_under.writesBlindly(table); }
+    quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes) override
+    {
+        return m_under.hashOf(slot, key, bytes);
+    }
     void preload(Preload request) override { m_under.preload(std::move(request)); }
     bool isSlow() const override { return m_under.isSlow(); }
     bool isLoaded(const Rehearsal& reads) override { return m_under.isLoaded(reads); }

@@ -3,6 +3,7 @@
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/version/sole_value.h"
 
 #include <algorithm>
@@ -48,22 +49,23 @@ bool Replica::FreshWrites::add(Slot at, const Key& key, const QByteArray& setOrD
 {
     if (m_bytes >= mostBytesMerged || m_replica.m_isSpent || m_replica.m_hints.holds(key) || !noteIfNew(key))
         return false;
-    const Result<QByteArray> whole = m_replica.wholeSetOf(key, setOrDelta);
-    if (!whole)
-        return false;
-    const QByteArray& encoded = *whole;
-    if (replacesOwnCopy(at, key, encoded)) {
-        m_batch.putObject(at, key, encoded, true);
+    if (replacesOwnCopy(at, key, setOrDelta)) {
+        m_batch.putObject(at, key, setOrDelta, true);
         m_replica.watch(key, 0, 1);
-        m_bytes += encoded.size();
+        m_bytes += setOrDelta.size();
         return true;
     }
-    Result<SiblingSet> fresh = SiblingSet::decode(key, encoded);
     Result<Held> held = m_replica.latest(at, key);
-    if (!fresh || !held || held->wasUnsound || hasLostDotsOf(m_minter, held->set, *fresh) ||
-        m_replica.hasForgotten(key, held->set, *fresh))
+    if (!held || held->wasUnsound)
         return false;
-    const Result<qsizetype> added = m_replica.addMerge(m_batch, at, key, {encoded, std::move(*fresh)}, *held);
+    const auto withBytes = [&](SiblingSet set) { return DecodedSet{setOrDelta, std::move(set)}; };
+    const Result<DecodedSet> fresh = crdt::isDelta(setOrDelta)
+                                         ? rebuild(key, setOrDelta, *held)
+                                         : SiblingSet::decode(key, setOrDelta).map(withBytes);
+    if (!fresh || hasLostDotsOf(m_minter, held->set, fresh->set) ||
+        m_replica.hasForgotten(key, held->set, fresh->set))
+        return false;
+    const Result<qsizetype> added = m_replica.addMerge(m_batch, at, key, *fresh, *held);
     m_bytes += added.value_or(0);
     return added.has_value();
 }

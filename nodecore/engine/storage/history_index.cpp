@@ -11,6 +11,7 @@ namespace ringmaster {
 namespace {
 
 constexpr quint8 indexFormat = 2; // a version's entry begins with 1
+constexpr quint8 trustedIndexFormat = 3;
 constexpr qsizetype prefixBytes = 16;
 constexpr qsizetype entryNameBytes = prefixBytes + sizeof(quint64);
 
@@ -22,7 +23,7 @@ Result<HistoryIndex> HistoryIndex::of(StoreReader& store, const Key& key)
     const Result<std::optional<QByteArray>> stored = store.side(SideTable::History, index.m_prefix);
     if (!stored)
         return tl::make_unexpected(stored.error());
-    if (*stored && index.decode(**stored) && index.matches(store))
+    if (*stored && index.decode(**stored) && (index.m_isTrusted || index.matches(store)))
         return index;
     return index.readEntries(store).map([&index] { return std::move(index); });
 }
@@ -49,10 +50,10 @@ std::vector<QByteArray> HistoryIndex::names() const
     return names;
 }
 
-QByteArray HistoryIndex::encoded() const
+QByteArray HistoryIndex::encoded(bool isTrusted) const
 {
     ByteWriter to(16 + 4 * std::ssize(m_items));
-    to.u8(indexFormat);
+    to.u8(isTrusted ? trustedIndexFormat : indexFormat);
     for (quint64 previous = 0; const Item& item : m_items) {
         to.varint(item.number - std::exchange(previous, item.number));
         to.varint(item.bytes);
@@ -63,7 +64,9 @@ QByteArray HistoryIndex::encoded() const
 bool HistoryIndex::decode(QByteArrayView bytes)
 {
     ByteReader from = checkedReader(m_prefix, bytes);
-    if (from.u8() != indexFormat)
+    const quint8 format = from.u8();
+    m_isTrusted = format == trustedIndexFormat;
+    if (format != indexFormat && !m_isTrusted)
         return false;
     m_items.reserve(HistoryLimits::mostVersions + 1);
     for (quint64 number = 0; from.remaining() > 0 && !from.failed();) {
@@ -119,20 +122,23 @@ Result<void> HistoryIndex::append(Store& store, WriteBatch& batch, std::vector<Q
     for (const QByteArray& entry : entries)
         m_items.push_back({nextNumber(), static_cast<quint64>(entry.size())});
     const size_t beyond = countBeyond(limits);
-    // The store would refuse the whole batch for an entry that it cannot read. of() has read the first.
-    for (size_t i = 1; i < std::min(beyond, held); ++i) {
+    const bool isBlind = store.writesBlindly(SideTable::History);
+    // Any other store would refuse the whole batch for an entry that it cannot read.
+    for (size_t i = 0; !isBlind && i < std::min(beyond, held); ++i) {
         if (const auto entry = store.side(SideTable::History, nameOf(m_items[i].number)); !entry)
             return tl::make_unexpected(entry.error());
     }
     for (size_t i = 0; i < std::min(beyond, held); ++i)
         batch.remove(SideTable::History, nameOf(m_items[i].number));
-    for (size_t i = std::max(beyond, held); i < m_items.size(); ++i)
+    for (size_t i = std::max(beyond, held); i < m_items.size(); ++i) {
         batch.put(SideTable::History, nameOf(m_items[i].number), std::move(entries[i - held]));
+        batch.side.back().isSeldomRead = true;
+    }
     m_items.erase(m_items.begin(), m_items.begin() + static_cast<ptrdiff_t>(beyond));
     if (m_items.empty())
         batch.remove(SideTable::History, m_prefix);
     else
-        batch.put(SideTable::History, m_prefix, encoded());
+        batch.put(SideTable::History, m_prefix, encoded(isBlind));
     return {};
 }
 

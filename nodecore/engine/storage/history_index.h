@@ -4,7 +4,8 @@
 //
 // The index is stored under the prefix of the entries' names. It is only a cache, because release 1a3720ab
 // changes the entries without it. That adds at the end and removes from the beginning, so an index holds as
-// long as its first entry exists and none follows its last. Otherwise the entries are read.
+// long as its first entry exists and none follows its last. Otherwise the entries are read. That release
+// cannot open a store that writes the history blindly, so an index that was written there needs no check.
 #pragma once
 
 #include "nodecore/engine/storage/store.h"
@@ -38,7 +39,7 @@ private:
 
     QByteArray nameOf(quint64 number) const;
     quint64 nextNumber() const { return m_items.empty() ? 0 : m_items.back().number + 1; }
-    QByteArray encoded() const;
+    QByteArray encoded(bool isTrusted) const;
     [[nodiscard]] bool decode(QByteArrayView bytes);
     bool matches(StoreReader& store) const;
     [[nodiscard]] Result<void> readEntries(StoreReader& store);
@@ -46,6 +47,7 @@ private:
 
     QByteArray m_prefix;
     std::vector<Item> m_items; // ascending
+    bool m_isTrusted = false;
 };
 
 } // namespace ringmaster

@@ -129,8 +129,11 @@ void MemoryStore::applyDurably(const WriteBatch& batch)
                 addToSummary(place, old->second, -1);
             m_durable.objects.erase(old);
         }
-        if (change.bytes)
-            addToSummary(place, m_durable.objects[place] = Object{*change.bytes, change.live}, +1);
+        if (change.bytes) {
+            m_durable.objects[place] = Object{*change.bytes, change.live};
+            addToSummary(place, change.live,
+                         change.hash ? *change.hash : recordHash(change.key, *change.bytes), +1);
+        }
     }
     apply(WriteBatch{{}, batch.side}, m_durable);
 }

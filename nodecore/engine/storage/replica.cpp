@@ -288,8 +288,8 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
         return done(tl::make_unexpected(fits.error()));
-    if (updated && edit.content && updated->value.size() - edit.content->size() >= m_leastDeltaSaving)
-        minted->delta = crdt::deltaOf(updated->checksum, *edit.content, held->set, minted->encoded);
+    const bool deltaPays =
+        updated && edit.content && updated->value.size() - edit.content->size() >= m_leastDeltaSaving;
     watch(key, siblingsBefore, held->set.siblingCount());
     WriteBatch batch;
     m_healed.clear();
@@ -302,7 +302,12 @@ void Replica::mint(const Key& key, Edit edit, std::function<void(Result<Minted>)
         return done(std::move(minted));
     }
     const auto mint = m_underWay.insert(
-        m_underWay.end(), {key, std::move(edit), std::move(before), std::move(*minted), std::move(done)});
+        m_underWay.end(), {.key = key,
+                           .edit = std::move(edit),
+                           .before = std::move(before),
+                           .minted = std::move(*minted),
+                           .done = std::move(done),
+                           .updated = deltaPays ? std::optional(updated->checksum) : std::nullopt});
     m_store.write(std::move(batch),
                   noting(std::exchange(m_healed, {}),
                          [this, mint](const Result<void>& stored) { mintStored(mint, stored); }));
@@ -388,18 +393,24 @@ qsizetype sizeOf(const SiblingSet& set)
 
 } // namespace
 
-Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded)
+Result<Replica::DecodedSet> Replica::decodeReceived(const Key& key, const QByteArray& encoded)
 {
+    Result<SiblingSet> set = SiblingSet::decode(key, encoded);
+    if (set)
+        return DecodedSet{encoded, std::move(*set)};
+    m_integrity.foundDamagedMessage(key, QStringLiteral("to be merged"));
+    return tl::make_unexpected(set.error());
+}
+
+Result<qsizetype> Replica::addMerge(WriteBatch& batch, const Key& key, const Result<DecodedSet>& received)
+{
+    if (!received)
+        return tl::make_unexpected(received.error());
     const Slot at = slot(key);
-    Result<SiblingSet> incoming = SiblingSet::decode(key, encoded);
-    if (!incoming) {
-        m_integrity.foundDamagedMessage(key, QStringLiteral("to be merged"));
-        return tl::make_unexpected(incoming.error());
-    }
     Result<Held> held = latest(at, key);
     if (!held)
         return tl::make_unexpected(held.error());
-    return addMerge(batch, at, key, {encoded, std::move(*incoming)}, *held);
+    return addMerge(batch, at, key, *received, *held);
 }
 
 Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, const DecodedSet& incoming,
@@ -431,9 +442,12 @@ Result<qsizetype> Replica::addMerge(WriteBatch& batch, Slot at, const Key& key, 
         return incoming.bytes.size() + sizeOf(held.set);
     const auto healed = static_cast<ptrdiff_t>(m_healed.size());
     const auto sideChanges = std::ssize(batch.side);
-    if (held.set == incoming.set && SiblingSet::hasChecksums(incoming.bytes))
+    const bool isIncoming = held.set == incoming.set && SiblingSet::hasChecksums(incoming.bytes);
+    if (isIncoming)
         held.encoded = incoming.bytes;
     put(batch, at, key, held);
+    if (isIncoming)
+        batch.objects.back().hash = incoming.hash;
     const qsizetype bytes = batch.objects.back().bytes->size();
     if (bytes > m_maxSetBytes && isNews) {
         batch.objects.pop_back();
@@ -466,32 +480,42 @@ QByteArray Replica::arriving(const Key& key, const QByteArray& durable)
     return m_store.latestObject(slot(key), key).value_or(std::nullopt).value_or(durable);
 }
 
-Result<QByteArray> Replica::wholeSetOf(const Key& key, const QByteArray& setOrDelta)
+Result<Replica::DecodedSet> Replica::rebuild(const Key& key, const QByteArray& delta, const Held& held)
+{
+    if (std::optional<crdt::Rebuilt> whole = crdt::applyDelta(key, delta, held.set))
+        return DecodedSet{std::move(whole->bytes), std::move(whole->set), whole->hash};
+    return tl::make_unexpected(crdt::needsWholeSet());
+}
+
+Result<Replica::DecodedSet> Replica::receive(const Key& key, const QByteArray& setOrDelta)
 {
     if (!crdt::isDelta(setOrDelta))
-        return setOrDelta;
-    const Result<Held> held = latest(slot(key), key);
-    if (std::optional<QByteArray> set = held ? crdt::applyDelta(key, setOrDelta, held->set) : std::nullopt)
-        return *std::move(set);
-    return tl::make_unexpected(crdt::needsWholeSet());
+        return decodeReceived(key, setOrDelta);
+    return rebuild(key, setOrDelta, latest(slot(key), key).value_or(Held()));
 }
 
 void Replica::merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)
 {
-    mergeIn({}, key, encoded, std::move(done));
+    mergeIn({}, key, decodeReceived(key, encoded), std::move(done));
+}
+
+void Replica::merge(const Key& key, const DecodedSet& received, std::function<void(Result<void>)> done)
+{
+    mergeIn({}, key, received, std::move(done));
 }
 
 void Replica::mergeHeld(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done)
 {
     WriteBatch batch;
     batch.isRestoring = true;
-    mergeIn(std::move(batch), key, encoded, std::move(done));
+    mergeIn(std::move(batch), key, decodeReceived(key, encoded), std::move(done));
 }
 
-void Replica::mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done)
+void Replica::mergeIn(WriteBatch batch, const Key& key, const Result<DecodedSet>& received,
+                      Store::WriteDone done)
 {
     m_healed.clear();
-    const Result<qsizetype> added = addMerge(batch, key, encoded);
+    const Result<qsizetype> added = addMerge(batch, key, received);
     if (!added)
         return done(tl::make_unexpected(added.error()));
     if (isMutant(Mutant::AckMergeBeforeCommit)) {
@@ -519,8 +543,9 @@ void Replica::mergeAll(const std::vector<Received>& received, std::function<void
         if (seen.contains(one.key))
             return done(failure(ErrorCode::Malformed, QStringLiteral("A key occurs twice in one message.")));
         seen.insert(one.key);
-        const Result<qsizetype> added =
-            one.set.isEmpty() ? Result<qsizetype>(0) : addMerge(batch, one.key, one.set);
+        const Result<qsizetype> added = one.set.isEmpty()
+                                            ? Result<qsizetype>(0)
+                                            : addMerge(batch, one.key, decodeReceived(one.key, one.set));
         if (added) {
             bytes += *added;
         } else if (added.error().code == ErrorCode::TooLarge || added.error().code == ErrorCode::Damaged) {

@@ -174,6 +174,7 @@ public:
     struct DecodedSet {
         QByteArray bytes;
         SiblingSet set;
+        std::optional<quint64> hash = {}; // the recordHash of the bytes, if it is known
     };
     // Returns what readWithHints() would, also decoded. Returns nothing instead of an error, and may do so
     // for the old format.
@@ -242,12 +243,13 @@ public:
     // The same for keys that other nodes hold, even if they have values.
     size_t drop(const std::vector<Reaped>& keys) { return forget(keys, true); }
 
-    // Returns a set from another node as it is, and a delta as the set that it stands for. Returns
+    // Decodes a set from another node, or the set that a delta stands for. Returns Damaged, or
     // crdt::needsWholeSet() if the delta does not fit this node's latest copy.
-    [[nodiscard]] Result<QByteArray> wholeSetOf(const Key& key, const QByteArray& setOrDelta);
+    [[nodiscard]] Result<DecodedSet> receive(const Key& key, const QByteArray& setOrDelta);
     // Merges a set from another node. Calls done when the key's durable set includes it. Returns TooLarge if
     // the merged set would exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
+    void merge(const Key& key, const DecodedSet& received, std::function<void(Result<void>)> done);
     // The same for a set that the store holds already in another table, so that a full disk takes it.
     void mergeHeld(const Key& key, const QByteArray& encoded, std::function<void(Result<void>)> done);
 
@@ -301,9 +303,12 @@ private:
     // Returns Conflict if the write exceeds the limits for siblings and makes the set larger.
     [[nodiscard]] Result<void> checkBounds(Slot at, const Key& key, const SiblingSet& set,
                                            qsizetype encodedBytes);
-    void mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done);
+    Result<DecodedSet> decodeReceived(const Key& key, const QByteArray& encoded);
+    static Result<DecodedSet> rebuild(const Key& key, const QByteArray& delta, const Held& held);
+    void mergeIn(WriteBatch batch, const Key& key, const Result<DecodedSet>& received, Store::WriteDone done);
     // Returns the size of the resulting set in bytes.
-    [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, const Key& key, const QByteArray& encoded);
+    [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, const Key& key,
+                                             const Result<DecodedSet>& received);
     [[nodiscard]] Result<qsizetype> addMerge(WriteBatch& batch, Slot at, const Key& key,
                                              const DecodedSet& incoming, Held& held);
     static bool hasLostDotsOf(ActorId minter, const SiblingSet& known, const SiblingSet& fresh);
@@ -317,6 +322,7 @@ private:
         QByteArray before; // the key's encoded set before the mint; empty if it had none
         Minted minted;
         std::function<void(Result<Minted>)> done;
+        std::optional<quint64> updated; // the checksum of the version that the edit updates, if a delta pays
         bool isStored = false;
     };
     using UnderWayList = std::list<UnderWay>;

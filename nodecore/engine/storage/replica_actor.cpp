@@ -2,6 +2,7 @@
 // Replica: detects that the store has lost dots that its actor has given out, and changes to another actor.
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/version/crdt/delta.h"
 #include "nodecore/engine/version/crdt/writing.h"
 
 #include <QSet>
@@ -83,10 +84,15 @@ void Replica::mintStored(UnderWayList::iterator mint, const Result<void>& stored
     UnderWayList ended;
     ended.splice(ended.end(), m_underWay, mint);
     UnderWay& over = *mint;
-    if (stored)
-        over.done(std::move(over.minted));
-    else
-        over.done(tl::make_unexpected(stored.error()));
+    if (!stored)
+        return over.done(tl::make_unexpected(stored.error()));
+    Minted& minted = over.minted;
+    if (over.updated) {
+        const quint64 hash = m_store.hashOf(slot(over.key), over.key, minted.encoded);
+        minted.delta = crdt::deltaOf({*over.updated, over.edit.content.value_or(QByteArray()), hash},
+                                     minted.set, minted.encoded);
+    }
+    over.done(std::move(minted));
 }
 
 void Replica::setActor(ActorId actor)

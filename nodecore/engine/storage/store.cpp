@@ -22,4 +22,9 @@ Result<SidePage> StoreReader::sidePage(SideTable table, const QByteArray& after,
     });
 }
 
+quint64 Store::hashOf(Slot /*slot*/, const Key& key, const QByteArray& bytes)
+{
+    return recordHash(key, bytes);
+}
+
 } // namespace ringmaster

@@ -56,12 +56,14 @@ public:
         // The replaced bytes are damaged, so their part of the slot's hash is unknown, and the store must
         // recompute the slot's summary.
         bool replacesDamaged = false;
+        std::optional<quint64> hash = {}; // the recordHash of the bytes, if the writer knows it
     };
     struct SideChange {
         SideTable table;
         QByteArray name;
         std::optional<QByteArray> bytes; // nothing: remove the entry
         bool holdsValue = false;         // a client's value, in a hint
+        bool isSeldomRead = false;       // not worth a place in the cache
     };
 
     void putObject(Slot slot, const Key& key, QByteArray bytes, bool live)
@@ -217,6 +219,12 @@ public:
     using WriteDone = std::function<void(Result<void>)>;
 
     virtual void write(WriteBatch batch, WriteDone done) = 0;
+
+    // True if a write to the table does not read the entry that it replaces, so damage cannot refuse it. No
+    // release that is older than this promise can open such a store.
+    virtual bool writesBlindly(SideTable /*table*/) const { return false; }
+    // Returns recordHash(key, bytes). A store may remember it for an object that it has just committed.
+    virtual quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes);
 
     // Loads what the reads need, without waiting, and runs `then`, perhaps at once. Preloads end in any
     // order. They affect only speed: a store may load less, and any read returns the present state. See

@@ -125,8 +125,11 @@ void Memtable::markFolded(quint64 seq)
 {
     while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= seq) {
         Entry& entry = *m_unfolded.first;
-        if (entry.m_pending == 0 && (!entry.m_durable.present || isReadOnlyInRanges(entry.m_area))) {
-            evict(entry); // or every scan would have to pass it
+        // Every scan would have to pass the entry of a removal.
+        const bool isUseless = !entry.m_durable.present || isReadOnlyInRanges(entry.m_area) ||
+                               (entry.m_isSeldomRead && !entry.m_used);
+        if (entry.m_pending == 0 && isUseless) {
+            evict(entry);
             continue;
         }
         moveTo(entry.m_pending > 0 ? Entry::List::None : Entry::List::Clean, entry,

@@ -32,11 +32,13 @@ public:
         QByteArrayView name() const { return m_name; }
         const Value& durable() const { return m_durable; }
         const Value& latest() const { return m_pending > 0 ? m_latest : m_durable; }
-        // The recordHash() of latest(), if it is known.
-        std::optional<quint64> latestHash() const
+        // Returns the recordHash() of the bytes, if it is known and they are shared with durable().
+        std::optional<quint64> hashOf(const QByteArray& bytes) const
         {
-            return m_pending == 0 && m_hash != 0 ? std::optional(m_hash) : std::nullopt;
+            return m_hash != 0 && bytes.isSharedWith(m_durable.bytes) ? std::optional(m_hash) : std::nullopt;
         }
+        // The entry leaves with its fold, unless it is read before.
+        void markSeldomRead() { m_isSeldomRead = true; }
         // Starts to load what commit() touches beside the entry itself.
         void prefetchForCommit() const;
         bool isPending() const { return m_pending > 0; }
@@ -59,6 +61,7 @@ public:
         bool m_used : 1 = false;      // since the clock's hand last passed
         bool m_goesFirst : 1 = false; // created or removed since the hand last passed
         bool m_isUnread : 1 = false;  // m_durable is unknown
+        bool m_isSeldomRead : 1 = false;
     };
 
     // cacheBytes: approximate limit for the size of clean entries. Unfolded entries take up to half of it,

@@ -26,10 +26,13 @@ PendingBatch pendingBatch(WriteBatch batch, Store::WriteDone done)
         pending.changes.push_back(
             pendingChange(areaOf(change.slot), change.key.bytes(), std::move(change.bytes), change.live));
         pending.changes.back().replacesDamaged = change.replacesDamaged;
+        pending.changes.back().hash = change.hash.value_or(0);
     }
-    for (WriteBatch::SideChange& change : batch.side)
+    for (WriteBatch::SideChange& change : batch.side) {
         pending.changes.push_back(
             pendingChange(areaOf(change.table), std::move(change.name), std::move(change.bytes), false));
+        pending.changes.back().isSeldomRead = change.isSeldomRead;
+    }
     return pending;
 }
 
@@ -45,10 +48,11 @@ void sumUp(PendingChange& pending)
     SummedUp old{0, int{before.live}};
     if (before.present && pending.summedUp)
         old = *pending.summedUp;
-    else if (before.present)
-        old.hash = pending.previousHash ? *pending.previousHash : summaryDelta(change.name, {}, before).hash;
-    change.delta = summaryDelta(change.name, before, change.next, old);
-    pending.hash = change.delta.hash + old.hash;
+    else
+        old.hash = pending.previousHash ? *pending.previousHash : hashOf(change.name, before);
+    if (pending.hash == 0)
+        pending.hash = hashOf(change.name, change.next);
+    change.delta = summaryDelta(before, old, change.next, pending.hash);
 }
 
 } // namespace

@@ -13,7 +13,8 @@ struct PendingChange {
     bool replacesDamaged = false;
     std::optional<SummedUp> summedUp = {};    // if the previous value is damaged
     std::optional<quint64> previousHash = {}; // its recordHash(), if the memtable knows it
-    quint64 hash = 0;                         // that of the new value; 0 if there is none
+    quint64 hash = 0;                         // that of the new value; 0 if there is none, or it is unknown
+    bool isSeldomRead = false;
 };
 
 struct PendingBatch {

@@ -136,6 +136,13 @@ Result<std::optional<QByteArray>> SqliteStore::latestObject(Slot slot, const Key
     return content;
 }
 
+quint64 SqliteStore::hashOf(Slot slot, const Key& key, const QByteArray& bytes)
+{
+    const Memtable::Entry* const entry = m_memtable.find(areaOf(slot), key.bytes());
+    const std::optional<quint64> known = entry != nullptr ? entry->hashOf(bytes) : std::nullopt;
+    return known ? *known : recordHash(key, bytes);
+}
+
 void SqliteStore::preload(Preload request)
 {
     if (m_preloads)
@@ -273,7 +280,9 @@ void SqliteStore::stage(PendingChange& change)
     if (change.entry == nullptr)
         change.entry = &entryWithoutRead(change.change);
     change.previous = change.entry->latest();
-    change.previousHash = change.entry->latestHash();
+    change.previousHash = change.entry->hashOf(change.previous.bytes);
+    if (change.isSeldomRead)
+        change.entry->markSeldomRead();
     if (change.change.next.present)
         m_reader->noteWritten(change.change.area, change.change.name);
     m_memtable.stage(*change.entry, change.change.next);

@@ -82,6 +82,8 @@ public:
     {
         return pageOf(MergedScan::Version::Durable, wanted);
     }
+    bool writesBlindly(SideTable table) const override { return m_reader->isWrittenBlindly(areaOf(table)); }
+    quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes) override;
     void preload(Preload request) override;
     bool isSlow() const override { return m_preloads && m_preloads->isSlow(); }
     bool isLoaded(const Rehearsal& reads) override { return !m_preloads || m_preloads->isLoaded(reads); }

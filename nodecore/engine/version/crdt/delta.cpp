@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/crdt/delta.h"
 
+#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/crdt/state.h"
 
@@ -24,17 +25,19 @@ std::optional<Sibling> soleStateOf(const SiblingSet& set)
 }
 
 // An encoded set ends with the value of its last version.
-QByteArray deltaOf(quint64 updated, const QByteArray& update, const SiblingSet& result,
-                   QByteArrayView encoded)
+QByteArray deltaOf(const DeltaSource& source, const SiblingSet& result, QByteArrayView encoded)
 {
     const std::optional<Sibling> state = soleStateOf(result);
     if (!state)
         return {};
+    const QByteArrayView front = encoded.chopped(state->value.size());
     ByteWriter to;
     to.raw(deltaMarker);
-    to.u64(updated);
-    to.bytes(update);
-    to.raw(encoded.chopped(state->value.size()));
+    to.u64(source.updated);
+    to.bytes(source.update);
+    to.u64(source.hash);
+    to.u64(checksumOf(front, source.hash));
+    to.raw(front);
     return to.take();
 }
 
@@ -43,22 +46,28 @@ bool isDelta(QByteArrayView bytes)
     return bytes.startsWith(deltaMarker);
 }
 
-std::optional<QByteArray> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held)
+std::optional<Rebuilt> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held)
 {
     ByteReader from(isDelta(delta) ? delta.sliced(deltaMarker.size()) : QByteArrayView());
     const quint64 updated = from.u64();
     const Result<Update> update = Update::decode(from.view(from.remaining()));
+    const quint64 hash = from.u64();
+    const quint64 check = from.u64();
     const QByteArrayView front = delta.last(from.remaining());
     const std::vector<Dot> dots = SiblingSet::dotsIn(front, 1);
     const std::vector<Sibling> versions = held.allSiblings();
     const auto base = std::ranges::find(versions, updated, &Sibling::checksum);
-    if (from.failed() || !update || dots.empty() || base == versions.end())
+    if (from.failed() || check != checksumOf(front, hash) || !update || dots.empty() ||
+        base == versions.end())
         return std::nullopt;
     std::optional<State> state = State::decode(base->value);
     if (!state || state->seen().covers(dots.front()) || !state->apply(*update, dots.front()))
         return std::nullopt;
-    QByteArray set = front.toByteArray() + state->encoded();
-    return SiblingSet::verify(key, set) == Soundness::Sound ? std::optional(std::move(set)) : std::nullopt;
+    QByteArray bytes = state->encodedAfter(front);
+    Result<SiblingSet> set = SiblingSet::decode(key, bytes);
+    if (!set || !SiblingSet::hasChecksums(bytes))
+        return std::nullopt;
+    return Rebuilt{std::move(bytes), *std::move(set), hash};
 }
 
 SiblingSet withoutSoleState(const Key& key, const SiblingSet& set)

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Sends the update of a large counter, set or map in the place of its result. Pure.
 //
-//   delta = FF FF 44, checksum of the updated version:u64, update:bytes, the new set without its state's
-//   bytes
+//   delta = FF FF 44, checksum of the updated version:u64, update:bytes, hash:u64, xxh3(front, hash):u64,
+//   front front = the new set without its state's bytes
 //
 // A replica that holds the updated version applies the update itself. The new set's own checksums then show
 // whether the result has exactly the coordinator's bytes. So a lost or reordered delta, or a write that did
-// more than its update says, only costs a message with the whole set.
+// more than its update says, only costs a message with the whole set. Equal bytes have an equal recordHash,
+// so the delta brings that too, and only the coordinator computes it.
 //
 // Source: Almeida, Shoker, Baquero, "Delta state replicated data types" (2018).
 #pragma once
@@ -20,13 +21,22 @@ namespace ringmaster::crdt {
 // Returns the set's only version, if that is a state.
 std::optional<Sibling> soleStateOf(const SiblingSet& set);
 
-// updated: the checksum of the version to which the encoded update was applied. Returns no bytes unless the
-// result is a sole state. encoded: the bytes of `result`.
-QByteArray deltaOf(quint64 updated, const QByteArray& update, const SiblingSet& result,
-                   QByteArrayView encoded);
+struct DeltaSource {
+    quint64 updated = 0; // the checksum of the version to which the update was applied
+    QByteArray update;   // encoded
+    quint64 hash = 0;    // the recordHash of the result
+};
+// Returns no bytes unless the result is a sole state. encoded: the bytes of `result`.
+QByteArray deltaOf(const DeltaSource& source, const SiblingSet& result, QByteArrayView encoded);
 bool isDelta(QByteArrayView bytes);
-// Returns the encoded set, verified; nothing if the delta is damaged or does not fit the held set.
-std::optional<QByteArray> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held);
+
+struct Rebuilt {
+    QByteArray bytes;
+    SiblingSet set;
+    quint64 hash = 0;
+};
+// Returns the verified set; nothing if the delta is damaged or does not fit the held set.
+std::optional<Rebuilt> applyDelta(const Key& key, QByteArrayView delta, const SiblingSet& held);
 // A replica's reply to a delta that it does not apply. No other reply to a write has this code.
 inline Error needsWholeSet()
 {

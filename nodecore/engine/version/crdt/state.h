@@ -27,7 +27,9 @@ class State {
 public:
     // The bytes may come from anybody. Returns nothing if they are no state.
     static std::optional<State> decode(const QByteArray& bytes);
-    QByteArray encoded() const;
+    QByteArray encoded() const { return encodedAfter({}); }
+    // Returns `front`, followed by the encoding.
+    QByteArray encodedAfter(QByteArrayView front) const;
     // Reads only the head of an encoded state.
     static Folding foldingIn(QByteArrayView bytes);
 

@@ -69,6 +69,20 @@ bool readEntry(ByteReader& from, const VersionVector& seen, Entry& entry)
     return !from.failed() && age < last.counter && entry.isValid();
 }
 
+void writeEntry(ByteWriter& to, const Entry& entry, quint64 actorIndex, quint64 actorCounter)
+{
+    const auto sizeOf = [](std::string_view bytes) { return varintBytes(bytes.size()) + std::ssize(bytes); };
+    const quint64 head =
+        16 * actorIndex + 4 * static_cast<quint64>(entry.type) + static_cast<quint64>(entry.kind);
+    const quint64 age = actorCounter - entry.dot.counter;
+    const bool hasPayload = entry.type != Type::Set;
+    char* next = to.extend(varintBytes(head) + varintBytes(age) + sizeOf(entry.name) +
+                           (hasPayload ? sizeOf(entry.payload) : 0));
+    next = putBytes(putVarint(putVarint(next, head), age), entry.name);
+    if (hasPayload)
+        putBytes(next, entry.payload);
+}
+
 } // namespace
 
 Folding State::foldingIn(QByteArrayView bytes)
@@ -98,13 +112,14 @@ std::optional<State> State::decode(const QByteArray& bytes)
     return from.finished() ? std::optional(std::move(state)) : std::nullopt;
 }
 
-QByteArray State::encoded() const
+QByteArray State::encodedAfter(QByteArrayView front) const
 {
     const std::vector<VersionVector::Entry>& actors = m_seen.entries();
     size_t likelyBytes = 8 + 12 * actors.size();
     for (const Entry& entry : m_entries)
         likelyBytes += 6 + entry.name.size() + entry.payload.size();
-    ByteWriter to(static_cast<qsizetype>(likelyBytes));
+    ByteWriter to(front.size() + static_cast<qsizetype>(likelyBytes));
+    to.raw(front);
     to.u8(m_folding.sealed.isEmpty() ? stateFormat : sealedStateFormat);
     if (!m_folding.sealed.isEmpty()) {
         writeSeen(to, m_folding.sealed);
@@ -113,14 +128,11 @@ QByteArray State::encoded() const
     }
     writeSeen(to, m_seen);
     to.varint(m_entries.size());
+    auto last = actors.begin();
     for (const Entry& entry : m_entries) {
-        const auto last = std::ranges::lower_bound(actors, entry.dot.actor, {}, &VersionVector::Entry::actor);
-        to.varint(16 * static_cast<quint64>(last - actors.begin()) + 4 * static_cast<quint64>(entry.type) +
-                  static_cast<quint64>(entry.kind));
-        to.varint(last->counter - entry.dot.counter);
-        to.bytes(entry.name);
-        if (entry.type != Type::Set)
-            to.bytes(entry.payload);
+        if (last->actor != entry.dot.actor)
+            last = std::ranges::lower_bound(actors, entry.dot.actor, {}, &VersionVector::Entry::actor);
+        writeEntry(to, entry, static_cast<quint64>(last - actors.begin()), last->counter);
     }
     return to.take();
 }

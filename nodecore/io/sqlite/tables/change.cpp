@@ -3,21 +3,24 @@
 
 namespace ringmaster {
 
-SummaryDelta summaryDelta(const QByteArray& key, const Value& before, const Value& after,
-                          const std::optional<SummedUp>& summedUp)
+quint64 hashOf(const QByteArray& key, const Value& value)
 {
-    SummaryDelta delta;
-    delta.objects = static_cast<qint8>(int{after.present} - int{before.present});
-    const int wasLive = summedUp ? summedUp->live : int{before.live};
-    const int change = int{after.present && after.live} - (before.present ? wasLive : 0);
-    delta.live = static_cast<qint8>(
-        std::clamp(change, -1, 1)); // larger changes mean that the count is wrong until it is recomputed
-    if (const Result<Key> valid = Key::fromBytes(key)) {
-        delta.hash += after.present ? recordHash(*valid, after.bytes) : 0;
-        if (before.present)
-            delta.hash -= summedUp ? summedUp->hash : recordHash(*valid, before.bytes);
-    }
-    return delta;
+    const Result<Key> valid = Key::fromBytes(key);
+    return value.present && valid ? recordHash(*valid, value.bytes) : 0;
+}
+
+SummaryDelta summaryDelta(const Value& before, SummedUp summedUp, const Value& after, quint64 hashAfter)
+{
+    const int change = int{after.present && after.live} - (before.present ? summedUp.live : 0);
+    // Larger changes mean that the count is wrong until it is recomputed.
+    return {.objects = static_cast<qint8>(int{after.present} - int{before.present}),
+            .live = static_cast<qint8>(std::clamp(change, -1, 1)),
+            .hash = hashAfter - summedUp.hash};
+}
+
+SummaryDelta summaryDelta(const QByteArray& key, const Value& before, const Value& after)
+{
+    return summaryDelta(before, {hashOf(key, before), int{before.live}}, after, hashOf(key, after));
 }
 
 SlotSummary totalsOf(const std::vector<SlotSummary>& slots)

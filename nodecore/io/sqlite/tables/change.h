@@ -131,13 +131,16 @@ struct Change {
     friend bool operator==(const Change&, const Change&) = default;
 };
 
-// The old value's part of the slot's summary, if the present bytes of the record differ from it.
+// Returns the record's part of its slot's hash; 0 if it is absent.
+quint64 hashOf(const QByteArray& key, const Value& value);
+
+// The old value's part of the slot's summary. After damage, the present bytes of the record differ from it.
 struct SummedUp {
     quint64 hash = 0;
     int live = 0;
 };
-SummaryDelta summaryDelta(const QByteArray& key, const Value& before, const Value& after,
-                          const std::optional<SummedUp>& summedUp = {});
+SummaryDelta summaryDelta(const Value& before, SummedUp summedUp, const Value& after, quint64 hashAfter);
+SummaryDelta summaryDelta(const QByteArray& key, const Value& before, const Value& after);
 
 inline void add(SlotSummary& to, const SummaryDelta& delta)
 {

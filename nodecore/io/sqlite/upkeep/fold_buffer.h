@@ -7,6 +7,7 @@
 #include "nodecore/io/sqlite/tables/slot_group.h"
 #include "nodecore/io/sqlite/upkeep/side_changes.h"
 
+#include <algorithm>
 #include <vector>
 
 namespace ringmaster {
@@ -58,8 +59,24 @@ struct FoldBuffer {
             change.delta = {};
         std::vector<Change>& bucket = buckets[change.area / slotsPerGroup];
         bucket.reserve(64); // what a fold of small records mostly needs
+        dropEarlierValue(bucket, change);
         bucket.push_back(std::move(change));
         ++objectChanges;
+    }
+
+private:
+    // A fold writes only the newest value. A large one is worth the search, because its memory is reused
+    // while the processor's cache still holds it.
+    static void dropEarlierValue(std::vector<Change>& bucket, const Change& change)
+    {
+        constexpr qsizetype largeBytes = 32 * 1024;
+        if (change.next.bytes.size() < largeBytes)
+            return;
+        const auto earlier = std::find_if(bucket.rbegin(), bucket.rend(), [&change](const Change& each) {
+            return each.area == change.area && each.name == change.name;
+        });
+        if (earlier != bucket.rend())
+            earlier->next.bytes = QByteArray();
     }
 };
 

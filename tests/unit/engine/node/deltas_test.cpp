@@ -178,6 +178,19 @@ private Q_SLOTS:
         QCOMPARE(crdt::joinedState(read).itemCount(crdt::Type::Set), size_t{10'001});
     }
 
+    void summariesFitTheSetsAfterDeltasAndConcurrentWrites()
+    {
+        SetCluster cluster(600);
+        for (int round = 0; round < 6; ++round) {
+            for (int writer = 0; writer <= round % 3; ++writer)
+                cluster.beginAdd(writer, {QByteArray::number(10 * round + writer)});
+            cluster.runFor(50ms);
+            for (int i = 0; i < 3; ++i)
+                QCOMPARE(cluster.store(i).slotSummary(slotOf(Partitioner::Md5, cluster.key)).hash,
+                         recordHash(cluster.key, cluster.copyOn(i)));
+        }
+    }
+
     void aDeltaGivesTheExactSetOrNothing()
     {
         SetCluster cluster(3);
@@ -186,17 +199,21 @@ private Q_SLOTS:
         cluster.beginAdd(0, {"new"});
         cluster.runFor(50ms);
         const crdt::Update update{.type = crdt::Type::Set, .changes = {{crdt::Change::Verb::Put, {"new"}}}};
-        const QByteArray delta =
-            crdt::deltaOf(before.allSiblings().front().checksum, update.encoded(), held(), cluster.copyOn(0));
-        QCOMPARE(crdt::applyDelta(cluster.key, delta, before), cluster.copyOn(0));
-        QCOMPARE(crdt::applyDelta(cluster.key, delta, held()), std::nullopt);
-        QCOMPARE(crdt::applyDelta(keyOf("other"), delta, before), std::nullopt);
+        const quint64 hash = recordHash(cluster.key, cluster.copyOn(0));
+        const QByteArray delta = crdt::deltaOf(
+            {before.allSiblings().front().checksum, update.encoded(), hash}, held(), cluster.copyOn(0));
+        const auto isExact = [&](const crdt::Rebuilt& whole) {
+            return whole.bytes == cluster.copyOn(0) && whole.set == held() && whole.hash == hash;
+        };
+        QVERIFY(isExact(crdt::applyDelta(cluster.key, delta, before).value()));
+        QVERIFY(!crdt::applyDelta(cluster.key, delta, held()));
+        QVERIFY(!crdt::applyDelta(keyOf("other"), delta, before));
         for (qsizetype at = 0; at < delta.size(); ++at) {
             QByteArray damaged = delta;
             damaged[at] = char(damaged[at] ^ 1);
-            const std::optional<QByteArray> set = crdt::applyDelta(cluster.key, damaged, before);
-            QVERIFY(!set || set == cluster.copyOn(0));
-            QCOMPARE(crdt::applyDelta(cluster.key, delta.left(at), before), std::nullopt);
+            const std::optional<crdt::Rebuilt> set = crdt::applyDelta(cluster.key, damaged, before);
+            QVERIFY(!set || isExact(*set));
+            QVERIFY(!crdt::applyDelta(cluster.key, delta.left(at), before));
         }
     }
 };

@@ -25,6 +25,8 @@ struct CountingStore : ForwardingStore {
             return failure(ErrorCode::Damaged, QStringLiteral("unreadable"));
         return under().side(table, name);
     }
+    bool writesBlindly(SideTable /*table*/) const override { return isBlind; }
+    bool isBlind = false;
     int scans = 0;
     QByteArray unreadable;
 };
@@ -105,6 +107,21 @@ private Q_SLOTS:
         HistoryIndex index = *HistoryIndex::of(table.store, table.key);
         QVERIFY(!std::move(index).append(table.store, batch, {"d", "e"}, {.versions = 3}));
         QVERIFY(batch.side.empty());
+    }
+
+    void aBlindStoreReadsNoEntryForAWrite()
+    {
+        Table table;
+        table.append("ab");
+        table.append("m", Table::Index::LeftAlone);
+        table.store.isBlind = true;
+        table.append("c");
+        QCOMPARE(table.listed(), "bmc");
+        table.store.unreadable = table.all()[1].name;
+        QVERIFY(table.usesIndex());
+        table.append("d");
+        QCOMPARE(table.listed(), "mcd");
+        QCOMPARE(table.all().size(), size_t{4});
     }
 
     void aDamagedIndexIsNotUsed()

@@ -57,6 +57,20 @@ private Q_SLOTS:
         QVERIFY(table.find(1, "rewritten") && table.find(1, "unfolded"));
     }
 
+    void aSeldomReadEntryLeavesWithItsFoldUnlessItWasRead()
+    {
+        Memtable table(plenty);
+        for (const char* name : {"read", "unread"}) {
+            Memtable::Entry& entry = table.addClean(1, name, {});
+            entry.markSeldomRead();
+            table.stage(entry, valueOf("v"));
+            table.commit(entry, valueOf("v"), 1);
+        }
+        QVERIFY(table.find(1, "read"));
+        table.markFolded(1);
+        QVERIFY(table.find(1, "read") && !table.find(1, "unread"));
+    }
+
     void onlyCleanEntriesLeaveTheCache()
     {
         Memtable table(0);

@@ -32,6 +32,27 @@ private Q_SLOTS:
         QVERIFY2(counters.commits <= 200, qPrintable(QString::number(counters.commits)));
     }
 
+    void theLastOfSeveralLargeValuesIsFoldedWithItsHash()
+    {
+        SqliteHarness harness;
+        const Key key = *Key::fromBytes("k");
+        const QByteArray other(40'000, 'o');
+        const QByteArray last(40'000, 'c');
+        harness.write(put(1, "k", QByteArray(40'000, 'a')));
+        harness.write(put(1, "other", other));
+        WriteBatch known = put(1, "k", last);
+        known.objects.front().hash = recordHash(key, last);
+        harness.write(std::move(known));
+        QVERIFY(harness.settle());
+        QCOMPARE(harness.store().hashOf(Slot{1}, key, last), recordHash(key, last));
+        QCOMPARE(harness.store().hashOf(Slot{1}, key, other), recordHash(key, other));
+        harness.reopen();
+        QCOMPARE(durable(harness.store(), 1, "k"), Bytes(last));
+        QCOMPARE(durable(harness.store(), 1, "other"), Bytes(other));
+        QCOMPARE(harness.store().slotSummary(Slot{1}).hash,
+                 recordHash(key, last) + recordHash(*Key::fromBytes("other"), other));
+    }
+
     void noCallbackRunsInsideWrite()
     {
         SqliteHarness harness;
