@@ -274,6 +274,11 @@ void makeRecords(Folder folder)
     }
     folder.add("\x01p", "k,\"open\n");
     folder.add("\x02p", "\r\n\t\nk\tv");
+    folder.add("\x01p", "SET a 'x,y'\nDEL b\n");
+    folder.add("\x01p", "REDIS0010\xfa\tredis-ver");
+    folder.add("\xa3p", "a,+07\nb,x\n");
+    folder.add("\xb0p", R"({"h":{"type":"hash","value":{"f":"v"},"ttl":60},"l":{"type":"list","value":[]}})");
+    folder.add("\xb0p", R"([{"db":1,"key":"s","type":"set","value":["a"],"ttl":-1}])");
 }
 
 void makeHttpAnswers(Folder folder)

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A file of keys and values, as it is imported. The first byte of the input names the format, the second
+// A file of keys and values, as it is imported. The first byte of the input chooses the options, the second
 // says how the file is cut up.
 #include "nodecore/admin/bulk/files/record_writer.h"
 #include "tests/fuzz/fuzz.h"
@@ -17,8 +17,8 @@ struct Outcome {
 
 class Import {
 public:
-    explicit Import(RecordFormat format, bool rowAsJson = false)
-        : m_reader({.fileName = u'.' + nameOf(format), .rowAsJson = rowAsJson})
+    explicit Import(ReadOptions options)
+        : m_reader(std::move(options))
     {}
     void feed(QByteArrayView piece)
     {
@@ -50,7 +50,7 @@ private:
 // Written out again they are read as the same.
 void checkRoundTrip(RecordFormat format, const std::vector<Outcome>& outcomes)
 {
-    Import import(format);
+    Import import({.fileName = u'.' + nameOf(format)});
     RecordWriter writer({format}, [&](const QByteArray& bytes) {
         import.feed(bytes);
         return Result<void>();
@@ -70,20 +70,27 @@ void checkRoundTrip(RecordFormat format, const std::vector<Outcome>& outcomes)
             "records come back from their format");
 }
 
+ReadOptions optionsOf(quint8 choice)
+{
+    if (choice >= 176 && choice < 192)
+        return {.format = RecordFormat::RedisJson};
+    return {.fileName = u'.' + nameOf(static_cast<RecordFormat>(choice % 6)),
+            .rowAsJson = choice >= 192,
+            .asCounters = choice >= 160 && choice < 176};
+}
+
 } // namespace
 
 int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
 {
     QByteArrayView bytes = fuzz::viewOf(data, size);
-    const quint8 choice = fuzz::takeChoice(bytes);
-    const auto format = static_cast<RecordFormat>(choice % 6);
-    const bool rowAsJson = choice >= 192;
+    const ReadOptions options = optionsOf(fuzz::takeChoice(bytes));
     const quint8 pattern = fuzz::takeChoice(bytes);
     (void)recordFormatOfLine(bytes.toByteArray());
-    Import whole(format, rowAsJson);
+    Import whole(options);
     whole.feed(bytes);
     const std::vector<Outcome> outcomes = whole.finish();
-    Import cut(format, rowAsJson);
+    Import cut(options);
     fuzz::inPieces(bytes, pattern, [&](QByteArrayView piece) {
         cut.feed(piece);
         return true;

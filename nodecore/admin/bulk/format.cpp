@@ -19,7 +19,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QStringList formatNames{u"jsonl"_s, u"csv"_s, u"tsv"_s, u"json"_s, u"json-map"_s, u"xlsx"_s};
+const QStringList formatNames{u"jsonl"_s,    u"csv"_s,  u"tsv"_s,       u"json"_s,
+                              u"json-map"_s, u"xlsx"_s, u"redis-json"_s};
 
 QByteArray csvField(const QByteArray& bytes)
 {

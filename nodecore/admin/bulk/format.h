@@ -28,7 +28,7 @@
 
 namespace ringmaster {
 
-enum class RecordFormat { JsonLines, Csv, Tsv, Json, JsonMap, Xlsx };
+enum class RecordFormat { JsonLines, Csv, Tsv, Json, JsonMap, Xlsx, RedisJson };
 
 QString nameOf(RecordFormat format);
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/reader.h"
 
+#include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/admin/bulk/files/json_records.h"
 #include "nodecore/admin/bulk/files/packing.h"
 #include "nodecore/admin/bulk/files/scratch_file.h"
@@ -8,6 +9,7 @@
 #include "nodecore/admin/bulk/files/text_decoder.h"
 #include "nodecore/admin/bulk/files/text_rows.h"
 #include "nodecore/admin/bulk/files/xlsx_rows.h"
+#include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/base/key.h"
 #include "nodecore/base/utf8.h"
 
@@ -56,7 +58,8 @@ Result<Record> withPartsDecoded(Record record, Base64Parts parts)
             return tl::make_unexpected(key.error());
         record.key = key->bytes();
     }
-    if (parts == Base64Parts::Values || parts == Base64Parts::Both) {
+    // The JSON of a counter, a set or a map is never base64.
+    if ((parts == Base64Parts::Values || parts == Base64Parts::Both) && !hasMergingValue(record)) {
         for (QByteArray& value : record.values) {
             const auto decoded = fromBase64(value, u"value"_s);
             if (!decoded)
@@ -67,13 +70,44 @@ Result<Record> withPartsDecoded(Record record, Base64Parts parts)
     return record;
 }
 
+Result<Record> asCounter(Record record)
+{
+    static const QRegularExpression digits(uR"(\A[+-]?[0-9]+\z)"_s);
+    if (record.values.size() > 1)
+        return failure(ErrorCode::Malformed, u"a counter cannot have siblings"_s);
+    const QByteArray text = record.values.first().trimmed();
+    bool fits = false;
+    const qint64 number = text.toLongLong(&fits);
+    if (!fits || !QString::fromLatin1(text).contains(digits))
+        return failure(ErrorCode::Malformed,
+                       u"a counter needs a whole number of 64 bits, not \"%1\""_s.arg(nameList({text})));
+    record.values = {QByteArray::number(number)};
+    record.contentTypes = {crdt::contentTypeOf(crdt::Type::Counter)};
+    return record;
+}
+
+// Returns why the options contradict each other; empty if they do not.
+QString contradictionIn(const ReadOptions& options)
+{
+    const bool choosesFields = !options.key.isEmpty() || !options.value.isEmpty() || options.rowAsJson ||
+                               (!options.ttl.isEmpty() && options.ttl != u"none");
+    if (options.format == RecordFormat::RedisJson && (choosesFields || options.asCounters))
+        return u"A dump of Redis names its own keys, values, types and expiries, so these cannot be chosen."_s;
+    if (options.asCounters && options.rowAsJson)
+        return u"A whole row cannot become a counter. Choose the column with the numbers."_s;
+    return {};
+}
+
 } // namespace
 
 // Each step returns false if it can do nothing before more bytes come.
 struct RecordReader::Stages {
     explicit Stages(ReadOptions given)
         : options(std::move(given))
-    {}
+    {
+        if (const QString contradiction = contradictionIn(options); !contradiction.isEmpty())
+            findings.refuse(contradiction);
+    }
 
     bool step();
     bool choosePacking();
@@ -204,6 +238,8 @@ std::optional<Result<Record>> RecordReader::next()
         } else if (record) {
             if (*record && m->options.base64)
                 *record = withPartsDecoded(std::move(**record), *m->options.base64);
+            if (*record && m->options.asCounters)
+                *record = asCounter(std::move(**record));
             if (*record)
                 (*record)->line = line();
             return record;

@@ -12,12 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Text has tabs, line ends, the escape of colour codes, and the end mark of DOS.
-bool isBinaryCode(char16_t code)
-{
-    return code < ' ' && !QStringView(u"\t\n\r\x1b\x1a").contains(code);
-}
-
 bool readsAsUtf16(QByteArrayView bytes, quint16 (*unitAt)(const void*))
 {
     qsizetype ascii = 0;
@@ -67,6 +61,11 @@ bool readsAsWindows1252(QByteArrayView line)
 }
 
 } // namespace
+
+bool isBinaryCode(char16_t code)
+{
+    return code < ' ' && !QStringView(u"\t\n\r\x1b\x1a").contains(code);
+}
 
 bool isAsciiOnly(QByteArrayView bytes)
 {

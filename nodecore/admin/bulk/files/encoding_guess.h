@@ -17,5 +17,8 @@ enum class NonUtf8 { Bytes, Windows1252, OtherText };
 NonUtf8 kindOfNonUtf8(QByteArrayView sample, bool followsUtf8);
 
 bool isAsciiOnly(QByteArrayView bytes);
+// True for control codes, except those of text: tabs, line ends, the escape of colour codes, and the end mark
+// of DOS.
+bool isBinaryCode(char16_t code);
 
 } // namespace ringmaster

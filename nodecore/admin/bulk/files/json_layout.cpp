@@ -209,6 +209,17 @@ void JsonLayout::doubtBase64(const jsontext::Members& members)
              u"To decode them"_s, isEtcd ? u"--base64 both"_s : u"--base64 values"_s});
 }
 
+// An export names the lease of a key, but not the time that it has left.
+void JsonLayout::warnOfLease(const jsontext::Members& members)
+{
+    const qsizetype lease = m_origin == Origin::Etcd ? m_names.indexOf("lease") : -1;
+    if (lease < 0 || m_ttl >= 0 || members.values[lease] == "0")
+        return;
+    const QByteArrayView key = members.values[m_names.indexOf("key")];
+    m_findings.warnOfKey(u"Keys with a lease of etcd are imported without it, and never expire"_s,
+                         bytesOfField("base64", key).value_or(key.toByteArray()));
+}
+
 Result<QByteArray> JsonLayout::valueOf(QByteArrayView object, const jsontext::Members& members) const
 {
     if (m_isWholeObject)
@@ -251,6 +262,7 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
         key.append(*part);
     }
     doubtBase64(members);
+    warnOfLease(members);
     const auto value = valueOf(object, members);
     const auto ttl = m_ttl < 0
                          ? Result<std::chrono::seconds>(0)

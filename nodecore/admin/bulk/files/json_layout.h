@@ -33,6 +33,7 @@ private:
     void adoptPair();
     void noteFirstRecord();
     void doubtBase64(const jsontext::Members& members);
+    void warnOfLease(const jsontext::Members& members);
     Result<QByteArray> valueOf(QByteArrayView object, const jsontext::Members& members) const;
     Result<Record> recordOfObject(QByteArrayView object, const jsontext::Members& members, bool isItem);
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/base/utf8.h"
+#include "nodecore/client/merge/json_spacing.h"
 
 #include <QRegularExpression>
 
@@ -48,9 +49,15 @@ JsonRecords::Shape JsonRecords::shapeOfObject(QByteArrayView sample)
                               u"--format json-map or --format json"_s);
         m_findings.note(u"The records are those in \"%1\"; other members are left out."_s.arg(name));
         m_afterArray = Shape::Wrapper;
+        m_isEtcdExport = isEtcd;
         drop(array.begin() - sample.begin() + 1);
         return Shape::Array;
     }
+    const QByteArrayList header = jsontext::membersOf(members.values.value(0)).names;
+    if (!m_options.format && members.names.value(0) == "header" && header.contains("cluster_id") &&
+        header.contains("raft_term"))
+        m_findings.refuse(
+            u"The file is an export of etcd without keys. \"etcdctl get '' --prefix -w json\" exports all keys."_s);
     if (!m_options.key.isEmpty() || !m_options.ttl.isEmpty())
         m_findings.refuse(
             u"The file is one JSON object, whose names are the keys. It has no field for a key or an expiry."_s);
@@ -91,6 +98,47 @@ JsonRecords::Shape JsonRecords::shapeOf(QByteArrayView sample)
     return Shape::Lines;
 }
 
+JsonRecords::Shape JsonRecords::chooseShape(QByteArrayView sample)
+{
+    using Form = RedisDump::Form;
+    const QString untyped = u"The file looks like the JSON of rdbtools or librdb, which has neither types "
+                            u"nor TTLs. Give the import "
+                            "the RDB file instead, and it says how to keep both."_s;
+    const Form form = RedisDump::formOf(sample);
+    if (m_options.format != RecordFormat::RedisJson) {
+        if (form == Form::Map || form == Form::Entries)
+            m_findings.doubt({u"The file looks like a dump of Redis, and is read as plain JSON."_s,
+                              u"To keep its types and TTLs"_s, u"--format redis-json"_s});
+        else if (form == Form::Untyped && m_options.key.isEmpty())
+            m_findings.warn(untyped);
+        return shapeOf(sample);
+    }
+    if (form == Form::Untyped)
+        m_findings.refuse(untyped);
+    // The first entry of a map may be bad, or have a type that formOf() does not know.
+    const jsontext::Members members = jsontext::membersOf(sample);
+    const bool isMap = sample.startsWith('{') && form != Form::Entries &&
+                       (members.values.isEmpty() || members.values.first().startsWith('{'));
+    const Shape shape = isMap ? Shape::Map : shapeOf(sample);
+    if (isMap)
+        drop(1);
+    m_findings.format = RecordFormat::RedisJson;
+    return shape;
+}
+
+std::optional<Result<Record>> JsonRecords::recordOf(QByteArrayView item, Shape shape)
+{
+    if (shape == Shape::Wrapper) {
+        if (m_isEtcdExport && compactJson(item) == R"("more":true)")
+            m_findings.warn(
+                u"The export of etcd was cut, and lacks keys (\"more\": true). Export again without --limit."_s);
+        return std::nullopt;
+    }
+    if (m_options.format == RecordFormat::RedisJson)
+        return shape == Shape::Map ? m_redisDump.recordOfMember(item) : m_redisDump.recordOfEntry(item);
+    return shape == Shape::Map ? m_layout.recordOfMember(item) : m_layout.recordOf(item);
+}
+
 std::optional<Result<Record>> JsonRecords::nextLine()
 {
     for (;;) {
@@ -103,8 +151,10 @@ std::optional<Result<Record>> JsonRecords::nextLine()
         QByteArray json = row->cells.join(m_lineDialect.separator);
         if (json.startsWith(utf8ByteOrderMark)) // of files that were joined
             json.remove(0, utf8ByteOrderMark.size());
-        if (!json.isEmpty())
-            return m_layout.recordOf(QByteArrayView(json).trimmed());
+        if (json.isEmpty())
+            continue;
+        if (auto record = recordOf(QByteArrayView(json).trimmed(), Shape::Lines))
+            return record;
     }
 }
 
@@ -134,9 +184,10 @@ std::optional<Result<Record>> JsonRecords::nextItem()
         if (shape != Shape::Objects && text[end] != ',')
             m_shape = shape == Shape::Array ? m_afterArray : Shape::Ended;
         drop(shape == Shape::Objects ? end : end + 1);
-        if (end > 0 && shape != Shape::Wrapper)
-            return shape == Shape::Map ? m_layout.recordOfMember(text.first(end))
-                                       : m_layout.recordOf(text.first(end).trimmed());
+        if (end == 0)
+            continue;
+        if (auto record = recordOf(text.first(end).trimmed(), shape))
+            return record;
     }
 }
 
@@ -150,8 +201,10 @@ std::optional<Result<Record>> JsonRecords::next()
         if (m_line <= m_options.skippedLines || sample->startsWith("//"))
             drop(sample->contains('\n') ? sample->indexOf('\n') : sample->size());
         else
-            m_shape = shapeOf(*sample);
+            m_shape = chooseShape(*sample);
     }
+    if (m_findings.refusal)
+        return std::nullopt;
     return m_shape == Shape::Lines ? nextLine() : nextItem();
 }
 

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/bulk/files/json_layout.h"
+#include "nodecore/admin/bulk/files/redis_dump.h"
 #include "nodecore/admin/bulk/files/row_splitter.h"
 
 namespace ringmaster {
@@ -16,6 +17,7 @@ public:
         , m_options(options)
         , m_findings(findings)
         , m_layout(options, findings)
+        , m_redisDump(options, findings)
     {}
 
     std::optional<Result<Record>> next() override;
@@ -34,6 +36,9 @@ private:
 
     Shape shapeOf(QByteArrayView sample);
     Shape shapeOfObject(QByteArrayView sample);
+    Shape chooseShape(QByteArrayView sample);
+    // Returns nothing if the item is no record, or is left out.
+    std::optional<Result<Record>> recordOf(QByteArrayView item, Shape shape);
     std::optional<Result<Record>> nextLine();
     std::optional<Result<Record>> nextItem();
     void drop(qsizetype count);
@@ -43,8 +48,10 @@ private:
     const ReadOptions& m_options;
     FileFindings& m_findings;
     JsonLayout m_layout;
+    RedisDump m_redisDump;
     Shape m_shape = Shape::Unknown;
     Shape m_afterArray = Shape::Ended;
+    bool m_isEtcdExport = false;
     RowSplitter m_lines;
     CsvDialect m_lineDialect{.separator = '\0', .hasQuotes = false};
     jsontext::Nesting m_nesting;

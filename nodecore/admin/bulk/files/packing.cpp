@@ -7,40 +7,6 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-QString foreignFileProblem(QByteArrayView beginning)
-{
-    using namespace std::string_view_literals;
-    struct Kind {
-        size_t offset;
-        std::string_view magic;
-        const char* what;
-    };
-    static constexpr Kind kinds[] = {
-        {0, "\x1f\x8b\x08", "packed twice. Unpack it first"},
-        {0, "PK\x03\x04", "packed twice. Unpack it first"},
-        {0, "\3757zXZ", "compressed with xz. Unpack it first"},
-        {4, "1AY&SY", "compressed with bzip2. Unpack it first"},
-        {0, "\x28\xb5\x2f\xfd", "compressed with zstd. Unpack it first"},
-        {0, "\x04\x22\x4d\x18", "compressed with lz4. Unpack it first"},
-        {0, "7z\xbc\xaf", "a 7z archive. Unpack it first"},
-        {0, "Rar!\x1a", "a rar archive. Unpack it first"},
-        {256, "\0ustar"sv, "a tar archive. Unpack it first"},
-        {0, "\xd0\xcf\x11\xe0",
-         "an xls workbook, or one with a password. Save it as xlsx without one, or as CSV"},
-        {0, "PAR1\x15", "a Parquet table. Convert it to CSV or JSON"},
-        {0, "SQLite format 3\0"sv, "an SQLite database. Export a table as CSV"},
-        {0, "%PDF-", "a PDF document"},
-        {0, "<?xml ", "XML. Convert it to CSV or JSON"},
-        {0, "<!DOCTYPE ", "a web page. Its download may have failed"},
-        {0, "```", "inside a code fence of Markdown. Remove the lines with ```"}};
-    const std::string_view bytes(beginning.begin(), beginning.end());
-    for (const Kind& kind : kinds) {
-        if (bytes.size() > kind.offset && bytes.substr(kind.offset).starts_with(kind.magic))
-            return u"The file is %1."_s.arg(QLatin1StringView(kind.what));
-    }
-    return {};
-}
-
 Result<void> checkUnpackedSize(quint64 packed, quint64 unpacked)
 {
     constexpr quint64 freeMebibytes = 64;

@@ -12,9 +12,6 @@ namespace ringmaster {
 inline constexpr QByteArrayView gzipMagic("\x1f\x8b\x08");
 inline constexpr QByteArrayView zipMagic("PK\x03\x04");
 
-// Says what a file that is no text is, and what to do with it; empty if its beginning shows nothing of the
-// kind.
-QString foreignFileProblem(QByteArrayView beginning);
 // Returns TooLarge if so few bytes may not unpack to so many.
 [[nodiscard]] Result<void> checkUnpackedSize(quint64 packed, quint64 unpacked);
 

@@ -3,7 +3,9 @@
 #pragma once
 
 #include "nodecore/admin/bulk/format.h"
+#include "nodecore/admin/bulk/key_tally.h"
 
+#include <QMap>
 #include <QStringList>
 
 namespace ringmaster {
@@ -33,6 +35,7 @@ struct ReadOptions {
     bool rowAsJson = false;                 // the value is the whole row
     bool isPlain = false;                   // detect only the format
     std::optional<Base64Parts> base64 = {}; // never detected
+    bool asCounters = false;                // each value is a whole number, and becomes a counter
 };
 
 // Why the rest of a file cannot be read.
@@ -64,7 +67,28 @@ struct FileFindings {
     qint64 expired = 0;          // records that are left out, because their time has passed
     QList<FileDoubt> doubts;
     std::optional<FileRefusal> refusal;
+    QStringList fileWarnings;
+    QMap<QString, KeyTally> keyWarnings; // by the beginning of their sentence
 
+    // Sentences about what the import loses, and no option can keep. They may quote keys.
+    QStringList warnings() const
+    {
+        QStringList sentences = fileWarnings;
+        for (auto each = keyWarnings.begin(); each != keyWarnings.end(); ++each)
+            sentences.append(QStringLiteral("%1: %2.").arg(each.key(), each->text()));
+        return sentences;
+    }
+    void warn(const QString& sentence)
+    {
+        if (!fileWarnings.contains(sentence))
+            fileWarnings.append(sentence);
+    }
+    // REQUIRES: `beginning` has no text from the file, so that the number of warnings is bounded.
+    void warnOfKey(const QString& beginning, const QByteArray& key)
+    {
+        constexpr qsizetype mostBytesShown = 200;
+        keyWarnings[beginning].add(key.left(mostBytesShown));
+    }
     void note(const QString& sentence)
     {
         constexpr qsizetype mostNotes = 12;

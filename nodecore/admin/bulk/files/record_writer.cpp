@@ -33,7 +33,7 @@ Result<ExportForm> ExportForm::of(const QString& fileName, std::optional<RecordF
                           endings.last() == u"gz"};
     const QString ending = endings.value(endings.size() - (form.isGzip ? 2 : 1));
     if ((!format && foreign.contains(ending)) || form.format == RecordFormat::JsonMap ||
-        (form.isGzip && form.format == RecordFormat::Xlsx))
+        form.format == RecordFormat::RedisJson || (form.isGzip && form.format == RecordFormat::Xlsx))
         return failure(
             ErrorCode::Malformed,
             u"An export cannot write such a file. Name it .jsonl, .csv or .tsv, each also with .gz, or .xlsx."_s);

@@ -2,7 +2,7 @@
 #include "nodecore/admin/bulk/files/text_decoder.h"
 
 #include "nodecore/admin/bulk/files/encoding_guess.h"
-#include "nodecore/admin/bulk/files/packing.h"
+#include "nodecore/admin/bulk/files/foreign_file.h"
 #include "nodecore/base/utf8.h"
 
 #include <array>
@@ -48,9 +48,9 @@ bool TextDecoder::start(PendingBytes& from)
         return false;
     const bool isMarked = m_options.isPlain || sample->contains(plainMark);
     m_state = State::Passing;
-    if (const QString problem = foreignFileProblem(*sample); !isMarked && !problem.isEmpty())
-        m_findings.refuse(problem);
-    else if (m_options.encoding == u"bytes")
+    if (!isMarked)
+        refuseForeignFile(from, m_options, m_findings);
+    if (m_options.encoding == u"bytes")
         m_findings.encoding = m_options.encoding;
     else if (!m_options.encoding.isEmpty())
         convertFrom(m_options.encoding);
