@@ -8,7 +8,9 @@ using namespace Qt::StringLiterals;
 QList<QCommandLineOption> readingOptions()
 {
     return {
-        {u"format"_s, u"Format of FILE (default: detected)."_s, u"jsonl|csv|tsv|json|json-map|xlsx"_s},
+        {u"format"_s,
+         u"Format of FILE (default: detected). redis-json keeps the types and TTLs in a JSON dump of Redis."_s,
+         u"jsonl|csv|tsv|json|json-map|xlsx|redis-json"_s},
         {u"encoding"_s, u"Encoding of FILE, such as windows-1251; \"bytes\" converts nothing."_s, u"NAME"_s},
         {u"separator"_s, u"The character between columns, or \"tab\"."_s, u"C"_s},
         {u"quotes"_s, u"What to do with quotes around a cell."_s, u"remove|keep"_s},
@@ -21,6 +23,7 @@ QList<QCommandLineOption> readingOptions()
          u"C"_s},
         {u"value-column"_s, u"Column or JSON field with the values."_s, u"C"_s},
         {u"row-as-json"_s, u"Store each whole row or record as one JSON object."_s},
+        {u"counters"_s, u"Store the values, which must be whole numbers, as counters."_s},
         {u"ttl-column"_s, u"Column or JSON field that says when a value expires, or \"none\"."_s, u"C"_s},
         {u"base64"_s, u"What to decode from base64, as in exports of Consul (values) and etcd (both)."_s,
          u"none|values|keys|both"_s},
@@ -42,11 +45,13 @@ Result<ReadOptions> readOptionsOf(const Invocation& in)
                         .value = in.value(u"value-column"_s),
                         .ttl = in.value(u"ttl-column"_s),
                         .rowAsJson = in.isSet(u"row-as-json"_s),
-                        .isPlain = in.isSet(u"plain"_s)};
+                        .isPlain = in.isSet(u"plain"_s),
+                        .asCounters = in.isSet(u"counters"_s)};
     if (in.isSet(u"format"_s) && !options.format)
-        return wrong(u"--format must be jsonl, csv, tsv, json, json-map or xlsx."_s);
-    for (const auto& [one, other] :
-         {std::pair{u"header"_s, u"no-header"_s}, {u"value-column"_s, u"row-as-json"_s}}) {
+        return wrong(u"--format must be jsonl, csv, tsv, json, json-map, xlsx or redis-json."_s);
+    for (const auto& [one, other] : {std::pair{u"header"_s, u"no-header"_s},
+                                     {u"value-column"_s, u"row-as-json"_s},
+                                     {u"counters"_s, u"row-as-json"_s}}) {
         if (in.isSet(one) && in.isSet(other))
             return wrong(u"Give either --%1 or --%2."_s.arg(one, other));
     }
