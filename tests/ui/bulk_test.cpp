@@ -10,6 +10,7 @@
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QDropEvent>
 #include <QLabel>
@@ -178,6 +179,10 @@ void BulkTest::aDroppedFileIsPreviewedAndImported()
     QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
     QCOMPARE(part<QTreeWidget>("importRecords")->topLevelItem(0)->text(1), u"team"_s);
     keepScreenshot(*m_window->findChild<ImportPrompt*>(), u"bulk-import"_s);
+    part<QCheckBox>("importCounters")->setChecked(true); // "team" is no number
+    QTRY_VERIFY(label("importCount").startsWith(u"0 records"));
+    part<QCheckBox>("importCounters")->setChecked(false);
+    QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
     part<QPushButton>("importNow")->click();
     QTRY_COMPARE_WITH_TIMEOUT(label("jobWords"), u"Imported %1 keys, 1 failed"_s.arg(grouped(1100)),
                               patienceMs);

@@ -49,7 +49,8 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
                           {tr("CSV"), u"csv"_s},
                           {tr("TSV"), u"tsv"_s},
                           {tr("JSON array of records"), u"json"_s},
-                          {tr("JSON map of keys"), u"json-map"_s}});
+                          {tr("JSON map of keys"), u"json-map"_s},
+                          {tr("JSON dump of Redis"), u"redis-json"_s}});
     m_encoding = addChoice(m_file, tr("Encoding"), u"importEncoding"_s, encodings);
     m_separator = addChoice(m_file, tr("Separator"), u"importSeparator"_s,
                             {{tr("Comma"), u","_s},
@@ -74,10 +75,17 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
                           {tr("Decode the keys"), u"keys"_s},
                           {tr("Decode both"), u"both"_s}});
     m_base64->setItemText(0, tr("Only warn"));
-    m_plain = new QCheckBox(tr("Detect nothing but the format"), this);
-    m_plain->setObjectName(u"importPlain"_s);
-    m_file->addRow(m_plain);
-    connect(m_plain, &QCheckBox::toggled, this, &ImportChoices::changed);
+    m_plain = addSwitch(m_file, tr("Detect nothing but the format"), u"importPlain"_s);
+    m_counters = addSwitch(m_table, tr("Store the values as counters"), u"importCounters"_s);
+}
+
+QCheckBox* ImportChoices::addSwitch(QFormLayout* form, const QString& label, const QString& name)
+{
+    auto* box = new QCheckBox(label, this);
+    box->setObjectName(name);
+    form->addRow(box);
+    connect(box, &QCheckBox::toggled, this, &ImportChoices::changed);
+    return box;
 }
 
 QComboBox* ImportChoices::addChoice(QFormLayout* form, const QString& label, const QString& name,
@@ -159,7 +167,8 @@ ReadOptions ImportChoices::options() const
             .ttl = choiceOf(m_ttl),
             .rowAsJson = isWholeRow,
             .isPlain = m_plain->isChecked(),
-            .base64 = base64PartsNamed(choiceOf(m_base64))};
+            .base64 = base64PartsNamed(choiceOf(m_base64)),
+            .asCounters = m_counters->isChecked()};
 }
 
 QStringList ImportChoices::arguments() const
@@ -182,6 +191,8 @@ QStringList ImportChoices::arguments() const
         words.append(u"--skip-lines=%1"_s.arg(m_skipped->text().toInt()));
     if (m_plain->isChecked())
         words.append(u"--plain"_s);
+    if (m_counters->isChecked())
+        words.append(u"--counters"_s);
     return words;
 }
 

@@ -29,6 +29,7 @@ private:
     using Items = QList<std::pair<QString, QString>>; // the label, and the value of ringctl's option
     QComboBox* addChoice(QFormLayout* form, const QString& label, const QString& name,
                          const Items& items = {});
+    QCheckBox* addSwitch(QFormLayout* form, const QString& label, const QString& name);
     static void offer(QComboBox* box, const Items& items, const QString& detected = {});
 
     QString m_path;
@@ -45,6 +46,7 @@ private:
     QComboBox* m_ttl;
     QComboBox* m_base64;
     QCheckBox* m_plain;
+    QCheckBox* m_counters;
     QLineEdit* m_skipped;
 };
 
