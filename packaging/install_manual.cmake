@@ -1,13 +1,22 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # Usage: cmake -Dresources=FOLDER -Ddestination=FOLDER -P install_manual.cmake
-# Installs the manual with the pictures, examples and stories that it links to. The source is not installed, so links
-# into the source become plain text. DESTDIR applies as usual.
+# Installs the manual with the pictures, clients, examples and stories that it links to. The source is not installed,
+# so links into the source become plain text. DESTDIR applies as usual.
 
-foreach(folder images/charts images/screenshots examples stories)
+foreach(folder images/charts images/screenshots clients stories)
     if(EXISTS "${resources}/${folder}")
         file(INSTALL "${resources}/${folder}/" DESTINATION "${destination}/${folder}" USE_SOURCE_PERMISSIONS
+            PATTERN build EXCLUDE PATTERN "*.egg-info" EXCLUDE PATTERN "*.whl" EXCLUDE PATTERN "*.tgz" EXCLUDE
             PATTERN "*.qrc" EXCLUDE PATTERN __pycache__ EXCLUDE PATTERN failover.gif EXCLUDE) # only the README has the film
     endif()
+endforeach()
+
+# Some examples are symbolic links into clients/. They become files, so that a copy of the folder works by itself.
+file(GLOB examples "${resources}/examples/*.py" "${resources}/examples/*.mjs")
+foreach(example IN LISTS examples)
+    get_filename_component(name "${example}" NAME)
+    get_filename_component(content "${example}" REALPATH)
+    file(INSTALL DESTINATION "${destination}/examples" TYPE FILE RENAME "${name}" USE_SOURCE_PERMISSIONS FILES "${content}")
 endforeach()
 file(INSTALL "${resources}/manual" DESTINATION "${destination}")
 

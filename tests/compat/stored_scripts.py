@@ -11,6 +11,7 @@ from release_programs import ROOT
 from stored_format import pack
 
 EXAMPLES = "resources/examples"
+CLIENTS = "resources/clients"  # EXAMPLES has symbolic links into it.
 CLIENT_CHECKS = "tests/cluster/usage/client_checks"
 OWN_SCRIPT = """title A script of a user
 put "x" via A w=3
@@ -44,5 +45,5 @@ def make_scripts(programs: Path, target: Path) -> None:
 
 def make_clients(commit: str, target: Path) -> None:
     """The release's checks of its example clients stand for the programs that call these clients."""
-    archive = subprocess.check_output(["git", "-C", ROOT, "archive", commit, EXAMPLES, f"{CLIENT_CHECKS}.*"])
+    archive = subprocess.check_output(["git", "-C", ROOT, "archive", commit, EXAMPLES, CLIENTS, f"{CLIENT_CHECKS}.*"])
     (target / "clients.tar.xz").write_bytes(lzma.compress(archive))
