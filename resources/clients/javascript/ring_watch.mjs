@@ -1,4 +1,5 @@
-// SPDX-License-Identifier: GPL-3.0-or-later
+// SPDX-License-Identifier: MIT
+// Copyright (c) 2026 The Ringmaster authors
 // Follows the writes of a cluster. A node logs only its own keys, so a watch reads every member and drops the copies.
 
 import { setMaxListeners } from "node:events";
@@ -9,15 +10,15 @@ import { Client, RingError, bytesIn, temporary } from "./ring_client.mjs";
 const pollMs = 4000;
 const pauseMs = 1000; // between two lists of the members, and two attempts to reach a member
 
-// Resolves to an endless iterable of all later writes, or with since: "oldest" of all logged ones. Leaving the loop ends
-// the watch, and so does close(). It calls onOutage when a member stops answering, and throws the status 410 if a log has
-// dropped unread changes. A change has:
-// key, value   Buffers; no value for a delete or an expiry
-// contentType
-// superseded   a write that replaces this one has come earlier, from a faster node
-// sibling      as the node gives it, with dot, clock, written_ms, ttl_s and expired
-export async function watch(client, prefix = "", { since = "now", onOutage = () => {} } = {}) {
-    if (!["now", "oldest"].includes(since)) throw new Error('since must be "now" or "oldest".');
+// ring_watch.d.mts says what a watch and a change are.
+export async function watch(client, prefix = "", options = {}, ...further) {
+    const { since = "now", onOutage = () => {}, ...unknown } = options;
+    if (typeof options !== "object" || Object.keys(unknown).length + further.length > 0)
+        throw new TypeError("watch takes only the options since and onOutage.");
+    const isPrefix = ["string", "number"].includes(typeof prefix) || prefix instanceof Uint8Array;
+    if (!(client instanceof Client) || !isPrefix || typeof onOutage !== "function")
+        throw new TypeError("watch takes a Client, a prefix as a string or a Buffer, and a function as onOutage.");
+    if (!["now", "oldest"].includes(since)) throw new TypeError('since must be "now" or "oldest".');
     const logs = new Logs(client, prefix);
     await logs.start(since);
     async function* changes() {
@@ -119,7 +120,7 @@ class Logs {
 
     // Returns false for a user with grants alone, who may not list them.
     async #listMembers() {
-        const client = new Client([...this.#client.nodes, ...this.#members.values()], this.#client.patienceMs);
+        const client = this.#client._withNodes([...this.#client.nodes, ...this.#members.values()], this.#client.patienceMs);
         const scheme = this.#client.nodes.some((node) => node.startsWith("https:")) ? "https" : "http";
         try {
             const { members } = await client.request("GET", "members", { signal: this.#closed });
@@ -149,7 +150,7 @@ class Logs {
         const announced = this.#members.get(name);
         let failure = new RingError(0, { message: `${name} does not answer at ${announced}.` }, false);
         for (const url of this.#given.has(announced) ? [announced] : [...this.#given, announced]) {
-            const node = new Client([url], 0);
+            const node = this.#client._withNodes([url], 0);
             try {
                 const page = await this.#ask(node);
                 if ([url, page.node].includes(name)) return { node, token: page.token };

@@ -224,7 +224,12 @@ Findings checkWindowWrites(const SourceFile& file)
 
 Findings checkHeading(const SourceFile& file)
 {
-    static const QString licence = QStringLiteral("SPDX-License-Identifier: GPL-3.0-or-later");
+    // The clients become part of other people's programs. resources/examples has symbolic links to them.
+    static const QRegularExpression client(
+        QStringLiteral(R"(^resources/(clients/|examples/ring_(client|watch)\.))"));
+    const QString licence = client.match(file.path).hasMatch()
+                                ? QStringLiteral("SPDX-License-Identifier: MIT")
+                                : QStringLiteral("SPDX-License-Identifier: GPL-3.0-or-later");
     const QStringList lines = file.lines();
     Findings findings;
     if (file.isCpp() && lines.first() != QStringLiteral("// ") + licence) {

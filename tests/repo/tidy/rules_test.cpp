@@ -329,6 +329,11 @@ void RulesTest::findsAMissingLicence()
     QVERIFY(checkHeading(file("packaging/run", "#!/bin/sh\n# SPDX-License-Identifier: GPL-3.0-or-later\n"))
                 .isEmpty());
     QVERIFY(checkHeading(file("README.md", "# Words\n")).isEmpty());
+    const char* mit = "# SPDX-License-Identifier: MIT\n";
+    QVERIFY(checkHeading(file("resources/clients/python/a.py", mit)).isEmpty());
+    QVERIFY(checkHeading(file("resources/examples/ring_client.py", mit)).isEmpty());
+    QCOMPARE(linesOf(checkHeading(file("resources/examples/chat.py", mit))), QStringLiteral("1"));
+    QCOMPARE(linesOf(checkHeading(file("resources/clients/python/a.py", said))), QStringLiteral("1"));
 }
 
 void RulesTest::findsAMissingPragma()

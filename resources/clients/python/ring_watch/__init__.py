@@ -1,4 +1,5 @@
-# SPDX-License-Identifier: GPL-3.0-or-later
+# SPDX-License-Identifier: MIT
+# Copyright (c) 2026 The Ringmaster authors
 """Follows the writes of a cluster. A node logs only its own keys, so a watch reads every member and drops the copies."""
 
 import queue
@@ -32,6 +33,8 @@ def watch(client: Client, prefix: Key = "", *, since: str = "now",
     It calls on_outage when a member stops answering, and raises the status 410 if a log has dropped unread changes."""
     if since not in ("now", "oldest"):
         raise ValueError('since must be "now" or "oldest".')
+    if not isinstance(client, Client) or not isinstance(prefix, (str, bytes, bytearray, type(None))) or not callable(on_outage):
+        raise TypeError("watch takes a Client, a prefix as str or bytes, and a function as on_outage.")
     with closing(_Logs(client, prefix)) as logs:
         logs.start(since)
         seen = WriteFilter()
@@ -123,7 +126,7 @@ class _Logs:
 
     def _list_members(self) -> bool:
         """Returns False for a user with grants alone, who may not list them."""
-        client = Client([*self._client.nodes, *self._members.values()], self._client.patience_s)
+        client = self._client._with_nodes([*self._client.nodes, *self._members.values()], self._client.patience_s)
         try:
             members = client.request("GET", "members")["members"]
         except RingError as error:
@@ -153,7 +156,7 @@ class _Logs:
         announced = self._members.get(name, "")
         failure = RingError(0, {"message": f"{name} does not answer at {announced}."}, False)
         for url in filter(None, [announced] if announced in self._given else [*self._given, announced]):
-            node = Client([url], patience_s=0)
+            node = self._client._with_nodes([url], patience_s=0)
             try:
                 page = self._ask(node)
                 if name in (url, page["node"]):
