@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Runs clang-tidy, shellcheck, flake8, mypy and eslint. Exit code 1: there are findings."""
+"""Runs clang-tidy, shellcheck, flake8, mypy, eslint and tsc. Exit code 1: there are findings."""
 
 import argparse
 import re
@@ -60,6 +60,16 @@ def eslint(files: list[Path]) -> list[str]:
     return run(str(program), files, "--config", str(shutil.copy(Path(__file__).with_name("eslint.config.mjs"), folder)))
 
 
+def tsc(files: list[Path]) -> list[str]:
+    folder = ROOT / "build/tsc"
+    program = folder / "node_modules/.bin/tsc"
+    if not program.exists() and (failed := run("npm", [], "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit",
+                                               "typescript@5.9.3", "@types/node@18.19.130")):
+        return failed
+    return run(str(program), files, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--types", "node",
+               "--typeRoots", str(folder / "node_modules/@types"))
+
+
 def passes(name: str, linter: Callable[[list[Path]], list[str]], files: list[Path]) -> bool:
     if not files:
         return True
@@ -81,7 +91,7 @@ def main() -> int:
     if missing := [str(file) for file in options.files if not file.is_file()]:
         parser.error(f"not a file: {' '.join(missing)}")
     try:
-        files = [file.resolve() for file in options.files] or [ROOT / path for path in new_files(ROOT, BASE)]
+        files = sorted({file.resolve() for file in options.files}) or [ROOT / path for path in new_files(ROOT, BASE)]
     except subprocess.CalledProcessError:
         parser.error(f"finding the new files needs a clone with the history since {BASE}: git fetch --unshallow")
     if options.list:
@@ -93,6 +103,7 @@ def main() -> int:
         passes("flake8", lambda chosen: run("flake8", chosen), python),
         passes("mypy", mypy, [file for file in python if not is_test(file)]),
         passes("eslint", eslint, [file for file in files if file.suffix == ".mjs"]),
+        passes("tsc", tsc, [file for file in files if file.suffix == ".mts"]),
         passes("clang-tidy", lambda chosen: clang_tidy.check(ROOT, options.build, chosen),
                [file for file in files if file.suffix in (".cpp", ".h")]),
     ]
