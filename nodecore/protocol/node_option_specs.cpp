@@ -26,6 +26,8 @@ const QList<OptionSpec>& clusterSpecs()
         {u"advertise-http"_s, u"HOST:PORT"_s,
          u"address that the node announces to clients, if its port is mapped, as in a container"_s},
         {u"advertise-peer"_s, u"HOST:PORT"_s, u"the same for other nodes; map both TCP and UDP"_s},
+        {u"advertise-redis"_s, u"HOST:PORT"_s,
+         u"the same for clients of Redis, which ask the node as a sentinel, and for ringctl proxy"_s},
         {QStringLiteral("join"), QStringLiteral("HOST:PORT,..."),
          QStringLiteral("peer addresses of members of the cluster; without this option and --discover the "
                         "node founds a new cluster")},

@@ -22,6 +22,9 @@ EXPIREAT c {soon}; PEXPIREAT c {soon}000; EXPIRETIME c; PEXPIRETIME c; PERSIST c
 KEYS *; TIME; WATCH c; UNWATCH; MULTI; SET c 2; DISCARD; WATCH c; MULTI; INCRBY c 3; GET c; EXEC; MULTI; SET c 3; SET d 3; EXEC
 EVAL return(redis.call('GET',KEYS[1])..ARGV[1]) 1 c x; SCRIPT LOAD return(1); SCRIPT EXISTS {script}; EVALSHA {script} 0
 SCRIPT FLUSH; EVALSHA {script} 1 c; GETDEL c; UNLINK c; FLUSHDB; FLUSHALL; QUIT"""
+SENTINEL_AND_TOOLS = """ROLE; READONLY; READWRITE; SET m 1; MEMORY USAGE m; MEMORY USAGE absent SAMPLES 0; SENTINEL MASTERS
+SENTINEL MASTER ringmaster; SENTINEL GET-MASTER-ADDR-BY-NAME ringmaster; SENTINEL SENTINELS ringmaster
+SENTINEL REPLICAS ringmaster; SENTINEL SLAVES ringmaster"""
 SCRIPT = hashlib.sha1(b"return(1)").hexdigest()
 TYPES = {b"+": "status", b"-": "error", b":": "integer", b"$": "string", b"=": "string", b"*": "array", b"~": "set", b"%": "map",
          b"_": "null", b"#": "boolean", b",": "double"}
@@ -70,3 +73,4 @@ def tour(sandbox: Sandbox, facts: Facts) -> None:
     node = Node(sandbox, "n1", ["--replicas", 1, "--redis", f"{sandbox.host}:{port}"])
     found([node])
     send_commands(node, port, facts, COMMANDS)
+    send_commands(node, port, facts, SENTINEL_AND_TOOLS)

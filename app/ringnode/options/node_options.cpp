@@ -101,6 +101,7 @@ void readPublicAddresses(ValueReader& from, NodeOptions& to)
     const QString example = QStringLiteral("an address such as db1.example.org:18101.");
     to.host.advertisedHttp = from.checked(QStringLiteral("advertise-http"), {}, hasPort, example);
     to.host.advertisedPeer = from.checked(QStringLiteral("advertise-peer"), {}, hasPort, example);
+    to.host.advertisedRedis = from.checked(QStringLiteral("advertise-redis"), {}, hasPort, example);
     for (const QString& text : from.list(QStringLiteral("allow-host"))) {
         const QString host = HostPort::parse(text).value_or(HostPort{text, 0}).host; // allowed with any port
         if (!isHost(host.startsWith(u"*.") ? host.sliced(2) : host))

@@ -22,8 +22,8 @@ QString objectionToSetting(const QString& name, JobKind kind)
 {
     static const QRegularExpression optionName(u"\\A[a-z][a-z0-9-]{0,63}\\z"_s);
     static const QStringList managed =
-        u"name data cluster http peer advertise advertise-http advertise-peer join discover tls-cert tls-key "
-        "tls-ca config zone token-positions keep-settings check help version"_s.split(u' ');
+        u"name data cluster http peer advertise advertise-http advertise-peer advertise-redis join discover "
+        "tls-cert tls-key tls-ca config zone token-positions keep-settings check help version"_s.split(u' ');
     static const QStringList once = u"standby replace rejoin rebuild trust-copy first-start"_s.split(u' ');
     static const QMap<QString, QString> founding{
         {u"replicas"_s, u"Change it with \"ringctl cluster set\"."_s},

@@ -210,7 +210,7 @@ void ClientConnection::addMoved(qint64 bytes)
 void ClientConnection::checkDeadline(MonoTime now)
 {
     const ClientPortOptions& limits = m_port.limits();
-    const bool isWorking = m_calls > 0 && !isHalfWay();
+    const bool isWorking = (m_calls > 0 || mayStayIdle()) && !isHalfWay();
     if (!isWorking && now - m_progressAt > (isHalfWay() ? limits.frameTimeout : limits.idleTimeout))
         close();
 }

@@ -40,6 +40,8 @@ protected:
     virtual bool isBusy() const = 0;
     // Returns the memory that the protocol's state holds.
     virtual qint64 heldBytes() const { return 0; }
+    // The client waits for messages, so the idle timeout does not apply.
+    virtual bool mayStayIdle() const { return false; }
 
     // The client has taken answers, and isOutputFull() is false. Must not call send().
     virtual void outputTaken() {}

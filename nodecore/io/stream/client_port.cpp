@@ -78,6 +78,7 @@ void ClientPort::incomingConnection(qintptr wideDescriptor)
 {
     const int descriptor = static_cast<int>(wideDescriptor);
     prepareSocket(descriptor);
+    probeWhenIdle(descriptor); // see ClientConnection::mayStayIdle()
     std::unique_ptr<ByteStream> stream = m_options.makeStream(descriptor, StreamSide::Accepted);
     if (!hasRoomFor(descriptor))
         return; // closes the stream

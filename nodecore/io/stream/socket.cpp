@@ -63,6 +63,12 @@ void prepareSocket(int descriptor)
     limitUnacknowledgedTime(descriptor, unacknowledgedLimit);
 }
 
+void probeWhenIdle(int descriptor)
+{
+    const int on = 1;
+    ::setsockopt(descriptor, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof(on));
+}
+
 int beginConnect(const QHostAddress& address, quint16 port)
 {
     const SocketAddress to = socketAddress(address, port);

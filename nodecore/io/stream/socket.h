@@ -19,6 +19,8 @@ quint16 portOf(const SocketAddress& address);
 // Makes the socket non-blocking, disables delays of small writes, closes it on exec, and lets it fail if
 // written data is not acknowledged for half a minute.
 void prepareSocket(int descriptor);
+// Lets an idle socket fail if the other machine is gone. The system's keepalive settings say when.
+void probeWhenIdle(int descriptor);
 
 // Starts to connect. The descriptor becomes writable when the result is known. Returns -1 and sets errno if
 // the attempt cannot even start.

@@ -7,6 +7,8 @@
 namespace ringmaster::redis_word {
 
 inline constexpr QLatin1StringView databases("redis_databases");
+// In /health: host:port, under which clients reach the Redis port.
+inline constexpr QLatin1StringView address("redis_address");
 
 // The statistics. Each field is 1 once the node has logged its warning.
 inline constexpr QLatin1StringView section("redis");

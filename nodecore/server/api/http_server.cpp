@@ -43,7 +43,7 @@ RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServer
     append(routes, bulkRoutes(node));
     append(routes, feed.routes());
     append(routes, clusterRoutes(node));
-    append(routes, healthRoutes(node, outside, schemeOf(options), isStopping));
+    append(routes, healthRoutes(node, outside, schemeOf(options), isStopping, options.redisAddress));
     append(routes, traceRoutes(node, node, options.clock));
     append(routes, repairRoutes(node, node));
     append(routes, ownDataRoutes(node, node));

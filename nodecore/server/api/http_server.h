@@ -70,6 +70,7 @@ struct HttpServerOptions {
     // For the statistics; may be empty.
     std::function<std::optional<KafkaStats>()> kafka;
     std::function<const RespNotices*()> redis;
+    std::function<QString()> redisAddress;            // for /health; may be empty, or return an empty text
     std::function<void(MetricWriter&)> writeFindings; // for the metrics; may be empty
     // Must outlive the server. Null: the log cannot be read over HTTP.
     const RecentLog* log = nullptr;

@@ -22,14 +22,36 @@ Result<HostPort> takePort(const QString& wanted, std::optional<ReservedPort>& re
     return address;
 }
 
+namespace {
+
+bool isWildcardHost(const QString& host)
+{
+    const QHostAddress numeric(host);
+    return numeric == QHostAddress::AnyIPv4 || numeric == QHostAddress::AnyIPv6;
+}
+
+bool isLoopbackHost(const QString& host)
+{
+    return host == u"localhost" || QHostAddress(host).isLoopback();
+}
+
+} // namespace
+
 QString announcedAddress(const HostPort& listening, const QString& advertisedHost)
 {
-    const QHostAddress numeric(listening.host);
-    const bool isWildcard = numeric == QHostAddress::AnyIPv4 || numeric == QHostAddress::AnyIPv6;
-    QString announcedHost = isWildcard ? QSysInfo::machineHostName() : listening.host;
+    QString announcedHost = isWildcardHost(listening.host) ? QSysInfo::machineHostName() : listening.host;
     if (!advertisedHost.isEmpty())
         announcedHost = advertisedHost;
     return HostPort{announcedHost, listening.port}.toString();
+}
+
+QString announcedBesideHttp(const HostPort& listening, const AnnouncedHttp& http,
+                            const QString& advertisedHost)
+{
+    if (listening.host == http.listeningHost ||
+        (isWildcardHost(listening.host) && !isLoopbackHost(http.announcedHost)))
+        return announcedAddress(listening, http.announcedHost);
+    return announcedAddress(listening, isLoopbackHost(listening.host) ? QString() : advertisedHost);
 }
 
 } // namespace ringmaster

@@ -13,4 +13,13 @@ namespace ringmaster {
 // advertisedHost: empty means the listening host, or the machine's name for a wildcard.
 QString announcedAddress(const HostPort& listening, const QString& advertisedHost);
 
+struct AnnouncedHttp {
+    QString listeningHost;
+    QString announcedHost;
+};
+// The same for a further port for clients. Prefers the host that is announced for HTTP if that host leads to
+// this port too, because clients know it, and the node's certificate names it.
+QString announcedBesideHttp(const HostPort& listening, const AnnouncedHttp& http,
+                            const QString& advertisedHost);
+
 } // namespace ringmaster

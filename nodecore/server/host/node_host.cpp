@@ -12,13 +12,13 @@
 #include "nodecore/io/stream/turn_end.h"
 #include "nodecore/server/access/access_control.h"
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
-#include "nodecore/server/api/resp/server.h"
 #include "nodecore/server/discovery/discovery.h"
 #include "nodecore/server/health/health_services.h"
 #include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/host/announced_address.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/host/node_faults.h"
+#include "nodecore/server/host/redis_service.h"
 #include "nodecore/server/host/stores/store_routes.h"
 #include "nodecore/server/host/system_clock.h"
 #include "nodecore/server/host/system_random.h"
@@ -78,8 +78,8 @@ public:
     std::unique_ptr<SetAsideMerge> merge;
     std::unique_ptr<HttpServer> http;
     std::unique_ptr<HealthServices> findings;
-    std::unique_ptr<ClientPort> avro;  // null: disabled
-    std::unique_ptr<RespServer> redis; // null: disabled
+    std::unique_ptr<ClientPort> avro;    // null: disabled
+    std::unique_ptr<RedisService> redis; // null: disabled
 
     std::unique_ptr<Discovery> discovery; // null: disabled, or not started yet
 
@@ -237,7 +237,8 @@ void NodeHost::Impl::serveHttp()
     httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
     httpOptions.feed = changeLog->isOn() ? changeLog.get() : nullptr;
     httpOptions.kafka = [this] { return kafka ? std::optional(kafka->stats()) : std::nullopt; };
-    httpOptions.redis = [this] { return redis ? &redis->shared().notices : nullptr; };
+    httpOptions.redis = [this] { return redis ? &redis->server().shared().notices : nullptr; };
+    httpOptions.redisAddress = [this] { return redis ? redis->sentinel().address().toString() : QString(); };
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
@@ -295,17 +296,10 @@ Result<void> NodeHost::Impl::serveAvro()
 
 Result<void> NodeHost::Impl::serveRedis()
 {
-    RespServerOptions redisOptions;
-    redisOptions.makeStream = doors->forRedis();
-    redisOptions.maxCommandBytes = std::max(redisOptions.maxCommandBytes, 2 * options.node.maxValueBytes);
-    redisOptions.siblings = options.redisSiblings;
-    redisOptions.splitsTransactions = options.splitsRedisTransactions;
-    redisOptions.access = access.get();
-    redisOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "redis", line}); };
-    redis =
-        std::make_unique<RespServer>(RespPorts{*node, *node}, http->clientMemory(), std::move(redisOptions));
-    redis->shared().memoryBytes = [this] { return processStats(options.dataFolder).memoryBytes; };
-    return redis->serve(options.redisAddress);
+    const RedisService::Ports used{
+        .node = *node, .access = *access, .memory = http->clientMemory(), .log = log, .options = options};
+    redis = std::make_unique<RedisService>(used, doors->forRedis());
+    return redis->serve();
 }
 
 void NodeHost::Impl::startDiscovery()
@@ -512,6 +506,8 @@ void NodeHost::announceStop()
     if (m_impl->discovery)
         m_impl->discovery->leave();
     m_impl->http->announceStop();
+    if (m_impl->redis)
+        m_impl->redis->sentinel().announceStop();
 }
 
 void NodeHost::drain()
@@ -524,7 +520,7 @@ void NodeHost::drain()
     if (m_impl->avro)
         m_impl->avro->drain();
     if (m_impl->redis)
-        m_impl->redis->drain();
+        m_impl->redis->server().drain();
 }
 
 bool NodeHost::isDrained() const
@@ -533,7 +529,7 @@ bool NodeHost::isDrained() const
         return false;
     const auto isIdle = [](const ClientPort* port) { return port == nullptr || !port->hasConnections(); };
     return !m_impl->http->hasRequestsInProgress() && isIdle(m_impl->avro.get()) &&
-           isIdle(m_impl->redis.get());
+           isIdle(m_impl->redis ? &m_impl->redis->server() : nullptr);
 }
 
 void NodeHost::closeLinks()
@@ -579,7 +575,7 @@ QString NodeHost::avroAddress() const
 
 QString NodeHost::redisAddress() const
 {
-    return m_impl->redis ? m_impl->redis->listeningAddress() : QString();
+    return m_impl->redis ? m_impl->redis->server().listeningAddress() : QString();
 }
 
 int NodeHost::linkCount() const

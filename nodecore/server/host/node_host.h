@@ -33,6 +33,7 @@ struct NodeHostOptions {
     // Whole addresses to announce instead, for mapped ports; each may be empty.
     QString advertisedHttp;
     QString advertisedPeer;
+    QString advertisedRedis;
     PeerTransportOptions peers;
     HttpServerOptions http;
     // Turns on TLS on every port. Without TLS the node listens only on loopback addresses, unless `insecure`

@@ -46,6 +46,8 @@ KEYS pattern|FLUSHDB|FLUSHALL ASYNC|EXEC|DISCARD|UNWATCH|SELECT 0|SELECT 1|SCRIP
 EVAL script -1|EVALSHA sha 2 k""".replace("\n", "|").split("|")
 # These describe the server, or Redis does not have them.
 NOT_COMPARED = set("auth client command config dbsize hello info quit scan time ring.get ring.set ring.placement".split())
+# A plain Redis is no sentinel, refuses READONLY, and counts its own memory. redis_sentinel_test.py has these commands.
+NOT_COMPARED |= set("memory psubscribe punsubscribe readonly readwrite role sentinel subscribe unsubscribe".split())
 STEP_S = 1000  # between any two expiries, so that the moment of a command decides nothing
 
 

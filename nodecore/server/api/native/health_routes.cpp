@@ -3,6 +3,7 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
+#include "nodecore/protocol/words/redis_words.h"
 #include "nodecore/server/api/metrics.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
@@ -18,6 +19,7 @@ struct HealthPorts {
     OutsideSource outside;
     HostPolicy::Scheme scheme;
     const bool& isStopping;
+    std::function<QString()> redisAddress; // may be empty
 };
 
 QString howToServe(const NodeHealth& node, HostPolicy::Scheme scheme)
@@ -147,6 +149,8 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
     }
     json.textField(field::node, node.config().name);
     json.textField(field::state, node.refusedByMembers() ? QString(refusedState) : nameOf(node.state()));
+    if (const QString redis = ports.redisAddress ? ports.redisAddress() : QString(); !redis.isEmpty())
+        json.textField(redis_word::address, redis);
     if (isBeingFilled)
         json.booleanField(field::beingFilled, true);
     if (node.config().trustsCopy)
@@ -158,9 +162,13 @@ void showHealth(const HealthPorts& ports, ApiRequest& request, const HttpReply& 
 } // namespace
 
 Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme,
-                    const bool& isStopping)
+                    const bool& isStopping, const std::function<QString()>& redisAddress)
 {
-    const HealthPorts ports{.node = node, .outside = outside, .scheme = scheme, .isStopping = isStopping};
+    const HealthPorts ports{.node = node,
+                            .outside = outside,
+                            .scheme = scheme,
+                            .isStopping = isStopping,
+                            .redisAddress = redisAddress};
     return {
         {HttpMethod::Get, route::stats.data(), Permission::Read, handledBy(showStats, ports)},
         {.path = route::health.data(),

@@ -33,7 +33,7 @@ Routes clusterRoutes(const ClusterSight& cluster);
 // /health, /metrics and the statistics. While isStopping is true, /health fails; the flag must outlive the
 // routes.
 Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme,
-                    const bool& isStopping);
+                    const bool& isStopping, const std::function<QString()>& redisAddress);
 Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);

@@ -79,7 +79,7 @@ std::span<const RespCommandSpec> respCommands()
         for (const std::vector<RespCommandSpec>& more :
              {respCounterCommands(), respExpiryCommands(), respItemCommands(), respRandomCommands(),
               respKeyspaceCommands(), respTransactionCommands(), respScriptCommands(), respRingCommands(),
-              respServerCommands()})
+              respServerCommands(), respMemoryCommands(), respSentinelCommands(), respSubscribeCommands()})
             commands.insert(commands.end(), more.begin(), more.end());
         std::sort(commands.begin(), commands.end(),
                   [](const RespCommandSpec& a, const RespCommandSpec& b) { return a.name < b.name; });
@@ -115,7 +115,8 @@ void forEachKeyWord(const RespCommandSpec& command, Words& words, Visit visit)
     if (command.firstKey == 0)
         return;
     const int last = command.lastKey < 0 ? static_cast<int>(words.size()) + command.lastKey : command.lastKey;
-    for (int at = command.firstKey; at <= last; at += command.keyStep)
+    // MEMORY has a key only after some of its subcommands.
+    for (int at = command.firstKey; at <= last && at < std::ssize(words); at += command.keyStep)
         visit(words.at(static_cast<size_t>(at)));
 }
 

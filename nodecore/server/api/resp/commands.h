@@ -7,6 +7,9 @@
 #include "nodecore/server/api/resp/cells/cell.h"
 #include "nodecore/server/api/resp/database.h"
 #include "nodecore/server/api/resp/reply_writer.h"
+#include "nodecore/server/api/resp/sentinel/subscriptions.h"
+
+#include <QHostAddress>
 
 #include <functional>
 #include <span>
@@ -52,6 +55,7 @@ struct RespTransaction {
 // The state of one client's connection.
 struct RespSession {
     quint64 id = 0;
+    QHostAddress host;
     QByteArray name;
     RespVersion version = RespVersion::Two;
     RespSiblings siblings = RespSiblings::Refuse;
@@ -63,6 +67,10 @@ struct RespSession {
     bool hasQuit = false;
     bool hasUsers = false; // the node is closed; the connection checks credentials before the handler runs
     RespTransaction transaction;
+    RespSubscriptions subscriptions;
+
+    // In version 2 a client could not tell most replies from messages.
+    bool isOnlySubscriber() const { return version == RespVersion::Two && subscriptions.count() > 0; }
 };
 
 using RespDone = std::function<void(QByteArray reply)>;
@@ -140,6 +148,11 @@ std::vector<RespCommandSpec> respTransactionCommands();
 std::vector<RespCommandSpec> respScriptCommands();
 std::vector<RespCommandSpec> respRingCommands();
 std::vector<RespCommandSpec> respServerCommands();
+std::vector<RespCommandSpec> respMemoryCommands();
+std::vector<RespCommandSpec> respSentinelCommands();
+std::vector<RespCommandSpec> respSubscribeCommands();
+// Returns what runs for this command while RespSession::isOnlySubscriber() is true; null: it is refused.
+const RespCommandSpec* commandOfSubscriber(const RespCommandSpec& command);
 
 // An error as clients see it: the word that they test, and a sentence.
 struct RespError {

@@ -53,6 +53,25 @@ RespConnection::RespConnection(RespServer& server, std::unique_ptr<ByteStream> s
     m_session.hasUsers = m_login.isClosed();
     m_session.id = id;
     m_session.siblings = server.options().siblings;
+    m_session.host = clientStream().remoteAddress();
+    followSentinel();
+}
+
+void RespConnection::followSentinel()
+{
+    const RespSentinel* sentinel = &m_server.shared().sentinel;
+    connect(sentinel, &RespSentinel::published, this,
+            [this](const QByteArray& channel, const QByteArray& message) {
+                RespWriter messages(m_session.version);
+                m_session.subscriptions.writeMessage(messages, channel, message);
+                if (messages.size() > 0)
+                    answerLast(messages.take());
+            });
+    // Nothing shows which connections of a host came through the sentinel.
+    connect(sentinel, &RespSentinel::resigned, this, [this, sentinel] {
+        if (isOpen() && sentinel->hasClientOn(m_session.host))
+            closeWhenSent();
+    });
 }
 
 bool RespConnection::isBusy() const
@@ -119,7 +138,8 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
         --m_declinedGets;
         return false;
     }
-    if (!m_replies.empty() || m_reader.isInCommand() || m_session.transaction.isOpen)
+    if (!m_replies.empty() || m_reader.isInCommand() || m_session.transaction.isOpen ||
+        m_session.isOnlySubscriber())
         return false;
     const LeadingGets gets =
         leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)),
@@ -159,6 +179,13 @@ void RespConnection::handle(RespCommand received)
         return decline(spec, client.error());
     if (!spec)
         return decline(spec, {.message = whyUnknown(name)});
+    if (m_session.isOnlySubscriber()) {
+        spec = commandOfSubscriber(*spec);
+        if (spec == nullptr)
+            return answerAtOnce(
+                {.message = QStringLiteral("only (P)SUBSCRIBE, (P)UNSUBSCRIBE, PING and QUIT are "
+                                           "allowed while the connection has subscriptions")});
+    }
     if (!received.isWhole)
         return decline(
             spec, {.message =
@@ -201,8 +228,7 @@ void RespConnection::queue(Command command)
                        {.message = QStringLiteral("the transaction is too large: use several smaller ones")});
     transaction.bytes += command.bytes;
     transaction.steps.push_back({command.spec, std::move(command.words)});
-    m_replies.emplace_back();
-    answer(m_firstReply + m_replies.size() - 1, QByteArrayLiteral("+QUEUED\r\n"));
+    answerLast(QByteArrayLiteral("+QUEUED\r\n"));
 }
 
 // A command without keys may change the session, and a script may load itself for later ones. So no later
@@ -329,9 +355,15 @@ void RespConnection::answerAtOnce(const RespError& error)
 {
     RespWriter reply(m_session.version);
     writeError(reply, error);
+    answerLast(reply.take());
+}
+
+// Sends the bytes after the replies of all commands that have entered.
+void RespConnection::answerLast(QByteArray reply)
+{
     const quint64 number = m_firstReply + m_replies.size();
     m_replies.emplace_back();
-    answer(number, reply.take());
+    answer(number, std::move(reply));
 }
 
 // Sends all replies up to the first command that is still in progress.

@@ -43,7 +43,10 @@ private:
     bool isInRequest() const override { return m_reader.isInCommand(); }
     bool isBusy() const override;
     qint64 heldBytes() const override;
+    bool mayStayIdle() const override { return m_session.subscriptions.count() > 0; }
     void outputTaken() override;
+
+    void followSentinel();
 
     bool answerLocalGets(QByteArrayView& from);
     void handle(RespCommand received);
@@ -58,6 +61,7 @@ private:
     void beginGranted();
     void decline(const RespCommandSpec* spec, const RespError& error);
     void answerAtOnce(const RespError& error);
+    void answerLast(QByteArray reply);
     void answer(quint64 number, QByteArray reply);
 
     RespServer& m_server;

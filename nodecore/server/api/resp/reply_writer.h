@@ -35,6 +35,8 @@ public:
     void array(qsizetype elements);
     void map(qsizetype pairs);
     void set(qsizetype members) { counted(m_version == RespVersion::Three ? '~' : '*', members); }
+    // For what concerns a subscription.
+    void push(qsizetype elements) { counted(m_version == RespVersion::Three ? '>' : '*', elements); }
 
     RespVersion version() const { return m_version; }
     qsizetype size() const { return m_out.size(); }

@@ -9,7 +9,7 @@ RespServer::RespServer(const RespPorts& ports, MemoryBudget& memory, RespServerO
     : ClientPort(QStringLiteral("Redis"), memory, options)
     , m_ports(ports)
     , m_options(std::move(options))
-    , m_shared(ports.node.config().maxValueBytes, m_options.warn)
+    , m_shared(ports.node, m_options.warn)
 {
     m_shared.splitsTransactions = m_options.splitsTransactions;
     m_shared.connections = [this] { return connectionCount(); };

@@ -20,6 +20,12 @@ void applyEcho(Cell&, const RespWords& words, RespWriter& to)
     words.size() == 1 ? to.status("PONG") : to.string(words[1]);
 }
 
+// Every node serves reads and writes, so READONLY and READWRITE have nothing to switch.
+void applyReadMode(Cell&, const RespWords&, RespWriter& to)
+{
+    to.ok();
+}
+
 void answerQuit(RespCall call)
 {
     call.session.hasQuit = true;
@@ -237,7 +243,7 @@ QString infoOnNode(const NodeHealth& node)
     return QStringLiteral("# Server\r\nredis_version:%1\r\nringmaster_version:%2\r\nredis_mode:standalone\r\n"
                           "uptime_in_seconds:%3\r\n\r\n"
                           "# Ringmaster\r\ncluster:%4\r\nnode:%5\r\nserving:%6\r\n\r\n"
-                          "# Replication\r\nrole:master\r\n\r\n")
+                          "# Replication\r\nrole:master\r\nconnected_slaves:0\r\n\r\n")
         .arg(QString::fromLatin1(redisVersion), releaseVersion())
         .arg(seconds)
         .arg(node.config().cluster, node.config().name)
@@ -289,6 +295,8 @@ std::vector<RespCommandSpec> respServerCommands()
     return {
         keylessFunction("ping", -1, applyEcho),
         keylessFunction("echo", 2, applyEcho),
+        keylessFunction("readonly", 1, applyReadMode),
+        keylessFunction("readwrite", 1, applyReadMode),
         plainCommand("quit", 1, answerQuit, Permission::None),
         plainCommand("select", 2, answerSelect),
         plainCommand("auth", -2, answerAuth),

@@ -2,7 +2,9 @@
 // What all connections of a Redis port share.
 #pragma once
 
+#include "nodecore/engine/node/services.h"
 #include "nodecore/server/api/resp/cells/cell_updates.h"
+#include "nodecore/server/api/resp/sentinel/sentinel.h"
 
 #include <QCache>
 
@@ -14,13 +16,15 @@ namespace ringmaster {
 struct RespShared {
     static constexpr qsizetype cachedScriptBytes = qsizetype{16} * 1024 * 1024;
 
-    RespShared(qsizetype maxValueBytes, std::function<void(const QString&)> warn)
+    RespShared(const NodeHealth& node, std::function<void(const QString&)> warn)
         : notices(std::move(warn))
-        , updates(maxValueBytes, &notices)
+        , updates(node.config().maxValueBytes, &notices)
+        , sentinel(node)
     {}
 
     RespNotices notices;
     CellUpdates updates;
+    RespSentinel sentinel;
     QCache<QByteArray, QByteArray> scripts{cachedScriptBytes}; // by their SHA-1 in lower case
     bool splitsTransactions = false;                           // runs those with several keys key by key
 

@@ -26,8 +26,7 @@ QString whyUnknown(const QByteArray& name)
          "zrevrangebyscore zrevrank zscan zscore zunion zunionstore "},
         {"streams", " xack xadd xautoclaim xclaim xdel xgroup xinfo xlen xpending xrange xread xreadgroup "
                     "xrevrange xsetid xtrim "},
-        {"pub/sub",
-         " psubscribe publish pubsub punsubscribe spublish ssubscribe subscribe sunsubscribe unsubscribe "},
+        {"pub/sub", " publish pubsub spublish ssubscribe sunsubscribe "},
     };
     const QByteArray shown = name.left(64);
     const QString unknown = u"unknown command '%1'; "_s.arg(QString::fromUtf8(shown));

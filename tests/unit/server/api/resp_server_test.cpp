@@ -152,6 +152,7 @@ private Q_SLOTS:
     void failedFlushSaysWhatItHasDeleted();
     void largeValuesPassAndLargerOnesAreRefused();
     void anUnmetQuorumIsAnError();
+    void aSubscriberOutlastsTheIdleTimeout();
     void whoeverSpeaksNonsenseIsToldAndClosed();
     void requestsOfBrowsersAreNotObeyed_data();
     void requestsOfBrowsersAreNotObeyed();
@@ -346,6 +347,22 @@ void RespServerTest::largeValuesPassAndLargerOnesAreRefused()
     QVERIFY(client.ask(setCommand("k", QByteArray(2'000'000, 'w'))).startsWith("-ERR The value has 2000000"));
     QVERIFY(client.ask(setCommand("k", QByteArray(5'000'000, 'w'))).startsWith("-ERR the command is larger"));
     QCOMPARE(client.ask("STRLEN k\r\n"), QByteArray(":1000000\r\n"));
+}
+
+void RespServerTest::aSubscriberOutlastsTheIdleTimeout()
+{
+    RespServerOptions options;
+    options.idleTimeout = std::chrono::milliseconds(200);
+    const RespNode node(1, options);
+    std::optional<RespClient> subscriber;
+    // On a loaded machine, the timeout may pass before the command has arrived.
+    const auto subscribes = [&] {
+        return subscriber.emplace(node).ask("SUBSCRIBE +sdown\r\n", ":1\r\n").endsWith(":1\r\n");
+    };
+    QVERIFY(QTest::qWaitFor(subscribes, 30'000));
+    const RespClient idler(node);
+    QTRY_VERIFY_WITH_TIMEOUT(idler.isClosed(), 30'000);
+    QVERIFY(subscriber->ask("PING x\r\n", "x\r\n").contains("pong"));
 }
 
 void RespServerTest::anUnmetQuorumIsAnError()

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/server/api/resp/sentinel/subscriptions.h"
+
+#include "nodecore/protocol/glob.h"
+
+#include <algorithm>
+
+namespace ringmaster {
+
+namespace {
+
+bool isSentinelEvent(QByteArrayView name)
+{
+    static constexpr QByteArrayView events[] = {
+        "switch-master", "sdown", "odown", "slave", "sentinel", "slave-reconf-done", "replica-reconf-done"};
+    return std::ranges::count(events, name) > 0;
+}
+
+} // namespace
+
+void RespSubscriptions::writeMessage(RespWriter& to, const QByteArray& channel,
+                                     const QByteArray& message) const
+{
+    if (channels.contains(channel)) {
+        to.push(3);
+        to.string("message");
+        to.string(channel);
+        to.string(message);
+    }
+    for (const QByteArray& pattern : patterns) {
+        if (!Glob(pattern).matches(channel))
+            continue;
+        to.push(4);
+        to.string("pmessage");
+        to.string(pattern);
+        to.string(channel);
+        to.string(message);
+    }
+}
+
+bool isSentinelChannel(const QByteArray& name)
+{
+    return (name.startsWith('+') || name.startsWith('-')) && isSentinelEvent(name.sliced(1));
+}
+
+// A wider pattern such as * is refused: its client may wait for the messages of an application.
+bool isSentinelPattern(const QByteArray& pattern)
+{
+    constexpr QByteArrayView eitherSign("[-+]");
+    if (pattern.startsWith(eitherSign))
+        return isSentinelEvent(pattern.sliced(eitherSign.size()));
+    return isSentinelChannel(pattern) || pattern == "switch-master"; // node-redis omits this sign
+}
+
+} // namespace ringmaster
