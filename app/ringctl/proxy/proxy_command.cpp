@@ -7,11 +7,23 @@
 #include "app/ringctl/proxy/proxy_report.h"
 #include "nodecore/admin/proxy/backend_watch.h"
 
+#include <algorithm>
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
 namespace {
+
+Result<void> checkRedisPorts(const proxy::TemplateValues& values)
+{
+    const auto hasPort = [](const proxy::Backend& member) { return !member.redisAddress.isEmpty(); };
+    if (values.redisListen.isEmpty() || std::ranges::any_of(values.members, hasPort))
+        return {};
+    return failure(ErrorCode::Unavailable,
+                   u"No member that serves names a Redis port. Start the nodes with --redis, and upgrade "
+                   "those of an earlier release."_s);
+}
 
 // Connects the watch, the template and the installer. Without --watch, the run ends at its first failure, or
 // when the first configuration is installed.
@@ -50,7 +62,14 @@ private:
             return take(Subject::Backends, failure(ErrorCode::Unavailable, u"No member serves."_s));
         m_options.values.cluster = choice.cluster;
         m_options.values.members = choice.backends;
-        const Result<QByteArray> content = m_options.configTemplate.render(m_options.values);
+        proxy::TemplateValues values = m_options.values;
+        const Result<void> redisPorts = checkRedisPorts(values);
+        take(Subject::RedisPorts, redisPorts);
+        if (!redisPorts && !m_options.watches)
+            return;
+        if (!redisPorts) // nginx refuses a list without servers, and HTTP must still follow the members.
+            values.redisListen.clear();
+        const Result<QByteArray> content = m_options.configTemplate.render(values);
         if (!content)
             return take(Subject::Backends, tl::make_unexpected(content.error()));
         take(Subject::Backends, {});
@@ -69,7 +88,7 @@ private:
     {
         if (m_options.watches)
             m_report.outcome(subject, outcome);
-        else if (subject == Subject::Reload || (!outcome && (subject == Subject::Backends || !m_hasChosen)))
+        else if (subject == Subject::Reload || (!outcome && (subject != Subject::MemberList || !m_hasChosen)))
             end(outcome);
     }
 

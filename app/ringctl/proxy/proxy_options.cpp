@@ -64,23 +64,33 @@ Result<QString> anchorFileFor(const Invocation& in, const QString& authority)
 }
 
 // Like a node, the load balancer is not open to the network unless the user says so.
-Result<QString> listenAddressOf(const Invocation& in, bool isProtected)
+Result<QString> listenAddressOf(const Invocation& in, const QString& option, bool isProtected)
 {
-    const QString text = in.value(u"listen"_s);
+    const QString text = in.value(option);
     const Result<HostPort> address = HostPort::parse(text);
     if (!address || address->port == 0 || QHostAddress(address->host).isNull() || !proxy::isPlainWord(text))
-        return badProxyOption(u"--listen must be a numeric address and a port, such as 127.0.0.1:8100 or "
-                              "[::]:443, not \"%1\"."_s.arg(text));
+        return badProxyOption(u"--%1 must be a numeric address and a port, such as 127.0.0.1:8100 or "
+                              "[::]:443, not \"%2\"."_s.arg(option, text));
     const QHostAddress host(address->host);
     if (!host.isLoopback() && !isProtected && !in.isSet(u"insecure"_s))
         return badProxyOption(
-            u"--listen %1 can be reached from the network, where %2. Add --insecure if you trust everybody "
-            u"on "
-            "that network."_s.arg(
-                text, usesTls(in.nodes.first())
-                          ? u"passwords and tokens would not be encrypted without --listen-cert"_s
-                          : u"anybody could read, change and delete all data of this open cluster"_s));
+            u"--%1 %2 can be reached from the network, where %3. Add --insecure if you trust everybody "
+            "on that network."_s.arg(
+                option, text,
+                usesTls(in.nodes.first())
+                    ? u"passwords and tokens would not be encrypted without --listen-cert"_s
+                    : u"anybody could read, change and delete all data of this open cluster"_s));
     return HostPort{host.toString(), address->port}.toString();
+}
+
+// Distributions build the part of nginx that passes on TCP as a module, which a configuration must name.
+QString nginxStreamModule()
+{
+    for (const QString& folder : {u"/usr/lib/nginx/modules"_s, u"/usr/lib64/nginx/modules"_s}) {
+        if (const QFileInfo file(folder + u"/ngx_stream_module.so"_s); file.isFile())
+            return file.filePath();
+    }
+    return {};
 }
 
 Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
@@ -101,13 +111,21 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
     const Result<QString> anchors = anchorFileFor(in, *authority);
     if (!anchors)
         return tl::make_unexpected(anchors.error());
-    return listenAddressOf(in, isClosed && !certificate->isEmpty()).map([&](const QString& listen) {
-        return proxy::TemplateValues{.cluster = {},
-                                     .listen = listen,
-                                     .listenCert = *certificate,
-                                     .authority = *anchors,
-                                     .members = {}};
-    });
+    const bool isProtected = isClosed && !certificate->isEmpty();
+    const Result<QString> listen = listenAddressOf(in, u"listen"_s, isProtected);
+    const Result<QString> redisListen =
+        in.isSet(u"redis-listen"_s) ? listenAddressOf(in, u"redis-listen"_s, isProtected) : QString();
+    if (!listen || !redisListen)
+        return tl::make_unexpected(listen ? redisListen.error() : listen.error());
+    if (*listen == *redisListen)
+        return badProxyOption(u"--listen and --redis-listen need different ports."_s);
+    return proxy::TemplateValues{.cluster = {},
+                                 .listen = *listen,
+                                 .listenCert = *certificate,
+                                 .authority = *anchors,
+                                 .members = {},
+                                 .redisListen = *redisListen,
+                                 .nginxStreamModule = nginxStreamModule()};
 }
 
 Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in)
@@ -145,11 +163,13 @@ QList<QCommandLineOption> proxyOptionSpecs()
         {u"exec-timeout"_s, u"Kill CMD after so many seconds (default 30)."_s, u"S"_s, u"30"_s},
         {u"listen"_s, u"Where the load balancer listens (default 127.0.0.1:8100)."_s, u"ADDRESS:PORT"_s,
          u"127.0.0.1:8100"_s},
+        {u"redis-listen"_s, u"Where it listens for clients of Redis (default: nowhere)."_s,
+         u"ADDRESS:PORT"_s},
         {u"listen-cert"_s,
-         u"The load balancer speaks HTTPS, with the certificate and the key in this PEM file. Never give it "
+         u"The load balancer speaks TLS, with the certificate and the key in this PEM file. Never give it "
          "those of a node."_s,
          u"FILE"_s},
-        {u"insecure"_s, u"Allow --listen beyond loopback for an open cluster, or without --listen-cert."_s}};
+        {u"insecure"_s, u"Allow listening beyond loopback for an open cluster, or without --listen-cert."_s}};
 }
 
 Result<ProxyOptions> proxyOptionsOf(const Invocation& in)

@@ -28,6 +28,9 @@ SubjectTexts subjectTexts(ProxyReport::Subject subject)
                 u"The member list can be read again."_s};
     case ProxyReport::Subject::Backends:
         return {u"backends"_s, u"The file stays as it is."_s, u"The file follows the members again."_s};
+    case ProxyReport::Subject::RedisPorts:
+        return {u"redis"_s, u"The load balancer serves only HTTP meanwhile."_s,
+                u"A member with a Redis port serves again."_s};
     case ProxyReport::Subject::Reload:
         break;
     }

@@ -14,7 +14,7 @@ namespace ringmaster::ctl {
 
 class ProxyReport {
 public:
-    enum class Subject { MemberList, Backends, Reload };
+    enum class Subject { MemberList, Backends, RedisPorts, Reload };
     struct Style {
         bool json = false;
         bool withTime = false;

@@ -5,6 +5,7 @@
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/protocol/words/field.h"
+#include "nodecore/protocol/words/redis_words.h"
 
 namespace ringmaster::proxy {
 
@@ -47,6 +48,16 @@ std::optional<QString> degradationIn(const NodeAnswer& answer)
     const QString reason =
         health.value(field::storage).toString(health.value(field::availability).toString());
     return u"It is degraded: %1"_s.arg(reason.left(500));
+}
+
+// Returns the address of the member's Redis port; empty if it names none that can stand in a configuration.
+QString redisAddressIn(const NodeAnswer& answer)
+{
+    const QString text =
+        objectFrom(answer.body).value_or(QJsonObject()).value(redis_word::address).toString();
+    const Result<HostPort> address = HostPort::parse(text);
+    const bool isFit = address && address->port != 0 && isPlainWord(text) && address->host != "unix"_L1;
+    return isFit ? address->toString() : QString();
 }
 
 } // namespace
@@ -108,7 +119,8 @@ BackendTable::Entry BackendTable::entryOf(const MemberSnapshot& member) const
                      .address = where.toString(),
                      .host = where.host,
                      .port = QString::number(where.port),
-                     .zone = member.zone};
+                     .zone = member.zone,
+                     .redisAddress = entry.backend.redisAddress};
     return entry;
 }
 
@@ -159,6 +171,7 @@ void BackendTable::noteCheck(const QString& member, const NodeResult& answer)
         const std::optional<QString> degradation = degradationIn(*answer);
         entry->health = degradation ? Health::Degraded : Health::Ok;
         entry->reason = degradation.value_or(QString());
+        entry->backend.redisAddress = redisAddressIn(*answer);
     }
     m_isComplete = m_isComplete || count(Health::Unchecked) == 0;
 }

@@ -70,11 +70,14 @@ private:
         {.name = "listen", .ofCluster = &TemplateValues::listen},
         {.name = "listen_cert", .ofCluster = &TemplateValues::listenCert},
         {.name = "ca", .ofCluster = &TemplateValues::authority},
+        {.name = "redis_listen", .ofCluster = &TemplateValues::redisListen},
+        {.name = "nginx_stream_module", .ofCluster = &TemplateValues::nginxStreamModule},
         {.name = "name", .ofMember = &Backend::name},
         {.name = "address", .ofMember = &Backend::address},
         {.name = "host", .ofMember = &Backend::host},
         {.name = "port", .ofMember = &Backend::port},
         {.name = "zone", .ofMember = &Backend::zone},
+        {.name = "redis_address", .ofMember = &Backend::redisAddress},
     };
 
     // Returns the tag's whole line if the tag stands alone on it, otherwise the tag.

@@ -20,7 +20,8 @@ struct Backend {
     QString address; // host:port, with an IPv6 address in brackets
     QString host;    // without brackets
     QString port;
-    QString zone; // may be empty
+    QString zone;              // may be empty
+    QString redisAddress = {}; // host:port; empty: the member names no Redis port
     friend bool operator==(const Backend&, const Backend&) = default;
 };
 
@@ -30,6 +31,8 @@ struct TemplateValues {
     QString listenCert; // the file with its certificate and key; empty: it speaks plain HTTP
     QString authority;  // the file that verifies the nodes; empty: the cluster is open
     QList<Backend> members;
+    QString redisListen = {}; // host:port for clients of Redis; empty: the load balancer serves only HTTP
+    QString nginxStreamModule = {}; // the file that nginx must load for that; empty: none
 };
 
 // Returns true if the text has only ASCII letters, digits and . _ - : / [ ]
