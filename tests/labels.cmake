@@ -7,8 +7,8 @@ set(outside_tests
     cluster_servers_bundle cluster_servers_ssh_.* compat_clients compat_servers
     hosts_.* packaging_deb packaging_image packaging_lint packaging_portable packaging_train
     ui_every_value_outside ui_servers_over_ssh ui_stories_in_browser
-    usage_client_packages usage_etcd_equal usage_examples
-    usage_redis_databases usage_redis_equal usage_redis_libraries usage_services)
+    usage_client_packages usage_etcd_equal usage_examples usage_redis_databases usage_redis_equal usage_redis_failover
+    usage_redis_libraries usage_services)
 
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
 set(long_tests
