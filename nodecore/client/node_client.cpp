@@ -185,12 +185,15 @@ void NodeClient::Impl::next(const std::shared_ptr<NodeCall>& call)
         askNextIfSlow(call);
 }
 
+// The timer must not keep an answered call alive: its callback may hold many values.
 void NodeClient::Impl::askNextIfSlow(const std::shared_ptr<NodeCall>& call)
 {
-    QTimer::singleShot(patienceWithOthersLeft, &pool, [this, call, left = call->remaining.size()] {
-        if (call->remaining.size() == left) // otherwise the next node was already asked
-            next(call);
-    });
+    QTimer::singleShot(
+        patienceWithOthersLeft, &pool, [this, weak = std::weak_ptr(call), left = call->remaining.size()] {
+            const std::shared_ptr<NodeCall> slow = weak.lock();
+            if (slow && slow->remaining.size() == left) // otherwise the next node was already asked
+                next(slow);
+        });
 }
 
 void NodeClient::Impl::failed(const std::shared_ptr<NodeCall>& call, const QUrl& node,

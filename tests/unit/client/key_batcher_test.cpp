@@ -89,6 +89,20 @@ private Q_SLOTS:
         QCOMPARE(textOf(entry, "idempotency_key"), QStringLiteral("id"));
     }
 
+    void anAnsweredReadKeepsNothingAlive()
+    {
+        FakeNode node([](const FakeRequest&) { return FakeAnswer::json(200, fake::value("v")); });
+        NodeClient client({node.url(), QUrl(QStringLiteral("http://127.0.0.1:1"))});
+        auto held = std::make_shared<int>();
+        const std::weak_ptr<int> watched = held;
+        bool isAnswered = false;
+        client.get(key(0), {}, this, [&isAnswered, held = std::move(held)](const ClientResult<ClientValue>&) {
+            isAnswered = true;
+        });
+        QTRY_VERIFY(isAnswered);
+        QVERIFY(watched.expired());
+    }
+
     void aDeleteTravelsWithoutAValue()
     {
         FakeNode node([](const FakeRequest& request) { return answerEach(request, storedValue); });
