@@ -4,6 +4,7 @@
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/protocol/redis_database.h"
 
 #include <QRegularExpression>
 
@@ -146,18 +147,17 @@ Result<std::chrono::seconds> RedisDump::ttlOf(const jsontext::Members& entry) co
 // The names are those under which the Redis port stores the keys of its databases.
 Result<QByteArray> RedisDump::storedKeyOf(const QByteArray& name, const jsontext::Members& entry)
 {
-    constexpr qint64 databases = 16;
     const QByteArray text = jsontext::bytesOf(entryField(entry, {"db"})).value_or("0");
     const qint64 database = exactDecimal(text).value_or(-1);
-    if (database < 0 || database >= databases)
-        return failure(
-            ErrorCode::Malformed,
-            u"\"db\" is %1, but the databases are 0 to %2"_s.arg(nameList({text})).arg(databases - 1));
+    if (database < 0 || database >= respDatabaseCount)
+        return failure(ErrorCode::Malformed,
+                       u"\"db\" is %1, but the databases are 0 to %2"_s.arg(nameList({text}))
+                           .arg(respDatabaseCount - 1));
     if (database == 0)
         return name;
     m_findings.note(u"The keys of a database N other than 0 get the prefix redis-db/N/. Redis clients can "
                     "select it if the cluster has databases (\"ringctl redis databases on\")."_s);
-    return "redis-db/" + text + '/' + name;
+    return prefixOfDatabase(static_cast<int>(database)) + name;
 }
 
 std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const jsontext::Members& entry)

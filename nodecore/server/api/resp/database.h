@@ -1,19 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A database of Redis is a prefix: the key "cart" of database 1 is stored as "redis-db/1/cart". Database 0
-// has all other keys, under their own names. The connection adds the prefix to a command's keys, so rights,
-// handlers and the engine see only stored keys.
+// The connection adds the prefix of its database to a command's keys, so rights, handlers and the engine see
+// only stored keys.
 #pragma once
 
-#include <QByteArray>
+#include "nodecore/protocol/redis_database.h"
 
 namespace ringmaster {
 
 class ClusterSight;
 
-inline constexpr int respDatabaseCount = 16;
-
-QByteArray prefixOfDatabase(int database);
-int databaseOf(const QByteArray& storedKey);
 bool hasRespDatabases(const ClusterSight& cluster);
 
 // The stored keys that a listing or a flush covers; by default, all.
