@@ -40,7 +40,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 
 ringmaster_group(admin HEADERS network USES ringmaster_client
     PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive "${RINGMASTER_DEFLATE}"
-    HOT bulk
+    HOT bulk bulk/jobs+bulk/redis
     COLD . health servers servers/jobs servers/ssh bundle)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin

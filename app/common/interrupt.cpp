@@ -14,9 +14,11 @@ namespace {
 constexpr std::array signalNumbers{SIGINT, SIGTERM, SIGHUP};
 // The signal handler writes a byte to this pipe; it can only reach globals.
 std::array<int, 2> pipeEnds{-1, -1};
+volatile std::sig_atomic_t lastSignal = SIGINT;
 
 void handle(int number)
 {
+    lastSignal = number;
     const char byte = 0;
     [[maybe_unused]] const ssize_t n = ::write(pipeEnds[1], &byte, 1);
     std::signal(number, SIG_DFL);
@@ -36,6 +38,12 @@ Interrupt::Interrupt()
     });
     for (const int number : signalNumbers)
         std::signal(number, handle);
+}
+
+void Interrupt::endProgram()
+{
+    std::signal(lastSignal, SIG_DFL);
+    std::raise(lastSignal);
 }
 
 Interrupt::~Interrupt()

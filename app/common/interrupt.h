@@ -16,6 +16,9 @@ public:
     Interrupt();
     ~Interrupt() override;
 
+    // Ends the program by the signal that was delivered last, so that a shell's loop ends too.
+    static void endProgram();
+
 Q_SIGNALS:
     void interrupted();
 

@@ -9,10 +9,11 @@
 #include "app/ringctl/access/credential_options.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/command_line.h"
-#include "app/ringctl/parts/key_pages.h"
+#include "app/ringctl/parts/await_search.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/base/utf8.h"
+#include "nodecore/protocol/index_budget.h"
 
 #include <QFileInfo>
 
@@ -55,17 +56,16 @@ QStringList membersFor(const Invocation& in)
 QStringList keysFor(const Invocation& in, const QString& typed)
 {
     QStringList keys;
-    NodeClient client(in.nodes);
-    KeyPages pages(client, typed.toUtf8(), AtGap::GoOn);
-    while (!pages.atEnd() && keys.size() < maxKeys) {
-        const auto page = pages.next(maxKeys);
-        if (!page)
-            break;
-        for (const QByteArray& key : *page) {
+    KeySearch search({.prefix = typed.toUtf8()}, AtGap::GoOn);
+    search.keepRingOrder(maxKeys);
+    search.beginWithIndex(KeyOrder::Ascending, indexBudget(search.prefix()));
+    awaitSearch(search, in.nodes, [&keys](const QList<QByteArray>& found) {
+        for (const QByteArray& key : found) {
             if (shown(key).toUtf8() == key)
                 keys.append(textFromUtf8(key));
         }
-    }
+        return keys.size() < maxKeys;
+    });
     keys.sort();
     return keys;
 }

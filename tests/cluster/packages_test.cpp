@@ -182,7 +182,8 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
     Cluster cluster;
     QVERIFY(cluster.start());
     const QList<QUrl> nodes{cluster.url(0), cluster.url(1), cluster.url(2)};
-    ImportFeed feed(nodes, {}, {.format = RecordFormat::Tsv});
+    Retries retries;
+    ImportFeed feed(nodes, {}, retries, {.format = RecordFormat::Tsv});
     QSignalSpy finished(&feed, &ImportFeed::finished);
     QSignalSpy failed(&feed, &ImportFeed::recordFailed);
     QByteArray lines;

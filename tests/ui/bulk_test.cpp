@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Acts on many keys, in the window and in ringctl, on one cluster of real ringnode processes.
+#include "nodecore/admin/bulk/jobs/key_source.h"
 #include "nodecore/admin/bulk/key_reviver.h"
+#include "tests/support/fake_redis.h"
+#include "tests/support/live_values.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/bulk_acts.h"
@@ -15,6 +18,7 @@
 #include <QDropEvent>
 #include <QLabel>
 #include <QListView>
+#include <QMenu>
 #include <QMimeData>
 #include <QPlainTextEdit>
 #include <QProcess>
@@ -47,6 +51,7 @@ private Q_SLOTS:
     void closingStopsADeleteAfterAQuestion();
     void aRuleWritesOnlyWhatItsPreviewShowed();
     void ringctlUndoesADeleteAndResolvesByARule();
+    void aRunningRedisIsComparedAndImported();
 
 private:
     template <class T>
@@ -110,7 +115,7 @@ ClientValue BulkTest::read(const QByteArray& key)
 
 QByteArrayList BulkTest::valuesOf(const QByteArray& key)
 {
-    QByteArrayList values = recordOf(key, read(key)).values;
+    QByteArrayList values = liveValuesIn(read(key));
     std::ranges::sort(values);
     return values;
 }
@@ -282,6 +287,35 @@ void BulkTest::ringctlUndoesADeleteAndResolvesByARule()
                                .node;
     QCOMPARE(ringctl({u"resolve"_s, u"--rule=node:"_s + writer, u"user:1"_s, u"-y"_s}), 0);
     QCOMPARE(valuesOf("user:1").size(), 1);
+}
+
+void BulkTest::aRunningRedisIsComparedAndImported()
+{
+    const FakeRedis redis({{"INFO ALL", "+cmdstat_lpush:calls=7\r\n"},
+                           {"SCAN 0 MATCH * COUNT 1000", "*2\r\n+0\r\n*2\r\n+login\r\n+jobs\r\n"},
+                           {"TYPE login", "+string\r\n"},
+                           {"TYPE jobs", "+list\r\n"},
+                           {"STRLEN login", ":3\r\n"},
+                           {"PTTL login", ":3600000\r\n"},
+                           {"GET login", "$3\r\nada\r\n"}});
+    m_window->openPage(u"keys"_s);
+    part<QPushButton>("importKeys")->menu()->actions().constLast()->trigger();
+    part<QLineEdit>("redisAddress")->setText(u"127.0.0.1:%1/16"_s.arg(redis.port()));
+    part<QPushButton>("compareRedis")->click();
+    QVERIFY(label("redisProblem").contains(u"0 to 15") && !part<QPushButton>("importRedis")->isEnabled());
+    part<QLineEdit>("redisAddress")->setText(u"127.0.0.1:%1"_s.arg(redis.port()));
+    part<QPushButton>("compareRedis")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(
+        part<QPlainTextEdit>("redisDetails")->toPlainText().endsWith(u"jobs: Ringmaster has no lists."),
+        patienceMs);
+    QVERIFY(part<QPlainTextEdit>("redisDetails")->toPlainText().contains(u"LPUSH (7)"));
+    QVERIFY(label("redisCount").startsWith(u"1 key to import · 1 left out"));
+    QVERIFY(valuesOf("login").isEmpty());
+    keepScreenshot(*part<QPushButton>("importRedis")->window(), u"bulk-redis"_s);
+    part<QPushButton>("importRedis")->click();
+    QTRY_VERIFY_WITH_TIMEOUT(label("jobWords").startsWith(u"Imported 1 key, 1 left out"), patienceMs);
+    QCOMPARE(valuesOf("login"), QByteArrayList{"ada"});
+    QVERIFY(read("login").siblings.first().ttl.count() > 3000);
 }
 
 QTEST_MAIN(BulkTest)

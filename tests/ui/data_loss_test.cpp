@@ -1,5 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Merges, deletions, exports and imports destroy only what they announce. Runs on one ringnode process.
+#include "nodecore/admin/bulk/jobs/delete_job.h"
+#include "nodecore/admin/bulk/jobs/export_job.h"
+#include "nodecore/admin/bulk/jobs/import_job.h"
+#include "tests/support/live_values.h"
 #include "tests/support/paths/paths.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/job_bar.h"
@@ -45,9 +49,16 @@ PageContext contextSayingTo(QString& said, Theme& theme, Session& session)
             .showNodeMenu = {}};
 }
 
-bool runToEnd(KeyJob& job)
+ExportPlan planOfWindow(const QString& path)
 {
-    QSignalSpy finished(&job, &KeyJob::finished);
+    return {.target = std::make_unique<ExportFile>(path),
+            .form = ExportForm::of(path).value(),
+            .keepsOldFile = true};
+}
+
+bool runToEnd(BulkJob& job)
+{
+    QSignalSpy finished(&job, &BulkJob::finished);
     job.begin();
     return !finished.isEmpty() || finished.wait(patienceMs);
 }
@@ -126,7 +137,7 @@ QByteArrayList DataLossTest::valuesOf(const QByteArray& key)
 {
     const auto value =
         await([&](QObject* call, auto done) { client().get(*Key::fromBytes(key), {}, call, done); });
-    return value ? recordOf(key, *value).values : QByteArrayList{"(unreadable)"};
+    return value ? liveValuesIn(*value) : QByteArrayList{"(unreadable)"};
 }
 
 void DataLossTest::init()
@@ -220,7 +231,7 @@ void DataLossTest::theTimeOfMergingDoesNotExtendTheExpiry()
 // The prompt of BulkActs::askDelete() warns of this.
 void DataLossTest::aDeletionRemovesValuesWrittenAfterTheSelection()
 {
-    DeleteJob job(client().nodes(), allOf({"cart"}));
+    DeleteJob job(client().nodes(), keysFrom(allOf({"cart"})));
     QVERIFY(put("cart", "milk"));
     QVERIFY(runToEnd(job));
     QVERIFY(valuesOf("cart").isEmpty());
@@ -232,13 +243,13 @@ void DataLossTest::onlyACompleteExportReplacesAFile()
     QVERIFY(writeFile(path, "old"));
     QVERIFY(put("good", "v") && put("conflict", "a") && put("conflict", "b")); // TSV cannot hold siblings
     {
-        ExportJob incomplete(client(), allOf({"good", "conflict"}), path);
+        ExportJob incomplete(client().nodes(), keysFrom(allOf({"good", "conflict"})), planOfWindow(path));
         QVERIFY(runToEnd(incomplete));
         QVERIFY(outcomeWords({u"Exporting"_s, u"Exported"_s}, incomplete.report())
                     .startsWith(u"Exported 0 keys, 1 failed. The existing file is unchanged."));
     }
     QCOMPARE(readFile(path), "old"_ba);
-    ExportJob complete(client(), allOf({"good"}), path);
+    ExportJob complete(client().nodes(), keysFrom(allOf({"good"})), planOfWindow(path));
     QVERIFY(runToEnd(complete));
     QCOMPARE(readFile(path), "good\tv\n"_ba);
 }
@@ -247,7 +258,7 @@ void DataLossTest::anIncompleteExportIsWrittenToANewFile()
 {
     const QString path = m_folder.filePath(u"new.tsv"_s);
     QVERIFY(put("good", "v") && put("conflict", "a") && put("conflict", "b"));
-    ExportJob job(client(), allOf({"good", "conflict"}), path);
+    ExportJob job(client().nodes(), keysFrom(allOf({"good", "conflict"})), planOfWindow(path));
     QVERIFY(runToEnd(job));
     QCOMPARE(job.report().failed, 1);
     QCOMPARE(readFile(path), "good\tv\n"_ba);
@@ -257,12 +268,13 @@ void DataLossTest::anImportDropsTheRecordCutByAReadError()
 {
     const QString path = m_folder.filePath(u"cut.tsv"_s);
     QVERIFY(writeFile(path, truncatedRecords));
-    ImportJob job(client().nodes(), {}, {.fileName = path});
-    QSignalSpy finished(&job, &KeyJob::finished);
-    job.begin(); // reads the first piece
-    failReadsOf(path);
+    ImportJob job(client().nodes(), {.reading = {.fileName = path}});
+    QSignalSpy finished(&job, &BulkJob::finished);
+    connect(
+        &job.feed(), &ImportFeed::progressed, this, [&path] { failReadsOf(path); }, Qt::SingleShotConnection);
+    job.begin();
     QVERIFY(finished.wait(patienceMs));
-    QVERIFY(!job.report().problem.isEmpty());
+    QVERIFY(job.report().problem);
     QCOMPARE(valuesOf("whole"), QByteArrayList{"value"});
     QVERIFY(valuesOf("cut").isEmpty());
 }

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The models of the pages Keys, Conflicts and Requests, and the causality graph, without a widget.
+#include "nodecore/admin/bulk/chosen_keys.h"
 #include "tests/ui/fake_port.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
-#include "ui/flows/bulk/chosen_keys.h"
 #include "ui/pages/conflicts/conflict_list.h"
 #include "ui/pages/events/event_log.h"
 #include "ui/pages/events/events_page.h"

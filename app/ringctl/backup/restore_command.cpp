@@ -3,6 +3,7 @@
 #include "app/ringctl/access/account_calls.h"
 #include "app/ringctl/backup/backup_parts.h"
 #include "app/ringctl/backup/preview_report.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
@@ -26,7 +27,11 @@ Result<RestoreOptions> restoreOptionsFrom(const Invocation& in)
         return failure(ErrorCode::Malformed, u"--replace includes --undelete. Give only one of them."_s);
     if (in.isSet(u"prune"_s) && !replaces)
         return failure(ErrorCode::Malformed, u"--prune needs --replace."_s);
+    const Result<BulkOptions> job = bulkOptionsOf(in);
+    if (!job)
+        return tl::make_unexpected(job.error());
     RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8(),
+                           .patience = job->patience,
                            .addsStrictPrefixes = !in.isSet(u"ordinary"_s),
                            .prunes = in.isSet(u"prune"_s),
                            .includesUsers = in.isSet(u"users"_s)};
@@ -237,6 +242,7 @@ Command restoreCommand()
                      u"Add no strict prefix: keys that are not strict here become ordinary."_s},
                     {u"users"_s, u"Also replace the users, grants and tokens by those of the backup."_s},
                     {u"dry-run"_s, u"Write nothing; count and name the keys that would change or stay."_s},
+                    retryOption(),
                     {u"yes"_s, u"Do not ask for confirmation."_s}},
         .run = restoreFromFolder};
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // record: gathers the requests and events of all nodes into a file for ringmaster --replay.
 #include "app/common/interrupt.h"
-#include "app/ringctl/keys/export_target.h"
+#include "app/ringctl/keys/export_stream.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
@@ -72,17 +72,17 @@ ExitCode recordCluster(const Invocation& in)
         return fail(seconds ? events.error() : seconds.error(), in.json);
     if (const auto members = membersOf(in); !members)
         return fail(members.error(), in.json);
-    ExportTarget target(in.arguments.first());
-    if (const Result<void> opened = target.open(); !opened)
+    const std::unique_ptr<ExportTarget> target = exportTargetAt(in.arguments.first());
+    if (const Result<void> opened = target->open(); !opened)
         return fail(opened.error(), in.json);
     RecorderOptions options{.maxEvents = *events};
     if (in.isSet(u"keys"_s))
         options.nameOfKey = recordedKey;
     const recording::Recording made = recordFor(std::chrono::seconds(*seconds), in, options);
-    const Result<void> written = target.write(fileOf(made)).and_then([&target] { return target.finish(); });
+    const Result<void> written = target->write(fileOf(made)).and_then([&target] { return target->finish(); });
     if (!written)
         return fail(written.error(), in.json);
-    if (!target.isStandardOutput())
+    if (!namesStandardOutput(in.arguments.first()))
         reportRecording(made, in);
     return ExitCode::Ok;
 }

@@ -4,6 +4,7 @@
 #include "app/ringctl/inspect/history_lookup.h"
 #include "app/ringctl/keys/undo_receipt.h"
 #include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
@@ -194,6 +195,7 @@ Command undoCommand()
          {u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
          contentTypeOption(u"Give the value this content type instead of its own; '' for none."_s),
          {u"dry-run"_s, u"Only show what would be undone."_s},
+         retryOption(u"With --receipt: "_s),
          {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
          quorumOption(u"W"_s),
          timeoutOption(),

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/removal_run.h"
+#include "nodecore/admin/bulk/jobs/delete_job.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/lab/bench/generator.h"
 #include "nodecore/protocol/route.h"
@@ -106,9 +107,10 @@ BenchCleanup removeKeys(const QList<QUrl>& nodes, const std::vector<LoadGenerato
     std::vector<KeyToRemove> keys;
     for (const auto& [name, context] : written)
         keys.push_back({name, context.isEmpty() ? std::nullopt : std::optional(context)});
-    RemovalRun remover(nodes, u"removing"_s, static_cast<qint64>(keys.size()));
-    const QList<RemovalRun::Left> left = remover.remove(std::move(keys));
-    return {remover.removed(), left.size(), left.isEmpty() ? QString() : left.first().why.message};
+    DeleteJob job(nodes, keysFrom(std::move(keys)), {.patience = std::chrono::seconds(2)});
+    BulkRun(job, u"removing"_s).run();
+    const BulkReport& report = job.report();
+    return {report.done, std::ssize(written) - report.done, report.failures.value(0).error.message};
 }
 
 QString leftText(const LoadSpec& spec, const BenchCleanup& cleanup)

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/delete_prefix.h"
 
-#include "app/common/interrupt.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
-#include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/removal_run.h"
 #include "app/ringctl/ring/ring_change.h"
+#include "nodecore/admin/bulk/jobs/delete_job.h"
+#include "nodecore/admin/bulk/jobs/list_job.h"
 #include "nodecore/client/client_json.h"
 
 #include <QFile>
@@ -23,70 +23,50 @@ constexpr qsizetype maxListed = 10;
 struct Outcome {
     qint64 counted = 0;
     qint64 deleted = 0;
-    QList<RemovalRun::Left> left;            // keys that could not be deleted
+    QList<BulkFailure> left;                 // keys that could not be deleted
     std::optional<ClientError> listingError; // set if the keys could not be listed to the end
     ListingGaps gaps;                        // of the latest listing
     QString receiptProblem;                  // empty if the receipt is complete, or none was wanted
     bool isInterrupted = false;
+    bool isDryRun = false;
 };
 
-ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix)
+ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix, BulkOptions options)
 {
-    NodeClient client(in.nodes);
-    KeyPages pages(client, prefix, AtGap::GoOn);
-    Progress progress(u"counting"_s, 0);
-    qint64 count = 0;
-    while (!pages.atEnd()) {
-        const auto page = pages.next(KeyPages::maxPerPage);
-        if (!page)
-            return tl::make_unexpected(page.error());
-        count += page->size();
-        progress.show(count, count);
-    }
+    ListJob job(in.nodes, {.prefix = prefix, .gaps = KeyListing::Gaps::GoOnAfterWait}, ListJob::Keeps::Count,
+                options);
+    BulkRun(job, u"counting"_s).run();
+    if (const std::optional<ClientError>& problem = job.report().problem)
+        return tl::make_unexpected(*problem);
+    unlessCancelled(job.report(), ExitCode::Ok);
     Outcome outcome;
-    outcome.counted = count;
-    outcome.gaps = pages.gaps();
+    outcome.counted = job.report().done;
+    outcome.gaps = job.gaps();
+    outcome.isDryRun = options.isDryRun;
     return outcome;
 }
 
-// Works page by page, so the keys need not fit into memory. Deleting keys does not invalidate the listing's
+// Lists the keys again, so they need not fit into memory. Deleting keys does not invalidate the listing's
 // cursor.
-void deleteAll(const Invocation& in, const QByteArray& prefix, QFile& receipt, Outcome& outcome)
+void deleteAll(const Invocation& in, const QByteArray& prefix, BulkOptions options, QFile& receipt,
+               Outcome& outcome)
 {
-    RemovalRun remover(in.nodes, u"deleting"_s, outcome.counted);
-    cli::Interrupt interrupt;
-    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &remover, &RemovalRun::stop);
-    QObject::connect(&remover.remover(), &KeyRemover::valuesRemoved, &remover,
-                     [&](const RemovedKey& removed) {
-                         const QByteArray line = receiptLine(removed);
-                         if (receipt.isOpen() && receipt.write(line) != line.size()) {
-                             outcome.receiptProblem = receipt.errorString();
-                             remover.stop();
-                         }
-                     });
-    NodeClient client(in.nodes);
-    KeyPages pages(client, prefix, AtGap::GoOn);
-    // If no key of a page could be deleted, the next page would fail too.
-    bool isWorthGoingOn = true;
-    while (isWorthGoingOn && !pages.atEnd() && !remover.isStopped()) {
-        const auto page = pages.next(KeyPages::maxPerPage);
-        if (!page) {
-            outcome.listingError = page.error();
-            break;
+    // The count has waited for the missing replicas already.
+    const auto gaps = outcome.gaps.isEmpty() ? KeyListing::Gaps::GoOnAfterWait : KeyListing::Gaps::GoOn;
+    DeleteJob job(in.nodes, keysFrom(KeyListing{.prefix = prefix, .gaps = gaps}), options);
+    QObject::connect(&job, &BulkJob::failed, &job,
+                     [&outcome](const BulkFailure& failure) { outcome.left.append(failure); });
+    QObject::connect(&job, &DeleteJob::receiptGrew, &job, [&](const QByteArray& line) {
+        if (receipt.isOpen() && receipt.write(line) != line.size()) {
+            outcome.receiptProblem = receipt.errorString();
+            job.cancel();
         }
-        std::vector<KeyToRemove> keys;
-        for (const QByteArray& key : *page)
-            keys.push_back({key});
-        const QList<RemovalRun::Left> left = remover.remove(std::move(keys));
-        isWorthGoingOn = left.isEmpty() || left.size() < page->size();
-        for (const RemovalRun::Left& one : left) {
-            if (!one.why.message.isEmpty()) // empty: interrupted before this key
-                outcome.left.append(one);
-        }
-    }
-    outcome.gaps = pages.gaps();
-    outcome.deleted = remover.removed();
-    outcome.isInterrupted = remover.isStopped();
+    });
+    BulkRun(job, options.isDryRun ? u"checking"_s : u"deleting"_s).run();
+    outcome.listingError = job.report().problem;
+    outcome.gaps = job.gaps();
+    outcome.deleted = job.report().done;
+    outcome.isInterrupted = job.report().isCancelled;
 }
 
 ExitCode codeOf(const Outcome& outcome)
@@ -94,7 +74,7 @@ ExitCode codeOf(const Outcome& outcome)
     if (outcome.listingError)
         return exitCodeFor(*outcome.listingError);
     if (!outcome.left.isEmpty())
-        return exitCodeFor(outcome.left.first().why);
+        return exitCodeFor(outcome.left.first().error);
     if (!outcome.gaps.isEmpty())
         return exitCodeFor(outcome.gaps.error());
     return outcome.isInterrupted ? ExitCode::Failed : ExitCode::Ok;
@@ -102,9 +82,11 @@ ExitCode codeOf(const Outcome& outcome)
 
 void printOutcome(const Outcome& outcome)
 {
-    print(u"deleted %1 of %2"_s.arg(outcome.deleted).arg(counted(outcome.counted, u"key"_s)));
-    for (const RemovalRun::Left& one : outcome.left.first(qMin(maxListed, outcome.left.size())))
-        note(u"%1 could not be deleted: %2"_s.arg(shown(one.key), one.why.message));
+    const QString keys = u"%1 of %2"_s.arg(outcome.deleted).arg(counted(outcome.counted, u"key"_s));
+    print(outcome.isDryRun ? u"would delete %1. This was a dry run. Nothing was deleted."_s.arg(keys)
+                           : u"deleted "_s + keys);
+    for (const BulkFailure& one : outcome.left.first(qMin(maxListed, outcome.left.size())))
+        note(u"%1 could not be deleted: %2"_s.arg(shown(one.key), one.error.message));
     if (outcome.left.size() > maxListed)
         note(u"... and %1 more"_s.arg(outcome.left.size() - maxListed));
     if (outcome.listingError)
@@ -113,7 +95,7 @@ void printOutcome(const Outcome& outcome)
         note(u"Some keys may be left. "_s + outcome.gaps.words());
     if (!outcome.receiptProblem.isEmpty())
         note(u"The receipt lacks some of the deleted keys: %1"_s.arg(outcome.receiptProblem));
-    if (codeOf(outcome) != ExitCode::Ok)
+    if (codeOf(outcome) != ExitCode::Ok && !outcome.isDryRun)
         note(u"Run the command again to delete the remaining keys."_s);
 }
 
@@ -124,14 +106,15 @@ ExitCode report(const Invocation& in, const QByteArray& prefix, const Outcome& o
         return codeOf(outcome);
     }
     QJsonArray left;
-    for (const RemovalRun::Left& one : outcome.left) {
-        QJsonObject object{{u"error"_s, one.why.message}};
+    for (const BulkFailure& one : outcome.left) {
+        QJsonObject object{{u"error"_s, one.error.message}};
         setBytesField(object, u"key"_s, one.key);
         left.append(object);
     }
     QJsonObject object{{u"counted"_s, outcome.counted},
                        {u"deleted"_s, outcome.deleted},
                        {u"interrupted"_s, outcome.isInterrupted},
+                       {u"dry_run"_s, outcome.isDryRun},
                        {u"left"_s, left}};
     setBytesField(object, u"prefix"_s, prefix);
     if (outcome.listingError)
@@ -162,7 +145,10 @@ ExitCode deletePrefix(const Invocation& in)
         return fail(ExitCode::Usage, u"usage"_s,
                     u"--prefix is empty, which would match every key of the cluster. Nothing was deleted."_s,
                     in.json);
-    const auto count = countKeys(in, *prefix);
+    const Result<BulkOptions> options = bulkOptionsOf(in);
+    if (!options)
+        return fail(options.error(), in.json);
+    const auto count = countKeys(in, *prefix, *options);
     if (!count)
         return fail(count.error(), in.json);
     Outcome outcome = *count;
@@ -173,14 +159,15 @@ ExitCode deletePrefix(const Invocation& in)
                                                counted(outcome.counted, u"key"_s), shown(*prefix)));
     if (outcome.counted == 0)
         return in.json ? report(in, *prefix, outcome) : ExitCode::Ok;
-    if (const auto declined = confirm(in))
+    if (const auto declined = options->isDryRun ? std::nullopt : confirm(in))
         return *declined;
     QFile receipt(in.value(u"receipt"_s));
-    if (in.isSet(u"receipt"_s) && !receipt.open(QIODevice::Append | QIODevice::Unbuffered))
+    if (in.isSet(u"receipt"_s) && !options->isDryRun &&
+        !receipt.open(QIODevice::Append | QIODevice::Unbuffered))
         return fail(ExitCode::Failed, u"failed"_s,
                     u"The receipt cannot be written: %1. Nothing was deleted."_s.arg(receipt.errorString()),
                     in.json);
-    deleteAll(in, *prefix, receipt, outcome);
+    deleteAll(in, *prefix, *options, receipt, outcome);
     return report(in, *prefix, outcome);
 }
 

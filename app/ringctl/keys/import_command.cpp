@@ -1,15 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/import_command.h"
 
-#include "app/ringctl/keys/byte_source.h"
 #include "app/ringctl/keys/import_options.h"
 #include "app/ringctl/keys/import_preview.h"
+#include "app/ringctl/keys/redis_import.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/progress.h"
-#include "nodecore/admin/bulk/import_feed.h"
 
-#include <QEventLoop>
+#include <QFileInfo>
 
 namespace ringmaster::ctl {
 
@@ -17,176 +16,147 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// One run of the command: passes bytes from the source to the feed while the feed wants them.
-class ImportRun : public QObject {
-    Q_OBJECT
+QString textOfLineFailure(const BulkFailure& failure)
+{
+    const QString key = failure.key.isEmpty() ? QString() : shown(failure.key) + u": "_s;
+    return u"line %1: %2%3"_s.arg(QString::number(failure.line), key, failure.error.message);
+}
+
+FileFindings scanWholeFile(const ReadOptions& reading)
+{
+    FileScan scan(reading);
+    Progress progress(u"checking"_s, QFileInfo(reading.fileName).size());
+    while (scan.step())
+        progress.show(scan.preview().count, scan.bytesRead());
+    return scan.findings();
+}
+
+// One real import of a file.
+class ImportRun {
 public:
-    ImportRun(const Invocation& in, const ReadOptions& reading, const ImportOptions& options);
-    ExitCode run();
-
-private:
-    void connectFeed(const ImportOptions& options);
-    void badLine(qint64 line, const QString& problem);
-    ExitCode report(const FileFindings& findings);
-
-    const Invocation& m_in;
-    const ReadOptions m_reading;
-    ByteSource m_source;
-    ImportFeed m_feed;
-    Progress m_checking{u"checking"_s, 0};
-    Progress m_progress{u"importing"_s, 0};
-    qint64 m_badLines = 0;
-    qint64 m_mayExist = 0; // of these
-    QString m_problem;     // why the import stopped
-    QString m_advice;
-    bool m_hasGaps = false; // records before that problem may be missing
-    ExitCode m_problemCode = ExitCode::Failed;
-    QEventLoop m_loop;
-};
-
-ImportRun::ImportRun(const Invocation& in, const ReadOptions& reading, const ImportOptions& options)
-    : m_in(in)
-    , m_reading(reading)
-    , m_source(in.arguments.at(0))
-    , m_feed(nodesForManyKeys(in), options, reading)
-{
-    connect(&m_source, &ByteSource::bytes, &m_feed, &ImportFeed::take);
-    connect(&m_source, &ByteSource::ended, this, [this] {
-        if (m_source.problem().isEmpty())
-            m_feed.end();
-        else
-            m_feed.breakOff();
-    });
-    connectFeed(options);
-}
-
-void ImportRun::connectFeed(const ImportOptions& options)
-{
-    connect(&m_feed, &ImportFeed::progressed, this, [this] {
-        m_source.setWanted(m_feed.wantsBytes());
-        if (m_feed.isChecking())
-            return m_checking.show(m_feed.recordsRead(), m_feed.bytesRead());
-        m_checking.clear();
-        m_progress.show(m_feed.importer().written(), m_feed.bytesDone());
-    });
-    connect(&m_feed, &ImportFeed::retrying, this, [this, options](const ClientError& error) {
-        m_progress.clear();
-        note(u"ringctl: %1 Retrying each key for up to %2 s."_s.arg(error.message)
-                 .arg(std::chrono::duration_cast<std::chrono::seconds>(options.retryFor).count()));
-    });
-    connect(&m_feed, &ImportFeed::recordFailed, this,
-            [this](qint64 line, const QByteArray& key, const ClientError& error) {
-                if (!key.isEmpty())
-                    m_problemCode = exitCodeFor(error);
-                m_mayExist += error.mayExist ? 1 : 0;
-                badLine(line, key.isEmpty() ? error.message : u"%1: %2"_s.arg(shown(key), error.message));
-            });
-    connect(&m_feed, &ImportFeed::sortingFailed, this, [this](const QString& problem) {
-        m_problem = problem;
-        m_problemCode = ExitCode::Failed;
-        m_hasGaps = true;
-    });
-    connect(&m_feed, &ImportFeed::finished, &m_loop, &QEventLoop::quit);
-}
-
-ExitCode ImportRun::run()
-{
-    if (!m_source.open())
-        return fail(ExitCode::Failed, u"failed"_s,
-                    u"Cannot read %1: %2."_s.arg(m_in.arguments.at(0), m_source.problem()), m_in.json);
-    m_progress = Progress(u"importing"_s, m_source.size());
-    // What makes a file unreadable may stand at its end. A pipe cannot be read twice.
-    if (m_source.size() > 0) {
-        m_checking = Progress(u"checking"_s, m_source.size());
-        m_feed.checkWholeFileFirst([this] {
-            m_checking.clear();
-            FileScan scan(m_reading);
-            scanToEnd(scan, m_reading.fileName);
-            return scan.findings();
+    ImportRun(const Invocation& in, const FileImport& file, BulkOptions options)
+        : m_in(in)
+        , m_job(nodesForManyKeys(in), file, options)
+        , m_run(m_job, u"importing"_s)
+    {
+        QObject::connect(&m_job, &BulkJob::failed, &m_job,
+                         [this](const BulkFailure& failure) { take(failure); });
+        QObject::connect(&m_job, &BulkJob::progressed, &m_job, [this] {
+            m_run.setVerb(m_job.feed().isChecking() ? u"checking"_s : u"importing"_s);
         });
     }
-    m_feed.setFileSize(m_source.size());
-    m_source.setWanted(true);
-    m_loop.exec();
-    return report(m_feed.findings());
-}
 
-void ImportRun::badLine(qint64 line, const QString& problem)
-{
-    ++m_badLines;
-    const QString message = u"line %1: %2"_s.arg(line).arg(problem);
-    if (m_in.isSet(u"keep-going"_s)) {
-        m_progress.clear();
-        note(u"ringctl: "_s + message);
-    } else if (m_problem.isEmpty()) {
-        m_problem = message;
-        m_advice = u" With --keep-going the import skips bad lines."_s;
-        m_hasGaps = !m_source.problem().isEmpty(); // the report names that problem instead
-        m_feed.stopAt(line);
-    } else if (!std::exchange(m_hasGaps, true)) {
-        if (m_feed.hasSorted())
-            m_advice = u" Mend the cause, and import the whole file again. The next failure: "_s + message;
-        m_feed.stop();
+    ExitCode run()
+    {
+        m_run.run();
+        const BulkReport& report = m_job.report();
+        if (report.problem && !m_job.hasOpened())
+            return fail(ExitCode::Failed, u"failed"_s, report.problem->message, m_in.json);
+        printWarnings(report.warnings);
+        m_in.json ? printAsJson() : printAsText();
+        if (m_job.feed().findings().refusal)
+            return ExitCode::Usage;
+        return unlessCancelled(report, report.problem      ? ExitCode::Failed
+                                       : report.failed > 0 ? m_codeOfFailures
+                                                           : ExitCode::Ok);
     }
-}
 
-ExitCode ImportRun::report(const FileFindings& findings)
-{
-    if (findings.refusal) {
-        m_problem = refusalText(findings);
-        m_problemCode = ExitCode::Usage;
-        m_advice.clear();
+private:
+    void take(const BulkFailure& failure)
+    {
+        if (!failure.key.isEmpty())
+            m_codeOfFailures = exitCodeFor(failure.error);
+        m_mayExist += failure.error.mayExist ? 1 : 0;
+        if (m_job.options().keepsGoing)
+            m_run.note(u"ringctl: "_s + textOfLineFailure(failure));
     }
-    m_progress.clear();
-    const QString seconds = QString::number(m_progress.seconds(), 'f', 1);
-    if (!m_source.problem().isEmpty())
-        m_problem = u"%1 could not be read to its end: %2."_s.arg(
-            m_in.arguments.at(0) == "-"_L1 ? u"The standard input"_s : m_in.arguments.at(0),
-            m_source.problem());
-    const bool bad = !m_problem.isEmpty() || m_badLines > 0;
-    if (const QString warning = m_feed.importer().warning(); !warning.isEmpty())
-        printWarnings({shown(warning.toUtf8())});
-    if (m_in.json) {
-        QJsonObject json{{u"imported"_s, m_feed.importer().written()},
-                         {u"skipped"_s, m_feed.importer().skipped()},
-                         {u"failed"_s, m_badLines},
-                         {u"may_exist"_s, m_mayExist},
-                         {u"has_gaps"_s, m_hasGaps},
-                         {u"seconds"_s, m_progress.seconds()},
-                         {u"message"_s, m_problem}};
-        addFindings(json, findings, m_feed.repeats());
-        printJson(json);
-        return bad ? m_problemCode : ExitCode::Ok;
+
+    // Returns an empty text if the import has reached the end of the file.
+    QString whyStopped() const
+    {
+        const BulkReport& report = m_job.report();
+        if (m_job.feed().findings().refusal)
+            return refusalText(m_job.feed().findings());
+        if (report.isCancelled)
+            return u"Interrupted."_s;
+        if (report.problem)
+            return report.problem->message;
+        return report.failed > 0 && !m_job.options().keepsGoing ? textOfLineFailure(report.failures.first())
+                                                                : QString();
     }
-    for (const QString& sentence : findings.refusal ? QStringList() : notesOn(findings, m_feed.repeats()))
-        note(u"ringctl: "_s + sentence);
-    printWarnings(warningsOn(findings));
+
+    QString advice() const
+    {
+        const BulkReport& report = m_job.report();
+        if (report.problem || report.isCancelled)
+            return {};
+        if (report.failed > 1 && m_job.feed().hasSorted())
+            return u" Mend the cause, and import the whole file again. The next failure: "_s +
+                   textOfLineFailure(report.failures.at(1));
+        return u" With --keep-going the import skips bad lines."_s;
+    }
+
     // Records are written in parallel, so the first failure need not be the earliest line.
-    const QString earlier =
-        m_feed.importer().written() + m_feed.importer().failed() == 0 ? u"nothing was written"_s
-        : m_hasGaps ? u"other lines failed too, perhaps earlier ones: do not resume at this line"_s
-        : m_feed.hasSorted() && m_feed.importer().failed() > 0
-            ? u"earlier records are written, and so are some later ones"_s
-            : u"earlier records are written"_s;
-    if (!m_problem.isEmpty())
-        note(u"ringctl: %1\n  The import stopped; %2.%3"_s.arg(m_problem, earlier, m_advice));
-    if (const qint64 uncertain = m_feed.importer().uncertain(); uncertain > 0)
-        note(u"ringctl: A node failed during the import and is not back. It may hold a second copy, with the "
-             "same value, of %1.\n  %2"_s.arg(
-                 counted(uncertain, u"key"_s),
-                 m_in.value(u"on-conflict"_s) == "replace"_L1
-                     ? u"Import the file again when it is back: this leaves one."_s
-                     : u"\"ringctl conflicts\" shows them when it is back."_s));
-    QString line = u"imported %1 in %2 s"_s.arg(counted(m_feed.importer().written(), u"key"_s), seconds);
-    if (m_feed.importer().skipped() > 0)
-        line += u", skipped %1 existing"_s.arg(m_feed.importer().skipped());
-    if (m_badLines > 0)
-        line += u", %1 failed"_s.arg(counted(m_badLines, u"line"_s));
-    if (m_mayExist > 0)
-        line += u", of which %1 may have been written"_s.arg(m_mayExist);
-    print(line);
-    return bad ? m_problemCode : ExitCode::Ok;
-}
+    QString stateOfEarlierRecords() const
+    {
+        const Importer& importer = m_job.feed().importer();
+        if (importer.written() + importer.failed() == 0)
+            return u"nothing was written"_s;
+        if (m_job.report().isCancelled)
+            return u"some records are written"_s;
+        if (m_job.hasGaps())
+            return u"other lines failed too, perhaps earlier ones: do not resume at this line"_s;
+        if (m_job.feed().hasSorted() && importer.failed() > 0)
+            return u"earlier records are written, and so are some later ones"_s;
+        return u"earlier records are written"_s;
+    }
+
+    void printAsJson() const
+    {
+        const BulkReport& report = m_job.report();
+        QJsonObject json{{u"imported"_s, report.done},     {u"skipped"_s, report.skipped},
+                         {u"failed"_s, report.failed},     {u"may_exist"_s, m_mayExist},
+                         {u"has_gaps"_s, m_job.hasGaps()}, {u"seconds"_s, m_run.seconds()},
+                         {u"message"_s, whyStopped()}};
+        addFindings(json, m_job.feed().findings(), m_job.feed().repeats());
+        printJson(json);
+    }
+
+    void printAsText() const
+    {
+        const BulkReport& report = m_job.report();
+        const FileFindings& findings = m_job.feed().findings();
+        for (const QString& sentence :
+             findings.refusal ? QStringList() : notesOn(findings, m_job.feed().repeats()))
+            note(u"ringctl: "_s + sentence);
+        printWarnings(warningsOn(findings));
+        if (const QString problem = whyStopped(); !problem.isEmpty())
+            note(u"ringctl: %1\n  The import stopped; %2.%3"_s.arg(problem, stateOfEarlierRecords(),
+                                                                   advice()));
+        if (const qint64 uncertain = m_job.feed().importer().uncertain(); uncertain > 0)
+            note(u"ringctl: A node failed during the import and is not back. It may hold a second copy, with "
+                 u"the "
+                 "same value, of %1.\n  %2"_s.arg(
+                     counted(uncertain, u"key"_s),
+                     m_in.value(u"on-conflict"_s) == "replace"_L1
+                         ? u"Import the file again when it is back: this leaves one."_s
+                         : u"\"ringctl conflicts\" shows them when it is back."_s));
+        QString line = u"imported %1 in %2 s"_s.arg(counted(report.done, u"key"_s), m_run.secondsText());
+        if (report.skipped > 0)
+            line += u", skipped %1 existing"_s.arg(report.skipped);
+        if (report.failed > 0)
+            line += u", %1 failed"_s.arg(counted(report.failed, u"line"_s));
+        if (m_mayExist > 0)
+            line += u", of which %1 may have been written"_s.arg(m_mayExist);
+        print(line);
+    }
+
+    const Invocation& m_in;
+    ImportJob m_job;
+    BulkRun m_run;
+    qint64 m_mayExist = 0; // of the failed lines
+    ExitCode m_codeOfFailures = ExitCode::Failed;
+};
 
 std::optional<OnConflict> onConflictNamed(const QString& name)
 {
@@ -201,22 +171,30 @@ std::optional<OnConflict> onConflictNamed(const QString& name)
 
 ExitCode importFile(const Invocation& in)
 {
-    const Result<ReadOptions> reading = readOptionsOf(in);
-    if (!reading)
-        return fail(ExitCode::Usage, u"usage"_s, reading.error().message, in.json);
     const auto onConflict = onConflictNamed(in.value(u"on-conflict"_s));
     if (!onConflict)
         return fail(ExitCode::Usage, u"usage"_s, u"--on-conflict must be replace, sibling or skip."_s,
                     in.json);
-    const auto retry = in.intValue(u"retry-seconds"_s, 0, 86400);
-    if (!retry)
-        return fail(retry.error(), in.json);
-    ImportOptions options;
-    options.onConflict = *onConflict;
-    options.retryFor = std::chrono::seconds(*retry);
-    return in.isSet(u"dry-run"_s) ? previewImport(in, *reading) : ImportRun(in, *reading, options).run();
+    Result<BulkOptions> options = bulkOptionsOf(in);
+    if (!options)
+        return fail(options.error(), in.json);
+    options->keepsGoing = in.isSet(u"keep-going"_s);
+    const bool isOfRedis = RedisAddress::isMeantBy(in.arguments.at(0));
+    for (const QCommandLineOption& option : isOfRedis ? readingOptions() : redisImportOptions()) {
+        if (const QString name = option.names().last(); in.isSet(name))
+            return fail(ExitCode::Usage, u"usage"_s,
+                        u"--%1 is only for an import from %2."_s.arg(name, isOfRedis ? u"a file"_s
+                                                                                     : u"redis://HOST"_s),
+                        in.json);
+    }
+    if (isOfRedis)
+        return importFromRedis(in, *onConflict, *options);
+    const Result<ReadOptions> reading = readOptionsOf(in);
+    if (!reading)
+        return fail(ExitCode::Usage, u"usage"_s, reading.error().message, in.json);
+    const FileImport file{
+        .reading = *reading, .onConflict = *onConflict, .scan = std::bind_front(scanWholeFile, *reading)};
+    return options->isDryRun ? previewImport(in, file, *options) : ImportRun(in, file, *options).run();
 }
 
 } // namespace ringmaster::ctl
-
-#include "import_command.moc"

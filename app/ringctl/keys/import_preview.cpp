@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/import_preview.h"
 
-#include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/bulk_run.h"
+#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/progress.h"
+#include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/client/client_ttl.h"
 
-#include <QFileInfo>
 #include <QJsonArray>
 
 namespace ringmaster::ctl {
@@ -18,50 +18,83 @@ namespace {
 
 constexpr qsizetype previewedRecords = 10;
 
-ImportLimits limitsOfCluster(const Invocation& in)
+// What a dry run has seen, besides its job's report.
+struct DryImport {
+    QList<Record> first;
+    qsizetype largestValue = 0; // in bytes
+    qint64 badLines = 0;
+    std::optional<BulkFailure> earliestFailure;
+
+    void addRecord(const Record& record)
+    {
+        if (first.size() < previewedRecords)
+            first.append(record);
+        for (const QByteArray& value : record.values)
+            largestValue = std::max(largestValue, value.size());
+    }
+    void addFailure(const BulkFailure& failure)
+    {
+        badLines += failure.key.isEmpty() ? 1 : 0;
+        if (!earliestFailure || failure.line < earliestFailure->line)
+            earliestFailure = failure;
+    }
+};
+
+QString problemOf(const ImportJob& job, const DryImport& seen)
 {
-    NodeClient client(in.nodes);
-    return *await<ImportLimits>([&](QObject* context, auto done) { askImportLimits(client, context, done); });
+    if (job.feed().findings().refusal)
+        return refusalText(job.feed().findings());
+    if (const std::optional<ClientError>& problem = job.report().problem)
+        return problem->message;
+    if (!seen.earliestFailure)
+        return job.report().isCancelled ? u"Interrupted."_s : QString();
+    const auto& [key, line, error] = *seen.earliestFailure;
+    return u"Line %1: %2%3"_s.arg(QString::number(line),
+                                  key.isEmpty() ? QString() : nameList({key}) + u": "_s, error.message);
 }
 
 // What the dry run could not find out; empty if there is nothing.
-QString uncheckedPart(const ImportLimits& limits, const ImportPreview& found)
+QString uncheckedPart(const WriteLimits& limits, const DryImport& seen)
 {
     constexpr qsizetype usualLimit = 1024 * 1024;
     QStringList sentences;
     if (!limits.problem.isEmpty())
         sentences << u"Only the file is checked, not what the cluster takes."_s << limits.problem;
-    if (!limits.maxValueBytes && found.largestValue > usualLimit)
+    if (!limits.maxValueBytes && seen.largestValue > usualLimit)
         sentences << u"A value has %1 bytes, which nodes take only with a larger --max-value-bytes."_s.arg(
-            found.largestValue);
+            seen.largestValue);
     return sentences.join(u' ');
 }
 
-void printScanJson(const FileScan& scan, const QString& problem, const QString& unchecked)
+void printScanJson(const ImportJob& job, const DryImport& seen)
 {
-    const ImportPreview& found = scan.preview();
     QJsonArray first;
-    for (const Record& record : found.records.mid(0, previewedRecords))
-        first.append(documentFrom(*formatRecord(RecordFormat::JsonLines, record)).object());
+    for (Record record : seen.first) {
+        for (QByteArray& value : record.values)
+            value = value.left(ImportPreview::mostValueBytes);
+        first.append(
+            documentFrom(formatRecord(RecordFormat::JsonLines, record).value_or(QByteArray())).object());
+    }
     QJsonObject json{{u"dry_run"_s, true},
-                     {u"records"_s, found.count},
-                     {u"failed"_s, found.badLines + found.refused},
-                     {u"unchecked"_s, unchecked},
+                     {u"records"_s, job.feed().recordsRead()},
+                     {u"skipped"_s, job.report().skipped},
+                     {u"failed"_s, job.report().failed},
+                     {u"unchecked"_s, uncheckedPart(job.limits(), seen)},
                      {u"first"_s, first},
-                     {u"message"_s, problem}};
-    addFindings(json, scan.findings(), found.repeats);
+                     {u"message"_s, problemOf(job, seen)}};
+    addFindings(json, job.feed().findings(), job.feed().repeats());
     printJson(json);
 }
 
-void printScanText(const FileScan& scan, const QString& problem, const QString& unchecked)
+void printScanText(const ImportJob& job, const DryImport& seen)
 {
-    const ImportPreview& found = scan.preview();
-    if (scan.findings().format)
-        print(u"Detected: %1."_s.arg(formOf(scan.findings())));
-    for (const QString& sentence : notesOn(scan.findings(), found.repeats))
+    const FileFindings& findings = job.feed().findings();
+    if (findings.format)
+        print(u"Detected: %1."_s.arg(formOf(findings)));
+    for (const QString& sentence : notesOn(findings, job.feed().repeats()))
         print(shown(sentence.toUtf8()));
     QList<QStringList> rows;
-    for (const Record& record : found.records.mid(0, previewedRecords)) {
+    for (const Record& record : seen.first) {
         const QString remark = record.values.size() > 1 ? counted(record.values.size(), u"sibling"_s)
                                : record.ttls.isEmpty()  ? QString()
                                                         : u"expires in "_s + ttlText(record.ttlOf(0));
@@ -70,27 +103,22 @@ void printScanText(const FileScan& scan, const QString& problem, const QString& 
     }
     if (!rows.isEmpty())
         print(u'\n' + table({u"LINE"_s, u"KEY"_s, u"VALUE"_s, {}}, rows, {0}) + u'\n');
-    printWarnings(warningsOn(scan.findings()));
-    if (!unchecked.isEmpty())
+    printWarnings(warningsOn(findings));
+    if (const QString unchecked = uncheckedPart(job.limits(), seen); !unchecked.isEmpty())
         printWarnings({unchecked});
-    if (!problem.isEmpty())
+    if (const QString problem = problemOf(job, seen); !problem.isEmpty())
         note(u"ringctl: "_s + problem);
-    const QString bad =
-        found.badLines > 0 ? u"; %1 cannot be read"_s.arg(counted(found.badLines, u"line"_s)) : QString();
-    const QString refused =
-        found.refused > 0 ? u", of which the cluster refuses %1"_s.arg(found.refused) : QString();
-    print(u"%1%2%3. This was a dry run. Nothing was written."_s.arg(counted(found.count, u"record"_s),
-                                                                    refused, bad));
+    QString line = counted(job.feed().recordsRead(), u"record"_s);
+    if (const qint64 refused = job.report().failed - seen.badLines; refused > 0)
+        line += u", of which the cluster refuses %1"_s.arg(refused);
+    if (job.report().skipped > 0)
+        line += u"; %1 would be skipped"_s.arg(job.report().skipped);
+    if (seen.badLines > 0)
+        line += u"; %1 cannot be read"_s.arg(counted(seen.badLines, u"line"_s));
+    print(line + u". This was a dry run. Nothing was written."_s);
 }
 
 } // namespace
-
-void scanToEnd(FileScan& scan, const QString& path)
-{
-    Progress progress(u"checking"_s, QFileInfo(path).size());
-    while (scan.step())
-        progress.show(scan.preview().count, scan.bytesRead());
-}
 
 QString refusalText(const FileFindings& findings)
 {
@@ -100,16 +128,10 @@ QString refusalText(const FileFindings& findings)
 
 QStringList warningsOn(const FileFindings& findings)
 {
-    QStringList warnings;
+    QStringList warnings = findings.refusal ? QStringList() : findings.warnings();
     for (const FileDoubt& doubt : findings.refusal ? QList<FileDoubt>() : findings.doubts)
         warnings.append(u"%1 %2, give %3."_s.arg(doubt.reading, doubt.condition, doubt.option));
     return warnings;
-}
-
-void printWarnings(const QStringList& warnings)
-{
-    for (const QString& warning : warnings)
-        note(u"ringctl: warning: "_s + warning);
 }
 
 void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKeys& repeats)
@@ -121,16 +143,19 @@ void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKe
     to[u"repeated"] = repeats.count();
 }
 
-ExitCode previewImport(const Invocation& in, const ReadOptions& options)
+ExitCode previewImport(const Invocation& in, const FileImport& file, BulkOptions options)
 {
-    const ImportLimits limits = limitsOfCluster(in);
-    FileScan scan(options, limits);
-    scanToEnd(scan, options.fileName);
-    const bool isRefused = scan.findings().refusal.has_value();
-    const QString problem = isRefused ? refusalText(scan.findings()) : scan.preview().problem;
-    const QString unchecked = uncheckedPart(limits, scan.preview());
-    in.json ? printScanJson(scan, problem, unchecked) : printScanText(scan, problem, unchecked);
-    return isRefused ? ExitCode::Usage : problem.isEmpty() ? ExitCode::Ok : ExitCode::Failed;
+    ImportJob job(in.nodes, file, options);
+    DryImport seen;
+    QObject::connect(&job.feed(), &ImportFeed::recordBegun, &job,
+                     [&seen](const Record& record) { seen.addRecord(record); });
+    QObject::connect(&job, &BulkJob::failed, &job,
+                     [&seen](const BulkFailure& failure) { seen.addFailure(failure); });
+    BulkRun(job, u"checking"_s).run();
+    in.json ? printScanJson(job, seen) : printScanText(job, seen);
+    if (job.feed().findings().refusal)
+        return ExitCode::Usage;
+    return unlessCancelled(job.report(), job.report().isComplete() ? ExitCode::Ok : ExitCode::Failed);
 }
 
 } // namespace ringmaster::ctl

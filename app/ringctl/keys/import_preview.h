@@ -4,17 +4,16 @@
 
 #include "app/ringctl/parts/command.h"
 #include "nodecore/admin/bulk/files/file_scan.h"
+#include "nodecore/admin/bulk/jobs/import_job.h"
 
 #include <QJsonObject>
 
 namespace ringmaster::ctl {
 
-void scanToEnd(FileScan& scan, const QString& path);
 QString refusalText(const FileFindings& findings); // empty if there is no refusal
 QStringList warningsOn(const FileFindings& findings);
-void printWarnings(const QStringList& warnings);
 void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKeys& repeats);
 
-ExitCode previewImport(const Invocation& in, const ReadOptions& options);
+ExitCode previewImport(const Invocation& in, const FileImport& file, BulkOptions options);
 
 } // namespace ringmaster::ctl

@@ -3,6 +3,7 @@
 #include "app/ringctl/inspect/trace_lookup.h"
 #include "app/ringctl/keys/delete_prefix.h"
 #include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/member_calls.h"
@@ -293,9 +294,11 @@ ExitCode remove(const Invocation& in)
                     in.json);
     if (in.isSet(u"prefix"_s))
         return deletePrefix(in);
-    if (in.isSet(u"receipt"_s))
-        return fail(ExitCode::Usage, u"usage"_s, u"--receipt needs --prefix. Nothing was deleted."_s,
-                    in.json);
+    for (const QString& option : {u"receipt"_s, u"dry-run"_s, u"retry-seconds"_s}) {
+        if (in.isSet(option))
+            return fail(ExitCode::Usage, u"usage"_s,
+                        u"--%1 needs --prefix. Nothing was deleted."_s.arg(option), in.json);
+    }
     const auto call = keyCallFrom(in);
     if (!call)
         return fail(call.error(), in.json);
@@ -416,6 +419,8 @@ QList<Command> keyCommands()
           {{u"y"_s, u"yes"_s}, u"With --prefix: do not ask for confirmation."_s},
           {u"receipt"_s, u"With --prefix: append what is deleted to this file, for \"ringctl undo\"."_s,
            u"F"_s},
+          {u"dry-run"_s, u"With --prefix: read the keys, and delete nothing."_s},
+          retryOption(u"With --prefix: "_s),
           quorumOption(u"W"_s),
           contextOption(),
           {u"read-context"_s, u"Read the context first (the default)."_s},

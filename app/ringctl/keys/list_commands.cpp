@@ -4,9 +4,10 @@
 #include "app/ringctl/keys/import_command.h"
 #include "app/ringctl/keys/import_options.h"
 #include "app/ringctl/keys/range_command.h"
-#include "app/ringctl/parts/await.h"
+#include "app/ringctl/keys/redis_import.h"
+#include "app/ringctl/parts/await_search.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/command.h"
-#include "app/ringctl/parts/key_pages.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/client/listing/key_search.h"
@@ -36,20 +37,13 @@ ExitCode sortedKeys(const Invocation& in, qint64 most)
                                                    ? indexBudget(search.prefix(), most)
                                                    : indexBudget(search.prefix()));
     SortedKeys sorted;
-    QEventLoop loop;
-    QObject::connect(&search, &KeySearch::found, &search, [&](const QList<QByteArray>& found) {
+    awaitSearch(search, in.nodes, [&](const QList<QByteArray>& found) {
         for (const QByteArray& key : found)
             sorted.insert(key);
         const bool hasFirstKeys = most > 0 && sorted.size() >= most &&
                                   search.passed().contains(sorted.at(static_cast<int>(most - 1)));
-        if (hasFirstKeys) {
-            search.pause();
-            loop.quit();
-        }
+        return !hasFirstKeys;
     });
-    QObject::connect(&search, &KeySearch::ended, &loop, &QEventLoop::quit);
-    search.run(in.nodes);
-    loop.exec();
     if (search.state() == KeySearch::State::Failed)
         return fail(search.error(), in.json);
     for (int i = 0; i < qMin<qint64>(sorted.size(), most) && !outputFailed(); ++i)
@@ -69,17 +63,18 @@ ExitCode keys(const Invocation& in)
     }
     if (in.isSet(u"sort"_s) || in.isSet(u"match"_s) || in.isSet(u"contains"_s))
         return sortedKeys(in, left);
-    NodeClient client(in.nodes);
-    KeyPages pages(client, in.value(u"prefix"_s).toUtf8(), AtGap::GoOn, KeyPages::Order::Ring);
-    while (left > 0 && !pages.atEnd() && !outputFailed()) {
-        const auto page = pages.next(static_cast<int>(qMin<qint64>(left, KeyPages::maxPerPage)));
-        if (!page)
-            return fail(page.error(), in.json);
-        for (const QByteArray& key : *page)
+    if (left == 0)
+        return ExitCode::Ok;
+    KeySearch search({.prefix = in.value(u"prefix"_s).toUtf8()}, AtGap::GoOn);
+    search.keepRingOrder(static_cast<int>(qMin<qint64>(left, std::numeric_limits<int>::max())));
+    awaitSearch(search, in.nodes, [&](const QList<QByteArray>& found) {
+        for (const QByteArray& key : found.mid(0, left))
             printKey(key, in.json);
-        left -= page->size();
-    }
-    return reportGaps(pages.gaps(), in);
+        left -= found.size();
+        return left > 0 && !outputFailed();
+    });
+    return search.state() == KeySearch::State::Failed ? fail(search.error(), in.json)
+                                                      : reportGaps(search.gaps(), in);
 }
 
 } // namespace
@@ -105,16 +100,17 @@ QList<Command> listCommands()
           {u"limit"_s, u"At most N keys."_s, u"N"_s}},
          keys},
         rangeCommand(),
-        {u"import"_s, u"FILE"_s, 1, u"Import keys and values from a file (- for standard input)."_s,
-         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried."_s,
-         readingOptions() +
+        {u"import"_s, u"FILE"_s, 1,
+         u"Import keys from a file (- for standard input), or from redis://HOST/DB."_s,
+         u"Reads CSV, TSV, xlsx, JSON lines such as {\"key\": ..., \"value\": ...}, JSON arrays and maps, and the exports of DynamoDB, Consul and etcd, also with gzip. Detects encoding, separator and header, and says what it converts or leaves out. If the file is ambiguous, it writes nothing and names the option that decides (exit code 2). Writes that do not reach a quorum are retried.\nFrom a running Redis or Valkey (rediss:// with TLS), it copies strings, hashes and sets with their TTLs, and names each key that it leaves out (exit code 1). A second run writes only what has changed. The password stands in the address, or in REDISCLI_AUTH."_s,
+         readingOptions() + redisImportOptions() +
              QList<QCommandLineOption>{
                  {u"dry-run"_s,
                   u"Write nothing; show what is detected, the first records, and what the cluster would refuse."_s},
                  keepGoing,
                  {u"on-conflict"_s, u"What to do with existing keys (default replace)."_s,
                   u"replace|sibling|skip"_s, u"replace"_s},
-                 {u"retry-seconds"_s, u"How long to retry a write (default 30)."_s, u"S"_s, u"30"_s}},
+                 retryOption()},
          importFile},
         {u"export"_s,
          u"FILE"_s,
@@ -123,7 +119,7 @@ QList<Command> listCommands()
          u"A name with .gz is compressed. For a spreadsheet use .xlsx, where every cell stays text. In "
          u"jsonl, a key with siblings has \"values\" instead of \"value\"; csv, tsv and xlsx cannot store "
          "siblings. An existing file is replaced only when the export is complete."_s,
-         {format, prefix, keepGoing},
+         {format, prefix, keepGoing, {u"dry-run"_s, u"Read the keys, and write no file."_s}, retryOption()},
          exportFile}};
 }
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/resolve_by_rule.h"
 
-#include "app/common/interrupt.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/conflict_lookup.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/admin/bulk/conflict_resolver.h"
+#include "nodecore/admin/bulk/jobs/resolve_job.h"
 #include "nodecore/lab/check/scratch_keys.h"
 
 namespace ringmaster::ctl {
@@ -95,7 +95,7 @@ QString outcomeText(const KeyResolution& one)
     return u"(%1: %2)"_s.arg(stateWord(one.state), shown(one.why.toUtf8()));
 }
 
-void printPreview(const ConflictResolver& resolver)
+void printPreview(const ResolveJob& resolver)
 {
     QList<QStringList> rows;
     QStringList types;
@@ -111,7 +111,7 @@ void printPreview(const ConflictResolver& resolver)
               .arg(counted(rows.size(), u"key"_s)));
 }
 
-QJsonObject resolutionsJson(const ConflictResolver& resolver)
+QJsonObject resolutionsJson(const ResolveJob& resolver)
 {
     QJsonArray keys;
     for (const KeyResolution& one : resolver.keys()) {
@@ -130,21 +130,8 @@ QJsonObject resolutionsJson(const ConflictResolver& resolver)
     return {{u"keys"_s, keys}, {u"written"_s, resolver.count(Resolved::Written)}};
 }
 
-void awaitStep(ConflictResolver& resolver)
+void printResolved(const ResolveJob& resolver)
 {
-    QEventLoop loop;
-    QObject::connect(&resolver, &ConflictResolver::finished, &loop, &QEventLoop::quit);
-    loop.exec();
-}
-
-void applyAndTell(const Invocation& in, ConflictResolver& resolver)
-{
-    cli::Interrupt interrupt;
-    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &resolver, &ConflictResolver::cancel);
-    resolver.apply();
-    awaitStep(resolver);
-    if (in.json)
-        return;
     print(u"resolved %1"_s.arg(counted(resolver.count(Resolved::Written), u"key"_s)));
     for (const KeyResolution& one : resolver.keys()) {
         if (one.state == Resolved::Changed || one.state == Resolved::Failed)
@@ -158,6 +145,9 @@ ExitCode resolveByRule(const Invocation& in)
 {
     if (const QString misuse = misuseOfRule(in); !misuse.isEmpty())
         return fail(ExitCode::Usage, u"usage"_s, misuse, in.json);
+    const Result<BulkOptions> options = bulkOptionsOf(in);
+    if (!options)
+        return fail(options.error(), in.json);
     const MergeRule rule = mergeRuleNamed(in.value(u"rule"_s)).value_or(MergeRule());
     NodeClient client(in.nodes);
     const auto cluster = snapshotWithRingOf(client);
@@ -170,23 +160,27 @@ ExitCode resolveByRule(const Invocation& in)
     if (!keys)
         return fail(keys.error(), in.json);
     // An unknown dot makes actorNamesFor() ask every member for its actors.
-    ConflictResolver resolver(*cluster, nodesForManyKeys(in),
-                              isByNode ? actorNamesFor(in, {QString()}) : ActorNames());
-    resolver.preview(*keys, rule);
-    awaitStep(resolver);
+    auto job = std::make_unique<ResolveJob>(
+        *cluster, nodesForManyKeys(in),
+        ResolveJob::Request{*keys, rule, isByNode ? actorNamesFor(in, {QString()}) : ActorNames()},
+        options->patience);
+    BulkRun(*job, u"reading"_s).run();
+    unlessCancelled(job->report(), ExitCode::Ok);
     if (!in.json)
-        printPreview(resolver);
-    if (!in.isSet(u"dry-run"_s) && resolver.count(Resolved::Decided) > 0) {
+        printPreview(*job);
+    if (!options->isDryRun && job->count(Resolved::Decided) > 0) {
         if (const auto declined = confirm(in))
             return *declined;
-        applyAndTell(in, resolver);
+        job = job->realJob();
+        BulkRun(*job, u"resolving"_s).run();
+        if (!in.json)
+            printResolved(*job);
     }
     if (in.json)
-        printJson(resolutionsJson(resolver));
-    if (resolver.count(Resolved::Failed) > 0)
+        printJson(resolutionsJson(*job));
+    if (job->count(Resolved::Failed) > 0)
         return ExitCode::Failed;
-    const bool areResolved =
-        resolver.count(Resolved::Written) + resolver.count(Resolved::NoConflict) == keys->size();
+    const bool areResolved = job->count(Resolved::Written) + job->count(Resolved::NoConflict) == keys->size();
     return areResolved ? ExitCode::Ok : ExitCode::Conflict;
 }
 

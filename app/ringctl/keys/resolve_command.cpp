@@ -3,6 +3,7 @@
 #include "app/ringctl/keys/resolve_by_rule.h"
 #include "app/ringctl/keys/sibling_editor.h"
 #include "app/ringctl/parts/await.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
@@ -293,7 +294,7 @@ ExitCode resolve(const Invocation& in)
 {
     if (in.isSet(u"rule"_s))
         return resolveByRule(in);
-    for (const QString& option : {u"all"_s, u"prefix"_s, u"dry-run"_s}) {
+    for (const QString& option : {u"all"_s, u"prefix"_s, u"dry-run"_s, u"retry-seconds"_s}) {
         if (in.isSet(option))
             return fail(ExitCode::Usage, u"usage"_s, u"--%1 needs --rule."_s.arg(option), in.json);
     }
@@ -330,6 +331,7 @@ QList<Command> resolveCommands()
           {u"prefix"_s, u"With --rule: the keys with siblings that begin with P."_s, u"P"_s},
           {u"all"_s, u"With --rule: all keys with siblings."_s},
           {u"dry-run"_s, u"With --rule: only show what would be written."_s},
+          retryOption(u"With --rule: "_s),
           {{u"y"_s, u"yes"_s}, u"With --rule: do not ask for confirmation."_s},
           quorumOption(u"W"_s),
           timeoutOption(),

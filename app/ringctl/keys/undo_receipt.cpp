@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/undo_receipt.h"
 
-#include "app/common/interrupt.h"
+#include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
-#include "app/ringctl/parts/progress.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "nodecore/admin/bulk/key_reviver.h"
+#include "nodecore/admin/bulk/jobs/undo_job.h"
 
 #include <QFile>
 
@@ -16,97 +15,55 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qint64 longestReceiptLine = 1024 * 1024;
-constexpr qsizetype mostNotBackListed = 1000;
-
-struct Undone {
-    qint64 counted = 0;
-    qint64 back = 0;
-    qint64 notBack = 0;
-    QList<QPair<QByteArray, QString>> reasons; // of the first keys that are not back
-    bool mayBeRepeated = false;                // a request failed, or the user interrupted
-};
-
-// Checks every line, so that a wrong file changes nothing.
-Result<qint64> countReceipt(QFile& file)
+Result<qint64> openReceipt(QFile& file)
 {
     if (!file.open(QIODevice::ReadOnly) || file.isSequential())
         return failure(ErrorCode::Malformed, u"%1 cannot be read as a file."_s.arg(file.fileName()));
-    qint64 lines = 0;
-    while (!file.atEnd()) {
-        ++lines;
-        if (const auto removed = removedKeyFrom(file.readLine(longestReceiptLine)); !removed)
-            return failure(ErrorCode::Malformed,
-                           u"%1, line %2: %3. Nothing was written."_s.arg(
-                               file.fileName(), QString::number(lines), removed.error().message));
-    }
-    file.seek(0);
-    return lines;
+    return countReceipt(file).map_error([&file](const Error& error) {
+        return Error{error.code, u"%1, %2. Nothing was written."_s.arg(file.fileName(), error.message)};
+    });
 }
 
-void reviveAll(const Invocation& in, const ClusterSnapshot& cluster, QFile& file, Undone& undone)
+void printUndoneJson(qint64 count, const BulkReport& report, bool isDryRun)
 {
-    KeyReviver reviver(cluster, nodesForManyKeys(in));
-    Progress progress(u"undoing"_s, undone.counted);
-    QEventLoop loop;
-    cli::Interrupt interrupt;
-    bool isStopped = false;
-    const auto addMore = [&] {
-        while (!isStopped && !file.atEnd() && reviver.hasRoom()) {
-            const auto removed = removedKeyFrom(file.readLine(longestReceiptLine));
-            isStopped = !removed; // the file has changed since it was checked
-            if (removed)
-                reviver.add(*removed);
-        }
-        if (reviver.isIdle())
-            loop.quit();
-    };
-    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &loop, [&] { isStopped = true; });
-    QObject::connect(&reviver, &KeyReviver::keyDone, &loop,
-                     [&](const RemovedKey& removed, Revival outcome, const QString& why) {
-                         ++(outcome == Revival::Back ? undone.back : undone.notBack);
-                         if (outcome != Revival::Back && undone.reasons.size() < mostNotBackListed)
-                             undone.reasons.append({removed.key, why});
-                         undone.mayBeRepeated |= outcome == Revival::Failed;
-                         progress.show(undone.back, undone.back + undone.notBack);
-                         addMore();
-                     });
-    addMore();
-    if (!reviver.isIdle())
-        loop.exec();
-    undone.mayBeRepeated |= isStopped;
-    if (const qint64 keys = reviver.backWithHiddenTypes(); keys > 0)
-        note(
-            u"%1 came back without a content type: nodes of an earlier release do not show whether a value had one."_s
-                .arg(counted(keys, u"key"_s)));
+    QJsonArray left;
+    for (const BulkFailure& failure : report.failures) {
+        QJsonObject object{{u"error"_s, failure.error.message}};
+        setBytesField(object, u"key"_s, failure.key);
+        left.append(object);
+    }
+    QJsonObject json{{u"counted"_s, count},
+                     {u"back"_s, isDryRun ? 0 : report.done},
+                     {u"not_back"_s, report.failed},
+                     {u"left"_s, left}};
+    if (isDryRun)
+        json.insert(u"would_be_back"_s, report.done);
+    printJson(json);
 }
 
-ExitCode reportUndone(const Invocation& in, const Undone& undone)
+void printUndoneText(qint64 count, const UndoJob& job)
 {
-    const ExitCode code = undone.mayBeRepeated ? ExitCode::Failed
-                          : undone.notBack > 0 ? ExitCode::Conflict
-                                               : ExitCode::Ok;
-    if (in.json) {
-        QJsonArray left;
-        for (const auto& [key, why] : undone.reasons) {
-            QJsonObject object{{u"error"_s, why}};
-            setBytesField(object, u"key"_s, key);
-            left.append(object);
-        }
-        printJson({{u"counted"_s, undone.counted},
-                   {u"back"_s, undone.back},
-                   {u"not_back"_s, undone.notBack},
-                   {u"left"_s, left}});
-        return code;
-    }
-    print(u"brought back %1 of %2"_s.arg(undone.back).arg(counted(undone.counted, u"key"_s)));
-    for (const auto& [key, why] : undone.reasons)
-        note(u"%1: %2"_s.arg(shown(key), why));
-    if (undone.notBack > undone.reasons.size())
-        note(u"... and %1 more"_s.arg(undone.notBack - undone.reasons.size()));
-    if (undone.mayBeRepeated)
+    const BulkReport& report = job.report();
+    const QString keys = u"%1 of %2"_s.arg(report.done).arg(counted(count, u"key"_s));
+    print(job.options().isDryRun
+              ? u"would bring back %1. This was a dry run. Nothing was written."_s.arg(keys)
+              : u"brought back "_s + keys);
+    for (const BulkFailure& failure : report.failures)
+        note(u"%1: %2"_s.arg(shown(failure.key), failure.error.message));
+    if (report.failed > report.failures.size())
+        note(u"... and %1 more"_s.arg(report.failed - report.failures.size()));
+    if (report.problem)
+        note(report.problem->message);
+    if (job.mayBeRepeated() && !job.options().isDryRun)
         note(u"Run the command again to bring back the remaining keys."_s);
-    return code;
+}
+
+// Scripts rely on a dry run that ends with 0, also if keys would stay away.
+ExitCode codeOfUndo(const UndoJob& job)
+{
+    if (job.mayBeRepeated())
+        return ExitCode::Failed;
+    return job.report().failed > 0 && !job.options().isDryRun ? ExitCode::Conflict : ExitCode::Ok;
 }
 
 } // namespace
@@ -118,24 +75,32 @@ ExitCode undoReceipt(const Invocation& in)
             return fail(ExitCode::Usage, u"usage"_s, u"--%1 cannot be combined with --receipt."_s.arg(option),
                         in.json);
     }
-    QFile file(in.value(u"receipt"_s));
-    const auto count = countReceipt(file);
+    const Result<BulkOptions> options = bulkOptionsOf(in);
+    if (!options)
+        return fail(options.error(), in.json);
+    auto file = std::make_unique<QFile>(in.value(u"receipt"_s));
+    const Result<qint64> count = openReceipt(*file);
     if (!count)
         return fail(count.error(), in.json);
-    Undone undone;
-    undone.counted = *count;
     if (!in.json)
         print(u"The receipt names %1."_s.arg(counted(*count, u"deleted key"_s)));
-    if (*count == 0 || in.isSet(u"dry-run"_s))
-        return in.json ? reportUndone(in, undone) : ExitCode::Ok;
+    if (*count == 0) {
+        if (in.json)
+            printUndoneJson(0, {}, options->isDryRun);
+        return ExitCode::Ok;
+    }
     NodeClient client(in.nodes);
     const auto cluster = snapshotWithRingOf(client);
     if (!cluster)
         return fail(cluster.error(), in.json);
-    if (const auto declined = confirm(in))
+    if (const auto declined = options->isDryRun ? std::nullopt : confirm(in))
         return *declined;
-    reviveAll(in, *cluster, file, undone);
-    return reportUndone(in, undone);
+    UndoJob job(*cluster, nodesForManyKeys(in), std::move(file), *options);
+    BulkRun(job, options->isDryRun ? u"checking"_s : u"undoing"_s).run();
+    for (const QString& warning : job.report().warnings)
+        note(warning);
+    in.json ? printUndoneJson(*count, job.report(), options->isDryRun) : printUndoneText(*count, job);
+    return codeOfUndo(job);
 }
 
 } // namespace ringmaster::ctl

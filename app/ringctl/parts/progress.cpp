@@ -49,6 +49,12 @@ void Progress::show(qint64 count, qint64 done, const QString& more)
     m_shown = true;
 }
 
+void Progress::setTask(const QString& what, qint64 total)
+{
+    m_what = what;
+    m_total = total;
+}
+
 void Progress::clear()
 {
     if (std::exchange(m_shown, false))

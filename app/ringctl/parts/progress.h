@@ -16,6 +16,7 @@ public:
     // count: keys so far. done: the finished part of the total. more: printed at the end. Redraws at most
     // five times a second.
     void show(qint64 count, qint64 done, const QString& more = {});
+    void setTask(const QString& what, qint64 total);
     void clear();
     double seconds() const { return static_cast<double>(m_clock.elapsed()) / 1000; }
 

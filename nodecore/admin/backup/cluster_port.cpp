@@ -26,9 +26,11 @@ Result<QByteArray> answeredBody(const NodeResult& result, const QString& node)
 bool Attempts::mayRepeatAfter(const Error& error)
 {
     constexpr int leastAttempts = 3;
-    if (error.code == ErrorCode::Malformed || (++m_made >= leastAttempts && m_end.hasExpired()))
+    const std::chrono::milliseconds pause = m_backoff.afterFailure();
+    if (error.code == ErrorCode::Malformed ||
+        (m_backoff.failures() >= leastAttempts && m_backoff.hasOutlasted(m_patience)))
         return false;
-    m_port.pause();
+    m_port.pause(pause);
     return !m_port.isInterrupted();
 }
 

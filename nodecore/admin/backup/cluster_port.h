@@ -3,10 +3,10 @@
 // command-line program or on a thread of their own.
 #pragma once
 
+#include "nodecore/admin/bulk/backoff.h"
 #include "nodecore/base/result.h"
 #include "nodecore/io/httpclient/node_request.h"
 
-#include <QDeadlineTimer>
 #include <QUrl>
 
 #include <chrono>
@@ -26,7 +26,7 @@ public:
     virtual std::vector<NodeResult> exchange(const std::vector<AddressedRequest>& requests,
                                              std::chrono::milliseconds timeout) = 0;
     // Called before another attempt.
-    virtual void pause() = 0;
+    virtual void pause(std::chrono::milliseconds time) = 0;
     // True if the user wants the work to stop.
     virtual bool isInterrupted() const = 0;
 };
@@ -35,20 +35,20 @@ public:
 // node does not understand or allow the request, so that another attempt is useless, and else Unavailable.
 [[nodiscard]] Result<QByteArray> answeredBody(const NodeResult& result, const QString& node);
 
-// Decides whether a step that has failed is attempted again: for some time, and at least three times.
+// Decides whether a step that has failed is attempted again: by its Backoff, and at least three times.
 class Attempts {
 public:
     Attempts(ClusterPort& port, std::chrono::milliseconds patience)
         : m_port(port)
-        , m_end(patience)
+        , m_patience(patience)
     {}
     // Pauses before it returns true.
     bool mayRepeatAfter(const Error& error);
 
 private:
     ClusterPort& m_port;
-    QDeadlineTimer m_end;
-    int m_made = 0;
+    std::chrono::milliseconds m_patience;
+    Backoff m_backoff;
 };
 
 } // namespace ringmaster

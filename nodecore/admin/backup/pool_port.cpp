@@ -24,10 +24,10 @@ std::vector<NodeResult> PoolPort::exchange(const std::vector<AddressedRequest>& 
     return results;
 }
 
-void PoolPort::pause()
+void PoolPort::pause(std::chrono::milliseconds time)
 {
     QEventLoop loop;
-    QTimer::singleShot(std::chrono::milliseconds(250), &loop, &QEventLoop::quit);
+    QTimer::singleShot(time, &loop, &QEventLoop::quit);
     loop.exec();
 }
 

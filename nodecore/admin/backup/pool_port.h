@@ -12,7 +12,7 @@ class PoolPort : public ClusterPort {
 public:
     std::vector<NodeResult> exchange(const std::vector<AddressedRequest>& requests,
                                      std::chrono::milliseconds timeout) override;
-    void pause() override;
+    void pause(std::chrono::milliseconds time) override;
     bool isInterrupted() const override { return m_isInterrupted; }
     // The work stops after the requests that are under way.
     void interrupt() { m_isInterrupted = true; }

@@ -13,9 +13,9 @@ namespace ringmaster {
 
 struct RestoreOptions {
     RestoreMode mode = RestoreMode::Merge;
-    QByteArray prefix = {};                                        // only the keys that begin with it
-    std::chrono::milliseconds patience = std::chrono::seconds(30); // while no key can be restored
-    std::function<void(int segments, qint64 keys)> progress = {};  // after each segment
+    QByteArray prefix = {};                                       // only the keys that begin with it
+    std::chrono::milliseconds patience = usualPatience;           // while no key can be restored
+    std::function<void(int segments, qint64 keys)> progress = {}; // after each segment
     bool addsStrictPrefixes = true; // otherwise keys that are not strict in the cluster become ordinary
     // Only restoreWhole() carries out the following.
     bool prunes = false; // delete the keys that the backup does not have; for RestoreMode::Replace

@@ -5,7 +5,12 @@
 #include "nodecore/admin/backup/segment_reader.h"
 #include "nodecore/admin/backup/strict_prefix_restore.h"
 #include "nodecore/base/reserved_keys.h"
+#include "nodecore/client/client_json.h"
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/engine/version/crdt/past.h"
+#include "nodecore/engine/version/metadata.h"
+#include "nodecore/protocol/route.h"
+#include "nodecore/protocol/words/limit_words.h"
 
 namespace ringmaster {
 
@@ -43,6 +48,26 @@ std::optional<RestoreEffect> effectOn(const ComparedKey& key, RestoreRules rules
     if (outcome == RestoreOutcome::Unchanged)
         return RestoreEffect::Unchanged;
     return outcome == RestoreOutcome::Deleted ? RestoreEffect::LeftDeleted : RestoreEffect::LeftChanged;
+}
+
+// maxValueBytes: 0 if it is unknown.
+bool exceeds(const SiblingSet& saved, qsizetype maxValueBytes)
+{
+    return maxValueBytes > 0 &&
+           std::ranges::any_of(saved.siblings(), [maxValueBytes](const Sibling& version) {
+               return version.value.size() >
+                      crdt::maxBytesOf(crdt::asCopy(contentTypeIn(version.metadata)), maxValueBytes);
+           });
+}
+
+// Nodes of an earlier release do not tell it.
+qsizetype askMaxValueBytes(ClusterPort& port, const SourceSurvey& target)
+{
+    const Result<QByteArray> caller = askAnySource(port, target, {"GET", route::whoAmI.data(), {}, {}});
+    return objectFrom(caller.value_or(QByteArray()))
+        .value_or(QJsonObject())
+        .value(field::maxValueBytes)
+        .toInteger();
 }
 
 // Calls take(key, set) for the keys of clients that begin with the prefix.
@@ -87,6 +112,7 @@ public:
         m_preview.strict = std::move(*gap);
         m_preview.noteOnRedisDatabases =
             m_backup.manifest().noteOnRedisDatabases(m_target.members.hasRedisDatabases);
+        m_maxValueBytes = askMaxValueBytes(m_port, m_target);
         m_preview.indexes = findIndexGap(m_port, m_target, m_backup.manifest(), m_options);
         Result<void> compared =
             refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {
@@ -176,11 +202,14 @@ private:
     {
         for (const auto& [key, sets] : keys) {
             const bool isRefused = m_refusesMergingValues && sets.saved && crdt::showsJoined(*sets.saved);
+            const bool isTooLarge = sets.saved && exceeds(*sets.saved, m_maxValueBytes);
             for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
                 if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign},
                                                  isRefused ? RestoredKind::Refused
                                                            : m_preview.strict.kindOfKey(key.bytes(), mode)))
-                    m_preview.byMode[mode][*effect].add(key.bytes());
+                    m_preview
+                        .byMode[mode][isTooLarge && changesKey(*effect) ? RestoreEffect::Refused : *effect]
+                        .add(key.bytes());
             }
         }
         m_compared += std::ssize(keys);
@@ -192,6 +221,7 @@ private:
     const RestoreOptions& m_options;
     const WallTime m_now;
     RestorePreview m_preview;
+    qsizetype m_maxValueBytes = 0;
     qint64 m_compared = 0;
     bool m_hasFoundObstacle = false;
     bool m_refusesMergingValues = false;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds out what a restore would change, and writes nothing. It applies the nodes' own rule, planRestore(),
-// to the keys as a backup would read them. Clients that write meanwhile can change the result, and so can a
-// limit of the cluster that a saved value exceeds.
+// to the keys as a backup would read them. Clients that write meanwhile can change the result.
 #pragma once
 
 #include "nodecore/admin/backup/key_sample.h"
@@ -14,7 +13,7 @@ enum class RestoreEffect : quint8 {
     AddedBeside, // the key keeps its values, and gets saved siblings beside them
     Replaced,    // the key gets exactly the saved siblings
     Pruned,      // the backup does not have the key, so it is deleted
-    Refused,     // strict only in the backup, or strict in the cluster and saved with siblings
+    Refused,     // too large, strict only in the backup, or strict here and saved with siblings
     LeftDeleted, // deleted or lost since the backup; stays absent
     LeftChanged, // overwritten since the backup; keeps its values
     LeftNew,     // the backup does not have the key; it stays

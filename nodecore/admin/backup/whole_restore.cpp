@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/backup/whole_restore.h"
 
-#include "nodecore/admin/bulk/key_remover.h"
+#include "nodecore/admin/bulk/jobs/delete_job.h"
 #include "nodecore/base/reserved_keys.h"
 
 #include <QEventLoop>
@@ -11,9 +11,6 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int keysPerPrunedPage = 1000;
-static_assert(keysPerPrunedPage <= KeyRemover::maxInFlight);
 
 // Returns the sorted hashes of the keys with a value. Of two keys with one hash, none is pruned.
 Result<std::vector<size_t>> savedKeyHashes(const VerifiedBackup& backup)
@@ -28,81 +25,20 @@ Result<std::vector<size_t>> savedKeyHashes(const VerifiedBackup& backup)
     return hashes;
 }
 
-// Deletes the keys that the backup does not have, a page at a time. Never deletes a reserved key.
-class PruneRun : public QObject {
-public:
-    PruneRun(const ClusterPort& port, const QList<QUrl>& nodes, std::vector<size_t> saved,
-             const RestoreOptions& options)
-        : m_port(port)
-        , m_options(options)
-        , m_saved(std::move(saved))
-        , m_client(nodes)
-        , m_remover(nodes)
-    {
-        connect(&m_remover, &KeyRemover::keyRemoved, this, &PruneRun::advance);
-        connect(&m_remover, &KeyRemover::keyFailed, this,
-                [this](const QByteArray& key, const ClientError& why) {
-                    m_error = {ErrorCode::Unavailable,
-                               u"%1: %2"_s.arg(QString::fromUtf8(key.toPercentEncoding(":/ ")), why.message)};
-                    advance();
-                });
-    }
+std::optional<Error> whyIncomplete(const BulkReport& report)
+{
+    if (report.isCancelled)
+        return Error{ErrorCode::Unavailable, u"Interrupted."_s};
+    if (report.problem)
+        return Error{ErrorCode::Unavailable, report.problem->message};
+    if (report.failures.isEmpty())
+        return std::nullopt;
+    const BulkFailure& first = report.failures.first();
+    return Error{ErrorCode::Unavailable,
+                 u"%1: %2"_s.arg(QString::fromUtf8(first.key.toPercentEncoding(":/ ")), first.error.message)};
+}
 
-    // Returns why the run has stopped before the end.
-    std::optional<Error> run()
-    {
-        listPage();
-        m_loop.exec();
-        return m_error;
-    }
-    qint64 pruned() const { return m_remover.removed(); }
-
-private:
-    void listPage()
-    {
-        m_client.keys(m_options.prefix, m_cursor, keysPerPrunedPage, this,
-                      [this](const ClientResult<ClientKeysPage>& page) {
-                          if (page)
-                              removeUnsaved(*page);
-                          else
-                              m_error = {ErrorCode::Unavailable, page.error().message};
-                          advance();
-                      });
-    }
-
-    void removeUnsaved(const ClientKeysPage& page)
-    {
-        m_cursor = page.nextCursor;
-        for (const QByteArray& key : page.keys) {
-            if (!isReservedKey(key) && !std::ranges::binary_search(m_saved, qHash(key)))
-                m_remover.add({key});
-        }
-    }
-
-    void advance()
-    {
-        if (!m_remover.isIdle())
-            return;
-        if (m_options.pruneProgress)
-            m_options.pruneProgress(pruned());
-        if (!m_error && !m_cursor.isEmpty() && m_port.isInterrupted())
-            m_error = {ErrorCode::Unavailable, u"Interrupted."_s};
-        if (m_error || m_cursor.isEmpty())
-            m_loop.quit();
-        else
-            listPage();
-    }
-
-    const ClusterPort& m_port;
-    const RestoreOptions& m_options;
-    const std::vector<size_t> m_saved;
-    NodeClient m_client;
-    KeyRemover m_remover;
-    QEventLoop m_loop;
-    QString m_cursor;
-    std::optional<Error> m_error;
-};
-
+// Deletes the keys that the backup does not have. Never deletes a reserved key.
 void pruneKeys(const ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup,
                const RestoreOptions& options, RestoreSummary& summary)
 {
@@ -114,9 +50,25 @@ void pruneKeys(const ClusterPort& port, const SourceSurvey& target, const Verifi
     QList<QUrl> nodes;
     for (const SourceSurvey::Source& source : target.sources)
         nodes.append(source.url);
-    PruneRun run(port, nodes, std::move(*saved), options);
-    summary.report.stoppedBy = run.run();
-    summary.pruned = run.pruned();
+    const auto isUnsaved = [&saved](const QByteArray& key) {
+        return !isReservedKey(key) && !std::ranges::binary_search(*saved, qHash(key));
+    };
+    DeleteJob job(nodes, keysFrom(KeyListing{.prefix = options.prefix, .isWanted = isUnsaved}),
+                  {.patience = options.patience, .keepsGoing = false});
+    const auto look = [&] {
+        if (options.pruneProgress)
+            options.pruneProgress(job.report().done);
+        if (port.isInterrupted() && !job.report().isCancelled)
+            job.cancel();
+    };
+    QEventLoop loop;
+    QObject::connect(&job, &BulkJob::progressed, &loop, look);
+    QObject::connect(&job, &BulkJob::retrying, &loop, look, Qt::QueuedConnection);
+    QObject::connect(&job, &BulkJob::finished, &loop, &QEventLoop::quit);
+    job.begin();
+    loop.exec();
+    summary.report.stoppedBy = whyIncomplete(job.report());
+    summary.pruned = job.report().done;
 }
 
 // Adds a failure to the report of the keys.

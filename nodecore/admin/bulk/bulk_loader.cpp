@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/bulk_loader.h"
 
+#include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/client/call_options.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/protocol/route.h"
@@ -34,7 +35,7 @@ BulkResult::Outcome outcomeWithoutResults(const NodeResult& result)
 } // namespace
 
 BulkLoader::BulkLoader(const QList<QUrl>& nodes, Options options, std::function<void(const Chunk&)> ended)
-    : m_options(std::move(options))
+    : m_options(options)
     , m_ended(std::move(ended))
 {
     for (const QUrl& url : nodes)
@@ -94,7 +95,8 @@ void BulkLoader::readContexts(Target& node, const ChunkPtr& chunk)
             const bool isPresent = results[i].outcome == BulkResult::Outcome::Present;
             if (isPresent && m_options.onConflict == OnConflict::Skip)
                 (*chunk)[i].end = Attempt::End::Skipped;
-            else if (isPresent || results[i].outcome == BulkResult::Outcome::Absent)
+            else if ((isPresent && !m_options.returnsPresent) ||
+                     results[i].outcome == BulkResult::Outcome::Absent)
                 (*chunk)[i].context = std::move(results[i].context);
         }
         writeValues(node, chunk, answer.stamp);
@@ -130,7 +132,7 @@ void BulkLoader::writeValues(Target& node, const ChunkPtr& chunk, const QByteArr
 void BulkLoader::post(Target& node, Call call, const BulkRequest& bulk, std::function<void(BulkAnswer)> done)
 {
     const bool isWrite = call == Call::Values;
-    const ClientOptions& options = isWrite ? m_options.writing : m_options.reading;
+    const ClientOptions options = isWrite ? optionsWithoutSiblings() : ClientOptions();
     const NodeRequest request{.method = "POST",
                               .target = (isWrite ? route::bulkValues : route::bulkContexts).data() +
                                         queryOf(options, isWrite),

@@ -28,8 +28,7 @@ public:
     using Chunk = std::vector<Attempt>;
     struct Options {
         OnConflict onConflict;
-        ClientOptions reading;
-        ClientOptions writing;
+        bool returnsPresent = false; // a key with a value comes back without a write
     };
 
     // ended: gets each record that was taken, once, and never from within tryAdd().

@@ -20,13 +20,15 @@ void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback
         Search{.key = key, .dots = dots, .done = std::move(done), .isUnfit = std::move(isUnfit)});
     const Slot slot = slotOf(positionOf(m_partitioner, key));
     const QList<int> primaries = m_ring.primaries(slot);
+    QStringList silent; // They may be back by now.
     for (const int index : m_ring.walk(slot).mid(0, mostAsked)) {
         const MemberSnapshot& member = m_members.at(index);
         if (member.reachable)
             search->members.append(member.name);
         else if (primaries.contains(index))
-            search->error = noAnswerError(member);
+            silent.append(member.name);
     }
+    search->members += silent;
     QMetaObject::invokeMethod(
         this, [this, search] { askNext(search); }, Qt::QueuedConnection);
 }

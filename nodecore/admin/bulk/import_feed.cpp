@@ -5,12 +5,13 @@
 
 namespace ringmaster {
 
-ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, ReadOptions reading,
-                       QObject* parent)
-    : QObject(parent)
-    , m_importer(nodes, options)
+ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, Retries& retries,
+                       ReadOptions reading)
+    : m_importer(nodes, options, retries)
     // An import that adds siblings cannot be repeated, so it has to end near the line at which it fails.
-    , m_lanes(options.onConflict == OnConflict::Sibling ? 0 : std::clamp<size_t>(nodes.size() / 3, 1, 8))
+    , m_lanes(options.onConflict == OnConflict::Sibling || options.writes == Writes::None
+                  ? 0
+                  : std::clamp<size_t>(nodes.size() / 3, 1, 8))
     , m_reader(std::move(reading))
 {
     m_nextTurn.setSingleShot(true);
@@ -22,7 +23,6 @@ ImportFeed::ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, R
         readRecords();
     });
     connect(&m_importer, &Importer::recordDone, this, &ImportFeed::readRecords);
-    connect(&m_importer, &Importer::retrying, this, &ImportFeed::retrying);
     connect(&m_importer, &Importer::recordFailed, this,
             [this](const Record& record, const ClientError& error) {
                 Q_EMIT recordFailed(record.line, record.key, error);
@@ -147,6 +147,7 @@ void ImportFeed::writeNext()
     } else if (record->line < m_endLine) {
         m_hasSorted |= isSorted;
         m_repeats.add(record->key);
+        Q_EMIT recordBegun(*record);
         m_importer.add(*record);
     }
 }

@@ -17,8 +17,7 @@ namespace ringmaster {
 class ImportFeed : public QObject {
     Q_OBJECT
 public:
-    ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, ReadOptions reading,
-               QObject* parent = nullptr);
+    ImportFeed(const QList<QUrl>& nodes, const ImportOptions& options, Retries& retries, ReadOptions reading);
 
     // Call this first if the bytes come from a file. The records of a large one are not written in their
     // order.
@@ -45,6 +44,7 @@ public:
     // The part of the bytes so far whose records are written or under way.
     qint64 bytesDone() const;
     bool hasSorted() const { return m_hasSorted; } // a record has begun out of the file's order
+    Importer& importer() { return m_importer; }
     const Importer& importer() const { return m_importer; }
     // A refusal among them ends the import.
     const FileFindings& findings() const { return m_refusedScan ? *m_refusedScan : m_reader.findings(); }
@@ -55,9 +55,9 @@ Q_SIGNALS:
     // One record was not written. key: empty where the line is no record. error: of the cluster; only its
     // message is set where the line is no record.
     void recordFailed(qint64 line, const QByteArray& key, const ringmaster::ClientError& error);
-    void retrying(const ringmaster::ClientError& error); // once, at the first retry
-    void sortingFailed(const QString& problem);          // no further record is written
-    void finished();                                     // every record is written or has failed
+    void recordBegun(const ringmaster::Record& record);
+    void sortingFailed(const QString& problem); // no further record is written
+    void finished();                            // every record is written or has failed
 
 private:
     void readRecords();

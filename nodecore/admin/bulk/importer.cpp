@@ -22,8 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::milliseconds firstPause{50};
-constexpr int mostDoublings = 5; // 1.6 s
 // For a node that has failed during a write: how long the import waits for its return.
 constexpr std::chrono::milliseconds mostPatience{10000};
 // With R + W <= N, a read may miss the write before it, which would then stay as a sibling. But another
@@ -31,26 +29,10 @@ constexpr std::chrono::milliseconds mostPatience{10000};
 constexpr std::chrono::milliseconds pauseAfterStaleRead{2};
 constexpr int mostStaleReads = 8;
 
-// True if the same request may succeed a moment later. 503 and 504 also come from proxies.
-bool isTransient(const ClientError& error)
-{
-    return (error.status == 0 && error.word != ErrorWord::BadAnswer) || error.status == 503 ||
-           error.status == 504;
-}
-
 qint64 bytesOf(const Record& record)
 {
     return std::accumulate(record.values.begin(), record.values.end(), qint64{0},
                            [](qint64 sum, const QByteArray& value) { return sum + value.size(); });
-}
-
-ClientError refusalOf(const Error& why)
-{
-    ClientError error;
-    error.word = errorWordOf(why.code);
-    error.status = httpStatusOf(errorWordOf(why.code));
-    error.message = why.message;
-    return error;
 }
 
 // The value was either replaced by a client that had read it, or never stored. Nobody can tell which, so the
@@ -85,30 +67,22 @@ ClientError afterEarlierWrites(ClientError error)
     return error;
 }
 
-// Do not pass on the quorum: it is meant for writes.
-ClientOptions readingOf(const ClientOptions& request)
+bool isAboutChange(const ClientError& error)
 {
-    ClientOptions reading;
-    reading.timeoutMs = request.timeoutMs;
-    return reading;
-}
-
-ClientOptions writingOf(ClientOptions request)
-{
-    request.returnSiblings = false;
-    return request;
+    return !error.mayExist &&
+           (error.word == ErrorWord::Conflict || error.word == ErrorWord::PreconditionFailed);
 }
 
 } // namespace
 
-Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* parent)
-    : QObject(parent)
-    , m_options(options)
+Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, Retries& retries)
+    : m_options(options)
+    , m_retries(retries)
     , m_name(newWriteName())
     , m_cluster(nodes)
-    , m_keys(nodes, readingOf(options.request), writingOf(options.request))
-    , m_doubled(nodes, writingOf(options.request), qMin(options.retryFor, mostPatience))
-    , m_bulk(nodes, {options.onConflict, readingOf(options.request), writingOf(options.request)},
+    , m_keys(nodes, {}, optionsWithoutSiblings())
+    , m_doubled(nodes, optionsWithoutSiblings(), qMin(retries.patience(), mostPatience))
+    , m_bulk(nodes, {.onConflict = options.onConflict, .returnsPresent = options.skipsEqual},
              [this](const BulkLoader::Chunk& chunk) { bulkEnded(chunk); })
 {
     if (options.onConflict == OnConflict::Sibling)
@@ -139,6 +113,9 @@ void Importer::beginAwaiting()
 // unless its key is skipped.
 bool Importer::isReadFirst(const Record& record) const
 {
+    if (m_options.writes == Writes::None)
+        return m_limits.problem.isEmpty() &&
+               (m_options.onConflict != OnConflict::Replace || m_options.skipsEqual);
     return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
            m_strict->covers(record.key) || !checkHasOneType(record);
 }
@@ -189,11 +166,12 @@ void Importer::begin(const Record& record)
         return askWhetherTypesAreStored(record);
     if (m_lacksMergingValues && hasMergingValue(record))
         return QTimer::singleShot(
-            0, this, [this, job = jobFor(record)] { retryOrFail(job, refusalOf(crdt::notFinalized())); });
+            0, this, [this, job = jobFor(record)] { fail(job, refusalOf(crdt::notFinalized())); });
     // The BulkLoader does not learn whether a key is strict.
     const bool needsKind =
         m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;
-    if (m_written + m_skipped < m_options.bulkAfter || needsKind || !m_bulk.tryAdd(record))
+    const bool mayUseBulk = m_written + m_skipped >= m_options.bulkAfter && m_options.writes == Writes::Real;
+    if (!mayUseBulk || needsKind || !m_bulk.tryAdd(record))
         attempt(jobFor(record));
 }
 
@@ -218,7 +196,6 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
         const JobPtr job = jobFor(record);
         job->context = context;
         if (end == End::MayBeStored) {
-            ++job->tries;
             job->isUnnamed = true;
             writeEnded(job, tl::make_unexpected(notConfirmed()));
         } else {
@@ -230,7 +207,6 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
 
 void Importer::attempt(const JobPtr& job)
 {
-    ++job->tries;
     if (!isReadFirst(job->record))
         job->context = QByteArray();
     if (!job->context)
@@ -260,19 +236,23 @@ void Importer::readThenWrite(const JobPtr& job)
 // For a strict key the context is a condition, so a value that has arrived since the read stays.
 void Importer::wasRead(const JobPtr& job, const ClientValue& found)
 {
-    if (m_options.onConflict == OnConflict::Skip && !found.siblings.isEmpty()) {
+    const bool isEqual = m_options.skipsEqual &&
+                         readsLike(found, job->record, std::chrono::milliseconds(job->clock.elapsed()));
+    if (isEqual || (m_options.onConflict == OnConflict::Skip && !found.siblings.isEmpty())) {
         ++m_skipped;
         return finish(job);
     }
     if (const Result<void> hasOneType = checkHasOneType(job->record); !hasOneType)
-        return retryOrFail(job, refusalOf(hasOneType.error()));
+        return fail(job, refusalOf(hasOneType.error()));
     const bool addsSibling = m_options.onConflict == OnConflict::Sibling;
     if (found.isStrict()) {
         if (const Result<void> fits = checkFitsStrictKey(job->record); !fits)
-            return retryOrFail(job, refusalOf(fits.error()));
+            return fail(job, refusalOf(fits.error()));
         if (addsSibling && !found.siblings.isEmpty())
-            return retryOrFail(job, refusalOf(strictKeyTakesNoSibling()));
+            return fail(job, refusalOf(strictKeyTakesNoSibling()));
     }
+    if (const Result<void> fits = checkFitsBeside(addsSibling ? found : ClientValue(), job->record); !fits)
+        return fail(job, refusalOf(fits.error()));
     job->losesStrictness = job->record.isStrict && !found.isStrict();
     job->context = addsSibling && !found.isStrict() ? QByteArray() : found.context;
     writeNext(job);
@@ -283,9 +263,43 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
 // The first attempt needs the idempotency id, too: a retry can then complete it, or get its answer.
 void Importer::writeNext(const JobPtr& job)
 {
+    if (m_options.writes == Writes::None) {
+        if (m_unchecked.empty())
+            QTimer::singleShot(0, this, &Importer::checkDue);
+        return m_unchecked.push_back(job);
+    }
     m_keys.put(*Key::fromBytes(job->record.key), job->nextValue(),
                job->next == 0 ? *job->context : QByteArray(), job->nextId(),
                [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); });
+}
+
+void Importer::checkDue()
+{
+    for (const JobPtr& job : std::exchange(m_unchecked, {})) {
+        if (const Result<void> fits = m_limits.check(job->record); !fits) {
+            fail(job, refusalOf(fits.error()));
+            continue;
+        }
+        ++m_written;
+        Q_EMIT recordChecked(job->record);
+        finish(job);
+    }
+}
+
+// Without a context, a second attempt could replace what another client has written after the first.
+void Importer::overwrite(const JobPtr& job)
+{
+    ClientOptions options = optionsWithoutSiblings();
+    options.overwrites = true;
+    m_cluster.put(*Key::fromBytes(job->record.key), job->nextValue(), {}, options, this,
+                  [this, job](const ClientResult<ClientValue>& written) {
+                      if (written)
+                          wrote(job);
+                      else if (written.error().mayExist)
+                          fail(job, written.error());
+                      else
+                          retryOrFail(job, written.error());
+                  });
 }
 
 // The coordinator may have forgotten the id, and another client may have read and deleted the value. "If
@@ -317,7 +331,7 @@ void Importer::lookForNext(const JobPtr& job)
         else if (job->next > 0 && showsOnlyValuesOf(*found, job->record))
             writeNext(job);
         else
-            retryOrFail(job, changedMeanwhile());
+            fail(job, changedMeanwhile());
     });
 }
 
@@ -325,8 +339,8 @@ void Importer::lookForNext(const JobPtr& job)
 // new write replaces it.
 void Importer::completeUnnamed(const JobPtr& job, const ClientValue& found)
 {
-    if (!showsOnlyValuesOf(found, job->record) || job->clock.hasExpired(m_options.retryFor.count()))
-        return retryOrFail(job, changedMeanwhile());
+    if (!showsOnlyValuesOf(found, job->record) || job->clock.hasExpired(m_retries.patience().count()))
+        return fail(job, changedMeanwhile());
     job->context = found.context;
     job->name = m_name + '-' + QByteArray::number(m_begun++);
     rewriteFirst(job);
@@ -336,6 +350,15 @@ void Importer::writeEnded(const JobPtr& job, const ClientResult<ClientValue>& wr
 {
     if (written)
         return wrote(job);
+    if (job->next == 0 && !job->mayBeStored && isAboutChange(written.error())) {
+        if (m_options.onConflict == OnConflict::Replace)
+            return overwrite(job);
+        if (m_options.onConflict == OnConflict::Skip &&
+            written.error().word == ErrorWord::PreconditionFailed) {
+            ++m_skipped;
+            return finish(job);
+        }
+    }
     if (written.error().mayExist)
         job->mayBeStored = job->mayBeDoubled = true;
     retryOrFail(job, written.error());
@@ -362,15 +385,15 @@ void Importer::wrote(const JobPtr& job)
 void Importer::retryOrFail(const JobPtr& job, const ClientError& error)
 {
     // With OnConflict::Sibling, retrying a write that may exist could double its value.
-    const bool wouldDouble = m_options.onConflict == OnConflict::Sibling && error.mayExist;
-    const bool timeLeft = job->clock.elapsed() < m_options.retryFor.count();
-    if (isTransient(error) && timeLeft && !wouldDouble) {
-        if (!std::exchange(m_hasRetried, true))
-            Q_EMIT retrying(error);
-        const auto pause = firstPause * (1 << qMin(job->tries - 1, mostDoublings));
-        QTimer::singleShot(pause, this, [this, job] { attempt(job); });
-        return;
-    }
+    if (m_options.onConflict == OnConflict::Sibling && error.mayExist)
+        return fail(job, error);
+    m_retries.after(
+        error, job->backoff,
+        {.repeat = [this, job] { attempt(job); }, .giveUp = [this, job, error] { fail(job, error); }});
+}
+
+void Importer::fail(const JobPtr& job, const ClientError& error)
+{
     ++m_failed;
     Q_EMIT recordFailed(job->record, job->mayBeStored || job->next > 0 ? afterEarlierWrites(error) : error);
     finish(job);

@@ -2,18 +2,22 @@
 // Writes many records in parallel without creating unwanted siblings.
 //
 // Records of the same key are written one after another: concurrent writes would become siblings. A write
-// that fails because no quorum or no node answers is retried, with growing pauses, until retryFor is over.
+// that fails because no quorum or no node answers is retried.
 // Each retry has the context of the first read, so it never replaces a newer write. If an earlier attempt may
 // have been stored, the value is written again only while no other client has changed the key, so a deleted
 // value does not return. If only a dead node has that attempt, the key gets the value twice: DoubledRecords
 // makes it one.
 //
-// A write to a strict key replaces its value. So a record that would add a sibling to one fails.
+// A write to a strict key replaces its value. So a record that would add a sibling to one fails. A counter or
+// a strict key that has changed since the read refuses the context; such a key is then overwritten.
 #pragma once
 
 #include "nodecore/admin/bulk/bulk_loader.h"
 #include "nodecore/admin/bulk/doubled_records.h"
 #include "nodecore/admin/bulk/key_tally.h"
+#include "nodecore/admin/bulk/retries.h"
+#include "nodecore/admin/bulk/write_limits.h"
+#include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/client/batch/key_batcher.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -27,8 +31,8 @@ namespace ringmaster {
 
 struct ImportOptions {
     OnConflict onConflict = OnConflict::Replace;
-    ClientOptions request;
-    std::chrono::milliseconds retryFor{30000}; // per record, from its first try
+    Writes writes = Writes::Real;
+    bool skipsEqual = false; // a key that reads like its record; see readsLike()
     // After this many records were written or skipped, first attempts go through the BulkLoader. They have no
     // idempotency ids, so a failure takes longer to clear up.
     qint64 bulkAfter = 2000;
@@ -41,7 +45,11 @@ public:
     static constexpr qint64 maxBytesInFlight = 64 * 1024 * 1024;
 
     // Spreads the records over the nodes. If a node fails, its records go to the others.
-    Importer(const QList<QUrl>& nodes, ImportOptions options, QObject* parent = nullptr);
+    // retries: must outlive the importer.
+    Importer(const QList<QUrl>& nodes, ImportOptions options, Retries& retries);
+
+    // A dry run fails the records that these limits refuse. If no node has told them, it reads no key.
+    void checkAgainst(WriteLimits limits) { m_limits = std::move(limits); }
 
     // While hasRoom() is false, further records queue in memory: stop adding.
     bool hasRoom() const { return m_pending < maxInFlight && m_pendingBytes < maxBytesInFlight; }
@@ -57,15 +65,15 @@ public:
     QString warning() const;
 
 Q_SIGNALS:
-    void recordDone();                                   // hasRoom(), isIdle() or a number may have changed
-    void retrying(const ringmaster::ClientError& error); // emitted once, at the first retry
+    void recordDone();                                    // hasRoom(), isIdle() or a number may have changed
+    void recordChecked(const ringmaster::Record& record); // a dry run would have written it
     void recordFailed(const ringmaster::Record& record, const ringmaster::ClientError& error);
 
 private:
     struct Job {
         Record record;
         QElapsedTimer clock;
-        int tries = 0;
+        Backoff backoff;
         QByteArray name;                   // idempotency id; each value appends its number
         std::optional<QByteArray> context; // from the read that precedes the writes
         qsizetype next = 0;                // index of the next value to write
@@ -94,17 +102,23 @@ private:
     void readThenWrite(const JobPtr& job);
     void wasRead(const JobPtr& job, const ClientValue& found);
     void writeNext(const JobPtr& job);
+    void checkDue();
+    void overwrite(const JobPtr& job);
     void rewriteFirst(const JobPtr& job);
     void lookForNext(const JobPtr& job);
     void completeUnnamed(const JobPtr& job, const ClientValue& found);
     void writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written);
     void wrote(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
+    void fail(const JobPtr& job, const ClientError& error);
     void finish(const JobPtr& job);
     void release(const Record& record, bool isWritten);
 
     ImportOptions m_options;
-    QByteArray m_name; // of this import; begins each idempotency id
+    Retries& m_retries;
+    WriteLimits m_limits;
+    std::vector<JobPtr> m_unchecked; // of a dry run
+    QByteArray m_name;               // of this import; begins each idempotency id
     qint64 m_begun = 0;
     NodeClient m_cluster;
     // Only for OnConflict::Sibling, which reads no ordinary key. Nothing: any key may be strict.
@@ -125,7 +139,6 @@ private:
     bool m_hasAskedAboutTypes = false;
     bool m_dropsTypes = false;         // the cluster is not finalized
     bool m_lacksMergingValues = false; // an earlier release would store them as plain values
-    bool m_hasRetried = false;
 };
 
 } // namespace ringmaster

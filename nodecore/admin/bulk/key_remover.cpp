@@ -2,21 +2,14 @@
 #include "nodecore/admin/bulk/key_remover.h"
 
 #include "nodecore/admin/bulk/write_name.h"
-#include "nodecore/admin/bulk/write_options.h"
 
 #include <QDateTime>
-#include <QTimer>
 
 namespace ringmaster {
 
-namespace {
-
-constexpr std::chrono::milliseconds pauseBetweenDeletes{1000};
-
-} // namespace
-
-KeyRemover::KeyRemover(const QList<QUrl>& nodes, QObject* parent)
-    : QObject(parent)
+KeyRemover::KeyRemover(const QList<QUrl>& nodes, Retries& retries, Writes writes)
+    : m_retries(retries)
+    , m_writes(writes)
     , m_keys(nodes, {}, optionsWithoutSiblings())
     , m_client(nodes)
 {}
@@ -31,13 +24,14 @@ void KeyRemover::add(const KeyToRemove& key)
 
 void KeyRemover::attempt(const JobPtr& job)
 {
-    if (job->todo.context)
+    if (job->todo.context && m_writes == Writes::Real)
         return remove(job);
     m_keys.get(*Key::fromBytes(job->todo.key), [this, job](const ClientResult<ClientValue>& found) {
         if (!found)
             return retryOrFail(job, found.error());
-        if (found->siblings.isEmpty())
-            return finishRemoved(job); // already deleted by another client
+        // Another client may have deleted the key already.
+        if (found->siblings.isEmpty() || m_writes == Writes::None)
+            return finishRemoved(job);
         job->todo.context = found->context;
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
         for (const ClientSibling& sibling : found->siblings) {
@@ -71,7 +65,8 @@ void KeyRemover::remove(const JobPtr& job)
 void KeyRemover::removeWhole(const JobPtr& job)
 {
     // A delete with a context can be undone, so an overwrite is the last resort.
-    if (++job->tries < maxTries) {
+    constexpr int mostConflicts = 3;
+    if (++job->conflicts < mostConflicts) {
         job->values.clear();
         job->todo.context.reset();
         job->name.clear();
@@ -98,20 +93,18 @@ void KeyRemover::end(const JobPtr& job)
 void KeyRemover::finishRemoved(const JobPtr& job)
 {
     end(job);
-    ++m_removed;
     Q_EMIT keyRemoved(job->todo.key);
 }
 
 void KeyRemover::retryOrFail(const JobPtr& job, const ClientError& error)
 {
-    if (++job->tries < maxTries) {
-        if (job->name.isEmpty())
-            job->name = newWriteName();
-        QTimer::singleShot(pauseBetweenDeletes, this, [this, job] { attempt(job); });
-        return;
-    }
-    end(job);
-    Q_EMIT keyFailed(job->todo.key, error);
+    if (job->name.isEmpty())
+        job->name = newWriteName();
+    const auto fail = [this, job, error] {
+        end(job);
+        Q_EMIT keyFailed(job->todo.key, error);
+    };
+    m_retries.after(error, job->backoff, {.repeat = [this, job] { attempt(job); }, .giveUp = fail});
 }
 
 } // namespace ringmaster

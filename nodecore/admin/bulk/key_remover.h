@@ -4,6 +4,8 @@
 #pragma once
 
 #include "nodecore/admin/bulk/removed_key.h"
+#include "nodecore/admin/bulk/retries.h"
+#include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/client/batch/key_batcher.h"
 
 #include <QObject>
@@ -21,18 +23,16 @@ class KeyRemover : public QObject {
     Q_OBJECT
 public:
     static constexpr int maxInFlight = 2000;
-    static constexpr int maxTries = 3;
 
     // Spreads the keys over the nodes. If a node fails, its keys go to the others.
-    explicit KeyRemover(const QList<QUrl>& nodes, QObject* parent = nullptr);
+    // retries: must outlive the remover.
+    KeyRemover(const QList<QUrl>& nodes, Retries& retries, Writes writes = Writes::Real);
 
     // While hasRoom() is false, further keys queue in memory: stop adding.
     bool hasRoom() const { return m_pending < maxInFlight; }
     bool isIdle() const { return m_pending == 0; }
     // REQUIRES: a valid key that is not being removed.
     void add(const KeyToRemove& key);
-
-    qint64 removed() const { return m_removed; }
 
 Q_SIGNALS:
     // What a KeyReviver needs. Precedes the other two signals if the remover has read values of the key; a
@@ -47,7 +47,8 @@ private:
         KeyToRemove todo;
         QByteArray name;            // idempotency id of the retries; empty before the first one
         QList<RemovedValue> values; // that its reads have returned
-        int tries = 0;
+        Backoff backoff;
+        int conflicts = 0; // with updates of its counter
         bool hasMergingValue = false;
         bool hasMore = false; // the read did not show all siblings, so its context does not cover them
     };
@@ -60,10 +61,11 @@ private:
     void end(const JobPtr& job);
     void finishRemoved(const JobPtr& job);
 
+    Retries& m_retries;
+    const Writes m_writes;
     KeyBatcher m_keys;
     NodeClient m_client;
     int m_pending = 0;
-    qint64 m_removed = 0;
 };
 
 } // namespace ringmaster

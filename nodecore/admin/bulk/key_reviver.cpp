@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/write_name.h"
-#include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/engine/version/expiry.h"
 
 #include <QDateTime>
@@ -15,8 +14,6 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr std::chrono::milliseconds pauseBetweenRevivals{500};
 
 QStringList dotsOf(const RemovedKey& removed)
 {
@@ -110,8 +107,10 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
     return plan;
 }
 
-KeyReviver::KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, QObject* parent)
-    : QObject(parent)
+KeyReviver::KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, Retries& retries,
+                       Writes writes)
+    : m_retries(retries)
+    , m_writes(writes)
     , m_keys(nodes, {}, optionsWithoutSiblings())
     , m_allPrimaries(nodes, readOfAllPrimaries(cluster), {})
     , m_histories(cluster)
@@ -172,6 +171,8 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
 // All values carry the context of the same read, so they do not replace each other.
 void KeyReviver::writeNext(const JobPtr& job)
 {
+    if (m_writes == Writes::None)
+        job->next = job->plan.values.size();
     if (job->next == job->plan.values.size())
         return finish(job, job->plan.outcome);
     const auto done = [this, job](const ClientResult<ClientValue>& written) {
@@ -189,21 +190,18 @@ void KeyReviver::writeNext(const JobPtr& job)
         m_keys.put(job->key, next, job->context, job->name + QByteArray::number(job->next), done);
 }
 
-void KeyReviver::retryOrFail(const JobPtr& job, const ClientError& error)
+void KeyReviver::retryOrFail(const JobPtr& job, ClientError error)
 {
-    if (++job->tries >= maxTries) {
-        return finish(job, Revival::Failed,
-                      job->next == 0 ? error.message
-                                     : u"only %1 of %2 siblings are back: %3"_s.arg(job->next)
-                                           .arg(job->plan.values.size())
-                                           .arg(error.message));
-    }
-    QTimer::singleShot(pauseBetweenRevivals, this, [this, job] {
-        if (job->next == 0)
-            read(job);
-        else
-            writeNext(job);
-    });
+    // The key has changed, and the next read shows how.
+    if (error.word == ErrorWord::PreconditionFailed)
+        error.status = httpStatusOf(ErrorWord::Unavailable);
+    const QString why = job->next == 0 ? error.message
+                                       : u"only %1 of %2 siblings are back: %3"_s.arg(job->next)
+                                             .arg(job->plan.values.size())
+                                             .arg(error.message);
+    m_retries.after(error, job->backoff,
+                    {.repeat = [this, job] { job->next == 0 ? read(job) : writeNext(job); },
+                     .giveUp = [this, job, why] { finish(job, Revival::Failed, why); }});
 }
 
 void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)

@@ -9,6 +9,8 @@
 
 #include "nodecore/admin/bulk/history_finder.h"
 #include "nodecore/admin/bulk/removed_key.h"
+#include "nodecore/admin/bulk/retries.h"
+#include "nodecore/admin/bulk/write_options.h"
 #include "nodecore/client/batch/key_batcher.h"
 
 #include <QHash>
@@ -37,10 +39,10 @@ class KeyReviver : public QObject {
     Q_OBJECT
 public:
     static constexpr int maxInFlight = 500;
-    static constexpr int maxTries = 3;
 
-    // cluster: with its tokens. nodes: take the reads and writes.
-    KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, QObject* parent = nullptr);
+    // cluster: with its tokens. nodes: take the reads and writes. retries: must outlive the reviver.
+    KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, Retries& retries,
+               Writes writes = Writes::Real);
 
     // While hasRoom() is false, further keys queue in memory: stop adding.
     bool hasRoom() const { return m_pending < maxInFlight; }
@@ -63,7 +65,7 @@ private:
         QByteArray context = {}; // of the read that found no value
         RevivalPlan plan = {};
         qsizetype next = 0; // index of the next value to write
-        int tries = 0;
+        Backoff backoff = {};
         bool mayBeStored = false;      // a write of the first value failed, but may have been stored
         bool asksAllPrimaries = false; // a quorum still showed removed values
     };
@@ -73,9 +75,11 @@ private:
     void read(const JobPtr& job);
     void takePresent(const JobPtr& job, const ClientValue& present);
     void writeNext(const JobPtr& job);
-    void retryOrFail(const JobPtr& job, const ClientError& error);
+    void retryOrFail(const JobPtr& job, ClientError error);
     void finish(const JobPtr& job, Revival outcome, const QString& error = {});
 
+    Retries& m_retries;
+    const Writes m_writes;
     KeyBatcher m_keys;
     KeyBatcher m_allPrimaries; // only reads
     HistoryFinder m_histories;

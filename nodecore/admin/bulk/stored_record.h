@@ -12,5 +12,10 @@ namespace ringmaster {
 bool showsValue(const ClientValue& found, const WholeValue& written);
 // True if the key has siblings, and each can be the result of writing a value of the record.
 bool showsOnlyValuesOf(const ClientValue& found, const Record& record);
+// True if the key has one value, which reads as the record's one value does, and expires at about the same
+// time. age: of the record's TTL.
+bool readsLike(const ClientValue& found, const Record& record, std::chrono::milliseconds age);
+// Returns Conflict if a node would refuse the record's values as further siblings of those that were found.
+[[nodiscard]] Result<void> checkFitsBeside(const ClientValue& found, const Record& record);
 
 } // namespace ringmaster

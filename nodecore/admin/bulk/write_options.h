@@ -6,6 +6,11 @@
 
 namespace ringmaster {
 
+enum class Writes : quint8 {
+    Real,
+    None, // a dry run: each write counts as done
+};
+
 // The answer to a write does not carry the key's values.
 inline ClientOptions optionsWithoutSiblings()
 {

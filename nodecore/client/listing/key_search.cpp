@@ -63,6 +63,27 @@ void KeySearch::beginWithIndex(KeyOrder order, int mostKeys)
     m_index = {.order = order, .keysLeft = mostKeys};
 }
 
+void KeySearch::keepRingOrder(int keysPerPage)
+{
+    divideRing(1);
+    m_keysPerPage = keysPerPage;
+}
+
+int KeySearch::keysPerPage() const
+{
+    const int most = m_reader != nullptr ? valuesPerPage : namesPerPage;
+    return m_keysPerPage > 0 ? std::min(m_keysPerPage, most) : most;
+}
+
+void KeySearch::hold(bool isHeld)
+{
+    m_isHeld = isHeld;
+    if (isHeld)
+        return;
+    for (const std::function<void()>& request : std::exchange(m_heldRequests, {}))
+        request();
+}
+
 void KeySearch::run(const QList<QUrl>& nodes)
 {
     if (m_state == State::Running || m_state == State::Complete)
@@ -99,6 +120,7 @@ void KeySearch::pause()
         return;
     m_state = State::Paused;
     m_reader = nullptr;
+    m_heldRequests.clear();
     std::exchange(m_calls, nullptr)->deleteLater();
 }
 
@@ -122,12 +144,13 @@ void KeySearch::askIndexOrRing()
 
 void KeySearch::askIndex()
 {
-    const int fullPage = m_reader != nullptr ? valuesPerPage : namesPerPage;
+    if (m_isHeld)
+        return m_heldRequests.push_back([this] { askIndex(); });
     const ClientRange range{
         .prefix = m_prefix,
         .order = m_index.order,
         .detail = RangeRequest::Detail::Names,
-        .limit = std::min(m_index.keysLeft, m_index.cursor.isEmpty() ? firstNamesInOrder : fullPage),
+        .limit = std::min(m_index.keysLeft, m_index.cursor.isEmpty() ? firstNamesInOrder : keysPerPage()),
         .cursor = m_index.cursor};
     const auto take = [this, calls = m_calls](const ClientResult<ClientRangePage>& page) {
         if (calls != m_calls)
@@ -167,10 +190,9 @@ void KeySearch::advanceInIndex(const ClientRangePage& page, const QList<QByteArr
 
 void KeySearch::ask(Part& part)
 {
-    PageRequest request{.prefix = m_prefix,
-                        .cursor = part.cursor,
-                        .limit = m_reader != nullptr ? valuesPerPage : namesPerPage,
-                        .atGap = m_atGap};
+    if (m_isHeld)
+        return m_heldRequests.push_back([this, &part] { ask(part); });
+    PageRequest request{.prefix = m_prefix, .cursor = part.cursor, .limit = keysPerPage(), .atGap = m_atGap};
     if (m_parts.size() > 1)
         request.slots = {Slot{static_cast<quint16>(part.first)}, Slot{static_cast<quint16>(part.end - 1)}};
     listPage(*part.client, request, m_calls, [this, &part, calls = m_calls](ClientResult<ListedPage> listed) {

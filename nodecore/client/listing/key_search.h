@@ -49,6 +49,13 @@ public:
     // Takes up to `mostKeys` keys with prefix() from an index first; see indexBudget(). If a node refuses the
     // range, the search goes on without the index. REQUIRES: run() has not been called.
     void beginWithIndex(KeyOrder order, int mostKeys);
+    // Lists the ring as one part, so no key is found twice. keysPerPage: 0 for the usual number. REQUIRES:
+    // run() has not been called.
+    void keepRingOrder(int keysPerPage = 0);
+    // Applies to the next requests.
+    void goOnAtGaps() { m_atGap = AtGap::GoOn; }
+    // While the search is held, it asks for no further page. Pages that are under way still arrive.
+    void hold(bool isHeld);
     // Begins, or goes on after pause() or a failure. Emits nothing before it returns.
     void run(const QList<QUrl>& nodes);
     // Drops the requests under way. Emits nothing, and may be called from a slot of found().
@@ -90,6 +97,7 @@ private:
     using TakeMatches = std::function<void(const QList<QByteArray>&)>;
 
     void divideRing(int parts);
+    int keysPerPage() const;
     void askIndexOrRing();
     void askIndex();
     void advanceInIndex(const ClientRangePage& page, const QList<QByteArray>& matches);
@@ -110,6 +118,9 @@ private:
     QList<QUrl> m_nodes;
     QObject* m_calls = nullptr;     // a child; owns all requests. Null unless the state is Running
     KeyBatcher* m_reader = nullptr; // a child of m_calls; null without a text
+    std::vector<std::function<void()>> m_heldRequests;
+    bool m_isHeld = false;
+    int m_keysPerPage = 0;
     State m_state = State::Paused;
     ClientError m_error;
     ListingGaps m_gaps;

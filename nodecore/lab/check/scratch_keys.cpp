@@ -23,7 +23,7 @@ void ScratchKeys::remove(const KeyToRemove& key)
         return;
     }
     if (!m_remover) {
-        m_remover = std::make_unique<KeyRemover>(m_nodes);
+        m_remover = std::make_unique<KeyRemover>(m_nodes, m_retries);
         connect(m_remover.get(), &KeyRemover::keyRemoved, this, &ScratchKeys::proceedLater);
         connect(m_remover.get(), &KeyRemover::keyFailed, this, [this] {
             m_mayBeLeft = true;

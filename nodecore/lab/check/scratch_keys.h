@@ -37,6 +37,7 @@ private:
     QByteArray m_prefix;
     QList<QUrl> m_nodes;
     NodeClient m_lister{QList<QUrl>()};
+    Retries m_retries{std::chrono::seconds(2)};
     std::unique_ptr<KeyRemover> m_remover; // only while it has work, so that the next one has fresh addresses
     bool m_mayBeLeft = false;
     bool m_isListing = false;

@@ -243,7 +243,7 @@ const QList<Agreement>& agreements()
             {QStringLiteral("nodecore/server/api"), QStringLiteral("nodecore/server/web"),
              QStringLiteral("the routes of the web page check the client, then call Qt HttpServer")},
             {QStringLiteral("nodecore/admin/backup"), QStringLiteral("nodecore/admin/bulk"),
-             QStringLiteral("a restore prunes with a KeyRemover")},
+             QStringLiteral("a restore prunes with a DeleteJob, and retries as one")},
             {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/tls"),
              QStringLiteral("a broker's certificate is checked with the system's authorities")},
             {QStringLiteral("nodecore/admin/health"), QStringLiteral("nodecore/admin/servers"),

@@ -204,8 +204,8 @@ Findings checkWindowWrites(const SourceFile& file)
         R"re(|(?<![sS]ession\.)(?<![sS]ession\(\)\.)\b(m_)?(\w*Port|port)(\(\))?\s*(\.|->)write\()re"
         R"re(|\b(saveKeyEdit|writeUndo|rewrite)\()re"));
     // A job on many keys has its own requests, and must be permitted in the file that makes it.
-    static const QRegularExpression job(QStringLiteral(
-        R"re((new |make_unique<)(DeleteJob|ImportJob|ConflictResolver|KeyRemover|Importer)\b)re"));
+    static const QRegularExpression job(
+        QStringLiteral(R"re((new |make_unique<)(DeleteJob|ImportJob|ResolveJob|KeyRemover|Importer)\b)re"));
     const QString code = file.codeLines().join(QLatin1Char('\n'));
     Findings findings;
     const auto find = [&](const QRegularExpression& pattern) {

@@ -1,10 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/bulk/bulk_acts.h"
 
+#include "nodecore/admin/bulk/jobs/delete_job.h"
+#include "nodecore/admin/bulk/jobs/export_job.h"
+#include "nodecore/admin/bulk/jobs/import_job.h"
+#include "nodecore/admin/bulk/jobs/list_job.h"
+#include "nodecore/admin/bulk/jobs/undo_job.h"
 #include "nodecore/base/utf8.h"
 #include "ui/flows/bulk/import_prompt.h"
-#include "ui/flows/bulk/list_job.h"
-#include "ui/flows/bulk/undo_job.h"
+#include "ui/flows/bulk/redis_prompt.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
@@ -12,6 +16,7 @@
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
+#include <QBuffer>
 #include <QFileDialog>
 #include <QPlainTextEdit>
 #include <QPointer>
@@ -122,9 +127,14 @@ void BulkActs::withKeys(const KeyChoice& choice, const std::function<void(const 
 {
     if (choice.keys)
         return act(*choice.keys);
-    auto* job = new ListJob(reachableNodes(m_session), choice.prefix);
-    connect(job, &ListJob::listed, this, act);
+    auto* job = new ListJob(reachableNodes(m_session), {.prefix = choice.prefix, .isParallel = true},
+                            ListJob::Keeps::Names);
     m_bar->run(job, {tr("Counting"), tr("Counted")});
+    // After the bar's own connection, which frees the bar for the next job.
+    connect(job, &BulkJob::finished, this, [job, act] {
+        if (job->report().isComplete())
+            act(job->keys());
+    });
 }
 
 void BulkActs::askDelete(const KeyChoice& choice)
@@ -156,11 +166,14 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
     DangerPrompt::ask(danger, m_session.mark(), m_page, [this, keys, hasUndo, script] {
         if (!mayBegin())
             return;
-        auto* job = new DeleteJob(reachableNodes(m_session), keys);
-        connect(job, &KeyJob::finished, this, [this, job, hasUndo] {
-            if (!job->receipt().isEmpty())
-                m_session.writer().reportJob(deletedWords(job->receipt()),
-                                             keepReceipt(hasUndo ? job->receipt() : QByteArray()));
+        auto* job = new DeleteJob(reachableNodes(m_session), keysFrom(keys));
+        const auto receipt = std::make_shared<QByteArray>();
+        connect(job, &DeleteJob::receiptGrew, this,
+                [receipt](const QByteArray& line) { receipt->append(line); });
+        connect(job, &BulkJob::finished, this, [this, receipt, hasUndo] {
+            if (!receipt->isEmpty())
+                m_session.writer().reportJob(deletedWords(*receipt),
+                                             keepReceipt(hasUndo ? *receipt : QByteArray()));
         });
         m_bar->run(
             job, {.running = tr("Deleting"), .done = tr("Deleted"), .changesKeys = true, .command = script});
@@ -191,9 +204,14 @@ void BulkActs::runUndo()
     if (!mayBegin(m_receipt.isEmpty() ? tr("There is no delete to undo.")
                                       : whyNotWriteAny(m_session.source())))
         return;
-    auto* job = new UndoJob(m_session.facts().snapshot, reachableNodes(m_session), m_receipt);
-    connect(job, &KeyJob::finished, this, [this, job] {
-        m_session.writer().setUndoOfJob(deletedWords(job->rest()), keepReceipt(job->rest()));
+    auto receipt = std::make_unique<QBuffer>();
+    receipt->setData(m_receipt);
+    if (!receipt->open(QIODevice::ReadOnly))
+        return m_say(receipt->errorString());
+    auto* job = new UndoJob(m_session.facts().snapshot, reachableNodes(m_session), std::move(receipt));
+    connect(job, &BulkJob::finished, this, [this, job] {
+        const QByteArray rest = job->takeRest();
+        m_session.writer().setUndoOfJob(deletedWords(rest), keepReceipt(rest));
     });
     m_bar->run(job, {.running = tr("Undoing"),
                      .done = tr("Brought back"),
@@ -216,7 +234,8 @@ void BulkActs::askExport(const KeyChoice& choice)
 
 void BulkActs::exportTo(const KeyChoice& choice, const QString& path)
 {
-    if (!mayBegin())
+    const Result<ExportForm> form = ExportForm::of(path);
+    if (!mayBegin(form ? QString() : form.error().message))
         return;
     QStringList words{QStringLiteral("export"), path, QStringLiteral("--keep-going")};
     if (!choice.prefix.isEmpty())
@@ -225,8 +244,9 @@ void BulkActs::exportTo(const KeyChoice& choice, const QString& path)
     const JobVerb verb{.running = tr("Exporting"),
                        .done = tr("Exported"),
                        .command = hasCommand ? ringctlLine(m_session.source(), words) : QString()};
-    withKeys(choice, [this, path, verb](const ChosenKeys& keys) {
-        m_bar->run(new ExportJob(m_session.source().client(), keys, path), verb);
+    withKeys(choice, [this, path, form = *form, verb](const ChosenKeys& keys) {
+        ExportPlan plan{.target = std::make_unique<ExportFile>(path), .form = form, .keepsOldFile = true};
+        m_bar->run(new ExportJob(reachableNodes(m_session), keysFrom(keys), std::move(plan)), verb);
     });
 }
 
@@ -252,10 +272,8 @@ void BulkActs::askImport(const QString& path)
 void BulkActs::importFrom(const ReadOptions& file, OnConflict onConflict)
 {
     const auto run = [=, this] {
-        ImportOptions options;
-        options.onConflict = onConflict;
         if (mayBegin())
-            m_bar->run(new ImportJob(reachableNodes(m_session), options, file),
+            m_bar->run(new ImportJob(reachableNodes(m_session), {.reading = file, .onConflict = onConflict}),
                        {tr("Importing"), tr("Imported"), true});
     };
     WriteQuestion question{
@@ -263,6 +281,32 @@ void BulkActs::importFrom(const ReadOptions& file, OnConflict onConflict)
     if (onConflict == OnConflict::Replace)
         question.losses += tr("Each key in %1 loses its present value.").arg(visibleText(file.fileName));
     m_session.writer().permitJob(question, this, run);
+}
+
+void BulkActs::askRedisImport()
+{
+    if (!mayBegin(whyNotWriteAny(m_session.source())))
+        return;
+    auto* prompt = new RedisPrompt(
+        m_session.source(), [this] { return reachableNodes(m_session); }, m_page->window());
+    connect(prompt, &RedisPrompt::importAsked, this, &BulkActs::importFromRedis);
+    prompt->open();
+}
+
+void BulkActs::importFromRedis(const RedisImport& request)
+{
+    const auto run = [this, request] {
+        if (mayBegin())
+            m_bar->run(new RedisImportJob(reachableNodes(m_session), request), {.running = tr("Importing"),
+                                                                                .done = tr("Imported"),
+                                                                                .changesKeys = true,
+                                                                                .notDone = tr("left out")});
+    };
+    const QString loss =
+        tr("Each key that differs in %1 loses its present value.").arg(visibleText(request.source.text()));
+    m_session.writer().permitJob(
+        {.question = tr("Import and replace?"), .losses = {loss}, .act = tr("Import and replace")}, this,
+        run);
 }
 
 } // namespace ringmaster

@@ -3,7 +3,7 @@
 // runs at a time. No function blocks; an act that cannot begin says why in the status line.
 #pragma once
 
-#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/on_conflict.h"
 #include "nodecore/admin/bulk/reader.h"
 #include "ui/flows/bulk/delete_question.h"
 #include "ui/flows/bulk/job_bar.h"
@@ -14,6 +14,7 @@
 namespace ringmaster {
 
 class Session;
+struct RedisImport;
 
 // Returns the members over which an act on many keys spreads its requests.
 QList<QUrl> reachableNodes(Session& session);
@@ -32,6 +33,7 @@ public:
     void askExport(const KeyChoice& choice);
     // path: empty to choose a file first.
     void askImport(const QString& path = {});
+    void askRedisImport();
 
     // Returns true if no job runs. Otherwise asks, cancels the job, and calls proceed when it has ended.
     bool mayClose(const std::function<void()>& proceed);
@@ -39,6 +41,7 @@ public:
     // What the dialogs call.
     void exportTo(const KeyChoice& choice, const QString& path);
     void importFrom(const ReadOptions& file, OnConflict onConflict);
+    void importFromRedis(const RedisImport& request);
 
 Q_SIGNALS:
     // A job that wrote or deleted keys has ended. A slow replica may list a deleted key for a moment longer.

@@ -101,7 +101,7 @@ void ImportPrompt::connectScan()
             m_choices->showFindings(m_scan->findings());
         showPreview();
     });
-    askImportLimits(m_source.client(), this, [this](const ImportLimits& limits) {
+    askWriteLimits(m_source.client(), this, [this](const WriteLimits& limits) {
         m_limits = limits;
         if (limits.problem.isEmpty())
             scan();
@@ -140,7 +140,7 @@ void ImportPrompt::showPreview()
     if (preview.refused > 0)
         words.append(tr("%1 will be refused").arg(grouped(preview.refused)));
     const FileFindings& findings = m_scan->findings();
-    QStringList doubts;
+    QStringList doubts = findings.warnings();
     for (const FileDoubt& doubt : findings.doubts)
         doubts.append(tr("%1 %2, choose above.").arg(doubt.reading, doubt.condition));
     m_doubts->setText(visibleText(doubts.join(u' ')));

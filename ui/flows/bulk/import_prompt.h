@@ -4,7 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/bulk/files/file_scan.h"
-#include "nodecore/admin/bulk/importer.h"
+#include "nodecore/admin/bulk/on_conflict.h"
 #include "ui/flows/bulk/import_choices.h"
 
 #include <QDialog>
@@ -33,7 +33,7 @@ private:
     QStringList arguments() const;
 
     ClusterSource& m_source;
-    ImportLimits m_limits;
+    WriteLimits m_limits;
     std::unique_ptr<FileScan> m_scan;
     QTimer m_turn; // one step of the scan in each turn of the event loop
     ImportChoices* m_choices;

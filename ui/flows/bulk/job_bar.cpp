@@ -18,29 +18,37 @@ namespace ringmaster {
 
 namespace {
 
-QString failureWords(const JobVerb& verb, const JobReport& report)
+QString failureWords(const JobVerb& verb, const BulkReport& report)
 {
     const QString word = verb.notDone.isEmpty() ? JobBar::tr("failed") : verb.notDone;
     return report.failed > 0 ? JobBar::tr(", %1 %2").arg(grouped(report.failed), word) : QString();
 }
 
+QString failureLine(const BulkFailure& failure)
+{
+    QStringList place;
+    if (failure.line > 0)
+        place.append(JobBar::tr("line %1").arg(failure.line));
+    if (!failure.key.isEmpty())
+        place.append(visibleBytes(failure.key));
+    return JobBar::tr("%1: %2").arg(place.join(QLatin1StringView(", ")), visibleText(failure.error.message));
+}
+
 } // namespace
 
-QString outcomeWords(const JobVerb& verb, const JobReport& report)
+QString outcomeWords(const JobVerb& verb, const BulkReport& report)
 {
     const auto tr = [](const char* text) { return JobBar::tr(text); };
     QString words = tr("%1 %2").arg(verb.done, counted(report.done, tr("key"), tr("keys")));
     if (report.skipped > 0)
         words += tr(", %1 skipped").arg(grouped(report.skipped));
     words += failureWords(verb, report);
-    if (!report.problem.isEmpty())
-        words += tr(". It ended early: %1").arg(report.problem);
+    if (report.problem)
+        words += tr(". It ended early: %1").arg(visibleText(report.problem->message));
     else if (report.isCancelled)
         words += tr(", then cancelled");
-    else if (report.keptOldFile)
-        words += tr(". The existing file is unchanged. Export to a new file to get the other keys.");
-    else if (!report.warning.isEmpty())
-        words += tr(". %1").arg(report.warning);
+    else if (!report.warnings.isEmpty())
+        words += tr(". %1").arg(visibleText(report.warnings.join(u' ')));
     return words;
 }
 
@@ -78,13 +86,15 @@ JobBar::JobBar(QWidget* parent)
     hide();
 }
 
-void JobBar::run(KeyJob* job, const JobVerb& verb)
+void JobBar::run(BulkJob* job, const JobVerb& verb)
 {
     m_job = job;
     m_verb = verb;
+    m_waitShown = QDeadlineTimer(0);
     job->setParent(this);
-    connect(job, &KeyJob::progressed, this, &JobBar::showProgress);
-    connect(job, &KeyJob::finished, this, &JobBar::showOutcome);
+    connect(job, &BulkJob::progressed, this, &JobBar::showProgress);
+    connect(job, &BulkJob::retrying, this, &JobBar::showRetry);
+    connect(job, &BulkJob::finished, this, &JobBar::showOutcome);
     m_progress->show();
     m_cancel->show();
     m_why->hide();
@@ -113,19 +123,31 @@ void JobBar::showProgress()
 {
     if (!m_job)
         return;
-    const JobReport& report = m_job->report();
+    const BulkReport& report = m_job->report();
     m_progress->setValue(static_cast<int>(std::lround(report.share * 1000)));
     const QString words =
         tr("%1 · %2 so far").arg(m_verb.running, counted(report.done, tr("key"), tr("keys")));
-    m_words->setText(words + failureWords(m_verb, report));
+    const QString waiting =
+        m_waitShown.hasExpired() ? QString() : tr(" · waiting for nodes that do not answer");
+    m_words->setText(words + failureWords(m_verb, report) + waiting);
+}
+
+void JobBar::showRetry()
+{
+    const bool isShown = !m_waitShown.hasExpired();
+    m_waitShown.setRemainingTime(std::chrono::seconds(2));
+    if (!isShown)
+        showProgress();
 }
 
 void JobBar::showOutcome()
 {
-    const JobReport report = m_job->report();
+    const BulkReport report = m_job->report();
     m_job->deleteLater();
     m_job = nullptr;
-    m_failures = report.failures;
+    m_failures.clear();
+    for (const BulkFailure& failure : report.failures)
+        m_failures.append(failureLine(failure));
     if (report.failed > m_failures.size())
         m_failures.append(tr("… and %1 more").arg(grouped(report.failed - m_failures.size())));
     m_words->setText(outcomeWords(m_verb, report));

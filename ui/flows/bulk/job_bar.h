@@ -2,8 +2,9 @@
 // One line for the job that runs: what it does, how far it is, and how it ended. Hidden while there is none.
 #pragma once
 
-#include "ui/flows/bulk/key_job.h"
+#include "nodecore/admin/bulk/jobs/bulk_job.h"
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
 class QLabel;
@@ -21,7 +22,7 @@ struct JobVerb {
 };
 
 // "Deleted 12 keys", "Deleted 9 of them; 3 failed", "Cancelled: ...".
-QString outcomeWords(const JobVerb& verb, const JobReport& report);
+QString outcomeWords(const JobVerb& verb, const BulkReport& report);
 
 class JobBar : public QWidget {
     Q_OBJECT
@@ -31,7 +32,7 @@ public:
     bool isBusy() const { return m_job != nullptr; }
     const JobVerb& verb() const { return m_verb; } // of the running or the last job
     // Takes ownership of the job and begins it. REQUIRES: !isBusy().
-    void run(KeyJob* job, const JobVerb& verb);
+    void run(BulkJob* job, const JobVerb& verb);
     void cancel(); // the running job, if any
     // Shows an Undo button whenever no job runs. keys: 0 takes it away.
     void offerUndo(qint64 keys);
@@ -42,11 +43,13 @@ Q_SIGNALS:
 
 private:
     void showProgress();
+    void showRetry();
     void showOutcome();
     void showFailures();
 
-    KeyJob* m_job = nullptr;
+    BulkJob* m_job = nullptr;
     JobVerb m_verb;
+    QDeadlineTimer m_waitShown{0}; // until then the bar says that the job waits
     qint64 m_undoable = 0;
     QStringList m_failures;
     QLabel* m_words;

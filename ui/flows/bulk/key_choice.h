@@ -2,7 +2,7 @@
 // The keys that an act is meant for: all keys with a prefix, or keys that are named one by one.
 #pragma once
 
-#include "ui/flows/bulk/chosen_keys.h"
+#include "nodecore/admin/bulk/chosen_keys.h"
 
 #include <optional>
 

@@ -116,7 +116,7 @@ void Traffic::removeKeys()
 {
     if (!isIdle())
         return;
-    m_remover = std::make_unique<KeyRemover>(nodesOfLargestSide(m_session));
+    m_remover = std::make_unique<KeyRemover>(nodesOfLargestSide(m_session), m_retries);
     connect(m_remover.get(), &KeyRemover::keyFailed, this, [this] { ++m_notRemoved; });
     connect(m_remover.get(), &KeyRemover::keyFailed, this, &Traffic::endRemoval, Qt::QueuedConnection);
     connect(m_remover.get(), &KeyRemover::keyRemoved, this, &Traffic::endRemoval, Qt::QueuedConnection);

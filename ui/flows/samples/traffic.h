@@ -66,6 +66,7 @@ private:
     double m_due = 0; // requests
     QElapsedTimer m_sinceBeat;
     QTimer m_beat;
+    Retries m_retries{std::chrono::seconds(2)};
     std::unique_ptr<KeyRemover> m_remover;
     int m_notRemoved = 0;
     QString m_refusal; // why the user may not send these requests

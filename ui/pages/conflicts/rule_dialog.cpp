@@ -183,10 +183,16 @@ void RuleDialog::preview()
     m_table->clear();
     for (const Key& key : std::as_const(m_keys))
         m_table->addTopLevelItem(new QTreeWidgetItem(QStringList{visibleBytes(key.bytes())}));
-    m_resolver = std::make_unique<ConflictResolver>(facts.snapshot, reachableNodes(m_session), facts.actors);
-    connect(m_resolver.get(), &ConflictResolver::keyDone, this, &RuleDialog::showKey);
-    connect(m_resolver.get(), &ConflictResolver::finished, this, &RuleDialog::showState);
-    m_resolver->preview(m_keys, rule());
+    run(std::make_unique<ResolveJob>(facts.snapshot, reachableNodes(m_session),
+                                     ResolveJob::Request{m_keys, rule(), facts.actors}));
+}
+
+void RuleDialog::run(std::unique_ptr<ResolveJob> job)
+{
+    m_resolver = std::move(job);
+    connect(m_resolver.get(), &ResolveJob::keyDone, this, &RuleDialog::showKey);
+    connect(m_resolver.get(), &BulkJob::finished, this, &RuleDialog::showState);
+    m_resolver->begin();
     showState();
 }
 
@@ -196,8 +202,7 @@ void RuleDialog::askToApply()
         return preview();
     const auto apply = [this] {
         m_isApplied = true;
-        m_resolver->apply();
-        showState();
+        run(m_resolver->realJob());
     };
     const QString keys = keyCountWords(m_resolver->count(RuleState::Decided));
     m_session.writer().permitJob({.question = tr("Resolve the %1 that the preview has decided?").arg(keys),
@@ -208,7 +213,7 @@ void RuleDialog::askToApply()
 
 void RuleDialog::reject()
 {
-    if (m_isApplied && m_resolver->isBusy())
+    if (m_isApplied && !m_resolver->isFinished())
         return m_resolver->cancel();
     QDialog::reject();
 }
@@ -229,12 +234,12 @@ void RuleDialog::showKey(qsizetype index)
     row->setToolTip(2, plainToolTip(row->text(2)));
     if (one.state == RuleState::Changed)
         m_table->scrollToItem(row);
-    m_progress->setValue(static_cast<int>(m_resolver->share() * 100));
+    m_progress->setValue(static_cast<int>(m_resolver->report().share * 100));
 }
 
 void RuleDialog::showState()
 {
-    const bool isBusy = m_resolver->isBusy();
+    const bool isBusy = !m_resolver->isFinished();
     const qsizetype decided = m_resolver->count(RuleState::Decided);
     QStringList words;
     for (const auto& [state, text] :

@@ -3,7 +3,7 @@
 // closes.
 #pragma once
 
-#include "nodecore/admin/bulk/conflict_resolver.h"
+#include "nodecore/admin/bulk/jobs/resolve_job.h"
 
 #include <QDialog>
 
@@ -31,13 +31,14 @@ private:
     MergeRule rule() const;
     QStringList arguments() const;
     void preview();
+    void run(std::unique_ptr<ResolveJob> job);
     void askToApply();
     void showKey(qsizetype index);
     void showState();
 
     Session& m_session;
     QList<Key> m_keys;
-    std::unique_ptr<ConflictResolver> m_resolver;
+    std::unique_ptr<ResolveJob> m_resolver;
     bool m_isApplied = false; // the present preview, wholly or in part
     QComboBox* m_rule;
     QLabel* m_about;

@@ -2,7 +2,7 @@
 // Keys in the order of a table's rows. A plain value.
 #pragma once
 
-#include "ui/flows/bulk/chosen_keys.h"
+#include "nodecore/admin/bulk/chosen_keys.h"
 
 namespace ringmaster {
 

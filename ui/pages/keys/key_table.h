@@ -2,8 +2,8 @@
 // The table of keys. Its scroll position and its selection stay with their keys while rows come and go.
 #pragma once
 
+#include "nodecore/admin/bulk/chosen_keys.h"
 #include "nodecore/base/key_interval.h"
-#include "ui/flows/bulk/chosen_keys.h"
 #include "ui/pages/keys/key_table_model.h"
 
 #include <QTableView>

@@ -19,6 +19,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QLineEdit>
+#include <QMenu>
 #include <QShortcut>
 #include <QSplitter>
 
@@ -152,8 +153,14 @@ void KeysPage::buildTools()
     const auto createKey = [this] { m_editor->createKey(m_catalog.shown().query().prefix); };
     m_writingTools = {
         add(tr("New key"), "newKey", addAct(tr("Create a key"), tr("Ctrl+Alt+N"), createKey)),
-        add(tr("Import…"), "importKeys",
+        add(tr("Import"), "importKeys",
             addAct(tr("Import keys from a file…"), tr("Ctrl+Alt+I"), [this] { m_bulk->askImport(); }))};
+    const auto [importButton, importFile] = m_writingTools.back();
+    QAction* const importRedis =
+        addAct(tr("Import keys from Redis…"), {}, [this] { m_bulk->askRedisImport(); });
+    m_creatingActs += importRedis;
+    importButton->setMenu(new QMenu(importButton));
+    importButton->menu()->addActions({importFile, importRedis});
     add(tr("Export…"), "exportKeys",
         addAct(tr("Export the listed keys…"), tr("Ctrl+E"), [this] { m_acts->exportListed(); }));
     for (const crdt::Type kind : {crdt::Type::Counter, crdt::Type::Set, crdt::Type::Map})

@@ -80,7 +80,7 @@ private:
     QSplitter* m_splitter = nullptr;
     QWidget* m_tools = nullptr;
     QList<std::pair<QPushButton*, QAction*>> m_writingTools;
-    QList<QAction*> m_creatingActs; // one for each kind of merging value
+    QList<QAction*> m_creatingActs; // those without a button of their own
 };
 
 } // namespace ringmaster

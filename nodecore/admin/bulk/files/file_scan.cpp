@@ -38,13 +38,11 @@ void FileScan::take(Result<Record> record)
             m_preview.problem = u"Line %1: %2"_s.arg(m_reader.line()).arg(record.error().message);
         return;
     }
-    const QString refusal = m_limits.refusalOf(*record);
-    m_preview.refused += refusal.isEmpty() ? 0 : 1;
-    if (!refusal.isEmpty() && m_preview.problem.isEmpty())
-        m_preview.problem =
-            u"Line %1: %2: %3"_s.arg(QString::number(record->line), nameList({record->key}), refusal);
-    for (const QByteArray& value : std::as_const(record->values))
-        m_preview.largestValue = std::max(m_preview.largestValue, value.size());
+    const Result<void> fits = m_limits.check(*record);
+    m_preview.refused += fits ? 0 : 1;
+    if (!fits && m_preview.problem.isEmpty())
+        m_preview.problem = u"Line %1: %2: %3"_s.arg(QString::number(record->line), nameList({record->key}),
+                                                     fits.error().message);
     m_preview.repeats.add(record->key);
     if (++m_preview.count > ImportPreview::mostRecords)
         return;

@@ -4,8 +4,8 @@
 #pragma once
 
 #include "nodecore/admin/bulk/files/repeated_keys.h"
-#include "nodecore/admin/bulk/import_limits.h"
 #include "nodecore/admin/bulk/reader.h"
+#include "nodecore/admin/bulk/write_limits.h"
 
 #include <QFile>
 
@@ -23,9 +23,8 @@ struct ImportPreview {
     QList<Record> records = {}; // the first ones, with the beginnings of their values
     qint64 count = 0;           // of the records that can be read
     qint64 badLines = 0;
-    qint64 refused = 0;         // of the records, by the ImportLimits
-    qsizetype largestValue = 0; // in bytes
-    QString problem = {};       // the first one
+    qint64 refused = 0;   // of the records, by the WriteLimits
+    QString problem = {}; // the first one
     RepeatedKeys repeats = {};
     bool isComplete = false;
 };
@@ -33,7 +32,7 @@ struct ImportPreview {
 class FileScan {
 public:
     // Reads options.fileName; "-" is the standard input.
-    explicit FileScan(const ReadOptions& options, ImportLimits limits = {})
+    explicit FileScan(const ReadOptions& options, WriteLimits limits = {})
         : m_file(options.fileName)
         , m_reader(options)
         , m_limits(std::move(limits))
@@ -51,7 +50,7 @@ private:
 
     QFile m_file;
     RecordReader m_reader;
-    ImportLimits m_limits;
+    WriteLimits m_limits;
     ImportPreview m_preview;
     qint64 m_bytes = 0;
     bool m_hasEnded = false;

@@ -106,7 +106,7 @@ public:
                 NodeAnswer{200, answer(one.node.port(), QUrl::fromEncoded(one.request.target))});
         return results;
     }
-    void pause() override {}
+    void pause(std::chrono::milliseconds /*time*/) override {}
     bool isInterrupted() const override { return false; }
 
 private:
@@ -147,7 +147,7 @@ public:
             results.push_back(answer(m_nodes.at(one.node.port()), one.request.target));
         return results;
     }
-    void pause() override {}
+    void pause(std::chrono::milliseconds /*time*/) override {}
     bool isInterrupted() const override { return false; }
 
 private:

@@ -126,7 +126,8 @@ private Q_SLOTS:
         QByteArray file;
         for (int line = 1; line <= 12'000; ++line)
             file += line == badLine ? bad : QByteArray::number(line) + "\tv\n";
-        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {},
+        Retries retries;
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, retries,
                         {.format = RecordFormat::Tsv});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
@@ -152,7 +153,8 @@ private Q_SLOTS:
         for (int i = 0; i < 3000; ++i)
             file += QByteArray(R"({"key":"N","value":"v"},)").replace('N', QByteArray::number(i));
         file += R"({"key":"bad","value":null},{"key":"later","value":"v"}])";
-        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, {});
+        Retries retries;
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, retries, {});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy finished(&feed, &ImportFeed::finished);
         feed.setFileSize(qint64{1} << 30);
@@ -193,7 +195,8 @@ private Q_SLOTS:
         QFETCH(const int, written);
         HttpNodeFixture fixture;
         QVERIFY(fixture.waitUntilServing());
-        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {},
+        Retries retries;
+        ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, retries,
                         {.format = RecordFormat::Tsv});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);

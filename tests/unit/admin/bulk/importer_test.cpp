@@ -124,7 +124,8 @@ private Q_SLOTS:
                        ? forward(request)
                        : FakeAnswer{FakeAnswer::Kind::Answer, 404, "{}"};
         });
-        Importer importer({proxy.url()}, {.onConflict = OnConflict(rule), .request = {}, .bulkAfter = 0});
+        Retries retries;
+        Importer importer({proxy.url()}, {.onConflict = OnConflict(rule), .bulkAfter = 0}, retries);
         importer.add({"k", {"a"}, 0});
         importer.add({"k", {"b"}, 0});
         importer.add({"brief", {"v"}, 0, {std::chrono::hours(1)}});
@@ -144,7 +145,8 @@ private Q_SLOTS:
                 return forward(request);
             return stale ? *stale : stale.emplace(forward(request));
         });
-        Importer importer({proxy.url()}, {});
+        Retries retries;
+        Importer importer({proxy.url()}, {}, retries);
         importer.add({"k", {"a"}, 0});
         importer.add({"k", {"b"}, 0});
         QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
@@ -191,7 +193,8 @@ private Q_SLOTS:
                                   R"({"error":"read_only","message":"Full."})"};
             return request.path.endsWith("/values") ? FakeAnswer::hangUp() : answer;
         });
-        Importer importer({proxy.url()}, {.request = {}, .bulkAfter = 0});
+        Retries retries;
+        Importer importer({proxy.url()}, {.bulkAfter = 0}, retries);
         importer.add({"k", {"v"}, 0});
         QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
         QCOMPARE(importer.failed(), 1);
@@ -208,7 +211,8 @@ private Q_SLOTS:
             return FakeAnswer{FakeAnswer::Kind::Answer, 507,
                               R"({"error":"read_only","message":"Nothing was written."})"};
         });
-        Importer importer({proxy.url()}, {});
+        Retries retries;
+        Importer importer({proxy.url()}, {}, retries);
         std::optional<ClientError> told;
         connect(&importer, &Importer::recordFailed, this,
                 [&told](const Record&, const ClientError& error) { told = error; });
@@ -232,7 +236,8 @@ private Q_SLOTS:
             return request.method == "PUT" && writes++ == 0 ? FakeAnswer{FakeAnswer::Kind::HangUp, 0, {}}
                                                             : answer;
         });
-        Importer importer({proxy.url()}, {});
+        Retries retries;
+        Importer importer({proxy.url()}, {}, retries);
         importer.add({"k", {"v"}, 0});
         QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
         QCOMPARE(importer.written(), 1);
@@ -278,7 +283,8 @@ private:
                 lost.meanwhile();
             return FakeAnswer::hangUp();
         });
-        Importer importer({proxy.url()}, {.request = {}, .bulkAfter = 0});
+        Retries retries;
+        Importer importer({proxy.url()}, {.bulkAfter = 0}, retries);
         importer.add({"k", values, 0});
         return QTest::qWaitFor([&importer] { return importer.isIdle(); }, 30000) ? importer.written() : -1;
     }

@@ -25,7 +25,8 @@ std::optional<Revival> undoWith(const FakeAnswer& ofAllPrimaries)
     cluster.setMembers(node.url(), membersFrom(fake::members(names.first(), members)).value());
     cluster.setRing(ringFrom(fake::ring(names)).value());
 
-    KeyReviver reviver(cluster.snapshot({}), {node.url()});
+    Retries retries(std::chrono::milliseconds(200));
+    KeyReviver reviver(cluster.snapshot({}), {node.url()}, retries);
     std::optional<Revival> outcome;
     QObject::connect(&reviver, &KeyReviver::keyDone, &reviver,
                      [&outcome](const RemovedKey&, Revival done) { outcome = done; });

@@ -1,0 +1,188 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/redis/redis_import_job.h"
+
+#include "nodecore/protocol/redis_database.h"
+
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+Writes writesOf(const BulkOptions& options)
+{
+    return options.isDryRun ? Writes::None : Writes::Real;
+}
+
+} // namespace
+
+RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, BulkOptions options)
+    : BulkJob(nodes, options)
+    , m_request(std::move(request))
+    , m_connection(m_request.source, retries())
+    , m_importer(nodes, {.onConflict = m_request.onConflict, .writes = writesOf(options), .skipsEqual = true},
+                 retries())
+    , m_remover(nodes, retries(), writesOf(options))
+{
+    connect(&m_connection, &RedisConnection::broke, this, &RedisImportJob::stopFor);
+    connect(&m_connection, &RedisConnection::opened, this, &RedisImportJob::beginScan);
+    connect(&m_importer, &Importer::recordDone, this, [this] {
+        tally().done = m_importer.written();
+        tally().skipped = m_importer.skipped();
+        advance();
+    });
+    connect(&m_importer, &Importer::recordChecked, this,
+            [this](const Record& record) { Q_EMIT keyDiffers(record.key); });
+    connect(&m_importer, &Importer::recordFailed, this,
+            [this](const Record& record, const ClientError& error) { keyFailed(record.key, error); });
+    connect(&m_remover, &KeyRemover::keyFailed, this, &RedisImportJob::keyFailed);
+    connect(&m_remover, &KeyRemover::keyRemoved, this, [this](const QByteArray& key) {
+        ++m_pruned;
+        Q_EMIT keyPruned(key);
+        advance();
+    });
+}
+
+void RedisImportJob::open()
+{
+    m_importer.checkAgainst(limits());
+    m_connection.open();
+}
+
+void RedisImportJob::beginScan(const RedisServerFacts& facts)
+{
+    constexpr qint64 usualMaxValueBytes = qint64{1} << 20;
+    m_facts = facts;
+    if (m_request.prunes && m_facts.isShard && !options().isDryRun)
+        return stopFor(refusalOf(
+            {ErrorCode::Conflict,
+             u"The server is one shard of a Redis Cluster, so pruning would delete the keys of the others."_s}));
+    m_scan = std::make_unique<RedisScan>(
+        m_connection,
+        RedisScan::Options{m_request.prefix, limits().maxValueBytes.value_or(usualMaxValueBytes)});
+    connect(m_scan.get(), &RedisScan::ready, this, &RedisImportJob::advance);
+    connect(m_scan.get(), &RedisScan::refused, this, [this](const QString& why) {
+        stopFor(refusalOf(
+            {ErrorCode::Internal, u"Cannot list the keys of %1. %2"_s.arg(m_request.source.text(), why)}));
+    });
+    m_scan->begin();
+}
+
+bool RedisImportJob::beginMore()
+{
+    if (!m_scan || copyMore(*m_scan))
+        return true;
+    return m_request.prunes && !m_facts.isShard && (!m_importer.isIdle() || pruneMore());
+}
+
+bool RedisImportJob::copyMore(RedisScan& scan)
+{
+    while (!isStopped() && m_importer.hasRoom()) {
+        std::optional<RedisScan::Item> item = scan.next();
+        if (!item)
+            break;
+        ++m_taken;
+        copy(*std::move(item));
+    }
+    return !scan.atEnd();
+}
+
+// Returns an empty text if the cluster takes the record.
+QString RedisImportJob::refusalOfRecord(const Record& record) const
+{
+    if (!Key::fromBytes(record.key))
+        return u"A name has 1 to %1 bytes, with the prefix of its database."_s.arg(Key::maxBytes);
+    if (databaseOf(record.key) != m_request.source.database)
+        return u"Such a name belongs to another database."_s;
+    const Result<void> fits = limits().check(record);
+    return fits ? QString() : fits.error().message;
+}
+
+void RedisImportJob::copy(RedisScan::Item item)
+{
+    Record& record = item.record;
+    record.key.prepend(prefixOfDatabase(m_request.source.database));
+    const QString why = item.whyLeftOut.isEmpty() ? refusalOfRecord(record) : item.whyLeftOut;
+    if (why.isEmpty())
+        return m_importer.add(record);
+    constexpr qsizetype mostReasons = 20;
+    ++m_leftOut[m_leftOut.size() < mostReasons || m_leftOut.contains(why) ? why : u"Other reasons."_s];
+    Q_EMIT keyLeftOut(record.key, why);
+    addFailure({.key = record.key, .error = refusalOf({ErrorCode::TooLarge, why})});
+}
+
+bool RedisImportJob::pruneMore()
+{
+    // That is more likely a wrong address than a wish.
+    if (m_taken == 0 && !options().isDryRun) {
+        stopFor(refusalOf(
+            {ErrorCode::Conflict,
+             u"The server has no key to import, so nothing was pruned. To delete keys, use \"ringctl delete --prefix\"."_s}));
+        return false;
+    }
+    if (!m_absent) {
+        m_absent = std::make_unique<AbsentKeys>(m_connection, m_request.source.database, m_request.prefix);
+        connect(m_absent.get(), &KeySource::ready, this, &RedisImportJob::advance);
+        connect(m_absent.get(), &KeySource::broke, this, &RedisImportJob::stopFor);
+        m_absent->begin(nodes(), retries());
+    }
+    while (!isStopped() && m_remover.hasRoom()) {
+        const std::optional<KeyToRemove> key = m_absent->next();
+        if (!key)
+            break;
+        if (const Result<void> allowed = limits().checkKey(key->key))
+            m_remover.add(*key);
+        else
+            keyFailed(key->key, refusalOf(allowed.error()));
+    }
+    return !m_absent->atEnd();
+}
+
+void RedisImportJob::keyFailed(const QByteArray& key, const ClientError& error)
+{
+    addFailure({.key = key, .error = error});
+    if (options().keepsGoing)
+        Q_EMIT writeFailed(key, error.message);
+    else if (!isStopped())
+        stopFor(error);
+    advance();
+}
+
+double RedisImportJob::share() const
+{
+    const double copied = shareOf(m_taken, m_facts.keys.value(m_request.source.database));
+    if (!m_request.prunes)
+        return copied;
+    return m_absent ? (1 + m_absent->share()) / 2 : copied / 2;
+}
+
+void RedisImportJob::closeInput()
+{
+    m_connection.close();
+    if (m_absent)
+        m_absent->stop();
+}
+
+void RedisImportJob::conclude()
+{
+    m_connection.close();
+    if (!m_scan)
+        return;
+    const int database = m_request.source.database;
+    tally().warnings += m_facts.warningsFor(database);
+    if (!limits().problem.isEmpty() && options().isDryRun)
+        tally().warnings.append(u"Only the server is checked, not what the cluster has or takes. "_s +
+                                limits().problem);
+    if (database != 0 && limits().hasRedisDatabases == false)
+        tally().warnings.append(
+            u"This cluster has only database 0, so Redis clients see these keys under the prefix %1 until you run \"ringctl redis databases on\"."_s
+                .arg(QString::fromLatin1(prefixOfDatabase(database))));
+    if (const qint64 uncertain = m_importer.uncertain(); uncertain > 0)
+        tally().warnings.append(
+            u"A node has failed and is not back. Keys of which it may hold a second copy with the same value: %1. Import again when it is back."_s
+                .arg(uncertain));
+}
+
+} // namespace ringmaster

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "nodecore/admin/bulk/redis/redis_scan.h"
+
+#include "nodecore/engine/version/crdt/json.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+struct RedisScan::Kind {
+    QByteArrayView name; // as TYPE says it
+    QByteArrayView sizeCommand;
+    QByteArrayView valueCommand;
+    std::optional<crdt::Type> type; // nothing: a string
+};
+
+namespace {
+
+constexpr size_t mostKeysHeld = 4000;
+// Bounds the server's output buffer, and the values that wait here.
+constexpr qint64 mostBytesHeld = qint64{8} << 20;
+constexpr qint64 likelyItemBytes = 256;
+
+QByteArray patternOfPrefix(const QByteArray& prefix)
+{
+    QByteArray pattern;
+    for (const char byte : prefix) {
+        if (QByteArrayView("\\*?[]").contains(byte))
+            pattern += '\\';
+        pattern += byte;
+    }
+    return pattern + '*';
+}
+
+QString sentenceOfError(const RedisReply& reply)
+{
+    return u"The server says: "_s + QString::fromUtf8(reply.first().left(200));
+}
+
+QString sentenceOfType(const QByteArray& type)
+{
+    const QString what = type == "list"     ? u"lists"_s
+                         : type == "zset"   ? u"sorted sets"_s
+                         : type == "stream" ? u"streams"_s
+                                            : u"values of the type "_s + QString::fromUtf8(type.left(40));
+    return u"Ringmaster has no %1."_s.arg(what);
+}
+
+QString sentenceOfSize(qint64 most)
+{
+    return u"The value has more than %1 bytes; see --max-value-bytes of ringnode."_s.arg(most);
+}
+
+WholeValue valueOfWords(std::optional<crdt::Type> type, const QByteArrayList& words)
+{
+    if (!type)
+        return {.bytes = words.first()};
+    crdt::Value value{*type};
+    const qsizetype step = type == crdt::Type::Map ? 2 : 1;
+    for (qsizetype at = 0; at + step <= words.size(); at += step)
+        value.items.push_back({words.at(at), step == 2 ? words.at(at + 1) : QByteArray()});
+    std::ranges::sort(value.items, {}, &crdt::Item::name);
+    return {.bytes = crdt::toJson(value), .contentType = crdt::contentTypeOf(*type)};
+}
+
+} // namespace
+
+RedisScan::RedisScan(RedisConnection& connection, Options options)
+    : m_connection(connection)
+    , m_options(std::move(options))
+{}
+
+std::optional<RedisScan::Item> RedisScan::next()
+{
+    if (m_items.empty())
+        return std::nullopt;
+    Item item = std::move(m_items.front());
+    m_items.pop_front();
+    m_itemBytes -= item.record.values.value(0).size();
+    askMore();
+    return item;
+}
+
+void RedisScan::askMore()
+{
+    m_connection.hold(m_itemBytes > mostBytesHeld);
+    while (!m_sized.empty() &&
+           (m_askedBytes == 0 || m_askedBytes + m_sized.front().likelyBytes <= mostBytesHeld)) {
+        askValue(m_sized.front());
+        m_sized.pop_front();
+    }
+    for (; !m_names.empty() && m_underWay + m_items.size() < mostKeysHeld; m_names.pop_front()) {
+        ++m_underWay;
+        m_connection.ask({"TYPE", m_names.front()},
+                         std::bind_front(&RedisScan::takeType, this, m_names.front()));
+    }
+    if (m_names.size() < mostKeysHeld && !m_cursor.isEmpty() && !m_isPageAsked)
+        askPage();
+}
+
+void RedisScan::askPage()
+{
+    m_isPageAsked = true;
+    const auto take = [this](const RedisReply& page) {
+        if (page.kind != RedisReply::Kind::Words || page.words.isEmpty())
+            return Q_EMIT refused(page.kind == RedisReply::Kind::Error ? sentenceOfError(page)
+                                                                       : u"Its keys have too long names."_s);
+        m_isPageAsked = false;
+        m_cursor = page.first() == "0" ? QByteArray() : page.first();
+        m_names.insert(m_names.end(), page.words.begin() + 1, page.words.end());
+        askMore();
+        Q_EMIT ready();
+    };
+    m_connection.ask({"SCAN", m_cursor, "MATCH", patternOfPrefix(m_options.prefix), "COUNT", "1000"}, take);
+}
+
+void RedisScan::takeType(const QByteArray& name, const RedisReply& type)
+{
+    static constexpr std::array kinds{Kind{"string", "STRLEN", "GET", std::nullopt},
+                                      Kind{"hash", "HLEN", "HGETALL", crdt::Type::Map},
+                                      Kind{"set", "SCARD", "SMEMBERS", crdt::Type::Set}};
+    if (type.kind != RedisReply::Kind::Words)
+        return leaveOut(name, sentenceOfError(type));
+    if (type.first() == "none")
+        return end(std::nullopt);
+    const auto* const kind = std::ranges::find(kinds, type.first(), &Kind::name);
+    if (kind == kinds.end())
+        return leaveOut(name, sentenceOfType(type.first()));
+    m_connection.ask({kind->sizeCommand, name},
+                     [this, name, kind](const RedisReply& size) { takeSize(name, *kind, size); });
+}
+
+void RedisScan::takeSize(const QByteArray& name, const Kind& kind, const RedisReply& size)
+{
+    if (size.kind != RedisReply::Kind::Words)
+        return leaveOut(name, sentenceOfError(size));
+    if (!kind.type && size.number() > m_options.maxValueBytes)
+        return leaveOut(name, sentenceOfSize(m_options.maxValueBytes));
+    if (kind.type && std::cmp_greater(size.number(), crdt::maxItems))
+        return leaveOut(name, u"A set or a hash has at most %1 members or fields."_s.arg(crdt::maxItems));
+    m_sized.push_back({name, &kind, 1 + size.number() * (kind.type ? likelyItemBytes : 1)});
+    askMore();
+}
+
+// The TTL is asked first. If the key expires between the two commands, its value is then missing.
+void RedisScan::askValue(const Sized& key)
+{
+    m_askedBytes += key.likelyBytes;
+    const auto ttl = std::make_shared<RedisReply>();
+    m_connection.ask({"PTTL", key.name}, [ttl](const RedisReply& reply) { *ttl = reply; });
+    m_connection.ask({key.kind->valueCommand, key.name}, [this, key, ttl](const RedisReply& value) {
+        m_askedBytes -= key.likelyBytes;
+        takeValue(key, value, *ttl);
+    });
+}
+
+void RedisScan::takeValue(const Sized& key, const RedisReply& value, const RedisReply& ttl)
+{
+    constexpr qint64 ttlOfAbsentKey = -2;
+    if (value.kind == RedisReply::Kind::TooLarge)
+        return leaveOut(key.name, sentenceOfSize(std::min<qint64>(m_options.maxValueBytes,
+                                                                  RedisConnection::maxReplyBytes)));
+    if (value.kind == RedisReply::Kind::Error || ttl.kind != RedisReply::Kind::Words)
+        return leaveOut(key.name, sentenceOfError(value.kind == RedisReply::Kind::Error ? value : ttl));
+    if (value.words.isEmpty() || ttl.number() == ttlOfAbsentKey)
+        return end(std::nullopt);
+    WholeValue whole = valueOfWords(key.kind->type, value.words);
+    if (whole.bytes.size() > m_options.maxValueBytes)
+        return leaveOut(key.name, sentenceOfSize(m_options.maxValueBytes));
+    if (ttl.number() >= 0)
+        whole.ttl = std::chrono::ceil<std::chrono::seconds>(
+            std::chrono::milliseconds(std::max<qint64>(ttl.number(), 1)));
+    Record record{.key = key.name, .values = {}};
+    record.append(whole);
+    end(Item{.record = std::move(record)});
+}
+
+void RedisScan::leaveOut(const QByteArray& name, const QString& why)
+{
+    end(Item{.record = {.key = name, .values = {}}, .whyLeftOut = why});
+}
+
+void RedisScan::end(std::optional<Item> item)
+{
+    --m_underWay;
+    if (item) {
+        m_itemBytes += item->record.values.value(0).size();
+        m_items.push_back(*std::move(item));
+    }
+    askMore();
+    Q_EMIT ready();
+}
+
+} // namespace ringmaster

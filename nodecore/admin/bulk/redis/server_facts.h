@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// What the INFO of a Redis server says about a move away from it. Pure.
+#pragma once
+
+#include <QByteArrayList>
+#include <QMap>
+#include <QStringList>
+
+namespace ringmaster {
+
+struct RedisServerFacts {
+    struct Command {
+        QByteArray name;
+        qint64 calls = 0;
+    };
+
+    QByteArray runId = {};            // changes with each start
+    bool isShard = false;             // of a Redis Cluster
+    QMap<int, qint64> keys = {};      // by database
+    QMap<int, qint64> fieldTtls = {}; // hashes with them, by database
+    bool hasCommandCounts = false;
+    QList<Command> lackingCommands = {}; // that its clients have sent; the most frequent first
+
+    // info: the reply to INFO ALL; empty if the server has refused that.
+    static RedisServerFacts from(const QByteArray& info);
+    // Sentences about what an import of this database does not bring along.
+    QStringList warningsFor(int database) const;
+};
+
+// The commands that the Redis port of a node serves for applications, sorted and in lower case.
+QByteArrayList servedRedisCommands();
+
+} // namespace ringmaster

@@ -1,0 +1,298 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Each job on many keys goes through an outage, a cancel and a dry run. All jobs of a test share one cluster."""
+
+import json
+import os
+import signal
+import subprocess
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from usage import Usage, settle, wait_for
+
+OUTAGE_SECONDS = 10
+LARGE = "x" * 3000  # beyond the limit of the second cluster
+
+
+class Job:
+    """Works on the keys with its own prefix. They are enough for several rounds of requests."""
+
+    count = 6000
+    cancelled = -signal.SIGINT
+    values_before, values_after = ["v"], ["v"]
+
+    def __init__(self, test):
+        self.box, self.node = test.box, test.nodes[0]
+        self.name = type(self).__name__.lower()
+        self.prefix = self.name + "/"
+        self.keys = [f"{self.prefix}{number:05}" for number in range(self.count)]
+        self.file = test.save(self.name + ".tsv", "".join(f"{key}\tv\n" for key in self.keys))
+        self.output = self.box.folder / f"{self.name}.out"
+        self.prepare()
+
+    def prepare(self):
+        self.box.ctl("import", self.file)
+        self.first = self.box.ctl("keys", "--prefix", self.prefix, "--limit", 1).strip()
+
+    def delete(self, *options):
+        self.box.ctl("delete", "--prefix", self.prefix, "--yes", *options)
+
+    def has_begun(self):
+        return [each["value"] for each in self.node.read(self.first.encode(), "?r=1")["siblings"]
+                if "value" in each] == self.values_after
+
+    def contents(self):
+        lines = map(json.loads, self.box.ctl("export", "-", "--prefix", self.prefix).splitlines())
+        return {line["key"]: sorted(each["value"] for each in line.get("values", [line])) for line in lines}
+
+    def all_have(self, values):
+        return self.contents() == {key: values for key in self.keys if values}
+
+    def is_done(self):
+        return self.all_have(self.values_after)
+
+    def is_untouched(self):
+        return self.all_have(self.values_before)
+
+    def verdict(self, report):
+        """How many keys are done, and how many are not."""
+        raise NotImplementedError
+
+
+class Import(Job):
+    count = 12_000
+    values_before = []
+
+    def prepare(self):
+        self.first = self.keys[0]
+        self.command = ["import", self.file, "--keep-going"]
+
+    def spoil(self):
+        with self.file.open("a") as file:
+            file.write(f"no tab\n{self.prefix}large\t{'x' * 2_000_000}\n")
+
+    def verdict(self, report):
+        return report["records"] - 1 if report.get("dry_run") else report["imported"], report["failed"]
+
+
+class Export(Job):
+    def prepare(self):
+        super().prepare()
+        self.target = self.box.folder / "exported.tsv"
+        self.command = ["export", self.target, "--prefix", self.prefix, "--keep-going"]
+
+    def has_begun(self):
+        """The new file has no name yet."""
+        files = [os.readlink(link) for link in Path(f"/proc/{self.process.pid}/fd").iterdir()]
+        return any(file.startswith(str(self.box.folder)) and file != str(self.output) for file in files)
+
+    def is_done(self):
+        return sorted(self.target.read_text().splitlines()) == self.file.read_text().splitlines()
+
+    def is_untouched(self):
+        return not self.target.exists()
+
+    def spoil(self):
+        self.node.write(self.keys[1].encode(), b"a sibling, which TSV cannot hold")
+
+    def verdict(self, report):
+        return report["exported"], report["failed"]
+
+
+class Delete(Job):
+    cancelled = 1
+    values_after = []
+
+    def prepare(self):
+        super().prepare()
+        self.command = ["delete", "--prefix", self.prefix, "--yes"]
+
+    def spoil(self):
+        pass
+
+    def verdict(self, report):
+        return report["deleted"], len(report["left"])
+
+
+class Undo(Job):
+    count = 2000
+    cancelled = 1
+    values_before = []
+
+    def prepare(self):
+        super().prepare()
+        receipt = self.box.folder / "receipt"
+        self.delete("--receipt", receipt)
+        self.first = json.loads(receipt.read_text().splitlines()[0])["key"]
+        self.command = ["undo", "--receipt", receipt, "--yes"]
+
+    def spoil(self):
+        self.box.ctl("put", self.keys[1], "written since", "--replace")
+
+    def verdict(self, report):
+        return report.get("would_be_back", report["back"]), report["not_back"]
+
+
+class Resolve(Job):
+    count = 500
+    cancelled = 6
+    values_before, values_after = ["[1]", "[2]"], ["[1,2]"]
+
+    def prepare(self):
+        for value in self.values_before:
+            self.box.run("ringctl", "import", "-", "--on-conflict", "sibling",
+                         stdin="".join(f"{key}\t{value}\n" for key in self.keys)).check_returncode()
+        self.first = self.keys[0]
+        self.command = ["resolve", "--prefix", self.prefix, "--rule", "union", "--yes"]
+
+    def spoil(self):
+        self.node.write(self.keys[1].encode(), b"no JSON")
+
+    def verdict(self, report):
+        done = sum(key["state"] in ("decided", "written") for key in report["keys"])
+        return done, len(report["keys"]) - done
+
+
+class Restore(Job):
+    cancelled = 1
+    values_before = []
+
+    def prepare(self):
+        super().prepare()
+        self.box.ctl("backup", "backup")
+        self.delete()
+        self.command = ["restore", "backup", "--prefix", self.prefix, "--undelete", "--yes"]
+
+    def spoil(self):
+        self.box.ctl("put", self.keys[1], "written since", "--replace")
+
+    def verdict(self, report):
+        if "effects" in report:
+            return report["effects"]["added"]["count"], report["effects"]["left_changed"]["count"]
+        return report["written"], report["newer"]
+
+
+JOBS = [Restore, Import, Export, Delete, Undo, Resolve]
+
+
+class BulkJobs(Usage):
+    def setUp(self):
+        super().setUp()
+        self.nodes = self.cluster("--history", 4)
+        self.jobs = [kind(self) for kind in JOBS]
+
+    def set_links(self, **fault):
+        for node in self.nodes:
+            links = [{"peer": other.name, **fault} for other in self.nodes if other is not node and fault]
+            node.api("faults", "POST", {"clear": True, "links": links})
+
+    def begin_all(self, then):
+        """Slow links keep each job running after its first effect. It then gets the signal."""
+        def begin(job):
+            job.process = self.box.spawn([self.box.programs / "ringctl", *job.command], job.output)
+            wait_for(f"{job.name} has begun", job.has_begun, 120)
+            job.process.send_signal(then)
+
+        self.set_links(delay_ms=150)
+        with ThreadPoolExecutor(len(self.jobs)) as threads:
+            list(threads.map(begin, self.jobs))
+
+    def test_outage(self):
+        self.begin_all(signal.SIGSTOP)
+        self.set_links(cut="both")
+        for job in self.jobs:
+            job.process.send_signal(signal.SIGCONT)
+        with self.assertRaises(subprocess.TimeoutExpired):
+            self.jobs[0].process.wait(OUTAGE_SECONDS)
+        self.assertEqual({job.name: job.process.poll() for job in self.jobs}, {job.name: None for job in self.jobs})
+        self.set_links()
+        for job in self.jobs:
+            with self.subTest(job.name):
+                self.assertEqual(job.process.wait(120), 0, job.output.read_text()[-2000:])
+                settle(self.nodes)
+                self.assertTrue(job.is_done())
+
+    def test_cancel(self):
+        self.begin_all(signal.SIGINT)
+        codes = {job.name: job.process.wait(120) for job in self.jobs}
+        self.assertEqual(codes, {job.name: job.cancelled for job in self.jobs})
+        self.set_links()
+        for job in self.jobs:
+            with self.subTest(job.name):
+                self.assertTrue(job.is_untouched() if isinstance(job, Export) else not job.is_done())
+                self.box.run("ringctl", *job.command)
+                self.assertTrue(job.is_done())
+
+    def test_dry_run(self):
+        for job in self.jobs:
+            with self.subTest(job.name):
+                job.spoil()
+                before = job.contents()
+                dry = self.box.run("ringctl", *job.command, "--json", "--dry-run")
+                self.assertEqual(job.contents(), before)
+                self.assertFalse((self.box.folder / "exported.tsv").exists() and isinstance(job, Export))
+                real = self.box.run("ringctl", *job.command, "--json")
+                verdict = job.verdict(json.loads(real.stdout))
+                self.assertEqual(job.verdict(json.loads(dry.stdout)), verdict)
+                self.assertGreaterEqual(verdict[0], job.count - 1)
+                if isinstance(job, (Import, Export, Delete)):
+                    self.assertEqual(dry.returncode, real.returncode)
+
+
+class Imports(Usage):
+    def test_the_dry_run_refuses_what_the_import_refuses(self):
+        self.serve("--strict", "strict/", "--max-value-bytes", 2048)
+        self.box.ctl("cluster", "finalize", "--yes")
+
+        def merging(key, kind, value):
+            return {"key": key, "value": value, "content_type": f"application/vnd.ringmaster.{kind}+json"}
+
+        held = [merging("counter", "counter", 1), merging("map", "map", {"a": 1}), {"key": "strict/k", "value": "v"}]
+        records = [merging("new", "map", {"price": 1.5}), merging("new", "set", "text"), merging("new", "counter", "x"),
+                   merging("counter", "counter", 2), merging("counter", "set", ["a"]), merging("map", "map", {"a": 2}),
+                   merging("map", "map", {"b": 2}), {"key": "strict/k", "value": "w"}, {"key": "map", "value": LARGE},
+                   {"key": "strict/k", "values": [{"value": "a"}, {"value": "b"}]}, {"key": "new", "value": LARGE}]
+        verdicts = set()
+        for rule in "replace", "sibling", "skip":
+            for record in records:
+                with self.subTest(rule=rule, record=str(record)[:80]):
+                    self.box.ctl("import", self.save("held.jsonl", "\n".join(map(json.dumps, held))))
+                    command = ["import", self.save("one.jsonl", json.dumps(record)), "--on-conflict", rule]
+                    dry, real = (self.box.run("ringctl", *command, *more) for more in (["--dry-run"], []))
+                    self.assertEqual(dry.returncode == 0, real.returncode == 0, dry.stderr + real.stderr)
+                    verdicts.add(real.returncode == 0)
+        self.assertEqual(verdicts, {True, False})
+
+    def test_the_dry_run_of_a_restore_knows_the_limit_of_a_value(self):
+        self.serve(name="large").write(b"k", LARGE.encode())
+        self.box.ctl("backup", "backup")
+        self.serve("--max-value-bytes", 2048, name="small")
+        dry, real = (json.loads(self.box.run("ringctl", "restore", "backup", "--yes", "--json", *more).stdout)
+                     for more in (["--dry-run"], []))
+        self.assertEqual((dry["effects"]["refused"]["count"], real["refused"]), (1, 1))
+
+    def test_busy_keys_are_replaced(self):
+        node = self.cluster("--strict", "strict/")[0]
+        keys = ["visits", "strict%2Fvisits"]
+        for key in keys:
+            node.api(f"counter/{key}", "POST")
+        self.box.ctl("export", "keys.jsonl")
+        is_over = []
+
+        def count(key):
+            while not is_over:
+                node.call("POST", f"/api/v1/counter/{key}")
+
+        with ThreadPoolExecutor(8) as threads:
+            for key in 4 * keys:
+                threads.submit(count, key)
+            try:
+                for _ in range(10):
+                    self.said(0, "import", "keys.jsonl")
+            finally:
+                is_over.append(True)
+
+
+if __name__ == "__main__":
+    unittest.main()

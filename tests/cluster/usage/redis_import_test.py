@@ -1,0 +1,163 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Imports from a real redis-server. RINGMASTER_SEED=N fills it with other keys."""
+
+import json
+import os
+import random
+import signal
+import sys
+import unittest
+
+from resp import Resp
+from usage import Usage, settle, wait_for
+
+DAY = 86_400
+READS = {"+string": "GET", "+hash": "HGETALL", "+set": "SMEMBERS"}
+
+
+def random_keys(chance, count):
+    """Yields the commands that make a key, and whether the key can come along."""
+    def word(least=0):
+        size = chance.choice([least, 1, 8, 40])
+        return chance.choice([chance.randbytes(size), b"%d" % chance.randrange(-99, 99), "\ufeffcafé\n".encode()])
+
+    def words(step=1):
+        return [word() for _ in range(step * chance.choice([1, 3, 200]))]
+
+    for number in range(count):
+        key = word() + b"/%d" % number
+        kind, arguments = chance.choice(4 * [("SET", lambda: [word()]), ("HSET", lambda: words(2)), ("SADD", words)] + [
+            ("RPUSH", words), ("ZADD", lambda: [1, word()]), ("XADD", lambda: ["*", "field", word()])])
+        ttl = chance.choice([None, None, chance.randrange(3600, 400 * DAY)])
+        yield key, [(kind, key, *arguments()), *([("EXPIRE", key, ttl)] if ttl else [])], kind in ("SET", "HSET", "SADD")
+    for key, *command in [(b"", "SET", "v"), (b"k" * 5000, "SET", "v"), (b"huge", "SET", b"v" * 2_000_000),
+                          (b"huge hash", "HSET", "field", b"v" * 2_000_000), (b"huge set", "SADD", *range(100_001)),
+                          (b"for ever", "SETEX", 4000 * DAY, "v"), (b"redis-db/1/cart", "SET", "v")]:
+        yield key, [(command[0], key, *command[1:])], False
+
+
+def contents(link, keys):
+    """The type, the value and the TTL of each key."""
+    kinds = link.pipeline([("TYPE", key) for key in keys])
+    values = link.pipeline([(READS.get(kind, "GET"), key) for kind, key in zip(kinds, keys)])
+    ttls = link.pipeline([("TTL", key) for key in keys])
+    unordered = {"+hash": lambda value: dict(zip(value[::2], value[1::2])), "+set": set}
+    return [(kind, unordered.get(kind, lambda same: same)(value), ttl) for kind, value, ttl in zip(kinds, values, ttls)]
+
+
+class RedisImport(Usage):
+    def start_redis(self, *options):
+        self.address = self.box.host, self.box.free_port()
+        self.redis = self.box.spawn(["redis-server", "--bind", self.address[0], "--port", self.address[1], "--save", "",
+                                     "--protected-mode", "no", *options], self.box.folder / "redis.log")
+        wait_for("Redis listens", lambda: Resp(self.box, self.address))
+        self.url = "redis://%s:%d" % self.address
+        return Resp(self.box, self.address)
+
+    def report(self, code, *arguments, **environment):
+        done = self.box.run("ringctl", "import", *arguments, "--json", environment=environment)
+        self.assertEqual(done.returncode, code, done.stdout + done.stderr[-2000:])
+        return json.loads(done.stdout)
+
+    def test_each_key_is_equal_or_named_although_a_node_is_killed(self):
+        seed = int(os.environ.get("RINGMASTER_SEED", 1))
+        print("seed", seed, file=sys.stderr)
+        nodes, theirs = self.cluster(), self.start_redis()
+        keys = list(random_keys(random.Random(seed), 9000))
+        for _, commands, _ in keys:
+            theirs.pipeline(commands)
+        changes = theirs("INFO", "persistence").split(b"rdb_changes_since_last_save:")[1].split()[0]
+        dry = self.report(1, self.url, "--dry-run")
+        self.assertEqual(nodes[0].api("keys?limit=1")["keys"], [])
+
+        nodes[0].api("faults", "POST", {"links": [{"peer": node.name, "delay_ms": 50} for node in nodes[1:]]})
+        output = self.box.folder / "import.out"
+        job = self.box.spawn([self.box.programs / "ringctl", "import", self.url, "--json"], output)
+        wait_for("the import has begun", lambda: nodes[1].api("keys?limit=1")["keys"])
+        self.assertIsNone(job.poll())
+        nodes[1].stop(signal.SIGKILL)
+        self.cut(nodes[0], [])
+        nodes[1].start(nodes)
+        self.assertEqual(job.wait(300), 1)
+        real = json.loads(output.read_text(errors="replace")[output.read_text(errors="replace").index("{\n"):])
+        settle(nodes)
+
+        arrive = [key for key, _, can_come in keys if can_come]
+        self.assertEqual([(each["imported"], each["failed"]) for each in (dry, real)], 2 * [(len(arrive), len(keys) - len(arrive))])
+        self.assertEqual(output.read_bytes().count(b"left out: "), real["failed"])
+        self.assertEqual(len(real["left"]), 1000)
+        self.assertLessEqual({"rpush", "zadd", "xadd"}, set(dry["lacking_commands"]))
+        self.assertNotIn("hset", dry["lacking_commands"])
+        ours = Resp(self.box, nodes[1].redis)
+        for at in range(0, len(arrive), 200):
+            part = arrive[at:at + 200]
+            for key, here, there in zip(part, contents(ours, part), contents(theirs, part)):
+                self.assertEqual(here[:2], there[:2], key)
+                self.assertAlmostEqual(here[2], there[2], delta=120 if there[2] > 0 else 0, msg=key)
+        self.assertEqual(ours("DBSIZE"), len(arrive))
+        self.assertIn(b"rdb_changes_since_last_save:" + changes + b"\r", theirs("INFO", "persistence"))
+
+    def test_a_second_run_brings_what_has_changed(self):
+        node, theirs = self.cluster("--replicas", 1, size=1)[0], self.start_redis()
+        ours = Resp(self.box, node.redis)
+        for link in ours, theirs:
+            link("SELECT", 2)
+        theirs.pipeline([("SET", f"s*:{number}", number) for number in range(3000)])
+        theirs.pipeline([("SET", "s*:ttl", "v", "EX", 1000), ("HSET", "s*:hash", "a", 1), ("SET", "set aside", "v")])
+        node.write(b"s*:of database 0", b"v")
+        source = [self.url + "/2", "--prefix", "s*:"]
+        self.assertEqual(self.report(0, *source)["imported"], 3002)
+        self.assertEqual(self.report(0, *source, "--verify")["equal"], 3002)
+        ours.pipeline([("INCRBY", "s*:7", 0), ("HINCRBY", "s*:hash", "a", 0)])
+        theirs.pipeline([("SET", "s*:1", "new"), ("DEL", "s*:2", "s*:3"), ("SADD", "s*:3", "a"), ("EXPIRE", "s*:ttl", 5000)])
+
+        said = self.said(6, "import", *source, "--verify")
+        self.assertEqual({line for line in said.splitlines() if line.startswith(("differs", "only"))},
+                         {"only here: redis-db/2/s*:2", *(f"differs: redis-db/2/s*:{name}" for name in (1, 3, "ttl"))})
+        self.assertIn("--yes", self.said(2, "import", *source, "--prune"))
+        second = self.report(0, *source, "--prune", "--yes")
+        self.assertEqual((second["imported"], second["skipped"], second["pruned"]), (3, 2998, 1))
+        self.report(0, *source, "--verify")
+        self.assertEqual(ours.pipeline([("GET", "s*:1"), ("SMEMBERS", "s*:3"), ("EXISTS", "set aside")]), [b"new", [b"a"], 0])
+        self.assertIn("nothing was pruned", self.said(6, "import", self.url, "--prune", "--yes"))
+        self.assertEqual(len(node.read(b"s*:of database 0")["siblings"]), 1)
+
+    def test_tls_and_a_user_who_only_reads(self):
+        self.box.use_tls()
+        self.cluster("--replicas", 1, size=1)
+        pki, port = self.box.pki, self.box.free_port()
+        theirs = self.start_redis("--tls-port", port, "--tls-cert-file", pki / "n1.crt", "--tls-key-file", pki / "n1.key",
+                                  "--tls-ca-cert-file", pki / "ca.crt")
+        theirs.pipeline([("SET", "k", "v"), ("ACL", "SETUSER", "mover", "on", ">p@ss/word", "~*", "+@read"),
+                         ("CONFIG", "SET", "requirepass", "another")])
+        host, tls = f"{self.box.host}:{port}", ["--source-ca", pki / "ca.crt", "--source-cert", pki / "root.crt"]
+        for address, options, words in [(f"rediss://{host}", tls, "NOAUTH"), (f"rediss://mover:wrong@{host}", tls, "WRONGPASS"),
+                                        (f"rediss://:another@{host}", tls[2:], "certificate"),
+                                        (f"redis://:another@{host}", [], "rediss://")]:
+            said = self.said(1, "import", address, *options)
+            self.assertIn(words, said)
+            self.assertNotRegex(said, "wrong@|another")
+        self.assertEqual(self.report(0, f"rediss://mover:p%40ss%2Fword@{host}", *tls)["imported"], 1)
+        self.assertEqual(self.report(0, f"valkeys://{host}/0", *tls, REDISCLI_AUTH="another")["skipped"], 1)
+
+    def test_a_lost_connection_is_made_again_but_not_to_a_restarted_server(self):
+        node, theirs = self.cluster("--replicas", 1, size=1)[0], self.start_redis()
+        node.api("faults", "POST", {"disk": {"slow_ms": 200}})
+        for database, ends_well in enumerate([True, False]):
+            theirs("SELECT", database)
+            theirs.pipeline([("SET", number, "v") for number in range(30_000)])
+            output = self.box.folder / f"import{database}.out"
+            job = self.box.spawn([self.box.programs / "ringctl", "import", f"{self.url}/{database}"], output)
+            wait_for("the import reads", lambda: b"cmd=get " in theirs("CLIENT", "LIST") or b"cmd=type " in theirs("CLIENT", "LIST"))
+            if ends_well:
+                self.assertEqual(theirs("CLIENT", "KILL", "TYPE", "normal"), 2)
+            else:
+                self.redis.kill()
+                self.redis.wait()
+                self.box.spawn(self.redis.args, self.box.folder / "redis.log")
+            self.assertEqual(job.wait(300), 0 if ends_well else 1, output.read_text())
+            self.assertIn("imported 30000 keys" if ends_well else "restarted", output.read_text())
+
+
+if __name__ == "__main__":
+    unittest.main()
