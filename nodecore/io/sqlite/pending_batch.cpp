@@ -48,7 +48,7 @@ void sumUp(PendingChange& pending)
     SummedUp old{0, int{before.live}};
     if (before.present && pending.summedUp)
         old = *pending.summedUp;
-    else
+    else if (before.present)
         old.hash = pending.previousHash ? *pending.previousHash : hashOf(change.name, before);
     if (pending.hash == 0)
         pending.hash = hashOf(change.name, change.next);
