@@ -31,6 +31,9 @@ function(ringmaster_labels_of test variable)
             list(APPEND labels ${label})
         endif()
     endforeach()
+    if(test STREQUAL "sqlite_torture_test") # the thread sanitizer cannot follow its forks
+        list(REMOVE_ITEM labels threads)
+    endif()
     set(${variable} ${labels} PARENT_SCOPE)
 endfunction()
 
