@@ -344,8 +344,10 @@ export class Client {
             const began = performance.now();
             const value = await merge(read.values);
             const ttlSeconds = read.ttlSeconds && Math.max(1, Math.ceil(read.ttlSeconds - (performance.now() - began) / 1000));
+            // A value that has become JSON keeps only a content type of JSON.
+            const keepsType = isBinary(value) || typeof value === "string" || read.contentType?.includes("json");
             try {
-                await this.put(key, value, read.context, { ttlSeconds, contentType: read.contentType });
+                await this.put(key, value, read.context, { ttlSeconds, contentType: keepsType ? read.contentType : undefined });
                 return value;
             } catch (error) {
                 if (error.status !== 412 || error.mayExist) throw error; // 412: a strict key has changed since the read

@@ -61,6 +61,8 @@ const checks = {
         await Promise.all(["a", "b", "c"].map((word) => add("s/mjs", word)));
         for (const read of [await client.get("mjs/u"), await client.get("s/mjs")])
             equal([read.values, read.contentType, read.ttlSeconds > 3000], [[bytes("abc")], "a/b", true]);
+        await client.update("mjs/u", () => [1]);
+        equal((await client.get("mjs/u")).contentType, "application/json");
     },
 
     async merging_values() {

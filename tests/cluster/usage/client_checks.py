@@ -61,6 +61,8 @@ def own_merges():
         list(pool.map(add, ["s/py"] * 3, [b"a", b"b", b"c"]))
     for read in map(client.get, ["py/u", "s/py"]):
         equal((read.values, read.content_type, read.ttl_s > 3000), ([b"a b c"], "a/b", True))
+    client.update("py/u", lambda values: [1])
+    equal(client.get("py/u").content_type, "application/json")
 
 
 def merging_values():

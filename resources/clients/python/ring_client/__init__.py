@@ -163,6 +163,11 @@ def _body(value: object) -> tuple[bytes, str | None]:
     return text.encode(), "application/json"
 
 
+def _type_kept(old_type: str | None, value: object) -> str | None:
+    """A value that has become JSON keeps only a content type of JSON."""
+    return old_type if isinstance(value, (str, *_BINARY)) or "json" in (old_type or "") else None
+
+
 _ENTRY_FIELDS: dict[str, Callable[[str, object], object]] = {
     "op": _header, "key": _key, "key_base64": _header, "value": _key, "value_base64": _header, "content_type": _header,
     "context": _header, "idempotency_key": _header, "if_match": _header, "if_none_match": _header, "overwrite": _flag,
@@ -431,7 +436,7 @@ class Client:
             value = merge(read.values)
             ttl_s = read.ttl_s and max(1, math.ceil(read.ttl_s - (time.monotonic() - began)))
             try:
-                self.put(key, value, read.context, ttl_s=ttl_s, content_type=read.content_type)
+                self.put(key, value, read.context, ttl_s=ttl_s, content_type=_type_kept(read.content_type, value))
                 return value
             except RingError as error:
                 if error.status != 412 or error.may_exist:  # 412: a strict key has changed since the read
