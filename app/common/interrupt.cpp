@@ -24,6 +24,12 @@ void handle(int number)
     std::signal(number, SIG_DFL);
 }
 
+bool isIgnored(int number)
+{
+    struct sigaction action = {};
+    return ::sigaction(number, nullptr, &action) == 0 && action.sa_handler == SIG_IGN;
+}
+
 } // namespace
 
 Interrupt::Interrupt()
@@ -36,20 +42,27 @@ Interrupt::Interrupt()
         [[maybe_unused]] const ssize_t n = ::read(pipeEnds[0], &byte, 1);
         Q_EMIT interrupted();
     });
-    for (const int number : signalNumbers)
-        std::signal(number, handle);
+    for (const int number : signalNumbers) {
+        // nohup ignores SIGHUP, so that the command outlasts its terminal.
+        if (number != SIGHUP || !isIgnored(number))
+            std::signal(number, handle);
+    }
 }
 
 void Interrupt::endProgram()
 {
     std::signal(lastSignal, SIG_DFL);
     std::raise(lastSignal);
+    constexpr int codeOfSignals = 128;
+    ::_exit(codeOfSignals + lastSignal); // the first process of a container survives its own signal
 }
 
 Interrupt::~Interrupt()
 {
-    for (const int number : signalNumbers)
-        std::signal(number, SIG_DFL);
+    for (const int number : signalNumbers) {
+        if (!isIgnored(number))
+            std::signal(number, SIG_DFL);
+    }
     m_notifier.reset();
     for (int& end : pipeEnds) {
         if (end >= 0)

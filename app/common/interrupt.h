@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Delivers the first SIGINT, SIGTERM or SIGHUP as a Qt signal. A second one ends the program at once. The
-// destructor restores the default handling. Create one object at a time.
+// Delivers the first SIGINT, SIGTERM or SIGHUP as a Qt signal. A second one ends the program at once. An
+// ignored SIGHUP stays ignored. The destructor restores the default handling. Create one object at a time.
 #pragma once
 
 #include <QObject>
@@ -17,7 +17,7 @@ public:
     ~Interrupt() override;
 
     // Ends the program by the signal that was delivered last, so that a shell's loop ends too.
-    static void endProgram();
+    [[noreturn]] static void endProgram();
 
 Q_SIGNALS:
     void interrupted();

@@ -33,12 +33,12 @@ struct Outcome {
 
 ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix, BulkOptions options)
 {
-    ListJob job(in.nodes, {.prefix = prefix, .gaps = KeyListing::Gaps::GoOnAfterWait}, ListJob::Keeps::Count,
-                options);
+    ListJob job(in.nodes, {.prefix = prefix, .gaps = PrefixListing::Gaps::GoOnAfterWait},
+                ListJob::Keeps::Count, options);
     BulkRun(job, u"counting"_s).run();
     if (const std::optional<ClientError>& problem = job.report().problem)
         return tl::make_unexpected(*problem);
-    unlessCancelled(job.report(), ExitCode::Ok);
+    endIfCancelled(job.report());
     Outcome outcome;
     outcome.counted = job.report().done;
     outcome.gaps = job.gaps();
@@ -52,8 +52,8 @@ void deleteAll(const Invocation& in, const QByteArray& prefix, BulkOptions optio
                Outcome& outcome)
 {
     // The count has waited for the missing replicas already.
-    const auto gaps = outcome.gaps.isEmpty() ? KeyListing::Gaps::GoOnAfterWait : KeyListing::Gaps::GoOn;
-    DeleteJob job(in.nodes, keysFrom(KeyListing{.prefix = prefix, .gaps = gaps}), options);
+    const auto gaps = outcome.gaps.isEmpty() ? PrefixListing::Gaps::GoOnAfterWait : PrefixListing::Gaps::GoOn;
+    DeleteJob job(in.nodes, keysFrom(PrefixListing{.prefix = prefix, .gaps = gaps}), options);
     QObject::connect(&job, &BulkJob::failed, &job,
                      [&outcome](const BulkFailure& failure) { outcome.left.append(failure); });
     QObject::connect(&job, &DeleteJob::receiptGrew, &job, [&](const QByteArray& line) {

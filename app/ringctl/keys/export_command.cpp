@@ -78,9 +78,9 @@ ExitCode runExport(const Invocation& in, ExportForm form, BulkOptions options)
     const QString path = in.arguments.at(0);
     const bool json = in.json && !namesStandardOutput(path);
     options.keepsGoing = in.isSet(u"keep-going"_s);
-    const KeyListing listing{.prefix = in.value(u"prefix"_s).toUtf8(),
-                             .gaps = options.keepsGoing ? KeyListing::Gaps::GoOnAfterWait
-                                                        : KeyListing::Gaps::Fail};
+    const PrefixListing listing{.prefix = in.value(u"prefix"_s).toUtf8(),
+                                .gaps = options.keepsGoing ? PrefixListing::Gaps::GoOnAfterWait
+                                                           : PrefixListing::Gaps::Fail};
     auto job = std::make_unique<ExportJob>(nodesForManyKeys(in), keysFrom(listing),
                                            ExportPlan{.target = exportTargetAt(path), .form = form}, options);
     BulkRun run(*job, u"exporting"_s);
@@ -88,7 +88,7 @@ ExitCode runExport(const Invocation& in, ExportForm form, BulkOptions options)
         QObject::connect(job.get(), &BulkJob::failed, job.get(), [&run](const BulkFailure& failure) {
             run.note(u"ringctl: "_s + textOfExportFailure(failure));
         });
-    run.run();
+    job->target().isAtomic() ? run.run() : run.runWithoutCancel();
     const BulkReport report = job->report();
     if (report.problem && !job->hasOpened())
         return fail(Error{ErrorCode::Unavailable, report.problem->message}, in.json);
@@ -99,7 +99,8 @@ ExitCode runExport(const Invocation& in, ExportForm form, BulkOptions options)
     reportExport(*job, run, json);
     const ExitCode code = codeOfExport(*job);
     job.reset(); // removes an unfinished file
-    return unlessCancelled(report, code);
+    endIfCancelled(report);
+    return code;
 }
 
 } // namespace

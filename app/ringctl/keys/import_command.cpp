@@ -56,9 +56,10 @@ public:
         m_in.json ? printAsJson() : printAsText();
         if (m_job.feed().findings().refusal)
             return ExitCode::Usage;
-        return unlessCancelled(report, report.problem      ? ExitCode::Failed
-                                       : report.failed > 0 ? m_codeOfFailures
-                                                           : ExitCode::Ok);
+        endIfCancelled(report);
+        if (report.problem)
+            return ExitCode::Failed;
+        return report.failed > 0 ? m_codeOfFailures : ExitCode::Ok;
     }
 
 private:

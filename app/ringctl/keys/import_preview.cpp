@@ -155,7 +155,8 @@ ExitCode previewImport(const Invocation& in, const FileImport& file, BulkOptions
     in.json ? printScanJson(job, seen) : printScanText(job, seen);
     if (job.feed().findings().refusal)
         return ExitCode::Usage;
-    return unlessCancelled(job.report(), job.report().isComplete() ? ExitCode::Ok : ExitCode::Failed);
+    endIfCancelled(job.report());
+    return job.report().isComplete() ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

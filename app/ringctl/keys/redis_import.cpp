@@ -43,7 +43,9 @@ Result<RedisImport> redisImportOf(const Invocation& in, OnConflict onConflict)
     return RedisImport{.source = *source,
                        .prefix = in.value(u"prefix"_s).toUtf8(),
                        .onConflict = onConflict,
-                       .prunes = verifies || in.isSet(u"prune"_s)};
+                       .others = in.isSet(u"prune"_s) ? RedisImport::Others::AreDeleted
+                                 : verifies           ? RedisImport::Others::AreNamed
+                                                      : RedisImport::Others::Stay};
 }
 
 class RedisImportRun {
@@ -84,7 +86,8 @@ public:
             printAsText();
         if (!m_job.options().isDryRun && hasBegun && (report.problem || report.isCancelled))
             note(u"The import stopped. Run the command again; it skips the keys that are equal."_s);
-        return unlessCancelled(report, code());
+        endIfCancelled(report);
+        return code();
     }
 
 private:
@@ -200,7 +203,7 @@ ExitCode importFromRedis(const Invocation& in, OnConflict onConflict, BulkOption
     if (const auto caller = options.isDryRun ? QJsonObject() : await<QJsonObject>(askCaller); !caller)
         return fail(caller.error(), in.json);
     options.isDryRun |= in.isSet(u"verify"_s);
-    if (request->prunes && !options.isDryRun) {
+    if (in.isSet(u"prune"_s) && !options.isDryRun) {
         if (!in.json)
             print(
                 u"This also deletes every key of database %1%2 that %3 does not have, including those of other clients."_s

@@ -165,7 +165,7 @@ ExitCode resolveByRule(const Invocation& in)
         ResolveJob::Request{*keys, rule, isByNode ? actorNamesFor(in, {QString()}) : ActorNames()},
         options->patience);
     BulkRun(*job, u"reading"_s).run();
-    unlessCancelled(job->report(), ExitCode::Ok);
+    endIfCancelled(job->report());
     if (!in.json)
         printPreview(*job);
     if (!options->isDryRun && job->count(Resolved::Decided) > 0) {

@@ -58,12 +58,14 @@ void printUndoneText(qint64 count, const UndoJob& job)
         note(u"Run the command again to bring back the remaining keys."_s);
 }
 
-// Scripts rely on a dry run that ends with 0, also if keys would stay away.
+// Scripts rely on a dry run that ends with 0 for every valid receipt.
 ExitCode codeOfUndo(const UndoJob& job)
 {
+    if (job.options().isDryRun && !job.report().isCancelled)
+        return ExitCode::Ok;
     if (job.mayBeRepeated())
         return ExitCode::Failed;
-    return job.report().failed > 0 && !job.options().isDryRun ? ExitCode::Conflict : ExitCode::Ok;
+    return job.report().failed > 0 ? ExitCode::Conflict : ExitCode::Ok;
 }
 
 } // namespace
@@ -91,6 +93,13 @@ ExitCode undoReceipt(const Invocation& in)
     }
     NodeClient client(in.nodes);
     const auto cluster = snapshotWithRingOf(client);
+    if (!cluster && options->isDryRun) {
+        printWarnings(
+            {u"Only the receipt is checked, not what would come back. "_s + cluster.error().message});
+        if (in.json)
+            printUndoneJson(*count, {}, false);
+        return ExitCode::Ok;
+    }
     if (!cluster)
         return fail(cluster.error(), in.json);
     if (const auto declined = options->isDryRun ? std::nullopt : confirm(in))

@@ -36,14 +36,19 @@ BulkRun::BulkRun(BulkJob& job, QString verb)
 
 void BulkRun::run()
 {
-    QEventLoop loop;
     const cli::Interrupt interrupt;
+    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &m_job, &BulkJob::cancel);
+    runWithoutCancel();
+}
+
+void BulkRun::runWithoutCancel()
+{
+    QEventLoop loop;
     const auto sayRetry = [this](const ClientError& error) {
         note(u"ringctl: %1 Retrying for up to %2 s."_s.arg(
             error.message,
             QString::number(std::chrono::floor<std::chrono::seconds>(m_job.options().patience).count())));
     };
-    QObject::connect(&interrupt, &cli::Interrupt::interrupted, &m_job, &BulkJob::cancel);
     QObject::connect(&m_job, &BulkJob::progressed, &loop, [this] { showProgress(); });
     QObject::connect(&m_job, &BulkJob::retrying, &loop, sayRetry, Qt::SingleShotConnection);
     QObject::connect(&m_job, &BulkJob::finished, &loop, &QEventLoop::quit);
@@ -72,13 +77,12 @@ void printWarnings(const QStringList& warnings)
         note(u"ringctl: warning: "_s + shown(warning.toUtf8()));
 }
 
-ExitCode unlessCancelled(const BulkReport& report, ExitCode code)
+void endIfCancelled(const BulkReport& report)
 {
     if (!report.isCancelled)
-        return code;
+        return;
     flushOutput();
     cli::Interrupt::endProgram();
-    return ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

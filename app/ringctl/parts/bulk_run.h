@@ -20,6 +20,9 @@ public:
 
     // Begins the job, and waits for its end.
     void run();
+    // The same for a job that may block on a pipe, where it would not see a signal. A signal ends the
+    // program.
+    void runWithoutCancel();
     void setVerb(const QString& verb) { m_verb = verb; }
     // Prints a line to stderr, above the progress.
     void note(const QString& line);
@@ -36,6 +39,6 @@ private:
 
 void printWarnings(const QStringList& warnings);
 // For a command that a signal has always ended: ends the program by that signal if the job was cancelled.
-ExitCode unlessCancelled(const BulkReport& report, ExitCode code);
+void endIfCancelled(const BulkReport& report);
 
 } // namespace ringmaster::ctl

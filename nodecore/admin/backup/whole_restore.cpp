@@ -53,7 +53,7 @@ void pruneKeys(const ClusterPort& port, const SourceSurvey& target, const Verifi
     const auto isUnsaved = [&saved](const QByteArray& key) {
         return !isReservedKey(key) && !std::ranges::binary_search(*saved, qHash(key));
     };
-    DeleteJob job(nodes, keysFrom(KeyListing{.prefix = options.prefix, .isWanted = isUnsaved}),
+    DeleteJob job(nodes, keysFrom(PrefixListing{.prefix = options.prefix, .isWanted = isUnsaved}),
                   {.patience = options.patience, .keepsGoing = false});
     const auto look = [&] {
         if (options.pruneProgress)

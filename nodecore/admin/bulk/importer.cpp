@@ -233,7 +233,6 @@ void Importer::readThenWrite(const JobPtr& job)
     });
 }
 
-// For a strict key the context is a condition, so a value that has arrived since the read stays.
 void Importer::wasRead(const JobPtr& job, const ClientValue& found)
 {
     const bool isEqual = m_options.skipsEqual &&

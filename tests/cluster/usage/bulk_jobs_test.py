@@ -3,6 +3,7 @@
 
 import json
 import os
+import select
 import signal
 import subprocess
 import unittest
@@ -271,6 +272,36 @@ class Imports(Usage):
         dry, real = (json.loads(self.box.run("ringctl", "restore", "backup", "--yes", "--json", *more).stdout)
                      for more in (["--dry-run"], []))
         self.assertEqual((dry["effects"]["refused"]["count"], real["refused"]), (1, 1))
+
+    def test_a_job_that_waits_for_a_pipe_ends_on_a_signal_but_outlasts_its_terminal(self):
+        node, pipe = self.serve(), self.box.folder / "pipe"
+        os.mkfifo(pipe)
+
+        def begin(command, *before):
+            job = self.box.spawn([*before, self.box.programs / "ringctl", command, pipe], self.box.folder / "out")
+            wait_for("it has the pipe", lambda: pipe.resolve() in map(Path.resolve, Path(f"/proc/{job.pid}/fd").iterdir()))
+            return job
+
+        node.write(b"more than a pipe holds", 500_000 * b"v")
+        with open(os.open(pipe, os.O_RDONLY | os.O_NONBLOCK)) as unread:
+            export = begin("export")
+            wait_for("it writes", lambda: select.select([unread], [], [], 0)[0])
+            export.terminate()
+            self.assertEqual(export.wait(60), -signal.SIGTERM)
+        job = begin("import")
+        job.terminate()
+        self.assertEqual(job.wait(60), -signal.SIGTERM)
+        job = begin("import", "nohup")
+        job.send_signal(signal.SIGHUP)
+        pipe.write_text("k\tv\n")
+        self.assertEqual((job.wait(60), len(node.read(b"k")["siblings"])), (0, 1))
+
+    def test_the_dry_run_of_an_undo_needs_no_node(self):
+        node = self.serve("--history", 4)
+        node.write(b"k", b"v")
+        self.box.ctl("delete", "--prefix", "k", "--yes", "--receipt", "receipt")
+        node.stop(signal.SIGKILL)
+        self.assertIn("Only the receipt", self.said(0, "undo", "--receipt", "receipt", "--dry-run"))
 
     def test_busy_keys_are_replaced(self):
         node = self.cluster("--strict", "strict/")[0]

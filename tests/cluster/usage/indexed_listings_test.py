@@ -68,8 +68,8 @@ class IndexedListings(Indexed):
 
     def test_an_export_outlasts_its_index(self) -> None:
         add_index([self.node], "")
-        keys = numbered("large/", 1100)
-        self.load(keys, "v" * 2000)
+        keys = numbered("large/", 6000)
+        self.load(keys, "v" * 400)
         export, first = self.begin("export", "-", "--prefix", "large/")
         self.node.api("indexes?prefix=", "DELETE")
         rest, errors = export.communicate()

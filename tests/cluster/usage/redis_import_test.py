@@ -119,8 +119,32 @@ class RedisImport(Usage):
         self.assertEqual((second["imported"], second["skipped"], second["pruned"]), (3, 2998, 1))
         self.report(0, *source, "--verify")
         self.assertEqual(ours.pipeline([("GET", "s*:1"), ("SMEMBERS", "s*:3"), ("EXISTS", "set aside")]), [b"new", [b"a"], 0])
-        self.assertIn("nothing was pruned", self.said(6, "import", self.url, "--prune", "--yes"))
+        for mode in "--yes", "--dry-run":
+            self.assertIn("nothing was pruned", self.said(6, "import", self.url, "--prune", mode))
         self.assertEqual(len(node.read(b"s*:of database 0")["siblings"]), 1)
+
+    def test_a_server_near_its_memory_limit_keeps_its_keys(self):
+        self.cluster("--replicas", 1, size=1)
+        theirs = self.start_redis("--maxmemory", "60mb", "--maxmemory-policy", "allkeys-lru")
+        for number in range(400):
+            theirs("HSET", number, "session", 100_000 * "v")
+        theirs("ACL", "SETUSER", "blind", "on", ">word", "~*", "+@read", "-memory")
+        self.assertEqual(self.report(0, self.url)["imported"], 400)
+        self.assertEqual(self.report(0, self.url.replace("//", "//blind:word@"), "--verify")["equal"], 400)
+        self.assertEqual(theirs("DBSIZE"), 400)
+
+    def test_keys_that_the_server_evicts_meanwhile_are_not_pruned(self):
+        node, theirs = self.cluster("--replicas", 1, size=1)[0], self.start_redis("--maxmemory-policy", "allkeys-lru")
+        theirs.pipeline([("SET", number, 200 * "v") for number in range(30_000)])
+        node.write(b"evicted", b"v")
+        node.api("faults", "POST", {"disk": {"slow_ms": 200}})
+        output = self.box.folder / "import.out"
+        job = self.box.spawn([self.box.programs / "ringctl", "import", self.url, "--prune", "--yes"], output)
+        wait_for("the import reads", lambda: b"cmdstat_get:" in theirs("INFO", "commandstats"))
+        theirs("CONFIG", "SET", "maxmemory", "6mb")
+        self.assertEqual(job.wait(300), 6, output.read_text())
+        self.assertIn("Keys evicted meanwhile", output.read_text())
+        self.assertEqual(len(node.read(b"evicted")["siblings"]), 1)
 
     def test_tls_and_a_user_who_only_reads(self):
         self.box.use_tls()
@@ -133,10 +157,11 @@ class RedisImport(Usage):
         host, tls = f"{self.box.host}:{port}", ["--source-ca", pki / "ca.crt", "--source-cert", pki / "root.crt"]
         for address, options, words in [(f"rediss://{host}", tls, "NOAUTH"), (f"rediss://mover:wrong@{host}", tls, "WRONGPASS"),
                                         (f"rediss://:another@{host}", tls[2:], "certificate"),
-                                        (f"redis://:another@{host}", [], "rediss://")]:
+                                        (f"redis://:another@{host}", [], "rediss://"), (f"rediss://another@{host}", tls, "colon")]:
             said = self.said(1, "import", address, *options)
             self.assertIn(words, said)
             self.assertNotRegex(said, "wrong@|another")
+        self.assertNotIn("another", self.said(2, "import", f"redis+tls://:another@{host}"))
         self.assertEqual(self.report(0, f"rediss://mover:p%40ss%2Fword@{host}", *tls)["imported"], 1)
         self.assertEqual(self.report(0, f"valkeys://{host}/0", *tls, REDISCLI_AUTH="another")["skipped"], 1)
 

@@ -142,7 +142,7 @@ void RedisPrompt::compare()
     Result<RedisImport> asked = request();
     if (!asked)
         return m_problem->setText(asked.error().message);
-    asked->prunes = true; // counts the keys that are only here
+    asked->others = RedisImport::Others::AreNamed;
     m_comparison = std::make_unique<RedisImportJob>(m_nodes(), *asked, BulkOptions{.isDryRun = true});
     connect(m_comparison.get(), &BulkJob::progressed, this, &RedisPrompt::showComparison);
     connect(m_comparison.get(), &BulkJob::finished, this, &RedisPrompt::showComparison);

@@ -3,6 +3,8 @@
 
 #include <cerrno>
 #include <cstring>
+#include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 namespace ringmaster {
@@ -10,6 +12,18 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype bytesOfPiece = 64 * 1024;
+constexpr QIODevice::OpenMode readingMode = QIODevice::ReadOnly | QIODevice::Unbuffered;
+
+// QFile would block until a named pipe has a writer.
+bool openWithoutWaiting(QFile& file)
+{
+    const QByteArray name = QFile::encodeName(file.fileName());
+    struct stat status = {};
+    const bool isPipe = ::stat(name, &status) == 0 && S_ISFIFO(status.st_mode);
+    const int descriptor = isPipe ? ::open(name, O_RDONLY | O_NONBLOCK | O_CLOEXEC) : -1;
+    return descriptor < 0 ? file.open(readingMode)
+                          : file.open(descriptor, readingMode, QFile::AutoCloseHandle);
+}
 
 } // namespace
 
@@ -22,8 +36,7 @@ bool ByteSource::open()
 {
     const bool standardInput = m_path == QStringLiteral("-");
     m_file.setFileName(m_path);
-    const bool opened = standardInput ? m_file.open(stdin, QIODevice::ReadOnly | QIODevice::Unbuffered)
-                                      : m_file.open(QIODevice::ReadOnly | QIODevice::Unbuffered);
+    const bool opened = standardInput ? m_file.open(stdin, readingMode) : openWithoutWaiting(m_file);
     if (!opened) {
         m_problem = m_file.errorString();
         return false;

@@ -54,7 +54,7 @@ void ExportJob::open()
 
 bool ExportJob::hasRoom() const
 {
-    constexpr qint64 mostReads = 4000;
+    constexpr qint64 mostReads = 1000;
     constexpr qint64 firstReads = 64; // until the size of a value is known
     // Of the values in memory, if none is larger than those before it.
     constexpr qint64 mostBytes = qint64{64} << 20;

@@ -36,10 +36,10 @@ private:
 
 class ListedKeys : public KeySource {
 public:
-    explicit ListedKeys(KeyListing listing)
+    explicit ListedKeys(PrefixListing listing)
         : m_listing(std::move(listing))
         , m_search({.prefix = m_listing.prefix},
-                   m_listing.gaps == KeyListing::Gaps::GoOn ? AtGap::GoOn : AtGap::Fail)
+                   m_listing.gaps == PrefixListing::Gaps::GoOn ? AtGap::GoOn : AtGap::Fail)
     {
         if (!m_listing.isParallel)
             m_search.keepRingOrder();
@@ -110,15 +110,15 @@ private:
     {
         if (m_isStopped)
             return;
-        if (m_listing.gaps != KeyListing::Gaps::GoOnAfterWait || !m_hasAnswered ||
+        if (m_listing.gaps != PrefixListing::Gaps::GoOnAfterWait || !m_hasAnswered ||
             !isTransient(m_search.error()))
             return Q_EMIT broke(m_search.error());
-        m_listing.gaps = KeyListing::Gaps::GoOn;
+        m_listing.gaps = PrefixListing::Gaps::GoOn;
         m_search.goOnAtGaps();
         run();
     }
 
-    KeyListing m_listing;
+    PrefixListing m_listing;
     KeySearch m_search;
     QList<QUrl> m_nodes;
     Retries* m_retries = nullptr;
@@ -144,7 +144,7 @@ std::unique_ptr<KeySource> keysFrom(std::vector<KeyToRemove> keys)
         count, [keys = std::move(keys), at = size_t{0}]() mutable { return std::move(keys[at++]); });
 }
 
-std::unique_ptr<KeySource> keysFrom(KeyListing listing)
+std::unique_ptr<KeySource> keysFrom(PrefixListing listing)
 {
     return std::make_unique<ListedKeys>(std::move(listing));
 }

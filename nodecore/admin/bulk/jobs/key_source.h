@@ -31,7 +31,7 @@ Q_SIGNALS:
 std::unique_ptr<KeySource> keysFrom(ChosenKeys keys);
 std::unique_ptr<KeySource> keysFrom(std::vector<KeyToRemove> keys);
 
-struct KeyListing {
+struct PrefixListing {
     enum class Gaps : quint8 {
         Fail,          // after the retries
         GoOnAfterWait, // with the keys of the replicas that answer; see KeySource::gaps()
@@ -45,6 +45,6 @@ struct KeyListing {
     std::function<bool(const QByteArray& key)> isWanted = {}; // empty: every key is
 };
 // Holds only a few pages in memory. If no node answers the first request, the source breaks at once.
-std::unique_ptr<KeySource> keysFrom(KeyListing listing);
+std::unique_ptr<KeySource> keysFrom(PrefixListing listing);
 
 } // namespace ringmaster

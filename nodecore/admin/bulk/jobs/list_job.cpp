@@ -7,7 +7,7 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-ListJob::ListJob(const QList<QUrl>& nodes, KeyListing listing, Keeps keeps, BulkOptions options)
+ListJob::ListJob(const QList<QUrl>& nodes, PrefixListing listing, Keeps keeps, BulkOptions options)
     : KeyJob(nodes, keysFrom(std::move(listing)), options)
     , m_keeps(keeps)
 {}

@@ -12,7 +12,7 @@ class ListJob : public KeyJob {
 public:
     enum class Keeps : quint8 { Count, Names };
 
-    ListJob(const QList<QUrl>& nodes, KeyListing listing, Keeps keeps, BulkOptions options = {});
+    ListJob(const QList<QUrl>& nodes, PrefixListing listing, Keeps keeps, BulkOptions options = {});
 
     ChosenKeys keys() const { return ChosenKeys(m_names); }
 

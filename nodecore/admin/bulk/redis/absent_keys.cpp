@@ -12,9 +12,9 @@ using namespace Qt::StringLiterals;
 AbsentKeys::AbsentKeys(RedisConnection& connection, int database, const QByteArray& prefix)
     : m_connection(connection)
     , m_prefixBytes(prefixOfDatabase(database).size())
-    , m_listed(keysFrom(
-          KeyListing{.prefix = prefixOfDatabase(database) + prefix,
-                     .isWanted = [database](const QByteArray& key) { return databaseOf(key) == database; }}))
+    , m_listed(keysFrom(PrefixListing{
+          .prefix = prefixOfDatabase(database) + prefix,
+          .isWanted = [database](const QByteArray& key) { return databaseOf(key) == database; }}))
 {
     connect(m_listed.get(), &KeySource::broke, this, &KeySource::broke);
     connect(m_listed.get(), &KeySource::ready, this, [this] {

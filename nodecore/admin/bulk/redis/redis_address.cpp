@@ -12,19 +12,21 @@ using namespace Qt::StringLiterals;
 
 bool RedisAddress::isMeantBy(const QString& text)
 {
-    static const QRegularExpression scheme(u"\\A(rediss?|valkeys?)://"_s,
+    static const QRegularExpression scheme(u"\\A\\s*(redis|valkey)[a-z+-]*://"_s,
                                            QRegularExpression::CaseInsensitiveOption);
     return text.contains(scheme);
 }
 
 Result<RedisAddress> RedisAddress::parse(const QString& text)
 {
-    const QUrl url(text);
+    const QUrl url(text.trimmed());
+    const bool isPlain = url.scheme() == "redis"_L1 || url.scheme() == "valkey"_L1;
+    const bool usesTls = url.scheme() == "rediss"_L1 || url.scheme() == "valkeys"_L1;
     bool isNumber = true;
     const QString path = url.path().mid(1);
     const int database = path.isEmpty() ? 0 : path.toInt(&isNumber);
-    if (!isMeantBy(text) || !url.isValid() || url.host().isEmpty() || url.port() == 0 || url.hasQuery() ||
-        url.hasFragment() || !isNumber || database < 0)
+    if (!(isPlain || usesTls) || !url.isValid() || url.host().isEmpty() || url.port() == 0 ||
+        url.hasQuery() || url.hasFragment() || !isNumber || database < 0)
         return failure(
             ErrorCode::Malformed,
             u"An address of Redis looks like redis://HOST:6379/0, or rediss://USER:PASSWORD@HOST:6379/0 with TLS. In a password, write %40 for @, %2F for /, %3F for ? and %23 for #."_s);
@@ -38,7 +40,7 @@ Result<RedisAddress> RedisAddress::parse(const QString& text)
                          .database = database,
                          .user = bytesIn(url.userName(QUrl::FullyEncoded)),
                          .password = bytesIn(url.password(QUrl::FullyEncoded)),
-                         .usesTls = url.scheme() == "rediss"_L1 || url.scheme() == "valkeys"_L1};
+                         .usesTls = usesTls};
     address.port = static_cast<quint16>(url.port(address.port));
     return address;
 }
@@ -47,7 +49,7 @@ QString RedisAddress::text() const
 {
     QUrl url;
     url.setScheme(usesTls ? u"rediss"_s : u"redis"_s);
-    if (!user.isEmpty())
+    if (!user.isEmpty() && !password.isEmpty()) // redis-cli takes a lone word before the @ as the password
         url.setUserName(QString::fromUtf8(user));
     url.setHost(host);
     url.setPort(port);

@@ -166,6 +166,8 @@ void RedisConnection::lose(const QString& why, bool mayPass)
                                    u"Cannot read from %1. %2"_s.arg(m_address.text(), why)});
     if (mayLackTls && !m_hasAnswered)
         error.message += u" If it uses TLS, its address begins with rediss://."_s;
+    if (why.contains(u"WRONGPASS") && m_address.password.isEmpty())
+        error.message += u" A password follows a colon, as in redis://:PASSWORD@HOST."_s;
     const auto giveUp = [this, error] {
         if (!m_isClosed)
             Q_EMIT broke(error);

@@ -24,7 +24,8 @@ RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, Bu
     , m_connection(m_request.source, retries())
     , m_importer(nodes, {.onConflict = m_request.onConflict, .writes = writesOf(options), .skipsEqual = true},
                  retries())
-    , m_remover(nodes, retries(), writesOf(options))
+    , m_remover(nodes, retries(),
+                m_request.others == RedisImport::Others::AreDeleted ? writesOf(options) : Writes::None)
 {
     connect(&m_connection, &RedisConnection::broke, this, &RedisImportJob::stopFor);
     connect(&m_connection, &RedisConnection::opened, this, &RedisImportJob::beginScan);
@@ -55,7 +56,7 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
 {
     constexpr qint64 usualMaxValueBytes = qint64{1} << 20;
     m_facts = facts;
-    if (m_request.prunes && m_facts.isShard && !options().isDryRun)
+    if (m_request.others == RedisImport::Others::AreDeleted && m_facts.isShard)
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
              u"The server is one shard of a Redis Cluster, so pruning would delete the keys of the others."_s}));
@@ -72,9 +73,21 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
 
 bool RedisImportJob::beginMore()
 {
-    if (!m_scan || copyMore(*m_scan))
+    if (!m_scan || copyMore(*m_scan) || !hasCheckedEvictions())
         return true;
-    return m_request.prunes && !m_facts.isShard && (!m_importer.isIdle() || pruneMore());
+    return m_request.others != RedisImport::Others::Stay && !m_facts.isShard &&
+           (!m_importer.isIdle() || pruneMore());
+}
+
+bool RedisImportJob::hasCheckedEvictions()
+{
+    if (!std::exchange(m_hasAskedEvictions, true))
+        m_connection.ask({"INFO", "STATS"}, [this](const RedisReply& info) {
+            m_evicted =
+                std::max<qint64>(RedisServerFacts::from(info.first()).evictedKeys - m_facts.evictedKeys, 0);
+            advance();
+        });
+    return m_evicted.has_value();
 }
 
 bool RedisImportJob::copyMore(RedisScan& scan)
@@ -113,13 +126,21 @@ void RedisImportJob::copy(RedisScan::Item item)
     addFailure({.key = record.key, .error = refusalOf({ErrorCode::TooLarge, why})});
 }
 
+// Returns an empty text if a key that the server lacks was deleted there on purpose.
+QString RedisImportJob::refusalOfPruning() const
+{
+    if (m_taken == 0) // more likely a wrong address than a wish
+        return u"The server has no key to import, so nothing was pruned. To delete keys, use \"ringctl delete --prefix\"."_s;
+    if (m_evicted > 0)
+        return u"The server evicts keys, so nothing was pruned."_s;
+    return {};
+}
+
 bool RedisImportJob::pruneMore()
 {
-    // That is more likely a wrong address than a wish.
-    if (m_taken == 0 && !options().isDryRun) {
-        stopFor(refusalOf(
-            {ErrorCode::Conflict,
-             u"The server has no key to import, so nothing was pruned. To delete keys, use \"ringctl delete --prefix\"."_s}));
+    if (const QString why = refusalOfPruning();
+        !why.isEmpty() && m_request.others == RedisImport::Others::AreDeleted) {
+        stopFor(refusalOf({ErrorCode::Conflict, why}));
         return false;
     }
     if (!m_absent) {
@@ -153,7 +174,7 @@ void RedisImportJob::keyFailed(const QByteArray& key, const ClientError& error)
 double RedisImportJob::share() const
 {
     const double copied = shareOf(m_taken, m_facts.keys.value(m_request.source.database));
-    if (!m_request.prunes)
+    if (m_request.others == RedisImport::Others::Stay)
         return copied;
     return m_absent ? (1 + m_absent->share()) / 2 : copied / 2;
 }
@@ -172,6 +193,10 @@ void RedisImportJob::conclude()
         return;
     const int database = m_request.source.database;
     tally().warnings += m_facts.warningsFor(database);
+    if (m_evicted > 0)
+        tally().warnings.append(
+            u"The server is at its maxmemory, and may have evicted keys before they were read. Keys evicted meanwhile: %1."_s
+                .arg(m_evicted.value_or(0)));
     if (!limits().problem.isEmpty() && options().isDryRun)
         tally().warnings.append(u"Only the server is checked, not what the cluster has or takes. "_s +
                                 limits().problem);

@@ -18,8 +18,9 @@ struct RedisImport {
     RedisAddress source;
     QByteArray prefix = {};                      // of the names in Redis
     OnConflict onConflict = OnConflict::Replace; // not Sibling
-    // Afterwards deletes the keys of the database and the prefix that the server does not have.
-    bool prunes = false;
+    // What becomes of the keys of the database and the prefix that the server does not have.
+    enum class Others { Stay, AreNamed, AreDeleted };
+    Others others = Others::Stay;
 };
 
 class RedisImportJob : public BulkJob {
@@ -52,6 +53,8 @@ private:
     bool copyMore(RedisScan& scan);
     QString refusalOfRecord(const Record& record) const;
     void copy(RedisScan::Item item);
+    bool hasCheckedEvictions();
+    QString refusalOfPruning() const;
     bool pruneMore();
     void keyFailed(const QByteArray& key, const ClientError& error);
 
@@ -63,6 +66,8 @@ private:
     Importer m_importer;
     KeyRemover m_remover;
     QMap<QString, qint64> m_leftOut;
+    bool m_hasAskedEvictions = false;
+    std::optional<qint64> m_evicted; // by the server during the scan
     qint64 m_taken = 0;
     qint64 m_pruned = 0;
 };

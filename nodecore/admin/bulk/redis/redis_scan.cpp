@@ -21,9 +21,11 @@ struct RedisScan::Kind {
 namespace {
 
 constexpr size_t mostKeysHeld = 4000;
-// Bounds the server's output buffer, and the values that wait here.
-constexpr qint64 mostBytesHeld = qint64{8} << 20;
-constexpr qint64 likelyItemBytes = 256;
+constexpr qint64 mostBytesHeld = qint64{8} << 20; // of the values that wait here
+// Unread replies count against the server's maxmemory, and would make it evict keys. So little is asked at
+// once.
+constexpr qint64 mostBytesAsked = qint64{1} << 20;
+constexpr qint64 framingBytes = 32; // of a key's replies, and of each item in them
 
 QByteArray patternOfPrefix(const QByteArray& prefix)
 {
@@ -89,7 +91,7 @@ void RedisScan::askMore()
 {
     m_connection.hold(m_itemBytes > mostBytesHeld);
     while (!m_sized.empty() &&
-           (m_askedBytes == 0 || m_askedBytes + m_sized.front().likelyBytes <= mostBytesHeld)) {
+           (m_askedBytes == 0 || m_askedBytes + m_sized.front().likelyBytes <= mostBytesAsked)) {
         askValue(m_sized.front());
         m_sized.pop_front();
     }
@@ -142,7 +144,19 @@ void RedisScan::takeSize(const QByteArray& name, const Kind& kind, const RedisRe
         return leaveOut(name, sentenceOfSize(m_options.maxValueBytes));
     if (kind.type && std::cmp_greater(size.number(), crdt::maxItems))
         return leaveOut(name, u"A set or a hash has at most %1 members or fields."_s.arg(crdt::maxItems));
-    m_sized.push_back({name, &kind, 1 + size.number() * (kind.type ? likelyItemBytes : 1)});
+    if (!kind.type)
+        return queue({name, &kind, framingBytes + size.number()});
+    // Without the server's estimate, the value is read alone.
+    m_connection.ask({"MEMORY", "USAGE", name, "SAMPLES", "0"}, [this, name, &kind, items = size.number()](
+                                                                    const RedisReply& memory) {
+        const bool isKnown = memory.kind == RedisReply::Kind::Words;
+        queue({name, &kind, isKnown ? memory.number() + framingBytes * (1 + items) : mostBytesAsked});
+    });
+}
+
+void RedisScan::queue(Sized key)
+{
+    m_sized.push_back(std::move(key));
     askMore();
 }
 

@@ -48,6 +48,7 @@ private:
     void askPage();
     void takeType(const QByteArray& name, const RedisReply& type);
     void takeSize(const QByteArray& name, const Kind& kind, const RedisReply& size);
+    void queue(Sized key);
     void askValue(const Sized& key);
     void takeValue(const Sized& key, const RedisReply& value, const RedisReply& ttl);
     void leaveOut(const QByteArray& name, const QString& why);

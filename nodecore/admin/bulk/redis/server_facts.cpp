@@ -57,6 +57,8 @@ RedisServerFacts RedisServerFacts::from(const QByteArray& info)
         const int database = name.mid(2).toInt(&isDatabase);
         if (name == "run_id") {
             facts.runId = value;
+        } else if (name == "evicted_keys") {
+            facts.evictedKeys = value.toLongLong();
         } else if (name == "cluster_enabled") {
             facts.isShard = value == "1";
         } else if (name.startsWith("db") && isDatabase) {
