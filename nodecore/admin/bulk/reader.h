@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads records from a file that is passed in pieces, and detects how it was saved. Its memory does not grow
-// with the file. resources/manual/clients/import-export.md says what is detected.
+// with the file. resources/manual/reference/files.md says what is detected.
 //
 //   gzip -> TextDecoder -> JsonRecords, or TextRows -> TableRecords
 //   zip  -> temporary file -> openWorkbook() -> TableRecords

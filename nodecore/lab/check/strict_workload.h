@@ -29,7 +29,7 @@ public:
         QByteArray context;
         ClientOptions options;
     };
-    // Gets each call and each return; resources/manual/clients/strict-keys.md has the fields.
+    // Gets each call and each return; resources/manual/internals/formats.md has the fields.
     using HistorySink = std::function<void(const QJsonObject&)>;
 
     StrictWorkload(QByteArray prefix, quint32 seed);
