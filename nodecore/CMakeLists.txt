@@ -31,7 +31,7 @@ ringmaster_optional(server Avro::C WITH bitacora/avro/ WITHOUT avro_absent.cpp)
 ringmaster_optional(server Lua::lua WITH resp/scripts/lua/ WITHOUT lua_absent.cpp)
 ringmaster_group(server HEADERS network USES ringmaster_io ringmaster_protocol Qt6::HttpServer
     PRIVATELY "${RINGMASTER_ARGON2}" OpenSSL::Crypto ${server_libraries} EXCLUDE ${server_excluded}
-    HOT api http+access+host api/resp+api/backup
+    HOT api http+access+host api/resp+api/backup+modify
     COLD .+api/accounts health api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
 
 ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Qt6::WebSockets PRIVATELY dtl::dtl

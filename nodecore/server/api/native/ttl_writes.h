@@ -5,7 +5,7 @@
 // Lives on the engine's thread.
 #pragma once
 
-#include "nodecore/server/api/resp/cells/cell_updates.h"
+#include "nodecore/server/modify/cell_updates.h"
 
 namespace ringmaster {
 

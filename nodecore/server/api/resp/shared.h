@@ -3,8 +3,8 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
-#include "nodecore/server/api/resp/cells/cell_updates.h"
 #include "nodecore/server/api/resp/sentinel/sentinel.h"
+#include "nodecore/server/modify/cell_updates.h"
 
 #include <QCache>
 

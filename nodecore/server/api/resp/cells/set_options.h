@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/engine/version/edit.h"
-#include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/modify/cell.h"
 
 #include <optional>
 

@@ -2,7 +2,7 @@
 // Runs a script on a cell, with the `redis` table and the conversions that Redis 7 documents. Thread-safe.
 #pragma once
 
-#include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/modify/cell.h"
 
 #include <QCryptographicHash>
 

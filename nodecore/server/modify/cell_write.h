@@ -4,7 +4,7 @@
 
 #include "nodecore/engine/request/client_request.h"
 #include "nodecore/engine/version/context_token.h"
-#include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/modify/cell.h"
 
 namespace ringmaster {
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/cells/cell_updates.h"
+#include "nodecore/server/modify/cell_updates.h"
 
-#include "nodecore/server/api/resp/cells/cell_write.h"
+#include "nodecore/server/modify/cell_write.h"
 
 #include <QElapsedTimer>
 #include <QPointer>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/cells/shown_value.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/metadata.h"

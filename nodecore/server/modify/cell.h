@@ -5,9 +5,9 @@
 #pragma once
 
 #include "nodecore/engine/version/expiry.h"
-#include "nodecore/server/api/resp/cells/cell_items.h"
-#include "nodecore/server/api/resp/cells/shown_value.h"
 #include "nodecore/server/api/resp/reply_writer.h"
+#include "nodecore/server/modify/cell_items.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <optional>
 #include <vector>

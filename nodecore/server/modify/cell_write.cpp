@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/cells/cell_write.h"
+#include "nodecore/server/modify/cell_write.h"
 
 #include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/version/crdt/reading.h"

@@ -11,8 +11,8 @@
 #pragma once
 
 #include "nodecore/server/access/client_keys.h"
-#include "nodecore/server/api/resp/cells/cell.h"
 #include "nodecore/server/api/resp/notices.h"
+#include "nodecore/server/modify/cell.h"
 
 #include <QDeadlineTimer>
 #include <QObject>

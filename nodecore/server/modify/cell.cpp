@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/cells/cell.h"
+#include "nodecore/server/modify/cell.h"
 
 #include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/crdt/reading.h"

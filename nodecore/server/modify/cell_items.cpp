@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/server/api/resp/cells/cell_items.h"
+#include "nodecore/server/modify/cell_items.h"
 
 #include <QtNumeric>
 
