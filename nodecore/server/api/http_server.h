@@ -69,7 +69,7 @@ struct HttpServerOptions {
     std::function<std::vector<NamedOutboxStats>()> outboxes;
     // For the statistics; may be empty.
     std::function<std::optional<KafkaStats>()> kafka;
-    std::function<const RespNotices*()> redis;
+    std::function<std::optional<RedisStats>()> redis;
     std::function<QString()> redisAddress;            // for /health; may be empty, or return an empty text
     std::function<void(MetricWriter&)> writeFindings; // for the metrics; may be empty
     // Must outlive the server. Null: the log cannot be read over HTTP.

@@ -161,14 +161,14 @@ void writeSection(JsonWriter& json, QByteArrayView name, const Figures& figures)
     json.endObject();
 }
 
-void writeRedisNotices(JsonWriter& json, const RespNotices& notices, const ClusterSettings& settings)
+void writeRedisNotices(JsonWriter& json, const RedisStats& stats, const ClusterSettings& settings)
 {
     json.name(redis_word::section);
     json.beginObject();
-    json.integerField(redis_word::ordinaryLocks, notices.hasOrdinaryLocks() ? 1 : 0);
-    json.integerField(redis_word::crossSlot, notices.hasCrossSlot() ? 1 : 0);
+    json.integerField(redis_word::ordinaryLocks, stats.hasOrdinaryLocks ? 1 : 0);
+    json.integerField(redis_word::crossSlot, stats.hasCrossSlot ? 1 : 0);
     json.integerField(redis_word::selectRefused,
-                      notices.hasRefusedSelect() && !settings.redisDatabases.isOn() ? 1 : 0);
+                      stats.hasRefusedSelect && !settings.redisDatabases.isOn() ? 1 : 0);
     json.endObject();
 }
 

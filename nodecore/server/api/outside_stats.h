@@ -6,7 +6,6 @@
 #include "nodecore/io/stream/memory_budget.h"
 #include "nodecore/protocol/words/discovery_words.h"
 #include "nodecore/protocol/words/security.h"
-#include "nodecore/server/api/resp/notices.h"
 #include "nodecore/server/http/routing/router.h"
 #include "nodecore/server/kafka/kafka_stats.h"
 #include "nodecore/server/telemetry/outbox_stats.h"
@@ -39,6 +38,13 @@ struct FeedStats {
     quint64 gaps = 0;    // readers that were told to list and start again
 };
 
+// What clients of the Redis port have done since the node's start; see resp/notices.h.
+struct RedisStats {
+    bool hasOrdinaryLocks = false;
+    bool hasCrossSlot = false;
+    bool hasRefusedSelect = false;
+};
+
 struct OutsideStats {
     FeedStats feed;
     ProcessStats process;
@@ -49,8 +55,8 @@ struct OutsideStats {
     HeldStats clients;
     const EventMeter* events = nullptr; // valid as long as the HTTP server; null: none are counted
     std::vector<NamedOutboxStats> outboxes;
-    std::optional<KafkaStats> kafka;    // nothing: the node has no commit log in Kafka
-    const RespNotices* redis = nullptr; // null: the node has no Redis port
+    std::optional<KafkaStats> kafka; // nothing: the node has no commit log in Kafka
+    std::optional<RedisStats> redis; // nothing: the node has no Redis port
     std::vector<RouteFigures> routes;
     StoreCounters store;
     std::function<void(MetricWriter&)> writeFindings; // may be empty

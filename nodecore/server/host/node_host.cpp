@@ -237,7 +237,9 @@ void NodeHost::Impl::serveHttp()
     httpOptions.discovery = [this] { return discovery ? std::optional(discovery->stats()) : std::nullopt; };
     httpOptions.feed = changeLog->isOn() ? changeLog.get() : nullptr;
     httpOptions.kafka = [this] { return kafka ? std::optional(kafka->stats()) : std::nullopt; };
-    httpOptions.redis = [this] { return redis ? &redis->server().shared().notices : nullptr; };
+    httpOptions.redis = [this] {
+        return redis ? std::optional(redis->server().shared().notices.stats()) : std::nullopt;
+    };
     httpOptions.redisAddress = [this] { return redis ? redis->sentinel().address().toString() : QString(); };
     httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The items of a counter, a set or a map as they were read, and what commands have done to them since. Only
+// The items of a counter, a set or a map as they were read, and what updates have done to them since. Only
 // those changes are written, so they merge with concurrent ones.
 //
 // A plain value. Copies share what was read.

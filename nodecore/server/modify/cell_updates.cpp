@@ -17,14 +17,15 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr size_t updatesPerRound = 128;
-constexpr int scriptThreads = 2;
+constexpr int threadsOfLongUpdates = 2;
 // A round leaves further updates to the next one after this time.
 constexpr qint64 roundMs = 10;
 
 // A value of this size is decoded and changed beside the engine's thread.
 constexpr qsizetype largeStateBytes = qsizetype{48} * 1024;
 
-// The audit log names the client of each request, so audited clients share none. No read waits for a script.
+// The audit log names the client of each request, so audited clients share none. No read waits for a long
+// one.
 bool sharesRound(const CellUpdate& update)
 {
     return !update.options && !update.writesAlone && !update.keys.isAudited() &&
@@ -75,16 +76,14 @@ void refuseUpdate(const CellUpdate& update, const Error& why)
 
 } // namespace
 
-CellUpdates::CellUpdates(qsizetype maxValueBytes, RespNotices* notices)
-    : m_maxValueBytes(maxValueBytes)
-    , m_notices(notices)
+CellUpdates::CellUpdates()
 {
-    m_scriptThreads.setMaxThreadCount(scriptThreads);
+    m_threads.setMaxThreadCount(threadsOfLongUpdates);
 }
 
 CellUpdates::~CellUpdates()
 {
-    m_scriptThreads.clear();
+    m_threads.clear();
 }
 
 void CellUpdates::run(CellUpdate update)
@@ -165,15 +164,14 @@ void CellUpdates::compute(const RoundPtr& round, const SiblingSet& siblings)
 
 void CellUpdates::apply(Round& round) const
 {
-    round.cell = Cell::of(round.key ? round.key->bytes() : QByteArray(), round.read, m_maxValueBytes);
+    round.cell = Cell::of(round.key ? round.key->bytes() : QByteArray(), round.read);
     QElapsedTimer clock;
     clock.start();
     for (const CellUpdate& update : round.updates) {
         Result<void>& result = round.results.emplace_back();
         if (update.deadline.hasExpired())
-            result =
-                failure(ErrorCode::DeadlinePassed,
-                        u"Other commands or scripts were in the way for too long. Nothing was written."_s);
+            result = failure(ErrorCode::DeadlinePassed,
+                             u"Other requests were in the way for too long. Nothing was written."_s);
         else
             update.function(round.cell);
         if (clock.hasExpired(roundMs))
@@ -193,7 +191,7 @@ void CellUpdates::applyOnThread(quint64 connection)
             applyOnThread(connection);
         write(round);
     };
-    m_scriptThreads.start([this, applied, round = m_longRounds[connection].front().get()] {
+    m_threads.start([this, applied, round = m_longRounds[connection].front().get()] {
         apply(*round);
         QMetaObject::invokeMethod(this, applied, Qt::QueuedConnection);
     });
@@ -207,8 +205,6 @@ void CellUpdates::write(const RoundPtr& round)
     putBack(*round, round->results.size());
     const Cell& cell = round->cell;
     const ClientKeys& keys = leaderOf(round->updates).keys;
-    if (m_notices && cell.needsAgreement && !keys.isStrict(*key))
-        m_notices->noteOrdinaryLock(cell.key);
     if (!cell.isChanged)
         return finish(round);
     PutRequest request = writeOfCell(*key, cell, keys.tokens());

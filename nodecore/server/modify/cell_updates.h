@@ -7,11 +7,10 @@
 // node do not compete, and a pipeline needs few commits. Other reads of one key share their read if they
 // arrive in the same turn of the event loop.
 //
-// Lives on the engine's thread; scripts run on threads of their own.
+// Lives on the engine's thread; long updates run on threads of their own.
 #pragma once
 
 #include "nodecore/server/access/client_keys.h"
-#include "nodecore/server/api/resp/notices.h"
 #include "nodecore/server/modify/cell.h"
 
 #include <QDeadlineTimer>
@@ -44,7 +43,7 @@ struct CellUpdate {
 
 class CellUpdates : public QObject {
 public:
-    CellUpdates(qsizetype maxValueBytes, RespNotices* notices); // may be null
+    CellUpdates();
     ~CellUpdates() override;
 
     // Calls the update's `done` once, unless this object is destroyed first.
@@ -79,8 +78,6 @@ private:
     void advanceLine(const Round& ended);
     void finish(const RoundPtr& round, const RequestResult<PutResponse>& written = {});
 
-    qsizetype m_maxValueBytes;
-    RespNotices* m_notices;
     QHash<Key, std::deque<CellUpdate>> m_waiting; // has an entry for each key with a running write
     // What begins at the end of this turn: the next rounds of these lines, and the reads outside of lines.
     std::vector<Key> m_dueLines;
@@ -88,7 +85,7 @@ private:
     bool m_isBeginPosted = false;
     // Each connection uses one thread at a time, for the first of its rounds.
     QHash<quint64, std::deque<RoundPtr>> m_longRounds;
-    QThreadPool m_scriptThreads;
+    QThreadPool m_threads;
 };
 
 } // namespace ringmaster

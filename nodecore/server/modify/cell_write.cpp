@@ -4,7 +4,7 @@
 #include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/read_view.h"
-#include "nodecore/server/api/dialects/single_value.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <optional>
 #include <vector>

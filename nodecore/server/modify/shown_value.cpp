@@ -3,25 +3,28 @@
 
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/metadata.h"
-#include "nodecore/server/api/dialects/single_value.h"
+#include "nodecore/engine/version/read_view.h"
 
 #include <algorithm>
-#include <array>
+#include <limits>
 #include <vector>
 
 namespace ringmaster {
 
-RespType respTypeOf(std::optional<crdt::Type> type)
+std::optional<Sibling> latestValue(const SiblingSet& siblings)
 {
-    if (type == crdt::Type::Map)
-        return RespType::Hash;
-    return type == crdt::Type::Set ? RespType::Set : RespType::String;
+    std::optional<Sibling> latest;
+    for (const Sibling& each : siblings.siblings()) {
+        // Of the writes of one node, the set lists the latest first.
+        if (!each.tombstone && (!latest || latest->written < each.written))
+            latest = each;
+    }
+    return latest;
 }
 
-QByteArrayView respNameOf(RespType type)
+VersionVector contextOfAll(const SiblingSet& siblings)
 {
-    constexpr std::array names{"string", "hash", "set"};
-    return names.at(static_cast<size_t>(type));
+    return readView(siblings, {.valueBytes = std::numeric_limits<qsizetype>::max()}).context;
 }
 
 std::optional<ShownValue> shownValueOf(const SiblingSet& siblings)

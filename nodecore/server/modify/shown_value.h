@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The one value that a Redis client sees of a key's versions, and its type. Pure.
+// The one value that a client without contexts sees of a key's versions. Pure.
 #pragma once
 
 #include "nodecore/engine/version/crdt/value.h"
@@ -9,14 +9,13 @@
 
 namespace ringmaster {
 
-enum class RespType : quint8 { String, Hash, Set };
+// The value that was written last by the clocks of the nodes that took the writes; the first in the set where
+// the times are equal. nullopt: the key has no value. Deletes do not count: a value written at the same time
+// as a delete stays, as in the native API.
+std::optional<Sibling> latestValue(const SiblingSet& siblings);
 
-// A counter is a string, and so is a plain value, which has no crdt::Type.
-RespType respTypeOf(std::optional<crdt::Type> type);
-// As TYPE answers.
-QByteArrayView respNameOf(RespType type);
-
-inline constexpr char wrongTypeMessage[] = "Operation against a key holding the wrong kind of value";
+// The context for a client that is not shown the siblings, so that their size does not matter.
+VersionVector contextOfAll(const SiblingSet& siblings);
 
 struct ShownValue {
     Sibling version; // has the expiry; its bytes are the value only if there is no type

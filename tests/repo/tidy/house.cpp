@@ -75,6 +75,14 @@ QString problemWithGroups(const QString& path, const QString& included)
     return {};
 }
 
+// The HTTP API and the Redis port are one room, but only the host connects them.
+bool reachesIntoRedisPort(const QString& path, const QString& included)
+{
+    const QLatin1String port("nodecore/server/api/resp/");
+    return included.startsWith(port) && path.startsWith(QLatin1String("nodecore/server/")) &&
+           !path.startsWith(port) && !path.startsWith(QLatin1String("nodecore/server/host/"));
+}
+
 QString problemWith(const Room& from, const QString& path, const QString& included)
 {
     const auto to = roomOf(included);
@@ -89,6 +97,11 @@ QString problemWith(const Room& from, const QString& path, const QString& includ
     }
     if (QString problem = problemWithGroups(path, included); !problem.isEmpty()) {
         return problem;
+    }
+    if (reachesIntoRedisPort(path, included)) {
+        return QStringLiteral(
+                   "%1 belongs to the Redis port: put what HTTP shares with it into nodecore/server/modify")
+            .arg(included);
     }
     const QString page = pageOf(included);
     if (to->folder == from.folder && !page.isEmpty() && page != pageOf(path)) {
@@ -228,6 +241,8 @@ const QList<Agreement>& agreements()
              QStringLiteral("a stream knows its client's certificate")},
             {QStringLiteral("nodecore/server/http"), QStringLiteral("nodecore/server/access"),
              QStringLiteral("every request has a principal")},
+            {QStringLiteral("nodecore/server/modify"), QStringLiteral("nodecore/server/access"),
+             QStringLiteral("an update has the rights of its client")},
             {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/stream"),
              QStringLiteral("receivers of metrics and of the log have addresses")},
             {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
@@ -289,6 +304,7 @@ static QList<Room> roomsOfCore()
         {QStringLiteral("nodecore/io/peer"), 5},
         {QStringLiteral("nodecore/server/access"), 5},
         {QStringLiteral("nodecore/server/http"), 5},
+        {QStringLiteral("nodecore/server/modify"), 5},
         {QStringLiteral("nodecore/io/httpclient"), 5},
         {QStringLiteral("nodecore/server/telemetry"), 5},
         {QStringLiteral("nodecore/server/kafka"), 5},

@@ -101,6 +101,10 @@ void RulesTest::findsIncludesOfOtherFloors_data()
         << file("nodecore/engine/node/a.h", "#include \"nodecore/lab/staleness/samples.h\"\n") << "1";
     QTest::newRow("ringctl uses the server")
         << file("app/ringctl/a.h", "#include \"nodecore/server/http/answer.h\"\n") << "1";
+    QTest::newRow("HTTP uses the Redis port")
+        << file("nodecore/server/api/native/a.h", "#include \"nodecore/server/api/resp/steps.h\"\n") << "1";
+    QTest::newRow("the host uses the Redis port")
+        << file("nodecore/server/host/a.h", "#include \"nodecore/server/api/resp/server.h\"\n") << "";
     QTest::newRow("ringnode uses the server")
         << file("app/ringnode/a.h", "#include \"nodecore/server/http/answer.h\"\n") << "";
     QTest::newRow("a folder within another one has its own floor")

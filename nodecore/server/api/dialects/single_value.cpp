@@ -3,27 +3,8 @@
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/engine/version/crdt/past.h"
-#include "nodecore/engine/version/read_view.h"
-
-#include <limits>
 
 namespace ringmaster {
-
-std::optional<Sibling> latestValue(const SiblingSet& siblings)
-{
-    std::optional<Sibling> latest;
-    for (const Sibling& each : siblings.siblings()) {
-        // Of the writes of one node, the set lists the latest first.
-        if (!each.tombstone && (!latest || latest->written < each.written))
-            latest = each;
-    }
-    return latest;
-}
-
-VersionVector contextOfAll(const SiblingSet& siblings)
-{
-    return readView(siblings, {.valueBytes = std::numeric_limits<qsizetype>::max()}).context;
-}
 
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done, Ttl ttl)

@@ -3,16 +3,9 @@
 #pragma once
 
 #include "nodecore/server/api/dialects/dialect.h"
+#include "nodecore/server/modify/shown_value.h"
 
 namespace ringmaster {
-
-// The value that was written last by the clocks of the nodes that took the writes; the first in the set where
-// the times are equal. nullopt: the key has no value. Deletes do not count: a value written at the same time
-// as a delete stays, as in the native API.
-std::optional<Sibling> latestValue(const SiblingSet& siblings);
-
-// The context for a client that is not shown the siblings, so that their size does not matter.
-VersionVector contextOfAll(const SiblingSet& siblings);
 
 // Writes content in place of everything that a read at this node finds; nullopt deletes the key. The read and
 // the write may each take options.timeout.

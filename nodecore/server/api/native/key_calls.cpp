@@ -5,8 +5,8 @@
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/verb_words.h"
-#include "nodecore/server/api/dialects/single_value.h"
 #include "nodecore/server/api/node_json.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <algorithm>
 

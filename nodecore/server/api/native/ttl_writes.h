@@ -23,7 +23,7 @@ public:
 
 private:
     qsizetype m_waitingBytes = 0;
-    CellUpdates m_updates{SiblingSet::maxValueBytes, nullptr};
+    CellUpdates m_updates;
 };
 
 } // namespace ringmaster

@@ -4,10 +4,10 @@
 
 #include "nodecore/engine/node/services.h"
 #include "nodecore/server/access/client_keys.h"
+#include "nodecore/server/api/resp/cells/resp_cell.h"
 #include "nodecore/server/api/resp/database.h"
 #include "nodecore/server/api/resp/reply_writer.h"
 #include "nodecore/server/api/resp/sentinel/subscriptions.h"
-#include "nodecore/server/modify/cell.h"
 
 #include <QHostAddress>
 

@@ -5,6 +5,7 @@
 #include "nodecore/server/api/resp/shared.h"
 #include "nodecore/server/api/resp/steps.h"
 #include "nodecore/server/api/side_by_side.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <QDeadlineTimer>
 #include <QSet>
@@ -70,7 +71,7 @@ RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy, Want 
     if (want == Want::Type)
         return respNameOf(type).toByteArray();
     if (type == RespType::String)
-        return Cell::of({}, siblings, 0).value;
+        return Cell::of({}, siblings).value;
     if (want == Want::StringOrNull)
         return Value();
     return tl::make_unexpected(

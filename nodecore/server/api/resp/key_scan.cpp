@@ -6,6 +6,7 @@
 #include "nodecore/server/api/resp/scan_options.h"
 #include "nodecore/server/api/resp/shared.h"
 #include "nodecore/server/api/side_by_side.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <QSet>
 

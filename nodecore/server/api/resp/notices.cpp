@@ -7,7 +7,7 @@ using namespace Qt::StringLiterals;
 
 void RespNotices::noteOrdinaryLock(const QByteArray& key)
 {
-    if (!std::exchange(m_hasOrdinaryLocks, true) && m_warn)
+    if (!std::exchange(m_seen.hasOrdinaryLocks, true) && m_warn)
         m_warn(
             u"a client uses \"%1\" as a lock or a counter, but the key is not strict. If the network splits, a lock can get two holders, and a counter siblings. See \"ringctl strict add\""_s
                 .arg(QString::fromUtf8(key.left(100))));
@@ -15,14 +15,14 @@ void RespNotices::noteOrdinaryLock(const QByteArray& key)
 
 void RespNotices::noteCrossSlot()
 {
-    if (!std::exchange(m_hasCrossSlot, true) && m_warn)
+    if (!std::exchange(m_seen.hasCrossSlot, true) && m_warn)
         m_warn(
             u"a transaction with several keys was refused. Some libraries hide that error. --redis-multi key-by-key runs such transactions, but not atomically"_s);
 }
 
 void RespNotices::noteRefusedSelect()
 {
-    if (!std::exchange(m_hasRefusedSelect, true) && m_warn)
+    if (!std::exchange(m_seen.hasRefusedSelect, true) && m_warn)
         m_warn(
             u"a SELECT was refused, because this cluster has only database 0. Some libraries then use that one. See \"ringctl redis databases --help\""_s);
 }

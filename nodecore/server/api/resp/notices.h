@@ -3,6 +3,8 @@
 // and `ringctl status` shows it.
 #pragma once
 
+#include "nodecore/server/api/outside_stats.h"
+
 #include <QString>
 
 #include <functional>
@@ -19,15 +21,11 @@ public:
     void noteOrdinaryLock(const QByteArray& key);
     void noteCrossSlot();
     void noteRefusedSelect();
-    bool hasOrdinaryLocks() const { return m_hasOrdinaryLocks; }
-    bool hasCrossSlot() const { return m_hasCrossSlot; }
-    bool hasRefusedSelect() const { return m_hasRefusedSelect; }
+    RedisStats stats() const { return m_seen; }
 
 private:
     std::function<void(const QString&)> m_warn;
-    bool m_hasOrdinaryLocks = false;
-    bool m_hasCrossSlot = false;
-    bool m_hasRefusedSelect = false;
+    RedisStats m_seen;
 };
 
 } // namespace ringmaster

@@ -15,13 +15,13 @@ namespace {
 // Clients compare it to learn which commands exist; ours are those of this version.
 constexpr QByteArrayView redisVersion("7.0.0");
 
-void applyEcho(Cell&, const RespWords& words, RespWriter& to)
+void applyEcho(RespCell&, const RespWords& words, RespWriter& to)
 {
     words.size() == 1 ? to.status("PONG") : to.string(words[1]);
 }
 
 // Every node serves reads and writes, so READONLY and READWRITE have nothing to switch.
-void applyReadMode(Cell&, const RespWords&, RespWriter& to)
+void applyReadMode(RespCell&, const RespWords&, RespWriter& to)
 {
     to.ok();
 }

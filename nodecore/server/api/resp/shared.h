@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/server/api/resp/notices.h"
 #include "nodecore/server/api/resp/sentinel/sentinel.h"
 #include "nodecore/server/modify/cell_updates.h"
 
@@ -18,13 +19,14 @@ struct RespShared {
 
     RespShared(const NodeHealth& node, std::function<void(const QString&)> warn)
         : notices(std::move(warn))
-        , updates(node.config().maxValueBytes, &notices)
         , sentinel(node)
+        , maxValueBytes(node.config().maxValueBytes)
     {}
 
     RespNotices notices;
     CellUpdates updates;
     RespSentinel sentinel;
+    qsizetype maxValueBytes;
     QCache<QByteArray, QByteArray> scripts{cachedScriptBytes}; // by their SHA-1 in lower case
     bool splitsTransactions = false;                           // runs those with several keys key by key
 

@@ -18,12 +18,16 @@ namespace {
 constexpr size_t mostStepsInline = 16;
 constexpr qint64 mostTransactionMs = 1000;
 
-// A transaction that exceeds a limit has no effect.
-Result<StepReplies> applySteps(Cell& cell, const std::vector<RespStep>& steps, RespVersion version)
+struct StepsOutcome {
+    Result<StepReplies> replies;
+    bool needsAgreement = false; // some run has used the key as a lock or a counter
+};
+
+// Fails if a transaction exceeds a limit.
+Result<StepReplies> applySteps(RespCell& cell, const std::vector<RespStep>& steps, RespVersion version)
 {
     QElapsedTimer clock;
     clock.start();
-    Cell changed = cell;
     QByteArrayList replies;
     qsizetype bytes = 0;
     for (const RespStep& step : steps) {
@@ -32,16 +36,22 @@ Result<StepReplies> applySteps(Cell& cell, const std::vector<RespStep>& steps, R
                 ErrorCode::TooLarge,
                 u"the transaction needs more than a second, or 64 MiB for its replies. Nothing was written"_s);
         RespWriter reply(version);
-        applyStep(changed, step, reply);
+        applyStep(cell, step, reply);
         bytes += replies.emplaceBack(reply.take()).size();
     }
-    cell = std::move(changed);
     return replies;
+}
+
+RespCell::Terms cellTermsOf(const RespCall& call)
+{
+    return {.prefixBytes = prefixOfDatabase(call.session.database).size(),
+            .maxBytes = call.shared->maxValueBytes,
+            .takesNewest = call.session.siblings == RespSiblings::Newest};
 }
 
 } // namespace
 
-void applyStep(Cell& cell, const RespStep& step, RespWriter& to)
+void applyStep(RespCell& cell, const RespStep& step, RespWriter& to)
 {
     if (step.spec->ignoresSiblings || !cell.refusesSiblings(to))
         step.spec->apply(cell, step.words, to);
@@ -87,18 +97,27 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
         if (step.spec->isScript)
             resolveScript(step, *call.shared);
     }
-    const auto replies = std::make_shared<Result<StepReplies>>();
-    update.function = [replies, steps = std::move(steps), watch = std::move(watch),
-                       version = call.session.version, policy = call.session.siblings,
-                       prefixBytes = prefixOfDatabase(call.session.database).size()](Cell& cell) {
-        cell.prefixBytes = prefixBytes;
-        cell.takesNewest = policy == RespSiblings::Newest;
-        cell.needsAgreement |= watch.has_value();
-        *replies = watch && (cell.isChanged || watch->dots != cell.dots) ? StepReplies()
-                                                                         : applySteps(cell, steps, version);
+    const auto outcome = std::make_shared<StepsOutcome>();
+    update.function = [outcome, steps = std::move(steps), watch = std::move(watch),
+                       version = call.session.version, terms = cellTermsOf(call)](Cell& cell) {
+        outcome->needsAgreement |= watch.has_value();
+        if (watch && (cell.isChanged || watch->dots != cell.dots)) {
+            outcome->replies = StepReplies();
+            return;
+        }
+        RespCell changed{cell, terms}; // A copy, so that steps which fail have no effect.
+        outcome->replies = applySteps(changed, steps, version);
+        outcome->needsAgreement |= changed.needsAgreement;
+        if (outcome->replies)
+            cell = std::move(changed);
     };
-    update.done = [replies, done = std::move(done)](const RequestResult<PutResponse>& result) {
-        done(result ? *replies : tl::make_unexpected(result.error().error));
+    const bool isOrdinary = update.key && !update.keys.isStrict(*update.key);
+    update.done = [outcome, ordinaryKey = isOrdinary ? update.key : std::nullopt,
+                   &notices = call.shared->notices,
+                   done = std::move(done)](const RequestResult<PutResponse>& result) {
+        if (ordinaryKey && outcome->needsAgreement)
+            notices.noteOrdinaryLock(ordinaryKey->bytes());
+        done(result ? outcome->replies : tl::make_unexpected(result.error().error));
     };
     call.shared->updates.run(std::move(update));
 }

@@ -14,7 +14,7 @@
 namespace ringmaster {
 
 // The step's keys must be that of the cell.
-void applyStep(Cell& cell, const RespStep& step, RespWriter& to);
+void applyStep(RespCell& cell, const RespStep& step, RespWriter& to);
 
 QSet<QByteArray> keysOf(std::span<const RespStep> steps);
 // The reply to a command that would have to be atomic on several keys.

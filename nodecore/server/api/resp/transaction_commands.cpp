@@ -57,7 +57,7 @@ struct WatchRead {
                      if (!read->isSettled)
                          return done(errorReply(
                              {ErrorCode::DeadlinePassed, u"The replicas of this key keep differing."_s}));
-                     watch->dots = Cell::of({}, read->siblings, 0).dots;
+                     watch->dots = Cell::of({}, read->siblings).dots;
                      done(okReply());
                  });
     }
@@ -216,7 +216,7 @@ std::vector<RespCommandSpec> respTransactionCommands()
     return {plainCommand("multi", 1, answerMulti), plainCommand("discard", 1, answerDiscard),
             plainCommand("exec", 1, answerExec).alone(),
             cellReader("watch", -2, nullptr).withManyKeys(answerWatch).alone(),
-            keylessFunction("unwatch", 1, [](Cell&, const RespWords&, RespWriter& to) {
+            keylessFunction("unwatch", 1, [](RespCell&, const RespWords&, RespWriter& to) {
                 to.ok();
             }).answeredBy(answerUnwatch)};
 }

@@ -25,7 +25,7 @@ std::optional<qint64> checkedSum(qint64 number, qint64 by, RespWriter& to)
 }
 
 template <int Sign>
-void applyIncrement(Cell& cell, const RespWords& words, RespWriter& to)
+void applyIncrement(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     cell.needsAgreement |= !cell.items;
     const std::optional<qint64> by = words.size() > 2 ? integerIn(words[2], to) : 1;
@@ -49,7 +49,7 @@ void applyIncrement(Cell& cell, const RespWords& words, RespWriter& to)
     to.number(*sum);
 }
 
-void applyHincrby(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHincrby(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<qint64> by = integerIn(words[3], to);
     if (!by || cell.refusesType(RespType::Hash, to))
@@ -91,7 +91,7 @@ QByteArray floatText(long double number)
     return text == "-0" ? "0" : text;
 }
 
-void applyIncrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
+void applyIncrbyfloat(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(RespType::String, to))
         return;
@@ -107,7 +107,7 @@ void applyIncrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
 }
 
 // Only whole numbers merge, so the sum replaces the field.
-void applyHincrbyfloat(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHincrbyfloat(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<long double> by = floatIn(words[3]);
     if (!by || !std::isfinite(*by))

@@ -37,7 +37,7 @@ std::optional<QSet<QByteArray>> expireConditionsIn(const RespWords& words, RespW
 }
 
 template <qint64 UnitMs, Since Start>
-void applyExpire(Cell& cell, const RespWords& words, RespWriter& to)
+void applyExpire(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<QSet<QByteArray>> conditions = expireConditionsIn(words, to);
     if (!conditions)
@@ -56,7 +56,7 @@ void applyExpire(Cell& cell, const RespWords& words, RespWriter& to)
     to.number(applies ? 1 : 0);
 }
 
-void applyPersist(Cell& cell, const RespWords&, RespWriter& to)
+void applyPersist(RespCell& cell, const RespWords&, RespWriter& to)
 {
     to.number(cell.expiry ? 1 : 0);
     cell.expire(std::nullopt);
@@ -64,7 +64,7 @@ void applyPersist(Cell& cell, const RespWords&, RespWriter& to)
 
 // The time left is rounded up, so that it is never 0 for a value that exists.
 template <qint64 UnitMs, Since Start>
-void applyTtl(Cell& cell, const RespWords&, RespWriter& to)
+void applyTtl(RespCell& cell, const RespWords&, RespWriter& to)
 {
     constexpr int noKey = -2;
     constexpr int noExpiry = -1;
@@ -75,7 +75,7 @@ void applyTtl(Cell& cell, const RespWords&, RespWriter& to)
                   UnitMs);
 }
 
-void applyTime(Cell& cell, const RespWords&, RespWriter& to)
+void applyTime(RespCell& cell, const RespWords&, RespWriter& to)
 {
     to.array(2);
     to.string(QByteArray::number(cell.nowMs / inSeconds));

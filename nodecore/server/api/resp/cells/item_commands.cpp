@@ -14,7 +14,7 @@ namespace ringmaster {
 namespace {
 
 // Returns the number of new fields.
-std::optional<qint64> putFields(Cell& cell, const RespWords& words, RespWriter& to)
+std::optional<qint64> putFields(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (words.size() % 2 == 1) {
         to.error("ERR wrong number of arguments for '" + words[0].toLower() + "' command");
@@ -28,19 +28,19 @@ std::optional<qint64> putFields(Cell& cell, const RespWords& words, RespWriter& 
     return added;
 }
 
-void applyHset(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHset(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (const std::optional<qint64> added = putFields(cell, words, to))
         to.number(*added);
 }
 
-void applyHmset(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHmset(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (putFields(cell, words, to))
         to.ok();
 }
 
-void applyHsetnx(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHsetnx(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     cell.needsAgreement = true;
     if (!cell.refusesType(RespType::Hash, to))
@@ -48,7 +48,7 @@ void applyHsetnx(Cell& cell, const RespWords& words, RespWriter& to)
 }
 
 // Also writes a member that exists, so that the add wins over a concurrent removal.
-void applySadd(Cell& cell, const RespWords& words, RespWriter& to)
+void applySadd(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(RespType::Set, to) || !cell.beginAdding(crdt::Type::Set, words, to))
         return;
@@ -59,7 +59,7 @@ void applySadd(Cell& cell, const RespWords& words, RespWriter& to)
 }
 
 template <RespType Type>
-void applyRemoveItems(Cell& cell, const RespWords& words, RespWriter& to)
+void applyRemoveItems(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(Type, to))
         return;
@@ -69,19 +69,19 @@ void applyRemoveItems(Cell& cell, const RespWords& words, RespWriter& to)
     to.number(removed);
 }
 
-void applyHget(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHget(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (!cell.refusesType(RespType::Hash, to))
         to.stringOrNull(cell.item(words[2]));
 }
 
-void applyHstrlen(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHstrlen(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (!cell.refusesType(RespType::Hash, to))
         to.number(cell.item(words[2]).value_or(QByteArray()).size());
 }
 
-void applyHmget(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHmget(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(RespType::Hash, to))
         return;
@@ -96,13 +96,13 @@ void applyHmget(Cell& cell, const RespWords& words, RespWriter& to)
 }
 
 template <RespType Type>
-void applyHasItem(Cell& cell, const RespWords& words, RespWriter& to)
+void applyHasItem(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (!cell.refusesType(Type, to))
         to.number(cell.item(words[2]) ? 1 : 0);
 }
 
-void applySmismember(Cell& cell, const RespWords& words, RespWriter& to)
+void applySmismember(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(RespType::Set, to))
         return;
@@ -112,7 +112,7 @@ void applySmismember(Cell& cell, const RespWords& words, RespWriter& to)
 }
 
 template <RespType Type>
-void applyCountItems(Cell& cell, const RespWords&, RespWriter& to)
+void applyCountItems(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (!cell.refusesType(Type, to))
         to.number(cell.items ? cell.items->size() : 0);
@@ -128,7 +128,7 @@ void writeItems(const std::vector<CellItems::Item>& items, RespType type, RespWr
 }
 
 template <RespType Type>
-void applyListItems(Cell& cell, const RespWords&, RespWriter& to)
+void applyListItems(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (cell.refusesType(Type, to))
         return;
@@ -138,7 +138,7 @@ void applyListItems(Cell& cell, const RespWords&, RespWriter& to)
 }
 
 template <QByteArray CellItems::Item::*Part>
-void applyListFields(Cell& cell, const RespWords&, RespWriter& to)
+void applyListFields(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (cell.refusesType(RespType::Hash, to))
         return;
@@ -150,7 +150,7 @@ void applyListFields(Cell& cell, const RespWords&, RespWriter& to)
 
 // Each page would read the whole value. So the first page has all items, as Redis does it for small values.
 template <RespType Type>
-void applyScanItems(Cell& cell, const RespWords& words, RespWriter& to)
+void applyScanItems(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     bool isCursor = false;
     words[2].toULongLong(&isCursor);

@@ -7,7 +7,7 @@ namespace ringmaster {
 
 namespace {
 
-qint64 bytesOfValues(const Cell& cell)
+qint64 bytesOfValues(const RespCell& cell)
 {
     qint64 bytes = 0;
     if (cell.valueCount > 1 && !cell.isChanged) {
@@ -23,7 +23,7 @@ qint64 bytesOfValues(const Cell& cell)
 }
 
 // MEMORY USAGE key [SAMPLES count]. All items are counted, whatever the count is.
-void applyMemory(Cell& cell, const RespWords& words, RespWriter& to)
+void applyMemory(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const bool hasSamples = words.size() == 5 && words[3].toUpper() == "SAMPLES";
     if (words[1].toUpper() != "USAGE" || (words.size() != 3 && !hasSamples)) {

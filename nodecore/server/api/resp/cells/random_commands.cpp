@@ -17,7 +17,7 @@ namespace {
 constexpr qint64 mostRepeatedDraws = 100'000;
 
 // With a negative count, an item can be drawn more than once.
-std::vector<CellItems::Item> drawItems(const Cell& cell, qint64 count)
+std::vector<CellItems::Item> drawItems(const RespCell& cell, qint64 count)
 {
     std::vector<CellItems::Item> left = cell.allItems();
     std::vector<CellItems::Item> drawn;
@@ -32,7 +32,7 @@ std::vector<CellItems::Item> drawItems(const Cell& cell, qint64 count)
     return drawn;
 }
 
-Cell::Value drawName(const Cell& cell)
+Cell::Value drawName(const RespCell& cell)
 {
     const std::vector<CellItems::Item> drawn = drawItems(cell, 1);
     return drawn.empty() ? Cell::Value() : drawn.front().name;
@@ -40,7 +40,7 @@ Cell::Value drawName(const Cell& cell)
 
 enum class DrawnParts : quint8 { Names, NamesAndValues };
 
-void writeDrawn(const Cell& cell, qint64 count, DrawnParts parts, RespWriter& to)
+void writeDrawn(const RespCell& cell, qint64 count, DrawnParts parts, RespWriter& to)
 {
     if (count < -mostRepeatedDraws)
         return to.error("ERR value is out of range: a count is at least " +
@@ -64,7 +64,7 @@ void writeDrawn(const Cell& cell, qint64 count, DrawnParts parts, RespWriter& to
 
 // HRANDFIELD key [count [WITHVALUES]], SRANDMEMBER key [count]
 template <RespType Type>
-void applyDraw(Cell& cell, const RespWords& words, RespWriter& to)
+void applyDraw(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const bool hasOption = words.size() > 3;
     if (hasOption && Type == RespType::Set)
@@ -81,7 +81,7 @@ void applyDraw(Cell& cell, const RespWords& words, RespWriter& to)
     writeDrawn(cell, *count, hasOption ? DrawnParts::NamesAndValues : DrawnParts::Names, to);
 }
 
-void applySpop(Cell& cell, const RespWords& words, RespWriter& to)
+void applySpop(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (words.size() > 3)
         return to.error("ERR syntax error");

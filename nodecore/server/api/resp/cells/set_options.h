@@ -3,7 +3,7 @@
 #pragma once
 
 #include "nodecore/engine/version/edit.h"
-#include "nodecore/server/modify/cell.h"
+#include "nodecore/server/api/resp/cells/resp_cell.h"
 
 #include <optional>
 

@@ -12,19 +12,19 @@ namespace ringmaster {
 
 namespace {
 
-void applyGet(Cell& cell, const RespWords&, RespWriter& to)
+void applyGet(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (!cell.refusesType(RespType::String, to))
         to.stringOrNull(cell.value);
 }
 
-void applyStrlen(Cell& cell, const RespWords&, RespWriter& to)
+void applyStrlen(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (!cell.refusesType(RespType::String, to))
         to.number(cell.value ? cell.value->size() : 0);
 }
 
-void applySet(Cell& cell, const RespWords& words, RespWriter& to)
+void applySet(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<SetOptions> options = setOptionsIn(words, to);
     if (!options)
@@ -48,7 +48,7 @@ void applySet(Cell& cell, const RespWords& words, RespWriter& to)
     options->returnsOld ? to.stringOrNull(old) : to.ok();
 }
 
-void applySetnx(Cell& cell, const RespWords& words, RespWriter& to)
+void applySetnx(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     cell.needsAgreement = true;
     if (cell.exists())
@@ -57,12 +57,12 @@ void applySetnx(Cell& cell, const RespWords& words, RespWriter& to)
         to.number(1);
 }
 
-void applyGetset(Cell& cell, const RespWords& words, RespWriter& to)
+void applyGetset(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     applySet(cell, {"set", words[1], words[2], "GET"}, to);
 }
 
-void applyGetdel(Cell& cell, const RespWords&, RespWriter& to)
+void applyGetdel(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (cell.refusesType(RespType::String, to))
         return;
@@ -70,7 +70,7 @@ void applyGetdel(Cell& cell, const RespWords&, RespWriter& to)
     cell.remove();
 }
 
-void applyGetex(Cell& cell, const RespWords& words, RespWriter& to)
+void applyGetex(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<SetOptions> options = setOptionsIn(words, to);
     if (!options || cell.refusesType(RespType::String, to))
@@ -85,14 +85,14 @@ void applyGetex(Cell& cell, const RespWords& words, RespWriter& to)
         cell.expire(expiry);
 }
 
-void applyAppend(Cell& cell, const RespWords& words, RespWriter& to)
+void applyAppend(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (!cell.refusesType(RespType::String, to) &&
         cell.assign(cell.value.value_or(QByteArray()) + words[2], to))
         applyStrlen(cell, words, to);
 }
 
-void applyGetrange(Cell& cell, const RespWords& words, RespWriter& to)
+void applyGetrange(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<qint64> first = integerIn(words[2], to);
     const std::optional<qint64> last = first ? integerIn(words[3], to) : std::nullopt;
@@ -108,7 +108,7 @@ void applyGetrange(Cell& cell, const RespWords& words, RespWriter& to)
                                                              : value.sliced(begin, end - begin));
 }
 
-void applySetrange(Cell& cell, const RespWords& words, RespWriter& to)
+void applySetrange(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<qint64> offset = integerIn(words[2], to);
     const QByteArray& part = words[3];
@@ -127,25 +127,25 @@ void applySetrange(Cell& cell, const RespWords& words, RespWriter& to)
         applyStrlen(cell, words, to);
 }
 
-void applyType(Cell& cell, const RespWords&, RespWriter& to)
+void applyType(RespCell& cell, const RespWords&, RespWriter& to)
 {
     to.status(cell.exists() ? respNameOf(cell.type()) : "none");
 }
 
 // In the next four, all keys are that of the cell.
 
-void applyDel(Cell& cell, const RespWords&, RespWriter& to)
+void applyDel(RespCell& cell, const RespWords&, RespWriter& to)
 {
     to.number(cell.exists() ? 1 : 0);
     cell.remove();
 }
 
-void applyExists(Cell& cell, const RespWords& words, RespWriter& to)
+void applyExists(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     to.number(cell.exists() ? std::ssize(words) - 1 : 0);
 }
 
-void applyMget(Cell& cell, const RespWords& words, RespWriter& to)
+void applyMget(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.value && cell.value->size() * (std::ssize(words) - 1) > maxReplyOfCommand)
         return to.error("ERR the values are too large together: read fewer keys at once");
@@ -154,7 +154,7 @@ void applyMget(Cell& cell, const RespWords& words, RespWriter& to)
         to.stringOrNull(cell.value);
 }
 
-void applyMset(Cell& cell, const RespWords& words, RespWriter& to)
+void applyMset(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (words.size() % 2 == 0)
         return to.error("ERR wrong number of arguments for 'mset' command");

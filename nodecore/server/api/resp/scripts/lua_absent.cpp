@@ -4,7 +4,7 @@
 
 namespace ringmaster {
 
-void runScript(const ScriptCall& call, Cell&, RespWriter& to)
+void runScript(const ScriptCall& call, RespCell&, RespWriter& to)
 {
     to.error(compileError(call.source));
 }

@@ -2,7 +2,7 @@
 // Runs a script on a cell, with the `redis` table and the conversions that Redis 7 documents. Thread-safe.
 #pragma once
 
-#include "nodecore/server/modify/cell.h"
+#include "nodecore/server/api/resp/cells/resp_cell.h"
 
 #include <QCryptographicHash>
 
@@ -19,7 +19,7 @@ struct ScriptCall {
 };
 
 // As in Redis, the writes before an error stay. A script that exceeds a limit has no effect.
-void runScript(const ScriptCall& call, Cell& cell, RespWriter& to);
+void runScript(const ScriptCall& call, RespCell& cell, RespWriter& to);
 // Returns the error's line; empty if the source compiles.
 QByteArray compileError(const QByteArray& source);
 

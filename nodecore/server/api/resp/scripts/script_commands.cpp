@@ -32,17 +32,17 @@ std::optional<size_t> keyCountIn(const RespWords& words, RespWriter& to)
     return std::nullopt;
 }
 
-void applyEval(Cell& cell, const RespWords& words, RespWriter& to)
+void applyEval(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     const std::optional<size_t> count = keyCountIn(words, to);
     if (!count)
         return;
-    const RespWords keys(*count, cell.key.mid(cell.prefixBytes));
+    const RespWords keys(*count, cell.key.mid(cell.terms.prefixBytes));
     runScript({.source = words[1], .keys = keys, .arguments = std::span(words).subspan(3 + *count)}, cell,
               to);
 }
 
-void applyUnknownSha(Cell&, const RespWords& words, RespWriter& to)
+void applyUnknownSha(RespCell&, const RespWords& words, RespWriter& to)
 {
     if (keyCountIn(words, to))
         to.error("NOSCRIPT No matching script. Please use EVAL.");

@@ -116,7 +116,7 @@ void answerSentinel(RespCall call)
 }
 
 // Clients ask the master that a sentinel has named whether it is one.
-void applyRole(Cell& /*cell*/, const RespWords& /*words*/, RespWriter& to)
+void applyRole(RespCell& /*cell*/, const RespWords& /*words*/, RespWriter& to)
 {
     to.array(3);
     to.string("master");

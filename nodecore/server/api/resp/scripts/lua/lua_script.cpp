@@ -20,7 +20,7 @@ constexpr qsizetype mostScriptBytesPassed = LuaSandbox::maxBytes; // to a comman
 
 struct ScriptState {
     const ScriptCall& call;
-    Cell cell;
+    RespCell cell;
     int failedLine = 0;
 };
 
@@ -268,7 +268,7 @@ QByteArray limitError(const LuaSandbox& sandbox)
 
 } // namespace
 
-void runScript(const ScriptCall& call, Cell& cell, RespWriter& to)
+void runScript(const ScriptCall& call, RespCell& cell, RespWriter& to)
 {
     ScriptState script{call, cell};
     RespWriter reply(to.version());
