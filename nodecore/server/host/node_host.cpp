@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/node_host.h"
 
-#include "nodecore/engine/membership/swim/message.h"
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/storage/changelog/change_log.h"
 #include "nodecore/io/eventloop/system_worker.h"
-#include "nodecore/io/peer/datagrams.h"
 #include "nodecore/io/peer/dialer.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/io/stream/reserved_port.h"
@@ -16,8 +14,11 @@
 #include "nodecore/server/health/health_services.h"
 #include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/host/announced_address.h"
+#include "nodecore/server/host/due_timer.h"
+#include "nodecore/server/host/host_watch.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/host/node_faults.h"
+#include "nodecore/server/host/peer_port.h"
 #include "nodecore/server/host/redis_service.h"
 #include "nodecore/server/host/stores/store_routes.h"
 #include "nodecore/server/host/system_clock.h"
@@ -25,14 +26,13 @@
 #include "nodecore/server/host/upgrade/upgrade_routes.h"
 #include "nodecore/server/kafka/kafka_log.h"
 
-#include <QTimer>
-
 #include <algorithm>
+#include <functional>
 #include <optional>
 
 namespace ringmaster {
 
-class NodeHost::Impl final : public NodeObserver, public PeerHandler {
+class NodeHost::Impl final : public NodeObserver {
 public:
     Impl(NodeHostOptions givenOptions, std::unique_ptr<NodeDoors> givenDoors, Store& givenStore,
          Log& givenLog);
@@ -40,21 +40,10 @@ public:
 
     Result<void> open();
     void start();
+    void beganServing();
 
     // NodeObserver
     void happened(const NodeEvent& event) override;
-
-    // PeerHandler
-    Hello hello() const override { return node->hello(); }
-    void greeted(const Hello& peer) override { node->greeted(peer); }
-    std::optional<Error> judge(const Hello& peer) const override { return node->judge(peer); }
-    void linkUp(const Hello& peer) override;
-    void offerChanged(NodeId peer, const ProtocolOffer& offer) override { protocol->peerOffers(peer, offer); }
-    void linkDown(NodeId peer) override;
-    bool receive(NodeId from, QByteArrayView message) override;
-    void refused(const QString& address, const Refusal& why) override;
-    void linkFailed(const QString& address, const QString& why) override { node->linkFailed(address, why); }
-    void logged(const LogEntry& entry) override { log.write(entry); }
 
     NodeHost* host = nullptr;
     NodeHostOptions options;
@@ -66,8 +55,7 @@ public:
     std::unique_ptr<NodeDoors> doors;
     // Before the transport, whose own TurnEnd then sends the batches that the timers have queued.
     TurnEnd dueTimers{[this] { runDueTimers(); }};
-    PeerTransport transport;
-    PeerDatagrams datagrams;
+    PeerPort peers;
     SystemWorker worker;
     std::unique_ptr<NodeFaults> faults; // null: the node uses the real ports
     std::unique_ptr<ChangeLog> changeLog;
@@ -92,25 +80,18 @@ private:
     Result<void> serveAvro();
     Result<void> serveRedis();
     void startDiscovery();
-    void receiveDatagram(const QString& from, QByteArrayView datagram);
     QString announced(const HostPort& listening) const
     {
         return announcedAddress(listening, options.advertisedHost);
     }
     NodePorts ports();
-    std::optional<MonoTime> nextDue() const;
+    Store& storeWithFaults() { return faults ? faults->store() : store; }
     void runDueTimers();
+    void wake();
     void turnEnded();
-    void watchStore();
-    void armTimer();
 
-    QTimer m_timer;
-    std::optional<MonoTime> m_armedFor;
-    bool m_wasServing = false;
-    bool m_wasRemoved = false;
-    bool m_wasRejected = false;
-    bool m_wasDamaged = false;
-    StoreHealth::State m_lastHealth = StoreHealth::State::Ok;
+    DueTimer m_timer{clock, [this] { wake(); }};
+    std::optional<HostWatch> m_watch; // from start() on
     std::unique_ptr<TurnEnd> m_turnEnd;
 };
 
@@ -120,29 +101,17 @@ NodeHost::Impl::Impl(NodeHostOptions givenOptions, std::unique_ptr<NodeDoors> gi
     , store(givenStore)
     , log(givenLog)
     , doors(std::move(givenDoors))
-    , transport(options.peers)
+    , peers(options.peers, log)
 {
-    if (options.peers.datagramKeys)
-        datagrams.sealWith(*options.peers.datagramKeys);
     if (options.faultInjection)
-        faults = std::make_unique<NodeFaults>(clock, random, transport, datagrams, store);
-    m_timer.setSingleShot(true);
-    m_timer.setTimerType(Qt::PreciseTimer);
-    QObject::connect(&m_timer, &QTimer::timeout, &m_timer, [this] {
-        m_armedFor.reset();
-        node->timePassed();
-        if (faults)
-            faults->timePassed();
-    });
+        faults = std::make_unique<NodeFaults>(clock, random, peers.transport(), peers.datagrams(), store);
 }
 
 NodeHost::Impl::~Impl()
 {
-    datagrams.setReceiver({});
-    transport.attach(nullptr);
+    peers.close();
 }
 
-// Datagrams and links use the same port number, so it must be free for both.
 Result<void> NodeHost::Impl::listenToPeers()
 {
     const auto wanted = HostPort::parse(options.node.peerAddress);
@@ -153,33 +122,14 @@ Result<void> NodeHost::Impl::listenToPeers()
         return tl::make_unexpected(resolved.error());
     if (resolved->isLoopback())
         options.node.swim = swimForOneMachine();
-    const auto listenOn = [&](quint16 port) -> Result<void> {
-        if (auto taken = datagrams.listen(*resolved, port); !taken)
-            return taken;
-        return transport.listen(HostPort{wanted->host, port}.toString());
-    };
-    if (wanted->port != 0)
-        return listenOn(wanted->port);
-    // TCP chooses the port. A free UDP port may be a ReservedPort, which the listener would take over.
-    constexpr int attempts = 16;
-    Result<void> listening;
-    for (int i = 0; i < attempts; ++i) {
-        const Result<ReservedPort> reserved = ReservedPort::on(*resolved);
-        if (!reserved)
-            return tl::make_unexpected(reserved.error());
-        listening = listenOn(reserved->port());
-        if (listening)
-            break;
-    }
-    return listening;
+    return peers.listen(*wanted, *resolved);
 }
 
 Result<void> NodeHost::Impl::openChangeLog()
 {
     if (options.kafka && options.changeLogBytes == 0)
         return failure(ErrorCode::Malformed, QStringLiteral("A log in Kafka needs the change log."));
-    Store& under = faults ? faults->store() : store;
-    return ChangeLog::open(under, static_cast<quint64>(options.changeLogBytes), random)
+    return ChangeLog::open(storeWithFaults(), static_cast<quint64>(options.changeLogBytes), random)
         .map([this](std::unique_ptr<ChangeLog> opened) { changeLog = std::move(opened); });
 }
 
@@ -189,7 +139,7 @@ Result<void> NodeHost::Impl::open()
         return listening;
     std::optional<ReservedPort> reserved;
     const auto httpAddress = takePort(options.node.httpAddress, reserved);
-    const auto peerAddress = HostPort::parse(transport.listeningAddress());
+    const auto peerAddress = HostPort::parse(peers.transport().listeningAddress());
     if (!httpAddress || !peerAddress)
         return tl::make_unexpected(httpAddress ? peerAddress.error() : httpAddress.error());
 
@@ -241,7 +191,9 @@ void NodeHost::Impl::serveHttp()
         return redis ? std::optional(redis->server().shared().notices.stats()) : std::nullopt;
     };
     httpOptions.redisAddress = [this] { return redis ? redis->sentinel().address().toString() : QString(); };
-    httpOptions.peers = [this] { return PeersOutside{transport.queuedBytes(), transport.held()}; };
+    httpOptions.peers = [this] {
+        return PeersOutside{peers.transport().queuedBytes(), peers.transport().held()};
+    };
     httpOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "http", line}); };
     httpOptions.allowedHosts.append(HostPort::parse(node->config().httpAddress).value_or(HostPort{}).host);
     httpOptions.writeFindings = [this](MetricWriter& to) { findings->writeMetrics(to); };
@@ -271,7 +223,7 @@ void NodeHost::Impl::serveUpgrades(VersionInUse inUse)
 {
     const ClusterProtocolPorts used{
         .cluster = *node,
-        .transport = transport,
+        .transport = peers.transport(),
         .store = store,
         .log = log,
         .settled = [this](quint16 version) { Q_EMIT host->protocolSettled(version); }};
@@ -309,11 +261,13 @@ void NodeHost::Impl::startDiscovery()
     const auto avroAddress = HostPort::parse(avro ? avro->listeningAddress() : QString());
     discovery = std::make_unique<Discovery>(
         *options.discovery, avroAddress ? announced(*avroAddress) : QString(),
-        DiscoveryPorts{.node = *node, .transport = transport, .clock = clock, .random = random, .log = log});
+        DiscoveryPorts{
+            .node = *node, .transport = peers.transport(), .clock = clock, .random = random, .log = log});
 }
 
 void NodeHost::Impl::start()
 {
+    m_watch.emplace(*host, storeWithFaults(), log);
     // After a turn of the event loop nextDue() cannot change any more: requests, messages of peers, timers
     // and callbacks of the store all run before its end.
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
@@ -324,58 +278,26 @@ void NodeHost::Impl::start()
                                            KafkaLog::Ports{*node, *changeLog, *changeLog, clock, log});
     protocol->start();
     node->start();
-    transport.attach(this);
+    peers.start({.node = node.get(),
+                 .protocol = protocol.get(),
+                 .faults = faults.get(),
+                 .refused = std::bind_front(&NodeHost::refused, host)});
     findings->start();
     if (options.discovery)
         startDiscovery();
-    datagrams.setReceiver(
-        [this](const QString& from, QByteArrayView datagram) { receiveDatagram(from, datagram); });
-}
-
-void NodeHost::Impl::receiveDatagram(const QString& from, QByteArrayView datagram)
-{
-    if (!faults || faults->datagrams().admits(SwimMessage::senderOf(datagram)))
-        node->receiveDatagram(from, datagram);
 }
 
 NodePorts NodeHost::Impl::ports()
 {
     return {.clock = faults ? faults->clock() : static_cast<Clock&>(clock),
             .random = random,
-            .transport = faults ? faults->transport() : static_cast<Transport&>(transport),
+            .transport = faults ? faults->transport() : static_cast<Transport&>(peers.transport()),
             .store = *changeLog,
             .observer = *this,
-            .datagrams = faults ? faults->datagrams() : static_cast<Datagrams&>(datagrams),
+            .datagrams = faults ? faults->datagrams() : static_cast<Datagrams&>(peers.datagrams()),
             .log = log,
             .worker = &worker,
             .prefetcher = dynamic_cast<const Prefetcher*>(&store)};
-}
-
-void NodeHost::Impl::linkUp(const Hello& peer)
-{
-    protocol->peerOffers(peer.node, peer.offer);
-    node->linkUp(peer);
-}
-
-void NodeHost::Impl::linkDown(NodeId peer)
-{
-    protocol->linkDown(peer);
-    if (faults)
-        faults->transport().linkLost(peer);
-    node->linkDown(peer);
-}
-
-bool NodeHost::Impl::receive(NodeId from, QByteArrayView message)
-{
-    const bool isLost = faults && !faults->transport().admits(from);
-    return isLost || node->receive(from, message);
-}
-
-std::optional<MonoTime> NodeHost::Impl::nextDue() const
-{
-    const auto due = node->nextDue();
-    const auto faultsDue = faults ? faults->nextDue() : std::nullopt;
-    return due && faultsDue ? std::min(*due, *faultsDue) : due ? due : faultsDue;
 }
 
 void NodeHost::Impl::runDueTimers()
@@ -384,75 +306,26 @@ void NodeHost::Impl::runDueTimers()
         node->timePassed();
 }
 
+void NodeHost::Impl::wake()
+{
+    node->timePassed();
+    if (faults)
+        faults->timePassed();
+}
+
 void NodeHost::Impl::turnEnded()
 {
-    armTimer();
-    watchStore();
-    if (!m_wasServing && node->isServing()) {
-        m_wasServing = true;
-        protocol->followPeers();
-        if (discovery)
-            discovery->nodeChanged();
-        Q_EMIT host->serving();
-    }
-    if (!m_wasRemoved && node->isDismissed()) {
-        m_wasRemoved = true;
-        Q_EMIT host->removed();
-    }
-    if (!m_wasRejected && node->storeVerdict() != StoreVerdict::Keep) {
-        m_wasRejected = true;
-        Q_EMIT host->storeRejected();
-    }
+    m_timer.armFor(node->nextDue());
+    if (faults)
+        m_timer.armFor(faults->nextDue());
+    m_watch->look();
 }
 
-// Changes the timer only if something is due earlier. If it fires too early, it is set again correctly.
-void NodeHost::Impl::armTimer()
+void NodeHost::Impl::beganServing()
 {
-    const auto due = nextDue();
-    if (!due || (m_armedFor && *m_armedFor <= *due))
-        return;
-    const Duration left = std::max(*due - clock.now(), Duration{0});
-    m_armedFor = due;
-    m_timer.start(std::chrono::ceil<std::chrono::milliseconds>(left));
-}
-
-void NodeHost::Impl::watchStore()
-{
-    const StoreHealth health = faults ? faults->store().health() : store.health();
-    if (!health.damage.isEmpty() && !std::exchange(m_wasDamaged, true)) {
-        logEvent(StoreDamaged{health.damage}, log);
-        Q_EMIT host->storeDamaged();
-    }
-    if (health.state == std::exchange(m_lastHealth, health.state))
-        return;
-    const QString subject = QStringLiteral("the store");
-    switch (health.state) {
-    case StoreHealth::State::Ok:
-        return log.write(
-            {Severity::Info, "store-writable", QStringLiteral("the store takes writes again"), {}, subject});
-    case StoreHealth::State::ReadOnly:
-        return log.write({Severity::Warning,
-                          "store-read-only",
-                          QStringLiteral("the store takes no writes: {why}"),
-                          {{"why", health.reason}},
-                          subject});
-    case StoreHealth::State::Failed:
-        log.write({Severity::Error,
-                   "store-failed",
-                   QStringLiteral("the store failed: {why}"),
-                   {{"why", health.reason}},
-                   subject});
-        if (m_wasDamaged)
-            Q_EMIT host->storeRuined(health.reason);
-        else
-            Q_EMIT host->storeFailed(health.reason);
-    }
-}
-
-void NodeHost::Impl::refused(const QString& address, const Refusal& why)
-{
-    node->refused(address, why);
-    Q_EMIT host->refused(address, why);
+    protocol->followPeers();
+    if (discovery)
+        discovery->nodeChanged();
 }
 
 void NodeHost::Impl::happened(const NodeEvent& event)
@@ -483,6 +356,7 @@ NodeHost::NodeHost(std::unique_ptr<Impl> impl)
     : m_impl(std::move(impl))
 {
     m_impl->host = this;
+    connect(this, &NodeHost::serving, this, [this] { m_impl->beganServing(); }); // before any other receiver
 }
 
 NodeHost::~NodeHost() = default;
@@ -536,8 +410,8 @@ bool NodeHost::isDrained() const
 
 void NodeHost::closeLinks()
 {
-    m_impl->transport.stopListening();
-    m_impl->transport.attach(nullptr);
+    m_impl->peers.transport().stopListening();
+    m_impl->peers.transport().attach(nullptr);
 }
 
 Node& NodeHost::node()
@@ -567,7 +441,7 @@ QString NodeHost::httpAddress() const
 
 QString NodeHost::peerAddress() const
 {
-    return m_impl->transport.listeningAddress();
+    return m_impl->peers.transport().listeningAddress();
 }
 
 QString NodeHost::avroAddress() const
@@ -582,7 +456,7 @@ QString NodeHost::redisAddress() const
 
 int NodeHost::linkCount() const
 {
-    return m_impl->transport.linkCount();
+    return m_impl->peers.transport().linkCount();
 }
 
 } // namespace ringmaster
