@@ -16,7 +16,7 @@ size_t siblingsShown(const ObjectRecord& record, WallTime now)
 {
     SiblingSet set = SiblingSet::decodeForRepair(record.key, record.bytes).value_or(SiblingSet());
     set.hideExpired(now);
-    return set.siblingCount();
+    return set.hasValue() ? set.siblingCount() : 0; // concurrent deletes are no conflict
 }
 
 } // namespace
