@@ -62,6 +62,8 @@ public:
         QObject::connect(
             &m_job, &RedisImportJob::writeFailed, &m_job,
             [this](const QByteArray& key, const QString& why) { name(u"failed"_s, key, u": "_s + why); });
+        QObject::connect(&m_job, &RedisImportJob::keyOutdated, &m_job,
+                         [this](const QByteArray& key) { name(u"keeps another value here"_s, key); });
         if (!m_verifies)
             return;
         QObject::connect(&m_job, &RedisImportJob::keyDiffers, &m_job,
@@ -106,7 +108,7 @@ private:
         const BulkReport& report = m_job.report();
         if (report.problem)
             return exitCodeFor(*report.problem);
-        if (m_verifies && report.done + m_job.pruned() > 0)
+        if (m_verifies && report.done + m_job.pruned() + m_job.outdated() > 0)
             return ExitCode::Conflict;
         return report.failed > 0 ? ExitCode::Failed : ExitCode::Ok;
     }
@@ -127,6 +129,7 @@ private:
                    {m_verifies ? u"equal"_s : u"skipped"_s, report.skipped},
                    {m_verifies ? u"only_here"_s : u"pruned"_s, m_job.pruned()},
                    {u"failed"_s, report.failed},
+                   {u"outdated"_s, m_job.outdated()},
                    {u"left"_s, failures},
                    {u"lacking_commands"_s, lacking},
                    {u"dry_run"_s, m_job.options().isDryRun},
@@ -143,7 +146,7 @@ private:
         const QString pruned = QString::number(m_job.pruned());
         if (m_verifies)
             return u"%1 equal, %2 different or missing here, %3 only here"_s.arg(
-                counted(report.skipped, u"key"_s), QString::number(report.done), pruned);
+                counted(report.skipped, u"key"_s), QString::number(report.done + m_job.outdated()), pruned);
         const bool isDryRun = m_job.options().isDryRun;
         QString line =
             isDryRun ? u"would import "_s + keys : u"imported %1 in %2 s"_s.arg(keys, m_run.secondsText());

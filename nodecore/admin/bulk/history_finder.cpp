@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/history_finder.h"
 
+#include <QTimer>
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -23,9 +25,9 @@ void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback
     QStringList silent; // They may be back by now.
     for (const int index : m_ring.walk(slot).mid(0, mostAsked)) {
         const MemberSnapshot& member = m_members.at(index);
-        if (member.reachable)
+        if (member.reachable && !m_silent.contains(member.name))
             search->members.append(member.name);
-        else if (primaries.contains(index))
+        else if (member.reachable || primaries.contains(index))
             silent.append(member.name);
     }
     search->members += silent;
@@ -33,31 +35,55 @@ void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback
         this, [this, search] { askNext(search); }, Qt::QueuedConnection);
 }
 
-void HistoryFinder::askNext(const std::shared_ptr<Search>& search)
+void HistoryFinder::askNext(const SearchPtr& search)
 {
-    if (search->members.isEmpty() && search->error)
-        return search->done(tl::make_unexpected(*search->error));
-    if (search->members.isEmpty())
-        return search->done(search->best);
-    const auto take = [this, search](ClientResult<ClientKeyHistory> history) {
-        if (!history) {
-            search->error = history.error();
-            return askNext(search);
-        }
-        if (search->isUnfit)
-            history->versions.removeIf(search->isUnfit);
-        const qsizetype found = std::ranges::count_if(history->versions, [&](const ClientVersion& version) {
-            return search->dots.contains(version.dot);
-        });
-        if (found >= search->dots.size())
-            return search->done(history);
-        if (found > search->dotsInBest) {
-            search->best = *history;
-            search->dotsInBest = found;
-        }
-        askNext(search);
-    };
-    m_clients.of(search->members.takeFirst()).history(search->key, this, take);
+    constexpr std::chrono::seconds longestWait{1};
+    if (search->members.isEmpty()) {
+        if (search->unanswered > 0)
+            return;
+        search->hasEnded = true;
+        return search->error ? search->done(tl::make_unexpected(*search->error)) : search->done(search->best);
+    }
+    const QString member = search->members.takeFirst();
+    auto* const overdue = new QTimer(this);
+    overdue->setSingleShot(true);
+    overdue->callOnTimeout(this, [this, search, member] {
+        m_silent.insert(member);
+        if (!search->hasEnded)
+            askNext(search);
+    });
+    overdue->start(longestWait);
+    ++search->unanswered;
+    m_clients.of(member).history(search->key, this,
+                                 [this, search, member, overdue](ClientResult<ClientKeyHistory> history) {
+                                     delete overdue;
+                                     --search->unanswered;
+                                     if (history)
+                                         m_silent.remove(member);
+                                     if (!search->hasEnded)
+                                         take(search, std::move(history));
+                                 });
+}
+
+void HistoryFinder::take(const SearchPtr& search, ClientResult<ClientKeyHistory> history)
+{
+    if (!history) {
+        search->error = history.error();
+        return askNext(search);
+    }
+    if (search->isUnfit)
+        history->versions.removeIf(search->isUnfit);
+    const qsizetype found = std::ranges::count_if(
+        history->versions, [&](const ClientVersion& version) { return search->dots.contains(version.dot); });
+    if (found >= search->dots.size()) {
+        search->hasEnded = true;
+        return search->done(history);
+    }
+    if (found > search->dotsInBest) {
+        search->best = *history;
+        search->dotsInBest = found;
+    }
+    askNext(search);
 }
 
 } // namespace ringmaster

@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Finds a member whose history of a key has certain versions. Asks one member after another, the key's
-// primaries first, so most keys need one request. Asynchronous, on one thread.
+// primaries first, so most keys need one request. A member that is slow to answer does not hold up the
+// search, and is asked last until it answers again. Asynchronous, on one thread.
 #pragma once
 
 #include "nodecore/client/cluster_ring.h"
 #include "nodecore/client/member_calls.h"
 #include "nodecore/engine/ring/partitioner.h"
+
+#include <QSet>
 
 namespace ringmaster {
 
@@ -30,16 +33,21 @@ private:
         ClientCallback<ClientKeyHistory> done;
         IsUnfit isUnfit;
         QStringList members = {}; // still to be asked
+        int unanswered = 0;
+        bool hasEnded = false;
         ClientKeyHistory best = {};
         qsizetype dotsInBest = 0;
         std::optional<ClientError> error = {};
     };
-    void askNext(const std::shared_ptr<Search>& search);
+    using SearchPtr = std::shared_ptr<Search>;
+    void askNext(const SearchPtr& search);
+    void take(const SearchPtr& search, ClientResult<ClientKeyHistory> history);
 
     MemberList m_members;
     Partitioner m_partitioner;
     ClusterRing m_ring;
     MemberClients m_clients;
+    QSet<QString> m_silent; // members
 };
 
 } // namespace ringmaster

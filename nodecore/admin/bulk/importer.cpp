@@ -181,6 +181,8 @@ Importer::JobPtr Importer::jobFor(const Record& record)
     job->record = record;
     job->name = m_name + '-' + QByteArray::number(m_begun++);
     job->clock.start();
+    constexpr int probes = 100;
+    job->isProbe = m_options.writes == Writes::None && m_limits.problem.isEmpty() && m_begun <= probes;
     return job;
 }
 
@@ -207,7 +209,7 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
 
 void Importer::attempt(const JobPtr& job)
 {
-    if (!isReadFirst(job->record))
+    if (!isReadFirst(job->record) && !job->isProbe)
         job->context = QByteArray();
     if (!job->context)
         readThenWrite(job);

@@ -79,6 +79,7 @@ private:
         qsizetype next = 0;                // index of the next value to write
         bool mayBeStored = false;          // a write of the next value failed, but may have been stored
         bool mayBeDoubled = false;         // the same for any of the values
+        bool isProbe = false;              // a dry run reads its key, to learn whether a quorum answers
         bool isUnnamed = false;            // that write was the BulkLoader's
         std::optional<WholeValue> follows; // the value that this import has just written to the key
         int staleReads = 0;                // that did not show it

@@ -30,7 +30,7 @@ void KeyRemover::attempt(const JobPtr& job)
         if (!found)
             return retryOrFail(job, found.error());
         // Another client may have deleted the key already.
-        if (found->siblings.isEmpty() || m_writes == Writes::None)
+        if (found->siblings.isEmpty())
             return finishRemoved(job);
         job->todo.context = found->context;
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
@@ -42,7 +42,7 @@ void KeyRemover::attempt(const JobPtr& job)
                                     sibling.crdtType() ? digestOfRemoved(sibling.value) : QString()});
         }
         job->hasMore = found->siblingsLeft > 0;
-        remove(job);
+        m_writes == Writes::Real ? remove(job) : finishRemoved(job);
     });
 }
 

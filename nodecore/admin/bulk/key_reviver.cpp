@@ -43,6 +43,21 @@ bool hasLaterValue(const ClientKeyHistory& history, const QStringList& dots)
            });
 }
 
+// True if the key has exactly the removed values again, as after an earlier undo.
+bool hasRemovedValues(const ClientValue& present, const QStringList& dots, const ClientKeyHistory& history)
+{
+    using Content = std::pair<QByteArray, QByteArray>;
+    QList<Content> removed;
+    for (const ClientVersion& version : history.versions) {
+        if (dots.contains(version.dot))
+            removed.emplace_back(version.value, version.contentType);
+    }
+    QList<Content> shown;
+    for (const ClientSibling& sibling : present.siblings)
+        shown.emplace_back(sibling.value, sibling.contentType);
+    return removed.size() == dots.size() && std::ranges::is_permutation(removed, shown);
+}
+
 ClientOptions readOfAllPrimaries(const ClusterSnapshot& cluster)
 {
     ClientOptions options;
@@ -162,10 +177,15 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
         return std::exchange(job->asksAllPrimaries, true) ? finish(job, Revival::Back) : read(job);
     const bool isOwnWrite = job->mayBeStored && !job->plan.values.isEmpty() && present.siblings.size() == 1 &&
                             present.siblings.first().value == job->plan.values.first().bytes;
-    if (!isOwnWrite)
-        return finish(job, Revival::WrittenSince);
-    job->next = 1;
-    writeNext(job);
+    if (isOwnWrite) {
+        job->next = 1;
+        return writeNext(job);
+    }
+    const auto compare = [this, job, present, dots](const ClientResult<ClientKeyHistory>& history) {
+        finish(job,
+               history && hasRemovedValues(present, dots, *history) ? Revival::Back : Revival::WrittenSince);
+    };
+    m_histories.find(job->key, dots, compare, std::bind_front(isOtherJoin, job->removed));
 }
 
 // All values carry the context of the same read, so they do not replace each other.

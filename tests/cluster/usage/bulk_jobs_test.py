@@ -222,8 +222,21 @@ class BulkJobs(Usage):
         for job in self.jobs:
             with self.subTest(job.name):
                 self.assertTrue(job.is_untouched() if isinstance(job, Export) else not job.is_done())
-                self.box.run("ringctl", *job.command)
+                self.box.ctl(*job.command)
                 self.assertTrue(job.is_done())
+
+    def test_a_frozen_node(self):
+        self.jobs = [job for job in self.jobs if not isinstance(job, Restore)]  # which needs every replica
+        self.begin_all(signal.SIGSTOP)
+        self.nodes[1].process.send_signal(signal.SIGSTOP)
+        self.addCleanup(self.nodes[1].process.send_signal, signal.SIGCONT)
+        for node in self.nodes[0], self.nodes[2]:
+            node.api("faults", "POST", {"clear": True})
+        for job in self.jobs:
+            job.process.send_signal(signal.SIGCONT)
+        for job in self.jobs:
+            with self.subTest(job.name):
+                self.assertEqual(job.process.wait(180), 0, job.output.read_text()[-2000:])
 
     def test_dry_run(self):
         for job in self.jobs:
@@ -295,6 +308,23 @@ class Imports(Usage):
         job.send_signal(signal.SIGHUP)
         pipe.write_text("k\tv\n")
         self.assertEqual((job.wait(60), len(node.read(b"k")["siblings"])), (0, 1))
+
+    def test_without_a_quorum_a_dry_run_fails_and_an_export_keeps_the_old_file(self):
+        nodes, table = self.cluster(), self.save("keys.tsv", "k\tv\n")
+        self.box.ctl("import", table)
+        for node in nodes[1:]:
+            node.stop(signal.SIGKILL)
+        for command in ["import", table, "--dry-run"], ["export", table, "--keep-going"]:
+            self.assertNotEqual(self.box.run("ringctl", *command, "--retry-seconds", 0).returncode, 0, command)
+        self.assertEqual(table.read_text(), "k\tv\n")
+
+    def test_concurrent_deletes_are_no_conflict(self):
+        node = self.serve()
+        node.write(b"k", b"v")
+        context = node.read(b"k")["context"]
+        for _ in range(2):
+            node.call("DELETE", "/api/v1/kv/k", headers={"X-Ring-Context": context})
+        self.assertEqual(node.api("conflicts")["conflicts"], [])
 
     def test_the_dry_run_of_an_undo_needs_no_node(self):
         node = self.serve("--history", 4)

@@ -123,6 +123,26 @@ class RedisImport(Usage):
             self.assertIn("nothing was pruned", self.said(6, "import", self.url, "--prune", mode))
         self.assertEqual(len(node.read(b"s*:of database 0")["siblings"]), 1)
 
+    def test_a_key_that_can_no_longer_come_along_is_named(self):
+        self.cluster("--replicas", 1, size=1)
+        theirs = self.start_redis()
+        theirs.pipeline([("SADD", "revoked", "a"), ("RPUSH", "list", "a")])
+        self.assertEqual(self.report(1, self.url)["outdated"], 0)
+        theirs.pipeline([("DEL", "revoked"), ("RPUSH", "revoked", "b")])
+        for code, *options in (1,), (6, "--verify"):
+            self.assertIn("keeps another value here: revoked", self.said(code, "import", self.url, *options))
+
+    def test_a_shard_without_the_first_slot(self):
+        self.cluster("--replicas", 1, size=1)
+        theirs = self.start_redis("--cluster-enabled", "yes", "--cluster-port", self.box.free_port(),
+                                  "--cluster-require-full-coverage", "no")
+        theirs("CLUSTER", "ADDSLOTS", theirs("CLUSTER", "KEYSLOT", "k"))
+        wait_for("the shard serves", lambda: b"cluster_state:ok" in theirs("CLUSTER", "INFO"))
+        theirs("SET", "k", "v")
+        self.assertEqual(self.report(0, self.url)["imported"], 1)
+        for mode in "--yes", "--dry-run":
+            self.assertIn("shard", self.said(6, "import", self.url, "--prune", mode))
+
     def test_a_server_near_its_memory_limit_keeps_its_keys(self):
         self.cluster("--replicas", 1, size=1)
         theirs = self.start_redis("--maxmemory", "60mb", "--maxmemory-policy", "allkeys-lru")

@@ -128,7 +128,9 @@ void ExportJob::leaveOut(const QByteArray& key, const ClientError& why)
 
 void ExportJob::conclude()
 {
-    if (!isStopped() && m_plan.keepsOldFile && report().failed > 0 && m_plan.target->exists()) {
+    const bool hasReadNothing = report().done == 0 && (report().failed > 0 || !gaps().isEmpty());
+    const bool keepsOldFile = hasReadNothing || (m_plan.keepsOldFile && report().failed > 0);
+    if (!isStopped() && keepsOldFile && m_plan.target->exists()) {
         tally().warnings.append(
             u"The existing file is unchanged. Export to a new file to get the other keys."_s);
         stop();

@@ -71,7 +71,7 @@ void RedisConnection::open()
     tls->connectToHostEncrypted(m_address.host, m_address.port);
 }
 
-// TYPE shows whether the server wants a password, or is still loading its data.
+// DBSIZE shows whether the server wants a password, or is still loading its data.
 void RedisConnection::greet()
 {
     m_socket->setSocketOption(QAbstractSocket::LowDelayOption, 1);
@@ -81,7 +81,7 @@ void RedisConnection::greet()
         greetWith({"AUTH", m_address.password});
     if (m_address.database != 0)
         greetWith({"SELECT", QByteArray::number(m_address.database)});
-    greetWith({"TYPE", ""});
+    greetWith({"DBSIZE"});
     greetWith({"INFO", "ALL"});
 }
 

@@ -26,6 +26,7 @@ RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, Bu
                  retries())
     , m_remover(nodes, retries(),
                 m_request.others == RedisImport::Others::AreDeleted ? writesOf(options) : Writes::None)
+    , m_leftOutReader(nodes, retries(), Writes::None)
 {
     connect(&m_connection, &RedisConnection::broke, this, &RedisImportJob::stopFor);
     connect(&m_connection, &RedisConnection::opened, this, &RedisImportJob::beginScan);
@@ -44,6 +45,15 @@ RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, Bu
         Q_EMIT keyPruned(key);
         advance();
     });
+    connect(&m_leftOutReader, &KeyRemover::valuesRemoved, this, [this](const RemovedKey& held) {
+        ++m_outdated;
+        Q_EMIT keyOutdated(held.key);
+    });
+    connect(&m_leftOutReader, &KeyRemover::keyRemoved, this, &RedisImportJob::advance);
+    connect(&m_leftOutReader, &KeyRemover::keyFailed, this,
+            [this, keepsGoing = options.keepsGoing](const QByteArray&, const ClientError& error) {
+                isStopped() || keepsGoing ? advance() : stopFor(error);
+            });
 }
 
 void RedisImportJob::open()
@@ -92,7 +102,7 @@ bool RedisImportJob::hasCheckedEvictions()
 
 bool RedisImportJob::copyMore(RedisScan& scan)
 {
-    while (!isStopped() && m_importer.hasRoom()) {
+    while (!isStopped() && m_importer.hasRoom() && m_leftOutReader.hasRoom()) {
         std::optional<RedisScan::Item> item = scan.next();
         if (!item)
             break;
@@ -124,6 +134,11 @@ void RedisImportJob::copy(RedisScan::Item item)
     ++m_leftOut[m_leftOut.size() < mostReasons || m_leftOut.contains(why) ? why : u"Other reasons."_s];
     Q_EMIT keyLeftOut(record.key, why);
     addFailure({.key = record.key, .error = refusalOf({ErrorCode::TooLarge, why})});
+    const bool mayBeHeld = Key::fromBytes(record.key) &&
+                           databaseOf(record.key) == m_request.source.database &&
+                           limits().checkKey(record.key);
+    if (mayBeHeld && limits().problem.isEmpty())
+        m_leftOutReader.add({.key = record.key});
 }
 
 // Returns an empty text if a key that the server lacks was deleted there on purpose.
@@ -193,6 +208,10 @@ void RedisImportJob::conclude()
         return;
     const int database = m_request.source.database;
     tally().warnings += m_facts.warningsFor(database);
+    if (m_outdated > 0)
+        tally().warnings.append(
+            u"Keys that are left out keep the values that the cluster had for them. Delete these keys if their values are outdated: %1."_s
+                .arg(m_outdated));
     if (m_evicted > 0)
         tally().warnings.append(
             u"The server is at its maxmemory, and may have evicted keys before they were read. Keys evicted meanwhile: %1."_s

@@ -32,9 +32,12 @@ public:
     // The keys that cannot come along, by the sentence that says why. They count as failed, but end no job.
     const QMap<QString, qint64>& leftOut() const { return m_leftOut; }
     qint64 pruned() const { return m_pruned; }
+    // How many of the keys that are left out have a value in the cluster, perhaps from an earlier import.
+    qint64 outdated() const { return m_outdated; }
 
 Q_SIGNALS:
     void keyLeftOut(const QByteArray& key, const QString& why);
+    void keyOutdated(const QByteArray& key);
     // In a dry run, these name the keys that would be written, and deleted.
     void keyDiffers(const QByteArray& key);
     void keyPruned(const QByteArray& key);
@@ -44,7 +47,10 @@ private:
     bool needsLimits() const override { return true; }
     void open() override;
     bool beginMore() override;
-    bool isIdle() const override { return m_importer.isIdle() && m_remover.isIdle(); }
+    bool isIdle() const override
+    {
+        return m_importer.isIdle() && m_remover.isIdle() && m_leftOutReader.isIdle();
+    }
     double share() const override;
     void closeInput() override;
     void conclude() override;
@@ -65,11 +71,13 @@ private:
     std::unique_ptr<AbsentKeys> m_absent; // once all keys are copied
     Importer m_importer;
     KeyRemover m_remover;
+    KeyRemover m_leftOutReader; // removes nothing
     QMap<QString, qint64> m_leftOut;
     bool m_hasAskedEvictions = false;
     std::optional<qint64> m_evicted; // by the server during the scan
     qint64 m_taken = 0;
     qint64 m_pruned = 0;
+    qint64 m_outdated = 0;
 };
 
 } // namespace ringmaster
