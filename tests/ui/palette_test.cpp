@@ -22,6 +22,7 @@ private Q_SLOTS:
     void marksReachThree();
     void twelveColoursStayApartAndVisible_data();
     void twelveColoursStayApartAndVisible();
+    void noNodeIsRed();
     void everyHueHasASignOfItsOwn();
     void choicesAreRememberedAndAGivenModeIsNot();
 };
@@ -119,6 +120,14 @@ void PaletteTest::twelveColoursStayApartAndVisible()
         }
     }
     QCOMPARE(p.node(Palette::nodeColours), p.node(0));
+}
+
+void PaletteTest::noNodeIsRed()
+{
+    for (const Palette& palette : {lightPalette(), darkPalette()}) {
+        for (const QColor& colour : palette.nodes)
+            QVERIFY2(colour.hue() > 25 && colour.hue() < 325, qPrintable(colour.name()));
+    }
 }
 
 void PaletteTest::everyHueHasASignOfItsOwn()

@@ -70,7 +70,7 @@ void ClusterChip::paintEvent(QPaintEvent* event)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.palette().node(m_hue));
+    painter.setBrush(m_theme.palette().cluster(m_hue));
     painter.drawRoundedRect(QRectF(5, 8, 3, height() - 16), 1.5, 1.5);
 }
 

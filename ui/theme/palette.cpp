@@ -40,8 +40,8 @@ Palette makeLight()
     p.goodFill = QColor(0x1a7a43);
     p.onGood = QColor(0xffffff);
     p.nodes = {QColor(0x3b76c4), QColor(0xe08a1e), QColor(0x3f9b6d), QColor(0xb65fa0),
-               QColor(0x8a6fd1), QColor(0xc2554d), QColor(0x0b9bb8), QColor(0x8f8c00),
-               QColor(0x3d3a9e), QColor(0x7a4f1d), QColor(0x8f1d52), QColor(0x14604f)};
+               QColor(0x8a6fd1), QColor(0x0b9bb8), QColor(0x7b2d9e), QColor(0x8f8c00),
+               QColor(0x3d3a9e), QColor(0x7a4f1d), QColor(0x1f4e79), QColor(0x14604f)};
     return p;
 }
 
@@ -68,8 +68,8 @@ Palette makeDark()
     p.goodFill = QColor(0x3cab76);
     p.onGood = QColor(0x0b1610);
     p.nodes = {QColor(0x6ea8ef), QColor(0xf0a94a), QColor(0x62c491), QColor(0xd88bc4),
-               QColor(0xab95ee), QColor(0xe98078), QColor(0x6fe3ee), QColor(0xd3dc5c),
-               QColor(0x6a6fe0), QColor(0xa8763e), QColor(0xcc4a7c), QColor(0x2a8f7c)};
+               QColor(0xab95ee), QColor(0x6fe3ee), QColor(0xb455e0), QColor(0xd3dc5c),
+               QColor(0x6a6fe0), QColor(0xa8763e), QColor(0x3f86b0), QColor(0x2a8f7c)};
     return p;
 }
 
@@ -78,6 +78,12 @@ Palette makeDark()
 QColor Palette::node(int hue) const
 {
     return nodes[static_cast<size_t>(std::max(0, hue)) % nodes.size()];
+}
+
+QColor Palette::cluster(int hue) const
+{
+    constexpr int red = 5;
+    return hue == red ? bad : node(hue);
 }
 
 const Palette& lightPalette()

@@ -21,12 +21,14 @@ struct Palette {
     QColor goodText, warningText, badText;
     QColor goodFill, onGood; // for the button that writes
     static constexpr int nodeColours = 12;
-    std::array<QColor, nodeColours> nodes;
+    std::array<QColor, nodeColours> nodes; // none is red, which means trouble
 
     // A hue is one of the colours with one of five marks; see drawNodeSign().
     static constexpr int nodeHues = 5 * nodeColours;
     // hue: 0 to nodeHues - 1. Returns its colour.
     QColor node(int hue) const;
+    // Returns the colour of a cluster's mark: one of the first five of the nodes, or red.
+    QColor cluster(int hue) const;
 };
 
 const Palette& lightPalette();

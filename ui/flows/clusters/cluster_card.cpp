@@ -112,7 +112,7 @@ void ClusterCard::paintEvent(QPaintEvent* event)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(m_theme.palette().node(m_cluster.mark.hue));
+    painter.setBrush(m_theme.palette().cluster(m_cluster.mark.hue));
     painter.drawRoundedRect(QRectF(-3, 14, 7, 22), 3, 3);
     const QRect headline = m_headline->geometry();
     drawHealth(painter,

@@ -13,7 +13,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int squareSize = 14;
-// The palette's first hues, in its order.
+// In the order of Palette::cluster().
 constexpr std::array names{QT_TRANSLATE_NOOP("HueChoice", "Blue"),   QT_TRANSLATE_NOOP("HueChoice", "Orange"),
                            QT_TRANSLATE_NOOP("HueChoice", "Green"),  QT_TRANSLATE_NOOP("HueChoice", "Pink"),
                            QT_TRANSLATE_NOOP("HueChoice", "Violet"), QT_TRANSLATE_NOOP("HueChoice", "Red")};
@@ -34,7 +34,7 @@ QButtonGroup* addHueChoice(QHBoxLayout* row, const Theme& theme, int hue, QWidge
         button->setIcon(
             drawnIcon(squareSize, parent->devicePixelRatioF(), [&](QPainter& painter, const QRectF& box) {
                 painter.setPen(Qt::NoPen);
-                painter.setBrush(theme.palette().node(i));
+                painter.setBrush(theme.palette().cluster(i));
                 painter.drawRoundedRect(box, 3, 3);
             }));
         group->addButton(button, i);
