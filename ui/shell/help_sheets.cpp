@@ -2,6 +2,7 @@
 #include "ui/shell/help_sheets.h"
 
 #include "nodecore/base/build.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QDialog>
@@ -23,12 +24,10 @@ void openSheet(const char* name, const QString& title, QWidget* content, QWidget
     auto* scroll = new QScrollArea(sheet);
     scroll->setWidgetResizable(true);
     scroll->setWidget(content);
-    auto* close = new QPushButton(QDialog::tr("Close"), sheet);
-    QObject::connect(close, &QPushButton::clicked, sheet, &QDialog::accept);
     auto* layout = new QVBoxLayout(sheet);
     layout->setContentsMargins(24, 20, 24, 16);
     layout->addWidget(scroll, 1);
-    layout->addWidget(close, 0, Qt::AlignRight);
+    layout->addLayout(new DialogButtons(sheet, QDialog::tr("Close")));
     sheet->ensurePolished();
     sheet->resize((content->sizeHint() + QSize(64, 84)).boundedTo(parent->size()));
     sheet->open();

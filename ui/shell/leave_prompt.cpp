@@ -2,6 +2,7 @@
 #include "ui/shell/leave_prompt.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -70,27 +71,21 @@ void LeavePrompt::addText(const QString& text, const QString& role)
 
 QLayout* LeavePrompt::buildButtons(const LooseEnds& ends)
 {
-    auto* cancel = new QPushButton(tr("Cancel"), this);
+    auto* buttons = new DialogButtons(this);
     auto* leave = new QPushButton(ends.runningNodes.isEmpty() ? tr("Close") : tr("Leave them running"), this);
     leave->setObjectName(QStringLiteral("leaveRunning"));
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(leave, &QPushButton::clicked, this,
             [this] { choose(m_heal != nullptr && m_heal->isChecked() ? Leaving::Healed : Leaving::AsItIs); });
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(leave);
     QPushButton* usual = leave;
     if (!ends.runningNodes.isEmpty()) {
         usual = new QPushButton(tr("Stop them"), this);
         usual->setObjectName(QStringLiteral("stopNodes"));
         connect(usual, &QPushButton::clicked, this, [this] { choose(Leaving::Stopped); });
-        buttons->addWidget(usual);
+        buttons->addAct(leave);
     }
-    usual->setProperty("kind", QStringLiteral("primary"));
-    QPushButton* onReturn = ends.drafts.isEmpty() ? usual : cancel; // Return discards no input
-    onReturn->setDefault(true);
+    buttons->addMain(usual);
+    QPushButton* onReturn = ends.drafts.isEmpty() ? usual : buttons->cancelButton(); // it discards no input
+    buttons->pressOnReturn(onReturn);
     onReturn->setFocus();
     return buttons;
 }

@@ -222,6 +222,24 @@ Findings checkWindowWrites(const SourceFile& file)
     return findings;
 }
 
+Findings checkDialogs(const SourceFile& file)
+{
+    static const QRegularExpression dialog(QStringLiteral(R"(: QDialog\(|\bnew QDialog\b)"));
+    const QString code = file.codeLines().join(QLatin1Char('\n'));
+    if (!file.isCpp() || !file.path.startsWith(QLatin1String("ui/")) || !code.contains(dialog)) {
+        return {};
+    }
+    static const QList<Forbidden> ownButtons{
+        forbid(R"re("kind", .*"(primary|good|danger)")re", "use addMain() of ui/theme/dialog_buttons.h"),
+        forbid(R"(\bclicked, \w+, &\w+::reject\b)", "use the Cancel of ui/theme/dialog_buttons.h"),
+    };
+    Findings findings = matches(file, file.linesWithoutComments(), ownButtons);
+    if (!code.contains(QLatin1String("new DialogButtons("))) {
+        findings.append({file.path, 1, QStringLiteral("a dialog ends with ui/theme/dialog_buttons.h")});
+    }
+    return findings;
+}
+
 Findings checkHeading(const SourceFile& file)
 {
     // The clients become part of other people's programs. resources/examples has symbolic links to them.

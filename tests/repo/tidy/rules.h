@@ -22,6 +22,8 @@ Findings checkWaits(const SourceFile& file);
 Findings checkQtTraps(const SourceFile& file);
 // The window writes keys only through KeyWriter, which knows the production mark.
 Findings checkWindowWrites(const SourceFile& file);
+// Every dialog has DialogButtons, and neither a Cancel nor a coloured button of its own.
+Findings checkDialogs(const SourceFile& file);
 // The licence in the first line (the second of a script); #pragma once in a header.
 Findings checkHeading(const SourceFile& file);
 // Nothing left for later, and no path of somebody's machine.

@@ -55,6 +55,7 @@ private Q_SLOTS:
     void findsTheUsersLocale();
     void findsReadersOfQt();
     void findsWritesBesideTheWriter();
+    void findsDialogsWithButtonsOfTheirOwn();
     void findsAMissingLicence();
     void findsAMissingPragma();
     void findsWhatIsLeftForLater_data();
@@ -322,6 +323,14 @@ void RulesTest::findsWritesBesideTheWriter()
     const char* good = "client.get(k);\nm_keys.remove(k);\nm_session.port().write(o);\nm_file.write(b);\n"
                        "writer.update(client, o);\nwriter.permitJob(q, this, [] { new DeleteJob(n); });\n";
     QVERIFY(checkWindowWrites(file("ui/pages/a.cpp", good)).isEmpty());
+}
+
+void RulesTest::findsDialogsWithButtonsOfTheirOwn()
+{
+    const char* bad = "\nd = new QDialog(p);\nb->setProperty(\"kind\", u\"good\"_s);\n"
+                      "connect(b, &QPushButton::clicked, d, &QDialog::reject);\n";
+    QCOMPARE(linesOf(checkDialogs(file("ui/a.cpp", bad))), QStringLiteral("3 4 1"));
+    QVERIFY(checkDialogs(file("ui/a.cpp", "d = new QDialog(p);\nnew DialogButtons(d);\n")).isEmpty());
 }
 
 void RulesTest::findsAMissingLicence()

@@ -69,6 +69,7 @@ private Q_SLOTS:
     void nothingWaitsAFixedTime() { expectNone(checkWaits); }
     void knownTrapsOfQtAreAvoided() { expectNone(checkQtTraps); }
     void theWindowWritesThroughItsWriter() { expectNone(checkWindowWrites); }
+    void allDialogsShareTheirButtons() { expectNone(checkDialogs); }
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
     void nothingIsLeftForLater() { expectNone(checkWords); }
     void filesAndFunctionsAreShort() { expectNone(checkLength); }

@@ -5,6 +5,7 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 #include "ui/widgets/forms/form_grid.h"
@@ -123,23 +124,16 @@ QLayout* AlertsDialog::makeSilence()
 
 QLayout* AlertsDialog::makeButtons()
 {
-    QPushButton* close = makeAlertsButton(tr("Close"), u"closeAlerts"_s, this);
     m_test = makeAlertsButton({}, u"testAlerts"_s, this);
     m_save = makeAlertsButton(tr("Save"), u"saveAlerts"_s, this);
-    m_save->setProperty("kind", u"primary"_s);
-    m_save->setDefault(true);
-    connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_test, &QPushButton::clicked, this, [this] { saveThen([this] { sendTest(); }); });
     connect(m_save, &QPushButton::clicked, this, [this] { saveThen([this] { accept(); }); });
-    auto* layout = new QHBoxLayout;
-    layout->setSpacing(8);
-    layout->addWidget(close);
-    layout->addStretch(1);
-    layout->addWidget(new CommandLink(
+    auto* buttons = new DialogButtons(this, tr("Close"));
+    buttons->addAside(new CommandLink(
         m_source, [this] { return command(); }, this));
-    layout->addWidget(m_test);
-    layout->addWidget(m_save);
-    return layout;
+    buttons->addAct(m_test);
+    buttons->addMain(m_save);
+    return buttons;
 }
 
 void AlertsDialog::showTargets()

@@ -4,6 +4,7 @@
 #include "nodecore/client/client_ttl.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -61,18 +62,11 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     m_doubts->setWordWrap(true);
     m_problem->setWordWrap(true);
     m_import->setObjectName(u"importNow"_s);
-    m_import->setProperty("kind", u"primary"_s);
-    m_import->setDefault(true);
-    auto* link = new CommandLink(
-        source, [this] { return arguments(); }, this);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_import, &QPushButton::clicked, this, &QDialog::accept);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(link);
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(m_import);
+    auto* buttons = new DialogButtons(this);
+    buttons->addAside(new CommandLink(
+        source, [this] { return arguments(); }, this));
+    buttons->addMain(m_import);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);

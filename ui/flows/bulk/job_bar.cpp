@@ -2,6 +2,7 @@
 #include "ui/flows/bulk/job_bar.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -167,8 +168,9 @@ void JobBar::showFailures()
     dialog->resize(640, 360);
     auto* text = new QPlainTextEdit(m_failures.join(QLatin1Char('\n')), dialog);
     text->setReadOnly(true);
-    auto* layout = new QHBoxLayout(dialog);
+    auto* layout = new QVBoxLayout(dialog);
     layout->addWidget(text);
+    layout->addLayout(new DialogButtons(dialog, tr("Close")));
     dialog->open();
 }
 

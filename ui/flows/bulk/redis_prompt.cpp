@@ -2,6 +2,7 @@
 #include "ui/flows/bulk/redis_prompt.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -40,11 +41,7 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
     m_problem->setObjectName(u"redisProblem"_s);
     m_problem->setWordWrap(true);
     m_compare->setObjectName(u"compareRedis"_s);
-    m_compare->setDefault(true);
     m_import->setObjectName(u"importRedis"_s);
-    m_import->setProperty("kind", u"primary"_s);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_compare, &QPushButton::clicked, this, &RedisPrompt::compare);
     connect(m_import, &QPushButton::clicked, this, &RedisPrompt::askImport);
     auto* layout = new QVBoxLayout(this);
@@ -58,12 +55,11 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
     layout->addWidget(m_count);
     layout->addWidget(m_details, 1);
     layout->addWidget(m_problem);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(new CommandLink(
+    auto* buttons = new DialogButtons(this);
+    buttons->addAside(new CommandLink(
         source, [this] { return arguments(); }, this));
-    buttons->addStretch(1);
-    for (QPushButton* button : {cancel, m_compare, m_import})
-        buttons->addWidget(button);
+    buttons->addMain(m_import);
+    buttons->pressOnReturn(buttons->addAct(m_compare));
     layout->addLayout(buttons);
     m_address->setFocus();
     forgetComparison();

@@ -2,6 +2,7 @@
 #include "ui/flows/clusters/mark_prompt.h"
 
 #include "ui/flows/clusters/hue_choice.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QButtonGroup>
@@ -46,15 +47,8 @@ MarkPrompt::MarkPrompt(const ClusterMark& mark, const Theme& theme, QWidget* par
                      "on this machine; the cluster does not learn of it."),
                   QStringLiteral("secondary"), this);
     words->setWordWrap(true);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    auto* save = new QPushButton(tr("Save"), this);
-    save->setObjectName(QStringLiteral("saveMark"));
-    save->setProperty("kind", QStringLiteral("primary"));
-    save->setDefault(true);
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(save);
+    auto* buttons = new DialogButtons(this);
+    QPushButton* save = buttons->addAccept(tr("Save"), QStringLiteral("saveMark"));
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
@@ -69,8 +63,6 @@ MarkPrompt::MarkPrompt(const ClusterMark& mark, const Theme& theme, QWidget* par
     layout->addLayout(buttons);
     connect(m_name, &QLineEdit::textChanged, save,
             [save](const QString& name) { save->setEnabled(!name.trimmed().isEmpty()); });
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(save, &QPushButton::clicked, this, &QDialog::accept);
 }
 
 ClusterMark MarkPrompt::chosen() const

@@ -2,6 +2,7 @@
 #include "ui/flows/restart/restart_dialog.h"
 
 #include "ui/session/access/cluster_access.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -38,7 +39,6 @@ RestartDialog::RestartDialog(Session& session, const Theme& theme, QWidget* pare
     , m_session(session)
     , m_table(new TextTable(theme, {{tr("Node"), 150}, {tr("Version"), 110}, {tr("Restart")}}, this))
     , m_status(makeLabel({}, QStringLiteral("body"), this))
-    , m_cancel(new QPushButton(this))
     , m_start(new QPushButton(tr("Restart all nodes"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -48,11 +48,7 @@ RestartDialog::RestartDialog(Session& session, const Theme& theme, QWidget* pare
     m_status->setObjectName(QStringLiteral("restartStatus"));
     m_status->setWordWrap(true);
     m_status->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    m_cancel->setObjectName(QStringLiteral("cancelRestart"));
-    m_cancel->setDefault(true); // the Return key restarts nothing by accident
     m_start->setObjectName(QStringLiteral("startRestart"));
-    m_start->setProperty("kind", QStringLiteral("primary"));
-    m_start->setAutoDefault(false);
     buildLayout();
     connect(m_cancel, &QPushButton::clicked, this, &RestartDialog::cancelOrClose);
     connect(m_start, &QPushButton::clicked, this, &RestartDialog::confirmAndStart);
@@ -71,10 +67,12 @@ void RestartDialog::buildLayout()
     explanation->setWordWrap(true);
     m_status->setAlignment(Qt::AlignTop);
     m_status->setMinimumHeight(3 * m_status->fontMetrics().lineSpacing());
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(m_cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(m_start);
+    auto* buttons = new DialogButtons(this);
+    m_cancel = buttons->cancelButton();
+    m_cancel->setObjectName(QStringLiteral("cancelRestart"));
+    m_cancel->disconnect(this); // see cancelOrClose()
+    buttons->addMain(m_start);
+    buttons->pressOnReturn(m_cancel); // the Return key restarts nothing by accident
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);

@@ -38,7 +38,7 @@ private:
     std::unique_ptr<RestartRun> m_run; // null before the first start
     TextTable* m_table;
     QLabel* m_status;
-    QPushButton* m_cancel;
+    QPushButton* m_cancel = nullptr;
     QPushButton* m_start;
 };
 

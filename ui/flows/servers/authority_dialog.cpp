@@ -5,6 +5,7 @@
 #include "nodecore/admin/servers/ssh/shell_words.h"
 #include "ui/flows/servers/long_text.h"
 #include "ui/flows/servers/path_field.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -35,21 +36,15 @@ AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, 
     line->setAccessibleName(tr("A new or empty folder"));
     line->setText(QDir::home().filePath(cluster + u"-authority"_s));
     auto* problem = new LongText("authorityProblem", 100, this);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    cancel->setAutoDefault(false);
     auto* save = new QPushButton(tr("Save"), this);
     save->setObjectName(u"saveAuthority"_s);
-    save->setProperty("kind", u"primary"_s);
-    save->setDefault(true);
     const auto command = [folder, line] {
         return shellCommand(
             {u"ringctl"_s, u"cluster"_s, u"save-authority"_s, line->text(), u"--dir"_s, folder});
     };
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(new CommandLink(command, this));
-    buttons->addWidget(save);
+    auto* buttons = new DialogButtons(this);
+    buttons->addAside(new CommandLink(command, this));
+    buttons->addMain(save);
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);
@@ -60,7 +55,6 @@ AuthorityDialog::AuthorityDialog(const QString& folder, const QString& cluster, 
     layout->addWidget(problem);
     layout->addSpacing(8);
     layout->addLayout(buttons);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(line, &QLineEdit::textChanged, save,
             [save](const QString& text) { save->setEnabled(!text.isEmpty()); });
     connect(save, &QPushButton::clicked, this, [this, folder, line, problem] {

@@ -10,6 +10,7 @@
 #include "ui/flows/servers/long_text.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
@@ -36,7 +37,6 @@ JobDialog::JobDialog(JobSetup setup, const Theme& theme, QWidget* parent)
     , m_plan(new JobPlanView(theme, this))
     , m_naming(new QWidget(this))
     , m_name(new QLineEdit(m_naming))
-    , m_close(new QPushButton(this))
     , m_proceed(new QPushButton(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -110,16 +110,14 @@ void JobDialog::buildLayout()
 
 QLayout* JobDialog::buildButtons()
 {
+    auto* buttons = new DialogButtons(this);
+    m_close = buttons->cancelButton();
     m_close->setObjectName(u"closeJob"_s);
-    m_close->setAutoDefault(false);
+    m_close->disconnect(this); // it pauses a running job, and leaves the dialog open
     m_proceed->setObjectName(u"proceedJob"_s);
-    m_proceed->setAutoDefault(false);
-    auto* buttons = new QHBoxLayout;
-    buttons->setSpacing(8);
-    buttons->addWidget(m_close);
-    buttons->addStretch(1);
-    buttons->addWidget(new CommandLink([this] { return command(); }, this));
-    buttons->addWidget(m_proceed);
+    buttons->addAside(new CommandLink([this] { return command(); }, this));
+    buttons->addMain(m_proceed);
+    buttons->pressOnReturn(nullptr); // until showState() knows that the job is harmless
     return buttons;
 }
 
@@ -204,7 +202,6 @@ void JobDialog::showState()
         m_proceed->setText(m_run ? tr("Check again") : tr("Check and plan"));
     m_proceed->setEnabled(!isBusy && !isIdle && (!needsName || m_name->text() == m_setup.nameToType));
     m_proceed->setDefault(!isHarmful);
-    setLook(m_proceed, "kind", isHarmful ? u"danger"_s : u"primary"_s);
 }
 
 } // namespace ringmaster

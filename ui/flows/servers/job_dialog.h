@@ -61,7 +61,7 @@ private:
     FittedScroll* m_middle = nullptr; // has the form and the plan
     QWidget* m_naming;
     QLineEdit* m_name;
-    QPushButton* m_close;
+    QPushButton* m_close = nullptr;
     QPushButton* m_proceed;
     std::unique_ptr<JobRun> m_run;
     bool m_hasStarted = false; // m_run

@@ -3,12 +3,12 @@
 
 #include "ui/flows/servers/long_text.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QApplication>
 #include <QBoxLayout>
 #include <QLabel>
-#include <QPushButton>
 
 namespace ringmaster {
 
@@ -42,15 +42,13 @@ SshBannerDialog::SshBannerDialog(QWidget* parent)
     setAttribute(Qt::WA_ShowWithoutActivating); // the user may be typing a password
     setWindowTitle(tr("Messages at the login"));
     m_view->setFixedWidth(sshBannerWidth);
-    auto* close = new QPushButton(tr("Close"), this);
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
     layout->addWidget(makeLabel(windowTitle(), u"headline"_s, this));
     layout->addWidget(m_view);
-    layout->addWidget(close, 0, Qt::AlignRight);
+    layout->addLayout(new DialogButtons(this, tr("Close")));
 }
 
 void SshBannerDialog::add(const SshNotice& notice)

@@ -2,6 +2,7 @@
 #include "ui/flows/servers/ssh_question_dialog.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QApplication>
@@ -114,22 +115,14 @@ SshQuestionDialog::SshQuestionDialog(const SshQuestion& question, QWidget* paren
                        "that you trust, and refuses another one later.")
                   : tr("It is kept in memory until this program ends, and is never stored."),
             u"secondary"_s);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
+    auto* buttons = new DialogButtons(this);
+    QPushButton* cancel = buttons->cancelButton();
     cancel->setObjectName(u"sshDecline"_s);
-    cancel->setAutoDefault(false);
-    auto* agree = new QPushButton(isKey ? tr("Trust this host") : tr("Log in"), this);
-    agree->setObjectName(u"sshAgree"_s);
-    agree->setProperty("kind", u"primary"_s);
-    agree->setAutoDefault(false);
-    agree->setDefault(!isKey); // a Return that was meant for another field trusts no key
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(agree);
+    buttons->addAccept(isKey ? tr("Trust this host") : tr("Log in"), u"sshAgree"_s);
+    if (isKey) // a Return that was meant for another field trusts no key
+        buttons->pressOnReturn(nullptr);
     layout->addSpacing(8);
     layout->addLayout(buttons);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(agree, &QPushButton::clicked, this, &QDialog::accept);
     (isKey ? static_cast<QWidget*>(cancel) : m_secret)->setFocus();
 }
 

@@ -8,6 +8,7 @@
 #include "ui/session/session.h"
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -94,7 +95,6 @@ RuleDialog::RuleDialog(Session& session, QList<Key> keys, QWidget* parent)
     , m_table(new QTreeWidget(this))
     , m_summary(makeLabel({}, u"strong"_s, this))
     , m_progress(new QProgressBar(this))
-    , m_close(new QPushButton(this))
     , m_apply(new QPushButton(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
@@ -103,7 +103,6 @@ RuleDialog::RuleDialog(Session& session, QList<Key> keys, QWidget* parent)
     offerRules();
     build();
     connect(m_rule, &QComboBox::currentIndexChanged, this, &RuleDialog::preview);
-    connect(m_close, &QPushButton::clicked, this, &RuleDialog::reject);
     connect(m_apply, &QPushButton::clicked, this, &RuleDialog::askToApply);
     connect(&session, &Session::factsChanged, this, &RuleDialog::showState);
     preview();
@@ -134,19 +133,17 @@ void RuleDialog::build()
     m_summary->setWordWrap(true);
     m_progress->setTextVisible(false);
     m_progress->setMaximumWidth(160);
-    m_close->setDefault(true);
     m_apply->setObjectName(u"applyRule"_s);
-    m_apply->setProperty("kind", u"primary"_s);
     auto* head = new QHBoxLayout;
     head->addWidget(m_rule);
     head->addWidget(m_about, 1);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(new CommandLink(
+    auto* buttons = new DialogButtons(this);
+    m_close = buttons->cancelButton();
+    buttons->addAside(new CommandLink(
         m_session.source(), [this] { return arguments(); }, this));
-    buttons->addStretch(1);
-    buttons->addWidget(m_progress);
-    buttons->addWidget(m_close);
-    buttons->addWidget(m_apply);
+    buttons->addAside(m_progress);
+    buttons->addMain(m_apply);
+    buttons->pressOnReturn(m_close);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(12);

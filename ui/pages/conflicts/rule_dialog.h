@@ -45,7 +45,7 @@ private:
     QTreeWidget* m_table; // a row for each of m_keys
     QLabel* m_summary;
     QProgressBar* m_progress;
-    QPushButton* m_close;
+    QPushButton* m_close = nullptr;
     QPushButton* m_apply;
 };
 

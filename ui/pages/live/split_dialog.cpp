@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/split_dialog.h"
 
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/scene/cluster_scene.h"
 
@@ -35,11 +36,8 @@ SplitDialog::SplitDialog(const QStringList& nodes, QWidget* parent)
         m_boxes.last()->setChecked(i < nodes.size() / 2);
         grid->addWidget(m_boxes.last(), i / columns, i % columns);
     }
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    auto* split = new QPushButton(tr("Split"), this);
-    split->setObjectName(QStringLiteral("agreeToSplit"));
-    split->setProperty("kind", QStringLiteral("primary"));
-    split->setDefault(true);
+    auto* buttons = new DialogButtons(this);
+    QPushButton* split = buttons->addAccept(tr("Split"), QStringLiteral("agreeToSplit"));
     const auto follow = [this, outcome, split] {
         split->setEnabled(!nodesThatAre(true).isEmpty() && !nodesThatAre(false).isEmpty());
         outcome->setText(split->isEnabled()
@@ -50,13 +48,7 @@ SplitDialog::SplitDialog(const QStringList& nodes, QWidget* parent)
     for (const QCheckBox* box : std::as_const(m_boxes))
         connect(box, &QCheckBox::toggled, this, follow);
     follow();
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(split, &QPushButton::clicked, this, &QDialog::accept);
 
-    auto* buttons = new QHBoxLayout;
-    buttons->addStretch(1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(split);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(12);

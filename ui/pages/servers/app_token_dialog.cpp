@@ -5,6 +5,7 @@
 #include "nodecore/client/access/user_calls.h"
 #include "ui/flows/servers/long_text.h"
 #include "ui/session/cluster_source.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -36,14 +37,8 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     m_user->setAccessibleName(tr("Name of the user"));
     m_user->selectAll();
     m_make->setObjectName(u"addAppUser"_s);
-    m_make->setProperty("kind", u"primary"_s);
-    m_make->setDefault(true);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    cancel->setAutoDefault(false);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(m_make);
+    auto* buttons = new DialogButtons(this);
+    buttons->addMain(m_make);
     auto* layout = new QVBoxLayout(this);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);
@@ -54,7 +49,6 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     layout->addWidget(m_problem);
     layout->addSpacing(8);
     layout->addLayout(buttons);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_make, &QPushButton::clicked, this, &AppTokenDialog::addUser);
     m_user->setFocus();
 }

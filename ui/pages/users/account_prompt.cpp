@@ -2,6 +2,7 @@
 #include "ui/pages/users/account_prompt.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
@@ -32,7 +33,7 @@ AccountPrompt::AccountPrompt(const QString& title, QWidget* parent)
     , m_grid(new QGridLayout(m_fields), m_fields)
     , m_notes(new QVBoxLayout)
     , m_problem(makeTwoLines({}, QStringLiteral("bad"), this))
-    , m_buttons(new QHBoxLayout)
+    , m_buttons(new DialogButtons(this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("accountPrompt"));
@@ -95,25 +96,17 @@ QPushButton* AccountPrompt::addAct(const QString& text, const char* name, const 
 {
     auto* button = new QPushButton(text, this);
     button->setObjectName(QLatin1String(name));
-    if (!std::exchange(m_hasAct, true)) {
-        button->setProperty("kind", QStringLiteral("primary"));
-        button->setDefault(true);
-    }
     connect(button, &QPushButton::clicked, this, [this, act] {
         if (!m_isBusy)
             act();
     });
-    m_buttons->addWidget(button);
-    return button;
+    return std::exchange(m_hasAct, true) ? m_buttons->addAct(button) : m_buttons->addMain(button);
 }
 
 void AccountPrompt::openWith(QPushButton* commandLink)
 {
-    auto* cancel = new QPushButton(tr("Cancel"), this);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    m_buttons->addStretch(1);
-    m_buttons->addWidget(commandLink);
-    m_buttons->addWidget(cancel);
+    commandLink->setParent(this);
+    m_buttons->addAside(commandLink);
     orderTabsAsLaidOut(this);
     open();
 }

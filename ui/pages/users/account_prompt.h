@@ -10,9 +10,10 @@
 #include <functional>
 
 class QButtonGroup;
-class QHBoxLayout;
 
 namespace ringmaster {
+
+class DialogButtons;
 
 class AccountPrompt : public QDialog {
     Q_OBJECT
@@ -41,7 +42,7 @@ private:
     FormGrid m_grid;
     QBoxLayout* m_notes;
     QLabel* m_problem;
-    QHBoxLayout* m_buttons;
+    DialogButtons* m_buttons;
     bool m_hasAct = false;
     bool m_isBusy = false;
 };

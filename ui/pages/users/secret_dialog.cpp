@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/users/secret_dialog.h"
 
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -29,13 +30,8 @@ SecretDialog::SecretDialog(const ClientToken& token, QWidget* parent)
     words->setWordWrap(true);
     auto* copy = new QPushButton(tr("Copy"), this);
     copy->setObjectName(QStringLiteral("copyToken"));
-    copy->setProperty("kind", QStringLiteral("primary"));
-    copy->setDefault(true);
-    auto* close = new QPushButton(tr("Close"), this);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(copy);
-    buttons->addStretch(1);
-    buttons->addWidget(close);
+    auto* buttons = new DialogButtons(this, tr("Close"));
+    buttons->addMain(copy);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
@@ -47,7 +43,6 @@ SecretDialog::SecretDialog(const ClientToken& token, QWidget* parent)
         QGuiApplication::clipboard()->setText(secret->text());
         copy->setText(tr("Copied"));
     });
-    connect(close, &QPushButton::clicked, this, &QDialog::accept);
     copy->setFocus();
 }
 

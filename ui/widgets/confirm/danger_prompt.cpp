@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/confirm/danger_prompt.h"
 
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QHBoxLayout>
@@ -23,7 +24,6 @@ void DangerPrompt::ask(const Danger& danger, const ClusterMark& cluster, QWidget
 
 DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWidget* parent)
     : QDialog(parent)
-    , m_agree(new QPushButton(danger.act, this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("dangerPrompt"));
@@ -31,13 +31,12 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     setMinimumWidth(440);
     auto* consequence = makeLabel(danger.consequence, QStringLiteral("secondary"), this);
     consequence->setWordWrap(true);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
+    auto* buttons = new DialogButtons(this);
+    QPushButton* cancel = buttons->cancelButton();
+    m_agree = buttons->addAccept(danger.act, QStringLiteral("agree"));
     // The Return key cancels, so that nobody destroys anything by accident, unless it follows the cluster's
     // name.
-    cancel->setDefault(true);
-    m_agree->setObjectName(QStringLiteral("agree"));
-    m_agree->setProperty("kind", QStringLiteral("danger"));
-    m_agree->setAutoDefault(false);
+    buttons->pressOnReturn(cancel);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->setSpacing(8);
@@ -65,16 +64,8 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
                     (typed == wanted ? m_agree : cancel)->setDefault(true);
                 });
     }
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(m_agree);
     layout->addSpacing(12);
     layout->addLayout(buttons);
-    if (danger.details != nullptr && !cluster.production)
-        setTabOrder(cancel, m_agree);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
-    connect(m_agree, &QPushButton::clicked, this, &QDialog::accept);
 }
 
 } // namespace ringmaster

@@ -31,7 +31,7 @@ public:
 private:
     DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWidget* parent);
 
-    QPushButton* m_agree;
+    QPushButton* m_agree = nullptr;
 };
 
 } // namespace ringmaster

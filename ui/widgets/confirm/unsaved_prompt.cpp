@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/confirm/unsaved_prompt.h"
 
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/style_sheet.h"
 
 #include <QBoxLayout>
@@ -21,24 +22,20 @@ UnsavedPrompt::UnsavedPrompt(const QString& draft, bool canSave, QWidget* parent
     QLabel* question =
         makeLabel((canSave ? tr("Save %1?") : tr("Discard %1?")).arg(draft), u"strong"_s, this);
     question->setWordWrap(true);
-    auto* buttons = new QHBoxLayout;
-    const auto addButton = [&](const QString& text, const QString& name) {
-        auto* button = new QPushButton(text, this);
-        button->setObjectName(name);
-        connect(button, &QPushButton::clicked, this, &QDialog::accept);
-        buttons->addWidget(button);
-        return button;
-    };
-    QPushButton* usual = addButton(tr("Keep editing"), u"cancel"_s);
-    buttons->addStretch(1);
-    connect(addButton(tr("Discard"), u"discard"_s), &QPushButton::clicked, this,
-            &UnsavedPrompt::discardAsked);
+    auto* buttons = new DialogButtons(this, tr("Keep editing"));
+    QPushButton* usual = buttons->cancelButton();
+    QPushButton* discard = nullptr;
     if (canSave) {
-        usual = addButton(tr("Save"), u"save"_s);
+        discard = buttons->addAct(new QPushButton(tr("Discard"), this));
+        discard->setObjectName(u"discard"_s);
+        connect(discard, &QPushButton::clicked, this, &QDialog::accept);
+        usual = buttons->addAccept(tr("Save"), u"save"_s);
         connect(usual, &QPushButton::clicked, this, &UnsavedPrompt::saveAsked);
+    } else {
+        discard = buttons->addAccept(tr("Discard"), u"discard"_s);
     }
-    usual->setProperty("kind", u"primary"_s);
-    usual->setDefault(true);
+    connect(discard, &QPushButton::clicked, this, &UnsavedPrompt::discardAsked);
+    buttons->pressOnReturn(usual);
     usual->setFocus();
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);

@@ -3,6 +3,7 @@
 
 #include "nodecore/client/rewrite.h"
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
@@ -66,23 +67,19 @@ ChangedPrompt::ChangedPrompt(const Versions& versions, const Theme& theme, QWidg
 
 QLayout* ChangedPrompt::makeFoot()
 {
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(m_progress, 1);
+    auto* foot = new DialogButtons(this);
+    foot->addAside(m_progress, 1);
     const auto addButton = [&](const QString& text, const QString& name, const std::function<void()>& act) {
         auto* button = new QPushButton(text, this);
         button->setObjectName(name);
         connect(button, &QPushButton::clicked, this, act);
-        foot->addWidget(button);
         return button;
     };
-    addButton(tr("Cancel"), u"cancel"_s, [this] { reject(); });
-    addButton(tr("Discard yours"), u"takeTheirs"_s, [this] {
+    foot->addAct(addButton(tr("Discard yours"), u"takeTheirs"_s, [this] {
         accept();
         Q_EMIT theirsChosen();
-    });
-    m_goOn = addButton(tr("Go on with the merge"), u"takeMerge"_s, [this] { goOn(); });
-    m_goOn->setProperty("kind", u"primary"_s);
-    m_goOn->setDefault(true);
+    }));
+    m_goOn = foot->addMain(addButton(tr("Go on with the merge"), u"takeMerge"_s, [this] { goOn(); }));
     return foot;
 }
 

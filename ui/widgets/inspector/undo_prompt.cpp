@@ -8,6 +8,7 @@
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/details_link.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/theme/text_table.h"
@@ -179,20 +180,14 @@ QLayout* UndoPrompt::buildValues()
 // No button is the default, so that Return in the table neither writes nor closes.
 QLayout* UndoPrompt::buildButtons()
 {
-    auto* close = new QPushButton(tr("Close"), this);
     m_write = new QPushButton(tr("Write the earlier value"), this);
     m_write->setObjectName(QStringLiteral("writeUndo"));
-    m_write->setProperty("kind", QStringLiteral("good"));
     m_write->setShortcut(QKeySequence(tr("Ctrl+Return")));
     m_write->setToolTip(plainToolTip(tr("Write the earlier value (Ctrl+Return)")));
-    close->setAutoDefault(false);
-    m_write->setAutoDefault(false);
-    connect(close, &QPushButton::clicked, this, &QDialog::reject);
     connect(m_write, &QPushButton::clicked, this, &UndoPrompt::write);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(close);
-    buttons->addStretch(1);
-    buttons->addWidget(m_write);
+    auto* buttons = new DialogButtons(this, tr("Close"));
+    buttons->addMain(m_write);
+    buttons->pressOnReturn(nullptr);
     return buttons;
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/settings/settings_button.h"
 
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 
@@ -30,16 +31,8 @@ void SettingsButton::openForm()
     dialog->setWindowTitle(tr("Settings of all nodes"));
     auto* form = new SettingsForm(m_settings, m_isOffered, dialog);
     form->setFixedWidth(formWidth);
-    auto* cancel = new QPushButton(tr("Cancel"), dialog);
-    cancel->setAutoDefault(false);
-    auto* use = new QPushButton(tr("Use these settings"), dialog);
-    use->setObjectName(u"useSettings"_s);
-    use->setProperty("kind", u"primary"_s);
-    use->setDefault(true);
-    auto* buttons = new QHBoxLayout;
-    buttons->addWidget(cancel);
-    buttons->addStretch(1);
-    buttons->addWidget(use);
+    auto* buttons = new DialogButtons(dialog);
+    buttons->addAccept(tr("Use these settings"), u"useSettings"_s);
     auto* layout = new QVBoxLayout(dialog);
     layout->setSizeConstraint(QLayout::SetFixedSize);
     layout->setContentsMargins(24, 20, 24, 20);
@@ -48,8 +41,6 @@ void SettingsButton::openForm()
     layout->addWidget(form);
     layout->addLayout(buttons);
     orderTabsAsLaidOut(dialog);
-    connect(cancel, &QPushButton::clicked, dialog, &QDialog::reject);
-    connect(use, &QPushButton::clicked, dialog, &QDialog::accept);
     connect(dialog, &QDialog::accepted, this, [this, form] {
         m_settings = form->settings();
         showCount();

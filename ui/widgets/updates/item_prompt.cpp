@@ -3,6 +3,7 @@
 
 #include "nodecore/base/decimal.h"
 #include "ui/session/words.h"
+#include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
@@ -34,22 +35,18 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     m_value->setValue(openedBytes());
     m_value->setReadOnly(m_subject.isReadOnly);
     m_problem->setWordWrap(true);
-    auto* cancel = new QPushButton(tr("Cancel"), this);
     auto* save = new QPushButton(tr("Save"), this);
     save->setObjectName(u"itemSave"_s);
-    save->setProperty("kind", u"primary"_s);
     save->setShortcut(QKeySequence::Save);
     save->setEnabled(!m_subject.isReadOnly);
-    auto* foot = new QHBoxLayout;
-    foot->addWidget(m_problem, 1);
-    foot->addWidget(cancel);
-    foot->addWidget(save);
+    auto* foot = new DialogButtons(this);
+    foot->addAside(m_problem, 1);
+    foot->addMain(save);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 20, 24, 20);
     layout->addWidget(title);
     layout->addWidget(m_value, 1);
     layout->addLayout(foot);
-    connect(cancel, &QPushButton::clicked, this, &QDialog::reject);
     connect(save, &QPushButton::clicked, this, &ItemPrompt::save);
     connect(m_value, &ValueEditor::said, m_problem, &QLabel::setText);
     m_value->setFocus();
