@@ -262,7 +262,11 @@ void PlanOnNodesTest::aDraftIsEditedAndThrownAway()
     // The window's picture and the cluster's plan agree.
     QCOMPARE(forecast.slotsMoved(), forecast.plan.node(u"n6"_s)->after.replicaSlots);
     const QString share = QString::number(100.0 * double(forecast.slotsMoved()) / 3 / slotCount, 'f', 1);
-    QVERIFY(draftReport(page().editor()).totals.startsWith(share + u" % of the data"_s));
+    QVERIFY(draftReport(page().editor()).lead.startsWith(u"This plan moves %1 % of the data"_s.arg(share)));
+    const auto* flows = m_window->findChild<PlanTable*>(u"planFlows"_s);
+    QVERIFY(!flows->isVisible());
+    m_window->findChild<QPushButton*>(u"planDetails"_s)->click();
+    QVERIFY(flows->isVisible());
     shoot(u"draft"_s);
     QVERIFY(tabTo(u"planDismiss"_s));
     press(Qt::Key_Space);

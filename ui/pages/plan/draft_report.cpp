@@ -168,8 +168,7 @@ CentreWords draftCentre(const PlanForecast& forecast)
 PlanReport emptyReport(const PlanForecast& forecast)
 {
     PlanReport report;
-    report.title = planText("Try out changes of the ring");
-    report.subtitle = planText("Nothing moves until you commit.");
+    report.lead = planText("Try out a change: nothing moves until you commit.");
     report.centre.headline = planText("No change yet");
     report.centre.below = planText("Drag a node in or off");
     report.loads = draftLoads(forecast);
@@ -189,8 +188,7 @@ void addForecast(PlanReport& report, const PlanForecast& forecast)
 {
     const ClientPlan& plan = forecast.plan;
     report.centre = draftCentre(forecast);
-    report.totals = planText("%1 · %2 · %3")
-                        .arg(movedWords(forecast), objectsWords(plan.objects()), sizeWords(plan.bytes()));
+    report.lead = planText("This plan moves %1 (%2).").arg(movedWords(forecast), sizeWords(plan.bytes()));
     report.flows = draftFlows(forecast);
     report.risks = draftRisks(forecast);
     report.estimate = estimateWords(forecast);
@@ -215,30 +213,30 @@ PlanReport draftReport(const PlanEditor& editor)
     if (editor.draft().isEmpty())
         return emptyReport(forecast);
     PlanReport report;
-    report.title = planText("Plan: %1").arg(summaryOf(forecast.orders));
-    report.subtitle = planText("A draft. Nothing moves until you commit.");
     report.badge = {planText("draft")};
     report.loads = draftLoads(forecast);
-    report.heading = planText("What would move");
+    report.heading = planText("Plan: %1").arg(summaryOf(forecast.orders));
     for (const RingOrder& order : forecast.orders)
         report.steps.append({titleOf(order), Health::Unknown, planText("Drop")});
     const QString obstacle = editor.obstacle();
     if (!obstacle.isEmpty())
         report.verdicts = {{obstacle, Health::Warning}};
     // The figures of the previous draft stay until the answer comes, so that nothing flickers.
-    if (!forecast.plan.digestAfter.isEmpty())
+    if (!forecast.plan.digestAfter.isEmpty()) {
         addForecast(report, forecast);
-    else
+    } else {
+        report.lead = obstacle.isEmpty() ? planText("The cluster is computing the plan.")
+                                         : planText("This change cannot be planned.");
         report.centre.headline = obstacle.isEmpty() ? planText("Planning…") : planText("No plan");
+    }
     const bool isSingle = forecast.orders.size() == 1;
     report.proceed = isSingle ? planText("Commit") : planText("Commit all");
     report.canProceed = editor.isPlanned() && obstacle.isEmpty();
     report.dismiss = planText("Throw away");
-    report.note = isSingle
-                      ? planText("The cluster serves all the while. You can undo the change until its last "
-                                 "range has moved.")
-                      : planText("The cluster makes one change at a time, so the steps run one after "
-                                 "another. Keep this window open until the last has begun.");
+    report.note = isSingle ? planText("Nothing moves until you commit. You can then undo the change until "
+                                      "its last range has moved.")
+                           : planText("Nothing moves until you commit. The steps then run one after another, "
+                                      "so keep this window open until the last has begun.");
     return report;
 }
 

@@ -99,7 +99,7 @@ QString smallestLossWords(const NextLoss& next, bool isFurther)
     if (const qsizetype unnamed = next.groupCount - 1 - others.size(); unnamed > 0)
         others.append(planText("%1 more").arg(unnamed));
     return others.isEmpty() ? words
-                            : words + planText("\nNext by share: %1.").arg(listed(others, planText("and")));
+                            : words + planText(" Next by share: %1.").arg(listed(others, planText("and")));
 }
 
 } // namespace

@@ -10,10 +10,10 @@
 #include "ui/session/access/permissions.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/words.h"
-#include "ui/theme/elided_label.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
+#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
@@ -41,6 +41,7 @@ PlanPage::PlanPage(const PageContext& context, QWidget* parent)
     build();
     connectParts();
     addCommands();
+    showDetails();
 }
 
 void PlanPage::connectParts()
@@ -74,6 +75,7 @@ void PlanPage::connectParts()
             m_editor.toggle(QString(node->name));
     });
     connect(m_place, &QPushButton::toggled, this, &PlanPage::showTools);
+    connect(m_details, &QPushButton::toggled, this, &PlanPage::showDetails);
     connect(m_positions, &PositionsField::chosen, &m_editor, &PlanEditor::placeTokens);
     connect(m_whatIf, &WhatIfPanel::asked, this, &PlanPage::showNow);
     connect(m_panel, &PlanPanel::proceedAsked, this, &PlanPage::proceed);
@@ -214,8 +216,7 @@ void PlanPage::showNow()
     }
     const PlanForecast& forecast = m_run ? m_run->forecast() : m_editor.forecast();
     setBadge(report.badge);
-    m_title->setWhole(report.title, Qt::ElideRight);
-    m_subtitle->setText(report.subtitle);
+    m_lead->setText(report.lead);
     m_ring->setEditable(!m_run);
     m_loads->setChart(report.loads);
     m_panel->setReport(report);
@@ -263,6 +264,13 @@ void PlanPage::showTools()
     }
 }
 
+void PlanPage::showDetails()
+{
+    m_loads->setVisible(m_details->isChecked());
+    m_whatIf->showDetails(m_details->isChecked());
+    m_panel->showDetails(m_details->isChecked());
+}
+
 void PlanPage::proceed()
 {
     if (!m_run)
@@ -295,6 +303,7 @@ void PlanPage::commit()
         connect(m_run.get(), &PlanRun::questionChanged, this, &PlanPage::closeQuestion);
         m_run->begin();
         m_place->setChecked(false);
+        m_details->setChecked(true); // they compare the prediction with what happens
         m_editor.reset();
     };
     const bool removes = std::ranges::any_of(forecast.orders, [](const RingOrder& order) {
@@ -315,6 +324,7 @@ void PlanPage::dismiss()
     if (!m_run->isOver())
         return m_run->stop();
     m_run.reset();
+    m_details->setChecked(false);
     showNow();
 }
 

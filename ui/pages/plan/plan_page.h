@@ -14,7 +14,6 @@ class QScrollArea;
 
 namespace ringmaster {
 
-class ElidedLabel;
 class LoadBars;
 class PlanPanel;
 class PlanRing;
@@ -60,6 +59,7 @@ private:
     void showNow();
     void showRing(PlanScene scene, CentreWords words);
     void showTools();
+    void showDetails();
     void proceed();
     void commit();
     void dismiss();
@@ -69,8 +69,8 @@ private:
     std::unique_ptr<PlanRun> m_run;
 
     QScrollArea* m_middle = nullptr;
-    ElidedLabel* m_title = nullptr;
-    QLabel* m_subtitle = nullptr;
+    QLabel* m_lead = nullptr;
+    QPushButton* m_details = nullptr; // checked while the tables are shown
     QWidget* m_tools = nullptr;
     QPushButton* m_add = nullptr;
     QPushButton* m_toggle = nullptr;

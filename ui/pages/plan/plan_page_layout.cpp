@@ -5,7 +5,7 @@
 #include "ui/pages/plan/plan_panel.h"
 #include "ui/pages/plan/plan_ring.h"
 #include "ui/pages/plan/what_if_panel.h"
-#include "ui/theme/elided_label.h"
+#include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/inspector/scroll_body.h"
@@ -49,31 +49,29 @@ void PlanPage::build()
 QWidget* PlanPage::buildMiddle()
 {
     auto* middle = new QWidget(this);
-    m_title = new ElidedLabel(QStringLiteral("headline"), middle);
-    m_subtitle = makeLabel({}, QStringLiteral("secondary"), middle);
-    m_subtitle->setWordWrap(true);
+    m_lead = makeLabel({}, QStringLiteral("headline"), middle);
+    m_lead->setWordWrap(true);
     m_tools = buildTools(middle);
-    auto* titles = new QVBoxLayout;
-    titles->addWidget(m_title);
-    titles->addWidget(m_subtitle);
     m_head = new QHBoxLayout;
-    m_head->addLayout(titles, 1);
+    m_head->addWidget(m_lead, 1);
     m_head->addWidget(m_tools, 0, Qt::AlignTop);
     m_positions = new PositionsField(middle);
     m_ring = new PlanRing(m_context.theme, middle);
     m_ring->setObjectName(QStringLiteral("planRing"));
-    auto* legend = makeLabel(tr("Inside: before · Outside: after · Between: moves, by giver"),
-                             QStringLiteral("secondary"), middle);
+    auto* legend = makeLabel(
+        tr("The inner ring is before the plan, and the outer ring after it. The keys between them move."),
+        QStringLiteral("secondary"), middle);
     legend->setWordWrap(true);
-    legend->setAlignment(Qt::AlignHCenter);
-    auto* picture = new QVBoxLayout;
-    picture->setSpacing(0);
-    picture->addWidget(m_ring, 1);
-    picture->addWidget(legend);
+    m_details = new DetailsLink(tr("The tables of the plan"), middle);
+    m_details->setObjectName(QStringLiteral("planDetails"));
+    m_details->setProperty("kind", QStringLiteral("link"));
+    auto* below = new QHBoxLayout;
+    below->addWidget(legend, 1);
+    below->addWidget(m_details);
     m_loads = new LoadBars(m_context.theme, middle);
     m_ringAndLoads = new QHBoxLayout;
     m_ringAndLoads->setSpacing(20);
-    m_ringAndLoads->addLayout(picture, 3);
+    m_ringAndLoads->addWidget(m_ring, 3);
     m_ringAndLoads->addWidget(m_loads, 2);
     m_whatIf = new WhatIfPanel(m_context.theme, middle);
     auto* parts = new QVBoxLayout(middle);
@@ -82,6 +80,7 @@ QWidget* PlanPage::buildMiddle()
     parts->addLayout(m_head);
     parts->addWidget(m_positions);
     parts->addLayout(m_ringAndLoads, 1);
+    parts->addLayout(below);
     parts->addWidget(planRule("across", middle));
     parts->addWidget(m_whatIf);
     return middle;
@@ -120,7 +119,6 @@ void PlanPage::resizeEvent(QResizeEvent* event)
     m_head->setDirection(direction);
     m_head->setStretch(0, direction == QBoxLayout::LeftToRight ? 1 : 0);
     m_ringAndLoads->setDirection(direction);
-    m_whatIf->setDirection(direction);
 }
 
 } // namespace ringmaster

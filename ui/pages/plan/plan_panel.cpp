@@ -71,14 +71,19 @@ QWidget* PlanPanel::buildBody()
         both->addWidget(lower);
         return both;
     };
+    m_details = new QWidget(this);
+    auto* details = new QVBoxLayout(m_details);
+    details->setContentsMargins(0, 0, 0, 0);
+    details->setSpacing(16);
+    details->addWidget(m_flows);
+    details->addLayout(group(m_estimateHeading, m_estimate));
     auto* body = new QWidget(this);
     auto* parts = new QVBoxLayout(body);
     parts->setContentsMargins(panelMargin, 14, panelMargin, 14);
     parts->setSpacing(16);
     parts->addLayout(group(m_heading, m_totals));
-    for (QWidget* part : std::initializer_list<QWidget*>{m_progress, m_verdicts, m_steps, m_risks, m_flows})
+    for (QWidget* part : std::initializer_list<QWidget*>{m_progress, m_verdicts, m_risks, m_steps, m_details})
         parts->addWidget(part);
-    parts->addLayout(group(m_estimateHeading, m_estimate));
     parts->addStretch(1);
     return body;
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The right column of the page Plan: flows, steps, risks and estimate, above the buttons that decide.
+// The right column of the page Plan: risks, steps, and on demand flows and estimate, above the buttons that
+// decide.
 #pragma once
 
 #include "ui/pages/plan/plan_report.h"
@@ -14,6 +15,7 @@ public:
     // theme must outlive the panel.
     PlanPanel(const Theme& theme, QWidget* parent);
     void setReport(const PlanReport& report);
+    void showDetails(bool isShown) { m_details->setVisible(isShown); }
 
 Q_SIGNALS:
     void proceedAsked();
@@ -36,6 +38,7 @@ private:
     QPushButton* m_proceed;
     QPushButton* m_dismiss;
     QLabel* m_note;
+    QWidget* m_details = nullptr;
     QWidget* m_foot = nullptr;
 };
 

@@ -13,8 +13,7 @@
 namespace ringmaster {
 
 struct PlanReport {
-    QString title;
-    QString subtitle;
+    QString lead; // the one sentence above the ring
     PageBadge badge;
     CentreWords centre;
     LoadChart loads;
@@ -24,9 +23,9 @@ struct PlanReport {
     QString totals;
     std::optional<double> progress; // 0 to 1
     QList<PlanSentence> verdicts;   // what the user must know first
-    QList<PlanSentence> steps;      // parallel to the plan's orders
     QList<PlanSentence> risks;
-    PlanFigures flows;
+    QList<PlanSentence> steps; // parallel to the plan's orders
+    PlanFigures flows;         // only among the details, like the estimate
     QString estimate;
     QString proceed; // the text of the main button
     bool canProceed = false;

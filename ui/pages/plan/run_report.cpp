@@ -123,7 +123,7 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
     const qsizetype step = run.latestStep() + 1;
     report.progress = predicted > 0 ? std::min(1.0, double(run.arrivals().keys()) / double(predicted))
                                     : double(run.step()) / double(steps);
-    report.subtitle = planText("Under way. The cluster serves all the while.");
+    report.lead = planText("The plan is under way, and the cluster keeps serving.");
     report.badge = {planText("%1 of %2").arg(step).arg(steps)};
     report.centre.above = planText("Step %1 of %2").arg(step).arg(steps);
     report.centre.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
@@ -144,7 +144,7 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
                                  "moved. Complete steps stay.");
     if (run.phase() == PlanRun::Phase::Running)
         return;
-    report.subtitle = planText("Waits for you. The cluster serves all the while.");
+    report.lead = planText("The plan waits for you, and the cluster keeps serving.");
     report.badge = {planText("waits"), Health::Warning};
     report.canProceed = true;
     report.proceed = planText("Try again");
@@ -158,12 +158,12 @@ void addOver(PlanReport& report, const PlanRun& run)
 {
     report.dismiss = planText("New plan");
     if (run.phase() == PlanRun::Phase::Done) {
-        report.subtitle = planText("Done. All data is where it belongs.");
+        report.lead = planText("The plan is done, and all data is where it belongs.");
         report.badge = {planText("done")};
         report.centre.headline = planText("Done");
         report.verdicts = doneVerdicts(run);
     } else {
-        report.subtitle = planText("Stopped. The ring below is the one that was planned.");
+        report.lead = planText("The plan was stopped; the picture shows the planned ring.");
         report.badge = {planText("stopped")};
         report.centre.headline = planText("Stopped");
         report.verdicts = {{planText("The plan was stopped after %1 of %2 steps.")
@@ -198,9 +198,8 @@ PlanReport runReport(const PlanRun& run, const ClusterSnapshot& snapshot)
 {
     const PlanForecast& forecast = run.forecast();
     PlanReport report;
-    report.title = planText("Plan: %1").arg(summaryOf(forecast.orders));
     report.loads = runLoads(forecast, snapshot);
-    report.heading = planText("Predicted and actual");
+    report.heading = planText("Plan: %1").arg(summaryOf(forecast.orders));
     report.totals = planText("%1 predicted · %2 arrived")
                         .arg(keysWords(run.arrivals().predictedKeys()), grouped(run.arrivals().keys()));
     report.flows = runArrivals(run, snapshot);

@@ -7,6 +7,7 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/ring/supposed_loss.h"
 
+#include <QBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPainter>
@@ -105,10 +106,10 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     , m_chooser(new LossChooser(theme, this))
     , m_askNow(new QPushButton(tr("Now"), this))
     , m_askAfter(new QPushButton(tr("After the plan"), this))
+    , m_details(new QWidget(this))
     , m_copies(new CopiesBar(theme, this))
     , m_settings(new PlanTable(theme, this))
     , m_smallest(makeLabel({}, QStringLiteral("body"), this))
-    , m_answers(new QHBoxLayout)
 {
     m_chooser->setObjectName(QStringLiteral("planLost"));
     m_askAfter->setObjectName(QStringLiteral("lossAfterPlan"));
@@ -133,11 +134,12 @@ WhatIfPanel::WhatIfPanel(const Theme& theme, QWidget* parent)
     parts->setSpacing(6);
     parts->addLayout(head);
     parts->addWidget(m_chooser);
-    parts->addWidget(m_copies);
-    parts->addLayout(m_answers);
-    m_answers->setSpacing(16);
-    m_answers->addWidget(m_settings, 3);
-    m_answers->addWidget(m_smallest, 2);
+    parts->addWidget(m_smallest);
+    parts->addWidget(m_details);
+    auto* details = new QVBoxLayout(m_details);
+    details->setContentsMargins(0, 0, 0, 0);
+    details->addWidget(m_copies);
+    details->addWidget(m_settings);
     forwardFocus(this, m_chooser);
     connect(m_chooser, &LossChooser::lostChanged, this, [this] {
         m_supposed = m_chooser->lost();
@@ -155,6 +157,11 @@ void WhatIfPanel::setFacts(const ClusterFacts& now, const ClusterFacts* after)
         m_askNow->setChecked(true);
     m_askAfter->setEnabled(m_after.has_value());
     answer();
+}
+
+void WhatIfPanel::showDetails(bool isShown)
+{
+    m_details->setVisible(isShown);
 }
 
 void WhatIfPanel::suppose(const QStringList& lost)

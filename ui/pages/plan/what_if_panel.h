@@ -6,7 +6,7 @@
 #include "ui/pages/plan/loss_report.h"
 #include "ui/widgets/ring/ring_picture.h"
 
-#include <QBoxLayout>
+#include <QWidget>
 
 class QLabel;
 class QPushButton;
@@ -32,8 +32,8 @@ public:
     // reachable is always taken from `now`, because the forecast of a running plan dates from its commit.
     void setFacts(const ClusterFacts& now, const ClusterFacts* after);
     void suppose(const QStringList& lost);
-    // Whether the smallest loss stands beside the table or below it.
-    void setDirection(QBoxLayout::Direction direction) { m_answers->setDirection(direction); }
+    // The details are the bar of the copies and the table of the settings.
+    void showDetails(bool isShown);
     // Nothing while no node is marked.
     const std::optional<SupposedRing>& supposedRing() const { return m_ring; }
 
@@ -65,10 +65,10 @@ private:
     LossChooser* m_chooser;
     QPushButton* m_askNow;
     QPushButton* m_askAfter;
+    QWidget* m_details;
     CopiesBar* m_copies;
     PlanTable* m_settings;
     QLabel* m_smallest;
-    QBoxLayout* m_answers;
 };
 
 } // namespace ringmaster
