@@ -281,6 +281,8 @@ void ReplicasOnNodesTest::theTreesLeadToTheKeysThatDiffer()
     setCut(u"both"_s);
     replace("cart:4711", "milk, eggs", 2);
     replace("session:9", std::nullopt, 2);
+    m_window->openPage(u"replicas"_s); // n1 and n2, the first pair, are equal
+    QTRY_VERIFY_WITH_TIMEOUT(label("treesHeadline").endsWith(u" and n3 differ"_s), patienceMs);
     press(Qt::Key_6, Qt::ControlModifier);
     tabTo("openTrees", Qt::Key_Backtab);
     press(Qt::Key_Space);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/replicas/trees_view.h"
 
+#include "ui/pages/replicas/pair_search.h"
 #include "ui/pages/replicas/replica_words.h"
 #include "ui/pages/replicas/tree_canvas.h"
 #include "ui/session/access/permissions.h"
@@ -77,8 +78,10 @@ TreesView::TreesView(const PageContext& context, QWidget* parent)
     connect(&m_watch, &TreeWatch::changed, this, &TreesView::showTrees);
     connect(&context.session, &Session::factsChanged, this, [this] {
         const QStringList names = candidates(m_watch.range());
-        if (isVisible() && (!names.contains(m_watch.nodes()[0]) || !names.contains(m_watch.nodes()[1])))
+        if (isVisible() && (!names.contains(m_watch.nodes()[0]) || !names.contains(m_watch.nodes()[1]))) {
             choose(m_watch.nodes(), m_watch.range());
+            lookForDifference();
+        }
     });
     connect(m_keys, &TextTable::opened, this, [this](const QByteArray& bytes) {
         if (const Result<Key> key = Key::fromBytes(bytes)) {
@@ -118,6 +121,7 @@ QPushButton* TreesView::makeNodeButton(size_t side)
                 if (nodes[1 - side] == name)
                     std::swap(nodes[0], nodes[1]);
                 nodes[side] = name;
+                m_isPairChosen = true;
                 choose(nodes, m_watch.range());
             });
         }
@@ -142,14 +146,43 @@ QPushButton* TreesView::makeActButton(const QString& text, const QString& keys,
 void TreesView::showEvent(QShowEvent* event)
 {
     QWidget::showEvent(event);
-    choose(m_watch.nodes(), m_watch.range());
+    NodePair nodes = m_watch.nodes();
+    for (QString& node : nodes) {
+        if (!m_isPairChosen && !isReachable(node))
+            node.clear();
+    }
+    choose(nodes, m_watch.range());
     m_watch.setActive(true);
+    lookForDifference();
 }
 
 void TreesView::hideEvent(QHideEvent* event)
 {
     QWidget::hideEvent(event);
     m_watch.setActive(false);
+    m_search.reset();
+    m_isPairChosen = false;
+}
+
+bool TreesView::isReachable(const QString& node) const
+{
+    const MemberSnapshot* member = m_context.session.facts().member(node);
+    return member != nullptr && member->reachable;
+}
+
+void TreesView::lookForDifference()
+{
+    m_search = std::make_unique<QObject>();
+    QStringList nodes = candidates(std::nullopt);
+    nodes.removeIf([this](const QString& node) { return !isReachable(node); });
+    findDifferingPair(m_context.session.source(), nodes, m_search.get(),
+                      [this](const QList<NodePair>& pairs) {
+                          const auto isShown = [this](const NodePair& pair) {
+                              return std::ranges::is_permutation(pair, m_watch.nodes());
+                          };
+                          if (!m_isPairChosen && !m_watch.range() && std::ranges::none_of(pairs, isShown))
+                              choose(pairs.first(), std::nullopt);
+                      });
 }
 
 // The replicas of the range, or all members of the ring.
@@ -171,6 +204,7 @@ QStringList TreesView::candidates(const std::optional<SlotRange>& range) const
 
 void TreesView::compare(const NodePair& nodes)
 {
+    m_isPairChosen = !nodes[0].isEmpty();
     choose(nodes, std::nullopt);
 }
 
@@ -188,6 +222,7 @@ void TreesView::choose(NodePair nodes, std::optional<SlotRange> range)
         if (!others.removeOne(node))
             node.clear();
     }
+    std::ranges::stable_partition(others, [this](const QString& node) { return isReachable(node); });
     for (QString& node : nodes) {
         if (node.isEmpty() && !others.isEmpty())
             node = others.takeFirst();

@@ -19,7 +19,8 @@ class TreesView : public QWidget {
 public:
     TreesView(const PageContext& context, QWidget* parent);
 
-    // Names that cannot be compared are replaced by others.
+    // Names that cannot be compared are replaced by others. Without this call, the view opens on a pair that
+    // differs, if there is one.
     void compare(const NodePair& nodes);
     // Compares two replicas of the range of the ring that contains the slot.
     void compareRange(Slot slot);
@@ -34,6 +35,8 @@ private:
     QPushButton* makeActButton(const QString& text, const QString& keys, const std::function<void()>& run);
     QStringList candidates(const std::optional<SlotRange>& range) const;
     void choose(NodePair nodes, std::optional<SlotRange> range);
+    bool isReachable(const QString& node) const;
+    void lookForDifference();
     void showTrees();
     QString explanation() const;
     void showKeys();
@@ -41,6 +44,8 @@ private:
 
     const PageContext m_context;
     TreeWatch m_watch;
+    bool m_isPairChosen = false;       // by the user, during this visit
+    std::unique_ptr<QObject> m_search; // the context of the search for a pair
     std::array<QPushButton*, 2> m_nodeButtons{};
     QPushButton* m_allSlots = nullptr;
     QPushButton* m_next = nullptr;
