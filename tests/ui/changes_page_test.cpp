@@ -81,6 +81,20 @@ private Q_SLOTS:
         keepScreenshot(shown.page, u"changes"_s);
     }
 
+    void thePageOpensWithTheRecentChangesOnly()
+    {
+        ShownPage shown(1 << 20);
+        shown.page.hide();
+        for (size_t number = 0; number < RecentChanges::mostChanges + 20; ++number)
+            QVERIFY(shown.replace(QByteArray::number(qulonglong{number}), "tea"));
+        ChangesPage later({shown.theme, shown.session, {}, {}, {}, {}, {}}, nullptr);
+        later.show();
+        QTRY_COMPARE_WITH_TIMEOUT(later.findChild<QLabel*>(u"changesState"_s)->text(),
+                                  u"Following · 500 changes"_s, patienceMs);
+        QCOMPARE(later.findChild<TextTable*>()->rows().first().cells.at(1).text, u"519"_s);
+        QCOMPARE(later.findChild<DiffView*>()->toPlainText(), u"+ tea"_s);
+    }
+
     void withoutALogThePageSaysSo()
     {
         const ShownPage shown(0);

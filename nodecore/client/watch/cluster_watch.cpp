@@ -156,11 +156,14 @@ void ClusterWatch::follow(const QString& node, const QUrl& url)
     std::unique_ptr<NodeWatch>& watch = m_watches[node];
     if (watch)
         return watch->setUrl(url);
-    watch = std::make_unique<NodeWatch>(NodeWatch::Options{
-        .url = url,
-        .name = m_options.members.isEmpty() ? QString() : node,
-        .prefix = m_options.prefix,
-        .since = m_options.position.tokens.value(node, m_options.startsNow ? sinceNow : sinceOldest)});
+    const quint64 lookBack = m_options.position.tokens.contains(node) ? 0 : m_options.lookBack;
+    const QLatin1StringView start = m_options.startsNow || lookBack > 0 ? sinceNow : sinceOldest;
+    watch =
+        std::make_unique<NodeWatch>(NodeWatch::Options{.url = url,
+                                                       .name = m_options.members.isEmpty() ? QString() : node,
+                                                       .prefix = m_options.prefix,
+                                                       .since = m_options.position.tokens.value(node, start),
+                                                       .lookBack = lookBack});
     connect(watch.get(), &NodeWatch::pageCame, this,
             [this, node](const ClientFeedPage& page) { takePage(node, page); });
     connect(watch.get(), &NodeWatch::outcomeChanged, this, [this, node] { takeOutcome(node); });

@@ -30,6 +30,8 @@ public:
         // Without tokens, skip what the nodes have logged so far. A node that joins later, or that does not
         // answer at the start, is always read from its oldest change.
         bool startsNow = true;
+        // If not 0, every node without a token is read from up to this many changes before its newest one.
+        quint64 lookBack = 0;
     };
     explicit ClusterWatch(Options options);
 

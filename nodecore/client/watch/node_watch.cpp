@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/watch/node_watch.h"
 
+#include "nodecore/engine/storage/changelog/feed_position.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/feed_words.h"
 
@@ -84,6 +85,25 @@ std::chrono::milliseconds NodeWatch::pauseAfter(const ClientFeedPage& page, bool
     return pauseAfterPage;
 }
 
+// Chooses where the next request begins, and returns false if the page is already the first one to report. A
+// node reports a gap for a position before its last restart or before its oldest change, so each gap halves
+// the distance.
+bool NodeWatch::stepBack(const ClientFeedPage& page, bool isGap)
+{
+    const Result<FeedPosition> newest = FeedPosition::fromToken(page.token.toUtf8());
+    if (!newest || (!isGap && m_options.since != sinceNow))
+        m_options.lookBack = 0;
+    if (m_options.lookBack == 0)
+        return false;
+    if (isGap)
+        m_options.lookBack /= 2;
+    m_options.since =
+        newest->number <= m_options.lookBack
+            ? QString(sinceOldest)
+            : QString::fromLatin1(FeedPosition{newest->epoch, newest->number - m_options.lookBack}.token());
+    return true;
+}
+
 void NodeWatch::take(const ClientResult<QJsonObject>& answer)
 {
     const ClientResult<ClientFeedPage> page = pageIn(answer);
@@ -91,9 +111,11 @@ void NodeWatch::take(const ClientResult<QJsonObject>& answer)
         m_answeringNode = page->node;
     if (page && page->node != m_answeringNode)
         return Q_EMIT nodeChanged(changeOfNode(m_options.url.authority(), m_answeringNode, page->node));
+    if (page && stepBack(*page, !answer))
+        return m_pause.start(0ms);
     const bool isAsBefore = page ? !m_error : m_error && m_error->word == page.error().word;
     m_error = page ? std::nullopt : std::optional(page.error());
-    if (!page && m_options.since == sinceNow)
+    if (!page && m_options.since == sinceNow && m_options.lookBack == 0)
         m_options.since = sinceOldest; // the node may commit changes before the next request reaches it
     m_pause.start(page ? pauseAfter(*page, !answer) : pauseAfterError);
     if (page) {

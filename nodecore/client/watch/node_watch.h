@@ -17,6 +17,8 @@ public:
         QString name; // answers of a node with another name are errors; empty: see nodeChanged()
         QByteArray prefix;
         QString since; // a token, sinceOldest, or sinceNow, which holds only for the first request
+        // With sinceNow: begin up to this many changes earlier. sinceNow then holds until the node answers.
+        quint64 lookBack = 0;
     };
     explicit NodeWatch(Options options);
 
@@ -40,6 +42,7 @@ Q_SIGNALS:
 private:
     void poll();
     ClientResult<ClientFeedPage> pageIn(const ClientResult<QJsonObject>& answer) const;
+    bool stepBack(const ClientFeedPage& page, bool isGap);
     void take(const ClientResult<QJsonObject>& answer);
     std::chrono::milliseconds pauseAfter(const ClientFeedPage& page, bool isGap);
 

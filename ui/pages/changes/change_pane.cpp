@@ -42,11 +42,10 @@ ChangePane::ChangePane(const PageContext& context, QWidget* parent)
     , m_title(new ElidedLabel(u"headline"_s, this))
     , m_open(new QPushButton(tr("Open the key"), this))
     , m_facts(makeLabel({}, u"secondary"_s, this))
-    , m_caption(makeLabel(tr("Select a change to see its difference."), u"secondary"_s, this))
+    , m_caption(makeLabel({}, u"secondary"_s, this))
     , m_difference(new DiffView(context.theme, this))
 {
     m_open->setProperty("kind", u"link"_s);
-    m_open->setEnabled(false);
     m_caption->setObjectName(u"changeCaption"_s);
     m_caption->setWordWrap(true);
     m_facts->setObjectName(u"changeFacts"_s);
@@ -72,7 +71,6 @@ void ChangePane::showWrite(const WatchedWrite& write, const WatchedWrite* earlie
 {
     m_write = write;
     m_title->setWhole(visibleBytes(write.key));
-    m_open->setEnabled(true);
     m_facts->setText(writtenFacts(write.version));
     if (earlier != nullptr)
         compareWith(valueUnlessDeleted(earlier->version),

@@ -80,10 +80,7 @@ ChangesPage::ChangesPage(const PageContext& context, QWidget* parent)
         isPaused ? stop() : follow();
         showChanges();
     });
-    connect(m_table, &TextTable::chosen, this, [this](const QByteArray& id) {
-        if (const WatchedWrite* write = m_changes.find(id))
-            m_pane->showWrite(*write, m_changes.earlierChangeOfKey(*write));
-    });
+    connect(m_table, &TextTable::chosen, this, &ChangesPage::showChange);
 }
 
 void ChangesPage::build()
@@ -146,7 +143,8 @@ void ChangesPage::follow()
                                                                    .members = cluster.members,
                                                                    .cluster = cluster.cluster,
                                                                    .prefix = m_prefix->text().toUtf8(),
-                                                                   .position = m_position});
+                                                                   .position = m_position,
+                                                                   .lookBack = RecentChanges::mostChanges});
     const auto on = [this](auto signal, auto take) {
         connect(m_watch.get(), signal, this, take);
         connect(m_watch.get(), signal, this, [this] {
@@ -193,6 +191,7 @@ void ChangesPage::restart()
         m_changes.keepOnly(prefix);
     } else {
         m_changes = {};
+        m_position = {};
         m_gap.clear();
     }
     follow();
@@ -214,12 +213,11 @@ QString ChangesPage::stateWords() const
     if (!m_refusal.isEmpty())
         return m_refusal;
     const auto shown = static_cast<qint64>(m_changes.latestFirst().size());
-    const QString count = counted(m_changes.addedCount(), tr("change"), tr("changes"));
+    const QString count = counted(shown, tr("change"), tr("changes"));
     QStringList words{m_pause->isChecked() ? tr("Paused")
                       : m_hasStarted       ? tr("Following")
                                            : tr("Connecting"),
-                      shown < m_changes.addedCount() ? tr("the latest %1 of %2").arg(shown).arg(count)
-                                                     : count};
+                      shown < m_changes.addedCount() ? tr("the latest %1").arg(count) : count};
     QStringList silent = m_silent.values();
     silent.sort();
     if (!silent.isEmpty())
@@ -229,14 +227,26 @@ QString ChangesPage::stateWords() const
     return words.join(u" · "_s);
 }
 
+void ChangesPage::showChange(const QByteArray& id)
+{
+    if (const WatchedWrite* write = m_changes.find(id))
+        m_pane->showWrite(*write, m_changes.earlierChangeOfKey(*write));
+}
+
 void ChangesPage::showChanges()
 {
     QList<TextRow> rows;
     for (const WatchedWrite& write : m_changes.latestFirst())
         rows += changeRow(write);
-    m_table->setEmptyText(m_refusal.isEmpty() ? tr("Writes and deletes appear here as they happen.")
-                                              : m_refusal);
+    m_table->setEmptyText(
+        m_refusal.isEmpty() ? tr("There is no recent change. Writes and deletes appear here as they happen.")
+                            : m_refusal);
     m_table->setRows(rows);
+    if (m_table->chosenId().isEmpty() && !rows.isEmpty()) {
+        m_table->choose(rows.first().id);
+        showChange(rows.first().id);
+    }
+    m_pane->setVisible(!m_table->chosenId().isEmpty());
     m_settings->setVisible(!m_refusal.isEmpty() && m_context.session.source().managesProcesses());
     m_state->setText(stateWords());
     setLook(m_state, "role", m_refusal.isEmpty() ? u"secondary"_s : u"warning"_s);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The page Changes: the writes of the cluster as they happen. It follows the nodes' change logs only while it
-// is shown and not paused, and then goes on where it has stopped.
+// The page Changes: the recent writes of the cluster, and new ones as they happen. It follows the nodes'
+// change logs only while it is shown and not paused, and then goes on where it has stopped.
 #pragma once
 
 #include "nodecore/client/watch/cluster_watch.h"
@@ -33,6 +33,7 @@ private:
     void stop();
     void restart();
     void takeRefusal(const ClientError& error);
+    void showChange(const QByteArray& id);
     void showChanges();
     QString stateWords() const;
 
