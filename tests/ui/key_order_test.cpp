@@ -145,6 +145,7 @@ private Q_SLOTS:
         QTest::newRow("no key") << KeyQuery{.prefix = "x"} << 0 << false;
         QTest::newRow("binary") << KeyQuery{.prefix = "rare/"} << 3 << false;
         QTest::newRow("many keys") << KeyQuery{.prefix = "cart:"} << 1200 << true;
+        QTest::newRow("range") << KeyQuery{.range = {"user:eu:1290", "user:eu:1295"}} << 5 << false;
         QTest::newRow("pattern") << KeyQuery{.pattern = "user:eu:*7"} << 30 << false;
         QTest::newRow("middle") << KeyQuery{.pattern = "*:111?"} << 20 << true;
         QTest::newRow("text") << KeyQuery{.prefix = "user:eu:", .text = ":129"} << 10 << false;

@@ -63,7 +63,7 @@ private Q_SLOTS:
     {
         QCOMPARE(cell(1, KeyTableModel::KeyColumn), u"user:eu:100"_s);
         QTRY_COMPARE(cell(1, KeyTableModel::ValueColumn), uR"({"city":"Oslo"})"_s);
-        QTRY_COMPARE(cell(0, KeyTableModel::ValueColumn), u"2 versions · Merge…"_s);
+        QTRY_COMPARE(cell(0, KeyTableModel::ValueColumn), u"2 siblings · Merge…"_s);
         m_table->selectRow(3);
         QTRY_COMPARE(m_window->findChild<PrefixTree*>()->topLevelItem(0)->childCount(), 2);
         QTRY_VERIFY(m_table->keyModel().detailAt(m_table->keysOnScreen().size() - 1) != nullptr);
@@ -121,6 +121,18 @@ private Q_SLOTS:
         QCOMPARE(firstTwo(), "user:eu:199 user:us:1");
         sortBy(-1, Qt::DescendingOrder);
         QCOMPARE(firstTwo(), "cart:1 user:eu:100");
+    }
+
+    void aRangeHasItsStartButNotItsEnd()
+    {
+        m_search->setMode(SearchBar::Mode::Range);
+        m_search->field()->setText(u"user:eu:195"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(count(), u"6 keys"_s, patienceMs);
+        m_search->findChild<QLineEdit*>(u"keyRangeEnd"_s)->setText(u"user:eu:198"_s);
+        QTRY_COMPARE_WITH_TIMEOUT(count(), u"3 keys"_s, patienceMs);
+        QTRY_COMPARE(cell(0, KeyTableModel::KeyColumn), u"user:eu:195"_s);
+        m_search->setPrefix({});
+        QTRY_COMPARE_WITH_TIMEOUT(count(), u"102 keys"_s, patienceMs);
     }
 
     void tooManyKeysSortOnlyByKey()

@@ -44,6 +44,8 @@ KeySearch::KeySearch(KeyQuery query, AtGap atGap, QObject* parent)
         m_glob = std::make_unique<Glob>(m_query.pattern);
     if (const QByteArray literal = literalPrefixOf(m_query.pattern); literal.startsWith(m_prefix))
         m_prefix = literal;
+    if (m_prefix.isEmpty() && !m_query.range.isEmpty())
+        m_prefix = m_query.range.commonPrefix();
     divideRing(m_query == KeyQuery() ? partsOfAllKeys : partsAtOnce);
 }
 
@@ -148,6 +150,8 @@ void KeySearch::askIndex()
         return m_heldRequests.push_back([this] { askIndex(); });
     const ClientRange range{
         .prefix = m_prefix,
+        .start = m_query.range.start,
+        .end = m_query.range.end.value_or(QByteArray()),
         .order = m_index.order,
         .detail = RangeRequest::Detail::Names,
         .limit = std::min(m_index.keysLeft, m_index.cursor.isEmpty() ? firstNamesInOrder : keysPerPage()),
@@ -221,7 +225,7 @@ void KeySearch::continueWithoutParts()
 void KeySearch::match(QList<QByteArray> keys, const TakeMatches& take)
 {
     keys.removeIf([this](const QByteArray& key) {
-        return passed().contains(key) || (m_glob && !m_glob->matches(key));
+        return passed().contains(key) || !m_query.range.contains(key) || (m_glob && !m_glob->matches(key));
     });
     if (m_reader != nullptr && !keys.isEmpty())
         keepThoseWithText(keys, take);

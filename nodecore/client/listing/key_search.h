@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Finds the keys of a cluster by prefix, by pattern, or by text in their values.
+// Finds the keys of a cluster by prefix, by range, by pattern, or by text in their values.
 //
 // Keys lie in hash order, so a search goes round the whole ring. It lists several parts of the ring at
 // once, each through another node; keys therefore arrive in no useful order. What GET /keys promises holds
@@ -23,13 +23,16 @@ class Glob;
 class KeyBatcher;
 struct ClientRangePage;
 
-// A key must meet all three; an empty field asks for nothing.
+// A key must meet all fields; an empty field asks for nothing.
 struct KeyQuery {
     QByteArray prefix = {};
     QByteArray pattern = {}; // for the whole key; see Glob
     QByteArray text = {};    // bytes that one of the key's values contains
+    KeyInterval range = {};
 
-    bool isOnlyPrefix() const { return pattern.isEmpty() && text.isEmpty(); }
+    // True if the keys that match are neighbours in the order of the keys.
+    bool isContiguous() const { return pattern.isEmpty() && text.isEmpty(); }
+    bool isOnlyPrefix() const { return isContiguous() && range == KeyInterval(); }
     friend bool operator==(const KeyQuery&, const KeyQuery&) = default;
 };
 

@@ -31,7 +31,7 @@ KeyActs::KeyActs(Parts parts, QWidget* page)
 {
     KeyTable& table = parts.table;
     m_needKey.append(addAct(table, tr("Edit the value"), tr("F4"), [&table] { Q_EMIT table.editAsked(); }));
-    m_merge = addAct(table, tr("Merge the versions…"), {}, [this] { merge(m_parts.table.currentKey()); });
+    m_merge = addAct(table, tr("Merge the siblings…"), {}, [this] { merge(m_parts.table.currentKey()); });
     m_needKey.append(
         addAct(table, tr("Copy the selected keys"), QKeySequence::Copy, [this] { copyChosen(); }));
     m_needKey.append(addAct(table, tr("Export the selected keys…"), {},

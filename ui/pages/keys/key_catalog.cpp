@@ -164,7 +164,7 @@ void KeyCatalog::notePresent(const QByteArray& key)
 {
     m_all.add({key}, m_stamp);
     const KeyQuery& query = shown().query();
-    if (m_matches && query.text.isEmpty() && key.startsWith(query.prefix) &&
+    if (m_matches && query.text.isEmpty() && key.startsWith(query.prefix) && query.range.contains(key) &&
         (query.pattern.isEmpty() || Glob(query.pattern).matches(key)))
         m_matches->add({key}, m_stamp);
 }

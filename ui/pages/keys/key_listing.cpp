@@ -48,7 +48,7 @@ void KeyListing::plan(const IndexUse& index)
         return showAllKeys();
     // The matches of a pattern or a text may be rare, so each is shown as soon as it is found.
     if (m_rows == Rows::Undecided)
-        m_rows = m_query.isOnlyPrefix() ? Rows::First : Rows::All;
+        m_rows = m_query.isContiguous() ? Rows::First : Rows::All;
     if (const int budget = index.budgetFor(m_search->prefix()); budget > 0 && m_keys.size() <= budget)
         m_search->beginWithIndex(index.order, budget);
     else if (showsOnlyFirstKeys())

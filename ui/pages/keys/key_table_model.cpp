@@ -158,7 +158,7 @@ QString KeyTableModel::textAt(int row, int column) const
     if (column == SizeColumn)
         return sizeWords(detail->bytes);
     if (column == ValueColumn)
-        return detail->siblings > 1 ? tr("%1 versions · Merge…").arg(detail->siblings) : detail->preview;
+        return detail->siblings > 1 ? tr("%1 siblings · Merge…").arg(detail->siblings) : detail->preview;
     if (detail->expiry.isForever())
         return {};
     return tr("in %1").arg(durationWords(std::max<qint64>(detail->expiry.remainingTime(), 1000)));

@@ -18,6 +18,8 @@ QString nothingFound(const KeyQuery& query)
         return ListingStatus::tr("No value contains this. Upper and lower case differ.");
     if (!query.pattern.isEmpty())
         return ListingStatus::tr("No key matches this pattern as a whole. A * stands for any characters.");
+    if (query.range != KeyInterval())
+        return ListingStatus::tr("No key lies in this range. Keys are compared byte by byte.");
     if (query.prefix.contains('*'))
         return ListingStatus::tr("No key begins with this. To use *, search by pattern.");
     return query.prefix.isEmpty() ? ListingStatus::tr("There are no keys yet. Create one, or import a file.")
@@ -129,8 +131,11 @@ void describeOrder(ListingStatus& status, const KeyCatalog& catalog, int unread)
 
 QStringList listingArguments(const KeyQuery& query)
 {
-    QStringList arguments{u"keys"_s, u"--sort"_s};
+    QStringList arguments = query.range == KeyInterval() ? QStringList{u"keys"_s, u"--sort"_s}
+                                                         : QStringList{u"range"_s, u"--keys-only"_s};
     for (const auto& [option, bytes] : {std::pair{u"--prefix="_s, query.prefix},
+                                        {u"--start="_s, query.range.start},
+                                        {u"--end="_s, query.range.end.value_or(QByteArray())},
                                         {u"--match="_s, query.pattern},
                                         {u"--contains="_s, query.text}}) {
         if (!bytes.isEmpty())

@@ -95,7 +95,7 @@ void PrefixTree::follow()
     setAutoScroll(m_opensPath);
     fill(*topLevelItem(0), m_catalog.all().keys().size());
     const KeyQuery& query = m_catalog.shown().query();
-    if (selectedPrefix() != query.prefix || !query.pattern.isEmpty())
+    if (selectedPrefix() != query.prefix || !query.pattern.isEmpty() || query.range != KeyInterval())
         clearSelection();
     setAutoScroll(true);
 }

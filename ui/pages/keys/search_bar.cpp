@@ -24,21 +24,19 @@ constexpr qsizetype mostPrefixLettersInHint = 24;
 
 SearchBar::SearchBar(QWidget* parent)
     : QWidget(parent)
-    , m_field(new QLineEdit(this))
+    , m_field(makeField(QStringLiteral("keyPrefix"), tr("Search for keys")))
+    , m_before(makeLabel(tr("to before"), QStringLiteral("secondary"), this))
+    , m_rangeEnd(makeField(QStringLiteral("keyRangeEnd"), tr("The key before which the range ends")))
     , m_modeButton(new QPushButton(this))
     , m_count(makeLabel({}, QStringLiteral("secondary"), this))
 {
-    m_field->setObjectName(QStringLiteral("keyPrefix"));
-    m_field->setProperty("data", QStringLiteral("true"));
-    m_field->setAccessibleName(tr("Search for keys"));
-    m_field->setClearButtonEnabled(true);
-    m_field->setMaxLength(Key::maxBytes);
-    m_field->installEventFilter(this);
+    m_rangeEnd->setPlaceholderText(tr("this key…"));
     m_modeButton->setObjectName(QStringLiteral("searchMode"));
-    m_modeButton->setToolTip(tr("Search by prefix, by pattern, or in the values"));
+    m_modeButton->setToolTip(tr("Search by prefix, by range, by pattern, or in the values"));
     m_count->setObjectName(QStringLiteral("keysCount"));
     m_count->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     addMode(Mode::Prefix, tr("Search keys by prefix"));
+    addMode(Mode::Range, tr("Search keys by range"));
     addMode(Mode::Pattern, tr("Search keys by pattern"));
     addMode(Mode::Values, tr("Search in values"));
     auto* layout = new QHBoxLayout(this);
@@ -46,6 +44,8 @@ SearchBar::SearchBar(QWidget* parent)
     layout->setSpacing(8);
     layout->addWidget(m_modeButton);
     layout->addWidget(m_field, 1);
+    layout->addWidget(m_before);
+    layout->addWidget(m_rangeEnd, 1);
     layout->addWidget(m_count);
     m_typing.setSingleShot(true);
     connect(&m_typing, &QTimer::timeout, this, &SearchBar::queryChanged);
@@ -54,6 +54,7 @@ SearchBar::SearchBar(QWidget* parent)
             m_prefix.clear();
         m_typing.start(m_mode == Mode::Values ? typingPauseForValues : typingPause);
     });
+    connect(m_rangeEnd, &QLineEdit::textChanged, this, [this] { m_typing.start(typingPause); });
     connect(m_modeButton, &QPushButton::clicked, this, [this] {
         auto* menu = new QMenu(this);
         menu->setAttribute(Qt::WA_DeleteOnClose);
@@ -61,6 +62,18 @@ SearchBar::SearchBar(QWidget* parent)
         menu->popup(m_modeButton->mapToGlobal(QPoint(0, m_modeButton->height())));
     });
     showMode();
+}
+
+QLineEdit* SearchBar::makeField(const QString& objectName, const QString& name)
+{
+    auto* field = new QLineEdit(this);
+    field->setObjectName(objectName);
+    field->setProperty("data", QStringLiteral("true"));
+    field->setAccessibleName(name);
+    field->setClearButtonEnabled(true);
+    field->setMaxLength(Key::maxBytes);
+    field->installEventFilter(this);
+    return field;
 }
 
 void SearchBar::addMode(Mode mode, const QString& text)
@@ -81,6 +94,10 @@ KeyQuery SearchBar::query() const
         return {.prefix = m_prefix, .text = typed};
     if (m_mode == Mode::Pattern)
         return {.pattern = typed};
+    if (m_mode == Mode::Range) {
+        const QByteArray end = m_rangeEnd->text().toUtf8();
+        return {.range = {typed, end.isEmpty() ? std::nullopt : std::optional(end)}};
+    }
     return {.prefix = m_prefix.isEmpty() ? typed : m_prefix};
 }
 
@@ -89,9 +106,9 @@ void SearchBar::setMode(Mode mode)
 {
     if (std::exchange(m_mode, mode) != mode && !m_prefix.isEmpty()) {
         const QString prefix = visibleBytes(m_prefix);
-        if (mode == Mode::Pattern)
+        if (mode == Mode::Pattern || mode == Mode::Range)
             m_prefix.clear();
-        m_field->setText(mode == Mode::Prefix ? prefix : mode == Mode::Pattern ? prefix + u'*' : QString());
+        m_field->setText(mode == Mode::Values ? QString() : mode == Mode::Pattern ? prefix + u'*' : prefix);
     }
     announce();
 }
@@ -129,9 +146,13 @@ void SearchBar::showMode()
         m_prefix.isEmpty()
             ? tr("Text in any value…")
             : tr("Text in the values of %1…").arg(visibleBytes(m_prefix).left(mostPrefixLettersInHint));
-    m_modeButton->setText(QStringList{tr("Prefix ▾"), tr("Pattern ▾"), tr("Values ▾")}.at(chosen));
+    m_before->setVisible(m_mode == Mode::Range);
+    m_rangeEnd->setVisible(m_mode == Mode::Range);
+    m_modeButton->setText(
+        QStringList{tr("Prefix ▾"), tr("Range ▾"), tr("Pattern ▾"), tr("Values ▾")}.at(chosen));
     m_field->setPlaceholderText(
-        QStringList{tr("Keys that begin with…"), tr("Such as user:*:00?"), inValues}.at(chosen));
+        QStringList{tr("Keys that begin with…"), tr("From this key…"), tr("Such as user:*:00?"), inValues}.at(
+            chosen));
 }
 
 bool SearchBar::eventFilter(QObject* /*watched*/, QEvent* event)

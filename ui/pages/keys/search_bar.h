@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The field in which the user searches for keys: by prefix, by pattern, or for text in the values.
+// The field in which the user searches for keys: by prefix, by range, by pattern, or for text in the values.
 #pragma once
 
 #include "nodecore/client/listing/key_search.h"
@@ -16,7 +16,7 @@ namespace ringmaster {
 class SearchBar : public QWidget {
     Q_OBJECT
 public:
-    enum class Mode { Prefix, Pattern, Values };
+    enum class Mode { Prefix, Range, Pattern, Values };
 
     explicit SearchBar(QWidget* parent);
 
@@ -38,11 +38,14 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
+    QLineEdit* makeField(const QString& objectName, const QString& name);
     void addMode(Mode mode, const QString& text);
     void showMode();
     void announce();
 
     QLineEdit* m_field;
+    QLabel* m_before;
+    QLineEdit* m_rangeEnd; // m_field then has the start
     QPushButton* m_modeButton;
     QLabel* m_count;
     QList<QAction*> m_modeActions; // by Mode
