@@ -214,10 +214,9 @@ void BackupsOnNodesTest::goingBackReplacesAndPrunes()
 
 void BackupsOnNodesTest::theShownCommandsRun()
 {
-    const QList<CommandLink*> links = m_page->findChildren<CommandLink*>();
-    QCOMPARE(links.size(), 4);
-    for (const CommandLink* link : links) {
-        const QString line = link->command();
+    const QList<CommandLink::Command> commands = m_page->findChild<CommandLink*>()->commands();
+    QCOMPARE(commands.size(), 4);
+    for (const auto& [title, line] : commands) {
         const bool asks = line.contains(u"--replace") && !line.contains(u"--dry-run");
         QVERIFY(outputOf(asks ? line + u" --yes"_s : line));
     }

@@ -277,7 +277,7 @@ private Q_SLOTS:
         QCOMPARE(press("increment"), QString());
         QVERIFY(part<QLabel>("incrementStepError")->isVisible());
         part<QLineEdit>("incrementStep")->setText(u"-5"_s);
-        QVERIFY(part<CommandLink>("incrementCommand")->command().contains(u"--by=-5"));
+        QVERIFY(part<CommandLink>("writeCommand")->commands().last().lines.contains(u"--by=-5"));
         press("increment");
         press("increment");
         QCOMPARE(valueInForm(), "-9");

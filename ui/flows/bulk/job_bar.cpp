@@ -57,7 +57,6 @@ JobBar::JobBar(QWidget* parent)
     : QWidget(parent)
     , m_words(makeLabel({}, QStringLiteral("body"), this))
     , m_progress(new QProgressBar(this))
-    , m_command(new CommandLink([this] { return m_verb.command; }, this))
     , m_undo(new QPushButton(tr("Undo"), this))
     , m_cancel(new QPushButton(tr("Cancel"), this))
     , m_why(new QPushButton(tr("Which keys…"), this))
@@ -74,11 +73,12 @@ JobBar::JobBar(QWidget* parent)
     layout->setContentsMargins(0, 4, 0, 4);
     layout->addWidget(m_words, 1);
     layout->addWidget(m_progress);
-    layout->addWidget(m_command);
     layout->addWidget(m_undo);
     layout->addWidget(m_why);
     layout->addWidget(m_cancel);
     layout->addWidget(m_close);
+    new PartCommand(
+        tr("The last import, export or delete"), [this] { return m_verb.command; }, this);
     connect(m_cancel, &QPushButton::clicked, this, &JobBar::cancel);
     m_undo->setObjectName(QStringLiteral("undoDelete"));
     connect(m_undo, &QPushButton::clicked, this, &JobBar::undoAsked);
@@ -100,7 +100,6 @@ void JobBar::run(BulkJob* job, const JobVerb& verb)
     m_cancel->show();
     m_why->hide();
     m_undo->hide();
-    m_command->setVisible(!verb.command.isEmpty());
     m_close->hide();
     show();
     showProgress();

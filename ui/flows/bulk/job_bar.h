@@ -54,7 +54,6 @@ private:
     QStringList m_failures;
     QLabel* m_words;
     QProgressBar* m_progress;
-    QPushButton* m_command;
     QPushButton* m_undo;
     QPushButton* m_cancel;
     QPushButton* m_why;

@@ -41,22 +41,19 @@ BackupList::BackupList(const Theme& theme, QWidget* parent)
     m_verify->setObjectName(u"verifyBackup"_s);
     connect(m_table, &TextTable::chosen, this, &BackupList::showChosen);
     connect(m_table, &TextTable::opened, this, &BackupList::opened);
-    auto* acts = new QHBoxLayout;
-    acts->addWidget(m_verify);
     const auto command = [this] { // needs no cluster, so it gets no address
         QStringList words{u"ringctl"_s, u"backup"_s, u"verify"_s, m_folder};
         if (const int number = chosen().number; number > 0)
             words << u"--number"_s << QString::number(number);
         return shellCommand(words);
     };
-    acts->addWidget(new CommandLink(command, this));
-    acts->addStretch();
+    new PartCommand(tr("Verify"), command, this);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 8, 12, 12);
     layout->setSpacing(8);
     layout->addWidget(m_table, 1);
     layout->addWidget(m_details);
-    layout->addLayout(acts);
+    layout->addWidget(m_verify, 0, Qt::AlignLeft);
 }
 
 void BackupList::setListing(const QString& folder, const Result<BackupListing>& listing)

@@ -96,12 +96,10 @@ QLayout* BackupsPage::buildFolderRow()
     row->addWidget(m_folderField, 1);
     row->addWidget(m_browse);
     row->addWidget(m_backUp);
-    row->addWidget(new CommandLink(
-        m_context.session.source(),
-        [this] {
-            return QStringList{u"backup"_s, m_folder};
-        },
-        this));
+    const auto arguments = [this] { return QStringList{u"backup"_s, m_folder}; };
+    auto* link = new CommandLink(m_context.session.source(), arguments, this);
+    link->gatherFrom(this, tr("Back up"));
+    row->addWidget(link);
     return row;
 }
 

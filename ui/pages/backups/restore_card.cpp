@@ -127,13 +127,12 @@ QLayout* RestoreCard::buildActs()
     m_restore->setProperty("kind", u"primary"_s);
     ClusterSource& source = m_context.session.source();
     const auto arguments = [this] { return BackupTexts::restoreArguments(m_choice, options()); };
+    new PartCommand(
+        tr("Preview"), source, [arguments] { return arguments() << u"--dry-run"_s; }, this);
+    new PartCommand(tr("Restore"), source, arguments, this);
     auto* row = new QHBoxLayout;
     row->addWidget(m_compare);
-    row->addWidget(new CommandLink(
-        source, [arguments] { return arguments() << u"--dry-run"_s; }, this));
-    row->addSpacing(8);
     row->addWidget(m_restore);
-    row->addWidget(new CommandLink(source, arguments, this));
     row->addWidget(m_caveat, 1);
     return row;
 }

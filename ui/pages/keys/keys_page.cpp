@@ -73,9 +73,7 @@ KeysPage::KeysPage(const PageContext& context, QWidget* parent)
     , m_tree(new PrefixTree(m_catalog, context.theme, this))
     , m_table(new KeyTable(*m_model, context.theme, this))
     , m_rows(new RowFeed(m_catalog, m_details, *m_table))
-    , m_foot(new ListingFoot(
-          new CommandLink(context.session.source(), [this] { return listingArguments(m_search->query()); }),
-          this))
+    , m_foot(new ListingFoot(makeCommandLink(), this))
     , m_editor(new KeyEditor(context.session, context.theme, this))
     , m_acts(new KeyActs({m_context, m_catalog, *m_table, *m_tree, *m_bulk}, this))
 {
@@ -100,6 +98,14 @@ KeysPage::~KeysPage()
     for (QObject* child : findChildren<QObject*>())
         child->disconnect(this);
     delete m_splitter;
+}
+
+QWidget* KeysPage::makeCommandLink()
+{
+    auto* link =
+        new CommandLink(m_context.session.source(), [this] { return listingArguments(m_search->query()); });
+    link->gatherFrom(this, tr("List the keys"));
+    return link;
 }
 
 void KeysPage::build()

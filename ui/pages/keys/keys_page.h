@@ -44,6 +44,7 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    QWidget* makeCommandLink();
     void build();
     void buildTools();
     QAction* addAct(const QString& text, const QKeySequence& keys, const std::function<void()>& act);

@@ -41,6 +41,37 @@ QStringList connectionOptions(ClusterSource& source, const QStringList& given)
     return options;
 }
 
+CommandLink::Script scriptOf(ClusterSource& source, CommandLink::Arguments arguments)
+{
+    return [&source, arguments = std::move(arguments)] {
+        const QStringList words = arguments();
+        return words.isEmpty() ? QString() : ringctlLine(source, words);
+    };
+}
+
+// Returns the command's button "Copy".
+QWidget* addCommandTo(QFrame* popup, QBoxLayout* layout, const CommandLink::Command& command, int height)
+{
+    auto* copy = new QPushButton(CommandLink::tr("Copy"), popup);
+    copy->setProperty("kind", u"link"_s);
+    copy->setAutoDefault(true);
+    QObject::connect(copy, &QPushButton::clicked, popup, [popup, lines = command.lines] {
+        QGuiApplication::clipboard()->setText(lines);
+        popup->close();
+    });
+    auto* text = new QPlainTextEdit(visibleLines(command.lines), popup);
+    text->setReadOnly(true);
+    text->setTabChangesFocus(true);
+    text->setFixedSize(560, height);
+    text->setAccessibleName(command.title);
+    auto* head = new QHBoxLayout;
+    head->addWidget(makeLabel(command.title, u"strong"_s, popup), 1);
+    head->addWidget(copy);
+    layout->addLayout(head);
+    layout->addWidget(text);
+    return copy;
+}
+
 } // namespace
 
 QString ringctlLine(ClusterSource& source, const QStringList& arguments)
@@ -67,17 +98,13 @@ QStringList keyArguments(const QByteArray& key, const QStringList& after)
 }
 
 CommandLink::CommandLink(ClusterSource& source, Arguments arguments, QWidget* parent)
-    : CommandLink(
-          [&source, arguments = std::move(arguments)] {
-              const QStringList words = arguments();
-              return words.isEmpty() ? QString() : ringctlLine(source, words);
-          },
-          parent)
+    : CommandLink(scriptOf(source, std::move(arguments)), parent)
 {}
 
 CommandLink::CommandLink(Script script, QWidget* parent)
     : QPushButton(u"ringctl"_s, parent)
     , m_script(std::move(script))
+    , m_title(tr("The same in a terminal"))
 {
     setObjectName(u"commandLink"_s);
     setProperty("kind", u"link"_s);
@@ -85,33 +112,41 @@ CommandLink::CommandLink(Script script, QWidget* parent)
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     setToolTip(tr("Show the command that does this in a terminal"));
     setAccessibleName(toolTip());
-    connect(this, &QPushButton::clicked, this, &CommandLink::showCommand);
+    connect(this, &QPushButton::clicked, this, &CommandLink::showCommands);
 }
 
-void CommandLink::showCommand()
+void CommandLink::gatherFrom(QWidget* page, const QString& title)
 {
-    const QString line = command();
+    m_page = page;
+    m_title = title;
+}
+
+QList<CommandLink::Command> CommandLink::commands() const
+{
+    QList<Command> all{{m_title, command()}};
+    for (const PartCommand* part :
+         m_page != nullptr ? m_page->findChildren<PartCommand*>() : QList<PartCommand*>()) {
+        if (qobject_cast<QWidget*>(part->parent())->isVisibleTo(m_page))
+            all.append(part->command());
+    }
+    all.removeIf([](const Command& each) { return each.lines.isEmpty(); });
+    return all;
+}
+
+void CommandLink::showCommands()
+{
     auto* popup = new QFrame(window(), Qt::Popup);
     popup->setObjectName(u"commandPopup"_s);
     popup->setAttribute(Qt::WA_DeleteOnClose);
     popup->setProperty("card", u"panel"_s);
-    auto* text = new QPlainTextEdit(visibleLines(line), popup);
-    text->setReadOnly(true);
-    text->setTabChangesFocus(true);
-    text->setFixedSize(520, 96);
-    text->setAccessibleName(tr("Command"));
-    text->setPlaceholderText(tr("Fill in the fields first."));
-    auto* copy = new QPushButton(tr("Copy"), popup);
-    copy->setEnabled(!line.isEmpty());
-    copy->setAutoDefault(true);
-    connect(copy, &QPushButton::clicked, popup, [popup, line] {
-        QGuiApplication::clipboard()->setText(line);
-        popup->close();
-    });
     auto* layout = new QVBoxLayout(popup);
-    layout->addWidget(makeLabel(tr("The same in a terminal"), u"strong"_s, popup));
-    layout->addWidget(text);
-    layout->addWidget(copy, 0, Qt::AlignRight);
+    layout->setSpacing(4);
+    const QList<Command> all = commands();
+    QList<QWidget*> copies;
+    for (const Command& each : all)
+        copies += addCommandTo(popup, layout, each, all.size() > 2 ? 52 : 96);
+    if (all.isEmpty())
+        layout->addWidget(makeLabel(tr("Fill in the fields first."), u"secondary"_s, popup));
     popup->adjustSize();
 
     const QRect room = screen()->availableGeometry();
@@ -119,10 +154,21 @@ void CommandLink::showCommand()
     place.moveTopRight(mapToGlobal(rect().bottomRight()));
     if (place.bottom() > room.bottom())
         place.moveBottom(mapToGlobal(QPoint()).y());
-    place.moveLeft(std::max(place.left(), room.left()));
+    place.moveTo(std::max(place.left(), room.left()), std::max(place.top(), room.top()));
     popup->move(place.topLeft());
     popup->show();
-    copy->setFocus();
+    copies.value(0, popup)->setFocus();
 }
+
+PartCommand::PartCommand(QString title, CommandLink::Script script, QWidget* part)
+    : QObject(part)
+    , m_title(std::move(title))
+    , m_script(std::move(script))
+{}
+
+PartCommand::PartCommand(QString title, ClusterSource& source, CommandLink::Arguments arguments,
+                         QWidget* part)
+    : PartCommand(std::move(title), scriptOf(source, std::move(arguments)), part)
+{}
 
 } // namespace ringmaster

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A small link "ringctl" beside an act. It opens the command that does the same in a terminal, to be copied.
+// The small link "ringctl". It opens the commands that do the same in a terminal, to be copied. A page or a
+// dialog has one such link; the parts of a page add their commands to it as PartCommands.
 #pragma once
 
 #include <QPushButton>
@@ -30,12 +31,37 @@ public:
     CommandLink(ClusterSource& source, Arguments arguments, QWidget* parent = nullptr);
     explicit CommandLink(Script script, QWidget* parent = nullptr);
 
+    struct Command {
+        QString title;
+        QString lines;
+    };
+
+    // Adds the PartCommands of the visible parts of `page`. title: of the link's own command.
+    void gatherFrom(QWidget* page, const QString& title);
     QString command() const { return m_script(); }
+    // The link's own command comes first. Acts that are not complete yet are left out.
+    QList<Command> commands() const;
 
 private:
-    void showCommand();
+    void showCommands();
 
     Script m_script;
+    QString m_title;
+    QWidget* m_page = nullptr; // an ancestor
+};
+
+// A command that the link of a page shows while `part` is visible. It is a child of `part`.
+class PartCommand : public QObject {
+    Q_OBJECT
+public:
+    PartCommand(QString title, CommandLink::Script script, QWidget* part);
+    PartCommand(QString title, ClusterSource& source, CommandLink::Arguments arguments, QWidget* part);
+
+    CommandLink::Command command() const { return {m_title, m_script()}; }
+
+private:
+    QString m_title;
+    CommandLink::Script m_script;
 };
 
 } // namespace ringmaster

@@ -94,7 +94,8 @@ EditControls::EditControls(const Theme& theme, CommandLink::Script command, QWid
     announcement->setAlignment(Qt::AlignTop);
     announcement->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
     announcement->setFixedHeight(48); // no control moves when the sentence changes
-    layOut(command);
+    new PartCommand(KeyEditor::tr("Save the key"), std::move(command), body);
+    layOut();
     auto* layout = new QVBoxLayout(editor);
     layout->setContentsMargins(20, 10, 20, 8);
     layout->addWidget(nothing, 1);
@@ -120,7 +121,7 @@ void EditControls::focusValue(Qt::FocusReason reason) const
     merging->isHidden() ? value->setFocus(reason) : merging->focusFirst();
 }
 
-void EditControls::layOut(const CommandLink::Script& command)
+void EditControls::layOut()
 {
     auto* links = new FlowLayout(4);
     for (QPushButton* link : {rename, duplicate, history, forms})
@@ -144,7 +145,6 @@ void EditControls::layOut(const CommandLink::Script& command)
     fields->addWidget(expiry, 0, 1);
     fields->addWidget(typeLabel, 1, 0);
     fields->addWidget(contentType, 1, 1);
-    fields->addWidget(new CommandLink(command, body), 0, 2, 2, 1, Qt::AlignBottom);
     fields->setColumnStretch(1, 1);
     layout->addLayout(fields);
     layout->addLayout(editRow({save, merge, discard, nullptr, remove}, nullptr));

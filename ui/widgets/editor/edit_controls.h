@@ -50,7 +50,7 @@ struct EditControls {
     QPushButton* forms;
 
 private:
-    void layOut(const CommandLink::Script& command);
+    void layOut();
 };
 
 } // namespace ringmaster

@@ -93,7 +93,9 @@ void RequestForm::addButton(RequestButton* button, const QString& siblings, cons
     layout->setContentsMargins(20, 4, 20, 6);
     layout->setHorizontalSpacing(8);
     layout->setVerticalSpacing(8);
-    m_command = new CommandLink([this] { return commandLine(); }, this);
+    auto* command = new CommandLink([this] { return commandLine(); }, this);
+    command->gatherFrom(this, button->text());
+    m_command = command;
     m_command->setObjectName(m_kind.name + QStringLiteral("Command"));
     m_command->hide();
     auto* acts = new QGridLayout;

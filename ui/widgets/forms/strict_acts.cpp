@@ -30,7 +30,6 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     , m_increment(new QPushButton(this))
     , m_step(new QLineEdit(u"1"_s, this))
     , m_startAnew(new QPushButton(tr("Start anew"), this))
-    , m_command(new CommandLink(std::move(command), this))
 {
     constexpr int stepWidth = 56;
     m_ifAbsent->setObjectName(u"onlyIfAbsent"_s);
@@ -42,7 +41,8 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     m_startAnew->setObjectName(u"incrementAnew"_s);
     m_startAnew->setProperty("kind", u"bare"_s);
     m_startAnew->setToolTip(tr("Forgets the unconfirmed increment, which may have counted."));
-    m_command->setObjectName(u"incrementCommand"_s);
+    // The step is hidden while an increment waits for its repetition. The command would then count again.
+    new PartCommand(tr("Increment"), std::move(command), m_step);
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
@@ -51,7 +51,6 @@ StrictActs::StrictActs(CommandLink::Script command, QWidget* parent)
     layout->addWidget(m_increment);
     layout->addWidget(m_step);
     layout->addWidget(m_startAnew);
-    layout->addWidget(m_command);
     connect(m_ifAbsent, &QCheckBox::toggled, this, &StrictActs::conditionChanged);
     connect(m_increment, &QPushButton::clicked, this, &StrictActs::incrementAsked);
     connect(m_step, &QLineEdit::returnPressed, m_increment, &QPushButton::click);
@@ -112,7 +111,6 @@ void StrictActs::showState()
     if (repeats && m_step->hasFocus())
         m_increment->setFocus();
     m_step->setVisible(!repeats);
-    m_command->setVisible(!repeats); // the command would count again
     m_startAnew->setVisible(repeats);
 }
 

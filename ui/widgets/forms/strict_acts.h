@@ -65,7 +65,6 @@ private:
     QPushButton* m_increment;
     QLineEdit* m_step;
     QPushButton* m_startAnew;
-    CommandLink* m_command;
     std::optional<Key> m_key;
     QString m_refusal;
     QHash<QByteArray, OpenOrder> m_open; // by key
