@@ -35,7 +35,7 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
     m_details->setObjectName(u"redisDetails"_s);
     m_details->setAccessibleName(tr("What cannot come along"));
     m_details->setPlaceholderText(
-        tr("Compare shows what differs, which keys cannot come along, and which commands Ringmaster lacks."));
+        tr("Keys that cannot be imported, and commands that Ringmaster lacks, appear here."));
     m_details->setReadOnly(true);
     m_details->setTabChangesFocus(true);
     m_problem->setObjectName(u"redisProblem"_s);
@@ -51,7 +51,9 @@ RedisPrompt::RedisPrompt(ClusterSource& source, std::function<QList<QUrl>()> nod
     layout->addWidget(
         makeLabel(tr("Copies strings, hashes and sets with their TTLs. The server is only read."),
                   u"secondary"_s, this));
-    layout->addLayout(makeForm());
+    m_form = makeForm();
+    layout->addSpacing(4);
+    layout->addLayout(m_form);
     layout->addWidget(m_count);
     layout->addWidget(m_details, 1);
     layout->addWidget(m_problem);
@@ -84,11 +86,11 @@ QFormLayout* RedisPrompt::makeForm()
                          tr("redis://HOST:6379/0, or rediss://USER@HOST with TLS"));
     m_password = addField(form, tr("Password"), u"redisPassword"_s, tr("none"));
     m_password->setEchoMode(QLineEdit::Password);
-    m_authority =
-        addField(form, tr("Authority's file"), u"redisAuthority"_s, tr("those that this machine trusts"));
+    m_authority = addField(form, tr("Trusted authority"), u"redisAuthority"_s,
+                           tr("a file; empty: the authorities that this machine trusts"));
     m_certificate = addField(form, tr("Your certificate"), u"redisCertificate"_s,
-                             tr("none; NAME.crt has its key in NAME.key"));
-    m_prefix = addField(form, tr("Only keys with the prefix"), u"redisPrefix"_s, tr("all keys"));
+                             tr("optional: NAME.crt, with its key in NAME.key"));
+    m_prefix = addField(form, tr("Only the prefix"), u"redisPrefix"_s, tr("all keys"));
     return form;
 }
 
@@ -125,8 +127,8 @@ void RedisPrompt::forgetComparison()
     m_comparison.reset();
     const Result<RedisImport> asked = request();
     for (QLineEdit* field : {m_authority, m_certificate})
-        field->setEnabled(asked && asked->source.usesTls);
-    m_count->clear();
+        m_form->setRowVisible(field, asked && asked->source.usesTls);
+    m_count->setText(tr("Compare first, to see what would be imported."));
     m_details->clear();
     m_problem->clear();
     m_import->setEnabled(false);
@@ -153,7 +155,7 @@ void RedisPrompt::showComparison()
     QStringList counts{tr("%1 to import").arg(keys(report.done))};
     for (const auto& [count, words] : {std::pair{report.skipped, tr("%1 equal")},
                                        {report.failed, tr("%1 left out")},
-                                       {m_comparison->pruned(), tr("%1 only here, which stay")}}) {
+                                       {m_comparison->pruned(), tr("%1 only in this cluster, which stay")}}) {
         if (count > 0)
             counts.append(words.arg(grouped(count)));
     }

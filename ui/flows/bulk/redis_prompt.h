@@ -38,6 +38,7 @@ private:
 
     std::function<QList<QUrl>()> m_nodes;
     std::unique_ptr<RedisImportJob> m_comparison; // of the present fields
+    QFormLayout* m_form = nullptr;
     QLineEdit* m_address = nullptr;
     QLineEdit* m_password = nullptr;
     QLineEdit* m_authority = nullptr;

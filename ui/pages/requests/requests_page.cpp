@@ -166,6 +166,10 @@ QWidget* RequestsPage::buildTable()
     const QList<int> widths{104, 64, 180, 84, 64, 76, 100};
     for (int column = 0; column < widths.size(); ++column)
         m_table->setColumnWidth(column, widths.at(column));
+    m_noRows = makeLabel({}, QStringLiteral("secondary"), m_table->viewport());
+    m_noRows->setWordWrap(true);
+    m_noRows->setAlignment(Qt::AlignCenter);
+    (new QVBoxLayout(m_table->viewport()))->addWidget(m_noRows);
     return m_table;
 }
 
@@ -283,6 +287,10 @@ void RequestsPage::showRows()
     }
     const qsizetype shown = m_model->rows().size();
     const qsizetype all = m_log.rows().size();
+    m_noRows->setVisible(shown == 0);
+    m_noRows->setText(all == 0 ? tr("Each read and write appears here, with the replicas that answered it. "
+                                    "Write a key on the page Live to see one.")
+                               : tr("No recent request passes these filters."));
     const QString live = m_isPaused ? tr("paused") : tr("live");
     m_subtitle->setText(all == 0 ? tr("%1 · no client has asked for anything lately").arg(live)
                                  : tr("%1 · %2 of the last %3").arg(live, grouped(shown), grouped(all)));

@@ -69,6 +69,7 @@ private:
     QPushButton* m_pause = nullptr;
     SortHeader* m_header = nullptr;
     QTableView* m_table = nullptr;
+    QLabel* m_noRows = nullptr;
     QWidget* m_lower = nullptr; // the detail with its scroll bar; hidden until a request is chosen
     QWidget* m_detail = nullptr;
     QLabel* m_title = nullptr;
