@@ -411,7 +411,7 @@ private Q_SLOTS:
         QVERIFY(MergeWords::progress(draft()).contains(u"too large"));
         QCOMPARE(m_view->findChildren<ValueView*>().size(), 4);
         for (QPushButton* button : m_view->findChildren<QPushButton*>()) {
-            while (button->accessibleName() == u"Later versions" && button->isEnabled())
+            while (button->accessibleName() == u"Later siblings" && button->isEnabled())
                 button->click();
         }
         take(2);

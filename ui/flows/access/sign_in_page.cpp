@@ -52,7 +52,7 @@ SignInPage::SignInPage(ClusterAccess& access, const Theme& theme, QWidget* paren
     m_problem->setWordWrap(true);
     QLabel* words =
         makeLabel(tr("The cluster at %1 is closed. The window asks once: it exchanges a password for "
-                     "a token, and keeps only the token.")
+                     "an access token, and keeps only that.")
                       .arg(access.place()),
                   u"secondary"_s, this);
     words->setWordWrap(true);
@@ -88,7 +88,7 @@ QWidget* SignInPage::makeFields()
     m_user = password.addLine(tr("User"), u"signInUser"_s, false);
     m_password = password.addLine(tr("Password"), u"signInPassword"_s, false);
     m_password->setEchoMode(QLineEdit::Password);
-    m_token = addProofFields().addLine(tr("Token"), u"signInToken"_s, false);
+    m_token = addProofFields().addLine(tr("Access token"), u"signInToken"_s, false);
     m_token->setEchoMode(QLineEdit::Password);
     m_token->setPlaceholderText(tr("from \"ringctl token create\""));
     FormGrid certificate = addProofFields();
@@ -105,7 +105,7 @@ QWidget* SignInPage::makeChoices()
     auto* row = new QHBoxLayout(choices);
     row->setContentsMargins(0, 8, 0, 4);
     row->setSpacing(4);
-    for (const QString& text : {tr("Password"), tr("Token"), tr("Certificate")}) {
+    for (const QString& text : {tr("Password"), tr("Access token"), tr("Certificate")}) {
         auto* choice = new QPushButton(text, choices);
         choice->setProperty("kind", u"choice"_s);
         choice->setCheckable(true);

@@ -43,7 +43,7 @@ QString undoPromise(const HistoryAnswers& histories)
     QString promise =
         DeleteWords::tr(
             "You can undo this until your next delete of keys, while this window is open. The nodes "
-            "keep up to %1 earlier values and %2 MiB of each key, for %3 days.")
+            "keep up to %1 earlier versions and %2 MiB of each key, for %3 days.")
             .arg(keeps)
             .arg(limits.bytes / 1024 / 1024)
             .arg(limits.age / std::chrono::days(1));

@@ -17,7 +17,7 @@ QString forgetText(const char* text)
 
 QString notRevokedWords(const QString& place, const Login& login, const QString& why)
 {
-    return forgetText("%1 is forgotten, but the window's token could not be revoked there. %2 The token "
+    return forgetText("%1 is forgotten, but the window's access token could not be revoked there. %2 It "
                       "stays valid until it expires, or until %3 or an admin runs: ringctl token revoke %4")
         .arg(place, why, login.user, login.tokenId);
 }
@@ -41,9 +41,10 @@ void forgetLogin(const QString& place, const QList<QUrl>& nodes, QObject* contex
         revokeToken(*client, login.tokenId, context, [=](const ClientResult<QJsonObject>& answer) {
             client->deleteLater();
             const bool isInvalid = answer || answer.error().word == ErrorWord::Unauthenticated;
-            done(isInvalid ? forgetText("%1 is forgotten, and the window's token there is no longer valid.")
-                                 .arg(place)
-                           : notRevokedWords(place, login, answer.error().message));
+            done(isInvalid
+                     ? forgetText("%1 is forgotten, and the window's access token there is no longer valid.")
+                           .arg(place)
+                     : notRevokedWords(place, login, answer.error().message));
         });
     });
 }

@@ -81,9 +81,9 @@ public:
             return readAnswer();
         if (m_statement.verb == Verb::Lock)
             return {ToldText::tr("granted"),
-                    ToldText::tr("A majority has accepted. %1 gets %2, with the token %3.")
+                    ToldText::tr("A majority has accepted. %1 gets %2, with the fencing number %3.")
                         .arg(m_who, lock(), QString::number(m_request.token)),
-                    ToldText::tr("got %1, token %2").arg(lock(), QString::number(m_request.token))};
+                    ToldText::tr("got %1, number %2").arg(lock(), QString::number(m_request.token))};
         if (m_statement.verb == Verb::Unlock)
             return {ToldText::tr("released"),
                     ToldText::tr("A majority has accepted. Now %1 is free.").arg(lock()),

@@ -83,13 +83,13 @@ JobFieldSet rebuildFields()
 
 JobWords rebuildWords(const JobRequest& request)
 {
-    return {
-        request.cluster.isEmpty()
-            ? JobWords::tr("Rebuild a cluster from a backup")
-            : JobWords::tr("Rebuild %1 from a backup").arg(visibleText(request.cluster)),
-        JobWords::tr("For a cluster that has lost all its servers. New servers get its keys, users, settings "
-                     "and schedule. With the saved authority, clients keep their certificates and tokens."),
-        JobWords::tr("Rebuild")};
+    return {request.cluster.isEmpty()
+                ? JobWords::tr("Rebuild a cluster from a backup")
+                : JobWords::tr("Rebuild %1 from a backup").arg(visibleText(request.cluster)),
+            JobWords::tr(
+                "For a cluster that has lost all its servers. New servers get its keys, users, settings "
+                "and schedule. With the saved authority, clients keep their certificates and access tokens."),
+            JobWords::tr("Rebuild")};
 }
 
 JobTexts backupTextsOf(const JobRequest& request)

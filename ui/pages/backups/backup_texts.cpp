@@ -90,8 +90,8 @@ QStringList BackupTexts::reserved(const ListedBackup& backup)
 QString BackupTexts::reservedChoice(const ListedBackup& backup)
 {
     if (!backup.hasAlerts)
-        return tr("Also users and tokens");
-    return backup.hasUsers ? tr("Also users, tokens and alerts") : tr("Also the alerts' settings");
+        return tr("Also users and access tokens");
+    return backup.hasUsers ? tr("Also users, access tokens and alerts") : tr("Also the alerts' settings");
 }
 
 BackupOutcome BackupTexts::details(const ListedBackup& backup)
@@ -119,7 +119,7 @@ BackupOutcome BackupTexts::made(const BackupReport& report)
 QString BackupTexts::forecast(const RestoreEffects& effects)
 {
     const std::map<RestoreEffect, QString> acts{
-        {RestoreEffect::Added, tr("brings back %1")}, {RestoreEffect::AddedBeside, tr("adds values to %1")},
+        {RestoreEffect::Added, tr("brings back %1")}, {RestoreEffect::AddedBeside, tr("adds siblings to %1")},
         {RestoreEffect::Replaced, tr("replaces %1")}, {RestoreEffect::Pruned, tr("deletes %1")},
         {RestoreEffect::Refused, tr("refuses %1")},   {RestoreEffect::LeftDeleted, tr("leaves %1 deleted")}};
     QStringList parts;
@@ -144,7 +144,7 @@ QString BackupTexts::meaning(RestoreEffect effect)
     case RestoreEffect::Added:
         return tr("Brought back: absent in the cluster");
     case RestoreEffect::AddedBeside:
-        return tr("Saved values added beside the present ones: a conflict");
+        return tr("Saved versions added as siblings: a conflict");
     case RestoreEffect::Replaced:
         return tr("Replaced: the later values are lost");
     case RestoreEffect::Pruned:
@@ -211,8 +211,9 @@ Danger BackupTexts::question(const ListedBackup& backup, const RestoreOptions& o
         parts.append(tr("The restore %1: %2.").arg(forecast({{effect, sample}}), listed(names, tr("and"))));
     }
     if (options.includesUsers && backup.hasUsers)
-        parts.append(tr("Users, grants and tokens become those of the backup: later ones are removed, and "
-                        "revoked ones become valid again. You may have to sign in again."));
+        parts.append(
+            tr("Users, grants and access tokens become those of the backup: later ones are removed, and "
+               "revoked ones become valid again. You may have to sign in again."));
     if (options.includesUsers && backup.hasAlerts)
         parts.append(tr("This cluster then sends its alerts to the receivers that the backup names."));
     const QString since =

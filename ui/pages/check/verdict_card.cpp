@@ -43,7 +43,7 @@ VerdictCard::VerdictCard(const Theme& theme, QWidget* parent)
                               tr("reads with R + W > N")),
                      1);
     tiles->addWidget(makeTile(Promise::LocksExclude,
-                              tr("A strict lock has one holder, and its versions rise"),
+                              tr("A strict lock has one holder, and its fencing numbers rise"),
                               tr("acquisitions in linearizable histories")),
                      1);
     tiles->addWidget(makeTile(Promise::CountersAreExact, tr("A strict counter counts each increment once"),

@@ -140,7 +140,7 @@ void ConflictView::layOut()
     m_write->setObjectName(u"writeMerge"_s);
     m_write->setProperty("kind", u"primary"_s);
     m_write->setToolTip(tr(
-        "Replaces these versions (Ctrl+Return). A value that somebody writes meanwhile stays as a sibling."));
+        "Replaces these siblings (Ctrl+Return). A value that somebody writes meanwhile stays as a sibling."));
     m_foot->setObjectName(u"mergeFoot"_s);
     m_foot->setWordWrap(true);
     m_foot->setMinimumHeight(32); // no control moves for a second line

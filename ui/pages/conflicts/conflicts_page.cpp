@@ -195,14 +195,14 @@ void ConflictsPage::showConflicts()
     const qsizetype count = m_scan.conflicts().size();
     const QString number = m_scan.isCut() ? tr("%1 and more").arg(grouped(count)) : grouped(count);
     setBadge({count > 0 ? number : QString(), count > 0 ? Health::Warning : Health::Good});
-    QString words = count > 0 ? tr("%1 with more than one value").arg(counted(count, tr("key"), tr("keys")))
-                    : m_scan.hasScanned() ? tr("No key has more than one value.")
+    QString words = count > 0             ? tr("%1 with siblings").arg(counted(count, tr("key"), tr("keys")))
+                    : m_scan.hasScanned() ? tr("No key has siblings.")
                                           : tr("Looking at all keys…");
     if (!m_scan.silent().isEmpty())
         words += tr(" Not asked: %1.").arg(m_scan.silent().join(QStringLiteral(", ")));
     m_subtitle->setText(words);
     m_empty->setText(count > 0
-                         ? tr("Choose a key to see why it has several values.")
+                         ? tr("Choose a key to see why it has siblings.")
                          : tr("Two clients that write the same key without reading each other's value leave "
                               "two siblings. Such keys are listed here."));
     if (!m_key && count > 0 && isVisible())

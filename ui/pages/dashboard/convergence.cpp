@@ -134,7 +134,7 @@ private:
             m_skippedKeys = std::max(m_skippedKeys, keys);
             if (keys > 0)
                 m_found.reasons.append(
-                    text("%1 cannot merge %2: too many versions. Read and write them again.")
+                    text("%1 cannot merge %2: too many siblings. Read and write them again.")
                         .arg(node, counted(keys, text("key"), text("keys"))));
         }
     }

@@ -118,7 +118,7 @@ void NodeCards::showVersions(const FigureSampler& sampler)
         }
     }
     m_versions->setVisible(most > 1);
-    m_versions->setText(tr("Most versions of one key so far: %1, on %2.").arg(grouped(most), where));
+    m_versions->setText(tr("Most siblings of one key so far: %1, on %2.").arg(grouped(most), where));
 }
 
 void NodeCards::setNode(const QString& name)

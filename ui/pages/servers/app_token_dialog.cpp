@@ -22,14 +22,14 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     , m_source(source)
     , m_user(new QLineEdit(u"app"_s, this))
     , m_problem(new LongText("appTokenProblem", 100, this))
-    , m_make(new QPushButton(tr("Add the user and make a token"), this))
+    , m_make(new QPushButton(tr("Add the user and make an access token"), this))
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("A user for your application"));
     QLabel* words =
-        makeLabel(tr("The new user may read and write all keys. Its token is valid for a year, and "
+        makeLabel(tr("The new user may read and write all keys. Its access token is valid for a year, and "
                      "stands in the snippets until you close the window. The page Users has other "
-                     "roles, grants and further tokens."),
+                     "roles, grants and further access tokens."),
                   u"secondary"_s, this);
     words->setWordWrap(true);
     words->setFixedWidth(440);

@@ -126,14 +126,14 @@ void ConnectCard::showSnippet()
         notes << (source.managesProcesses() ? tr("The nodes have no Redis port.")
                                             : tr("A node has a Redis port if it runs with --redis."));
     if (lacksToken)
-        notes << tr("It reads a token from RINGCTL_TOKEN.");
+        notes << tr("It reads an access token from RINGCTL_TOKEN.");
     if (m_needsTunnel && !text.isEmpty())
         notes << tr("This machine reaches the nodes only through ssh. Run it in their network, with a copy "
                     "of ca.crt.");
     m_note->setText(notes.join(u' '));
     m_note->setHidden(notes.isEmpty());
     m_copy->setEnabled(!text.isEmpty());
-    m_supply->setText(lacksPort ? tr("Open a port…") : tr("Make a token…"));
+    m_supply->setText(lacksPort ? tr("Open a port…") : tr("Make an access token…"));
     m_supply->setVisible(lacksToken || (lacksPort && source.managesProcesses()));
     setAllowed(m_supply, lacksToken ? whyNot(source, UserRole::Admin) : QString());
 }
@@ -161,7 +161,7 @@ void ConnectCard::supplyWhatIsMissing()
     auto* dialog = new AppTokenDialog(source, this);
     connect(dialog, &AppTokenDialog::made, this, [this](const ClientToken& token) {
         m_token = token.secret;
-        m_context.say(tr("The snippets now have a token of %1. It cannot be shown again later.")
+        m_context.say(tr("The snippets now have an access token of %1. It cannot be shown again later.")
                           .arg(visibleText(token.user)));
         showSnippet();
     });

@@ -205,7 +205,7 @@ void ClusterAccess::refuseSignIn(const SignIn& entered, const ClientError& error
     if (error.word != ErrorWord::Unauthenticated)
         return ask(error.message);
     ask(!entered.user.isEmpty()    ? tr("The user or the password is wrong.")
-        : !entered.token.isEmpty() ? tr("This token is wrong, has expired or was revoked.")
+        : !entered.token.isEmpty() ? tr("This access token is wrong, has expired or was revoked.")
         : !entered.files.certificate.isEmpty()
             ? tr("This certificate names no user of the cluster, or a name that was once removed.")
             : tr("The cluster wants to know who you are."));
@@ -223,15 +223,16 @@ void ClusterAccess::signOut()
     if (!m_login.tokenId.isEmpty()) {
         auto* client = new NodeClient(m_nodes, this);
         client->setCredentials(m_credentials);
-        revokeToken(*client, m_login.tokenId, this,
-                    [this, client, id = m_login.tokenId](const ClientResult<QJsonObject>& answer) {
-                        client->deleteLater();
-                        if (!answer && !isRefusalOfProof(answer.error()))
-                            Q_EMIT said(
-                                tr("The token is forgotten here, but still valid. Revoke it with: ringctl "
-                                   "token revoke %1")
-                                    .arg(id));
-                    });
+        revokeToken(
+            *client, m_login.tokenId, this,
+            [this, client, id = m_login.tokenId](const ClientResult<QJsonObject>& answer) {
+                client->deleteLater();
+                if (!answer && !isRefusalOfProof(answer.error()))
+                    Q_EMIT said(
+                        tr("The access token is forgotten here, but still valid. Revoke it with: ringctl "
+                           "token revoke %1")
+                            .arg(id));
+            });
     }
     Login rest;
     rest.files.authority = m_login.files.authority;
@@ -253,17 +254,17 @@ QString storageWords(const Login& login)
 {
     switch (login.storage) {
     case TokenStorage::KeyStore:
-        return ClusterAccess::tr("Your token is kept in the system's key store.");
+        return ClusterAccess::tr("Your access token is kept in the system's key store.");
     case TokenStorage::File:
         return ClusterAccess::tr(
-                   "This system has no key store, so your token is kept in a file that only you "
+                   "This system has no key store, so your access token is kept in a file that only you "
                    "can read: %1")
             .arg(login_store::tokenFile(login));
     case TokenStorage::None:
         break;
     }
     return login.files.certificate.isEmpty()
-               ? ClusterAccess::tr("No token is kept on this machine.")
+               ? ClusterAccess::tr("No access token is kept on this machine.")
                : ClusterAccess::tr("You are signed in with the certificate %1").arg(login.files.certificate);
 }
 

@@ -213,7 +213,7 @@ QLayout* KeyPane::buildActs()
     offer(m_heal, "healThenMerge", "primary", &KeyPane::healAsked);
     offer(m_history, "openHistory", "plain", &KeyPane::historyAsked);
     offer(m_radar, "openRadar", "link", &KeyPane::radarAsked);
-    m_history->setToolTip(tr("Shows earlier values, and can undo a write or a delete."));
+    m_history->setToolTip(tr("Shows earlier versions, and can undo a write or a delete."));
     m_details->setObjectName(QStringLiteral("keyDetails"));
     connect(m_details, &DetailsLink::toggled, this, [this] {
         if (const std::optional<KeyInspection> shown = std::exchange(m_shown, std::nullopt))

@@ -57,8 +57,8 @@ QString noUndoWords(NoUndo why)
     switch (why) {
     case NoUndo::NoHistory:
         return UndoPrompt::tr(
-            "The nodes keep no earlier values, so nothing can be undone. Started with --history 16, "
-            "they keep the values that are replaced from then on.");
+            "The nodes keep no earlier versions, so nothing can be undone. Started with --history 16, "
+            "they keep the versions that are replaced from then on.");
     case NoUndo::NeverWritten:
         return UndoPrompt::tr("No replica holds or remembers a version of this key.");
     case NoUndo::NothingReplaced:
@@ -130,7 +130,7 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     m_problem->setWordWrap(true);
     m_problem->hide();
     m_versions->setObjectName(QStringLiteral("earlierValues"));
-    m_versions->setAccessibleName(tr("Earlier values"));
+    m_versions->setAccessibleName(tr("Earlier versions"));
     m_versions->setItemDelegateForColumn(0, m_clockColumn);
     m_presentClocks->setForm(ClockTable::Form::OneLine);
     m_details->setAutoDefault(false);

@@ -21,9 +21,9 @@ QString openPartsWords(const MergeDraft& draft)
     if (draft.decidesDelete(0) && draft.isOpen(0))
         return MergeWords::tr("The key was both deleted and written: choose whether it stays.");
     if (draft.isTooLargeToSplit())
-        return MergeWords::tr("The versions are too large to be compared: take one.");
+        return MergeWords::tr("The siblings are too large to be compared: take one.");
     if (draft.form() == MergeDraft::Form::Whole)
-        return MergeWords::tr("Take one version, or type the value.");
+        return MergeWords::tr("Take one sibling, or type the value.");
     return draft.form() == MergeDraft::Form::Fields
                ? counted(draft.openParts(), MergeWords::tr("field needs your choice."),
                          MergeWords::tr("fields need your choice."))
@@ -34,11 +34,11 @@ QString openPartsWords(const MergeDraft& draft)
 QString mergeResultWords(const MergeDraft& draft)
 {
     if (draft.typed())
-        return MergeWords::tr("Your text replaces all versions.");
+        return MergeWords::tr("Your text replaces all siblings.");
     if (const std::optional<int> taken = draft.takenVersion())
         return MergeWords::tr("Only %1 is kept.").arg(draft.versions().names.at(*taken));
     if (draft.form() == MergeDraft::Form::Whole)
-        return MergeWords::tr("The versions have the same value.");
+        return MergeWords::tr("The siblings have the same value.");
     return MergeWords::tr("Nothing is left to choose.");
 }
 
@@ -49,7 +49,7 @@ QString alikeWords(const MergeDraft& draft)
         const MergePart& part = draft.parts().at(at);
         if (part.state != MergePart::State::Alike || !part.combined || draft.contentOf(at) != part.proposal)
             continue;
-        return MergeWords::tr("Each version changed %1 from %2 to %3. If each change counts, make it %4.")
+        return MergeWords::tr("Each sibling changed %1 from %2 to %3. If each change counts, make it %4.")
             .arg(MergeWords::partName(draft, at), QString::fromLatin1(*part.before),
                  QString::fromLatin1(*part.proposal), QString::fromLatin1(*part.combined));
     }

@@ -29,7 +29,7 @@ PartsTable::PartsTable(PartsModel& model, const Theme& theme, QWidget* parent)
     , m_delegate(new PartsDelegate(model, theme, this))
 {
     setObjectName(QStringLiteral("mergeParts"));
-    setAccessibleName(tr("Where the versions differ"));
+    setAccessibleName(tr("Where the siblings differ"));
     setAccessibleDescription(tr("Space chooses a cell. In the last column you can type."));
     setModel(&model);
     setItemDelegate(m_delegate);

@@ -28,13 +28,13 @@ WholeVersions::WholeVersions(const Theme& theme, QWidget* parent)
     keepsRoom.setRetainSizeWhenHidden(true);
     m_before.take->setSizePolicy(keepsRoom);
     m_before.take->hide();
-    m_earlier = addArrow(u"‹"_s, tr("Earlier versions"), -shownAtOnce);
+    m_earlier = addArrow(u"‹"_s, tr("Earlier siblings"), -shownAtOnce);
     for (int at = 0; at < shownAtOnce; ++at) {
         const Column& column = m_columns.at(at) = addColumn(theme);
         column.take->setObjectName(u"takeVersion"_s);
         connect(column.take, &QPushButton::clicked, this, [this, at] { take(m_first + at); });
     }
-    m_later = addArrow(u"›"_s, tr("Later versions"), shownAtOnce);
+    m_later = addArrow(u"›"_s, tr("Later siblings"), shownAtOnce);
     m_merge = new ValueEditor(theme, this);
     m_merge->setNames(tr("Merge"), u"mergeText"_s);
     row->addWidget(m_merge, 1);

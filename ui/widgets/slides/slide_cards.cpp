@@ -118,7 +118,7 @@ TextCard SlideCards::heldValues(const HeldRow& row, const Slide& slide, const QC
     if (!first.isEmpty())
         lines.append({text(row.name, FontRole::Body, palette().secondary, width), pen.heads(first)});
     else if (row.values.size() > 1)
-        lines.append({text(QCoreApplication::translate("Slide", "%1 versions").arg(row.values.size()),
+        lines.append({text(QCoreApplication::translate("Slide", "%1 siblings").arg(row.values.size()),
                            FontRole::Strong, palette().warningText, width)});
     for (qsizetype at = 0; at < std::min(row.values.size(), mostSiblingsOnCard); ++at) {
         const QString bullet = row.values.size() > 1 && first.isEmpty() ? QStringLiteral("• ") : QString();
