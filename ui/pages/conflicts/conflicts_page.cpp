@@ -195,7 +195,7 @@ void ConflictsPage::showConflicts()
     const qsizetype count = m_scan.conflicts().size();
     const QString number = m_scan.isCut() ? tr("%1 and more").arg(grouped(count)) : grouped(count);
     setBadge({count > 0 ? number : QString(), count > 0 ? Health::Warning : Health::Good});
-    QString words = count > 0             ? tr("%1 with siblings").arg(counted(count, tr("key"), tr("keys")))
+    QString words = count > 0             ? tr("%1 with siblings.").arg(counted(count, tr("key"), tr("keys")))
                     : m_scan.hasScanned() ? tr("No key has siblings.")
                                           : tr("Looking at all keys…");
     if (!m_scan.silent().isEmpty())

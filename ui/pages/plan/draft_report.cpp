@@ -178,6 +178,8 @@ PlanReport emptyReport(const PlanForecast& forecast)
         {planText("To take a member out, drag it away from the ring.")},
         {planText("To move a token, drag its range along the ring.")},
     };
+    if (const Availability& now = forecast.now.availability; now.membersUp < now.membersTotal)
+        report.risks = {{now.sentence, now.isWhole() ? Health::Warning : Health::Bad}};
     report.note = planText("Insert adds a node.") +
                   planText("\nLeft and Right choose a node; Delete takes it out.") +
                   planText("\nUp and Down choose a token; Shift with Left or Right moves it.");

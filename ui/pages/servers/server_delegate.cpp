@@ -134,7 +134,7 @@ void ServerDelegate::paintButtons(QPainter& painter, const QRect& cell, const No
     paintButton(moreButtonIn(cell), tr("More ▾"), palette.text);
     const std::optional<NodeCommand> command = quickCommandOf(node);
     if (command == NodeCommand::Kill)
-        paintButton(quickButtonIn(cell), tr("Kill"), palette.badText);
+        paintButton(quickButtonIn(cell), tr("Kill"), palette.text);
     else if (command)
         paintButton(quickButtonIn(cell), command == NodeCommand::Start ? tr("Start") : tr("Resume"),
                     palette.accentText);
