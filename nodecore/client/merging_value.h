@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
+#include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
 
@@ -25,9 +26,8 @@ inline bool areInConflict(const QList<ClientSibling>& siblings)
 // True if an increment may outdate the context of these siblings at any moment.
 inline bool mayCount(const QList<ClientSibling>& siblings)
 {
-    return std::ranges::any_of(siblings, [](const ClientSibling& sibling) {
-        return sibling.crdtType() == crdt::Type::Counter || sibling.crdtType() == crdt::Type::Map;
-    });
+    return std::ranges::any_of(
+        siblings, [](const ClientSibling& sibling) { return traitsOf(sibling.crdtType()).takesIncrements; });
 }
 
 // Equal for equal versions. A join has the dot of one of its parts, so only its clock tells it from that

@@ -5,6 +5,7 @@
 #include "nodecore/client/call_options.h"
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/limits.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/route.h"
@@ -432,7 +433,7 @@ void NodeClient::update(const Key& key, const crdt::Update& update, std::chrono:
                      queryOf(options, true, ttl).replace('?', '&');
     if (update.changes.empty()) // a change of the expiry must not create a value
         request.headers.emplaceBack("If-Match", "*");
-    if (update.type == crdt::Type::Counter)
+    if (!traitsOf(update.type).hasItems())
         request.target +=
             "&by=" +
             QByteArray::number(update.changes.empty() ? 0 : update.changes.front().item.number.value_or(0));

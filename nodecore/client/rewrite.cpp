@@ -2,6 +2,7 @@
 #include "nodecore/client/rewrite.h"
 
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
 #include <utility>
@@ -30,7 +31,7 @@ bool haveDifferentTypes(const QList<ClientSibling>& siblings)
 void rewrite(NodeClient& client, const Key& key, const ClientValue& read, const ValueChange& change,
              ClientOptions options, QObject* context, ClientCallback<ClientValue> done)
 {
-    if (read.isStrict() && !options.ifAbsent)
+    if (traitsOfKey(read.isStrict()).contextIsCondition && !options.ifAbsent)
         options.ifUnchanged = true;
     client.put(key, change.appliedTo(keptValueOf(read.siblings)), read.context, options, context,
                std::move(done));

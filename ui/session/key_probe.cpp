@@ -314,7 +314,7 @@ void KeyProbe::combine()
         m_placement = std::move(placement);
     if (auto value = combinedValue(all); value && hasValues)
         m_value = std::move(value);
-    const bool hasNoSiblings = m_key && isStrict(m_facts, *m_key);
+    const bool hasNoSiblings = m_key && !traitsOfKey(m_facts, *m_key).hasSiblings;
     m_versions = hasNoSiblings ? QList<LetteredVersion>() : differingVersions(all);
     m_oldCopies = hasNoSiblings ? replacedCopies(all) : QList<ClientSibling>();
     if (m_placement && !hasNoSiblings)

@@ -33,6 +33,11 @@ bool isStrict(const ClusterFacts& facts, const Key& key)
     return facts.snapshot.strict.covers(key.bytes());
 }
 
+const KindTraits& traitsOfKey(const ClusterFacts& facts, const Key& key)
+{
+    return traitsOfKey(isStrict(facts, key));
+}
+
 int majorityFor(const ClusterFacts& facts, const Key& key)
 {
     return majorityOf(static_cast<size_t>(primariesOf(facts, key).size()));

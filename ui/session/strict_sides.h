@@ -3,6 +3,7 @@
 // primaries. A cluster that is not split has one side.
 #pragma once
 
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/cluster_facts.h"
 
 #include <QStringList>
@@ -13,6 +14,7 @@ class ClusterSource;
 class NodeClient;
 
 bool isStrict(const ClusterFacts& facts, const Key& key);
+const KindTraits& traitsOfKey(const ClusterFacts& facts, const Key& key);
 // Returns the number of primaries that decide the key if it is strict.
 int majorityFor(const ClusterFacts& facts, const Key& key);
 // Returns those of the members that are primaries of the key.

@@ -179,8 +179,9 @@ ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, cons
     if (!readFirst)
         return Replaced();
     return read(client, KeyCall{call.key, {}}).map([](const ClientValue& present) {
-        const bool isEverything = !present.isStrict() && mayCount(present.siblings);
-        return Replaced{.context = present.isStrict() || isEverything ? QByteArray() : present.context,
+        const bool isCondition = traitsOfKey(present.isStrict()).contextIsCondition;
+        const bool isEverything = !isCondition && mayCount(present.siblings);
+        return Replaced{.context = isCondition || isEverything ? QByteArray() : present.context,
                         .isEverything = isEverything,
                         .type = commonCrdtType(present.siblings)};
     });

@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/output.h"
 #include "nodecore/base/decimal.h"
 #include "nodecore/base/json_document.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/protocol/words/crdt_words.h"
 
 #include <chrono>
@@ -25,8 +26,8 @@ struct UpdateKind {
     crdt::Change::Verb verb;
 
     bool counts() const { return verb == crdt::Change::Verb::Increment; }
-    bool hasNames() const { return type != crdt::Type::Counter; }
-    bool hasValues() const { return type == crdt::Type::Map && verb == crdt::Change::Verb::Put; }
+    bool hasNames() const { return traitsOf(type).hasItems(); }
+    bool hasValues() const { return traitsOf(type).itemsHaveValues && verb == crdt::Change::Verb::Put; }
     int wordsPerItem() const { return (hasNames() ? 1 : 0) + (counts() || hasValues() ? 1 : 0); }
 };
 
@@ -137,9 +138,9 @@ QList<QCommandLineOption> optionsOfUpdate(UpdateKind kind)
         options.emplaceBack(u"id"_s, u"The idempotency id, to repeat a command whose outcome is unknown."_s,
                             u"ID"_s);
     if (kind.hasNames())
-        options.emplaceBack(u"base64"_s, kind.type == crdt::Type::Set ? u"Members are base64."_s
-                                         : kind.hasValues()           ? u"Fields and values are base64."_s
-                                                                      : u"FIELD is base64."_s);
+        options.emplaceBack(u"base64"_s, !traitsOf(kind.type).itemsHaveValues ? u"Members are base64."_s
+                                         : kind.hasValues() ? u"Fields and values are base64."_s
+                                                            : u"FIELD is base64."_s);
     return options << quorumOption(u"W"_s) << timeoutOption() << keyBase64Option();
 }
 

@@ -7,6 +7,7 @@
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/not_finalized.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
@@ -246,7 +247,8 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
     if (const Result<void> hasOneType = checkHasOneType(job->record); !hasOneType)
         return fail(job, refusalOf(hasOneType.error()));
     const bool addsSibling = m_options.onConflict == OnConflict::Sibling;
-    if (found.isStrict()) {
+    const KindTraits& kind = traitsOfKey(found.isStrict());
+    if (!kind.hasSiblings) {
         if (const Result<void> fits = checkFitsStrictKey(job->record); !fits)
             return fail(job, refusalOf(fits.error()));
         if (addsSibling && !found.siblings.isEmpty())
@@ -255,7 +257,7 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
     if (const Result<void> fits = checkFitsBeside(addsSibling ? found : ClientValue(), job->record); !fits)
         return fail(job, refusalOf(fits.error()));
     job->losesStrictness = job->record.isStrict && !found.isStrict();
-    job->context = addsSibling && !found.isStrict() ? QByteArray() : found.context;
+    job->context = addsSibling && kind.hasSiblings ? QByteArray() : found.context;
     writeNext(job);
 }
 

@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
 #include <utility>
@@ -34,7 +35,7 @@ bool haveSameContent(const WholeValue& one, const WholeValue& other)
 {
     const auto itemsOf = [](const WholeValue& value) {
         std::optional<crdt::Value> items = mergingValueIn(value);
-        return items && items->type != crdt::Type::Counter ? items : std::nullopt;
+        return items && traitsOf(items->type).hasItems() ? items : std::nullopt;
     };
     const std::optional<crdt::Value> ofOne = itemsOf(one);
     const std::optional<crdt::Value> ofOther = itemsOf(other);

@@ -8,6 +8,7 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/server/access/principal.h"
 
 namespace ringmaster {
@@ -47,6 +48,7 @@ public:
     const ClusterSecrets& secrets() const { return m_service->secrets(); }
     TokenIssuer tokens() const { return m_service->tokens(); }
     bool isStrict(const Key& key) const { return m_service->isStrict(key); }
+    const KindTraits& traitsOf(const Key& key) const { return traitsOfKey(isStrict(key)); }
     void askForTurn(const Key& key, const std::function<void()>& begin) const
     {
         m_service->askForTurn(key, begin);

@@ -2,6 +2,7 @@
 #include "nodecore/server/modify/cell.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/modify/shown_value.h"
 
@@ -23,7 +24,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings)
     const Sibling& latest = shown->version;
     if (shown->type) {
         cell.items.emplace(*shown->type, crdt::joinedState(siblings));
-        if (shown->type == crdt::Type::Counter)
+        if (!traitsOf(shown->type).hasItems())
             cell.value = cell.item({}).value_or("0");
     } else {
         cell.value = latest.value;

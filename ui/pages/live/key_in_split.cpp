@@ -86,7 +86,8 @@ void SplitGuide::follow(const Session& session)
 std::optional<int> SplitGuide::nextSide(const Session& session) const
 {
     const ClusterFacts& facts = session.facts();
-    if (!m_key || facts.sides.size() < 2 || !isUtf8(m_key->bytes()) || isStrict(facts, *m_key))
+    if (!m_key || facts.sides.size() < 2 || !isUtf8(m_key->bytes()) ||
+        !traitsOfKey(facts, *m_key).hasSiblings)
         return std::nullopt;
     const auto otherThan = [](int side) { return side == 0 ? 1 : 0; };
     if (const QList<int> writers = sidesWithNews(session); !writers.isEmpty())

@@ -5,6 +5,7 @@
 #include "nodecore/base/decimal.h"
 #include "nodecore/client/merging_value.h"
 #include "nodecore/client/rewrite.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/session.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
@@ -28,9 +29,9 @@ KeyReplacement asStored(KeyReplacement change, const ClientValue& answer)
 
 KeyUpdate keepingNumbers(KeyUpdate change)
 {
-    if (change.order.update.type != crdt::Type::Map)
+    if (!traitsOf(change.order.update.type).itemsHaveValues)
         return change;
-    const crdt::Value before = itemsOf(change.before, crdt::Type::Map);
+    const crdt::Value before = itemsOf(change.before, change.order.update.type);
     for (auto& [verb, item] : change.order.update.changes) {
         const std::optional<crdt::Item> old = itemNamed(before, item.name);
         const std::optional<qint64> number = exactDecimal(item.bytes.trimmed());

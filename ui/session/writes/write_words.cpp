@@ -4,6 +4,7 @@
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merging_value.h"
 #include "nodecore/client/rewrite.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/words.h"
 
 #include <algorithm>
@@ -60,13 +61,11 @@ QString lossOfValues(const KeyReplacement& change)
 
 QString lossOfItem(const KeyUpdate& change, const crdt::Value& before, const crdt::Change& one)
 {
-    const bool isField = before.type == crdt::Type::Map;
+    const KindTraits& kind = traitsOf(before.type);
     const QString name = quotedBytes(one.item.name);
     if (one.verb == ChangeVerb::Remove)
-        return (isField ? WriteWords::tr("The field %1 is removed.")
-                        : WriteWords::tr("The member %1 is removed."))
-            .arg(name);
-    if (one.verb != ChangeVerb::Put || !isField)
+        return WriteWords::tr("The %1 %2 is removed.").arg(kind.itemName, name);
+    if (one.verb != ChangeVerb::Put || !kind.itemsHaveValues)
         return {};
     if (!change.before)
         return WriteWords::tr("The field %1 loses any value that it has.").arg(name);
@@ -86,9 +85,9 @@ QString reportOfItem(const KeyUpdate& change, const crdt::Value& before, const c
         return (change.before && !old ? WriteWords::tr("%2 did not have %1.")
                                       : WriteWords::tr("Removed %1 from %2."))
             .arg(name, key);
-    if (before.type == crdt::Type::Counter)
+    if (!traitsOf(before.type).hasItems())
         return WriteWords::reportOfIncrement(change.order.key, one.item.number.value_or(0));
-    if (before.type == crdt::Type::Set)
+    if (!traitsOf(before.type).itemsHaveValues)
         return (old ? WriteWords::tr("%2 already had %1.") : WriteWords::tr("Added %1 to %2."))
             .arg(name, key);
     if (one.verb == ChangeVerb::Increment)

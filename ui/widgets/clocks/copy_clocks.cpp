@@ -13,7 +13,7 @@ KeyClocks clocksOnCluster(const Key& key, KeyClocks::Sources sources, const Clus
     const auto mergesItself = [](const QList<ClientSibling>& copy) {
         return commonCrdtType(copy).has_value();
     };
-    if (isStrict(facts, key) || std::ranges::any_of(sources.copies, mergesItself))
+    if (!traitsOfKey(facts, key).hasSiblings || std::ranges::any_of(sources.copies, mergesItself))
         return {};
     for (const int member : primariesOf(facts, key))
         sources.primaries.append(facts.snapshot.members.at(member).name);

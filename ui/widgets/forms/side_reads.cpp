@@ -12,9 +12,10 @@ namespace ringmaster {
 PendingCall readOnSide(ClusterSource& source, const ClusterFacts& facts, const QString& through,
                        const Key& key, ClientCallback<ClientValue> done)
 {
-    const QString node = isStrict(facts, key) ? decidingNode(facts, key) : through;
+    const bool needsMajority = traitsOfKey(facts, key).needsMajority;
+    const QString node = needsMajority ? decidingNode(facts, key) : through;
     NodeClientPort chosen(node.isEmpty() ? source.client() : source.clientOf(node));
-    const bool asksOneCopy = facts.sides.size() > 1 && !isStrict(facts, key);
+    const bool asksOneCopy = facts.sides.size() > 1 && !needsMajority;
     const ReadOrder order{.key = key, .quorum = asksOneCopy ? std::optional(1) : std::nullopt};
     return source.backgroundReads().read(node.isEmpty() ? source.port() : chosen, order, std::move(done));
 }

@@ -138,7 +138,7 @@ WriteEffect effectOf(const PlannedWrite& write)
     const QList<ClientSibling> replaced =
         coveredSiblings(write.current.value_or(QList<ClientSibling>()), write.clock.value_or(SiblingClock()));
     const std::optional<WriteEffect> ofCondition =
-        write.isStrict ? effectOfCondition(write, replaced) : std::nullopt;
+        write.clockIsCondition ? effectOfCondition(write, replaced) : std::nullopt;
     if (ofCondition && ofCondition->isRisky)
         return *ofCondition;
     WriteEffect effect = ofCondition ? *ofCondition : effectOnValues(write, replaced);

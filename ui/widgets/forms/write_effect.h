@@ -20,7 +20,7 @@ struct PlannedWrite {
     std::optional<SiblingClock> clock;           // nothing: a context whose clock is unknown
     std::optional<QList<ClientSibling>> current; // the key's live siblings; nothing: unknown
     bool isSplit = false;                        // `current` is what one side of the network has
-    bool isStrict = false;                       // the clock is a condition, and no clock means "if absent"
+    bool clockIsCondition = false;               // then no clock means "if absent"
     bool hidesTypes = false;                     // see ClientValue::hidesContentTypes
 };
 

@@ -41,7 +41,7 @@ bool WritePlan::offersKeysClock() const
     const bool leavesSome =
         isKnown && coveredSiblings(*planned.current, *planned.clock).size() < planned.current->size();
     const bool isOutdated =
-        isKnown && planned.isStrict && *planned.clock != mergedClock(known->value.siblings);
+        isKnown && planned.clockIsCondition && *planned.clock != mergedClock(known->value.siblings);
     return !ignoresClock && (leavesSome || isOutdated || needsChoice());
 }
 
@@ -52,15 +52,17 @@ std::optional<crdt::Type> WritePlan::keptKind() const
         fields.hasTypedType())
         return std::nullopt;
     // The write of a strict key has a condition, and that of a deleted key creates it again.
-    return isStrict(facts, key) || isKnownAbsent() ? std::nullopt
-                                                   : commonCrdtType(carried->answer->value.siblings);
+    return traitsOfKey(facts, key).contextIsCondition || isKnownAbsent()
+               ? std::nullopt
+               : commonCrdtType(carried->answer->value.siblings);
 }
 
 Result<QByteArray> WritePlan::context() const
 {
     // The context of an ordinary key without a value replaces only its tombstones.
     if (fields.clockText().isEmpty() || ignoresClock)
-        return !isStrict(facts, key) && isKnownAbsent() ? known->value.context : QByteArray();
+        return !traitsOfKey(facts, key).contextIsCondition && isKnownAbsent() ? known->value.context
+                                                                              : QByteArray();
     if (const WriteFields::Carried* carried = fields.carried())
         return carried->context;
     return checkClock(fields.clockText(), key, seen, facts);
@@ -85,7 +87,7 @@ PlannedWrite WritePlan::write() const
                          .clock = SiblingClock(),
                          .current = {},
                          .isSplit = facts.sides.size() > 1,
-                         .isStrict = isStrict(facts, key),
+                         .clockIsCondition = traitsOfKey(facts, key).contextIsCondition,
                          .hidesTypes = known && known->value.hidesContentTypes};
     if (known)
         planned.current = liveSiblings(known->value.siblings, known->age());

@@ -2,6 +2,7 @@
 #include "ui/widgets/updates/item_prompt.h"
 
 #include "nodecore/base/decimal.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/words.h"
 #include "ui/theme/dialog_buttons.h"
 #include "ui/theme/elided_label.h"
@@ -25,12 +26,12 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
     , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); }}, this))
 {
     const crdt::Item& item = m_subject.item;
-    const bool isMember = m_subject.type == crdt::Type::Set;
+    const KindTraits& kind = traitsOf(m_subject.type);
     setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(isMember ? tr("A member of the set") : tr("A field of the map"));
+    setWindowTitle(tr("A %1 of the %2").arg(kind.itemName, kind.name));
     resize(640, 440);
     auto* title = new ElidedLabel(u"headline"_s, this);
-    title->setWhole(isMember ? windowTitle() : UpdateWords::beginning(item.name));
+    title->setWhole(kind.itemsHaveValues ? UpdateWords::beginning(item.name) : windowTitle());
     m_value->setNames(tr("Value"), u"itemText"_s);
     m_value->setValue(openedBytes());
     m_value->setReadOnly(m_subject.isReadOnly);
@@ -55,7 +56,7 @@ ItemPrompt::ItemPrompt(Subject subject, const Theme& theme, QWidget* parent)
 QByteArray ItemPrompt::openedBytes() const
 {
     const crdt::Item& item = m_subject.item;
-    if (m_subject.type == crdt::Type::Set)
+    if (!traitsOf(m_subject.type).itemsHaveValues)
         return item.name;
     return item.number ? QByteArray::number(*item.number) : item.bytes;
 }
@@ -64,7 +65,7 @@ QString ItemPrompt::draftName() const
 {
     if (!isVisible() || m_value->value() == openedBytes())
         return {};
-    return m_subject.type == crdt::Type::Set
+    return !traitsOf(m_subject.type).itemsHaveValues
                ? tr("your changes to the member")
                : tr("your changes to the field “%1”").arg(briefBytes(m_subject.item.name));
 }
@@ -83,7 +84,7 @@ void ItemPrompt::save()
     const crdt::Item& old = m_subject.item;
     crdt::Item item{.name = old.name, .number = old.number ? exactDecimal(*bytes) : std::nullopt};
     if (!item.number)
-        (m_subject.type == crdt::Type::Set ? item.name : item.bytes) = *bytes;
+        (traitsOf(m_subject.type).itemsHaveValues ? item.bytes : item.name) = *bytes;
     if (m_subject.exists && item == old)
         return accept();
     crdt::Update update{m_subject.type};

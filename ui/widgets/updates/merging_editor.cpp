@@ -2,6 +2,7 @@
 #include "ui/widgets/updates/merging_editor.h"
 
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
@@ -151,7 +152,8 @@ bool MergingEditor::event(QEvent* event)
 
 void MergingEditor::focusFirst()
 {
-    if (m_value.type == crdt::Type::Set && !m_value.items.empty())
+    if (traitsOf(m_value.type).hasItems() && !traitsOf(m_value.type).itemsHaveValues &&
+        !m_value.items.empty())
         m_search->setFocus(Qt::ShortcutFocusReason);
     else
         m_fields->focusFirst();
@@ -193,15 +195,15 @@ void MergingEditor::clearInput()
 
 void MergingEditor::showType()
 {
-    const bool isCounter = m_value.type == crdt::Type::Counter;
+    const KindTraits& kind = traitsOf(m_value.type);
     m_heading->setText(UpdateWords::kind(m_value.type).toUpper());
-    m_number->setVisible(isCounter);
-    m_search->setVisible(!isCounter);
-    m_count->setVisible(!isCounter);
-    m_open->setVisible(!isCounter);
-    m_table->setVisible(!isCounter);
-    m_table->setAccessibleName(m_value.type == crdt::Type::Set ? tr("Members") : tr("Fields"));
-    m_table->setColumnHidden(1, m_value.type == crdt::Type::Set);
+    m_number->setVisible(!kind.hasItems());
+    m_search->setVisible(kind.hasItems());
+    m_count->setVisible(kind.hasItems());
+    m_open->setVisible(kind.hasItems());
+    m_table->setVisible(kind.hasItems());
+    m_table->setAccessibleName(kind.itemsHaveValues ? tr("Fields") : tr("Members"));
+    m_table->setColumnHidden(1, !kind.itemsHaveValues);
     const QStringList titles = UpdateFields::actsOn(m_value.type);
     for (qsizetype act = 0; act < m_acts.size(); ++act) {
         m_acts.at(act)->setText(titles.value(act));
@@ -213,7 +215,7 @@ void MergingEditor::showType()
 void MergingEditor::showItems()
 {
     const QString amount = UpdateWords::amount(m_value);
-    if (m_value.type == crdt::Type::Counter)
+    if (!traitsOf(m_value.type).hasItems())
         return m_number->setText(amount);
     const QByteArray filter = m_search->text().toUtf8();
     QList<TextRow> rows;
@@ -240,7 +242,7 @@ void MergingEditor::ask(int act)
 void MergingEditor::openItem()
 {
     const Result<QByteArray> name = chosenName();
-    if (!name && m_value.type == crdt::Type::Map) {
+    if (!name && traitsOf(m_value.type).itemsHaveValues) {
         Q_EMIT inputRefused(name.error().message);
         return;
     }

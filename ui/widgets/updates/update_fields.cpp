@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/updates/update_fields.h"
 
+#include "nodecore/engine/version/kinds.h"
 #include "ui/widgets/updates/update_words.h"
 
 #include <QBoxLayout>
@@ -23,10 +24,10 @@ struct UpdateAct {
 QList<UpdateAct> updateActsOn(crdt::Type type)
 {
     using Verb = crdt::Change::Verb;
-    if (type == crdt::Type::Counter)
+    if (!traitsOf(type).hasItems())
         return {{UpdateFields::tr("Add"), Verb::Increment},
                 {.title = UpdateFields::tr("Subtract"), .verb = Verb::Increment, .subtracts = true}};
-    if (type == crdt::Type::Set)
+    if (!traitsOf(type).itemsHaveValues)
         return {{UpdateFields::tr("Add"), Verb::Put}, {UpdateFields::tr("Remove"), Verb::Remove}};
     return {{UpdateFields::tr("Set", "a field"), Verb::Put},
             {UpdateFields::tr("Add to"), Verb::Increment},
@@ -52,14 +53,14 @@ UpdateFields::UpdateFields(const QString& prefix, QWidget* parent)
     }
     connect(m_value, &QLineEdit::returnPressed, this, &UpdateFields::submitted);
     connect(m_name, &QLineEdit::returnPressed, this, [this] {
-        if (m_type == crdt::Type::Map)
+        if (traitsOf(m_type).itemsHaveValues)
             m_value->setFocus(Qt::TabFocusReason);
         else
             Q_EMIT submitted();
     });
     connect(m_name, &QLineEdit::textEdited, this, [this] {
         m_givenName.reset();
-        m_isSent = m_isSent && m_type == crdt::Type::Map;
+        m_isSent = m_isSent && traitsOf(m_type).itemsHaveValues;
         Q_EMIT nameTyped();
         Q_EMIT changed();
     });
@@ -80,16 +81,16 @@ QStringList UpdateFields::actsOn(crdt::Type type)
 
 void UpdateFields::setType(crdt::Type type)
 {
-    const bool isCounter = type == crdt::Type::Counter;
+    const KindTraits& kind = traitsOf(type);
     m_type = type;
     m_isSent = false;
     m_givenName.reset();
     m_name->setText({});
-    m_name->setVisible(!isCounter);
-    m_name->setAccessibleName(type == crdt::Type::Set ? tr("New member") : tr("Field"));
-    m_value->setText(isCounter ? u"1"_s : QString());
-    m_value->setVisible(type != crdt::Type::Set);
-    m_value->setAccessibleName(isCounter ? tr("Amount") : tr("Value"));
+    m_name->setVisible(kind.hasItems());
+    m_name->setAccessibleName(kind.itemsHaveValues ? tr("Field") : tr("New member"));
+    m_value->setText(kind.hasItems() ? QString() : u"1"_s);
+    m_value->setVisible(kind.itemsHaveValues || kind.takesIncrements);
+    m_value->setAccessibleName(kind.hasItems() ? tr("Value") : tr("Amount"));
     for (QLineEdit* field : {m_name, m_value})
         field->setPlaceholderText(field->accessibleName());
 }
@@ -103,10 +104,10 @@ void UpdateFields::setName(const QByteArray& name)
 
 Result<QByteArray> UpdateFields::name() const
 {
-    if (m_givenName || !m_name->text().isEmpty() || m_type == crdt::Type::Counter)
+    if (m_givenName || !m_name->text().isEmpty() || !traitsOf(m_type).hasItems())
         return m_givenName.value_or(m_name->text().toUtf8());
     return failure(ErrorCode::Malformed,
-                   m_type == crdt::Type::Set ? tr("Type a member.") : tr("Type the name of a field."));
+                   traitsOf(m_type).itemsHaveValues ? tr("Type the name of a field.") : tr("Type a member."));
 }
 
 Result<crdt::Update> UpdateFields::update(int act) const
@@ -122,7 +123,7 @@ Result<crdt::Update> UpdateFields::update(int act) const
         if (!isNumber || (chosen.subtracts && amount == std::numeric_limits<qint64>::min()))
             return failure(ErrorCode::Malformed, tr("Type a whole number of 64 bits, such as 5 or -1."));
         item.number = chosen.subtracts ? -amount : amount;
-    } else if (chosen.verb == crdt::Change::Verb::Put && m_type == crdt::Type::Map) {
+    } else if (chosen.verb == crdt::Change::Verb::Put && traitsOf(m_type).itemsHaveValues) {
         if (m_value->text().isEmpty()) // one Return too many must not empty a field
             return failure(ErrorCode::Malformed, tr("Type a value."));
         item.bytes = m_value->text().toUtf8();
@@ -137,15 +138,15 @@ bool UpdateFields::hasTypedName() const
 
 bool UpdateFields::holdsDraft() const
 {
-    if (m_isSent || m_type == crdt::Type::Counter)
+    if (m_isSent || !traitsOf(m_type).hasItems())
         return false;
-    return m_type == crdt::Type::Set ? hasTypedName() : !m_value->text().isEmpty();
+    return traitsOf(m_type).itemsHaveValues ? !m_value->text().isEmpty() : hasTypedName();
 }
 
 void UpdateFields::markSent(const crdt::Update& sent)
 {
     for (int act = 0; act < actsOn(m_type).size(); ++act) {
-        const bool leavesValue = m_type == crdt::Type::Map && sent.removes();
+        const bool leavesValue = traitsOf(m_type).itemsHaveValues && sent.removes();
         if (!leavesValue && update(act) == sent)
             m_isSent = true;
     }
@@ -153,7 +154,7 @@ void UpdateFields::markSent(const crdt::Update& sent)
 
 void UpdateFields::focusFirst()
 {
-    QLineEdit* first = m_type == crdt::Type::Counter ? m_value : m_name;
+    QLineEdit* first = traitsOf(m_type).hasItems() ? m_name : m_value;
     first->setFocus();
     first->selectAll();
 }

@@ -2,6 +2,7 @@
 #include "ui/widgets/updates/update_order.h"
 
 #include "nodecore/base/utf8.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/words.h"
 #include "ui/widgets/command/command_link.h"
 
@@ -16,14 +17,14 @@ QString updateCommand(const UpdateOrder& order, const QStringList& options, Clus
     const auto& [verb, item] = order.update.changes.front();
     if (const QByteArray all = item.name + item.bytes; visibleBytes(all).toUtf8() != all)
         return {};
-    const bool setsField = type == crdt::Type::Map && verb == Verb::Put;
+    const bool setsField = traitsOf(type).itemsHaveValues && verb == Verb::Put;
     QStringList command{crdt::nameOf(type), verb == Verb::Remove ? u"remove"_s
                                             : setsField          ? u"set"_s
                                                                  : u"add"_s};
     if (order.ttl.count() > 0)
         command << u"--ttl"_s << u"%1s"_s.arg(order.ttl.count());
     QStringList items;
-    if (type != crdt::Type::Counter)
+    if (traitsOf(type).hasItems())
         items += textFromUtf8(item.name);
     if (item.number || setsField)
         items += item.number ? QString::number(*item.number) : textFromUtf8(item.bytes);

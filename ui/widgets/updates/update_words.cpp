@@ -3,18 +3,22 @@
 
 #include "nodecore/base/utf8.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/kinds.h"
 #include "ui/session/words.h"
 
 namespace ringmaster {
 
 QString UpdateWords::kind(crdt::Type type)
 {
-    return QStringList{tr("counter"), tr("set"), tr("map")}.at(static_cast<int>(type));
+    return traitsOf(type).name;
 }
 
 QStringList UpdateWords::kindTitles()
 {
-    return {tr("Counter"), tr("Set"), tr("Map")};
+    QStringList titles;
+    for (const KindTraits& kind : mergingKinds)
+        titles += QString(kind.name.first(1)).toUpper() + kind.name.sliced(1);
+    return titles;
 }
 
 QString UpdateWords::contentType(const QByteArray& type)
@@ -33,10 +37,10 @@ QString UpdateWords::beginning(const QByteArray& bytes)
 
 QString UpdateWords::amount(const crdt::Value& value)
 {
-    if (value.type == crdt::Type::Counter)
+    const KindTraits& kind = traitsOf(value.type);
+    if (!kind.hasItems())
         return grouped(value.items.empty() ? 0 : value.items.front().number.value_or(0));
-    return value.type == crdt::Type::Set ? counted(std::ssize(value.items), tr("member"), tr("members"))
-                                         : counted(std::ssize(value.items), tr("field"), tr("fields"));
+    return counted(std::ssize(value.items), kind.itemName, tr("%1s").arg(kind.itemName));
 }
 
 QString UpdateWords::amount(const ClientSibling& sibling)

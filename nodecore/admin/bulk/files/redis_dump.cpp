@@ -4,6 +4,7 @@
 #include "nodecore/admin/bulk/files/column_names.h"
 #include "nodecore/base/decimal.h"
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/protocol/redis_database.h"
 
 #include <QRegularExpression>
@@ -46,7 +47,7 @@ bool isRedisEntry(const jsontext::Members& entry)
 // Returns the sentence about keys of this type; empty if the type is imported.
 QString leftOutTypeWarning(const QByteArray& type)
 {
-    if (type == "string" || type == "hash" || type == "set" || type == "none")
+    if (traitsOfRedisType(type) || type == "none")
         return {};
     if (type == "list")
         return u"Lists are left out"_s;
@@ -65,7 +66,7 @@ Result<QByteArray> redisStringOf(QByteArrayView json)
 
 Result<crdt::Value> hashOrSetOf(crdt::Type type, QByteArrayView json)
 {
-    const bool isHash = type == crdt::Type::Map;
+    const bool isHash = traitsOf(type).itemsHaveValues;
     if (!json.startsWith(isHash ? '{' : '['))
         return failure(ErrorCode::Malformed, isHash ? u"the value of a hash must be an object"_s
                                                     : u"the value of a set must be an array"_s);
@@ -92,19 +93,19 @@ Result<std::optional<WholeValue>> redisValueOf(const QByteArray& type, const jso
 {
     using Found = std::optional<WholeValue>;
     const QByteArrayView json = entryField(entry, {"value", "hash", "members"});
-    if (type == "none" || json == "null")
+    const KindTraits* kind = traitsOfRedisType(type); // null for "none"
+    if (!kind || json == "null")
         return Found();
     if (json.isEmpty())
         return failure(ErrorCode::Malformed,
                        u"no \"value\" among the fields %1"_s.arg(nameList(entry.names)));
-    if (type == "string")
+    if (!kind->type)
         return redisStringOf(json).map([](const QByteArray& bytes) { return Found({.bytes = bytes}); });
-    return hashOrSetOf(type == "hash" ? crdt::Type::Map : crdt::Type::Set, json)
-        .map([](const crdt::Value& value) {
-            if (value.items.empty())
-                return Found();
-            return Found({.bytes = crdt::toJson(value), .contentType = crdt::contentTypeOf(value.type)});
-        });
+    return hashOrSetOf(*kind->type, json).map([](const crdt::Value& value) {
+        if (value.items.empty())
+            return Found();
+        return Found({.bytes = crdt::toJson(value), .contentType = crdt::contentTypeOf(value.type)});
+    });
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/redis/redis_scan.h"
 
 #include "nodecore/engine/version/crdt/json.h"
+#include "nodecore/engine/version/kinds.h"
 
 #include <algorithm>
 #include <array>
@@ -12,7 +13,6 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 struct RedisScan::Kind {
-    QByteArrayView name; // as TYPE says it
     QByteArrayView sizeCommand;
     QByteArrayView valueCommand;
     std::optional<crdt::Type> type; // nothing: a string
@@ -62,7 +62,7 @@ WholeValue valueOfWords(std::optional<crdt::Type> type, const QByteArrayList& wo
     if (!type)
         return {.bytes = words.first()};
     crdt::Value value{*type};
-    const qsizetype step = type == crdt::Type::Map ? 2 : 1;
+    const qsizetype step = traitsOf(type).itemsHaveValues ? 2 : 1;
     for (qsizetype at = 0; at + step <= words.size(); at += step)
         value.items.push_back({words.at(at), step == 2 ? words.at(at + 1) : QByteArray()});
     std::ranges::sort(value.items, {}, &crdt::Item::name);
@@ -122,14 +122,15 @@ void RedisScan::askPage()
 
 void RedisScan::takeType(const QByteArray& name, const RedisReply& type)
 {
-    static constexpr std::array kinds{Kind{"string", "STRLEN", "GET", std::nullopt},
-                                      Kind{"hash", "HLEN", "HGETALL", crdt::Type::Map},
-                                      Kind{"set", "SCARD", "SMEMBERS", crdt::Type::Set}};
+    static constexpr std::array kinds{Kind{"STRLEN", "GET", std::nullopt},
+                                      Kind{"HLEN", "HGETALL", crdt::Type::Map},
+                                      Kind{"SCARD", "SMEMBERS", crdt::Type::Set}};
     if (type.kind != RedisReply::Kind::Words)
         return leaveOut(name, sentenceOfError(type));
     if (type.first() == "none")
         return end(std::nullopt);
-    const auto* const kind = std::ranges::find(kinds, type.first(), &Kind::name);
+    const auto* const kind = std::ranges::find(
+        kinds, QByteArrayView(type.first()), [](const Kind& each) { return traitsOf(each.type).redisType; });
     if (kind == kinds.end())
         return leaveOut(name, sentenceOfType(type.first()));
     m_connection.ask({kind->sizeCommand, name},

@@ -6,6 +6,7 @@
 #include "nodecore/engine/version/crdt/notes.h"
 #include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
@@ -163,7 +164,7 @@ std::optional<Edit> planUndeletion(const Versions& saved, const Versions& presen
 bool isEmptied(const Sibling& version)
 {
     const std::optional<crdt::Type> type = crdt::typeOfContent(contentTypeIn(version.metadata));
-    return type && type != crdt::Type::Counter && version.value == crdt::toJson(crdt::Value{*type});
+    return traitsOf(type).hasItems() && version.value == crdt::toJson(crdt::Value{*type});
 }
 
 // A value that the backup knows and the key still has proves that the key was not reaped since the backup.

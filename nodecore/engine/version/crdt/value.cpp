@@ -3,11 +3,11 @@
 
 #include "nodecore/base/bytes.h"
 #include "nodecore/engine/version/crdt/limits.h"
+#include "nodecore/engine/version/kinds.h"
 
 #include <QList>
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 namespace ringmaster::crdt {
@@ -33,13 +33,12 @@ bool suits(const Change& change, Type type)
 
 QLatin1StringView nameOf(Type type)
 {
-    constexpr std::array names{"counter"_L1, "set"_L1, "map"_L1};
-    return names.at(static_cast<size_t>(type));
+    return traitsOf(type).name;
 }
 
 QByteArray contentTypeOf(Type type)
 {
-    return vendorPrefix.toByteArray().append(nameOf(type).data()).append("+json");
+    return traitsOf(type).contentType.toByteArray();
 }
 
 std::optional<Type> typeOfContent(QByteArrayView contentType)
@@ -47,9 +46,9 @@ std::optional<Type> typeOfContent(QByteArrayView contentType)
     if (!contentType.startsWith(vendorPrefix))
         return std::nullopt;
     const QByteArray bare = contentType.toByteArray().split(';').front().trimmed();
-    for (const Type type : {Type::Counter, Type::Set, Type::Map}) {
-        if (bare == contentTypeOf(type))
-            return type;
+    for (const KindTraits& kind : mergingKinds) {
+        if (kind.contentType == QByteArrayView(bare))
+            return kind.type;
     }
     return std::nullopt;
 }
@@ -112,7 +111,7 @@ Error wrongType(std::optional<Type> held, Type wanted)
 {
     return {ErrorCode::Conflict,
             u"The key holds a %1, not a %2. Nothing was written. Use another key, or delete this one first."_s
-                .arg(held ? nameOf(*held) : "plain value"_L1, nameOf(wanted))};
+                .arg(traitsOf(held).name, nameOf(wanted))};
 }
 
 Error tooManyItems()

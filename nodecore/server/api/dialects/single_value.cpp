@@ -9,7 +9,7 @@ namespace ringmaster {
 void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, RequestOptions options,
                   PutCallback done, Ttl ttl)
 {
-    if (keys.isStrict(key))
+    if (!keys.traitsOf(key).hasSiblings)
         return keys.put({.key = std::move(key),
                          .content = std::move(content),
                          .context = {},

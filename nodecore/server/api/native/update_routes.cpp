@@ -3,6 +3,7 @@
 #include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/protocol/words/crdt_words.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/verb_words.h"
@@ -25,8 +26,8 @@ Result<crdt::Update> updateIn(const ApiRequest& request, crdt::Type type)
     const auto adding = [type](qint64 by) {
         return crdt::Update{type, {{crdt::Change::Verb::Increment, {.number = by}}}};
     };
-    Result<crdt::Update> update = type == crdt::Type::Counter ? incrementIn(request).map(adding)
-                                                              : crdt::updateFromJson(type, request.http.body);
+    Result<crdt::Update> update = traitsOf(type).hasItems() ? crdt::updateFromJson(type, request.http.body)
+                                                            : incrementIn(request).map(adding);
     if (update && request.parameters.has(parameter::ttlS) &&
         !request.parameters.flag(verb_word::keepTtl).value_or(false))
         update->scope = crdt::Update::Scope::ItemsAndTtl;
@@ -95,7 +96,7 @@ Route updateRoute(const KeyService& keys, const KeyPorts& ports)
     rules.push_back(wordParameter(parameter::returned, "siblings"_L1));
     rules.push_back(numberParameter(parameter::ttlS, 1, static_cast<int>(maxTtl.count())));
     rules.push_back(flagParameter(verb_word::keepTtl));
-    if (type == crdt::Type::Counter)
+    if (!traitsOf(type).hasItems())
         rules.push_back(bytesParameter(parameter::by));
     return {.method = HttpMethod::Post,
             .path = crdt_word::routeOf(type).data(),

@@ -67,10 +67,9 @@ RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy, Want 
         return tl::make_unexpected(
             RespError{QByteArrayLiteral("CONFLICT"),
                       QStringLiteral("%1 versions; use RING.GET").arg(shown->valueCount)});
-    const RespType type = respTypeOf(shown->type);
     if (want == Want::Type)
-        return respNameOf(type).toByteArray();
-    if (type == RespType::String)
+        return traitsOf(shown->type).redisType.toByteArray();
+    if (!traitsOf(shown->type).hasItems())
         return Cell::of({}, siblings).value;
     if (want == Want::StringOrNull)
         return Value();

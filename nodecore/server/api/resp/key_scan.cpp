@@ -137,15 +137,15 @@ struct Scan : std::enable_shared_from_this<Scan> {
             const std::optional<ShownValue> shown = read ? shownValueOf(read->siblings) : std::nullopt;
             if (!read)
                 self->readError = read.error().error;
-            else if (!shown || !self->wants(respTypeOf(shown->type)))
+            else if (!shown || !self->wants(traitsOf(shown->type)))
                 self->ofOtherTypes.insert(self->keys[index]);
             finished();
         });
     }
 
-    bool wants(RespType type) const
+    bool wants(const KindTraits& kind) const
     {
-        return !options.type || respNameOf(type) == QByteArrayView(*options.type);
+        return !options.type || kind.redisType == QByteArrayView(*options.type);
     }
 
     void finish(int next)
@@ -174,7 +174,7 @@ void answerScan(RespCall call)
     if (!options)
         return call.done(errorReply(options.error()));
     const auto scan = std::make_shared<Scan>(std::move(call), Slot{static_cast<quint16>(slot)}, *options);
-    if (scan->wants(RespType::String) || scan->wants(RespType::Hash) || scan->wants(RespType::Set))
+    if (!options->type || traitsOfRedisType(*options->type))
         scan->begin();
     else
         scan->finish(0);

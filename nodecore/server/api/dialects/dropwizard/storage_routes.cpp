@@ -27,7 +27,7 @@ RequestOptions optionsOf(const ApiRequest& request, std::optional<int> quorum)
 // The dialect's quorums are minimums, and its client always sends them. A strict key's majority meets them.
 RequestOptions optionsFor(const Key& key, RequestOptions options, const DialectPorts& ports)
 {
-    if (ports.keys.isStrict(key))
+    if (ports.keys.traitsOf(key).needsMajority)
         options.quorum.reset();
     return options;
 }

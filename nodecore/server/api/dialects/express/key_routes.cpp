@@ -24,7 +24,7 @@ RequestOptions optionsOf(const ApiRequest& request, const DialectPorts& ports)
 {
     const int nodes = static_cast<int>(ports.node.ring().nodes().size());
     const int most = std::max(1, std::min(ports.keys.mostReplicas(), nodes));
-    const int byDefault = ports.keys.isStrict(request.key) ? most : defaultQuorum;
+    const int byDefault = ports.keys.traitsOf(request.key).needsMajority ? most : defaultQuorum;
     return {.quorum = std::min(request.parameters.number(quorumParameter).value_or(byDefault), most),
             .timeout = request.timeout,
             .correlation = request.correlation};

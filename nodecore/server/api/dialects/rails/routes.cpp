@@ -57,7 +57,7 @@ void readKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& re
 
 void put(const ClientKeys& keys, PutRequest write, PutCallback done)
 {
-    if (!isAssignment(write) || keys.isStrict(write.key))
+    if (!isAssignment(write) || !keys.traitsOf(write.key).hasSiblings)
         return keys.put(std::move(write), std::move(done));
     keys.get({.key = write.key, .options = write.options, .decidesWrite = true},
              [keys, write, done](const RequestResult<GetResponse>& read) {
@@ -81,7 +81,7 @@ void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& r
     write.ttl = call->ttl;
     write.contentType = call->contentType;
     // A writer that minds the facts must have seen the value that it replaces.
-    if (call->hasFacts && write.replaces.empty() && ports.keys.isStrict(call->key))
+    if (call->hasFacts && write.replaces.empty() && ports.keys.traitsOf(call->key).contextIsCondition)
         write.precondition = Precondition::Absent;
     put(ports.keys, std::move(write),
         [ports, reply, key = call->key,

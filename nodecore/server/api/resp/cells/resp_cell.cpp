@@ -5,7 +5,6 @@
 
 #include <QtNumeric>
 
-#include <array>
 #include <span>
 #include <utility>
 
@@ -13,15 +12,10 @@ namespace ringmaster {
 
 RespType respTypeOf(std::optional<crdt::Type> type)
 {
-    if (type == crdt::Type::Map)
-        return RespType::Hash;
-    return type == crdt::Type::Set ? RespType::Set : RespType::String;
-}
-
-QByteArrayView respNameOf(RespType type)
-{
-    constexpr std::array names{"string", "hash", "set"};
-    return names.at(static_cast<size_t>(type));
+    const KindTraits& kind = traitsOf(type);
+    if (!kind.hasItems())
+        return RespType::String;
+    return kind.itemsHaveValues ? RespType::Hash : RespType::Set;
 }
 
 bool RespCell::fits(qint64 bytes, RespWriter& to) const
@@ -44,7 +38,7 @@ bool RespCell::assign(QByteArray bytes, RespWriter& to)
 bool RespCell::beginAdding(crdt::Type kind, const RespWords& words, RespWriter& to)
 {
     const std::span<const QByteArray> added = std::span(words).subspan(2);
-    if (added.size() > crdt::maxItems * (kind == crdt::Type::Map ? 2 : 1)) {
+    if (added.size() > crdt::maxItems * (traitsOf(kind).itemsHaveValues ? 2 : 1)) {
         to.error("ERR", crdt::tooManyItems().message);
         return false;
     }
@@ -53,7 +47,7 @@ bool RespCell::beginAdding(crdt::Type kind, const RespWords& words, RespWriter& 
         bytes += word.size();
     // Not their sum: the words may replace the changed items.
     if (bytes > terms.maxBytes || (items && items->changedBytes() > terms.maxBytes)) {
-        to.error("ERR " + respNameOf(respTypeOf(kind)).toByteArray() +
+        to.error("ERR " + traitsOf(kind).redisType.toByteArray() +
                  " exceeds maximum allowed size (--max-value-bytes)");
         return false;
     }
@@ -73,7 +67,7 @@ bool RespCell::refusesSiblings(RespWriter& to) const
 
 bool RespCell::refusesType(RespType wanted, RespWriter& to) const
 {
-    const bool refuses = exists() && type() != wanted;
+    const bool refuses = exists() && respTypeOf(traits().type) != wanted;
     if (refuses)
         to.error("WRONGTYPE", QString::fromLatin1(wrongTypeMessage));
     return refuses;

@@ -3,6 +3,7 @@
 // all functions that change such a cell and write a reply.
 #pragma once
 
+#include "nodecore/engine/version/kinds.h"
 #include "nodecore/server/api/resp/reply_writer.h"
 #include "nodecore/server/modify/cell.h"
 
@@ -17,8 +18,6 @@ enum class RespType : quint8 { String, Hash, Set };
 
 // A counter is a string, and so is a plain value, which has no crdt::Type.
 RespType respTypeOf(std::optional<crdt::Type> type);
-// As TYPE answers.
-QByteArrayView respNameOf(RespType type);
 
 inline constexpr char wrongTypeMessage[] = "Operation against a key holding the wrong kind of value";
 
@@ -32,7 +31,7 @@ struct RespCell : Cell {
     Terms terms;
     bool needsAgreement = false; // it was used as a lock or a counter
 
-    RespType type() const { return items ? respTypeOf(items->type()) : RespType::String; }
+    const KindTraits& traits() const { return items ? traitsOf(items->type()) : plainKind; }
 
     // Makes the key a plain string. Keeps the expiry and the content type. Writes an error, and returns
     // false, if the value is too large.

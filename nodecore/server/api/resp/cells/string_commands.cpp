@@ -129,7 +129,7 @@ void applySetrange(RespCell& cell, const RespWords& words, RespWriter& to)
 
 void applyType(RespCell& cell, const RespWords&, RespWriter& to)
 {
-    to.status(cell.exists() ? respNameOf(cell.type()) : "none");
+    to.status(cell.exists() ? cell.traits().redisType : "none");
 }
 
 // In the next four, all keys are that of the cell.
