@@ -81,7 +81,9 @@ bool isPartOfDate(const QString& word)
 
 double secondsUntil(double secondsSince1970)
 {
-    const double left = secondsSince1970 - static_cast<double>(QDateTime::currentMSecsSinceEpoch()) / 1000;
+    // In whole milliseconds, because a rounding error above a full second would add a second to the TTL.
+    const double momentMs = std::round(secondsSince1970 * 1000);
+    const double left = (momentMs - static_cast<double>(QDateTime::currentMSecsSinceEpoch())) / 1000;
     return left > 0 ? left : -1;
 }
 
