@@ -15,6 +15,8 @@
 #include "nodecore/base/build.h"
 #include "nodecore/base/typed_text.h"
 
+#include <unistd.h>
+
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -119,6 +121,7 @@ Invocation invocationOf(const Command& command, const QCommandLineParser& parser
         invocation.arguments.append(isPath ? cli::meantPath(argument) : argument);
     }
     invocation.json = parser.isSet(u"json"_s);
+    invocation.isOnTerminal = cli::terminalSize(STDOUT_FILENO).has_value();
     invocation.options = &parser;
     for (const QCommandLineOption& option : optionsOf(command)) {
         if (!parser.isSet(option))

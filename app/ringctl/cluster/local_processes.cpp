@@ -66,9 +66,10 @@ ExitCode killLocalNode(const Invocation& in, LocalCluster& cluster, NodeProcess&
                 name, QString::number(pid), QString::number(killTimeout.count())),
             in.json);
     if (!in.json) {
-        print(u"killed %1 (pid %2). Its data is kept.\n"
-              "To start it again: ringctl cluster start --detach --dir \"%3\""_s.arg(
-                  name, QString::number(pid), folder));
+        const QString start = in.isOnTerminal ? in.nextCommand(u"cluster start "_s + name)
+                                              : u"ringctl cluster start --detach --dir \"%1\""_s.arg(folder);
+        print(u"killed %1 (pid %2). Its data is kept.\nTo start it again: %3"_s.arg(
+            name, QString::number(pid), start));
         return ExitCode::Ok;
     }
     QList<NodeProcess*> others = cluster.nodes();
@@ -242,6 +243,10 @@ ExitCode actOnLocalNode(const Invocation& in, NodeAct act)
         printJson(clusterJson(**cluster));
     } else {
         print(u"%1 %2 in %3"_s.arg(participleOf(act), name, (*cluster)->spec().folder));
+        if (in.isOnTerminal && act == NodeAct::Stop)
+            print(u"To start it again: "_s + in.nextCommand(u"cluster start "_s + name));
+        if (in.isOnTerminal && act == NodeAct::Pause)
+            print(u"To let it go on: "_s + in.nextCommand(u"cluster resume "_s + name));
     }
     return ExitCode::Ok;
 }

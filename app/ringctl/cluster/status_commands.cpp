@@ -49,7 +49,7 @@ ExitCode status(const Invocation& in)
     if (in.json)
         printJson(report->json());
     else
-        print(report->text(in.isSet(u"all"_s)));
+        print(report->text(in));
     return report->isWhole() ? ExitCode::Ok : ExitCode::Quorum;
 }
 
@@ -92,10 +92,10 @@ QList<Command> statusCommands()
          {},
          0,
          u"Show the nodes and whether every key can be read and written."_s,
-         u"PROTOCOL shows the peer protocols that a node accepts, the first line the one in use. Further "
-         u"lines name lost writes and data that was set aside, and say how far behind a log in Kafka is, and "
-         u"which nodes cannot use their registry.\n"
-         "BUILD is the commit of a node's program, or ? if the node does not answer or runs 0.1.0.\n"
+         u"Lines below the table name lost writes and data that was set aside, and say how far behind a log "
+         u"in Kafka is, and which nodes cannot use their registry.\n"
+         "During an upgrade, with --verbose and in a pipe, PROTOCOL shows the peer protocols that a node "
+         "accepts, and BUILD the commit of its program, or ? if that is unknown.\n"
          "Exit code 4 if some keys cannot be read or written now. With --watch, a terminal is updated every "
          "second; a pipe gets a new report (with --json, a new line) after each change."_s,
          {{u"all"_s, u"Also show members that left or were removed."_s},

@@ -56,18 +56,29 @@ QString keysText(const MemberSnapshot& member)
     return isKnown ? QString::number(member.keys) : u"?"_s;
 }
 
-QStringList rowOf(const MemberSnapshot& member, const StatusReport& report)
+QStringList rowOf(const MemberSnapshot& member, const StatusReport& report, bool showsBuilds)
 {
-    return {member.name,
-            stateText(member, report.network),
-            member.httpAddress,
-            keysText(member),
-            QString::number(100.0 * member.primarySlots / slotCount, 'f', 1) + u" %"_s,
-            QString::number(member.requestsPerSecond, 'f', 1),
-            member.version,
-            protocolsText(report.versions, member.name),
-            report.builds.value(member.name, u"?"_s),
-            placeText(member)};
+    QStringList row{member.name,
+                    stateText(member, report.network),
+                    member.httpAddress,
+                    keysText(member),
+                    QString::number(100.0 * member.primarySlots / slotCount, 'f', 1) + u" %"_s,
+                    QString::number(member.requestsPerSecond, 'f', 1)};
+    if (showsBuilds)
+        row += {member.version, protocolsText(report.versions, member.name),
+                report.builds.value(member.name, u"?"_s)};
+    return row << placeText(member);
+}
+
+// True if the members that answer run one build, and no upgrade is under way.
+bool hasOneBuild(const StatusReport& report)
+{
+    QSet<QString> builds;
+    for (const MemberSnapshot& member : report.snapshot.members) {
+        if (member.reachable && !hasLeftRing(member))
+            builds.insert(member.version + u' ' + report.builds.value(member.name));
+    }
+    return builds.size() == 1 && report.versions && upgradeText(*report.versions).isEmpty();
 }
 
 } // namespace
@@ -77,25 +88,31 @@ bool StatusReport::isWhole() const
     return availability.isWhole() && snapshot.refusedByMembers.isEmpty() && !stores.awaitsAcceptance();
 }
 
-QString StatusReport::text(bool showDeparted) const
+QString StatusReport::text(const Invocation& in) const
 {
+    const bool showsBuilds = !in.isBrief() || !hasOneBuild(*this);
     QList<QStringList> rows;
     qsizetype hidden = 0;
     for (const MemberSnapshot& member : snapshot.members) {
-        if (hasLeftRing(member) && !showDeparted)
+        if (hasLeftRing(member) && !in.isSet(u"all"_s))
             ++hidden;
         else
-            rows.append(rowOf(member, *this));
+            rows.append(rowOf(member, *this, showsBuilds));
     }
-    const QString protocol = versions ? u", peer protocol %1"_s.arg(versions->inUse) : QString();
+    QStringList head{u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"KEYS"_s, u"OWNS"_s, u"REQ/S"_s};
+    if (showsBuilds)
+        head += {u"VERSION"_s, u"PROTOCOL"_s, u"BUILD"_s};
+    if (!in.isBrief() ||
+        std::ranges::any_of(rows, [](const QStringList& row) { return !row.last().isEmpty(); }))
+        head.append(u"PLACE"_s);
+    const QString protocol =
+        versions && showsBuilds ? u", peer protocol %1"_s.arg(versions->inUse) : QString();
     QStringList parts{u"cluster %1, N=%2 R=%3 W=%4%5, as %6 sees it"_s.arg(snapshot.cluster)
                           .arg(snapshot.replicas)
                           .arg(snapshot.readQuorum)
                           .arg(snapshot.writeQuorum)
                           .arg(protocol, snapshot.answeredBy),
-                      table({u"NODE"_s, u"STATE"_s, u"ADDRESS"_s, u"KEYS"_s, u"OWNS"_s, u"REQ/S"_s,
-                             u"VERSION"_s, u"PROTOCOL"_s, u"BUILD"_s, u"PLACE"_s},
-                            rows, {3, 4, 5})};
+                      table(head, rows, {3, 4, 5})};
     if (!snapshot.strict.isEmpty())
         parts.append(strictPrefixesLine(snapshot.strict));
     if (!snapshot.indexed.isEmpty())

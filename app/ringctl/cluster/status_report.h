@@ -7,6 +7,7 @@
 #include "app/ringctl/cluster/network_report.h"
 #include "app/ringctl/cluster/security_report.h"
 #include "app/ringctl/cluster/store_report.h"
+#include "app/ringctl/parts/command.h"
 #include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
@@ -30,8 +31,9 @@ struct StatusReport {
 
     // True if every key can be read and written, also through the node that answered.
     bool isWhole() const;
-    // showDeparted: list members that left or were removed; otherwise one line gives their number.
-    QString text(bool showDeparted) const;
+    // Members that left or were removed are listed only with --all. A brief output shows versions, protocols
+    // and builds only during an upgrade.
+    QString text(const Invocation& in) const;
     QJsonObject json() const;
     // Reports with equal fingerprints differ only in times, load and counts.
     QString fingerprint() const;

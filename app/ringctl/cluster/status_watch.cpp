@@ -8,8 +8,6 @@
 #include <QJsonDocument>
 #include <QTime>
 
-#include <unistd.h>
-
 namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
@@ -30,11 +28,11 @@ QJsonObject jsonOf(const ClientResult<StatusReport>& report)
 // Ctrl-C ends the program at once: there is nothing to clean up.
 ExitCode watchStatus(const Invocation& in, const std::function<ClientResult<StatusReport>()>& fetch)
 {
-    const bool redraws = !in.json && ::isatty(STDOUT_FILENO) == 1;
+    const bool redraws = !in.json && in.isOnTerminal;
     std::optional<QString> lastFingerprint;
     while (flushOutput()) {
         const auto report = fetch();
-        const QString text = report ? report->text(in.isSet(u"all"_s)) : report.error().message;
+        const QString text = report ? report->text(in) : report.error().message;
         const QString fingerprint = report ? report->fingerprint() : report.error().word.text();
         const QString time = QTime::currentTime().toString(u"hh:mm:ss"_s);
         if (redraws)

@@ -4,6 +4,7 @@
 #include "app/ringctl/inspect/undo_command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/undo.h"
 
@@ -51,7 +52,7 @@ void printHistory(const Invocation& in, const History& history)
     QStringList dots;
     for (const ClientVersion& version : history.versions)
         dots.append(version.dot);
-    const ActorNames names = actorNamesFor(in, dots);
+    const ClockNames names(in, dots);
     QList<QStringList> rows;
     QStringList types;
     for (const ClientVersion& version : history.versions) {
@@ -64,11 +65,20 @@ void printHistory(const Invocation& in, const History& history)
                                          : parents.join(u' '),
                      version.supersededMs ? timeText(*version.supersededMs) : u"present"_s,
                      version.deleted ? u"(deleted)"_s : preview(version.value, shownBytes)});
-        types.append(QString::fromLatin1(version.contentType));
+        types.append(typeText(in, version.contentType));
     }
     QStringList head{u"WRITTEN"_s, u"DOT"_s, u"NAME"_s, u"AFTER READING"_s, u"SUPERSEDED"_s, u"VALUE"_s};
     addColumnIfUsed(head, rows, u"TYPE"_s, types);
+    if (in.isBrief()) {
+        const qsizetype dotColumn = head.indexOf(u"DOT"_s);
+        head.removeAt(dotColumn);
+        for (QStringList& row : rows)
+            row.removeAt(dotColumn);
+        moveValuesForward(head, rows, 0);
+    }
     print(table(head, rows));
+    if (in.isBrief() && rows.size() > 1)
+        print(u"With --verbose, the list has the dots that \"ringctl undo --to\" takes."_s);
 }
 
 ExitCode history(const Invocation& in)

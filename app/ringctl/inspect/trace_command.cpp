@@ -4,6 +4,7 @@
 #include "app/ringctl/inspect/trace_lookup.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/timeline/shiviz_log.h"
 
 #include <QRegularExpression>
@@ -35,7 +36,7 @@ ExitCode trace(const Invocation& in)
     if (in.json)
         printJson(timelineJson(*timeline));
     else if (format == u"text"_s)
-        print(timelineText(*timeline));
+        print(withNamedDots(in, timelineText(*timeline)));
     else
         printRaw(format == u"svg"_s ? timelineSvg(*timeline) : shivizLog(*timeline));
     return ExitCode::Ok;

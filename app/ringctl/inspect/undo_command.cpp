@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/client/client_json.h"
@@ -76,10 +77,11 @@ void printUndo(const Invocation& in, const Key& key, const KeyPast& past, const 
     else
         print(u"This replaces the present value of %1:\n%2"_s.arg(shown(key.bytes()),
                                                                   siblingsText(in, past.present.siblings)));
-    print(u"\nIt writes the value of %1 again (%2, %3):\n%4"_s.arg(timeText(earlier.writtenMs), earlier.dot,
-                                                                   counted(earlier.value.size(), u"byte"_s),
-                                                                   preview(earlier.value, undoPreviewBytes)));
-    if (!earlier.contentType.isEmpty())
+    const QString dot = in.isBrief() ? QString() : earlier.dot + u", "_s;
+    print(u"\nIt writes the value of %1 again (%2%3):\n%4"_s.arg(timeText(earlier.writtenMs), dot,
+                                                                 counted(earlier.value.size(), u"byte"_s),
+                                                                 preview(earlier.value, undoPreviewBytes)));
+    if (!typeText(in, earlier.contentType).isEmpty())
         print(u"Its content type is %1."_s.arg(QString::fromLatin1(earlier.contentType)));
     if (earlier.ttl.count() > 0)
         print(u"The value gets its TTL of %1 again."_s.arg(ttlText(earlier.ttl)));
@@ -121,7 +123,7 @@ ExitCode carryOutUndo(const Invocation& in, NodeClient& client, const KeyCall& c
         printJson(report);
         return ExitCode::Ok;
     }
-    print(u"\n%1: written (%2)"_s.arg(shown(call.key.bytes()), quorumText(written->quorum)));
+    print(u"\n%1: written (%2)"_s.arg(shown(call.key.bytes()), confirmationText(in, written->quorum)));
     if (written->siblingCount > 1)
         print(u"Another client wrote at the same time. Its value is kept as a sibling."_s);
     return ExitCode::Ok;
@@ -192,7 +194,7 @@ Command undoCommand()
         "--history. Exit code 3 if the history does not keep the value; 6 if several values could come "
         "back, or if the key has changed meanwhile.\nWith --receipt, it brings back what \"ringctl delete --prefix\" has deleted, with siblings, content types and the rest of each TTL. A key that was written since is left alone. Exit code 6 if a key stays away; 1 if another run may bring it back."_s,
         {{u"receipt"_s, u"Undo the deletes in this file, instead of one KEY."_s, u"F"_s},
-         {u"to"_s, u"Bring back the value with this dot; see \"ringctl history\"."_s, u"DOT"_s},
+         {u"to"_s, u"Bring back the value with this dot; see \"ringctl history KEY --verbose\"."_s, u"DOT"_s},
          contentTypeOption(u"Give the value this content type instead of its own; '' for none."_s),
          {u"dry-run"_s, u"Only show what would be undone."_s},
          retryOption(u"With --receipt: "_s),

@@ -6,15 +6,13 @@
 #include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
-#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/call_options.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merging_value.h"
 #include "nodecore/protocol/route.h"
-
-#include <unistd.h>
 
 namespace ringmaster::ctl {
 
@@ -43,16 +41,31 @@ constexpr qsizetype maxOnTerminal = 4096;
 
 void noteTypeAndExpiry(const ClientSibling& value)
 {
-    constexpr auto defaultOfCurl = "application/x-www-form-urlencoded";
     if (const auto type = value.crdtType())
         note(u"(a %1)"_s.arg(crdt::nameOf(*type)));
-    else if (!value.contentType.isEmpty() && value.contentType != defaultOfCurl)
+    else if (!value.contentType.isEmpty() && !isDefaultOfCurl(value.contentType))
         note(u"(content type %1)"_s.arg(QString::fromLatin1(value.contentType)));
     if (value.ttl.count() > 0)
         note(u"(expires in %1)"_s.arg(ttlText(value.ttl)));
 }
 
-ExitCode printValue(const Invocation& in, const ClientValue& value)
+void printSiblings(const Invocation& in, const Key& key, const ClientValue& value)
+{
+    print(in.isOnTerminal ? siblingsTitle(key, value)
+                          : u"The key has %1 siblings from concurrent writes:"_s.arg(value.siblings.size() +
+                                                                                     value.siblingsLeft));
+    print(siblingsText(in, value.siblings));
+    if (value.siblingsLeft > 0)
+        print(siblingsLeftText(value.siblingsLeft));
+    if (in.isBrief())
+        print(u"To choose one or to merge them: %1\nTo overwrite them: %2"_s.arg(
+            nextCommandOnKey(in, u"resolve"_s), nextCommandOnKey(in, u"put"_s, u"VALUE --replace"_s)));
+    else
+        print(u"Merge them with \"ringctl resolve KEY\", or with: ringctl put KEY VALUE --context %1"_s.arg(
+            QString::fromLatin1(value.context)));
+}
+
+ExitCode printValue(const Invocation& in, const Key& key, const ClientValue& value)
 {
     const qsizetype all = value.siblings.size() + value.siblingsLeft;
     if (all > 1) {
@@ -62,18 +75,13 @@ ExitCode printValue(const Invocation& in, const ClientValue& value)
                 u"The key has %1 siblings, so --raw cannot print a single value. List them without --raw, or "
                 "merge them with \"ringctl resolve\"."_s.arg(all),
                 in.json);
-        print(u"The key has %1 siblings from concurrent writes:"_s.arg(all));
-        print(siblingsText(in, value.siblings));
-        if (value.siblingsLeft > 0)
-            print(siblingsLeftText(value.siblingsLeft));
-        print(u"Merge them with \"ringctl resolve KEY\", or with: ringctl put KEY VALUE --context %1"_s.arg(
-            QString::fromLatin1(value.context)));
+        printSiblings(in, key, value);
         return ExitCode::Ok;
     }
     const QByteArray& bytes = value.siblings.first().value;
     if (in.isSet(u"raw"_s))
         printRaw(bytes);
-    else if (::isatty(STDOUT_FILENO) == 1 && bytes.size() > maxOnTerminal)
+    else if (in.isOnTerminal && bytes.size() > maxOnTerminal)
         print(u"%1\n(%2 bytes; --raw prints all of them)"_s.arg(preview(bytes, maxOnTerminal))
                   .arg(bytes.size()));
     else
@@ -92,7 +100,7 @@ ExitCode printRead(const Invocation& in, const Key& key, const ClientValue& valu
     }
     if (absent)
         return fail(ExitCode::Absent, u"absent"_s, u"There is no key %1."_s.arg(shown(key.bytes())), in.json);
-    return printValue(in, value);
+    return printValue(in, key, value);
 }
 
 // The trace of the request if --trace is set.
@@ -107,7 +115,7 @@ void printTimeline(const Invocation& in, const std::optional<Timeline>& timeline
 {
     if (!timeline)
         return;
-    const QString text = u'\n' + timelineText(*timeline);
+    const QString text = u'\n' + withNamedDots(in, timelineText(*timeline));
     if (in.isSet(u"raw"_s) || in.isSet(u"context-only"_s))
         note(text);
     else
@@ -123,7 +131,7 @@ ExitCode failWithTrace(const Invocation& in, const ClientError& error)
         shown.body.insert(u"trace"_s, timelineJson(*timeline));
     const ExitCode code = fail(shown, in.json);
     if (timeline && !in.json)
-        note(u'\n' + timelineText(*timeline));
+        note(u'\n' + withNamedDots(in, timelineText(*timeline)));
     return code;
 }
 
@@ -200,6 +208,29 @@ std::optional<ExitCode> refuseEmptyCondition(const Invocation& in, NodeClient& c
                 in.json);
 }
 
+// Tells a person why the key has siblings after their write, and what to do.
+QString siblingsAdvice(const Invocation& in, const Key& key, const ClientValue& written)
+{
+    const QString name = shown(key.bytes());
+    const QString count = QString::number(written.siblingCount);
+    const QString resolve = u"To choose one or to merge them: "_s + nextCommandOnKey(in, u"resolve"_s);
+    const bool isPut = in.arguments.size() > 1;
+    if (!isPut || in.isSet(u"context"_s) || in.isSet(u"replace"_s))
+        return u"%1 now has %2 siblings, because this command replaced only the versions that had been read.\n%3"_s
+            .arg(name, count, resolve);
+    const auto deletes = std::ranges::count_if(written.siblings, &ClientSibling::deleted);
+    const bool wasDeleted = deletes == written.siblingCount - 1;
+    if (in.isSet(u"if-absent"_s))
+        return u"%1 now has %2 siblings, because this write had not seen the others.\n%3"_s.arg(name, count,
+                                                                                                resolve);
+    const QString repeat = u"To keep only your value, repeat the command with --replace."_s;
+    if (wasDeleted)
+        return u"%1 was deleted earlier. A put without --replace keeps that delete as a sibling of your value.\n%2"_s
+            .arg(name, repeat);
+    return u"%1 already had a value. A put without --replace keeps it, so the key now has %2 siblings.\n%3\n%4"_s
+        .arg(name, count, repeat, resolve);
+}
+
 // what: "wrote %1", where %1 is the key.
 ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& value, const QString& what)
 {
@@ -209,8 +240,10 @@ ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& va
         return ExitCode::Ok;
     }
     const QString version = value.version ? u"version %1; "_s.arg(*value.version) : QString();
-    print(u"%1 (%2%3)"_s.arg(what.arg(shown(key.bytes())), version, quorumText(value.quorum)));
-    if (value.siblingCount > 1)
+    print(u"%1 (%2%3)"_s.arg(what.arg(shown(key.bytes())), version, confirmationText(in, value.quorum)));
+    if (value.siblingCount > 1 && in.isOnTerminal)
+        print(siblingsAdvice(in, key, value));
+    else if (value.siblingCount > 1)
         print(u"The key now has %1 siblings, because this write did not cover the others. Merge them with "
               "\"ringctl resolve\"."_s.arg(value.siblingCount));
     printTimeline(in, timeline);
@@ -320,7 +353,7 @@ ExitCode remove(const Invocation& in)
     return removed ? reportWrite(in, call->key, *removed, what) : failWithTrace(in, removed.error());
 }
 
-QString heldText(const ClientPlacement::Replica& replica, const ActorNames& names)
+QString heldText(const ClientPlacement::Replica& replica, const ClockNames& names)
 {
     if (!replica.siblings)
         return replica.error.isEmpty() ? u"unknown"_s : u"unknown: "_s + replica.error;
@@ -351,15 +384,15 @@ ExitCode placement(const Invocation& in)
         await<ClientPlacement>([&](QObject* context, auto done) { client.placement(*key, context, done); });
     if (!placed)
         return fail(placed.error(), false);
-    print(u"%1: position 0x%2, slot %3 of %4"_s.arg(shown(key->bytes()), placed->position.toString())
-              .arg(placed->slot.value)
-              .arg(slotCount));
+    const QString position = in.isBrief() ? QString() : u"position 0x%1, "_s.arg(placed->position.toString());
+    print(u"%1: %2slot %3 of %4"_s.arg(shown(key->bytes()), position, QString::number(placed->slot.value),
+                                       QString::number(slotCount)));
     QStringList dots;
     for (const ClientPlacement::Replica& replica : placed->replicas) {
         for (const ClientSibling& sibling : replica.siblings.value_or(QList<ClientSibling>()))
             dots.append(sibling.dot);
     }
-    const ActorNames names = actorNamesFor(in, dots);
+    const ClockNames names(in, dots);
     QList<QStringList> rows;
     for (const ClientPlacement::Replica& replica : placed->replicas)
         rows.append({replica.node, replica.role.text(), replica.reachable ? u"up"_s : u"unreachable"_s,
@@ -395,8 +428,9 @@ QList<Command> keyCommands()
          u"KEY VALUE"_s,
          2,
          u"Write a key. If VALUE is -, read it from standard input."_s,
-         u"Without --context or --replace the write replaces nothing: if the key exists, the value becomes a "
-         "sibling. A strict key is always replaced, and an outdated --context gives exit code 6. The new value has only the TTL and the content type that you give. Put \"--\" before KEY if VALUE begins with a dash."_s,
+         u"To overwrite a key, add --replace. Without --replace or --context, the write replaces nothing: an "
+         u"earlier "
+         "value or delete stays, as a sibling of the new value. A strict key is always replaced, and an outdated --context gives exit code 6. The new value has only the TTL and the content type that you give. Put \"--\" before KEY if VALUE begins with a dash."_s,
          {quorumOption(u"W"_s),
           contextOption(),
           replace,

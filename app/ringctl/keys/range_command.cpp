@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/listing/range_calls.h"
 
 #include <algorithm>

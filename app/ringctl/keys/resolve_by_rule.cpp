@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/conflict_lookup.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/admin/bulk/jobs/resolve_job.h"
 #include "nodecore/lab/check/scratch_keys.h"

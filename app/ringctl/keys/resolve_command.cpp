@@ -7,6 +7,7 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/rewrite.h"
@@ -38,6 +39,7 @@ struct Decision {
     std::optional<ValueChange> change; // see rewrite(); nothing: the key is deleted
     QString what;                      // for the report
     std::optional<crdt::Type> takenType = {};
+    QString takenDot = {};
 };
 
 tl::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
@@ -56,10 +58,12 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
         if (which != QString::number(i + 1) && which != sibling.dot &&
             !(type && which == crdt::nameOf(*type)))
             continue;
-        const QString what = u"took sibling %1 (%2)"_s.arg(i + 1).arg(sibling.dot);
-        if (sibling.deleted)
-            return Decision{std::nullopt, what};
-        return Decision{ValueChange::to(sibling.whole()), what, type};
+        Decision decision{.change = {}, .what = u"took sibling %1"_s.arg(i + 1), .takenDot = sibling.dot};
+        if (!sibling.deleted) {
+            decision.change = ValueChange::to(sibling.whole());
+            decision.takenType = type;
+        }
+        return decision;
     }
     return noSuchSibling(which, siblings.size());
 }
@@ -156,11 +160,11 @@ void warnOfLostTypes(const ShownConflict& conflict, const ValueChange& change)
             u"The siblings had different content types, and the value has the latest. --content-type sets another."_s);
 }
 
-void printTypeAndExpiry(const WholeValue& value, const QList<ClientSibling>& replaced)
+void printTypeAndExpiry(const Invocation& in, const WholeValue& value, const QList<ClientSibling>& replaced)
 {
-    if (!value.contentType.isEmpty())
+    if (!typeText(in, value.contentType).isEmpty())
         print(u"The value has the content type %1."_s.arg(QString::fromLatin1(value.contentType)));
-    else if (!keptValueOf(replaced).contentType.isEmpty())
+    else if (value.contentType.isEmpty() && !typeText(in, keptValueOf(replaced).contentType).isEmpty())
         print(u"The value has no content type."_s);
     if (value.ttl.count() > 0)
         print(u"The value expires in %1."_s.arg(ttlText(value.ttl)));
@@ -222,10 +226,14 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict&
     QStringList dots;
     for (const ClientSibling& sibling : replaced)
         dots.append(sibling.dot);
-    print(u"%1: %2 (%3)"_s.arg(shown(call.key.bytes()), decision.what, quorumText(written->quorum)));
-    print(u"replaced: %1"_s.arg(dots.join(u", "_s)));
+    if (!in.isBrief() && !decision.takenDot.isEmpty())
+        decision.what += u" (%1)"_s.arg(decision.takenDot);
+    print(
+        u"%1: %2 (%3)"_s.arg(shown(call.key.bytes()), decision.what, confirmationText(in, written->quorum)));
+    if (!in.isBrief())
+        print(u"replaced: %1"_s.arg(dots.join(u", "_s)));
     if (decision.change)
-        printTypeAndExpiry(decision.change->appliedTo(keptValueOf(seen.siblings)), seen.siblings);
+        printTypeAndExpiry(in, decision.change->appliedTo(keptValueOf(seen.siblings)), seen.siblings);
     if (seen.siblingsLeft > 0)
         print(siblingsLeftText(seen.siblingsLeft));
     else if (written->siblingCount > 1)
@@ -237,7 +245,7 @@ ExitCode carryOut(const Invocation& in, NodeClient& client, const ShownConflict&
 // For a call without a decidingOptions option: asks on a terminal.
 ExitCode askOnTerminal(const Invocation& in, NodeClient& client, const ShownConflict& conflict)
 {
-    const bool isAskable = ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
+    const bool isAskable = ::isatty(STDIN_FILENO) == 1 && in.isOnTerminal;
     if (!isAskable) {
         note(u"Nothing was written. Choose one of --take N, --value TEXT, --file F, --edit and --delete."_s);
         return ExitCode::Conflict;
@@ -272,7 +280,9 @@ ExitCode resolveKey(const Invocation& in)
     if (seen->siblings.isEmpty())
         return fail(ExitCode::Absent, u"absent"_s, u"There is no key %1."_s.arg(name), in.json);
     const bool isConflict = seen->siblings.size() + seen->siblingsLeft > 1;
-    if (!in.json)
+    if (!in.json && isConflict && in.isOnTerminal)
+        print(siblingsTitle(call->key, *seen));
+    else if (!in.json)
         print(isConflict ? u"%1 has %2 siblings from concurrent writes:"_s.arg(name).arg(
                                seen->siblings.size() + seen->siblingsLeft)
                          : u"%1 has only one value. Nothing was written."_s.arg(name));
@@ -314,7 +324,8 @@ QList<Command> resolveCommands()
          0,
          u"Show the siblings of a key and replace them by one value."_s,
          u"Replaces exactly the siblings that it shows; a concurrent write becomes a sibling again. Without "
-         "an option it asks on the terminal. The column SEEN is the version vector of a sibling. Exit code 6 "
+         "an option it asks on the terminal. The column CLOCK (SEEN in a pipe) counts, for each node, the "
+         "writes that a sibling includes. Exit code 6 "
          "if the key keeps its siblings.\nA sibling that is taken keeps its content type and the rest of its "
          "TTL. A merged value "
          "gets the latest content type, and the longest TTL of the siblings, or none if one of them has none."

@@ -94,7 +94,7 @@ void printUpdated(const Invocation& in, const Key& key, const ClientValue& writt
         return printJson(json);
     }
     print(written.sum ? QString::number(*written.sum)
-                      : u"updated %1 (%2)"_s.arg(shown(key.bytes()), quorumText(written.quorum)));
+                      : u"updated %1 (%2)"_s.arg(shown(key.bytes()), confirmationText(in, written.quorum)));
     if (written.siblingCount > 1)
         note(u"The key also holds a value of another kind. Choose one with \"ringctl resolve\"."_s);
 }

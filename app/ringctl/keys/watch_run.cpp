@@ -4,6 +4,7 @@
 #include "app/common/interrupt.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/standard_output.h"
+#include "app/ringctl/parts/version_text.h"
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/protocol/words/feed_words.h"
 
@@ -27,7 +28,8 @@ QString actionOf(const WatchedWrite& write)
         return (write.isExpiry ? u"expire  "_s : u"delete  "_s) + shown(write.key);
     QString put = u"put     %1  %2"_s.arg(shown(write.key), preview(version.value, shownValueBytes));
     // A script may take the rest of the line for the value.
-    if (!version.contentType.isEmpty() && ::isatty(STDOUT_FILENO) == 1)
+    if (!version.contentType.isEmpty() && !isDefaultOfCurl(version.contentType) &&
+        ::isatty(STDOUT_FILENO) == 1)
         put += u"  (%1)"_s.arg(QString::fromLatin1(version.contentType));
     return version.ttl.count() > 0 ? put + u"  (TTL %1)"_s.arg(ttlText(version.ttl)) : put;
 }

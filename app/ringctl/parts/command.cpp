@@ -2,6 +2,7 @@
 #include "app/ringctl/parts/command.h"
 
 #include "app/common/written_path.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 
 namespace ringmaster::ctl {
 
@@ -24,6 +25,16 @@ Result<T> inRange(const QString& name, const QString& text, T value, bool number
 QString Invocation::value(const QString& name) const
 {
     return pathOptions.contains(name) ? cli::meantPath(options->value(name)) : options->value(name);
+}
+
+QString Invocation::nextCommand(const QString& words) const
+{
+    QString command = u"ringctl "_s + words;
+    for (const QString& name : {u"url"_s, u"dir"_s, u"ca"_s, u"cert"_s, u"key"_s, u"user"_s}) {
+        if (isSet(name))
+            command += u" --%1 %2"_s.arg(name, shellQuoted(options->value(name)));
+    }
+    return command;
 }
 
 Result<int> Invocation::intValue(const QString& name, int least, int most) const

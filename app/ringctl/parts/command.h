@@ -26,6 +26,7 @@ struct Invocation {
     QList<QUrl> nodes;       // from --url, RINGCTL_URL or the default
     bool nodesGiven = false; // by --url, --dir or RINGCTL_URL
     bool json = false;
+    bool isOnTerminal = false; // the standard output is one, so the wording is for people and may change
     QString folder; // of the cluster that --dir names, or that has the nodes of --url; empty: neither
     std::shared_ptr<ServerShell>
         shell; // set if `nodes` are those of a cluster on servers; it has the tunnels
@@ -36,6 +37,10 @@ struct Invocation {
     // Also false if the command has no such option.
     bool isSet(const QString& name) const { return setOptions.contains(name); }
     QString value(const QString& name) const;
+    // True on a terminal without --verbose: the output leaves out dots, contexts and timings.
+    bool isBrief() const { return isOnTerminal && !isSet(QStringLiteral("verbose")); }
+    // Returns "ringctl WORDS" for an advice, with the options that named the cluster and the user.
+    QString nextCommand(const QString& words) const;
     // Fail with Malformed, naming the option, if the value is not a number or out of range.
     [[nodiscard]] Result<int> intValue(const QString& name, int least, int most) const;
     [[nodiscard]] Result<double> realValue(const QString& name, double least, double most) const;
@@ -52,6 +57,8 @@ struct Command {
     int optionalCount = 0;       // optional arguments after the required ones
     bool asksNodes = true;       // sends requests to the nodes of --url
     QStringList repeatable = {}; // the options that may have several values
+    // Names the commands that this one is mistaken for. Its help and its usage errors show this sentence.
+    QString signpost = {};
 };
 
 QList<Command> keyCommands();         // get, put, delete, placement

@@ -3,9 +3,9 @@
 
 #include "app/common/file_bytes.h"
 #include "app/ringctl/parts/await.h"
-#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/client/client_ttl.h"
 
 #include <QDateTime>
@@ -17,7 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype maxInTable = 1024;
 constexpr qint64 maxValueBytes =
     64 * 1024 * 1024; // far above the limit of any node, which checks the size itself
 
@@ -149,46 +148,25 @@ QString timeText(qint64 ms)
     return QDateTime::fromMSecsSinceEpoch(ms).toString(u"yyyy-MM-dd HH:mm:ss"_s);
 }
 
-void addColumnIfUsed(QStringList& head, QList<QStringList>& rows, const QString& title,
-                     const QStringList& cells)
+QString nextCommandOnKey(const Invocation& in, const QString& name, const QString& rest)
 {
-    if (std::ranges::all_of(cells, &QString::isEmpty))
-        return;
-    const qsizetype column = head.size() - 1;
-    head.insert(column, title);
-    for (qsizetype row = 0; row < rows.size(); ++row)
-        rows[row].insert(column, cells.at(row).isEmpty() ? u"-"_s : cells.at(row));
+    const QString typed = in.arguments.first();
+    const bool isPlain = !typed.startsWith(u'-') && shown(typed.toUtf8()) == typed;
+    QStringList words{name, isPlain ? shellQuoted(typed) : u"KEY"_s, rest};
+    if (in.isSet(u"key-base64"_s))
+        words.append(u"--key-base64"_s);
+    words.removeAll(QString());
+    return in.nextCommand(words.join(u' '));
 }
 
-QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
+QString confirmationText(const Invocation& in, const ClientQuorum& quorum)
 {
-    QStringList actors;
-    for (const ClientSibling& sibling : siblings) {
-        for (const auto& entry : sibling.clock)
-            actors.append(entry.first);
-    }
-    const ActorNames names = actorNamesFor(in, actors);
-    QStringList ttls;
-    QStringList types;
-    QList<QStringList> rows;
-    for (const ClientSibling& sibling : siblings) {
-        rows.append({QString::number(rows.size() + 1), sibling.dot, timeText(sibling.writtenMs),
-                     names.clockText(sibling.clock),
-                     sibling.deleted ? u"-"_s : QString::number(sibling.value.size()),
-                     sibling.deleted ? u"(deleted)"_s : preview(sibling.value, maxInTable)});
-        ttls.append(ttlText(sibling.ttl));
-        types.append(QString::fromLatin1(sibling.contentType));
-    }
-    QStringList head{{}, u"DOT"_s, u"WRITTEN"_s, u"SEEN"_s, u"BYTES"_s, u"VALUE"_s};
-    addColumnIfUsed(head, rows, u"EXPIRES IN"_s, ttls);
-    addColumnIfUsed(head, rows, u"TYPE"_s, types);
-    return table(head, rows, {0, 4});
-}
-
-QString siblingsLeftText(int left)
-{
-    return u"%1 more did not fit into the answer, and the context does not cover them. Resolve these first, "
-           "then read the key again."_s.arg(counted(left, u"sibling"_s));
+    if (!in.isBrief() || quorum.answered.isEmpty())
+        return quorumText(quorum);
+    QStringList nodes;
+    for (const ClientQuorum::Answer& answer : quorum.answered)
+        nodes.append(answer.node);
+    return u"confirmed by "_s + nodes.join(u", "_s);
 }
 
 } // namespace ringmaster::ctl

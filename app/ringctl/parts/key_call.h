@@ -42,12 +42,9 @@ ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
 [[nodiscard]] Result<QByteArray> valueFrom(const QString& argument);
 
 QString timeText(qint64 msSinceEpoch);
-// Inserts a column before the last one, unless all its cells are empty. cells: one for each row.
-void addColumnIfUsed(QStringList& head, QList<QStringList>& rows, const QString& title,
-                     const QStringList& cells);
-// A table of the siblings, numbered from 1.
-QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings);
-// The warning for a key whose siblings did not all fit into one answer.
-QString siblingsLeftText(int left);
+// As Invocation::nextCommand(), for the command `name` on the key of this call. rest: follows the key.
+QString nextCommandOnKey(const Invocation& in, const QString& name, const QString& rest = {});
+// Who has confirmed a write: "confirmed by n1, n2" in a brief output, and otherwise quorumText().
+QString confirmationText(const Invocation& in, const ClientQuorum& quorum);
 
 } // namespace ringmaster::ctl

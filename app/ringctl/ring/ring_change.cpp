@@ -20,7 +20,7 @@ std::optional<ExitCode> confirm(const Invocation& in)
 {
     if (in.isSet(u"yes"_s))
         return std::nullopt;
-    const bool isAskable = !in.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDOUT_FILENO) == 1;
+    const bool isAskable = !in.json && ::isatty(STDIN_FILENO) == 1 && in.isOnTerminal;
     if (!isAskable)
         return fail(ExitCode::Usage, u"usage"_s,
                     u"Nothing was changed: without a terminal to confirm on, this command needs --yes."_s,

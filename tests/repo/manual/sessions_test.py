@@ -5,12 +5,14 @@ A page has its session in "console" blocks. A line that begins with "$ " is a co
 output; without such lines any output is right. "..." matches any text within a line, and a line of only "..." any
 lines. The amount of white space does not count. A command must succeed, unless its comment says "exit code N".
 
-A cluster on free ports in a temporary home stands in for ./packaging/run, and its addresses replace those on the page.
+The commands run on a terminal, as a reader's do. A cluster on free ports in a temporary home stands in for
+./packaging/run, and its addresses replace those on the page.
 """
 
 import json
 import os
 import re
+import shlex
 import subprocess
 import tempfile
 import time
@@ -52,9 +54,9 @@ def steps_of(page: str) -> list[Step]:
 
 
 def with_sorted_siblings(lines: list[str]) -> list[str]:
-    """The order of siblings follows the random ids of their coordinators. So this sorts numbered rows by their last word."""
-    rows = [index for index, line in enumerate(lines) if re.match(r"[1-9] (\.\.\.|[0-9a-f]{16}:)", line)]
-    ordered = iter(sorted((lines[index][2:] for index in rows), key=lambda row: row.split()[-1]))
+    """The order of siblings follows the random ids of their coordinators. So this sorts numbered rows by their values."""
+    rows = [index for index, line in enumerate(lines) if re.match(r"[1-9] \w+ (\.\.\.|n\d'*:)", line)]
+    ordered = iter(sorted(lines[index][2:] for index in rows))
     return [next(ordered) if index in rows else line for index, line in enumerate(lines)]
 
 
@@ -89,6 +91,12 @@ class Sessions(unittest.TestCase):
                               env=self.environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, encoding="utf-8", timeout=COMMAND_SECONDS)
 
+    def on_terminal(self, command: str) -> subprocess.CompletedProcess[str]:
+        """The output lacks the progress bars that the command has erased."""
+        done = self.shell(f"SHELL=/bin/bash script -qec {shlex.quote('set -o pipefail; ' + command)} /dev/null")
+        done.stdout = re.sub(r"(\x1b\[K.*\n)*\x1b\[K", "", done.stdout)
+        return done
+
     def with_own_addresses(self, text: str) -> str:
         return re.sub(r"127\.0\.0\.1:810([1-5])\b", lambda match: self.addresses[int(match[1]) - 1], text)
 
@@ -97,7 +105,7 @@ class Sessions(unittest.TestCase):
         self.assertNotRegex(command, r"\b[78]1\d\d\b", "this port may belong to another cluster")
         shown = [self.with_own_addresses(line) for line in step.shown]
         deadline = time.monotonic() + (SETTLE_SECONDS if ONLY_READS.match(command) else 0)
-        while (result := self.shell(command)).returncode != step.exit_code() or not matches(shown, result.stdout):
+        while (result := self.on_terminal(command)).returncode != step.exit_code() or not matches(shown, result.stdout):
             if time.monotonic() >= deadline:
                 self.fail("\n".join([f"$ {command}", f"The page shows exit code {step.exit_code()} and:", *shown,
                                      f"The command gives exit code {result.returncode} and:", result.stdout]))

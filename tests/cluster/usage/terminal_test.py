@@ -1,0 +1,66 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""A terminal gets output for people. A pipe, and --verbose, get the details."""
+
+import re
+import unittest
+
+from terminal import on_terminal
+from usage import Usage
+
+DOT = r"[0-9a-f]{16}:\d+"
+FORM_TYPE = "application/x-www-form-urlencoded"
+
+
+class Terminal(Usage):
+    def shown(self, command):
+        code, shown = on_terminal(self.box, command)
+        self.assertEqual(code, 0, shown)
+        return shown
+
+    def make_conflict(self):
+        self.box.ctl("put", "greeting", "hello")
+        self.box.ctl("put", "greeting", "hi", "--content-type", FORM_TYPE)
+
+    def test_only_a_pipe_and_verbose_show_the_details(self):
+        self.cluster("--history", 8)
+        for command, details in [
+            ("get greeting", [DOT, FORM_TYPE, "--context "]),
+            ("history greeting", [DOT, FORM_TYPE]),
+            ("placement greeting", ["position 0x"]),
+            ("resolve greeting --value both", [DOT, FORM_TYPE, "coordinated by"]),
+            ("resolve greeting --take 1", [rf"took sibling 1 \({DOT}\)", "replaced: "]),
+            ("put greeting bye --trace", [DOT, "coordinated by"]),
+            ("set add tags red", ["coordinated by"]),
+            ("status", ["peer protocol", "BUILD"]),
+        ]:
+            for way in ("", "--verbose", "| cat"):
+                self.make_conflict()
+                shown = self.shown(f"ringctl {command} {way}")
+                with self.subTest(command=command, way=way):
+                    self.assertEqual([each for each in details if re.search(each, shown)], details if way else [], shown)
+
+    def test_the_clocks_of_siblings_name_the_nodes_and_differ(self):
+        node = self.serve()
+        for value in (b"v1", b"v2", b"v3"):  # over HTTP, the later ones get spare actors
+            node.write(b"greeting", value)
+        self.assertIn("n1*", self.box.ctl("get", "greeting"))
+        rows = re.findall(r"^\d  v\d +((?:n\d'*:\d+ )+) +\d{4}-", self.shown("ringctl get greeting"), re.MULTILINE)
+        self.assertEqual(len(set(rows)), 3, rows)
+
+    def test_put_delete_put_is_explained_with_the_flag_that_mends_it(self):
+        self.serve()
+        shown = self.shown("ringctl put k a && ringctl delete k && ringctl put k b && ringctl get k")
+        self.assertIn("k was deleted earlier.", shown)
+        self.assertIn("repeat the command with --replace", shown)
+        self.assertNotIn("concurrent", shown)
+        self.assertIn("The key has 2 siblings from concurrent writes:\n   DOT ", self.box.ctl("get", "k"))
+        self.assertEqual(self.shown("ringctl put k b --replace > /dev/null && ringctl get k"), "b\n")
+
+    def test_an_advice_names_the_key_and_the_cluster(self):
+        url = self.serve().url
+        shown = self.shown(f"for value in a b; do ringctl put 'my key' $value --url {url}; done")
+        self.assertIn(f"merge them: ringctl resolve 'my key' --url {url}\n", shown)
+
+
+if __name__ == "__main__":
+    unittest.main()
