@@ -8,7 +8,7 @@ set(loading_tests cluster_chaos cluster_kill_cycles cluster_ring_change_under_lo
 # These take minutes, like those with the label "long".
 set(lengthy_tests
     cluster_servers_jobs compat_servers compat_stored_data hosts_alerts hosts_checks hosts_systemd
-    usage_alerts usage_examples)
+    usage_alerts usage_examples usage_help_examples)
 
 include(ProcessorCount)
 ProcessorCount(cores)

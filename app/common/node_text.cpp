@@ -19,15 +19,23 @@ ProgramText nodeText()
                        "environment overrides the file.\nThe log goes to standard error, one line per event. "
                        "The first SIGTERM or SIGINT stops the node after it has answered the requests in "
                        "progress, the second one immediately, with exit code 143 or 130.");
-    for (const OptionSpec& spec : nodeOptionSpecs())
-        text.options.append({{spec.name}, spec.argument, spec.help});
-    text.options.append(
-        {{QStringLiteral("check")},
-         {},
-         QStringLiteral(
-             "only check the options, files and addresses, and show the version and the peer protocols")});
-    text.options.append({{QStringLiteral("help")}, {}, QStringLiteral("show this")});
-    text.options.append({{QStringLiteral("version")}, {}, QStringLiteral("show the version")});
+    for (const OptionGroup& group : nodeOptionGroups()) {
+        for (const OptionSpec& spec : group.specs)
+            text.options.append(
+                {.names = {spec.name}, .argument = spec.argument, .help = spec.help, .group = group.title});
+    }
+    const auto addAction = [&text](const QString& name, const QString& help) {
+        text.options.append({.names = {name},
+                             .argument = {},
+                             .help = help,
+                             .group = QStringLiteral("Instead of running a node")});
+    };
+    addAction(
+        QStringLiteral("check"),
+        QStringLiteral(
+            "only check the options, files and addresses, and show the version and the peer protocols"));
+    addAction(QStringLiteral("help"), QStringLiteral("show this help"));
+    addAction(QStringLiteral("version"), QStringLiteral("show the version"));
     text.exitCodes = {
         {0, QStringLiteral("stopped by SIGTERM or SIGINT")},
         {1, QStringLiteral("a failure without a code of its own")},

@@ -34,6 +34,22 @@ QList<Command> groupOf(const QList<Command>& commands, const QString& word)
     return group;
 }
 
+// What a person wants who has typed `words`, which are no command. Empty if that is not known.
+QString adviceOnWrongCommand(const QList<Command>& commands, const QStringList& words)
+{
+    static const QStringList kinds{u"counter"_s, u"set"_s, u"map"_s};
+    static const QStringList reads{u"get"_s, u"read"_s, u"show"_s, u"list"_s, u"members"_s};
+    if (kinds.contains(words.first()) && reads.contains(words.value(1)))
+        return u"To read a %1, use \"ringctl get KEY\"."_s.arg(words.first());
+    if (words.first() == u"set" && !cli::nearestWord(words.value(1), {u"add"_s, u"remove"_s}))
+        return u"To write a key, use \"ringctl put KEY VALUE --replace\"."_s;
+    const QString ofCluster = u"cluster "_s + words.first();
+    if (groupOf(commands, words.first()).isEmpty() &&
+        std::ranges::find(commands, ofCluster, &Command::name) != commands.end())
+        return u"Did you mean \"ringctl %1\"?"_s.arg(ofCluster);
+    return {};
+}
+
 // The error for an unknown command, with a suggestion.
 QString noSuchCommand(const QList<Command>& commands, const QStringList& words)
 {
@@ -47,6 +63,8 @@ QString noSuchCommand(const QList<Command>& commands, const QStringList& words)
         return u"\"ringctl %1\" needs a subcommand: %2."_s.arg(
             words.first(), names.join(u", "_s).remove(words.first() + u' '));
     const QString typed = words.mid(0, group.isEmpty() ? 1 : 2).join(u' ');
+    if (const QString advice = adviceOnWrongCommand(commands, words); !advice.isEmpty())
+        return u"There is no command \"%1\". %2"_s.arg(typed, advice);
     const QString guess = cli::suggestion(typed, names);
     return u"There is no command \"%1\"%2"_s.arg(typed, guess.isEmpty() ? u"."_s : guess);
 }
@@ -199,7 +217,8 @@ ExitCode run(const Command& command, const QStringList& arguments)
     parser.addOptions(optionsOf(command));
     const bool parsed = parser.parse(QStringList{u"ringctl"_s} + withNumbersAsArguments(command, arguments));
     const bool json = arguments.mid(0, arguments.indexOf(u"--"_s)).contains(u"--json"_s);
-    const QString seeHelp = u" See \"ringctl %1 --help\"."_s.arg(command.name);
+    const QString signpost = command.signpost.isEmpty() ? QString() : u' ' + command.signpost;
+    const QString seeHelp = signpost + u" See \"ringctl %1 --help\"."_s.arg(command.name);
     if (!parsed)
         return usage(problemOf(parser, command) + seeHelp, json);
     if (parser.isSet(u"help"_s)) {
@@ -236,6 +255,18 @@ ExitCode run(const Command& command, const QStringList& arguments)
         invocation.nodes = *usable;
     }
     return command.run(invocation);
+}
+
+// words: nothing, a topic, or a command.
+ExitCode showHelp(const QStringList& words)
+{
+    const std::optional<QString> help =
+        words.isEmpty() ? cli::overviewOf(ringctlText(), cli::helpColumns())
+                        : cli::helpOfTopic(ringctlText(), words.first(), cli::helpColumns());
+    if (!help)
+        return runCommandLine(words + QStringList{u"--help"_s});
+    print(*help);
+    return ExitCode::Ok;
 }
 
 } // namespace
@@ -282,13 +313,8 @@ ExitCode runCommandLine(const QStringList& arguments)
     }
     if (first == "__ports"_L1)
         return runPortProbe(arguments.mid(1));
-    const bool isHelp = first == "--help"_L1 || first == "-h"_L1 || first == "help"_L1;
-    if (isHelp && arguments.size() == 1) {
-        print(cli::helpOf(ringctlText(), cli::helpColumns()));
-        return ExitCode::Ok;
-    }
-    if (isHelp) // "ringctl help get" is "ringctl get --help"
-        return runCommandLine(arguments.mid(1) + QStringList{u"--help"_s});
+    if (first == "--help"_L1 || first == "-h"_L1 || first == "help"_L1)
+        return showHelp(arguments.mid(1));
     const QList<Command>& commands = allCommands();
     // Options may precede the command: "ringctl --url http://h:1 get k".
     QStringList rest = arguments;

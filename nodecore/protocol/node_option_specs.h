@@ -14,7 +14,14 @@ struct OptionSpec {
     QString help;     // names the default as "(default 64)" or "(default: none)"
 };
 
-// All options except --help and --version.
+struct OptionGroup {
+    QString title;
+    QList<OptionSpec> specs;
+};
+
+// All options except --check, --help and --version. The first group has those that most nodes need.
+QList<OptionGroup> nodeOptionGroups();
+// The same options in one list.
 const QList<OptionSpec>& nodeOptionSpecs();
 // --discover and the options that depend on it.
 const QList<OptionSpec>& discoverySpecs();

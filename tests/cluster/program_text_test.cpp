@@ -22,7 +22,9 @@ ProgramText program()
             .usage = u"COMMAND"_s,
             .help = {},
             .groups =
-                {{u"Boxes"_s,
+                {{u"boxes"_s,
+                  u"Boxes"_s,
+                  {},
                   {{u"box open"_s, u"KEY [NODE]"_s, u"Open a box."_s, u"Carefully.\nAnd \\ slowly."_s, {yes}},
                    {u"show"_s, {}, u"Show the boxes."_s, {}, {}},
                    {u"boil"_s, u"a|b"_s, u"Boil it."_s, {}, {format}}}}},

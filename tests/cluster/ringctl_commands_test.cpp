@@ -41,7 +41,6 @@ private Q_SLOTS:
     void whatIsExportedCanBeImported();
     void anExportThatFailsLeavesTheFile();
     void aRangeNamesANodeOfAnEarlierRelease();
-    void helpIsThereForEveryCommand();
     void aBenchLeavesNothing();
 };
 
@@ -312,19 +311,6 @@ void RingctlCommandsTest::aRangeNamesANodeOfAnEarlierRelease()
     QCOMPARE(result.exitCode, 1);
     QVERIFY2(result.errors.contains("earlier release"), result.errors.constData());
     QCOMPARE(store.run(words("export - --format tsv --prefix a")).output, QByteArray("a\t1\n"));
-}
-
-void RingctlCommandsTest::helpIsThereForEveryCommand()
-{
-    for (const char* command :
-         {"cluster start", "cluster stop", "cluster status", "status",     "ring",        "get",
-          "put",           "delete",       "placement",      "keys",       "import",      "export",
-          "bench",         "fault show",   "fault clear",    "fault cut",  "fault delay", "fault loss",
-          "fault heal",    "fault pause",  "fault disk",     "fault clock"}) {
-        const RingctlResult result = ringctl(words(command) << QStringLiteral("--help"));
-        QCOMPARE(result.exitCode, 0);
-        QVERIFY2(result.output.contains(QByteArray("Usage: ringctl ") + command), command);
-    }
 }
 
 void RingctlCommandsTest::aBenchLeavesNothing()

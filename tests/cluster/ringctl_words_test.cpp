@@ -65,6 +65,20 @@ void RingctlWordsTest::aGroupOfCommandsHasHelp_data()
     QTest::newRow("help") << u"$RINGCTL help cluster"_s << 0 << QByteArray("  cluster stop ");
     QTest::newRow("help of a command")
         << u"$RINGCTL help cluster start"_s << 0 << QByteArray("Usage: ringctl cluster start ");
+    QTest::newRow("a topic") << u"$RINGCTL help nodes"_s << 0 << QByteArray("  cluster retire ");
+    QTest::newRow("options") << u"$RINGCTL help options"_s << 0 << QByteArray("\nExit codes:\n");
+    const auto leadsTo = [](const char* typed, int code, const char* command) {
+        QTest::newRow(typed) << u"$RINGCTL "_s + QLatin1String(typed) << code << QByteArray(command);
+    };
+    leadsTo("counter get visits", 2, "ringctl get KEY");
+    leadsTo("set members tags", 2, "ringctl get KEY");
+    leadsTo("set greeting hello", 2, "ringctl put KEY VALUE --replace");
+    leadsTo("set ad tags red", 2, "did you mean set add?");
+    leadsTo("kill n3", 2, "ringctl cluster kill");
+    leadsTo("cluster set history=16", 2, "ringctl cluster configure --set");
+    leadsTo("cluster configure --replicas 5", 2, "ringctl cluster set");
+    leadsTo("cluster leave --help", 0, "ringctl cluster remove");
+    leadsTo("cluster remove", 2, "ringctl cluster retire");
     QTest::newRow("none of them") << u"$RINGCTL cluster"_s << 2 << QByteArray("needs a subcommand: start, ");
 }
 

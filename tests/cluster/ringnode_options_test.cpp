@@ -347,6 +347,13 @@ private Q_SLOTS:
             QVERIFY2(line.size() <= 80, qPrintable(line));
     }
 
+    void helpBeginsWithTenUsualOptions()
+    {
+        const QString first = helpOf(nodeText(), 80).section(QStringLiteral("\n\n"), 2, 2);
+        QVERIFY2(first.startsWith(QStringLiteral("Usual options:\n  --name ")), qPrintable(first));
+        QCOMPARE(first.count(QStringLiteral("\n  --")), 10);
+    }
+
     void aLogLineIsOneLine()
     {
         const EventLog log(EventLog::Format::Text, Severity::Info, QStringLiteral("n1"));

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/text/help_text.h"
 
+#include <QHash>
+
 #include <algorithm>
 
 namespace ringmaster::cli {
@@ -35,16 +37,41 @@ QString columnsText(const QList<Entry>& entries, qsizetype columns)
     return lines.join(u'\n');
 }
 
-QString optionsText(const QList<OptionText>& options, qsizetype columns)
+// One table for each group of options. title: for the options without a group.
+QString optionsText(const QString& title, const QList<OptionText>& options, qsizetype columns)
 {
-    QList<Entry> entries;
+    QStringList groups;
+    QHash<QString, QList<Entry>> entries;
     for (const OptionText& option : options) {
         QStringList names;
         for (const QString& name : option.names)
             names.append(withDashes(name));
-        entries.append({(names.join(u", "_s) + u' ' + option.argument).trimmed(), option.help});
+        groups.append(option.group.isEmpty() ? title : option.group);
+        entries[groups.last()].append(
+            {(names.join(u", "_s) + u' ' + option.argument).trimmed(), option.help});
     }
-    return columnsText(entries, columns);
+    groups.removeDuplicates();
+    QStringList tables;
+    for (const QString& group : groups)
+        tables.append(group + u":\n"_s + columnsText(entries.value(group), columns));
+    return tables.join(u"\n\n"_s);
+}
+
+QString programOptionsText(const ProgramText& program, qsizetype columns)
+{
+    return optionsText(program.groups.isEmpty() ? u"Options"_s : u"Options of every command"_s,
+                       program.options, columns);
+}
+
+QString examplesText(const QStringList& examples)
+{
+    return examples.isEmpty() ? QString() : u"Examples:\n  "_s + examples.join(u"\n  "_s);
+}
+
+QString joinedParts(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(u"\n\n"_s);
 }
 
 QString commandsText(const QList<CommandText>& commands, qsizetype columns)
@@ -83,34 +110,56 @@ QString wrapped(const QString& text, qsizetype columns, qsizetype indent)
     return lines.join(u'\n');
 }
 
+QString overviewOf(const ProgramText& program, qsizetype columns)
+{
+    QList<Entry> topics;
+    for (const CommandGroup& group : program.groups)
+        topics.append({group.topic, group.title});
+    topics.append({u"options"_s, u"Options of every command, and exit codes"_s});
+    topics.append({u"all"_s, u"All commands in one list"_s});
+    return joinedParts(
+        {examplesText(program.examples), u"Usage: %1 %2"_s.arg(program.name, program.usage),
+         wrapped(program.help, columns), u"Topics:\n"_s + columnsText(topics, columns),
+         wrapped(
+             u"\"%1 help TOPIC\" lists commands, and \"%1 help COMMAND\" describes one."_s.arg(program.name),
+             columns)});
+}
+
 QString helpOf(const ProgramText& program, qsizetype columns)
 {
     QStringList parts{u"%1: %2"_s.arg(program.name, program.summary),
                       u"Usage: %1 %2"_s.arg(program.name, program.usage)};
     for (const CommandGroup& group : program.groups)
         parts.append(group.title + u":\n"_s + commandsText(group.commands, columns));
-    const bool hasCommands = !program.groups.isEmpty();
-    parts.append((hasCommands ? u"Options of every command:\n"_s : u"Options:\n"_s) +
-                 optionsText(program.options, columns));
-    if (!program.help.isEmpty())
-        parts.append(wrapped(program.help, columns));
-    parts.append(exitCodesText(program.exitCodes, columns));
-    if (hasCommands)
-        parts.append(u"\"%1 COMMAND --help\" describes a command."_s.arg(program.name));
-    return parts.join(u"\n\n"_s);
+    return joinedParts(parts << programOptionsText(program, columns) << wrapped(program.help, columns)
+                             << exitCodesText(program.exitCodes, columns));
 }
 
 QString helpOf(const ProgramText& program, const CommandText& command, qsizetype columns)
 {
-    QStringList parts{
-        command.summary,
-        wrapped(u"Usage: %1 %2 [options] %3"_s.arg(program.name, command.name, command.arguments), columns)};
-    if (!command.help.isEmpty())
-        parts.append(wrapped(command.help, columns));
-    if (!command.options.isEmpty())
-        parts.append(u"Options:\n"_s + optionsText(command.options, columns));
-    parts.append(u"Options of every command:\n"_s + optionsText(program.commonOptionsOf(command), columns));
-    return parts.join(u"\n\n"_s);
+    QStringList common;
+    for (const OptionText& option : program.commonOptionsOf(command))
+        common.append(withDashes(option.names.last()));
+    return joinedParts(
+        {wrapped(command.summary, columns),
+         wrapped(u"Usage: %1 %2 [options] %3"_s.arg(program.name, command.name, command.arguments), columns),
+         examplesText(command.examples), wrapped(command.help, columns),
+         optionsText(u"Options"_s, command.options, columns),
+         wrapped(u"\"%1 help options\" describes %2."_s.arg(program.name, common.join(u", "_s)), columns)});
+}
+
+std::optional<QString> helpOfTopic(const ProgramText& program, const QString& topic, qsizetype columns)
+{
+    if (topic == u"all")
+        return helpOf(program, columns);
+    if (topic == u"options")
+        return joinedParts({programOptionsText(program, columns), exitCodesText(program.exitCodes, columns)});
+    const auto group = std::ranges::find(program.groups, topic, &CommandGroup::topic);
+    if (group == program.groups.end())
+        return std::nullopt;
+    return joinedParts({wrapped(group->help, columns),
+                        group->title + u":\n"_s + commandsText(group->commands, columns),
+                        u"\"%1 help COMMAND\" describes a command, with examples."_s.arg(program.name)});
 }
 
 QString helpOfGroup(const ProgramText& program, const QString& word, qsizetype columns)

@@ -4,14 +4,22 @@
 
 #include "app/common/text/program_text.h"
 
+#include <optional>
+
 namespace ringmaster::cli {
 
 // Breaks text into lines of at most `columns` characters, indented by `indent`. Longer words are not split.
 QString wrapped(const QString& text, qsizetype columns, qsizetype indent = 0);
 
-// The help of the program, of one command, and of a group of commands. None ends with a line feed.
+// No help ends with a line feed.
+
+// The first help of a program with commands: its examples and its topics.
+QString overviewOf(const ProgramText& program, qsizetype columns);
+// All commands, options and exit codes of the program.
 QString helpOf(const ProgramText& program, qsizetype columns);
 QString helpOf(const ProgramText& program, const CommandText& command, qsizetype columns);
+// topic: that of a group, "options" or "all". Returns nothing for any other word.
+std::optional<QString> helpOfTopic(const ProgramText& program, const QString& topic, qsizetype columns);
 // word: the first word of the group's commands, such as "cluster".
 QString helpOfGroup(const ProgramText& program, const QString& word, qsizetype columns);
 

@@ -49,6 +49,14 @@ QString optionParagraphs(const QList<OptionText>& options)
     return lines.join(u'\n');
 }
 
+QString exampleLines(const QStringList& examples)
+{
+    QStringList lines;
+    for (const QString& example : examples)
+        lines.append(troffOf(example));
+    return lines.isEmpty() ? QString() : u".nf\n%1\n.fi"_s.arg(lines.join(u'\n'));
+}
+
 QString usageOf(const ProgramText& program, const CommandText& command)
 {
     return u"\\fB%1 %2\\fR [options] %3"_s
@@ -72,6 +80,8 @@ QString commandSections(const ProgramText& program)
                                                   troffOf(command.summary)));
         if (!command.help.isEmpty())
             lines.append(u".PP\n"_s + paragraphs(command.help));
+        if (!command.examples.isEmpty())
+            lines.append(u".PP\n"_s + exampleLines(command.examples));
         if (!command.options.isEmpty())
             lines.append(optionParagraphs(command.options));
     }
@@ -87,6 +97,7 @@ QString manualPage(const ProgramText& program)
            section(u"NAME"_s, troffOf(program.name) + u" \\- "_s + troffOf(program.summary)) +
            section(u"SYNOPSIS"_s, u"\\fB%1\\fR %2"_s.arg(program.name, troffOf(program.usage))) +
            section(u"DESCRIPTION"_s, paragraphs(program.help)) +
+           section(u"EXAMPLES"_s, exampleLines(program.examples)) +
            section(hasCommands ? u"OPTIONS OF EVERY COMMAND"_s : u"OPTIONS"_s,
                    optionParagraphs(program.options)) +
            section(u"COMMANDS"_s, commandSections(program)) +
@@ -100,6 +111,7 @@ QString manualPage(const ProgramText& program, const CommandText& command)
            section(u"NAME"_s, troffOf(name) + u" \\- "_s + troffOf(command.summary)) +
            section(u"SYNOPSIS"_s, usageOf(program, command)) +
            section(u"DESCRIPTION"_s, paragraphs(command.help)) +
+           section(u"EXAMPLES"_s, exampleLines(command.examples)) +
            section(u"OPTIONS"_s, optionParagraphs(command.options + program.commonOptionsOf(command))) +
            section(u"EXIT STATUS"_s, exitCodeParagraphs(program));
 }

@@ -17,6 +17,7 @@ struct OptionText {
     // value.
     QString argument;
     QString help;
+    QString group = {}; // the title under which the help lists it; empty: "Options"
 };
 
 struct CommandText {
@@ -25,10 +26,13 @@ struct CommandText {
     QString summary;   // one line
     QString help;      // may be empty
     QList<OptionText> options;
+    QStringList examples = {}; // lines for a shell, which are never wrapped
 };
 
 struct CommandGroup {
+    QString topic; // the word after "help"
     QString title;
+    QString help; // may be empty
     QList<CommandText> commands;
 };
 
@@ -46,6 +50,7 @@ struct ProgramText {
     QList<CommandGroup> groups; // empty if the program has no commands
     QList<OptionText> options;  // of the program and all its commands
     QList<ExitCodeText> exitCodes;
+    QStringList examples = {};
 
     QList<CommandText> commands() const;
     // The options of all commands, except those whose name has another meaning in this command.

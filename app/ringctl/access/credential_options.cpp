@@ -105,7 +105,7 @@ QList<QCommandLineOption> credentialOptions()
          "Default: $RINGCTL_CA, or the system's authorities."_s,
          u"FILE"_s},
         {u"cert"_s,
-         u"Sign in with this certificate. Default: the token in $RINGCTL_TOKEN, or $RINGCTL_CERT."_s,
+         u"Sign in with this certificate. Default: the access token in $RINGCTL_TOKEN, or $RINGCTL_CERT."_s,
          u"FILE"_s},
         {u"key"_s, u"Private key of the certificate. Default: $RINGCTL_KEY, or the .key file beside it."_s,
          u"FILE"_s},

@@ -165,7 +165,7 @@ QList<Command> userCommands()
     const QCommandLineOption file(u"password-file"_s,
                                   u"Read the password from this file; - is the standard input."_s, u"FILE"_s);
     const QCommandLineOption none(u"no-password"_s,
-                                  u"The user signs in only with tokens or a certificate."_s);
+                                  u"The user signs in only with access tokens or a certificate."_s);
     return {
         {u"whoami"_s,
          {},
@@ -198,14 +198,15 @@ QList<Command> userCommands()
          {},
          0,
          u"Change your own password."_s,
-         u"Any user may do this. Takes the present password from $RINGCTL_PASSWORD or asks for it, then asks for the new one. Your tokens stay valid. Exit code 8 if the present password is wrong."_s,
+         u"Any user may do this. Takes the present password from $RINGCTL_PASSWORD or asks for it, then asks for the new one. Your access tokens stay valid. Exit code 8 if the present password is wrong."_s,
          {file},
          changePasswordCommand},
         {u"user remove"_s,
          u"NAME"_s,
          1,
          u"Remove a user."_s,
-         u"Within seconds every node refuses the user's password, tokens and certificates, also on open "
+         u"Within seconds every node refuses the user's password, access tokens and certificates, also on "
+         u"open "
          "connections. Exit code 3 if there is no such user."_s,
          {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
          removeUserCommand}};

@@ -192,7 +192,8 @@ QList<Command> storeCommands()
              u"\"ringctl status\" names such data. No later write is replaced, and versions that were "
              u"written without knowing each other become siblings. Values whose deletes have been reaped "
              u"return. A strict key gets the folder's value only if it has none, and only once: a repeated "
-             u"merge brings back no lock that was released since. Users and tokens are left out. The folder "
+             u"merge brings back no lock that was released since. Users and access tokens are left out. The "
+             u"folder "
              u"is kept; delete it afterwards, unless keys were skipped.\nExit code 6 "
              u"if there is nothing to merge, 1 if keys were skipped."_s,
          .options = {{u"folder"_s, u"Only this folder, for example set-aside-2. Default: all."_s, u"NAME"_s},

@@ -162,7 +162,7 @@ Command lockCommand()
         .argumentCount = 2,
         .summary = u"Run a command while holding a lock on a strict key."_s,
         .help =
-            u"Waits for the lock, renews it, and passes $FENCING_TOKEN to the command. If renewals fail, the command and its children are stopped before the lease can end. The exit code is the command's; 4 if the lock was lost; 6 if the key is not strict, or still held after --wait."_s,
+            u"Waits for the lock, renews it, and passes its fencing number to the command in $FENCING_TOKEN. If renewals fail, the command and its children are stopped before the lease can end. The exit code is the command's; 4 if the lock was lost; 6 if the key is not strict, or still held after --wait."_s,
         .options = {{u"ttl"_s, u"The lease: how long a dead holder keeps the lock (default 30s)."_s,
                      u"TIME"_s, u"30s"_s},
                     {u"wait"_s, u"Give up after this time; 0 tries once. Default: no limit."_s, u"TIME"_s},

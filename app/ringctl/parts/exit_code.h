@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Exit codes of ringctl. Scripts depend on them; resources/manual/reference/commands.md and `ringctl --help`
-// describe them.
+// Exit codes of ringctl. Scripts depend on them; resources/manual/reference/commands.md and `ringctl help
+// options` describe them.
 #pragma once
 
 #include "nodecore/base/result.h"

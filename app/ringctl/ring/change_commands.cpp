@@ -6,7 +6,6 @@
 #include "app/ringctl/ring/change_request.h"
 #include "app/ringctl/ring/rebalance_command.h"
 #include "app/ringctl/ring/ring_change.h"
-#include "app/ringctl/ring/settings_command.h"
 #include "app/ringctl/servers/job_command.h"
 #include "app/ringctl/servers/server_options.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
@@ -342,12 +341,47 @@ QList<Command> planningCommands()
          1}};
 }
 
+const QString preferRetire =
+    u"If ringctl or the window has started the cluster, prefer \"ringctl cluster retire\", which takes out a running or a dead node, and cleans up after it."_s;
+
+Command leaveCommand()
+{
+    return {.name = u"cluster leave"_s,
+            .arguments = u"NODE"_s,
+            .argumentCount = 1,
+            .summary = u"Take a running member off the ring; it hands its data over first."_s,
+            .help = changeHelp + forceHelp,
+            .options = changeOptions() << forceOption(u"Leave even if keys lose a quorum or a replica."_s),
+            .run = leave,
+            .signpost = u"For a dead member, use \"ringctl cluster remove\". "_s + preferRetire};
+}
+
+Command removeCommand()
+{
+    return {
+        .name = u"cluster remove"_s,
+        .arguments = u"NODE"_s,
+        .argumentCount = 1,
+        .summary = u"Take a dead member off the ring; the others restore its replicas."_s,
+        .help =
+            u"A majority of the ring's members must find the member unreachable. If it returns within a day (ringnode --removed-may-return), it hands its data to the current owners and stops. Until then no tombstone is reaped.\n"_s +
+            changeHelp + forceHelp,
+        .options =
+            changeOptions() +
+            QList<QCommandLineOption>{
+                {u"accept"_s, u"Remove despite the consequences in the plan, but only with a majority."_s},
+                forceOption(
+                    u"Remove without a majority, and despite the consequences in the plan. Writes that only this member holds may be lost."_s),
+                {u"lost"_s, u"For a REMOVED member whose disk is lost: stop waiting for its data."_s}},
+        .run = remove,
+        .signpost = u"For a running member, use \"ringctl cluster leave\". "_s + preferRetire};
+}
+
 } // namespace
 
 QList<Command> changeCommands()
 {
-    return planningCommands() + rebalanceCommands() + settingsCommands() +
-           QList<Command>{
+    return QList<Command>{
                {u"cluster join"_s,
                 u"[NODE]"_s,
                 0,
@@ -362,28 +396,8 @@ QList<Command> changeCommands()
                 1,
                 true,
                 {u"on"_s, u"address"_s, u"peer-address"_s, u"bundle"_s}},
-               {u"cluster leave"_s, u"NODE"_s, 1,
-                u"Move a member's data to the other members, then take it off the ring."_s,
-                changeHelp + forceHelp,
-                changeOptions() + QList<QCommandLineOption>{forceOption(
-                                      u"Leave even if keys lose a quorum or a replica."_s)},
-                leave},
-               {u"cluster remove"_s, u"NODE"_s, 1,
-                u"Remove a dead member; the others restore its replicas."_s,
-                u"A majority of the ring's members must find the member unreachable. If it returns within a "
-                "day (ringnode --removed-may-return), it hands its data to the current owners and stops. "
-                "Until then no tombstone is reaped.\n"_s +
-                    changeHelp + forceHelp,
-                changeOptions() +
-                    QList<QCommandLineOption>{
-                        {u"accept"_s,
-                         u"Remove despite the consequences in the plan, but only with a majority."_s},
-                        forceOption(
-                            u"Remove without a majority, and despite the consequences in the plan. Writes "
-                            "that only this member holds may be lost."_s),
-                        {u"lost"_s,
-                         u"For a REMOVED member whose disk is lost: stop waiting for its data."_s}},
-                remove},
+               leaveCommand(),
+               removeCommand(),
                {u"cluster replace"_s,
                 u"NODE"_s,
                 1,
@@ -404,7 +418,8 @@ QList<Command> changeCommands()
                 true,
                 {u"bundle"_s, u"address"_s, u"peer-address"_s}},
                {u"cluster move"_s, u"NODE"_s, 1, u"Move a member to other positions on the ring."_s,
-                changeHelp, changeOptions() + QList<QCommandLineOption>{atOption()}, move}};
+                changeHelp, changeOptions() + QList<QCommandLineOption>{atOption()}, move}} +
+           rebalanceCommands() + planningCommands();
 }
 
 } // namespace ringmaster::ctl

@@ -83,23 +83,28 @@ ExitCode set(const Invocation& in)
 QList<Command> settingsCommands()
 {
     return {
-        {u"cluster set"_s,
-         {},
-         0,
-         u"Change N, R and W of the cluster."_s,
-         u"N is the number of nodes that hold each key; R and W are the replicas that a read and a write "
-         "wait for. If R or W is not given and is a majority now, it stays a majority.\nShows the plan, asks "
-         "for confirmation, and waits until the change is complete. If data must be copied, every member "
-         "must be reachable, and until the copy is complete requests need both the old and the new quorums. "
-         "Exit code 6 if the cluster has fewer than N nodes, unless --force is given."_s,
-         {{u"replicas"_s, u"Nodes that hold each key."_s, u"N"_s},
-          {u"read-quorum"_s, u"Replicas that must answer a read, 1 to N."_s, u"R"_s},
-          {u"write-quorum"_s, u"Replicas that must store a write, 1 to N."_s, u"W"_s},
-          forceOption(u"Set N even if the cluster has fewer nodes."_s),
-          {u"dir"_s, u"The folder of the local cluster, whose configuration is updated too."_s, u"DIR"_s},
-          {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
-          {u"no-wait"_s, u"Return as soon as the change has started."_s}},
-         set}};
+        {.name = u"cluster set"_s,
+         .arguments = {},
+         .summary = u"Change N, R and W of the cluster."_s,
+         .help =
+             u"N is the number of nodes that hold each key; R and W are the replicas that a read and a write "
+             "wait for. If R or W is not given and is a majority now, it stays a majority.\nShows the plan, "
+             "asks "
+             "for confirmation, and waits until the change is complete. If data must be copied, every member "
+             "must be reachable, and until the copy is complete requests need both the old and the new "
+             "quorums. "
+             "Exit code 6 if the cluster has fewer than N nodes, unless --force is given."_s,
+         .options = {{u"replicas"_s, u"Nodes that hold each key."_s, u"N"_s},
+                     {u"read-quorum"_s, u"Replicas that must answer a read, 1 to N."_s, u"R"_s},
+                     {u"write-quorum"_s, u"Replicas that must store a write, 1 to N."_s, u"W"_s},
+                     forceOption(u"Set N even if the cluster has fewer nodes."_s),
+                     {u"dir"_s, u"The folder of the local cluster, whose configuration is updated too."_s,
+                      u"DIR"_s},
+                     {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
+                     {u"no-wait"_s, u"Return as soon as the change has started."_s}},
+         .run = set,
+         .signpost =
+             u"For any other option of the nodes, use \"ringctl cluster configure --set OPTION=VALUE\"."_s}};
 }
 
 } // namespace ringmaster::ctl

@@ -108,11 +108,13 @@ QList<Command> upkeepCommands()
             {.name = u"cluster retire"_s,
              .arguments = u"NODE"_s,
              .argumentCount = 1,
-             .summary = u"Take a node, or all nodes of a server, out of the cluster for good."_s,
+             .summary = u"Take a running or dead node, or a whole server, out of the cluster for good."_s,
              .help =
                  u"NODE may name several nodes or servers, separated by commas. A running node hands its data over first. A dead one is removed, and the others restore its replicas. On a server, the node's key is then revoked and its files are removed; data that it has not handed over stays."_s,
              .options = {{u"force"_s, u"Retire even if keys lose a quorum or a replica."_s}},
-             .run = retire}),
+             .run = retire,
+             .signpost =
+                 u"This is for a cluster that ringctl or the window has started. If you start the nodes yourself, use \"ringctl cluster leave\" for a running node, and \"ringctl cluster remove\" for a dead one."_s}),
         asJob(
             {.name = u"cluster upgrade"_s,
              .arguments = {},

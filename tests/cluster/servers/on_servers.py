@@ -15,7 +15,7 @@ HERE = Path(__file__).resolve().parent
 sys.path.append(str(HERE.parents[1] / "support/hosts"))
 from host_set import Host, HostSet, obstacle  # noqa: E402
 
-__all__ = ["PROGRAMS", "Application", "Host", "HostSet", "OnServers", "obstacle"]
+__all__ = ["HERE", "PROGRAMS", "Application", "Host", "HostSet", "OnServers", "obstacle"]
 
 PROGRAMS = Path(os.environ["RINGMASTER_BIN_DIR"]).resolve()
 CACHE = PROGRAMS.parent / "tests/cache"  # shared, so that the programs are packed once
