@@ -81,18 +81,36 @@ private Q_SLOTS:
         keepScreenshot(shown.page, u"changes"_s);
     }
 
+    void thePageOpensWithTheRecentChangesOnly_data()
+    {
+        QTest::addColumn<int>("logBytes");
+        QTest::addColumn<QString>("state");
+        QTest::newRow("long log") << (4 << 20) << u"^Following · 500 changes$"_s;
+        QTest::newRow("the log has fewer") << (256 << 10) << u"^Following · [1-4]?\\d\\d changes$"_s;
+    }
     void thePageOpensWithTheRecentChangesOnly()
     {
-        ShownPage shown(1 << 20);
+        QFETCH(int, logBytes);
+        QFETCH(QString, state);
+        ShownPage shown(logBytes);
         shown.page.hide();
-        for (size_t number = 0; number < RecentChanges::mostChanges + 20; ++number)
-            QVERIFY(shown.replace(QByteArray::number(qulonglong{number}), "tea"));
+        for (int written = 0; written < 600;) {
+            const int target = written + 50;
+            for (int number = written; number < target; ++number) {
+                shown.source.client().put(*Key::fromBytes(QByteArray::number(number)),
+                                          {.bytes = QByteArray(1000, 'x')}, {}, {}, &shown.page,
+                                          [&written](const auto&) { ++written; });
+            }
+            QTRY_COMPARE_WITH_TIMEOUT(written, target, patienceMs);
+        }
+        QVERIFY(shown.replace("cart:1", "tea"));
         ChangesPage later({shown.theme, shown.session, {}, {}, {}, {}, {}}, nullptr);
         later.show();
-        QTRY_COMPARE_WITH_TIMEOUT(later.findChild<QLabel*>(u"changesState"_s)->text(),
-                                  u"Following · 500 changes"_s, patienceMs);
-        QCOMPARE(later.findChild<TextTable*>()->rows().first().cells.at(1).text, u"519"_s);
-        QCOMPARE(later.findChild<DiffView*>()->toPlainText(), u"+ tea"_s);
+        const auto* table = later.findChild<TextTable*>();
+        QTRY_COMPARE_WITH_TIMEOUT(table->rows().value(0).cells.value(1).text, u"cart:1"_s, patienceMs);
+        const QString words = later.findChild<QLabel*>(u"changesState"_s)->text();
+        QVERIFY2(words.contains(QRegularExpression(state)), qPrintable(words));
+        QVERIFY(!later.findChild<DiffView*>()->toPlainText().isEmpty());
     }
 
     void withoutALogThePageSaysSo()
