@@ -41,7 +41,7 @@ about The cart takes writes on both sides of a split. The lock is a strict key, 
 > Alice has released the lock.
   unlock via A as alice
 
-> Bob gets the lock with a larger token. Whoever checks tokens can now refuse a late write of Alice's.
+> Bob gets the lock with a larger fencing number. Whoever checks that number can now refuse a late write of Alice's.
   lock via C as bob
 
 > Now Alice finds the lock taken. The lock refused one side, and never had two holders. The cart refused
