@@ -83,7 +83,7 @@ void Runner::setPace(std::chrono::milliseconds pace)
     m_pace.setInterval(pace);
 }
 
-Stage::Done Runner::later(void (Runner::*next)(const Verdict&))
+Done Runner::later(void (Runner::*next)(const Verdict&))
 {
     return [this, next](const Verdict& verdict) {
         QTimer::singleShot(0, this, [this, next, verdict] { (this->*next)(verdict); });

@@ -75,7 +75,7 @@ Q_SIGNALS:
 
 private:
     // Returns a callback that calls `next` from the event loop.
-    Stage::Done later(void (Runner::*next)(const Verdict&));
+    Done later(void (Runner::*next)(const Verdict&));
     void setPhase(Run::Phase phase);
     void opened(const Verdict& verdict);
     void awaitStep();

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/scenario/stage.h"
 
-#include "nodecore/client/snapshot_builder.h"
-#include "nodecore/protocol/route.h"
+#include "nodecore/lab/scenario/cluster_checks.h"
 
 #include <QPointer>
 #include <QRandomGenerator>
@@ -13,8 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::milliseconds retryAfter{50};
-constexpr int timingReadMs = 1000;
 // Hints for members that the run has not touched may stay for ever.
 constexpr std::chrono::seconds waitForHints{10};
 
@@ -25,73 +22,23 @@ bool heals(Verb verb)
         .contains(verb);
 }
 
-QByteArray unusedName()
-{
-    return storyKeyPrefix.toByteArray() + QByteArray::number(QRandomGenerator::system()->generate64(), 16);
-}
-
 } // namespace
 
 Stage::Stage(ClusterPort& port, Script script, Runs runs)
     : m_port(port)
     , m_script(std::move(script))
-    , m_randomName(unusedName())
     , m_runs(runs)
-    , m_random(runs == Runs::Alike ? 1 : QRandomGenerator::global()->generate())
-    , m_load(m_randomName + '-', [this, turn = qsizetype(0)]() mutable {
-        QStringList nodes = runningNodes();
-        nodes.removeAll(m_cast.filled(newRole())); // it may not listen yet
-        return nodes.isEmpty() ? nullptr : &client(nodes.at(turn++ % nodes.size()));
-    })
+    , m_cluster(port, m_script)
+    , m_load(m_cluster.randomName() + '-',
+             [this, turn = qsizetype(0)]() mutable {
+                 QStringList nodes = m_cluster.runningNodes();
+                 nodes.removeAll(m_cluster.cast().filled(newRole())); // it may not listen yet
+                 return nodes.isEmpty() ? nullptr : &m_cluster.client(nodes.at(turn++ % nodes.size()));
+             })
+    , m_injector(m_cluster, m_retrier, runs == Runs::Alike ? 1 : QRandomGenerator::global()->generate())
+    , m_requests(m_cluster, m_retrier)
+    , m_sights(m_script, m_cluster, m_requests, m_load)
 {}
-
-void Stage::retry(const Task& task, std::chrono::milliseconds limit, const Done& done)
-{
-    retryUntil(task, QDeadlineTimer(limit), done);
-}
-
-void Stage::retryUntil(const Task& task, QDeadlineTimer deadline, const Done& done)
-{
-    task([=, this](const Verdict& verdict) {
-        if (verdict.isOk || deadline.hasExpired() || m_isInterrupted)
-            return done(verdict);
-        QTimer::singleShot(retryAfter, this, [=, this] { retryUntil(task, deadline, done); });
-    });
-}
-
-Stage::Task Stage::patiently(Task task)
-{
-    return [this, task](const Done& done) { retry(task, patience, done); };
-}
-
-void Stage::forEach(const QStringList& nodes, const NodeTask& task, const Done& done)
-{
-    if (nodes.isEmpty())
-        return done({});
-    const auto left = std::make_shared<qsizetype>(nodes.size());
-    const auto result = std::make_shared<Verdict>();
-    for (const QString& node : nodes) {
-        task(node, [=](const Verdict& verdict) {
-            if (result->isOk && !verdict.isOk)
-                *result = verdict;
-            if (--*left == 0)
-                done(*result);
-        });
-    }
-}
-
-void Stage::inOrder(QList<Task> tasks, const Done& done)
-{
-    if (tasks.isEmpty())
-        return done({});
-    const Task first = tasks.takeFirst();
-    first([=](const Verdict& verdict) { verdict.isOk ? inOrder(tasks, done) : done(verdict); });
-}
-
-Verdict Stage::unanswered(const QString& node, const ClientError& error)
-{
-    return {false, u"%1: %2"_s.arg(node, error.message)};
-}
 
 void Stage::open(const Done& done)
 {
@@ -102,70 +49,15 @@ void Stage::open(const Done& done)
         const Done opened = std::exchange(m_preparing, nullptr);
         if (!nodes)
             return opened({false, nodes.error().message});
-        m_anyNode.setNodes(*nodes);
-        inOrder({std::bind_front(&Stage::readRing, this), std::bind_front(&Stage::checkAbilities, this),
-                 patiently(std::bind_front(&Stage::checkAllUp, this)),
-                 std::bind_front(&Stage::assignKeysAndRoles, this),
-                 std::bind_front(&Stage::spaceNodes, this)},
+        const Task space = [this](const Done& spaced) {
+            isStaged() ? m_injector.spaceNodes(spaced) : spaced({});
+        };
+        inOrder({std::bind_front(&RunCluster::readRing, &m_cluster, *nodes),
+                 std::bind_front(&RunCluster::checkAbilities, &m_cluster),
+                 m_retrier.patiently(std::bind_front(checkAllUp, std::ref(m_cluster))),
+                 std::bind_front(&RunCluster::assignKeysAndRoles, &m_cluster), space},
                 opened);
     });
-}
-
-void Stage::readRing(const Done& done)
-{
-    const auto takeBoth = [this](const QJsonObject& membersAnswer, const QJsonObject& ringAnswer) -> Verdict {
-        const auto members = membersFrom(membersAnswer);
-        const auto ring = ringFrom(ringAnswer);
-        if (!members || !ring)
-            return {false, members ? ring.error() : members.error()};
-        SnapshotBuilder builder;
-        builder.setMembers(m_anyNode.nodes().value(0), *members);
-        builder.setRing(*ring);
-        m_cluster = builder.snapshot({});
-        for (const MemberSnapshot& member : ringMembers(m_cluster))
-            addMember(member);
-        return {!m_members.isEmpty(), u"The ring has no members."_s};
-    };
-    m_anyNode.json(route::members, this, [=, this](const ClientResult<QJsonObject>& members) {
-        if (!members)
-            return done({false, members.error().message});
-        m_anyNode.json(route::ring, this, [=](const ClientResult<QJsonObject>& ring) {
-            done(ring ? takeBoth(*members, *ring) : Verdict{false, ring.error().message});
-        });
-    });
-}
-
-void Stage::checkAbilities(const Done& done)
-{
-    const auto injection = std::make_shared<Injection>(Injection::Enabled);
-    const auto askForFaults = [this, injection](const QString& node, const Done& asked) {
-        client(node).json(route::faults, this, [=](const ClientResult<QJsonObject>& answer) {
-            if (isRefused(injectionIn(answer)))
-                *injection = injectionIn(answer);
-            asked({});
-        });
-    };
-    forEach(m_members, askForFaults, [=, this](const Verdict&) {
-        const QString why = whyNotPlayable(m_script, m_cluster, m_port.control(), *injection);
-        done({why.isEmpty(), why});
-    });
-}
-
-void Stage::assignKeysAndRoles(const Done& done)
-{
-    const auto take = [this, done](const QList<RunKey>& keys) {
-        m_keys = keys;
-        m_members = walkFrom(keys.first().position, m_cluster) + m_members;
-        m_members.removeDuplicates();
-        for (const MemberSnapshot& member : std::as_const(m_cluster.members))
-            m_clients.setAddress(member.name, member.url());
-        for (qsizetype i = 0; i < std::min(m_members.size(), walkRoles().size()); ++i)
-            m_cast.assign(walkRoles().at(i), m_members.at(i));
-        done({});
-    };
-    nameKeys(
-        {.keys = m_script.keys, .naming = m_port.naming(), .randomName = m_randomName, .cluster = m_cluster},
-        m_anyNode, this, take);
 }
 
 bool Stage::isStaged() const
@@ -173,93 +65,117 @@ bool Stage::isStaged() const
     return m_runs == Runs::Alike && m_port.naming() == Naming::AsWritten && m_script.has(Subject::Request);
 }
 
-void Stage::spaceNodes(const Done& done)
-{
-    if (!isStaged())
-        return done({});
-    m_faults.space(m_members);
-    inOrder({patiently(std::bind_front(&Stage::sendFaults, this)), std::bind_front(&Stage::timePeers, this)},
-            done);
-}
-
-// A node prefers the replicas that have answered its reads fastest, so each node reads from all. It reads
-// keys that are never written, because a read of the script's keys would repair them.
-void Stage::timePeers(const Done& done)
-{
-    QList<Task> tasks;
-    for (const Key& key : unusedKeysBeside(m_keys, m_randomName, m_cluster)) {
-        const auto read = [this, key](const QString& node, const Done& hasRead) {
-            ClientOptions options = fromAllReplicas();
-            options.timeoutMs = timingReadMs;
-            client(node).get(key, options, this, [hasRead](const Answer&) { hasRead({}); });
-        };
-        tasks.append(std::bind_front(&Stage::forEach, runningNodes(), read));
-    }
-    inOrder(tasks, done);
-}
-
-const RunKey& Stage::keyOf(const Statement& statement) const
-{
-    return *std::ranges::find(m_keys, statement.key, &ScriptKey::name);
-}
-
-void Stage::addMember(const MemberSnapshot& member)
-{
-    if (m_members.contains(member.name))
-        return;
-    m_members.append(member.name);
-    m_clients.setAddress(member.name, member.url());
-}
-
-QStringList Stage::runningNodes() const
-{
-    QStringList nodes = m_members;
-    nodes.removeIf([this](const QString& node) { return !m_faults.isRunning(node); });
-    return nodes;
-}
-
 void Stage::run(const Statement& statement, const Done& done)
 {
     QStringList nodes;
     for (const QString& node : statement.nodes)
-        nodes.append(m_cast.filled(node));
+        nodes.append(m_cluster.cast().filled(node));
     if (nodes.removeDuplicates() > 0)
         return done({false, u"a role and a name stand for the same node"_s});
     if (heals(statement.verb) && isStaged())
-        return inOrder(
-            {std::bind_front(&Stage::act, this, statement, nodes), std::bind_front(&Stage::settle, this)},
-            done);
+        return inOrder({std::bind_front(&Stage::act, this, statement, nodes),
+                        std::bind_front(&FaultInjector::settle, &m_injector)},
+                       done);
     if (statement.mode == Statement::Mode::Act)
         return act(statement, nodes, done);
     m_writesBefore = m_load.acknowledged();
     const bool waits = statement.mode == Statement::Mode::Wait;
-    retry([=, this](const Done& checked) { check(statement, nodes, checked); },
-          waits ? statement.within : std::chrono::milliseconds(0), done);
+    m_retrier.retry([=, this](const Done& checked) { check(statement, nodes, checked); },
+                    waits ? statement.within : std::chrono::milliseconds(0), done);
+}
+
+void Stage::act(const Statement& statement, const QStringList& nodes, const Done& done)
+{
+    if (statement.subject == Subject::Request && statement.request.mayFail)
+        return m_requests.request(statement, done);
+    if (statement.subject == Subject::Request)
+        return m_injector.awaitNotice([=, this](const Verdict&) { m_requests.request(statement, done); });
+    if (statement.subject == Subject::Picture)
+        return m_sights.show(statement, nodes, done);
+    switch (statement.verb) {
+    case Verb::Join:
+        return m_cluster.join(done);
+    case Verb::LoadStart:
+        m_load.start();
+        return done({});
+    case Verb::LoadStop:
+        return stopLoad(done);
+    case Verb::Sleep:
+        return m_retrier.rest(std::chrono::milliseconds(qint64(statement.number)), done);
+    default:
+        return m_injector.apply(statement.verb, nodes, statement.number, done);
+    }
+}
+
+void Stage::check(const Statement& statement, const QStringList& nodes, const Done& done)
+{
+    const QString node = nodes.value(0);
+    switch (statement.verb) {
+    case Verb::Holds:
+    case Verb::HoldsNoValue:
+    case Verb::HoldsTombstone:
+    case Verb::Counts:
+        return checkCopy(m_cluster, statement, node, done);
+    case Verb::HoldsKeys:
+        return checkHoldsKeys(m_cluster, node, done);
+    case Verb::SeesDown:
+    case Verb::SeesUp:
+        return checkView(m_cluster, node, {nodes.last()}, statement.verb == Verb::SeesUp, done);
+    case Verb::AllUp:
+        return checkAllUp(m_cluster, done);
+    case Verb::KeepsHint:
+        return checkKeepsHint(m_cluster, node, nodes.last(), done);
+    case Verb::NoHints:
+        return checkNoHints(m_cluster, done);
+    case Verb::StoodIn:
+    case Verb::NoStandIn:
+    case Verb::Repaired:
+        return m_requests.checkTrace(statement.verb, nodes, done);
+    case Verb::MoreWrites: {
+        const qint64 more = m_load.acknowledged() - m_writesBefore;
+        return done(holdsIf(more >= qint64(statement.number), u"only %1 have succeeded"_s.arg(more)));
+    }
+    case Verb::NoWriteFailed:
+        return done(
+            holdsIf(m_load.failed() == 0, u"%1 failed. %2"_s.arg(m_load.failed()).arg(m_load.lastError())));
+    case Verb::NoWriteLost:
+        return checkNoWriteLost(m_cluster, m_load, done);
+    default:
+        return done(m_requests.checkAnswer(statement));
+    }
 }
 
 void Stage::interrupt()
 {
-    m_isInterrupted = true;
+    m_retrier.setInterrupted(true);
     if (m_preparing)
         std::exchange(m_preparing, nullptr)({false});
 }
 
+void Stage::stopLoad(const Done& done)
+{
+    m_load.stop();
+    m_retrier.retry([this](const Done& checked) { checked({!m_load.isWriting()}); }, Retrier::longestWait,
+                    done);
+}
+
 void Stage::cleanUp(const Done& done)
 {
-    m_isInterrupted = false;
+    m_retrier.setInterrupted(false);
     m_load.stop();
-    inject(Verb::HealAll, {}, 0, [=, this](const Verdict& healed) {
+    m_injector.apply(Verb::HealAll, {}, 0, [=, this](const Verdict& healed) {
         // A delete removes only the versions that its read has seen, so first let all of them come home.
         const Task settle = [=, this](const Done& settled) {
-            if (!healed.isOk || !m_faults.wasUsed())
+            if (!healed.isOk || !m_cluster.faults().wasUsed())
                 return settled({});
-            retry(std::bind_front(&Stage::checkAllUp, this), patience, [=, this](const Verdict&) {
-                retry(std::bind_front(&Stage::checkNoHints, this), waitForHints,
-                      [=](const Verdict&) { settled({}); });
-            });
+            m_retrier.retry(std::bind_front(checkAllUp, std::ref(m_cluster)), Retrier::longestWait,
+                            [=, this](const Verdict&) {
+                                m_retrier.retry(std::bind_front(checkNoHints, std::ref(m_cluster)),
+                                                waitForHints, [=](const Verdict&) { settled({}); });
+                            });
         };
         inOrder({std::bind_front(&Stage::stopLoad, this), settle,
-                 patiently(std::bind_front(&Stage::deleteKeys, this))},
+                 m_retrier.patiently(std::bind_front(&Stage::deleteKeys, this))},
                 [=, this](const Verdict& deleted) {
                     QStringList left;
                     if (!healed.isOk)
@@ -274,41 +190,24 @@ void Stage::cleanUp(const Done& done)
 QString Stage::keysLeftWords() const
 {
     QByteArrayList named;
-    for (const Key& key : m_scriptClients.written()) {
-        if (!key.bytes().startsWith(m_randomName))
+    for (const Key& key : m_requests.clients().written()) {
+        if (!key.bytes().startsWith(m_cluster.randomName()))
             named.append(key.bytes());
     }
-    const QString others = u"Keys that begin with %1 may be left."_s.arg(QString::fromLatin1(m_randomName));
+    const QString others =
+        u"Keys that begin with %1 may be left."_s.arg(QString::fromLatin1(m_cluster.randomName()));
     return named.isEmpty() ? others
                            : u"%1 So may %2: delete each by its name."_s.arg(others, quotedValues(named));
-}
-
-// Returns options whose quorum is N, or the number of running nodes if that is smaller.
-ClientOptions Stage::fromAllReplicas() const
-{
-    ClientOptions options;
-    options.quorum = std::max(1, std::min(m_cluster.replicas, int(runningNodes().size())));
-    return options;
-}
-
-void Stage::readAll(const QList<Key>& keys, const std::function<void(const Answers&)>& done)
-{
-    if (keys.isEmpty())
-        return done(QList<Answer>());
-    QList<ClientBatchEntry> reads;
-    for (const Key& key : keys)
-        reads.append({RequestTrace::Kind::Get, key});
-    m_anyNode.batch(reads, fromAllReplicas(), this, done);
 }
 
 // Succeeds only when a read finds none of the keys. The attempt that deletes them fails, and the next
 // verifies. A plain value of another client stays.
 void Stage::deleteKeys(const Done& done)
 {
-    QList<Key> keys = m_scriptClients.written();
+    QList<Key> keys = m_requests.clients().written();
     for (const WriteLoad::Written& written : m_load.written())
         keys.append(written.key);
-    readAll(keys, [=, this](const Answers& reads) {
+    m_cluster.readAll(keys, [=, this](const Answers& reads) {
         if (!reads)
             return done({false, reads.error().message});
         Verdict verdict;
@@ -317,12 +216,12 @@ void Stage::deleteKeys(const Done& done)
             const Answer& read = reads->at(i);
             if (!read)
                 verdict = {false, read.error().message};
-            else if (const auto context = m_scriptClients.contextToDelete(keys.at(i), *read))
+            else if (const auto context = m_requests.clients().contextToDelete(keys.at(i), *read))
                 deletes.append({RequestTrace::Kind::Delete, keys.at(i), {}, *context});
         }
         if (deletes.isEmpty())
             return done(verdict);
-        m_anyNode.batch(deletes, fromAllReplicas(), this, [done](const Answers&) {
+        m_cluster.anyNode().batch(deletes, m_cluster.fromAllReplicas(), this, [done](const Answers&) {
             done({false, u"They could not be deleted."_s});
         });
     });
