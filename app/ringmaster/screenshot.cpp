@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/screenshot.h"
 
+#include "ui/flows/manual/manual_window.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/live/live_page.h"
 #include "ui/replay/replay_window.h"
@@ -60,6 +61,13 @@ int save(QWidget& window, Theme& theme, const Screenshot& wanted)
     return saveAs(window, wanted.fileWith(QStringLiteral("dark")));
 }
 
+// The manual has a window of its own.
+QWidget& pictured(MainWindow& window)
+{
+    QWidget* manual = window.findChild<ManualWindow*>();
+    return manual != nullptr ? *manual : window;
+}
+
 // --select may have started the tour, a check or a measurement, which must clean up first.
 void exitAfterCheck(const MainWindow& window, int code)
 {
@@ -98,7 +106,7 @@ void film(MainWindow& window, const Screenshot& wanted)
     timer->setTimerType(Qt::PreciseTimer);
     QObject::connect(timer, &QTimer::timeout, &window, [&window, wanted, timer, frame = 0]() mutable {
         const QString file = wanted.fileOfFrame(++frame);
-        const int code = window.grab().save(file, nullptr, quickQuality)
+        const int code = pictured(window).grab().save(file, nullptr, quickQuality)
                              ? 0
                              : failed(QStringLiteral("%1 cannot be written.").arg(file));
         if (code == 0 && frame < wanted.frames)
@@ -149,6 +157,7 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
         }
         if (!std::exchange(isOpen, true)) {
             window.openPage(wanted.page, wanted.select);
+            pictured(window).resize(wanted.size);
             const Result<Key> key = Key::fromBytes(wanted.select.toUtf8());
             if (key && selectsKey(wanted.page) && wanted.select != u":failover")
                 window.session().select(*key);
@@ -160,13 +169,13 @@ int takeScreenshot(MainWindow& window, ClusterSource& source, Theme& theme, cons
         }
         if (std::chrono::milliseconds(since.elapsed()) < wanted.delay)
             return;
-        const QImage now = window.grab().toImage();
+        const QImage now = pictured(window).grab().toImage();
         if (now != last && !showsWholeRequest(window) && ++looks < mostLooks) {
             last = now;
             return;
         }
         timer.stop();
-        exitAfterCheck(window, save(window, theme, wanted));
+        exitAfterCheck(window, save(pictured(window), theme, wanted));
     });
     timer.start(lookEvery);
     return QApplication::exec();

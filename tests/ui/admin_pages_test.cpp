@@ -8,7 +8,7 @@
 #include "tests/ui/screenshots.h"
 #include "ui/flows/clusters/forget_login.h"
 #include "ui/pages/settings/settings_words.h"
-#include "ui/pages/users/account_words.h"
+#include "ui/pages/settings/users/account_words.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"

@@ -211,8 +211,6 @@ void ClosedClusterTest::aReaderIsRefusedOnlyWhatItAsksFor()
 {
     const QString refusal = u"needs the role"_s;
     for (const PageSpec& page : allPages()) {
-        if (page.id == u"logs"_s)
-            continue;
         m_window->openPage(page.id);
         QVERIFY(QSignalSpy(&m_window->session(), &Session::factsChanged).wait(patienceMs));
         keepScreenshot(*m_window, u"closed-reader-"_s + page.id);

@@ -228,7 +228,7 @@ void FaultsOnNodesTest::aSwizzleCutsNodesOffUntilAllIsHealed()
     QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("swizzle")->text(), u"Swizzle"_s, patienceMs);
 }
 
-// Also if its page Faults has never been shown.
+// Also if its Faults have never been shown.
 void FaultsOnNodesTest::anotherWindowFindsTheFaults()
 {
     choose("fillMenu", u"n2"_s);

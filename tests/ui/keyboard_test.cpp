@@ -6,6 +6,7 @@
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/page_deck.h"
 #include "ui/widgets/timeline/timeline_view.h"
 
 #include <QAbstractItemView>
@@ -238,8 +239,6 @@ void KeyboardTest::logsShowsOnlyWhatWasFound()
     QTRY_VERIFY_WITH_TIMEOUT(rows("logList") > 3, patienceMs);
     press("Ctrl+F");
     type(u"listening"_s);
-    QVERIFY(tabTo(part("logOnly")));
-    press("Space");
     QTRY_COMPARE_WITH_TIMEOUT(rows("logList"), 3, patienceMs);
 }
 
@@ -255,10 +254,12 @@ void KeyboardTest::eventsLeadsToANode()
     QTRY_VERIFY(m_window->session().selectedNode().isEmpty());
 
     press("Ctrl+5");
-    const auto* list = part<QAbstractItemView>("eventList");
+    part<QLineEdit>("logFind")->clear();
+    part<QPushButton>("logLevel3")->click();
+    const auto* list = part<QAbstractItemView>("logList");
     const auto reachesEventOfNode = [&] {
         press("Home");
-        for (int row = 1; row < rows("eventList") && !list->currentIndex().data().toString().contains(u"n3");
+        for (int row = 1; row < rows("logList") && !list->currentIndex().data().toString().contains(u"n3");
              ++row)
             press("Down");
         return list->currentIndex().data().toString().contains(u"n3");
@@ -282,8 +283,7 @@ void KeyboardTest::tabReachesEveryControlOfAPage()
 {
     QFETCH(QKeySequence, shortcut);
     press(shortcut);
-    const QList<Page*> pages = m_window->findChildren<Page*>();
-    const Page* page = *std::ranges::find_if(pages, &QWidget::isVisible);
+    const Page* page = m_window->findChild<PageDeck*>()->current().page;
     QVERIFY(page->isAncestorOf(m_window->focusWidget()));
 
     QSet<const QWidget*> reached;

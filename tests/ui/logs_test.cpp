@@ -43,7 +43,6 @@ private Q_SLOTS:
     void aLateLineComesAtItsTime();
     void aFilterHidesLines_data();
     void aFilterHidesLines();
-    void aSearchContinuesAtTheOtherEnd();
     void theOldestLinesGo();
     void aSelectedLineIsFoundAgain();
 
@@ -195,20 +194,6 @@ void LogsTest::aFilterHidesLines()
     model.add({record(3, "down", Severity::Error, "n2")});
     QTEST(shown(model), "left");
     QCOMPARE(model.lineCount(), 3);
-}
-
-void LogsTest::aSearchContinuesAtTheOtherEnd()
-{
-    LogModel model;
-    model.add({record(1, "hit"), record(2, "miss"), record(3, "hit")});
-    using Direction = LogModel::Direction;
-    const QString text = QStringLiteral("HIT");
-    QCOMPARE(model.find(text, 3, Direction::Up), 2);
-    QCOMPARE(model.find(text, 2, Direction::Up), 0);
-    QCOMPARE(model.find(text, 0, Direction::Up), 2);
-    QCOMPARE(model.find(text, 2, Direction::Down), 0);
-    QCOMPARE(model.find(QStringLiteral("none"), 0, Direction::Down), -1);
-    QCOMPARE(model.find(QString(), 0, Direction::Down), -1);
 }
 
 void LogsTest::theOldestLinesGo()

@@ -3,8 +3,8 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/pages/logs/log_page.h"
 #include "ui/pages/plan/plan_page.h"
+#include "ui/pages/timeline/timeline_page.h"
 #include "ui/shell/leave_prompt.h"
 #include "ui/shell/main_window.h"
 #include "ui/shell/start_page.h"
@@ -300,7 +300,7 @@ void MainWindowTest::shortcutsReachFindPagesAndTheme()
     QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
     QCOMPARE(QApplication::focusWidget()->objectName(), QStringLiteral("findKey"));
     QTest::keyClick(m_window.get(), Qt::Key_9, Qt::ControlModifier);
-    QTRY_VERIFY(m_window->findChild<LogPage*>()->isVisible());
+    QTRY_VERIFY(m_window->findChild<TimelinePage*>()->isVisible());
     QTest::keyClick(m_window.get(), Qt::Key_1, Qt::ControlModifier);
     QTRY_VERIFY(ring()->isVisible());
     QTest::keyClick(m_window.get(), Qt::Key_T, Qt::ControlModifier);

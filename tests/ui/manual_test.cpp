@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The manual inside the window.
+// The manual in its window.
 #include "tests/support/paths/paths.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
-#include "ui/pages/manual/manual_text.h"
+#include "ui/flows/manual/manual_text.h"
 #include "ui/shell/main_window.h"
 
 #include <QDirIterator>
 #include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
 #include <QTest>
 #include <QTextBlock>
@@ -24,6 +26,7 @@ private Q_SLOTS:
     void aLinkIsResolvedFromItsChapter();
     void everyLinkToAChapterFindsItsHeading();
     void aLinkIsFollowedAndBackReturns();
+    void aSearchOpensTheBestSection();
 
 private:
     Theme m_theme{ThemeMode::Light};
@@ -89,12 +92,31 @@ void ManualTest::aLinkIsFollowedAndBackReturns()
     const QString contents = text->toPlainText();
     Q_EMIT text->anchorClicked(QUrl(u"https://example.org/"_s));
     QCOMPARE(text->toPlainText(), contents);
-    QVERIFY(window.findChild<QLabel*>(u"statusWords"_s)->text().contains(u"out of the manual"));
+    QVERIFY(window.findChild<QLabel*>(u"manualNote"_s)->text().contains(u"out of the manual"));
     Q_EMIT text->anchorClicked(QUrl(u"clients/http-api.md#users-and-tokens"_s));
     QTRY_COMPARE(text->cursorForPosition({40, 12}).block().text(), u"Users and tokens"_s);
-    keepScreenshot(window, u"manual-light"_s);
+    keepScreenshot(*text->window(), u"manual-light"_s);
     window.findChild<QPushButton*>(u"manualBack"_s)->click();
     QCOMPARE(text->toPlainText(), contents);
+}
+
+void ManualTest::aSearchOpensTheBestSection()
+{
+    FakeSource source;
+    source.nowPhase = ClusterSource::Phase::Starting; // the manual needs no cluster
+    MainWindow window(source, m_theme);
+    window.show();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QTest::keyClick(&window, Qt::Key_F2);
+    auto* find = window.findChild<QLineEdit*>(u"manualFind"_s);
+    QVERIFY(find);
+    find->setText(u"own STORY"_s);
+    const auto* text = window.findChild<QTextBrowser*>(u"manualText"_s);
+    QTRY_COMPARE(text->cursorForPosition({40, 12}).block().text(), u"Your own story"_s);
+    QVERIFY(!text->extraSelections().isEmpty());
+    find->setText(u"story xyzzy"_s);
+    QTRY_COMPARE(window.findChild<QListWidget*>(u"manualChapters"_s)->count(), 0);
+    QVERIFY(window.findChild<QLabel*>(u"manualNote"_s)->text().startsWith(u"No section"));
 }
 
 QTEST_MAIN(ManualTest)

@@ -5,8 +5,6 @@
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "ui/pages/conflicts/conflict_list.h"
-#include "ui/pages/events/event_log.h"
-#include "ui/pages/events/events_page.h"
 #include "ui/pages/keys/key_table_model.h"
 #include "ui/pages/requests/request_table.h"
 #include "ui/widgets/causality/causal_geometry.h"
@@ -66,9 +64,6 @@ ClientVersion version(int actor, int counter, qint64 writtenMs, const QMap<QStri
 class PageModelsTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void aRingEventHasTheNewTokens();
-    void aSplitAndItsHealAreOneEventEach();
-    void failedRequestsDoNotPushOutTheirCause();
     void chosenKeysComeInTheOrderOfTheRows();
     void aReplicaThatDiffersIsNamed();
     void conflictsComeAndGo();
@@ -221,55 +216,6 @@ void PageModelsTest::siblingsStandApart()
     QVERIFY(geometry.merge().x() > first.x());
     QCOMPARE(geometry.vertexAt(graph, second + QPointF(3, 3)), 2);
     QCOMPARE(geometry.vertexAt(graph, {0, 0}), -1);
-}
-
-void PageModelsTest::aRingEventHasTheNewTokens()
-{
-    ClusterFacts facts = sample::facts(sample::snapshot(3, 1));
-    EventLog log;
-    QVERIFY(!log.takeFacts(facts, 0));
-    facts.snapshot.ringDigest = QStringLiteral("another ring");
-    QVERIFY(!log.takeFacts(facts, 1)); // its tokens are not here yet
-    facts.snapshot.tokens.append({Slot{5}, 0});
-    QVERIFY(log.takeFacts(facts, 2));
-    QVERIFY2(log.events().first().words.contains(QStringLiteral("4 tokens")),
-             qPrintable(log.events().first().words));
-    QVERIFY(!log.takeFacts(facts, 3));
-}
-
-void PageModelsTest::aSplitAndItsHealAreOneEventEach()
-{
-    ClusterSnapshot snapshot = sample::snapshot(3, 1);
-    for (MemberSnapshot& member : snapshot.members)
-        member.hasAnswered = true;
-    EventLog log;
-    const QString n2 = QStringLiteral("n2");
-    for (const QStringList& cut : QList<QStringList>{{}, {n2, QStringLiteral("n3")}, {n2}, {}}) {
-        snapshot.members[0].cannotReach = cut;
-        log.takeFacts(sample::facts(snapshot), 0);
-    }
-    QCOMPARE(log.events().size(), 2);
-    QVERIFY(log.events().last().words.contains(QStringLiteral("split: n1 cannot reach n2 and n3.")));
-    QVERIFY(log.events().first().words.contains(QStringLiteral("has healed")));
-}
-
-void PageModelsTest::failedRequestsDoNotPushOutTheirCause()
-{
-    EventLog log;
-    ClusterSnapshot snapshot = sample::snapshot();
-    log.takeFacts(sample::facts(snapshot), 0);
-    snapshot.members[2].reachable = false;
-    log.takeFacts(sample::facts(snapshot), 1);
-    for (int i = 0; i <= EventLog::mostKept; ++i)
-        log.takeMessage({{QStringLiteral("type"), QStringLiteral("request")},
-                         {QStringLiteral("ok"), false},
-                         {QStringLiteral("key"), QString::number(i)}},
-                        2);
-    EventModel model;
-    const QAbstractItemModelTester tester(&model, strict);
-    model.setEvents(log.events(), ClusterEvent::Kind::Node, {});
-    QCOMPARE(model.index(0).data().toString(), QStringLiteral("n3 went down."));
-    QCOMPARE(log.events().size(), EventLog::mostKept);
 }
 
 QTEST_MAIN(PageModelsTest)

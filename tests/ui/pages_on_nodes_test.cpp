@@ -95,7 +95,7 @@ void PagesOnNodesTest::initTestCase()
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_source = std::make_unique<LocalSource>(spec);
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
-    for (const char* view : {"keyTable", "conflictList", "eventList"})
+    for (const char* view : {"keyTable", "conflictList", "logList"})
         new QAbstractItemModelTester(part<QAbstractItemView>(view)->model(), m_window.get());
     for (PlacementModel* model : m_window->findChildren<PlacementModel*>())
         new QAbstractItemModelTester(model, m_window.get());
@@ -385,7 +385,7 @@ void PagesOnNodesTest::anEventLeadsToItsNode()
     const QString node = QStringLiteral("n3");
     openPage("events");
     m_source->killNode(node);
-    auto* list = part<QListView>("eventList");
+    auto* list = part<QListView>("logList");
     const auto eventOfNode = [&] {
         return list->model()
             ->match(list->model()->index(0, 0), Qt::DisplayRole, node, 1, Qt::MatchContains)

@@ -5,12 +5,15 @@
 #include "tests/ui/hello/hello_page.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
+#include "ui/shell/command_palette.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/page_deck.h"
 #include "ui/widgets/inspector/inspector_panel.h"
 
 #include <QLineEdit>
 #include <QMenuBar>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTest>
 
 using namespace ringmaster;
@@ -26,7 +29,11 @@ private Q_SLOTS:
     void aPageIsAskedToShowASubject();
     void aPageMayTakeTheInspectorsPlace();
     void aSectionRemembersItsTab();
-    void ringIsAnotherNameOfLive();
+    void everyReleasedNameOpensItsPage_data();
+    void everyReleasedNameOpensItsPage();
+    void faultsOpenBesideLive();
+    void thePaletteFindsEveryActionFromEveryPage();
+    void thePaletteOpensThePageOfAButton();
     void theFormsAreReachedFromAWholePage();
     void anActionOfTheClusterMenuWorksOnEveryPage();
     void thePaletteListsCommandsBeforeOneTypes();
@@ -143,19 +150,89 @@ void PagesTest::aSectionRemembersItsTab()
     };
     QTest::mouseClick(button("faults"), Qt::LeftButton);
     openSection("activitySectionButton");
-    QVERIFY(button("requests")->isChecked() && button("logs")->isVisible());
+    QVERIFY(button("requests")->isChecked() && button("events")->isVisible());
     QVERIFY(!button("faults")->isVisible());
     openSection("clusterSectionButton");
     QVERIFY(button("faults")->isChecked() && button("faults")->isVisible());
 }
 
-void PagesTest::ringIsAnotherNameOfLive()
+void PagesTest::everyReleasedNameOpensItsPage_data()
 {
+    QTest::addColumn<QString>("widget");
+    for (const auto& [name, widget] : {std::pair{"ring", "livePicture"},
+                                       {"nodes", "addNodeButton"},
+                                       {"faults", "linkMatrix"},
+                                       {"events", "logList"},
+                                       {"logs", "logList"},
+                                       {"users", "tryClosedCluster"},
+                                       {"settings", "settingN"},
+                                       {"manual", "manualText"}})
+        QTest::newRow(name) << QString::fromLatin1(widget);
+}
+
+void PagesTest::everyReleasedNameOpensItsPage()
+{
+    QFETCH(QString, widget);
+    const QString name = QString::fromLatin1(QTest::currentDataTag());
     open();
     m_window->openPage(QStringLiteral("keys"));
-    QVERIFY(m_window->hasPage(QStringLiteral("ring")));
-    m_window->openPage(QStringLiteral("ring"));
-    QVERIFY(button("live")->isChecked());
+    QVERIFY(m_window->hasPage(name));
+    m_window->openPage(name);
+    QVERIFY(m_window->findChild<QWidget*>(widget)->isVisible());
+}
+
+void PagesTest::faultsOpenBesideLive()
+{
+    open();
+    const auto shows = [this](const char* name) {
+        return m_window->findChild<QWidget*>(QLatin1String(name))->isVisible();
+    };
+    QTest::mouseClick(button("faults"), Qt::LeftButton);
+    QVERIFY(shows("livePicture") && shows("linkMatrix") && !shows("writeKey"));
+    QTest::mouseClick(button("faults"), Qt::LeftButton);
+    QVERIFY(shows("livePicture") && !shows("linkMatrix") && shows("writeKey"));
+}
+
+void PagesTest::thePaletteFindsEveryActionFromEveryPage()
+{
+    open();
+    const QList<PageDeck::Entry>& pages = m_window->findChild<PageDeck*>()->entries();
+    QStringList texts;
+    for (const PageDeck::Entry& entry : pages) {
+        m_window->openPage(entry.spec.id);
+        for (const QAction* action : entry.page->actions())
+            texts.append(action->text());
+        for (const auto* each :
+             entry.page->findChildren<QPushButton*>() + entry.tools->findChildren<QPushButton*>()) {
+            if (each->isVisible() && !each->isCheckable())
+                texts.append(each->accessibleName().isEmpty() ? each->text() : each->accessibleName());
+        }
+    }
+    texts.removeAll(QString());
+    texts.removeDuplicates();
+    QVERIFY(texts.size() > 50);
+    auto* field = m_window->findChild<QLineEdit*>(QStringLiteral("findKey"));
+    auto* palette = m_window->findChild<CommandPalette*>();
+    for (const PageDeck::Entry& from : pages) {
+        m_window->openPage(from.spec.id);
+        for (const QString& text : std::as_const(texts)) {
+            field->setText(text + u' '); // so that the entry for the typed key has another text
+            palette->open();
+            QVERIFY2(!palette->findItems(text, Qt::MatchExactly).isEmpty(),
+                     qPrintable(from.spec.id + u' ' + text));
+        }
+    }
+}
+
+void PagesTest::thePaletteOpensThePageOfAButton()
+{
+    open();
+    const QSignalSpy asked(m_window.get(), &MainWindow::clustersAsked);
+    QTest::keyClick(m_window.get(), Qt::Key_K, Qt::ControlModifier);
+    QTest::keyClicks(m_window->focusWidget(), QStringLiteral("make a cluster on servers"));
+    QTest::keyClick(m_window->focusWidget(), Qt::Key_Return);
+    QVERIFY(button("settings")->isChecked());
+    QCOMPARE(asked.size(), 1);
 }
 
 void PagesTest::theFormsAreReachedFromAWholePage()
@@ -238,7 +315,8 @@ void PagesTest::aPageHearsEventsAndSpeaksInTheStatusLine()
 
 void PagesTest::pagesShareNoIdAndNoShortcut()
 {
-    const QList<PageSpec> pages = allPages();
+    open();
+    const QList<PagePart> pages = m_window->findChild<PageDeck*>()->destinations();
     for (qsizetype i = 0; i < pages.size(); ++i) {
         for (qsizetype other = 0; other < i; ++other) {
             QVERIFY2(pages.at(i).id != pages.at(other).id, qPrintable(pages.at(i).id));

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A join, a leave and a removal are told as what they are: in the picture, in its news and in the events.
 #include "tests/ui/sample_cluster.h"
-#include "ui/pages/events/event_log.h"
 #include "ui/pages/live/scene_news.h"
 #include "ui/pages/live/transfer_cause.h"
+#include "ui/pages/timeline/event_log.h"
 
 #include <QTest>
 
@@ -49,15 +49,14 @@ QStringList newsOf(const QList<ClusterFacts>& looks)
 
 QStringList ringEventsOf(const QList<ClusterFacts>& looks)
 {
-    EventLog log;
+    LogModel timeline;
+    EventLog log(timeline);
     for (const ClusterFacts& facts : looks)
         log.takeFacts(facts, 0);
     QStringList words;
-    for (const ClusterEvent& event : log.events()) {
-        if (event.kind == ClusterEvent::Kind::Ring)
-            words.prepend(event.words);
-    }
-    return words;
+    for (int row = 0; row < timeline.rowCount(); ++row)
+        words.append(timeline.index(row).data().toString());
+    return words.filter(u" ring"_s);
 }
 
 } // namespace

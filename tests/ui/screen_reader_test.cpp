@@ -110,9 +110,14 @@ private Q_SLOTS:
         QFETCH(QString, page);
         QAccessibleInterface* tab =
             QAccessible::queryAccessibleInterface(m_window->findChild<QWidget*>(page + u"PageButton"_s));
-        QCOMPARE(tab->role(), QAccessible::PageTab);
-        tab->actionInterface()->doAction(QAccessibleActionInterface::pressAction());
-        QVERIFY(tab->state().selected && !tab->state().checkable);
+        if (page == u"faults") { // it has no tab
+            m_window->openPage(page);
+            QVERIFY(tab->state().checked);
+        } else {
+            QCOMPARE(tab->role(), QAccessible::PageTab);
+            tab->actionInterface()->doAction(QAccessibleActionInterface::pressAction());
+            QVERIFY(tab->state().selected && !tab->state().checkable);
+        }
         QSignalSpy facts(&m_window->session(), &Session::factsChanged); // meanwhile the page fills
         QVERIFY(facts.wait(patienceMs));
         QStringList faults;

@@ -8,9 +8,9 @@
 #include "tests/support/ssh_server.h"
 #include "tests/ui/clusters_window_fixture.h"
 #include "ui/flows/logs/log_model.h"
-#include "ui/pages/logs/log_page.h"
 #include "ui/pages/servers/server_delegate.h"
 #include "ui/pages/servers/server_table.h"
+#include "ui/pages/timeline/timeline_page.h"
 #include "ui/session/backup_folders.h"
 #include "ui/session/free_ports.h"
 #include "ui/session/local_source.h"
@@ -256,7 +256,7 @@ void ServersOverSshTest::aRowKillsItsNodeWhoseLogStaysReadable()
     clickQuickButton(1);
     QVERIFY(becomes(u"n2"_s, NodeState::Stopped));
     m_cluster->openPage(u"logs"_s, u"n2"_s);
-    const QAbstractItemModel* lines = m_cluster->findChild<LogPage*>()->findChild<LogModel*>();
+    const QAbstractItemModel* lines = m_cluster->findChild<TimelinePage*>()->findChild<LogModel*>();
     QTRY_VERIFY_WITH_TIMEOUT(lines->rowCount() > 0, patienceMs);
 }
 

@@ -90,7 +90,7 @@ private Q_SLOTS:
         } other;
         const QTemporaryDir folder;
         QSettings settings(folder.filePath(u"window.ini"_s), QSettings::IniFormat);
-        m_window->openPage(u"logs"_s);
+        m_window->openPage(u"events"_s);
         m_window->saveLayout(settings);
         const auto pageOf = [&](ClusterSource& source) {
             MainWindow window(source, m_theme);
@@ -99,7 +99,7 @@ private Q_SLOTS:
             return window.findChild<PageDeck*>()->current().spec.id;
         };
         QCOMPARE(pageOf(other), u"live"_s);
-        QCOMPARE(pageOf(m_source), u"logs"_s);
+        QCOMPARE(pageOf(m_source), u"events"_s);
     }
 
 private:

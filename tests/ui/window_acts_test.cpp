@@ -218,8 +218,8 @@ void WindowActsTest::aFailedRequestLeadsToItsKey()
                                     {QStringLiteral("ok"), false},
                                     {QStringLiteral("key"), QStringLiteral("cart")}});
     m_window->openPage(QStringLiteral("events"));
-    auto* list = part<QListView>("eventList");
-    list->setCurrentIndex(list->model()->index(0, 0));
+    auto* list = part<QListView>("logList");
+    list->setCurrentIndex(list->model()->index(list->model()->rowCount() - 1, 0));
     part<QAction>("showEventKey")->trigger();
     QCOMPARE(m_source->fakePort.readKeys, QList<QByteArray>{"cart"});
 }

@@ -25,8 +25,8 @@ struct PageBadge {
     friend bool operator==(const PageBadge&, const PageBadge&) = default;
 };
 
-// Each QAction that a page adds to itself also appears in the window's command palette. An action that the
-// constructor adds with the property "clusterMenu" is also in the menu Cluster, and works on every page.
+// The command palette finds the actions and buttons of all pages by itself. An action that the constructor
+// adds to the page with the property "clusterMenu" is also in the menu Cluster, and works on every page.
 class Page : public QWidget {
     Q_OBJECT
 public:
@@ -37,6 +37,9 @@ public:
     // Called when another part of the window opens this page to show something. subject: defined by the page,
     // for example a node or a trace; never empty.
     virtual void showSubject(const QString& subject) { Q_UNUSED(subject); }
+
+    // Called when the page is opened by the id of one of its parts, before showSubject().
+    virtual void showPart(const QString& id) { Q_UNUSED(id); }
 
     // The page's buttons for the row of tabs, where the window shows them at the right; may be null.
     virtual QWidget* tools() { return nullptr; }
@@ -98,12 +101,23 @@ enum class PageWidth {
 
 enum class PageSection { Cluster, Data, Activity, Health, Admin, Learn };
 
+// A part of a page that can be opened like a page, and has no tab.
+struct PagePart {
+    QString id;
+    QString name;
+    QKeySequence shortcut;
+};
+
 struct PageSpec {
     QString id;   // used to open the page; never displayed
     QString name; // displayed on its tab
     QKeySequence shortcut;
     PageWidth width = PageWidth::BesideInspector;
     std::function<Page*(const PageContext& context, QWidget* parent)> make;
+    QList<PagePart> parts = {};
+    // The id of an earlier page. This page then opens in the right column of that page, and has a button
+    // among its tools instead of a tab.
+    QString beside = {};
     PageSection section = PageSection::Cluster; // set by the list of all pages
 };
 

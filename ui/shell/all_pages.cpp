@@ -6,19 +6,16 @@
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/conflicts/conflicts_page.h"
 #include "ui/pages/dashboard/dashboard_page.h"
-#include "ui/pages/events/events_page.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/keys/keys_page.h"
 #include "ui/pages/live/live_page.h"
-#include "ui/pages/logs/log_page.h"
-#include "ui/pages/manual/manual_page.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/pages/replicas/replicas_page.h"
 #include "ui/pages/requests/requests_page.h"
 #include "ui/pages/servers/servers_page.h"
 #include "ui/pages/settings/settings_page.h"
 #include "ui/pages/stories/stories_page.h"
-#include "ui/pages/users/users_page.h"
+#include "ui/pages/timeline/timeline_page.h"
 
 namespace ringmaster {
 
@@ -29,12 +26,12 @@ QList<PageSpec> allPages()
         for (const PageSpec& page : pages)
             all.emplace_back(page).section = section;
     };
-    add(PageSection::Cluster, {livePage(), serversPage(), planPage(), faultsPage()});
+    add(PageSection::Cluster, {livePage(), faultsPage(), serversPage(), planPage()});
     add(PageSection::Data, {keysPage(), conflictsPage(), changesPage()});
-    add(PageSection::Activity, {requestsPage(), eventsPage(), logPage()});
+    add(PageSection::Activity, {requestsPage(), timelinePage()});
     add(PageSection::Health, {dashboardPage(), replicasPage(), checkPage()});
-    add(PageSection::Admin, {backupsPage(), usersPage(), settingsPage()});
-    add(PageSection::Learn, {storiesPage(), manualPage()});
+    add(PageSection::Admin, {backupsPage(), settingsPage()});
+    add(PageSection::Learn, {storiesPage()});
     return all;
 }
 

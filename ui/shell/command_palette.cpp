@@ -88,9 +88,8 @@ QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QS
     std::stable_partition(found.begin(), found.end(), [&](const PaletteEntry& entry) {
         return entry.text.startsWith(typed, Qt::CaseInsensitive);
     });
-    const auto isNamed = std::bind_front(namesCommand, typed);
-    found.removeIf([&](const PaletteEntry& entry) { return !entry.isPossible && !isNamed(entry); });
-    std::stable_partition(found.begin(), found.end(), isNamed);
+    std::stable_partition(found.begin(), found.end(), std::mem_fn(&PaletteEntry::isPossible));
+    std::stable_partition(found.begin(), found.end(), std::bind_front(namesCommand, typed));
     return found;
 }
 
@@ -164,7 +163,8 @@ void CommandPalette::append(const PaletteEntry& entry)
 {
     m_shown.append(entry);
     auto* item = new QListWidgetItem(entry.text, this);
-    item->setData(Qt::AccessibleDescriptionRole, entry.about);
+    item->setData(Qt::AccessibleDescriptionRole,
+                  entry.isPossible ? entry.about : tr("%1 (not possible now)").arg(entry.about).trimmed());
 }
 
 PaletteEntry CommandPalette::entryFor(const Key& key, const QString& about)

@@ -23,10 +23,11 @@ struct PaletteEntry {
     QString text;  // "Take n2 out of the ring…"
     QString about; // "Up", "Ctrl+E"
     std::function<void()> run;
-    bool isPossible = true; // otherwise it is listed only for a text that names it, and run() says so
+    bool isPossible = true; // otherwise run() says so
 };
 
-// The entries that contain every typed word: first those that the text names, then those that begin with it.
+// The entries that contain every typed word: first those that the text names, then the possible ones,
+// and among these first those that begin with the text.
 QList<PaletteEntry> matchingEntries(const QList<PaletteEntry>& entries, const QString& typed);
 
 class CommandPalette : public QListWidget {

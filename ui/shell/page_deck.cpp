@@ -14,6 +14,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int leastDeckWidth = 440;
+constexpr int sidePageWidth = 400;
 
 int urgencyOf(const PageBadge& badge)
 {
@@ -24,6 +25,11 @@ int urgencyOf(const PageBadge& badge)
     return badge.health == Health::Warning ? 2 : 1;
 }
 
+bool hasPart(const PageSpec& spec, const QString& id)
+{
+    return std::ranges::find(spec.parts, id, &PagePart::id) != spec.parts.end();
+}
+
 } // namespace
 
 PageDeck::PageDeck(SectionRail& rail, QWidget* parent)
@@ -32,6 +38,7 @@ PageDeck::PageDeck(SectionRail& rail, QWidget* parent)
     , m_tabs(new QHBoxLayout)
     , m_row(new QHBoxLayout)
     , m_stack(new QStackedWidget(this))
+    , m_side(new QStackedWidget(this))
 {
     m_row->setContentsMargins(16, 4, 16, 0);
     m_tabs->addStrut(TabButton::rowHeight - 4);
@@ -40,43 +47,75 @@ PageDeck::PageDeck(SectionRail& rail, QWidget* parent)
     setMinimumWidth(leastDeckWidth);
     // Otherwise the largest page would set the minimum for all.
     m_stack->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
-    auto* layout = new QVBoxLayout(this);
+    m_side->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Ignored);
+    m_side->setFixedWidth(sidePageWidth);
+    auto* left = new QVBoxLayout;
+    left->addLayout(m_row);
+    left->addWidget(m_stack, 1);
+    auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addLayout(m_row);
-    layout->addWidget(m_stack, 1);
+    layout->addLayout(left, 1);
+    layout->addWidget(m_side);
     connect(&m_rail, &SectionRail::sectionAsked, this,
             [this](PageSection section) { open(m_lastPage.value(section)); });
 }
 
 void PageDeck::addPage(const PageSpec& spec, const PageContext& context)
 {
-    Page* page = spec.make(context, m_stack);
-    m_stack->addWidget(page);
-    auto* tab = new TabButton(spec.name, context.theme, this);
-    tab->setObjectName(spec.id + QStringLiteral("PageButton"));
-    m_tabs->addWidget(tab);
-    m_entries.append({.spec = spec, .page = page, .tab = tab, .tools = holderFor(page->tools())});
+    QStackedWidget* stack = spec.beside.isEmpty() ? m_stack : m_side;
+    Page* page = spec.make(context, stack);
+    stack->addWidget(page);
+    QPushButton* button = spec.beside.isEmpty() ? addTab(spec, context.theme) : addToggle(spec);
+    button->setObjectName(spec.id + QStringLiteral("PageButton"));
+    m_entries.append({.spec = spec, .page = page, .button = button, .tools = holderFor(page->tools())});
     m_rail.addSection(spec.section);
     if (!m_lastPage.contains(spec.section))
         m_lastPage.insert(spec.section, spec.id);
-    connect(tab, &QPushButton::clicked, this, [this, id = spec.id] { open(id); });
     connect(page, &Page::badgeChanged, this, [this, section = spec.section] { showBadges(section); });
     showBadges(spec.section);
+}
+
+QPushButton* PageDeck::addTab(const PageSpec& spec, const Theme& theme)
+{
+    auto* tab = new TabButton(spec.name, theme, this);
+    m_tabs->addWidget(tab);
+    connect(tab, &QPushButton::clicked, this, [this, id = spec.id] { open(id); });
+    return tab;
+}
+
+QPushButton* PageDeck::addToggle(const PageSpec& spec)
+{
+    auto* toggle = new QPushButton(spec.name, this);
+    toggle->setCheckable(true);
+    toggle->setProperty("kind", QStringLiteral("choice"));
+    entryOf(spec.beside)->tools->layout()->addWidget(toggle);
+    connect(toggle, &QPushButton::clicked, this,
+            [this, spec](bool isOn) { open(isOn ? spec.id : spec.beside); });
+    return toggle;
 }
 
 // The deck shows and hides the holder, so that the page can hide its tools by itself.
 QWidget* PageDeck::holderFor(QWidget* tools)
 {
-    if (tools == nullptr)
-        return nullptr;
     auto* holder = new QWidget(this);
     auto* layout = new QHBoxLayout(holder);
     layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(tools);
-    tools->show();
+    layout->setSpacing(8);
+    if (tools != nullptr) {
+        layout->addWidget(tools);
+        tools->show();
+    }
     m_row->addWidget(holder, 0, Qt::AlignRight | Qt::AlignVCenter);
     return holder;
+}
+
+QList<PagePart> PageDeck::destinations() const
+{
+    QList<PagePart> all;
+    for (const Entry& entry : m_entries)
+        all << PagePart{entry.spec.id, entry.spec.name, entry.spec.shortcut} << entry.spec.parts;
+    return all;
 }
 
 const PageDeck::Entry* PageDeck::entryOf(const QString& id) const
@@ -84,8 +123,9 @@ const PageDeck::Entry* PageDeck::entryOf(const QString& id) const
     const QString wanted = id == u"ring"    ? QStringLiteral("live")
                            : id == u"nodes" ? QStringLiteral("servers")
                                             : id;
-    const auto found =
-        std::ranges::find_if(m_entries, [&](const Entry& entry) { return entry.spec.id == wanted; });
+    const auto found = std::ranges::find_if(m_entries, [&](const Entry& entry) {
+        return entry.spec.id == wanted || hasPart(entry.spec, wanted);
+    });
     return found == m_entries.end() ? nullptr : &*found;
 }
 
@@ -94,16 +134,21 @@ void PageDeck::open(const QString& id, const QString& subject)
     const Entry* wanted = entryOf(id);
     if (wanted == nullptr)
         return;
+    if (hasPart(wanted->spec, id))
+        wanted->page->showPart(id);
     if (!subject.isEmpty())
         wanted->page->showSubject(subject);
     m_current = wanted - m_entries.constData();
     m_lastPage.insert(wanted->spec.section, wanted->spec.id);
-    m_stack->setCurrentWidget(wanted->page);
+    const Entry* left = wanted->spec.beside.isEmpty() ? wanted : entryOf(wanted->spec.beside);
+    m_stack->setCurrentWidget(left->page);
+    if (left != wanted)
+        m_side->setCurrentWidget(wanted->page);
+    m_side->setVisible(left != wanted);
     for (const Entry& entry : std::as_const(m_entries)) {
-        entry.tab->setChecked(&entry == wanted);
-        entry.tab->setVisible(entry.spec.section == wanted->spec.section);
-        if (entry.tools != nullptr)
-            entry.tools->setVisible(&entry == wanted);
+        entry.button->setChecked(&entry == wanted || &entry == left);
+        entry.button->setVisible(entry.spec.section == wanted->spec.section);
+        entry.tools->setVisible(&entry == left && entry.tools->layout()->count() > 0);
     }
     m_rail.setCurrent(wanted->spec.section);
     Q_EMIT opened();
@@ -118,9 +163,10 @@ bool PageDeck::event(QEvent* event)
 
 void PageDeck::fitRow()
 {
-    const QWidget* tools = current().tools;
-    const int room = width() - m_row->contentsMargins().left() - m_row->contentsMargins().right();
-    const bool fits = tools == nullptr || m_tabs->sizeHint().width() + tools->sizeHint().width() <= room;
+    const bool hasSide = !current().spec.beside.isEmpty();
+    const QWidget* tools = hasSide ? entryOf(current().spec.beside)->tools : current().tools;
+    const int room = width() - (hasSide ? sidePageWidth : 0) - 2 * m_row->contentsMargins().left();
+    const bool fits = m_tabs->sizeHint().width() + tools->sizeHint().width() <= room;
     m_row->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
 }
 
@@ -132,9 +178,13 @@ void PageDeck::showBadges(PageSection section)
         if (entry.spec.section != section)
             continue;
         const PageBadge& badge = entry.page->badge();
-        entry.tab->setBadge(badge.text, badge.health);
+        if (auto* tab = dynamic_cast<TabButton*>(entry.button))
+            tab->setBadge(badge.text, badge.health);
+        else
+            entry.button->setText(badge.text.isEmpty() ? entry.spec.name
+                                                       : tr("%1: %2").arg(entry.spec.name, badge.text));
         const QString keys = entry.spec.shortcut.toString(QKeySequence::NativeText);
-        entry.tab->setToolTip(badge.text.isEmpty() ? keys : tr("%1 (%2)").arg(badge.text, keys));
+        entry.button->setToolTip(badge.text.isEmpty() ? keys : tr("%1 (%2)").arg(badge.text, keys));
         if (urgencyOf(badge) > urgencyOf(first))
             first = badge;
     }

@@ -116,7 +116,7 @@ void measureEvents()
     source.nowSnapshot = sample::snapshot();
     Opened opened(source);
     opened.window.openPage(QStringLiteral("events"));
-    const auto* list = opened.window.findChild<QListView*>(QStringLiteral("eventList"));
+    const auto* list = opened.window.findChild<QListView*>(QStringLiteral("logList"));
     QElapsedTimer time;
     time.start();
     QList<qint64> sentAt;
@@ -125,7 +125,7 @@ void measureEvents()
     timer.setTimerType(Qt::PreciseTimer);
     QObject::connect(&timer, &QTimer::timeout, &timer, [&] {
         // "A GET of k41 failed."
-        const QString latest = list->model()->index(0, 0).data().toString();
+        const QString latest = list->model()->index(list->model()->rowCount() - 1, 0).data().toString();
         const int next = latest.section(QLatin1Char(' '), 3, 3).mid(1).toInt() + 1;
         if (next < sentAt.size())
             longest = std::max(longest, static_cast<double>(time.elapsed() - sentAt.at(next)));

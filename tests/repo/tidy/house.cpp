@@ -356,6 +356,7 @@ const QList<Room>& rooms()
                                                         {QStringLiteral("ui/flows/access"), 10},
                                                         {QStringLiteral("ui/flows/alerts"), 10},
                                                         {QStringLiteral("ui/flows/logs"), 10},
+                                                        {QStringLiteral("ui/flows/manual"), 10},
                                                         {QStringLiteral("ui/flows/restart"), 10},
                                                         {QStringLiteral("ui/flows/scenarios"), 10},
                                                         {QStringLiteral("ui/flows/clusters"), 10},

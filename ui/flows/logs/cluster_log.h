@@ -4,16 +4,29 @@
 
 #include "nodecore/base/env/log.h"
 #include "ui/flows/logs/log_tail.h"
+#include "ui/theme/glyphs.h"
 
 #include <QList>
 
+#include <optional>
+
 namespace ringmaster {
+
+// Marks a record that the window has made to tell an event, and that stands in no node's log.
+struct LogEvent {
+    qint64 number = 0; // unique; stays when the text is rewritten
+    Health health = Health::Unknown;
+    QString trace = {}; // of a request
+    QString key = {};   // of a request
+    friend bool operator==(const LogEvent&, const LogEvent&) = default;
+};
 
 struct LogRecord {
     qint64 atMs = 0; // by the node's clock
     Severity severity = Severity::Info;
     QString node;
     QString text; // without time, severity and node; safe to display
+    std::optional<LogEvent> event = {};
     friend bool operator==(const LogRecord&, const LogRecord&) = default;
 };
 

@@ -44,14 +44,19 @@ void LogDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option, c
     paintCut(*painter, QRect(box.left(), box.top(), logTimeWidth, box.height()), Qt::AlignLeft,
              QDateTime::fromMSecsSinceEpoch(record.atMs).toString(QStringLiteral("HH:mm:ss.zzz")));
     box.setLeft(box.left() + logTimeWidth);
-    drawNodeSign(*painter, signAt(box.left()), palette, m_session.facts().hues.hueOf(record.node),
-                 NodeSign::Solid, palette.background);
+    if (!record.node.isEmpty())
+        drawNodeSign(*painter, signAt(box.left()), palette, m_session.facts().hues.hueOf(record.node),
+                     NodeSign::Solid, palette.background);
     paintCut(*painter, QRect(box.left() + logSignSize + 5, box.top(), logNodeWidth - 20, box.height()),
              Qt::AlignLeft, record.node);
     box.setLeft(box.left() + logNodeWidth);
-    if (record.severity >= Severity::Warning)
+    if (record.event) {
+        drawHealth(*painter, signAt(box.left()), record.event->health, palette);
+        painter->setFont(m_theme.font(FontRole::Body));
+    } else if (record.severity >= Severity::Warning) {
         drawHealth(*painter, signAt(box.left()),
                    record.severity == Severity::Error ? Health::Bad : Health::Warning, palette);
+    }
     painter->setPen(colourOf(record.severity, palette));
     paintText(*painter, box.adjusted(logSignSize + 6, 0, 0, 0), record.text);
     paintRowFocus(*painter, option, palette);

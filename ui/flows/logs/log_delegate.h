@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Paints a line of a log: time, the node's sign and name, a sign for warnings and errors, and the text with
-// the searched words marked.
+// the searched words marked. An event has the sign of its health, and the font of sentences.
 #pragma once
 
 #include "ui/session/session.h"
@@ -24,7 +24,7 @@ public:
 
     void paint(QPainter* painter, const QStyleOptionViewItem& option,
                const QModelIndex& index) const override;
-    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {200, 20}; }
+    QSize sizeHint(const QStyleOptionViewItem&, const QModelIndex&) const override { return {200, 22}; }
 
 private:
     void paintText(QPainter& painter, const QRect& box, const QString& text) const;

@@ -18,17 +18,22 @@ bool isEarlier(const LogRecord& a, const LogRecord& b)
     return a.atMs < b.atMs;
 }
 
-bool contains(const LogRecord& record, const QString& text)
+// Returns -1 if the lines lack the event.
+int placeOfEvent(const QList<LogRecord>& lines, const LogRecord& event)
 {
-    return record.text.contains(text, Qt::CaseInsensitive);
+    const auto [first, last] = std::equal_range(lines.begin(), lines.end(), event, isEarlier);
+    const auto found = std::find_if(first, last, [&](const LogRecord& line) {
+        return line.event && event.event && line.event->number == event.event->number;
+    });
+    return found == last ? -1 : static_cast<int>(found - lines.begin());
 }
 
 } // namespace
 
 bool LogFilter::accepts(const LogRecord& record) const
 {
-    return record.severity >= least && (node.isEmpty() || record.node == node) &&
-           (text.isEmpty() || contains(record, text));
+    return (record.event || record.severity >= least) && (node.isEmpty() || record.node == node) &&
+           record.text.contains(text, Qt::CaseInsensitive);
 }
 
 void LogModel::add(const QList<LogRecord>& records)
@@ -73,6 +78,20 @@ void LogModel::showMore(const QList<LogRecord>& records)
     endInsertRows();
 }
 
+void LogModel::replaceEvent(const LogRecord& event)
+{
+    const int place = placeOfEvent(m_all, event);
+    if (place < 0)
+        return;
+    m_all[place] = event;
+    if (const int row = placeOfEvent(m_shown, event); row >= 0) {
+        m_shown[row] = event;
+        Q_EMIT dataChanged(index(row), index(row));
+    } else if (m_filter.accepts(event)) {
+        showMore({event});
+    }
+}
+
 void LogModel::dropOldest()
 {
     if (m_all.size() <= mostLines)
@@ -107,27 +126,12 @@ int LogModel::rowOf(const LogRecord& record) const
     return found == last ? -1 : static_cast<int>(found - m_shown.begin());
 }
 
-int LogModel::find(const QString& text, int from, Direction direction) const
-{
-    const int rows = rowCount();
-    const int step = direction == Direction::Down ? 1 : -1;
-    int row = from;
-    for (int looked = 0; looked < rows && !text.isEmpty(); ++looked) {
-        row += step;
-        if (row < 0 || row >= rows)
-            row = direction == Direction::Down ? 0 : rows - 1;
-        if (contains(m_shown.at(row), text))
-            return row;
-    }
-    return -1;
-}
-
 QString LogModel::lineAt(int row) const
 {
     const LogRecord& record = m_shown.at(row);
     return QStringLiteral("%1 %2 %3 %4")
         .arg(QDateTime::fromMSecsSinceEpoch(record.atMs, utcZone).toString(Qt::ISODateWithMs),
-             QLatin1String(nameOf(record.severity)), record.node, record.text);
+             QLatin1String(record.event ? "event" : nameOf(record.severity)), record.node, record.text);
 }
 
 int LogModel::rowCount(const QModelIndex& parent) const
@@ -142,7 +146,7 @@ QVariant LogModel::data(const QModelIndex& index, int role) const
     const LogRecord& record = m_shown.at(index.row());
     if (role == RecordRole)
         return QVariant::fromValue(record);
-    if (role == Qt::DisplayRole)
+    if (role == Qt::DisplayRole || (role == Qt::AccessibleTextRole && record.event))
         return record.text;
     return role == Qt::AccessibleTextRole ? lineAt(index.row()) : QVariant();
 }

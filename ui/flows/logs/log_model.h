@@ -9,9 +9,9 @@
 namespace ringmaster {
 
 struct LogFilter {
-    Severity least = Severity::Debug;
-    QString node = {}; // empty: all
-    QString text = {}; // a part of the line; empty: all
+    Severity least = Severity::Debug; // of a log line; events always pass
+    QString node = {};                // empty: all
+    QString text = {};                // a part of the line; empty: all
     bool accepts(const LogRecord& record) const;
     friend bool operator==(const LogFilter&, const LogFilter&) = default;
 };
@@ -21,19 +21,17 @@ class LogModel : public QAbstractListModel {
 public:
     static constexpr qsizetype mostLines = 20'000;
     enum Role { RecordRole = Qt::UserRole + 1 };
-    enum class Direction { Up, Down };
     using QAbstractListModel::QAbstractListModel;
 
     // records: the oldest first. They may be older than lines that are there already.
     void add(const QList<LogRecord>& records);
+    // Replaces the event that has the same time and number, if it is still there.
+    void replaceEvent(const LogRecord& event);
     void setFilter(const LogFilter& filter);
     const LogFilter& filter() const { return m_filter; }
     qsizetype lineCount() const { return m_all.size(); } // including those that the filter hides
 
     int rowOf(const LogRecord& record) const; // -1: not shown
-    // Returns the nearest row beyond `from` that contains text, and continues at the other end. from may be
-    // -1 or rowCount(). -1: there is none.
-    int find(const QString& text, int from, Direction direction) const;
     // The line as it is in the file, for copying.
     QString lineAt(int row) const;
 

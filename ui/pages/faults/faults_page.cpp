@@ -3,12 +3,16 @@
 
 #include "nodecore/admin/servers/job_request.h"
 #include "ui/pages/faults/fault_list.h"
+#include "ui/pages/faults/final_healing.h"
 #include "ui/pages/faults/link_card.h"
 #include "ui/pages/faults/link_delegate.h"
+#include "ui/pages/faults/node_fault_buttons.h"
 #include "ui/pages/faults/scenario_box.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
+#include "ui/widgets/cards/titled_card.h"
+#include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QAction>
 #include <QDateTime>
@@ -17,6 +21,7 @@
 #include <QLabel>
 #include <QListView>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QShortcut>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -25,7 +30,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int brokenWidth = 240;
+constexpr int mostMatrixRows = 7; // more scroll
+constexpr int shownFaultRows = 2; // at least
 
 } // namespace
 
@@ -37,6 +43,7 @@ PageSpec faultsPage()
         .shortcut = QKeySequence(FaultsPage::tr("Ctrl+7")),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new FaultsPage(context, parent); },
+        .beside = QStringLiteral("live"),
     };
 }
 
@@ -54,17 +61,25 @@ FaultsPage::FaultsPage(const PageContext& context, QWidget* parent)
     addAction(heal);
     connect(heal, &QAction::triggered, this, &FaultsPage::healAll);
     connect(&m_watch, &FaultWatch::changed, this, &FaultsPage::showNow);
-    connect(&m_watch, &FaultWatch::failed, this, [this](const QString& message) {
-        if (!m_watch.isHealAllDue()) // otherwise an earlier request has failed, and healing is still to come
-            giveUpHealing();
-        m_context.say(message);
-    });
-    m_healingDeadline.setSingleShot(true);
-    connect(&m_healingDeadline, &QTimer::timeout, this, &FaultsPage::giveUpHealing);
+    connect(&m_watch, &FaultWatch::failed, this, m_context.say);
     showNow();
 }
 
 void FaultsPage::build()
+{
+    auto* content = new QWidget(this);
+    auto* column = new QVBoxLayout(content);
+    column->setContentsMargins(8, 8, 16, 8);
+    column->setSpacing(8);
+    column->addWidget(buildWhyNot());
+    column->addWidget(buildLinks());
+    column->addWidget(buildBreakers());
+    column->addWidget(buildBroken(), 1);
+    column->addStretch(0);
+    fillWithScrolling(this, content);
+}
+
+QWidget* FaultsPage::buildWhyNot()
 {
     m_whyPart = new QWidget(this);
     m_why = makeLabel({}, QStringLiteral("body"), m_whyPart);
@@ -84,15 +99,7 @@ void FaultsPage::build()
         });
         lines->addWidget(allow, 0, Qt::AlignLeft);
     }
-    lines->addStretch(1);
-    m_whyPart->setFixedWidth(brokenWidth);
-    auto* columns = new QHBoxLayout(this);
-    columns->setContentsMargins(24, 14, 24, 8);
-    columns->setSpacing(20);
-    columns->addWidget(buildLinks(), 1);
-    m_brokenPart = buildBroken();
-    columns->addWidget(m_brokenPart);
-    columns->addWidget(m_whyPart);
+    return m_whyPart;
 }
 
 QWidget* FaultsPage::buildLinks()
@@ -121,11 +128,12 @@ QWidget* FaultsPage::buildLinks()
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(8);
-    layout->addWidget(makeLabel(tr("Round trips in milliseconds. Rows send, columns receive."),
-                                QStringLiteral("secondary"), part));
-    layout->addWidget(m_matrix, 1);
+    QLabel* legend = makeLabel(tr("Round trips in milliseconds. Rows send, columns receive."),
+                               QStringLiteral("secondary"), part);
+    legend->setWordWrap(true);
+    layout->addWidget(legend);
+    layout->addWidget(m_matrix);
     layout->addWidget(m_card);
-    layout->addStretch(0);
     forwardFocus(this, m_matrix);
     return part;
 }
@@ -133,7 +141,7 @@ QWidget* FaultsPage::buildLinks()
 QWidget* FaultsPage::buildBroken()
 {
     auto* part = new QWidget(this);
-    part->setFixedWidth(brokenWidth);
+    m_brokenPart = part;
     m_healAll = new QPushButton(tr("Heal all"), part);
     m_healAll->setObjectName(QStringLiteral("healAll"));
     m_healAll->setProperty("kind", QStringLiteral("primary"));
@@ -149,30 +157,39 @@ QWidget* FaultsPage::buildBroken()
     m_broken->setModel(m_faults);
     m_broken->setItemDelegate(delegate);
     m_broken->setUniformItemSizes(true);
+    m_broken->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_broken->setMinimumHeight(shownFaultRows * delegate->sizeHint({}, {}).height());
     connect(delegate, &FaultDelegate::healAsked, this, &FaultsPage::healRow);
     // Not activated(): on some desktops a single click activates a row.
     for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Enter, Qt::Key_Delete})
         new QShortcut(
             key, m_broken, this, [this] { healRow(m_broken->currentIndex().row()); }, Qt::WidgetShortcut);
     auto* first = new QHBoxLayout;
+    first->setSpacing(8);
+    first->addWidget(makeLabel(tr("Broken now"), QStringLiteral("strong"), part));
     first->addWidget(m_count, 1);
     first->addWidget(m_healAll);
     auto* layout = new QVBoxLayout(part);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(makeLabel(tr("Broken now"), QStringLiteral("headline"), part));
     layout->addLayout(first);
     layout->addWidget(m_broken, 1);
-    layout->addWidget(makeLabel(tr("BREAK MORE"), QStringLiteral("section"), part));
-    layout->addWidget(makeNodeButton(tr("Pause a node"), QStringLiteral("pauseMenu"), NodeAct::Pause));
-    layout->addWidget(makeNodeButton(tr("Fill a disk"), QStringLiteral("fillMenu"), NodeAct::FillDisk));
-    layout->addWidget(makeNodeButton(tr("Slow a disk"), QStringLiteral("slowMenu"), NodeAct::SlowDisk));
-    layout->addWidget(makeNodeButton(tr("Turn a clock"), QStringLiteral("clockMenu"), NodeAct::TurnClock));
-    m_scenarios =
-        new ScenarioBox(m_context, m_watch, std::bind_front(&FaultsPage::breakAfterAsking, this), part);
-    connect(m_scenarios, &ScenarioBox::finished, this, &FaultsPage::showNow);
-    layout->addWidget(m_scenarios);
     return part;
+}
+
+QWidget* FaultsPage::buildBreakers()
+{
+    m_breakers = new QWidget(this);
+    const auto askFirst = std::bind_front(&FaultsPage::breakAfterAsking, this);
+    m_scenarios = new ScenarioBox(m_context, m_watch, askFirst, m_breakers);
+    new FinalHealing(m_context, m_scenarios);
+    connect(m_scenarios, &ScenarioBox::finished, this, &FaultsPage::showNow);
+    auto* layout = new QVBoxLayout(m_breakers);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(4);
+    layout->addWidget(new NodeFaultButtons(m_context.session, askFirst, m_breakers));
+    layout->addWidget(m_scenarios);
+    return m_breakers;
 }
 
 void FaultsPage::showEvent(QShowEvent* event)
@@ -193,7 +210,6 @@ void FaultsPage::showNow()
     const QList<Fault> faults = m_watch.board().summary();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
-    closeIfHealed();
     if (!isVisible())
         return;
     m_why->setText(
@@ -212,14 +228,17 @@ void FaultsPage::showNow()
             : tr("No node has answered yet."));
     const bool canBreak = m_watch.anyMemberHas(Injection::Enabled);
     m_whyPart->setHidden(canBreak);
-    m_brokenPart->setVisible(canBreak);
-    m_card->setVisible(canBreak);
+    for (QWidget* part : std::initializer_list<QWidget*>{m_card, m_breakers, m_brokenPart})
+        part->setVisible(canBreak);
     m_healAll->setEnabled(!faults.isEmpty());
     m_count->setText(faults.isEmpty() ? tr("Nothing") : counted(faults.size(), tr("fault"), tr("faults")));
     m_links->follow(m_watch, m_context.session.facts().hues);
     // Only as high as its rows, so that the selected link is explained directly below them.
-    m_matrix->setMaximumHeight(m_matrix->horizontalHeader()->height() + m_matrix->verticalHeader()->length() +
-                               2);
+    const int rows = std::min(m_links->rowCount(), mostMatrixRows);
+    const QScrollBar* bar = m_matrix->horizontalScrollBar();
+    m_matrix->setFixedHeight(m_matrix->horizontalHeader()->sizeHint().height() +
+                             rows * LinkDelegate::leastCell.height() +
+                             (bar->maximum() > 0 ? bar->sizeHint().height() : 0) + 2);
     showLink();
 }
 
@@ -245,6 +264,19 @@ void FaultsPage::changeLink(const ChosenLink& wanted)
         !wanted.back.isWorseThan(board.link(wanted.to, wanted.from)))
         return change();
     breakAfterAsking(tr("Break the link between %1 and %2?").arg(wanted.from, wanted.to), change);
+}
+
+void FaultsPage::breakAfterAsking(const QString& what, const std::function<void()>& act)
+{
+    const ClusterMark mark = m_context.session.mark();
+    if (!mark.production)
+        return act();
+    DangerPrompt::ask({what,
+                       tr("%1 is marked as production. Clients may notice slow or failed requests until you "
+                          "heal it. No acknowledged write is lost.")
+                           .arg(mark.name),
+                       tr("Break it")},
+                      mark, this, act);
 }
 
 void FaultsPage::healRow(int row)

@@ -11,7 +11,7 @@ namespace ringmaster {
 namespace {
 
 constexpr double cellGap = 2;
-constexpr double cellPadding = 6;
+constexpr double cellPadding = 4;
 constexpr double nodeSignSize = 12;
 constexpr double linkLineHeight = 16;
 constexpr double linkBarHeight = 5;

@@ -23,7 +23,7 @@ struct LinkCellLayout {
 class LinkDelegate : public QStyledItemDelegate {
     Q_OBJECT
 public:
-    static constexpr QSize leastCell{76, 44};
+    static constexpr QSize leastCell{64, 38};
 
     // theme: must outlive the delegate.
     explicit LinkDelegate(const Theme& theme, QObject* parent)

@@ -36,15 +36,13 @@ ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, As
         plainToolTip(tr("Cuts nodes off in random order and lets them back in another, while it "
                         "writes keys of its own. Then checks that no write is lost.")));
     auto* files = new QHBoxLayout;
-    for (QPushButton* button : {m_record, m_discard, m_play})
+    for (QPushButton* button : {m_record, m_discard, m_play, m_swizzle})
         files->addWidget(button);
     auto* layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 8, 0, 0);
+    layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(4);
-    layout->addWidget(makeLabel(tr("SCENARIOS"), QStringLiteral("section"), this));
-    layout->addWidget(m_status);
     layout->addLayout(files);
-    layout->addWidget(m_swizzle);
+    layout->addWidget(m_status);
     connect(&m_runner, &scenario::Runner::changed, this, &ScenarioBox::showNow);
     connect(&m_runner, &scenario::Runner::finished, this, &ScenarioBox::finished);
     followRights(context.session.source(), this, [this] { showNow(); });

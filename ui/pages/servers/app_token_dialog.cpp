@@ -28,8 +28,8 @@ AppTokenDialog::AppTokenDialog(ClusterSource& source, QWidget* parent)
     setWindowTitle(tr("A user for your application"));
     QLabel* words =
         makeLabel(tr("The new user may read and write all keys. Its access token is valid for a year, and "
-                     "stands in the snippets until you close the window. The page Users has other "
-                     "roles, grants and further access tokens."),
+                     "stands in the snippets until you close the window. The page Settings and users "
+                     "has other roles, grants and further access tokens."),
                   u"secondary"_s, this);
     words->setWordWrap(true);
     words->setFixedWidth(440);

@@ -58,7 +58,9 @@ void PrefixesCard::build()
     m_prefix->setAccessibleName(tr("New prefix"));
     m_prefix->setPlaceholderText(tr("such as lock/"));
     m_prefix->setMinimumWidth(m_prefix->sizeHint().width() * 3 / 2);
-    addControls({m_prefix, m_addStrict, makeLink(u"strict"_s), m_addIndex, makeLink(u"index"_s)});
+    addControls({m_prefix, m_addStrict, m_addIndex});
+    addCommand(tr("Strict prefixes"), u"strict"_s);
+    addCommand(tr("Indexes"), u"index"_s);
     m_table->setObjectName(u"prefixTable"_s);
     m_table->setAccessibleName(tr("Strict and indexed prefixes"));
     body()->addWidget(m_table);
@@ -71,13 +73,14 @@ void PrefixesCard::build()
     body()->addWidget(m_progress);
 }
 
-QWidget* PrefixesCard::makeLink(const QString& command)
+void PrefixesCard::addCommand(const QString& title, const QString& command)
 {
-    return new CommandLink(m_context.session.source(), [this, command] {
+    const auto arguments = [this, command] {
         if (m_prefix->text().isEmpty())
             return QStringList{command, u"list"_s};
         return QStringList{command, u"add"_s} + keyArguments(m_prefix->text().toUtf8());
-    });
+    };
+    new PartCommand(title, m_context.session.source(), arguments, this);
 }
 
 void PrefixesCard::showEvent(QShowEvent* event)

@@ -27,7 +27,7 @@ private:
     enum class Change { Add, Remove };
 
     void build();
-    QWidget* makeLink(const QString& command);
+    void addCommand(const QString& title, const QString& command);
     const ClusterSnapshot& cluster() const { return m_context.session.facts().snapshot; }
     void askForIndexes();
     void takeIndexes(const QList<ClientIndex>& indexes);

@@ -5,7 +5,6 @@
 #include "ui/session/access/permissions.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
-#include "ui/widgets/command/command_link.h"
 
 #include <QGridLayout>
 #include <QLabel>
@@ -43,19 +42,20 @@ ReplicationCard::ReplicationCard(const PageContext& context, QWidget* parent)
     m_meaning->setObjectName(u"settingsMeaning"_s);
     m_plan->setProperty("kind", u"primary"_s);
     addControls({m_plan});
-    addToHead(new CommandLink(context.session.source(), [this] {
-        const Result<RingOrder> order = settingsOrderOf(typed());
-        if (!order)
-            return QStringList();
-        const auto [replicas, readQuorum, writeQuorum] = order->replication;
-        return QStringList{u"cluster"_s, u"set"_s} +
-               optionsOf({replicas, readQuorum, writeQuorum}).split(u' ');
-    }));
     forwardFocus(this, m_numbers.front());
     connect(m_plan, &QPushButton::clicked, this,
             [this] { m_context.openPage(u"plan"_s, u"settings "_s + typed()); });
     connect(&context.session, &Session::factsChanged, this, &ReplicationCard::followCluster);
     followCluster();
+}
+
+QStringList ReplicationCard::command() const
+{
+    const Result<RingOrder> order = settingsOrderOf(typed());
+    if (!order)
+        return {};
+    const auto [replicas, readQuorum, writeQuorum] = order->replication;
+    return QStringList{u"cluster"_s, u"set"_s} + optionsOf({replicas, readQuorum, writeQuorum}).split(u' ');
 }
 
 QString ReplicationCard::typed() const

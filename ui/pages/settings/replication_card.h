@@ -17,6 +17,9 @@ class ReplicationCard : public TitledCard {
 public:
     ReplicationCard(const PageContext& context, QWidget* parent);
 
+    // The arguments of ringctl that set the typed numbers; empty if they are not valid.
+    QStringList command() const;
+
 private:
     QString typed() const; // "3/2/2"
     void followCluster();

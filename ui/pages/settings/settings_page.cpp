@@ -7,9 +7,13 @@
 #include "ui/pages/settings/replication_card.h"
 #include "ui/pages/settings/services_card.h"
 #include "ui/pages/settings/upgrade_card.h"
+#include "ui/pages/settings/users/open_cluster_card.h"
+#include "ui/pages/settings/users/users_panel.h"
 #include "ui/theme/focus.h"
+#include "ui/widgets/command/command_link.h"
 
 #include <QBoxLayout>
+#include <QScrollArea>
 
 namespace ringmaster {
 
@@ -41,10 +45,11 @@ PageSpec settingsPage()
 {
     return {
         .id = u"settings"_s,
-        .name = SettingsPage::tr("Settings"),
+        .name = SettingsPage::tr("Settings and users"),
         .shortcut = QKeySequence(SettingsPage::tr("Ctrl+,")),
         .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new SettingsPage(context, parent); },
+        .parts = {{u"users"_s, SettingsPage::tr("Users"), QKeySequence(SettingsPage::tr("Ctrl+Shift+A"))}},
     };
 }
 
@@ -55,11 +60,30 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
     , m_upgrade(new UpgradeCard(context, this))
 {
     auto* replication = new ReplicationCard(context, this);
+    auto* link = new CommandLink(
+        context.session.source(), [replication] { return replication->command(); }, this);
+    link->gatherFrom(this, tr("Copies and quorums"));
+    m_link = link;
+    auto* content = new QWidget(this);
+    auto* rows = new QVBoxLayout(content);
+    rows->setContentsMargins(16, 8, 16, 16);
+    rows->setSpacing(12);
+    auto* columns = new QHBoxLayout;
     auto* left = new QVBoxLayout;
+    auto* right = new QVBoxLayout;
+    rows->addLayout(columns);
+    columns->addLayout(left, 2);
+    columns->addLayout(right, 3);
     left->addWidget(replication);
+    if (context.session.source().access() == nullptr) {
+        m_users = new OpenClusterCard(context, this);
+        left->addWidget(m_users);
+    } else {
+        m_users = new UsersPanel(context, this);
+        rows->addWidget(m_users, 1);
+    }
     left->addWidget(m_upgrade);
     left->addStretch(1);
-    auto* right = new QVBoxLayout;
     right->addWidget(new PrefixesCard(context, this));
     right->addWidget(makeFeatures());
     if (context.session.source().managesProcesses()) {
@@ -67,15 +91,18 @@ SettingsPage::SettingsPage(const PageContext& context, QWidget* parent)
         right->addWidget(m_services);
     }
     right->addStretch(1);
-    auto* content = new QWidget(this);
-    auto* columns = new QHBoxLayout(content);
-    columns->setContentsMargins(16, 8, 16, 16);
-    columns->setSpacing(12);
-    columns->addLayout(left, 2);
-    columns->addLayout(right, 3);
     fillWithScrolling(this, content);
     forwardFocus(this, replication);
     connect(&m_refresh, &QTimer::timeout, this, &SettingsPage::refreshCards);
+}
+
+// Queued, because the page is shown and laid out only after this call.
+void SettingsPage::showPart(const QString& /*id*/)
+{
+    QTimer::singleShot(0, this, [this] {
+        findChild<QScrollArea*>()->ensureWidgetVisible(m_users, 0, 0);
+        m_users->setFocus();
+    });
 }
 
 QWidget* SettingsPage::makeFeatures()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The settings of the cluster: N, R and W, strict and indexed prefixes, the versions of the nodes, the state
-// of their optional features, and the options of a managed cluster. Asks the nodes only while it is shown.
+// of their optional features, the options of a managed cluster, and the users.
+// Asks the nodes only while it is shown.
 #pragma once
 
 #include "ui/pages/page.h"
@@ -19,6 +20,10 @@ class SettingsPage : public Page {
 public:
     SettingsPage(const PageContext& context, QWidget* parent);
 
+    // The only part is "users".
+    void showPart(const QString& id) override;
+    QWidget* tools() override { return m_link; }
+
 protected:
     void showEvent(QShowEvent* event) override;
     void hideEvent(QHideEvent* event) override;
@@ -33,6 +38,8 @@ private:
     QTimer m_refresh;
     TextTable* m_features = nullptr;
     UpgradeCard* m_upgrade;
+    QWidget* m_link = nullptr;
+    QWidget* m_users = nullptr;
     ServicesCard* m_services = nullptr; // null unless the cluster is managed
 };
 

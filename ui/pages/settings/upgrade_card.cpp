@@ -34,12 +34,11 @@ UpgradeCard::UpgradeCard(const PageContext& context, QWidget* parent)
     m_words->setObjectName(u"upgradeWords"_s);
     m_finalize->setEnabled(false);
     addControls({m_finalize});
-    addToHead(new CommandLink(context.session.source(), [this] {
-        QStringList words{u"cluster"_s, u"finalize"_s};
-        if (isLoneAndOpen(m_versions))
-            words << u"--yes"_s;
-        return words;
-    }));
+    const auto finalize = [this] {
+        const QStringList words{u"cluster"_s, u"finalize"_s};
+        return isLoneAndOpen(m_versions) ? words + QStringList{u"--yes"_s} : words;
+    };
+    new PartCommand(tr("Finalize an upgrade"), context.session.source(), finalize, this);
     connect(m_finalize, &QPushButton::clicked, this, &UpgradeCard::askAndFinalize);
 }
 

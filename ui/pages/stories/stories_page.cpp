@@ -2,14 +2,14 @@
 #include "ui/pages/stories/stories_page.h"
 
 #include "nodecore/lab/scenario/stories.h"
-#include "nodecore/protocol/route.h"
 #include "ui/flows/present/story_words.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/stories/script_editor.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_acts.h"
+#include "ui/pages/stories/story_controls.h"
 #include "ui/pages/stories/story_gallery.h"
-#include "ui/session/access/permissions.h"
+#include "ui/pages/stories/story_place.h"
 #include "ui/session/words.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -21,8 +21,8 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QListView>
+#include <QMenu>
 #include <QPushButton>
-#include <QRadioButton>
 #include <QStackedWidget>
 
 namespace ringmaster {
@@ -30,6 +30,25 @@ namespace ringmaster {
 using scenario::Run;
 
 namespace {
+
+constexpr int leastStepsWidth = 220;
+
+QWidget* makeToolRow(QWidget* parent)
+{
+    auto* row = new QWidget(parent);
+    auto* layout = new QHBoxLayout(row);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->setSpacing(8);
+    return row;
+}
+
+QPushButton* addTool(QWidget* row, const QString& text, const char* name)
+{
+    auto* button = new QPushButton(text, row);
+    button->setObjectName(QLatin1String(name));
+    row->layout()->addWidget(button);
+    return button;
+}
 
 // The failed statement is the last one with a verdict. Returns 0 if there is none.
 int failedLine(const Run& run)
@@ -62,6 +81,8 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     , m_stories(new StoryGallery(context.theme, this))
     , m_editor(new ScriptEditor(context.theme, this))
     , m_views(new QStackedWidget(this))
+    , m_controls(new StoryControls(this))
+    , m_place(new StoryPlace(context.session, m_open, m_chosen.script, this))
 {
     m_stories->setObjectName(QStringLiteral("storyList"));
     m_views->addWidget(m_stories);
@@ -69,7 +90,6 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     auto* layout = new QHBoxLayout(this);
     layout->setContentsMargins(16, 6, 16, 4);
     layout->addWidget(m_views);
-    buildScriptActions();
     buildTools();
     installEventFilter(this);
     m_tools->installEventFilter(this);
@@ -87,22 +107,93 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     connect(&m_runner, &scenario::Runner::stepEnded, this, [this] { m_runner.setPace(timeToSee()); });
     connect(&m_picture->deck(), &SlideDeck::changed, this, &StoriesPage::markShownStep);
     connect(&m_picture->deck(), &SlideDeck::moreAsked, this, &StoriesPage::goOn);
-    connect(&context.session, &Session::factsChanged, this, [this] {
-        if (isVisible())
-            showPlace();
-    });
+    connect(m_controls, &StoryControls::playAsked, this, &StoriesPage::playOrPause);
+    connect(m_controls, &StoryControls::stepAsked, this, &StoriesPage::step);
+    connect(m_controls, &StoryControls::stopAsked, this, &StoriesPage::stop);
+    connect(m_controls, &StoryControls::paceAsked, this, &StoriesPage::setPace);
+    setPace(StoryControls::normalPace);
+}
+
+QWidget* StoriesPage::buildStory()
+{
+    m_picture->setObjectName(QStringLiteral("storyPicture"));
+    m_status = makeLabel({}, QStringLiteral("secondary"), this);
+    m_status->setObjectName(QStringLiteral("storyStatus"));
+    m_status->setWordWrap(true);
+    m_stepView = new QListView(this);
+    m_stepView->setObjectName(QStringLiteral("storySteps"));
+    m_stepView->setAccessibleName(tr("Steps; the picture shows the end of the selected one"));
+    m_stepView->setModel(m_steps);
+    m_stepView->setItemDelegate(new StepDelegate(m_context.theme, *m_steps, m_stepView));
+    m_stepView->setResizeMode(QListView::Adjust);
+    m_stepView->setWordWrap(true); // lays the rows out again when the width changes
+    m_stepView->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    m_stepView->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    connect(m_stepView->selectionModel(), &QItemSelectionModel::currentChanged, this,
+            [this](const QModelIndex& row) { showStep(row.row()); });
+    m_stepView->hide();
+    m_stepView->setMinimumWidth(leastStepsWidth);
+
+    auto* columns = new QHBoxLayout;
+    columns->setSpacing(12);
+    columns->addWidget(m_editor, 4);
+    columns->addWidget(m_picture, 6);
+    columns->addWidget(m_stepView, 3);
+    auto* story = new QWidget(this);
+    auto* layout = new QVBoxLayout(story);
+    layout->setContentsMargins(8, 4, 0, 4);
+    layout->setSpacing(4);
+    layout->addLayout(columns, 1);
+    layout->addWidget(m_controls);
+    layout->addWidget(m_place);
+    layout->addWidget(m_status);
+    return story;
+}
+
+void StoriesPage::buildTools()
+{
+    m_newScript = addAction(tr("Write a new story"), this, [this] { m_editor->startNew(); });
+    m_openScript = addAction(tr("Open a story's script…"), this, [this] { m_editor->askAndOpen(); });
+    m_saveScript = addAction(tr("Save the story's script"), this, [this] { m_editor->save(); });
+    m_saveScriptAs = addAction(tr("Save the story's script as…"), this, [this] { m_editor->saveAs(); });
+    m_acts =
+        new StoryActs(m_context, m_chosen.script, m_picture->deck(), *this, [this] { return checkScript(); });
+    m_tools = new QWidget(this);
+    m_galleryTools = makeToolRow(m_tools);
+    m_storyTools = makeToolRow(m_tools);
+    auto* rows = new QHBoxLayout(m_tools);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->addWidget(m_galleryTools);
+    rows->addWidget(m_storyTools);
+    connect(addTool(m_galleryTools, tr("New story"), "newStory"), &QPushButton::clicked, m_newScript,
+            &QAction::trigger);
+    connect(addTool(m_galleryTools, tr("Open a file…"), "openStory"), &QPushButton::clicked, m_openScript,
+            &QAction::trigger);
+
+    m_back = addTool(m_storyTools, tr("All stories"), "allStories");
+    connect(m_back, &QPushButton::clicked, this, &StoriesPage::showGallery);
+    m_edit = addTool(m_storyTools, {}, "editStory");
+    connect(m_edit, &QPushButton::clicked, this, &StoriesPage::edit);
+    m_script = addTool(m_storyTools, tr("Steps"), "showScript");
+    m_script->setCheckable(true);
+    connect(m_script, &QPushButton::toggled, m_stepView, &QWidget::setVisible);
+    for (QPushButton* button : {m_edit, m_script})
+        button->setProperty("kind", QStringLiteral("choice"));
+    QPushButton* save = addTool(m_storyTools, tr("Save"), "storySaveMenu");
+    save->setMenu(new QMenu(save));
+    save->menu()->addActions({m_saveScript, m_saveScriptAs});
+    save->menu()->addSeparator();
+    save->menu()->addActions(m_acts->saveActions());
+    QPushButton* present = addTool(m_storyTools, tr("Present"), "presentStory");
+    present->setToolTip(tr("Shows the story on the full screen, message by message (F11)"));
+    connect(present, &QPushButton::clicked, m_acts, &StoryActs::present);
 }
 
 void StoriesPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
-    showPlace();
     focusView();
-    const auto take = [this](const ClientResult<QJsonObject>& answer) {
-        m_injection = injectionIn(answer);
-        showPlace();
-    };
-    m_context.session.source().client().json(route::faults, this, take);
+    m_place->askForInjection();
 }
 
 void StoriesPage::focusInEvent(QFocusEvent* /*event*/)
@@ -131,7 +222,7 @@ void StoriesPage::showSubject(const QString& subject)
     showStory();
     const qsizetype steps = std::min<qsizetype>(subject.section(u':', 1).toInt(), story->script.steps.size());
     for (qsizetype i = 0; i < steps; ++i) {
-        m_wantsOwn = true;
+        m_place->preferOwn();
         step();
     }
     if (steps > 0)
@@ -241,7 +332,7 @@ void StoriesPage::focusView()
     else if (!m_editor->isHidden())
         m_editor->focusText();
     else
-        m_play->setFocus();
+        m_controls->playButton()->setFocus();
 }
 
 void StoriesPage::showTools()
@@ -267,25 +358,6 @@ void StoriesPage::showTools()
     m_editor->setRunning(isOwn && isActive);
 }
 
-// Empty if the chosen script may run on the open cluster.
-QString StoriesPage::whyNotHere() const
-{
-    const ClusterSnapshot& cluster = m_context.session.facts().snapshot;
-    if (m_context.session.mark().production)
-        return tr("%1 is marked as production.").arg(m_context.session.mark().name);
-    if (!cluster.connected)
-        return tr("No node answers.");
-    for (const MemberSnapshot& member : scenario::ringMembers(cluster)) {
-        if (!member.reachable)
-            return tr("It needs all nodes, and %1 does not answer.").arg(member.name);
-    }
-    if (!cutLinksOf(cluster).isEmpty())
-        return tr("It needs all links between the nodes, and some are cut.");
-    const QString why = scenario::whyNotPlayable(m_chosen.script, cluster, m_open.control(), m_injection);
-    const bool mayWrite = whyNotWrite(m_context.session.source(), storyKeyPrefix).isEmpty();
-    return why.isEmpty() && !mayWrite ? tr("Your role may not write the story's keys.") : why;
-}
-
 scenario::ClusterPort& StoriesPage::port()
 {
     if (m_runsOnOwn)
@@ -297,14 +369,15 @@ void StoriesPage::startUnlessActive()
 {
     if (m_runner.run().isActive())
         return;
-    showPlace();
-    m_runsOnOwn = m_elsewhere->isChecked();
+    m_place->refresh();
+    m_runsOnOwn = m_place->isOwn();
     m_showsRunner = true;
     m_round = 1;
     if (m_views->currentWidget() == m_stories)
         showStory();
     if (!m_editor->isAncestorOf(window()->focusWidget()))
-        m_play->setFocus(); // some buttons and the choice of the cluster are about to be disabled
+        m_controls->playButton()
+            ->setFocus(); // some buttons and the choice of the cluster are about to be disabled
     startRun();
 }
 
@@ -317,7 +390,7 @@ void StoriesPage::step()
 {
     if (!checkScript())
         return;
-    const bool hadFocus = m_step->hasFocus();
+    const bool hadFocus = m_controls->stepButton()->hasFocus();
     SlideDeck& deck = m_picture->deck();
     if (!m_runner.run().isActive() && deck.slidesAhead() > 0)
         return deck.skip(1);
@@ -326,7 +399,7 @@ void StoriesPage::step()
     deck.play(m_pace / 2);
     m_runner.step();
     if (hadFocus)
-        m_step->setFocus();
+        m_controls->stepButton()->setFocus();
 }
 
 // The user has asked for the slide after the last one.
@@ -381,7 +454,7 @@ void StoriesPage::setPace(std::chrono::milliseconds pace)
 
 void StoriesPage::stop()
 {
-    m_repeat->setChecked(false);
+    m_controls->repeatBox()->setChecked(false);
     m_picture->deck().play({});
     m_runner.stop();
 }
@@ -407,13 +480,13 @@ void StoriesPage::takeEnd()
     } else if (run.outcome == Run::Outcome::Failed) {
         m_script->setChecked(true);
     }
-    if (!hasPassed || !m_repeat->isChecked())
+    if (!hasPassed || !m_controls->repeatBox()->isChecked())
         return;
     // The last step has ended, but its slides have not been seen yet.
     QTimer::singleShot(timeToSee(), this, [this, round = m_round] {
         m_editor->finishTyping();
-        if (round != m_round || !m_showsRunner || !m_repeat->isChecked() || m_runner.run().isActive() ||
-            (!m_runsOnOwn && m_context.session.mark().production))
+        if (round != m_round || !m_showsRunner || !m_controls->repeatBox()->isChecked() ||
+            m_runner.run().isActive() || (!m_runsOnOwn && m_context.session.mark().production))
             return;
         ++m_round;
         startRun();
@@ -432,7 +505,7 @@ void StoriesPage::showNow()
     setBadge(
         {run.isActive() ? tr("%1 of %2").arg(run.steps.size()).arg(run.script.steps.size()) : QString()});
     showTools();
-    m_stop->setEnabled(run.isActive());
+    m_controls->stopButton()->setEnabled(run.isActive());
     RunWords words = runWords(run);
     if (run.phase == Run::Phase::Idle)
         words.text = tr("It uses only keys of its own, and heals what it breaks.");
@@ -440,27 +513,9 @@ void StoriesPage::showNow()
         words.text = tr("Run %1 · %2").arg(m_round).arg(words.text);
     m_status->setText(words.text);
     setLook(m_status, "role", words.role);
-    showPlace();
+    m_place->setRunning(m_runner.run().isActive());
     m_steps->setRows(stepRows(run));
     markShownStep();
-}
-
-void StoriesPage::showPlace()
-{
-    const bool isActive = m_runner.run().isActive();
-    m_elsewhere->setEnabled(!isActive);
-    if (isActive) // the story itself makes the cluster unfit for a start
-        return m_here->setEnabled(false);
-    const QString why = whyNotHere();
-    const bool isOwn = m_wantsOwn || !why.isEmpty();
-    m_here->setEnabled(why.isEmpty());
-    (isOwn ? m_elsewhere : m_here)->setChecked(true);
-    const QString note = isOwn ? tr("It starts %1 temporary nodes on this machine.")
-                                     .arg(scenario::TemporaryCluster::nodesFor(m_chosen.script))
-                         : m_chosen.script.breaksCluster()
-                             ? tr("It breaks this cluster until it ends. Other clients will notice.")
-                             : tr("The other pages show what happens, too.");
-    m_placeNote->setText(why.isEmpty() ? note : why + u' ' + note);
 }
 
 void StoriesPage::markShownStep()
@@ -468,7 +523,7 @@ void StoriesPage::markShownStep()
     const SlideDeck& deck = m_picture->deck();
     if (m_runner.isPlaying() && !deck.isPlaying()) // the user has turned a slide
         m_runner.pause();
-    m_play->setText(isPlaying() ? tr("Pause") : tr("Play"));
+    m_controls->playButton()->setText(isPlaying() ? tr("Pause") : tr("Play"));
     m_stepView->setCurrentIndex(m_steps->index(deck.current().step - 1));
 }
 

@@ -10,11 +10,9 @@
 #include "ui/flows/scenarios/open_cluster.h"
 #include "ui/pages/page.h"
 
-class QCheckBox;
 class QLabel;
 class QListView;
 class QPushButton;
-class QRadioButton;
 class QStackedWidget;
 
 namespace ringmaster {
@@ -23,7 +21,9 @@ class ScriptEditor;
 class SlideView;
 class StepList;
 class StoryActs;
+class StoryControls;
 class StoryGallery;
+class StoryPlace;
 
 PageSpec storiesPage();
 
@@ -46,14 +46,8 @@ protected:
     bool eventFilter(QObject* watched, QEvent* event) override;
 
 private:
-    // stories_page_layout.cpp
     QWidget* buildStory();
-    QLayout* buildPlace();
-    QLayout* buildControls();
     void buildTools();
-    void buildScriptActions();
-    QPushButton* makeControl(const QString& name, const QString& description, const QKeySequence& shortcut,
-                             void (StoriesPage::*act)());
 
     bool isOwnScriptChosen() const;
     void showOwnScriptInGallery();
@@ -66,7 +60,6 @@ private:
     void showStory();
     void showTools();
     void focusView();
-    QString whyNotHere() const;
     scenario::ClusterPort& port();
     void startRun();
     void startUnlessActive();
@@ -81,7 +74,6 @@ private:
 
     const scenario::Run& shownRun() const;
     void showNow();
-    void showPlace();
     void showStep(int row);
     void markShownStep();
 
@@ -90,12 +82,10 @@ private:
     scenario::TemporaryCluster m_own;
     SlideView* m_picture;
     StoryTeller m_teller;
-    scenario::Runner& m_runner; // the teller's
-    scenario::Run m_chosen;     // the chosen script as a run that has not started
-    bool m_showsRunner = false; // the runner's run is of the chosen script
-    bool m_wantsOwn = false;    // the user's choice, where there is one
-    bool m_runsOnOwn = false;   // of the latest run
-    Injection m_injection = Injection::Unknown;
+    scenario::Runner& m_runner;          // the teller's
+    scenario::Run m_chosen;              // the chosen script as a run that has not started
+    bool m_showsRunner = false;          // the runner's run is of the chosen script
+    bool m_runsOnOwn = false;            // of the latest run
     int m_round = 0;                     // counts repeated runs from 1
     std::chrono::milliseconds m_pace{0}; // the time to read the sentence of a step
     std::function<void()> m_closeWhenClean;
@@ -104,6 +94,8 @@ private:
     StoryGallery* m_stories; // the built-in ones, and then the editor's script
     ScriptEditor* m_editor;
     QStackedWidget* m_views; // the gallery, and the chosen story
+    StoryControls* m_controls;
+    StoryPlace* m_place;
     QAction* m_newScript = nullptr;
     QAction* m_openScript = nullptr;
     QAction* m_saveScript = nullptr;
@@ -112,16 +104,9 @@ private:
     QWidget* m_storyTools = nullptr;
     QPushButton* m_back = nullptr;
     QPushButton* m_edit = nullptr;
-    QRadioButton* m_here = nullptr;
-    QRadioButton* m_elsewhere = nullptr;
-    QLabel* m_placeNote = nullptr;
     StoryActs* m_acts = nullptr;
     QWidget* m_tools = nullptr;
     QPushButton* m_script = nullptr;
-    QPushButton* m_step = nullptr;
-    QPushButton* m_play = nullptr;
-    QPushButton* m_stop = nullptr;
-    QCheckBox* m_repeat = nullptr;
     QLabel* m_status = nullptr;
     QListView* m_stepView = nullptr;
 };

@@ -1,0 +1,255 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/shell/window_commands.h"
+
+#include "nodecore/admin/servers/job_request.h"
+#include "ui/flows/manual/manual_window.h"
+#include "ui/session/local_source.h"
+#include "ui/session/writes/key_writer.h"
+#include "ui/shell/help_sheets.h"
+#include "ui/shell/node_acts.h"
+#include "ui/shell/page_area.h"
+#include "ui/shell/page_commands.h"
+#include "ui/shell/status_line.h"
+#include "ui/shell/theme_button.h"
+#include "ui/shell/top_bar.h"
+#include "ui/shell/window_frame.h"
+#include "ui/widgets/confirm/draft_guard.h"
+#include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/inspector/inspector_panel.h"
+
+#include <QAction>
+#include <QLineEdit>
+#include <QMenuBar>
+
+namespace ringmaster {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QString withoutMnemonic(const QAction& action)
+{
+    return action.text().remove(QLatin1Char('&'));
+}
+
+QString keysOf(const QAction& action)
+{
+    return action.shortcut().toString(QKeySequence::NativeText);
+}
+
+} // namespace
+
+WindowCommands::WindowCommands(Session& session, Theme& theme, NodeActs& acts, WindowFrame& frame)
+    : QObject(frame.window())
+    , m_session(session)
+    , m_theme(theme)
+    , m_acts(acts)
+    , m_frame(frame)
+    , m_area(frame.area())
+{
+    addPalette();
+    addMenus();
+    connect(&frame, &WindowFrame::shownChanged, this, &WindowCommands::followFrame);
+    followFrame();
+}
+
+WindowCommands::~WindowCommands()
+{
+    delete m_palette;
+}
+
+void WindowCommands::followFrame()
+{
+    for (QAction* action : std::as_const(m_pageActions))
+        action->setEnabled(m_frame.showsPageArea());
+}
+
+void WindowCommands::addPalette()
+{
+    QLineEdit* field = m_frame.top().findField();
+    m_palette = new CommandPalette(
+        field, [this] { return paletteEntries(); }, m_session.source(), m_theme);
+    connect(field, &QLineEdit::returnPressed, this, [this, field] {
+        const Result<Key> key = checkKey(field->text());
+        key ? m_area.showKey(*key) : m_frame.status().refuse(key.error().message);
+    });
+    connect(m_palette, &CommandPalette::keyAsked, &m_area, &PageArea::showKey);
+    connect(m_palette, &CommandPalette::prefixAsked, this,
+            [this](const QString& prefix) { m_area.enterPage(u"keys"_s, prefix); });
+    connect(m_palette, &CommandPalette::left, this, [this] { m_area.deck().current().page->setFocus(); });
+}
+
+void WindowCommands::addMenus()
+{
+    QMenuBar& bar = *m_frame.top().menus();
+    QMenu& file = *bar.addMenu(tr("&File"));
+    QMenu& view = *bar.addMenu(tr("&View"));
+    QMenu& cluster = *bar.addMenu(tr("&Cluster"));
+    QMenu& node = *bar.addMenu(tr("&Node"));
+    QMenu& help = *bar.addMenu(tr("&Help"));
+    m_frame.addAction(
+        act(file, tr("Show all &clusters"), tr("Ctrl+O"), [this] { m_frame.askForClusters(); }));
+    m_frame.addAction(
+        act(file, tr("Open a &recording…"), tr("Ctrl+Shift+O"), [this] { Q_EMIT recordingAsked(); }));
+    file.addSeparator();
+    m_frame.addAction(
+        act(file, tr("Close the &window"), tr("Ctrl+Q"), [this] { m_frame.window()->close(); }));
+    fillViewMenu(view);
+    fillClusterMenu(cluster);
+    fillNodeMenu(node);
+    m_pageActions += {cluster.menuAction(), node.menuAction()};
+    m_frame.addAction(act(help, tr("&Manual"), tr("F2"), [this] { m_area.openPage(ManualWindow::pageId); }));
+    m_frame.addAction(act(help, tr("&Keyboard shortcuts"), tr("?"), [this] { showKeys(); }));
+    help.addSeparator();
+    m_frame.addAction(act(help, tr("&About Ringmaster"), {}, [this] { showAbout(m_frame.window()); }));
+}
+
+void WindowCommands::fillViewMenu(QMenu& menu)
+{
+    m_find = act(menu, tr("&Find a key, a node or a command"), tr("Ctrl+K"), [this] { m_palette->open(); });
+    QMenu* pages = menu.addMenu(tr("&Go to"));
+    m_pageActions += {m_find, pages->menuAction()};
+    for (const PagePart& page : m_area.deck().destinations())
+        m_pageActions +=
+            act(*pages, page.name, page.shortcut.toString(), [this, id = page.id] { m_area.enterPage(id); });
+    menu.addSeparator();
+    menu.addActions(themeChoices(m_theme, &menu));
+    m_frame.addAction(
+        act(menu, tr("&Switch between light and dark"), tr("Ctrl+T"), [this] { m_theme.toggle(); }));
+    menu.addSeparator();
+    QAction* motion =
+        act(menu, tr("Reduce &motion"), {}, [this] { m_theme.setMotionReduced(!m_theme.isMotionReduced()); });
+    motion->setObjectName(u"reduceMotion"_s);
+    motion->setCheckable(true);
+    motion->setChecked(m_theme.isMotionReduced());
+    connect(&m_theme, &Theme::changed, motion,
+            [this, motion] { motion->setChecked(m_theme.isMotionReduced()); });
+    m_frame.addAction(motion);
+}
+
+void WindowCommands::fillClusterMenu(QMenu& menu)
+{
+    menu.setObjectName(u"clusterMenu"_s);
+    act(menu, tr("&Write a key"), tr("Ctrl+S"), [this] {
+        if (!DraftGuard::saveVisible(m_frame))
+            m_area.enterForm(FormsPanel::Tab::Write);
+    });
+    act(menu, tr("&Read a key"), tr("Ctrl+R"), [this] { m_area.enterForm(FormsPanel::Tab::Read); });
+    act(menu, tr("Update a counter, a set or a map"), tr("Ctrl+Alt+U"),
+        [this] { m_area.enterForm(FormsPanel::Tab::Update); });
+    act(menu, tr("Undo the last write"), tr("Ctrl+Alt+Z"), [this] { m_session.writer().undo(); });
+    act(menu, tr("History of the selected key, and &undo…"), tr("Ctrl+Shift+H"),
+        [this] { m_area.inspector().openHistory(); });
+    menu.addSeparator();
+    for (const PageDeck::Entry& entry : m_area.deck().entries()) {
+        for (QAction* action : entry.page->actions()) {
+            if (action->property("clusterMenu").toBool())
+                menu.addAction(action);
+        }
+    }
+    menu.addSeparator();
+    if (m_session.source().isOnServers())
+        act(menu, tr("&Add a server…"), tr("Ctrl+N"), [this] { m_area.openJob({.kind = JobKind::Add}); });
+    else
+        act(menu, tr("&Add a node…"), tr("Ctrl+N"), [this] { m_area.openPage(u"plan"_s, u"join"_s); });
+    menu.addActions(m_acts.clusterActions());
+    if (qobject_cast<LocalSource*>(&m_session.source()) != nullptr) {
+        QAction* reset = act(menu, tr("R&eset the cluster…"), {}, [this] { Q_EMIT resetAsked(); });
+        reset->setObjectName(u"resetCluster"_s);
+        const auto follow = [this, reset] { reset->setVisible(!m_session.mark().production); };
+        connect(&m_session, &Session::factsChanged, reset, follow);
+        follow();
+    }
+    menu.addSeparator();
+    act(menu, tr("Change this cluster's &name, colour and production mark…"), {},
+        [this] { m_frame.changeMark(); });
+    m_area.addActions(menu.actions());
+}
+
+void WindowCommands::fillNodeMenu(QMenu& menu)
+{
+    QMenu* choice = menu.addMenu(tr("&Select a node"));
+    connect(&menu, &QMenu::aboutToShow, this, [this, choice] {
+        const QString selected = m_session.selectedNode();
+        choice->setTitle(selected.isEmpty() ? tr("&Select a node") : tr("&Selected: %1").arg(selected));
+        choice->clear();
+        for (const NodeRow& row : m_session.facts().nodes)
+            choice->addAction(row.name + QLatin1Char('\t') + stateWords(row), this,
+                              [this, name = row.name] { m_session.select(SelectedNode{name}); });
+    });
+    menu.addSeparator();
+    m_acts.fillMenu(menu);
+}
+
+QAction* WindowCommands::act(QMenu& menu, const QString& text, const QString& keys,
+                             const std::function<void()>& run)
+{
+    auto* action = new QAction(text, this);
+    action->setShortcut(QKeySequence(keys));
+    connect(action, &QAction::triggered, this, run);
+    menu.addAction(action);
+    return action;
+}
+
+void WindowCommands::showKeys()
+{
+    QMap<QString, QString> keys{{withoutMnemonic(*m_find), keysOf(*m_find)}};
+    for (const QAction* action : windowActions() + m_area.deck().current().page->actions()) {
+        if (!action->shortcut().isEmpty())
+            keys.insert(withoutMnemonic(*action), keysOf(*action));
+    }
+    for (const QAction* action : m_acts.actions()) {
+        if (!action->shortcut().isEmpty())
+            keys.insert(tr("Selected node: %1").arg(action->text()), keysOf(*action));
+    }
+    for (const PagePart& page : m_area.deck().destinations())
+        keys.insert(tr("Page %1").arg(page.name), page.shortcut.toString(QKeySequence::NativeText));
+    showShortcuts(keys, m_frame.window());
+}
+
+// The page area's actions work only while it is shown.
+QList<QAction*> WindowCommands::windowActions() const
+{
+    QList<QAction*> all = m_area.actions() + m_frame.actions();
+    all.removeIf([](const QAction* action) { return action->text().isEmpty(); });
+    return all;
+}
+
+// Of entries with the same text, the window's own stays. Two pages may each have an "Export…".
+QList<PaletteEntry> WindowCommands::paletteEntries() const
+{
+    const auto refuse = [this](const QString& text) {
+        m_frame.status().refuse(tr("“%1” is not possible now.").arg(text));
+    };
+    QList<PaletteEntry> entries;
+    for (QAction* action : windowActions()) {
+        const QString text = withoutMnemonic(*action);
+        entries.append({.text = text,
+                        .about = keysOf(*action),
+                        .run = [=] { action->isEnabled() ? action->trigger() : refuse(text); },
+                        .isPossible = action->isEnabled()});
+    }
+    PageDeck& deck = m_area.deck();
+    const qsizetype afterMenus = entries.size();
+    for (const PagePart& page : deck.destinations())
+        entries.append({tr("Page %1").arg(page.name), page.shortcut.toString(QKeySequence::NativeText),
+                        [this, id = page.id] { m_area.enterPage(id); }});
+    for (const NodeRow& node : m_session.facts().nodes)
+        entries.append({tr("Node %1").arg(node.name), stateWords(node), [this, name = node.name] {
+                            m_area.showColumn();
+                            m_session.select(SelectedNode{name});
+                        }});
+    entries += m_acts.paletteEntries();
+    QSet<QString> ofWindow;
+    for (const PaletteEntry& entry : std::as_const(entries))
+        ofWindow.insert(entry.text);
+    for (const PageDeck::Entry& page : deck.entries()) {
+        QList<PaletteEntry> found = pageCommands(deck, page, refuse);
+        found.removeIf([&](const PaletteEntry& entry) { return ofWindow.contains(entry.text); });
+        const qsizetype at = page.page->isVisible() ? afterMenus : entries.size();
+        entries = entries.first(at) + found + entries.sliced(at);
+    }
+    return entries;
+}
+
+} // namespace ringmaster
