@@ -31,8 +31,8 @@ target_compile_definitions(ringmaster_paths PRIVATE
 # Qt Test would also define two such folders, for QFINDTESTDATA.
 set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
 
-# The virtual cluster, which the simulator uses too.
-ringmaster_library(ringmaster_virtual FOLDER support ONLY ^virtual_ HEADERS engine USES ringmaster_engine HOT .)
+# The virtual cluster and its store, which the simulator uses too.
+ringmaster_library(ringmaster_virtual FOLDER support ONLY "^(virtual_|memory_store)" HEADERS engine USES ringmaster_engine HOT .)
 
 add_library(ringmaster_test_support STATIC support/suites.cpp)
 target_link_libraries(ringmaster_test_support

@@ -249,7 +249,7 @@ QString NodeProgram::joinAddresses() const
 {
     constexpr qsizetype enough = 3;
     QStringList members;
-    for (const MemberView& view : m_host->node().members().members) {
+    for (const MemberView& view : m_host->node().status().members().members) {
         if (view.member.state == MemberState::Ready && members.size() < enough)
             members.append(view.member.peerAddress);
     }
@@ -305,7 +305,7 @@ void NodeProgram::onRefused(const QString& address, const Refusal& why)
 // settings. Meanwhile it refuses clients and reports the reason in /health (Node::refusalOfClients).
 void NodeProgram::giveUpIfStillRefused()
 {
-    const MemberState state = m_host->node().state();
+    const MemberState state = m_host->node().status().state();
     const bool isMember = state == MemberState::Ready || state == MemberState::Leaving;
     if (isMember || m_host->linkCount() > 0)
         return;

@@ -9,12 +9,12 @@ namespace {
 
 QString whyNotServing(const Node& node)
 {
-    if (const auto refusal = node.refusalOfClients())
+    if (const auto refusal = node.status().refusalOfClients())
         return refusal->message;
-    if (const auto refusal = node.whyNotToAcknowledge())
+    if (const auto refusal = node.status().whyNotToAcknowledge())
         return refusal->message;
-    const QString waits = node.waitsBecause();
-    return waits.isEmpty() ? QStringLiteral("the node is %1").arg(nameOf(node.state())) : waits;
+    const QString waits = node.status().waitsBecause();
+    return waits.isEmpty() ? QStringLiteral("the node is %1").arg(nameOf(node.status().state())) : waits;
 }
 
 } // namespace
@@ -24,11 +24,11 @@ cli::ServiceStatus serviceStatusOf(const NodeHost* host)
     if (!host)
         return {false, QStringLiteral("Not serving: the data folder is a copy; waiting for another member")};
     const Node& node = host->node();
-    if (!node.isServing())
+    if (!node.status().isServing())
         return {false, QStringLiteral("Not serving: ") + whyNotServing(node)};
     int members = 0;
     int reachable = 0;
-    for (const MemberView& view : node.members().members) {
+    for (const MemberView& view : node.status().members().members) {
         if (view.member.state == MemberState::Removed)
             continue;
         ++members;

@@ -146,14 +146,14 @@ void StoreRecovery::logDamage(const QString& reason)
 // it has been compared with the others, so while one of them is down, the damaged store serves more.
 QString StoreRecovery::whyRebuildWaits(const Node& node) const
 {
-    const MembersView view = node.members();
+    const MembersView view = node.status().members();
     QStringList down;
     for (const MemberView& each : view.members) {
         if (each.member.id != view.self && holdsTokens(each.member) && !isGone(each.member) &&
             !each.reachable)
             down += each.member.name;
     }
-    if (node.mostReplicas() == 1 || node.rings().nodes().size() < 2)
+    if (node.requests().mostReplicas() == 1 || node.status().rings().nodes().size() < 2)
         return u"No other member has its keys. To go on without those that cannot be read, start the node "
                u"once "
                "with --rebuild."_s;
@@ -161,7 +161,7 @@ QString StoreRecovery::whyRebuildWaits(const Node& node) const
         return u"Start or remove %1."_s.arg(down.join(u", "_s));
     if (const Result<void> room = checkRoomToRebuild(m_options.store); !room)
         return room.error().message;
-    if (node.stats().integrity.scrub.isUrgent)
+    if (node.status().stats().integrity.scrub.isUrgent)
         return u"A scrub is running."_s;
     return mayRebuildNow() ? QString() : u"The last attempt was too recent. Replace the disk."_s;
 }
@@ -171,7 +171,7 @@ QString StoreRecovery::whyRebuildWaits(const Node& node) const
 // result.
 std::chrono::milliseconds StoreRecovery::calmBeforeRebuild(const Node& node) const
 {
-    const std::vector<NodeId> nodes = node.rings().nodes();
+    const std::vector<NodeId> nodes = node.status().rings().nodes();
     const auto rank = std::ranges::count_if(nodes, [&node](NodeId other) { return other < node.id(); });
     return rebuildCheckInterval + rank * (m_options.drainDelay + std::chrono::seconds(1));
 }

@@ -63,7 +63,7 @@ enum class Mutant {
     LateReadHidesWrite,
     AnswerFromIncompleteIndex,
     RangeAsksOneRing,
-    SkipIndexOfTransfers,
+    SkipIndexOfBatches,
     JoinKeepsOwnSubtotal,
     JoinForgetsRemovals,
     DeleteForgetsState,

@@ -4,9 +4,9 @@
 // them.
 //
 // Unlike the other fuzzers this one keeps its node, and with it the limits for wrong passwords.
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/server/host/node_host.h"
 #include "tests/fuzz/fuzz.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/no_log.h"
 
 #include <QCoreApplication>
@@ -44,18 +44,18 @@ public:
         options.access.passwordCost = {.memoryKib = 8, .passes = 1};
         host = NodeHost::create(options, m_store, m_log).value();
         host->start();
-        runUntil([this] { return host->node().isServing(); });
-        host->node().put({*Key::fromBytes(canary), canary, {}, {}}, [](const auto&) {});
-        runUntil([this] { return host->node().stats().puts == 1; });
+        runUntil([this] { return host->node().status().isServing(); });
+        host->node().requests().put({*Key::fromBytes(canary), canary, {}, {}}, [](const auto&) {});
+        runUntil([this] { return host->node().status().stats().puts == 1; });
     }
 
     // Changes with every read or write of a key, and with every change of the users or the ring.
     QString fingerprint() const
     {
-        const StatsView stats = host->node().stats();
+        const StatsView stats = host->node().status().stats();
         return QString::number(stats.gets + stats.puts + stats.deletes + stats.failed +
                                stats.totals.objects) +
-               host->node().change().nextDigest + nameOf(host->node().state());
+               host->node().status().change().nextDigest + nameOf(host->node().status().state());
     }
 
 private:

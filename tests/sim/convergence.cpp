@@ -23,7 +23,7 @@ Node& witness(VirtualCluster& cluster)
 
 std::vector<int> primariesOf(VirtualCluster& cluster, Slot slot)
 {
-    const std::vector<NodeId>& primaries = witness(cluster).ring().preferenceList(slot);
+    const std::vector<NodeId>& primaries = witness(cluster).status().ring().preferenceList(slot);
     std::vector<int> indices;
     for (int i = 0; i < cluster.size(); ++i) {
         if (std::find(primaries.begin(), primaries.end(), nodeIdOf(i)) != primaries.end())
@@ -35,14 +35,14 @@ std::vector<int> primariesOf(VirtualCluster& cluster, Slot slot)
 // True if the node has tokens and must therefore serve.
 bool isOnTheRing(VirtualCluster& cluster, int i)
 {
-    const std::vector<NodeId>& nodes = witness(cluster).ring().nodes();
+    const std::vector<NodeId>& nodes = witness(cluster).status().ring().nodes();
     return std::find(nodes.begin(), nodes.end(), nodeIdOf(i)) != nodes.end();
 }
 
 // In the end exactly the REMOVED members are down.
 std::optional<QString> membersApart(VirtualCluster& cluster, int i, std::optional<int> spared)
 {
-    for (const MemberView& view : cluster.node(i).members().members) {
+    for (const MemberView& view : cluster.node(i).status().members().members) {
         int other = 0;
         while (nodeName(other) != view.member.name)
             ++other;
@@ -61,7 +61,7 @@ std::optional<QString> membersApart(VirtualCluster& cluster, int i, std::optiona
                 .arg(view.member.name, nodeName(i));
         // Two nodes that have left need no link.
         const bool haveLeft =
-            view.member.state == MemberState::Left && cluster.node(i).state() == MemberState::Left;
+            view.member.state == MemberState::Left && cluster.node(i).status().state() == MemberState::Left;
         if (!isRemoved && !haveLeft && !view.reachable)
             return QStringLiteral("%1 does not reach %2").arg(nodeName(i), view.member.name);
     }
@@ -72,7 +72,7 @@ std::optional<QString> membersApart(VirtualCluster& cluster, int i, std::optiona
 QString changesSeenBy(VirtualCluster& cluster, int i)
 {
     QStringList changes;
-    for (const MemberView& view : cluster.node(i).members().members) {
+    for (const MemberView& view : cluster.node(i).status().members().members) {
         if (view.member.target)
             changes << QStringLiteral("%1 is %2").arg(view.member.name, nameOf(view.member.state));
     }
@@ -82,14 +82,14 @@ QString changesSeenBy(VirtualCluster& cluster, int i)
 // True if the disk was restored to a state before its node left the ring: no member accepts that data.
 bool hasOldDisk(VirtualCluster& cluster, int i, std::optional<int> putBack)
 {
-    return i == putBack && cluster.node(i).state() == MemberState::Left;
+    return i == putBack && cluster.node(i).status().state() == MemberState::Left;
 }
 
 // A member in state LEFT holds no data; a leaving member reaches this state when all others are up.
 std::optional<QString> departureApart(VirtualCluster& cluster, int i, std::optional<int> spared,
                                       std::optional<int> putBack)
 {
-    const MemberState state = cluster.node(i).state();
+    const MemberState state = cluster.node(i).status().state();
     const quint64 objects = cluster.disk(i).store().totals().objects;
     if (state == MemberState::Left && objects > 0 && !hasOldDisk(cluster, i, putBack))
         return QStringLiteral("%1 is LEFT and holds %2 objects").arg(nodeName(i)).arg(objects);
@@ -101,10 +101,10 @@ std::optional<QString> departureApart(VirtualCluster& cluster, int i, std::optio
 std::optional<QString> nodeApart(VirtualCluster& cluster, int i, std::optional<int> spared,
                                  std::optional<int> putBack)
 {
-    if (isOnTheRing(cluster, i) && !cluster.node(i).isServing())
+    if (isOnTheRing(cluster, i) && !cluster.node(i).status().isServing())
         return QStringLiteral("%1 does not serve").arg(nodeName(i));
-    const RingView& rings = cluster.node(i).rings();
-    if (rings.digest() != witness(cluster).rings().digest())
+    const RingView& rings = cluster.node(i).status().rings();
+    if (rings.digest() != witness(cluster).status().rings().digest())
         return QStringLiteral("%1 sees another ring, of %2 nodes")
             .arg(nodeName(i))
             .arg(rings.current().nodes().size());
@@ -114,7 +114,7 @@ std::optional<QString> nodeApart(VirtualCluster& cluster, int i, std::optional<i
         return apart;
     if (std::optional<QString> apart = departureApart(cluster, i, spared, putBack))
         return apart;
-    for (const HintsView& owed : cluster.node(i).stats().hintsOwed) {
+    for (const HintsView& owed : cluster.node(i).status().stats().hintsOwed) {
         if (!spared || owed.owner != nodeIdOf(*spared))
             return QStringLiteral("%1 keeps %2 hints").arg(nodeName(i)).arg(owed.hints);
     }
@@ -158,7 +158,7 @@ std::vector<int> servingNodes(VirtualCluster& cluster)
 {
     std::vector<int> nodes;
     for (int node = 0; node < cluster.size(); ++node) {
-        if (cluster.isUp(node) && cluster.node(node).isServing())
+        if (cluster.isUp(node) && cluster.node(node).status().isServing())
             nodes.push_back(node);
     }
     return nodes;
@@ -198,7 +198,7 @@ Duration timeToTransferAll(VirtualCluster& cluster, const std::vector<QByteArray
 
 std::optional<QString> anyMissingReplicas(VirtualCluster& cluster)
 {
-    const HashRing& ring = witness(cluster).ring();
+    const HashRing& ring = witness(cluster).status().ring();
     if (ring.nodes().size() >= static_cast<size_t>(ring.replicas()))
         return std::nullopt;
     return QStringLiteral("only %1 nodes are left on the ring, for N=%2")
@@ -211,7 +211,8 @@ std::optional<QString> anyTombstone(VirtualCluster& cluster, const std::vector<Q
     for (int i = 0; i < cluster.size(); ++i) {
         const SlotSummary held = cluster.disk(i).store().totals();
         // findDivergence() allows data on a LEFT node only if its disk was restored.
-        if (!cluster.isUp(i) || held.objects == held.live || cluster.node(i).state() == MemberState::Left)
+        if (!cluster.isUp(i) || held.objects == held.live ||
+            cluster.node(i).status().state() == MemberState::Left)
             continue;
         for (const QByteArray& bytes : keys) {
             const Key key = keyOf(bytes);
@@ -219,7 +220,8 @@ std::optional<QString> anyTombstone(VirtualCluster& cluster, const std::vector<Q
             const std::optional<SiblingSet> set = object && *object ? readSet(key, **object) : std::nullopt;
             if (set && !set->isEmpty() && !set->hasValue())
                 return QStringLiteral("%1 still holds the tombstone of %2. Its last check: %3")
-                    .arg(nodeName(i), QString::fromUtf8(bytes), cluster.node(i).stats().reaper.waitsFor);
+                    .arg(nodeName(i), QString::fromUtf8(bytes),
+                         cluster.node(i).status().stats().reaper.waitsFor);
         }
     }
     return std::nullopt;

@@ -62,8 +62,8 @@ bool mayBeReapedNow(VirtualCluster& cluster, const Key& tombstone)
 {
     const Slot slot = slotOf(Partitioner::Md5, tombstone);
     for (int i = 0; i < cluster.size(); ++i) {
-        if (!cluster.isUp(i) || cluster.node(i).ring().isEmpty() ||
-            cluster.node(i).ring().preferenceList(slot).front() != nodeIdOf(i))
+        if (!cluster.isUp(i) || cluster.node(i).status().ring().isEmpty() ||
+            cluster.node(i).status().ring().preferenceList(slot).front() != nodeIdOf(i))
             continue;
         const ReapStage stage =
             cluster.node(i).inspector().reapState(tombstone).progress.value_or(ReapProgress()).stage;

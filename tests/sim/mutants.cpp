@@ -243,9 +243,9 @@ std::vector<MutantCase> mutantsOfRanges()
              .isQuick = true,
              .needs = changesTheRing,
              .firstSeed = firstRangeSeed + 15},
-            {.mutant = Mutant::SkipIndexOfTransfers,
-             .name = "SkipIndexOfTransfers",
-             .breaks = "a key that arrives by repair or handoff enters the index",
+            {.mutant = Mutant::SkipIndexOfBatches,
+             .name = "SkipIndexOfBatches",
+             .breaks = "keys that arrive together, as by repair or handoff, enter the index",
              .isQuick = true,
              .needs = movesOnlyCopies,
              .firstSeed = firstRangeSeed + 493}};

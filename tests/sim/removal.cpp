@@ -213,9 +213,9 @@ bool RemovalActor::ask(const RemovalAct& act)
         if ((isItself && act.kind == Kind::Remove) || !m_cluster.isUp(asked) || m_cluster.isPaused(asked))
             continue;
         Node& node = m_cluster.node(asked);
-        const Result<void> done = act.kind == Kind::Remove ? node.remove(member)
-                                  : isItself               ? node.cancel()
-                                                           : node.cancelRemoval(member);
+        const Result<void> done = act.kind == Kind::Remove ? node.ringChanges().remove(member)
+                                  : isItself               ? node.ringChanges().cancel()
+                                                           : node.ringChanges().cancelRemoval(member);
         m_cluster.touched(asked);
         say(QStringLiteral("%1, says %2: %3")
                 .arg(QLatin1String(nameOf(act.kind)), nodeName(asked),
@@ -233,7 +233,7 @@ bool RemovalActor::somebodyIsRemoved() const
 {
     for (int i = 0; i < m_cluster.size(); ++i) {
         const std::vector<MemberView> members =
-            m_cluster.isUp(i) ? m_cluster.node(i).members().members : std::vector<MemberView>();
+            m_cluster.isUp(i) ? m_cluster.node(i).status().members().members : std::vector<MemberView>();
         if (std::any_of(members.begin(), members.end(),
                         [](const MemberView& view) { return view.member.state == MemberState::Removed; }))
             return true;
@@ -251,7 +251,7 @@ void RemovalActor::lookWhoIsRemoved()
         if (!m_cluster.isUp(i) || !m_cluster.node(i).isDismissed())
             continue;
         say(QStringLiteral("complete: %1 is REMOVED, has handed over its data, and ends").arg(nodeName(i)));
-        const bool wasWrittenOff = m_cluster.node(i).stats().totals.objects > 0;
+        const bool wasWrittenOff = m_cluster.node(i).status().stats().totals.objects > 0;
         m_over.emplace(i, wasWrittenOff ? Handover().completed : m_history.steps());
         m_cluster.crash(i);
         m_ended(i);
@@ -280,7 +280,7 @@ bool RemovalActor::isRemovedForAll() const
     for (int i = 0; i < m_cluster.size(); ++i) {
         if (!m_cluster.isUp(i))
             continue;
-        for (const MemberView& view : m_cluster.node(i).members().members) {
+        for (const MemberView& view : m_cluster.node(i).status().members().members) {
             if (view.member.name != nodeName(m_removal->member))
                 continue;
             if (view.member.state != MemberState::Removed)
@@ -300,7 +300,7 @@ void RemovalActor::insist(int tries)
         for (int i = 0; i < m_cluster.size(); ++i) {
             if (!m_cluster.isUp(i))
                 continue;
-            (void)m_cluster.node(i).cancel();
+            (void)m_cluster.node(i).ringChanges().cancel();
             m_cluster.touched(i);
         }
     }

@@ -108,7 +108,7 @@ void RingActor::begin()
 // As far as the node knows. Another one may be leaving too.
 bool RingActor::mayLeave(int node) const
 {
-    const std::vector<NodeId>& ring = m_cluster.node(node).rings().next().nodes();
+    const std::vector<NodeId>& ring = m_cluster.node(node).status().rings().next().nodes();
     const NodeId id = nodeIdFor(m_cluster.configOf(node).name, 0);
     const auto staying = std::count_if(ring.begin(), ring.end(), [id](NodeId other) { return other != id; });
     return static_cast<size_t>(staying) >= m_leastNodes;
@@ -122,13 +122,13 @@ Result<void> RingActor::ask(const RingAct& act)
     case RingActKind::Retire:
         if (!mayLeave(act.node))
             return failure(ErrorCode::Conflict, QStringLiteral("too few nodes would be left"));
-        return node.leave();
+        return node.ringChanges().leave();
     case RingActKind::Return:
-        return node.join({});
+        return node.ringChanges().join({});
     case RingActKind::Move:
-        return node.move(act.slots);
+        return node.ringChanges().move(act.slots);
     case RingActKind::Cancel:
-        return node.cancel();
+        return node.ringChanges().cancel();
     case RingActKind::Join:
     case RingActKind::Set:
         break;
@@ -140,7 +140,7 @@ Result<void> RingActor::ask(const RingAct& act)
 void RingActor::change(const Replication& replication, int node)
 {
     const ReplicationWish wish{replication.replicas, replication.readQuorum, replication.writeQuorum};
-    if (m_cluster.isUp(node) && m_cluster.node(node).changeSettings(wish)) {
+    if (m_cluster.isUp(node) && m_cluster.node(node).ringChanges().changeSettings(wish)) {
         m_trace.line(
             m_cluster.queue(),
             QStringLiteral("RING %1 changes the cluster to %2").arg(nodeName(node), describe(replication)));
@@ -172,12 +172,12 @@ void RingActor::act(const RingAct& act)
 // Both the node itself and the others must see it as LEFT.
 bool RingActor::isSeenLeft(int node) const
 {
-    if (!m_cluster.isUp(node) || m_cluster.node(node).state() != MemberState::Left)
+    if (!m_cluster.isUp(node) || m_cluster.node(node).status().state() != MemberState::Left)
         return false;
     for (int i = 0; i < m_cluster.size(); ++i) {
         if (i == node || !m_cluster.isUp(i))
             continue;
-        for (const MemberView& view : m_cluster.node(i).members().members) {
+        for (const MemberView& view : m_cluster.node(i).status().members().members) {
             if (view.member.name == nodeName(node) && view.member.state == MemberState::Left)
                 return true;
         }

@@ -249,8 +249,8 @@ void Simulation::lookAtRings()
 {
     std::set<quint64> seen;
     for (int i = 0; i < m_cluster.size(); ++i) {
-        if (m_cluster.isUp(i) && !m_cluster.node(i).rings().isChanging())
-            seen.insert(m_cluster.node(i).rings().digest());
+        if (m_cluster.isUp(i) && !m_cluster.node(i).status().rings().isChanging())
+            seen.insert(m_cluster.node(i).status().rings().digest());
     }
     m_ringWasMissed = m_ringWasMissed || (seen.size() > 1 && seen == m_ringsSeen);
     m_ringsSeen = std::move(seen);

@@ -177,7 +177,7 @@ private Q_SLOTS:
                     continue;
                 cluster.crash(1, 1);
                 cluster.start(1);
-                if (!cluster.runUntil([&] { return cluster.node(1).isServing(); }))
+                if (!cluster.runUntil([&] { return cluster.node(1).status().isServing(); }))
                     return QStringList();
             }
             cluster.runFor(30s);

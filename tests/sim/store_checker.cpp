@@ -17,7 +17,7 @@ QString textOf(const Key& key)
 
 Handovers::View viewOf(VirtualCluster& cluster, int node)
 {
-    return {node, cluster.node(node).rings().digest()};
+    return {node, cluster.node(node).status().rings().digest()};
 }
 
 std::set<Handovers::View> viewsIn(VirtualCluster& cluster)
@@ -95,7 +95,7 @@ void StoreChecker::checkRemoval(int node, Slot slot, const Key& key)
     if (!removed)
         return;
     const std::vector<Copy> copies = durableCopies(m_cluster, key);
-    const HashRing& ring = m_cluster.node(node).rings().current();
+    const HashRing& ring = m_cluster.node(node).status().rings().current();
     const std::set<int> owners = indexesOf(ring.preferenceList(slot));
     const bool isOwner = owners.contains(node);
     const std::set<int> covered = m_handovers.coveredNodes(
@@ -158,7 +158,7 @@ bool StoreChecker::isKnownToOthers(int node, const Key& key, const SiblingSet& r
 std::optional<QString> StoreChecker::whoHoldsPast(int node, const SiblingSet& removed,
                                                   const std::vector<Copy>& copies) const
 {
-    const std::vector<MemberView> members = m_cluster.node(node).members().members;
+    const std::vector<MemberView> members = m_cluster.node(node).status().members().members;
     for (const Copy& copy : copies) {
         const auto member = std::find_if(members.begin(), members.end(), [&copy](const MemberView& view) {
             return view.member.name == nodeName(copy.node);

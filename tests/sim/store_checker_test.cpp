@@ -22,7 +22,7 @@ struct CheckedCluster {
               [this](int rule, const QString&) { rules << rule; })
     {
         ready = cluster.startAll();
-        const std::vector<NodeId>& list = cluster.node(0).ring().preferenceList(slot);
+        const std::vector<NodeId>& list = cluster.node(0).status().ring().preferenceList(slot);
         for (int i = 0; i < cluster.size(); ++i) {
             const bool owns = std::find(list.begin(), list.end(), cluster.node(i).id()) != list.end();
             (owns ? owners : others) << i;
@@ -127,7 +127,7 @@ void StoreCheckerTest::anOwnerMayHavePassedTheValueOn()
         VirtualCluster& cluster = checked.cluster;
         const int late = checked.others.front();
         const auto hasRetired = [&](int owner) {
-            const RingView& rings = cluster.node(owner).rings();
+            const RingView& rings = cluster.node(owner).status().rings();
             return !rings.isChanging() && !rings.holds(cluster.node(owner).id(), slot);
         };
         cluster.pause(late); // it keeps the old ring
@@ -136,7 +136,8 @@ void StoreCheckerTest::anOwnerMayHavePassedTheValueOn()
             const int joiner = cluster.addNode();
             cluster.configOf(joiner).join = {cluster.address(checked.owners[0])};
             cluster.start(joiner);
-            QVERIFY(cluster.runUntil([&] { return cluster.node(joiner).state() == MemberState::Ready; }));
+            QVERIFY(cluster.runUntil(
+                [&] { return cluster.node(joiner).status().state() == MemberState::Ready; }));
             cluster.runFor(5s);
         }
         for (int i = 0; i < cluster.size(); ++i)

@@ -62,7 +62,8 @@ void Workload::later(Client& client)
 // A node without the cluster's secrets cannot answer requests for keys.
 bool Workload::takesRequests(int node) const
 {
-    return m_cluster.isUp(node) && !m_cluster.isPaused(node) && !m_cluster.node(node).secrets().isEmpty();
+    return m_cluster.isUp(node) && !m_cluster.isPaused(node) &&
+           !m_cluster.node(node).requests().secrets().isEmpty();
 }
 
 std::optional<int> Workload::pickNode()
@@ -229,10 +230,10 @@ namespace {
 // The Redis port tries the short way first.
 void getByEitherWay(Node& node, GetRequest request, bool triesShortWay, GetCallback done)
 {
-    const auto local =
-        triesShortWay ? node.getLocally({&request.key, 1}, request.options) : std::vector<LocalValue>();
+    const auto local = triesShortWay ? node.requests().getLocally({&request.key, 1}, request.options)
+                                     : std::vector<LocalValue>();
     if (local.empty())
-        return node.get(std::move(request), std::move(done));
+        return node.requests().get(std::move(request), std::move(done));
     GetResponse response;
     response.quorum.answered.push_back({node.id()});
     if (!local.front().set.isEmpty())
@@ -273,7 +274,8 @@ Workload::Session Workload::sessionAfter(OpId id, int node, const QByteArray& ke
 {
     ReadLimits limits;
     limits.contextEntries = m_scenario.contextEntries;
-    return {encodeContextToken(readView(set, limits).context, keyOf(key), m_cluster.node(node).secrets()),
+    return {encodeContextToken(readView(set, limits).context, keyOf(key),
+                               m_cluster.node(node).requests().secrets()),
             id};
 }
 
@@ -283,7 +285,7 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
     if (!takesRequests(node))
         return later(client); // the node stopped between two requests
     const Result<VersionVector> context =
-        decodeContextToken(session.token, keyOf(key), m_cluster.node(node).secrets());
+        decodeContextToken(session.token, keyOf(key), m_cluster.node(node).requests().secrets());
     if (!context) {
         if (!m_refusedToken)
             m_refusedToken = QStringLiteral("%1, of %2: %3")
@@ -334,7 +336,7 @@ void Workload::write(Client& client, int node, const QByteArray& key, bool isDel
         client.sessions[key] = sessionAfter(id, node, key, put->siblings);
         next(client.sessions[key]);
     };
-    m_cluster.node(node).put(std::move(request), done);
+    m_cluster.node(node).requests().put(std::move(request), done);
     m_cluster.touched(node);
 }
 

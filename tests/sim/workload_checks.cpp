@@ -90,7 +90,7 @@ void Workload::listOn(OpId id, const ObjectCursor& from, std::vector<QByteArray>
         if (ended(id, std::move(answer)) && client)
             later(*client);
     };
-    m_cluster.node(node).keys({from, {}, limit}, done);
+    m_cluster.node(node).requests().keys({from, {}, limit}, done);
     m_cluster.touched(node);
 }
 
@@ -141,7 +141,7 @@ void Workload::askPlacement(Client& client, int node, const QByteArray& key)
     operation.key = key;
     const OpId id = began(std::move(operation));
     m_underWay[id] = &client;
-    m_cluster.node(node).placement(keyOf(key), [this, id, &client](const PlacementView& view) {
+    m_cluster.node(node).requests().placement(keyOf(key), [this, id, &client](const PlacementView& view) {
         Operation answer;
         answer.outcome = Outcome::Acknowledged;
         std::set<Label> known;
@@ -165,14 +165,14 @@ void Workload::finalRead(int node, const QByteArray& key)
     operation.node = node;
     operation.key = key;
     operation.isFinal = true;
-    operation.quorum = m_cluster.node(node).ring().replicas(); // the current N
+    operation.quorum = m_cluster.node(node).status().ring().replicas(); // the current N
     operation.primaries = operation.quorum;
     RequestOptions all;
     all.quorum = operation.quorum;
     const OpId id = began(std::move(operation));
     m_underWay[id] = nullptr;
     all.sloppy = false;
-    m_cluster.node(node).get({keyOf(key), all}, [this, id](const RequestResult<GetResponse>& got) {
+    m_cluster.node(node).requests().get({keyOf(key), all}, [this, id](const RequestResult<GetResponse>& got) {
         ended(id, got ? answerOf(got->siblings) : failureOf(got.error()));
     });
     m_cluster.touched(node);

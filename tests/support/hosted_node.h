@@ -2,8 +2,8 @@
 // A complete node with real sockets in the test process, with a store in memory and free ports.
 #pragma once
 
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/server/host/node_host.h"
+#include "tests/support/memory_store.h"
 
 #include <QTest>
 

@@ -2,11 +2,11 @@
 // A single node with its HTTP server, a store in memory and no peers.
 #pragma once
 
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/server/api/http_server.h"
 #include "nodecore/server/host/system_clock.h"
 #include "nodecore/server/host/system_random.h"
 #include "tests/support/http_raw_client.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/no_log.h"
 
 #include <QJsonDocument>
@@ -55,7 +55,7 @@ public:
 
     [[nodiscard]] bool waitUntilServing()
     {
-        return QTest::qWaitFor([this] { return m_node->isServing(); });
+        return QTest::qWaitFor([this] { return m_node->status().isServing(); });
     }
 
     Node& node() { return *m_node; }

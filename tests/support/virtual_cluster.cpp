@@ -54,16 +54,16 @@ bool VirtualCluster::startAll()
 {
     for (int i = 0; i < size(); ++i) {
         start(i);
-        if (!runUntil([this, i] { return node(i).isServing(); }))
+        if (!runUntil([this, i] { return node(i).status().isServing(); }))
             return false;
     }
     return runUntil([this] {
         for (int i = 0; i < size(); ++i) {
-            const MembersView view = node(i).members();
+            const MembersView view = node(i).status().members();
             const bool seesAll = std::all_of(view.members.begin(), view.members.end(),
                                              [](const MemberView& member) { return member.reachable; });
             if (static_cast<int>(view.members.size()) != size() || !seesAll ||
-                view.ringDigest != node(0).ring().digest())
+                view.ringDigest != node(0).status().ring().digest())
                 return false;
         }
         return true;
@@ -276,8 +276,8 @@ void VirtualCluster::wakeLater(Machine& machine)
 RequestResult<GetResponse> VirtualCluster::get(int i, const QByteArray& key, RequestOptions options)
 {
     std::optional<RequestResult<GetResponse>> result;
-    node(i).get({keyOf(key), options},
-                [&result](RequestResult<GetResponse> got) { result = std::move(got); });
+    node(i).requests().get({keyOf(key), options},
+                           [&result](RequestResult<GetResponse> got) { result = std::move(got); });
     touched(i);
     if (!runUntil([&result] { return result.has_value(); }, maxRequestTimeout * 2))
         qFatal("a read was never answered");
@@ -288,8 +288,8 @@ RequestResult<PutResponse> VirtualCluster::put(int i, const QByteArray& key, Sib
                                                const VersionVector& context, RequestOptions options)
 {
     std::optional<RequestResult<PutResponse>> result;
-    node(i).put({keyOf(key), std::move(content), context, options},
-                [&result](RequestResult<PutResponse> put) { result = std::move(put); });
+    node(i).requests().put({keyOf(key), std::move(content), context, options},
+                           [&result](RequestResult<PutResponse> put) { result = std::move(put); });
     touched(i);
     if (!runUntil([&result] { return result.has_value(); }, maxRequestTimeout * 2))
         qFatal("a write was never answered");

@@ -6,7 +6,7 @@
 // crash() ends a life.
 #pragma once
 
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 
 #include <memory>
 

@@ -43,7 +43,7 @@ private Q_SLOTS:
         const QString hooks = u"http://127.0.0.1:%1/hooks/"_s.arg(port->serverPort());
 
         HostedNode node(u"n1"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(node.node().isServing(), alertsPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(node.node().status().isServing(), alertsPatienceMs);
         FakeSource source;
         source.nobody.setNodes({QUrl(u"http://"_s + node.host->httpAddress())});
         Session session(source);

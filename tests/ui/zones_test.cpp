@@ -56,8 +56,8 @@ void ZonesTest::initTestCase()
     m_window = std::make_unique<MainWindow>(*m_source, *m_theme);
     m_window->show();
     for (const auto& node : m_nodes)
-        QTRY_COMPARE_WITH_TIMEOUT(node->node().ring().nodes().size(), size_t{4}, patienceMs);
-    const QString digest = m_nodes.front()->node().ring().digest();
+        QTRY_COMPARE_WITH_TIMEOUT(node->node().status().ring().nodes().size(), size_t{4}, patienceMs);
+    const QString digest = m_nodes.front()->node().status().ring().digest();
     QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().snapshot.ringDigest, digest, patienceMs);
     QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().ring.hashRing().nodes().size(), size_t{4},
                               patienceMs);

@@ -75,9 +75,9 @@ bool readsLike(const ClientValue& found, const Record& record, std::chrono::mill
 
 Result<void> checkFitsBeside(const ClientValue& found, const Record& record)
 {
-    if (std::cmp_greater(found.siblings.size() + record.values.size(), Replica::maxSiblingsWritten))
+    if (std::cmp_greater(found.siblings.size() + record.values.size(), DotMinter::maxSiblingsWritten))
         return failure(ErrorCode::Conflict,
-                       u"A key takes up to %1 siblings."_s.arg(Replica::maxSiblingsWritten));
+                       u"A key takes up to %1 siblings."_s.arg(DotMinter::maxSiblingsWritten));
     for (const ClientSibling& sibling : found.siblings) {
         const std::optional<crdt::Value> held = mergingValueIn(sibling.whole());
         for (qsizetype at = 0; held && at < record.values.size(); ++at) {

@@ -58,11 +58,11 @@ Result<void> WriteLimits::check(const Record& record) const
     }
     if (!fits)
         return fits;
-    if (record.values.size() > 1 && (std::cmp_greater(record.values.size(), Replica::maxSiblingsWritten) ||
-                                     bytes > Replica::maxSiblingBytesWritten))
+    if (record.values.size() > 1 && (std::cmp_greater(record.values.size(), DotMinter::maxSiblingsWritten) ||
+                                     bytes > DotMinter::maxSiblingBytesWritten))
         return failure(ErrorCode::Conflict, u"A key takes up to %1 siblings, of %2 bytes together."_s
-                                                .arg(Replica::maxSiblingsWritten)
-                                                .arg(Replica::maxSiblingBytesWritten));
+                                                .arg(DotMinter::maxSiblingsWritten)
+                                                .arg(DotMinter::maxSiblingBytesWritten));
     return strict.covers(record.key) ? checkFitsStrictKey(record) : checkHasOneType(record);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/index/indexed_store.h"
 
+#include "nodecore/base/mutant.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/sibling_set.h"
@@ -83,7 +84,8 @@ void IndexedStore::write(WriteBatch batch, WriteDone done)
     std::vector<WriteBatch::ObjectChange> leaving;
     std::vector<quint32> pending;
     for (const WriteBatch::ObjectChange& change : batch.objects) {
-        if (!covers(change.key) || isReaping(change) || batch.skipsIndex)
+        if (!covers(change.key) || isReaping(change) ||
+            (batch.objects.size() > 1 && isMutant(Mutant::SkipIndexOfBatches)))
             continue;
         ++pendingFor(pending.emplace_back(indexRowCheck(change.key)));
         if (!change.bytes || !(change.live || mayHaveValue(change.key, *change.bytes))) {

@@ -14,7 +14,7 @@ void ActorSuccession::retireIfDotsWouldBeLost(const std::vector<HintStore::Hint>
 {
     const bool forgets = std::any_of(hints.begin(), hints.end(), [this](const HintStore::Hint& hint) {
         const Result<SiblingSet> set = SiblingSet::decode(hint.key, hint.set);
-        return set && m_replica.lacksOwnDotsOf(hint.key, *set);
+        return set && m_replica.dots().lacksOwnDotsOf(hint.key, *set);
     });
     if (forgets && !isMutant(Mutant::ReuseActor))
         retire(std::move(goOn));
@@ -26,7 +26,7 @@ void ActorSuccession::retire(std::function<void()> goOn)
 {
     const ActorId next{m_random.next()};
     m_membership.changeActor(next, [this, next, goOn = std::move(goOn)] {
-        m_replica.setActor(next);
+        m_replica.minter().setActor(next);
         goOn();
     });
 }
@@ -36,9 +36,9 @@ void ActorSuccession::replaceSpent()
     static constexpr Duration retry = std::chrono::seconds(1);
     const ActorId next{m_random.next()};
     m_membership.changeActor(
-        next, [this, next] { m_replica.setActor(next); },
+        next, [this, next] { m_replica.minter().setActor(next); },
         [this](const Error& why) {
-            m_replica.refuseMints(why);
+            m_replica.minter().refuseMints(why);
             m_timers.startAt(m_clock.now() + retry, [this] { replaceSpent(); });
         });
 }

@@ -25,6 +25,7 @@ namespace ringmaster {
 
 class Inspector;
 class SetCache;
+struct NodeParts;
 
 // All ports must outlive the node. The worker must not call `done` after the node is destroyed.
 struct NodePorts {
@@ -39,15 +40,7 @@ struct NodePorts {
     const Prefetcher* prefetcher = nullptr; // of the store, if it has one
 };
 
-// Input 1, client requests, is the services. Inputs 2 and 3 are declared below.
-class Node final : public KeyService,
-                   public OwnCopyService,
-                   public TraceService,
-                   public NodeHealth,
-                   public RingChangeService,
-                   public StrictService,
-                   public IndexService,
-                   public RepairService {
+class Node final {
 public:
     // Checks the configuration itself, and against what the store remembers. Returns Conflict, with what to
     // do, if the store belongs to another cluster or node, or was written with another partitioner or another
@@ -60,9 +53,24 @@ public:
     // Starts to join, or to serve. Call once.
     void start();
     // Founds a cluster on a node with NodeConfig::awaitsFounding. The caller makes sure that no other node
-    // does. Does nothing if the node knows a ring, or is still storing its own record: call it until ring()
+    // does. Does nothing if the node knows a ring, or is still storing its own record: call it until the ring
     // is not empty.
     void found();
+
+    NodeId id() const;
+    const NodeConfig& config() const;
+
+    // Input 1, client requests; see services.h. The services live as long as the node.
+    KeyService& requests();
+    const KeyService& requests() const;
+    const OwnCopyService& ownCopies() const;
+    TraceService& tracing();
+    NodeHealth& status();
+    const NodeHealth& status() const;
+    RingChangeService& ringChanges();
+    StrictService& strictKeys();
+    IndexService& indexing();
+    RepairService& repair();
 
     // Input 2, peer messages. The transport sends hello() to a peer, and calls greeted() and then judge()
     // with the peer's Hello before linkUp(); judge() returns why the peer is refused, or nothing.
@@ -99,10 +107,10 @@ public:
     StoreVerdict storeVerdict() const;
     // See DiskRefill::acceptLoss().
     [[nodiscard]] Result<void> acceptLoss();
-    // Merges sets from outside the cluster into this node's copies, as Replica::mergeAll() does; repair takes
-    // them to their replicas. They may bring back deleted values. Returns Conflict unless the node serves.
-    void mergeSets(const std::vector<Replica::Received>& sets,
-                   std::function<void(Result<Replica::Merged>)> done);
+    // Merges sets from outside the cluster into this node's copies, as SetMerger::mergeAll() does; repair
+    // takes them to their replicas. They may bring back deleted values. Returns Conflict unless the node
+    // serves.
+    void mergeSets(const std::vector<ReceivedSet>& sets, std::function<void(Result<MergedSets>)> done);
 
     // Lets repair take sets from the cache instead of transferring them; see repair/set_cache.h. cache: null,
     // or valid until the next call.
@@ -111,98 +119,12 @@ public:
     // Shows this node's hash trees, copies and hot keys; see inspection/inspector.h.
     Inspector inspector() const;
 
-    // KeyService
-    void get(GetRequest request, GetCallback done) override;
-    std::vector<LocalValue> getLocally(std::span<const Key> keys, const RequestOptions& options) override;
-    void put(PutRequest request, PutCallback done) override;
-    void placement(const Key& key, PlacementCallback done) override;
-    void keys(const ListRequest& request, KeysCallback done) override;
-    void range(RangeRequest request, RangeCallback done) override;
-    const ClusterSecrets& secrets() const override;
-    TokenIssuer tokens() const override;
-    int mostReplicas() const override;
-    bool isStrict(const Key& key) const override;
-    void askForTurn(const Key& key, const std::function<void()>& begin) override;
-    void endTurn(const Key& key) override;
-
-    // OwnCopyService
-    [[nodiscard]] Result<SiblingSet> ownCopy(const Key& key) const override;
-    void loadOwnCopy(const Key& key, std::function<void()> then) const override;
-    void loadHistory(const Key& key, std::function<void()> then) const override;
-    void ownObjects(const ObjectCursor& from,
-                    std::function<void(Result<OwnObjectsPage>)> done) const override;
-    void conflicts(const ObjectCursor& from, int limit,
-                   std::function<void(Result<PageOfConflicts>)> done) const override;
-    [[nodiscard]] Result<KeyHistory> history(const Key& key) const override;
-    std::vector<quint64> density(int parts) const override;
-
-    // TraceService
-    std::vector<RequestTrace> traces(size_t most) const override;
-    void followTraces() const override;
-    std::optional<RequestTrace> trace(TraceId id) const override;
-
-    // ClusterSight
-    const NodeConfig& config() const override;
-    NodeId id() const override;
-    QString nameOf(NodeId node) const override;
-    const HashRing& ring() const override;
-    const RingView& rings() const override;
-    const ClusterSettings& settings() const override;
-    QByteArrayList indexedPrefixes() const override;
-    NodeId settingsChanger() const override;
-    MembersView members() const override;
-    std::vector<MemberReach> reach() const override;
-    Availability availability() const override;
-    std::optional<QString> refusedByMembers() const override;
-    MemberState state() const override;
-    QString waitsBecause() const override;
-    ChangeView change() const override;
-    std::vector<TransferView> transfers() const override;
-
-    // NodeHealth
-    bool isServing() const override;
-    std::vector<NodeId> awaited() const override;
-    std::optional<Error> refusalOfClients() const override;
-    std::optional<Error> whyNotToAcknowledge() const override;
-    StatsView stats() const override;
-    void measureLinks() override;
-
-    // RingChangeService
-    void plan(const std::vector<ChangeWish>& wishes, PlanCallback done) override;
-    [[nodiscard]] Result<void> join(std::vector<Slot> tokens, Force force = Force::No) override;
-    [[nodiscard]] Result<void> leave(Force force = Force::No) override;
-    [[nodiscard]] Result<void> move(std::vector<Slot> tokens) override;
-    [[nodiscard]] Result<void> cancel() override;
-    [[nodiscard]] Result<void> changeSettings(const ReplicationWish& wish, Force force = Force::No) override;
-    [[nodiscard]] Result<void> switchRedisDatabases(bool isOn) override;
-    [[nodiscard]] Result<void> remove(NodeId member, Force force = Force::No) override;
-    [[nodiscard]] Result<void> writeOff(NodeId member) override;
-    [[nodiscard]] Result<void> cancelRemoval(NodeId member) override;
-
-    // StrictService
-    quint64 highestStrictVersion() const override;
-    void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override;
-    void finishOpenVotes(std::function<void(Result<void>)> done) const override;
-    void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override;
-
-    // IndexService
-    void addIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override;
-    void removeIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override;
-    std::vector<IndexView> indexes() const override;
-    quint64 mendedIndexRows() const override;
-
-    // RepairService
-    int repairNow(std::optional<Slot> slot) override;
-    void scrubNow() override;
-
 private:
-    class Impl;
-    explicit Node(std::unique_ptr<Impl> impl);
-    // Returns Unavailable while this node may not have heard of a finalize. A refusal for want of a protocol
-    // version would then name a remedy that the operator has applied already.
-    std::optional<Error> whyVersionMayBeStale() const;
+    struct Services;
+    explicit Node(std::unique_ptr<NodeParts> parts);
 
-    std::unique_ptr<Impl> m_impl;
+    std::unique_ptr<NodeParts> m_parts;
+    std::unique_ptr<Services> m_services;
 };
 
 } // namespace ringmaster

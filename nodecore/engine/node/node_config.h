@@ -45,7 +45,7 @@ struct NodeConfig {
     QString zone;                 // a node with tokens stays in its zone
     double capacity = 1.0;        // relative to other nodes; scales the number of chosen tokens
     qsizetype maxValueBytes = 1024 * 1024;
-    qsizetype maxSetBytes = 60 * 1024 * 1024; // of all siblings of a key together; see Replica::maxSetBytes
+    qsizetype maxSetBytes = 60 * 1024 * 1024; // of all siblings of a key together; see SetMerger::maxSetBytes
     // A delta or a digest travels instead of a set if that saves at least so many bytes.
     qsizetype leastDeltaSaving = 2048;
     bool standby = false; // a new node knows the ring and forwards requests, but joins only on request

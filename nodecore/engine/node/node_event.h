@@ -59,4 +59,16 @@ public:
     virtual void happened(const NodeEvent& /*event*/) {}
 };
 
+// Sends each event to the log and to the observer.
+struct NodePublisher {
+    Log& log;
+    NodeObserver& observer;
+
+    void publish(const NodeEvent& event) const
+    {
+        logEvent(event, log);
+        observer.happened(event);
+    }
+};
+
 } // namespace ringmaster

@@ -39,7 +39,7 @@ struct MemberView {
     double requestsPerSecond = 0;
     bool takesWrites = true; // as last reported by the member: its store is neither read-only nor failed
     bool takesHints = true;  // as last reported by the member: it is below its limit for hints
-    bool isAwaited = false;  // see Node::awaited()
+    bool isAwaited = false;  // see NodeHealth::awaited()
     std::optional<StoreCondition> condition = {}; // nothing while it is unreachable, or has not said it
     // Known only of this node itself; see ActorHistory.
     std::vector<ActorId> formerActors = {};

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The services that a node offers, as small interfaces. Code that answers clients depends only on those it
-// needs, and can be tested without a node. Node implements all of them.
+// needs, and can be tested without a node. The classes in services/ implement them.
 //
 // Call them on the node's thread. A callback may run before the call that received it returns.
 #pragma once
@@ -85,7 +85,7 @@ public:
     virtual std::vector<RequestTrace> traces(size_t most) const = 0;
     virtual std::optional<RequestTrace> trace(TraceId id) const = 0;
     // Somebody records the requests, so all are traced for the next few seconds, however many there are.
-    virtual void followTraces() const {}
+    virtual void followTraces() {}
 
 protected:
     ~TraceService() = default;
@@ -164,14 +164,15 @@ public:
     // Reports the effects of a change without making it. Errors: Malformed, Conflict or Absent if the change
     // is impossible, DeadlinePassed if planning takes too long. See ChangePlanner::plan.
     virtual void plan(const std::vector<ChangeWish>& wishes, PlanCallback done) = 0;
-    [[nodiscard]] virtual Result<void> join(std::vector<Slot> tokens, Force force) = 0;
-    [[nodiscard]] virtual Result<void> leave(Force force) = 0;
+    [[nodiscard]] virtual Result<void> join(std::vector<Slot> tokens, Force force = Force::No) = 0;
+    [[nodiscard]] virtual Result<void> leave(Force force = Force::No) = 0;
     [[nodiscard]] virtual Result<void> move(std::vector<Slot> tokens) = 0;
     [[nodiscard]] virtual Result<void> cancel() = 0;
-    [[nodiscard]] virtual Result<void> changeSettings(const ReplicationWish& wish, Force force) = 0;
+    [[nodiscard]] virtual Result<void> changeSettings(const ReplicationWish& wish,
+                                                      Force force = Force::No) = 0;
     // Needs a finalized cluster and every member. Moves no key.
     [[nodiscard]] virtual Result<void> switchRedisDatabases(bool isOn) = 0;
-    [[nodiscard]] virtual Result<void> remove(NodeId member, Force force) = 0;
+    [[nodiscard]] virtual Result<void> remove(NodeId member, Force force = Force::No) = 0;
     [[nodiscard]] virtual Result<void> writeOff(NodeId member) = 0;
     [[nodiscard]] virtual Result<void> cancelRemoval(NodeId member) = 0;
 

@@ -2,7 +2,6 @@
 #include "nodecore/engine/node/start_state.h"
 
 #include "nodecore/engine/node/data_folder.h"
-#include "nodecore/engine/node/node_impl.h"
 
 namespace ringmaster {
 
@@ -51,6 +50,19 @@ Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& co
 }
 
 } // namespace
+
+ReplicationWish wishOf(const NodeConfig& config)
+{
+    return {config.replicas, config.readQuorum, config.writeQuorum};
+}
+
+bool delaysFounding(const NodeConfig& config)
+{
+    const bool joins = std::any_of(config.join.begin(), config.join.end(), [&config](const QString& address) {
+        return address != config.peerAddress;
+    });
+    return config.foundsAfter > Duration{0} && !joins && !config.awaitsFounding && !config.isFirstStart;
+}
 
 Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log)
 {

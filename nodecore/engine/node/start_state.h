@@ -14,6 +14,11 @@ struct StartState {
     quint32 generation = 0;
 };
 
+// Returns the N, R and W that the node was started with.
+ReplicationWish wishOf(const NodeConfig& config);
+// Returns true if the node, unless it knows a ring, founds a cluster after NodeConfig::foundsAfter.
+bool delaysFounding(const NodeConfig& config);
+
 // Writes nothing, so a running node can ask before it restarts. Completes the configuration with what the
 // store remembers.
 [[nodiscard]] Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log);

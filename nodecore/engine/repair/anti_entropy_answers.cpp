@@ -124,7 +124,7 @@ void AntiEntropyAnswers::answerSlots(NodeId from, const wire::SlotsRequest& requ
 
 void AntiEntropyAnswers::answer(NodeId from, const wire::SyncRequest& request)
 {
-    std::vector<Replica::Received> received;
+    std::vector<ReceivedSet> received;
     std::vector<Offered> offered;
     for (const wire::SyncRequest::Item& item : request.items) {
         received.push_back({item.key, item.set});
@@ -133,17 +133,19 @@ void AntiEntropyAnswers::answer(NodeId from, const wire::SyncRequest& request)
     const TransferView::Moved moved = objectsIn(request.items);
     m_ports.meter.taken(from, moved, m_ports.clock.now());
     m_ports.bandwidth.spend(static_cast<qint64>(moved.bytes), m_ports.clock.now());
-    m_ports.replica.mergeAll(received, [this, from, to = wire::replyTo(request),
-                                        offered = std::move(offered)](const Result<Replica::Merged>& merged) {
-        if (!merged)
-            return send(from, wire::SyncReply{to, merged.error(), 0, {}, {}});
-        whenBandwidthAllows(
-            from, [this, from, to, offered, merged = *merged] { answerMerged(from, to, offered, merged); });
-    });
+    m_ports.replica.merger().mergeAll(
+        received, [this, from, to = wire::replyTo(request),
+                   offered = std::move(offered)](const Result<MergedSets>& merged) {
+            if (!merged)
+                return send(from, wire::SyncReply{to, merged.error(), 0, {}, {}});
+            whenBandwidthAllows(from, [this, from, to, offered, merged = *merged] {
+                answerMerged(from, to, offered, merged);
+            });
+        });
 }
 
 void AntiEntropyAnswers::answerMerged(NodeId from, const wire::ReplyTo& to,
-                                      const std::vector<Offered>& offered, const Replica::Merged& merged)
+                                      const std::vector<Offered>& offered, const MergedSets& merged)
 {
     wire::SyncReply reply{to, std::nullopt, 0, {}, {}};
     const qsizetype maxBytes = maxAnswerBytes(m_ports.bandwidth);

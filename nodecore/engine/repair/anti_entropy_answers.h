@@ -60,7 +60,7 @@ private:
     void answerTree(NodeId from, const wire::TreeRequest& request, bool isReady);
     // Answers with the merged sets that the asking node does not have.
     void answerMerged(NodeId from, const wire::ReplyTo& to, const std::vector<Offered>& offered,
-                      const Replica::Merged& merged);
+                      const MergedSets& merged);
     // Calls answer as soon as the bandwidth limit allows. It reads the sets then, not earlier: see
     // reaping/README.md.
     void whenBandwidthAllows(NodeId to, std::function<void()> answer);

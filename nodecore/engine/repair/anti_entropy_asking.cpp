@@ -284,7 +284,7 @@ AntiEntropy::SetsToMerge AntiEntropy::sortDifferences(const std::vector<Differen
         sets.received.push_back({theirs->key, cached});
         ++sets.cached;
         cachedBytes += cached.size();
-        if (cachedBytes >= Replica::mostBytesMerged / 2) {
+        if (cachedBytes >= SetMerger::mostBytesMerged / 2) {
             reached = {theirs->slot.value, theirs->key};
             break;
         }
@@ -333,7 +333,7 @@ void AntiEntropy::requestSync()
         }
         if (!held)
             return endRound(false);
-        m_ports.replica.renewFormat(key);
+        m_ports.replica.mender().renewFormat(key);
         if (round.onlyTakes)
             held = QByteArray();
         bytes += held->size() + key.bytes().size();
@@ -365,7 +365,7 @@ void AntiEntropy::handle(NodeId from, const wire::SyncReply& reply)
             skipKey(keys[number]);
     }
     countReceived(objectsIn(reply.items));
-    std::vector<Replica::Received> received;
+    std::vector<ReceivedSet> received;
     for (const wire::SyncRequest::Item& item : reply.items) {
         if (item.set.isEmpty())
             m_round->hasDamage = true; // the peer's copy is damaged
@@ -404,10 +404,10 @@ void AntiEntropy::countReceived(TransferView::Moved moved)
 
 void AntiEntropy::mergeReceived(SetsToMerge sets, MonoTime asked)
 {
-    std::vector<Replica::Received>& received = sets.received;
+    std::vector<ReceivedSet>& received = sets.received;
     // Ignore sets of unowned slots: this node keeps those only until their owners have them.
     received.erase(std::remove_if(received.begin(), received.end(),
-                                  [this](const Replica::Received& one) {
+                                  [this](const ReceivedSet& one) {
                                       const Slot slot = m_ports.replica.slot(one.key);
                                       return !m_ports.peers.rings().holds(m_ports.peers.self(), slot);
                                   }),
@@ -416,24 +416,24 @@ void AntiEntropy::mergeReceived(SetsToMerge sets, MonoTime asked)
         return sendRequests();
     const wire::RequestId round = m_round->id;
     ++m_round->merging;
-    m_ports.replica.mergeAll(received, [this, round, asked, received,
-                                        cached = sets.cached](const Result<Replica::Merged>& merged) {
-        const size_t taken = merged ? merged->complete - merged->skipped.size() : 0;
-        m_counters.objectsTaken += taken - std::min(taken, cached);
-        if (m_cache)
-            m_cache->countMerged(std::min(taken, cached));
-        if (!isCurrent(round))
-            return;
-        --m_round->merging;
-        if (!merged)
-            return endRound(false);
-        for (const size_t number : merged->skipped)
-            m_round->skipped.insert(m_ports.replica.slot(received[number].key));
-        for (size_t i = merged->complete; i < received.size(); ++i)
-            m_round->keys.push_back(received[i].key);
-        startRest(asked);
-        sendRequests();
-    });
+    m_ports.replica.merger().mergeAll(
+        received, [this, round, asked, received, cached = sets.cached](const Result<MergedSets>& merged) {
+            const size_t taken = merged ? merged->complete - merged->skipped.size() : 0;
+            m_counters.objectsTaken += taken - std::min(taken, cached);
+            if (m_cache)
+                m_cache->countMerged(std::min(taken, cached));
+            if (!isCurrent(round))
+                return;
+            --m_round->merging;
+            if (!merged)
+                return endRound(false);
+            for (const size_t number : merged->skipped)
+                m_round->skipped.insert(m_ports.replica.slot(received[number].key));
+            for (size_t i = merged->complete; i < received.size(); ++i)
+                m_round->keys.push_back(received[i].key);
+            startRest(asked);
+            sendRequests();
+        });
     if (isCurrent(round))
         sendRequests();
 }

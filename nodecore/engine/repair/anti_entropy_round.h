@@ -31,7 +31,7 @@ struct AntiEntropy::Exchange {
 };
 
 struct AntiEntropy::SetsToMerge {
-    std::vector<Replica::Received> received;
+    std::vector<ReceivedSet> received;
     size_t cached = 0; // how many of them come from the SetCache
 };
 

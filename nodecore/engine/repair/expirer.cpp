@@ -151,7 +151,7 @@ qsizetype Expirer::consider(const Key& key, const QByteArray& place)
 {
     Replica& replica = m_ports.replica;
     const Result<QByteArray> bytes = replica.read(key);
-    if (!bytes || !replica.canMint(key))
+    if (!bytes || !replica.minter().canMint(key))
         return 0; // the copy is being repaired
     const std::vector<Dot> due = replica.expiries().dueValuesOf(key);
     Candidate candidate{
@@ -167,7 +167,7 @@ qsizetype Expirer::consider(const Key& key, const QByteArray& place)
         return bytes->size();
     }
     // The index is ahead of the durable set, or it is damaged.
-    replica.renewExpiries(key);
+    replica.mender().renewExpiries(key);
     WriteBatch batch;
     replica.expiries().removeIfStale(batch, key, place);
     m_ports.store.write(std::move(batch), [](const Result<void>&) {});

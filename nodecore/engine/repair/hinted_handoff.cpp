@@ -113,7 +113,7 @@ void HintedHandoff::adoptHints(NodeId owner)
     Result<std::vector<HintStore::Hint>> hints = nextHints(owner);
     if (!hints || hints->empty())
         return;
-    std::vector<Replica::Received> received;
+    std::vector<ReceivedSet> received;
     for (const HintStore::Hint& hint : *hints)
         received.push_back({hint.key, hint.set});
     if (isMutant(Mutant::ForgetHintsOfRemoved))
@@ -122,7 +122,7 @@ void HintedHandoff::adoptHints(NodeId owner)
     const TimerId timer = m_ports.timers.startAt(now + replyTimeout, [this, owner] { endDelivery(owner); });
     const wire::RequestId id = m_ports.ids.next(); // identifies this adoption; not sent to any node
     m_deliveries[owner] = {{id, 0}, std::move(*hints), timer, now, true};
-    m_ports.replica.mergeAll(received, [this, owner, id](const Result<Replica::Merged>& merged) {
+    m_ports.replica.merger().mergeAll(received, [this, owner, id](const Result<MergedSets>& merged) {
         const auto found = m_deliveries.find(owner);
         if (merged && found != m_deliveries.end() && found->second.awaited.id == id)
             confirmHeld(owner, merged->complete, merged->skipped);
@@ -145,11 +145,11 @@ void HintedHandoff::linkLost(NodeId owner)
 
 void HintedHandoff::handle(NodeId from, const wire::HandoffRequest& request)
 {
-    std::vector<Replica::Received> received;
+    std::vector<ReceivedSet> received;
     for (const wire::SyncRequest::Item& item : request.items)
         received.push_back({item.key, item.set});
-    m_ports.replica.mergeAll(received, [this, from,
-                                        to = wire::replyTo(request)](const Result<Replica::Merged>& merged) {
+    m_ports.replica.merger().mergeAll(received, [this, from, to = wire::replyTo(request)](
+                                                    const Result<MergedSets>& merged) {
         wire::HandoffReply reply{to, std::nullopt, 0, {}};
         if (merged) {
             reply.complete = static_cast<quint16>(merged->complete);

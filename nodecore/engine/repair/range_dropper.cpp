@@ -130,7 +130,7 @@ void RangeDropper::runStep(const ObjectCursor& from)
     const MonoTime began = m_ports.clock.now();
     const Step step = planStep(from);
     const auto hasOwnDot = [this](const Replica::Reaped& one) {
-        return m_ports.replica.counterHeld(one.key) > 0;
+        return m_ports.replica.dots().counterHeld(one.key) > 0;
     };
     if (std::ranges::any_of(step.keys, hasOwnDot)) {
         m_pass = Pass::None;

@@ -35,7 +35,8 @@ bool RecordHealer::mustRetireActor() const
     const auto& damaged = m_ports.replica.integrity().damaged();
     return m_ports.hints.hasDamaged() ||
            std::any_of(damaged.begin(), damaged.end(), [this](const auto& entry) {
-               return entry.second.how == Soundness::Damaged && entry.second.actor == m_ports.replica.actor();
+               return entry.second.how == Soundness::Damaged &&
+                      entry.second.actor == m_ports.replica.actor().id();
            });
 }
 
@@ -70,11 +71,12 @@ void RecordHealer::recoverHints()
         wake();
     };
     for (const HintStore::Saved& saved : all) {
-        m_ports.replica.merge(saved.key, saved.set, [saving, saved, end](const Result<void>& merged) {
-            if (merged)
-                saving->held.push_back(saved);
-            end();
-        });
+        m_ports.replica.merger().merge(saved.key, saved.set,
+                                       [saving, saved, end](const Result<void>& merged) {
+                                           if (merged)
+                                               saving->held.push_back(saved);
+                                           end();
+                                       });
     }
     end();
 }
@@ -100,10 +102,10 @@ void RecordHealer::heal(const Key& key)
         const auto isEnough = [tried](const Heard& heard) {
             return heard.isComplete || (heard.isCompleteButDamaged && tried >= damagedTimeout);
         };
-        const auto heard = !isEnough(answers.replicas)  ? Replica::Heard::Some
-                           : !isEnough(answers.members) ? Replica::Heard::All
-                                                        : Replica::Heard::AllForGood;
-        m_ports.replica.heal(key, answers.merged, heard, [this, key](bool healed) {
+        const auto heard = !isEnough(answers.replicas)  ? RecordMender::Heard::Some
+                           : !isEnough(answers.members) ? RecordMender::Heard::All
+                                                        : RecordMender::Heard::AllForGood;
+        m_ports.replica.mender().heal(key, answers.merged, heard, [this, key](bool healed) {
             if (healed)
                 m_firstTried.erase(key);
             // Use a timer to avoid a deep recursion when many records are healed at once.

@@ -143,7 +143,7 @@ bool Scrubber::readNextRecords(Budget& budget)
         return true;
     }
     for (const ObjectRecord& record : page->records) {
-        m_ports.replica.inspect(record);
+        m_ports.replica.mender().inspect(record);
         m_ports.inspectIndex(record);
         --budget.records;
         budget.bytes -= record.bytes.size();

@@ -3,7 +3,7 @@
 // found while other replicas still have sound copies.
 //
 // A pass reads slot by slot, then the hints, in short steps spread evenly over its duration. The position is
-// saved now and then, and a restarted node continues there. Replica::inspect() and HintStore handle the
+// saved now and then, and a restarted node continues there. RecordMender::inspect() and HintStore handle the
 // damage.
 #pragma once
 

@@ -164,7 +164,7 @@ CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, cons
     if (isCalm && needed == 1 && !isWitnessed)
         return {};
 
-    const std::optional<quint64> own = ownClockDigest(ports, write.key, ports.replica.actor());
+    const std::optional<quint64> own = ownClockDigest(ports, write.key, ports.replica.actor().id());
     if (!own || (isWitnessed && write.forwarder.clockDigest != own))
         return read;
     if (needed <= (isWitnessed ? 2 : 1))

@@ -194,7 +194,7 @@ Edit Coordinator::preparedEditOf(const PutRequest& request) const
     return edit;
 }
 
-void Coordinator::beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier)
+void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> earlier)
 {
     if (!m_ports.peers.isOrdinary(write.request.key.bytes()))
         return write.fail({.error = keyChangesItsKind(), .quorum = {}, .mayExist = earlier.has_value()});
@@ -210,25 +210,25 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<Replica::Minted
         track(m_writes, id, std::move(operation), write.time.deadline, std::move(write.permit)).operation;
     const PutRequest& request = kept.request();
     const RememberedWrites::Name name{request.idempotencyId, request.key};
-    const auto minted = [this, id, name](const Result<Replica::Minted>& result) {
+    const auto minted = [this, id, name](const Result<MintedWrite>& result) {
         m_remembered.mintFinished(name, result, m_ports.clock.now());
         m_batchedWrites.flush();
         feed(m_writes, id, [&result](WriteOperation& running) { running.minted(result); });
     };
     const HintOrigin origin{m_ports.peers.self(), request.trace.value};
     if (earlier)
-        m_ports.replica.confirm(kept.hintOwner(), request.key, std::move(*earlier), origin, minted);
+        m_ports.replica.minter().confirm(kept.hintOwner(), request.key, std::move(*earlier), origin, minted);
     else if (const std::optional<NodeId> owner = kept.hintOwner())
-        m_ports.replica.mintAsHint(*owner, request.key, editOf(request), origin, minted);
+        m_ports.replica.minter().mintAsHint(*owner, request.key, editOf(request), origin, minted);
     else
-        m_ports.replica.mint(request.key, preparedEditOf(request), minted);
+        m_ports.replica.minter().mint(request.key, preparedEditOf(request), minted);
 }
 
 void Coordinator::mintForBatch(BatchedWrites::Ticket ticket)
 {
     const PutRequest& request = BatchedWrites::requestOf(ticket);
-    m_ports.replica.mint(
-        request.key, preparedEditOf(request), [this, ticket](Result<Replica::Minted> result) {
+    m_ports.replica.minter().mint(
+        request.key, preparedEditOf(request), [this, ticket](Result<MintedWrite> result) {
             if (const PutRequest& write = BatchedWrites::requestOf(ticket); !write.idempotencyId.isEmpty())
                 m_remembered.mintFinished({write.idempotencyId, write.key}, result, m_ports.clock.now());
             m_batchedWrites.minted(ticket, std::move(result));

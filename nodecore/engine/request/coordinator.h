@@ -150,7 +150,7 @@ private:
     void writeIfAwaited(PendingWrite&& write);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
-    void beginWrite(PendingWrite&& write, std::optional<Replica::Minted> earlier);
+    void beginWrite(PendingWrite&& write, std::optional<MintedWrite> earlier);
     void mintForBatch(BatchedWrites::Ticket ticket);
     Edit preparedEditOf(const PutRequest& request) const;
 

@@ -38,7 +38,7 @@ bool followsValues(const PutRequest& request)
 // Returns why a primary does not coordinate the write even if it is reachable.
 std::optional<QString> whyPassedOver(const OperationPorts& ports, NodeId primary, const PutRequest& request)
 {
-    if (primary == ports.peers.self() && !ports.replica.canMint(request.key))
+    if (primary == ports.peers.self() && !ports.replica.minter().canMint(request.key))
         return copyIsDamaged();
     if (followsValues(request) && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
         hasPrimaryWithRoom(primariesOf(ports, request.key), ports.peers))
@@ -87,8 +87,8 @@ std::optional<NodeId> usualCoordinatorOf(const OperationPorts& ports, const Repl
         return std::nullopt;
     const NodeId chosen =
         isForFirstPrimary(request) ? primaries.front() : preferredAmong(primaries, ports, ranking);
-    const bool isAble =
-        chosen == ports.peers.self() ? ports.replica.canMint(request.key) : ports.peers.isReachable(chosen);
+    const bool isAble = chosen == ports.peers.self() ? ports.replica.minter().canMint(request.key)
+                                                     : ports.peers.isReachable(chosen);
     return isAble && ports.peers.takesValues(chosen) ? std::optional(chosen) : std::nullopt;
 }
 

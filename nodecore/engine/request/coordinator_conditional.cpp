@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: writes with a precondition. The coordinator reads the key from a quorum, checks the
-// precondition, and writes. Replica::mint() checks it again, against writes that this node has taken since.
+// precondition, and writes. DotMinter::mint() checks it again, against writes that this node has taken since.
 //
 // Two coordinators may each find the precondition met and write: their versions become siblings. All nodes
 // forward conditional writes of a key to its first reachable primary, so that takes an unreachable primary or

@@ -21,7 +21,7 @@ public:
     OwnCopy() = default;
     OwnCopy(Replica& replica, const Key& key, const Result<QByteArray>& durable)
     {
-        if (durable && !durable->isEmpty() && durable->size() >= replica.leastDeltaSaving()) {
+        if (durable && !durable->isEmpty() && durable->size() >= replica.minter().leastDeltaSaving()) {
             m_set = replica.arriving(key, *durable);
             m_digest = checksumOf(m_set);
         }

@@ -101,7 +101,7 @@ void PriorReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
         std::vector<Dot> contradictions;
         m_merged.merge(*set, &contradictions);
         m_ports.replica.integrity().foundContradictions(key(), contradictions);
-        m_ports.replica.noteSeen(key(), *set);
+        m_ports.replica.dots().noteSeen(key(), *set);
         return;
     }
     m_tally.markMissing(from, MissingReason::Refused, set.error().message);

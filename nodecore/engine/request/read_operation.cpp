@@ -289,7 +289,7 @@ void ReadOperation::askRemainingOrFail()
 void ReadOperation::answer(SiblingSet merged)
 {
     if (repliesDisagree())
-        m_ports.replica.noteSeen(m_request.key, merged);
+        m_ports.replica.dots().noteSeen(m_request.key, merged);
     GetResponse response{std::move(merged), completedReport(m_tally, m_n, m_ports.peers),
                          !m_request.asksAll || !repliesDisagree() || isSettled()};
     std::exchange(m_done, nullptr)(std::move(response));
@@ -327,7 +327,7 @@ void ReadOperation::repairIfComplete()
     if (merged.isEmpty())
         return;
     const QByteArray encoded = merged.encoded();
-    if (encoded.size() > Replica::maxSetBytes)
+    if (encoded.size() > SetMerger::maxSetBytes)
         return; // too large for any replica to accept: a client has to resolve the siblings first
     // The budget is a new one: repair is useful even after the read's deadline.
     const MonoTime now = m_ports.clock.now();
@@ -346,7 +346,7 @@ void ReadOperation::repairIfComplete()
         ++m_repaired;
         note(TraceEvent::Repaired, node);
         if (node == m_ports.peers.self())
-            m_ports.replica.merge(m_request.key, encoded, [](const Result<void>&) {});
+            m_ports.replica.merger().merge(m_request.key, encoded, [](const Result<void>&) {});
         else
             (void)m_ports.transport.send(node, message); // without an id: the replica sends no reply
     }

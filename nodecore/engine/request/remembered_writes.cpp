@@ -62,7 +62,7 @@ RememberedWrites::Lookup RememberedWrites::begin(const PutRequest& request, Mono
     return Minted{*write.minted};
 }
 
-void RememberedWrites::mintFinished(const Name& name, const Result<Replica::Minted>& minted, MonoTime now)
+void RememberedWrites::mintFinished(const Name& name, const Result<MintedWrite>& minted, MonoTime now)
 {
     const auto found = m_writes.find(name);
     if (found == m_writes.end())

@@ -42,7 +42,7 @@ public:
     };
     // An earlier attempt missed its quorum, or met another one: replicate this version, then call answered().
     struct Minted {
-        Replica::Minted minted;
+        MintedWrite minted;
     };
     using Lookup = std::variant<Unknown, InProgress, IdReused, Acknowledged, Minted>;
 
@@ -56,7 +56,7 @@ public:
     // Looks up a write, and remembers it from now on if it is unknown.
     Lookup begin(const PutRequest& request, MonoTime now);
     // Minting has succeeded or failed. May be called after answered().
-    void mintFinished(const Name& name, const Result<Replica::Minted>& minted, MonoTime now);
+    void mintFinished(const Name& name, const Result<MintedWrite>& minted, MonoTime now);
     void answered(const Name& name, const RequestResult<PutResponse>& result, MonoTime now);
 
     size_t size() const { return m_writes.size(); }
@@ -73,7 +73,7 @@ private:
         Quorum quorum;     // of the latest attempt
         bool isMinting = false;
         bool isClientWaiting = false;
-        std::optional<Replica::Minted> minted;
+        std::optional<MintedWrite> minted;
         std::optional<PutResponse> response;
         qsizetype bytes = 0;
         quint64 settledAs = 0; // number of its entry in m_settled; 0 while in progress

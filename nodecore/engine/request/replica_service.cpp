@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/replica_service.h"
 
 #include "nodecore/engine/request/local_listing.h"
+#include "nodecore/engine/storage/replica/fresh_writes.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/delta.h"
@@ -134,12 +135,12 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     answer(tl::make_unexpected(sound.error()));
 }
 
-Result<Replica::DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
+Result<DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
 {
     const bool isDelta = crdt::isDelta(request.set);
     if (isDelta && m_rebuiltBytes >= maxRebuiltBytesInTurn)
         return tl::make_unexpected(crdt::needsWholeSet());
-    Result<Replica::DecodedSet> fresh = m_ports.replica.receive(request.key, request.set);
+    Result<DecodedSet> fresh = m_ports.replica.merger().receive(request.key, request.set);
     if (isDelta && fresh && std::exchange(m_rebuiltBytes, m_rebuiltBytes + fresh->bytes.size()) == 0)
         m_ports.timers.startAt(m_ports.clock.now(), [this] { m_rebuiltBytes = 0; });
     return fresh;
@@ -149,13 +150,13 @@ void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& reque
 {
     if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
         return answer(tl::make_unexpected(*refused));
-    const Result<Replica::DecodedSet> fresh = receive(request);
+    const Result<DecodedSet> fresh = receive(request);
     if (!fresh)
         return answer(tl::make_unexpected(fresh.error()));
     if (hasLaterWritesOf(from, request, fresh->set))
         refuseAsOvertaken(from, request, answer);
     else
-        m_ports.replica.merge(request.key, *fresh, std::move(answer));
+        m_ports.replica.merger().merge(request.key, *fresh, std::move(answer));
 }
 
 void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
@@ -166,7 +167,7 @@ void ReplicaService::handle(NodeId from, const wire::ReadBatchRequest& request)
         return request.comparesClocks ? clockDigestOf(set, coordinator) : checksumOf(set);
     };
     qsizetype bytes = 0; // the sender's copies are small, but this node's need not be
-    for (size_t i = 0; i < request.items.size() && bytes < Replica::mostBytesMerged; ++i) {
+    for (size_t i = 0; i < request.items.size() && bytes < SetMerger::mostBytesMerged; ++i) {
         const auto& [key, digest] = request.items[i];
         if (whyNotReplica(objects[i].slot) ||
             (request.comparesClocks && m_ports.replica.whyAbsenceIsUnproven(objects[i].slot)))
@@ -200,7 +201,7 @@ void ReplicaService::handle(NodeId from, const wire::WriteBatchRequest& request)
     const auto objects = m_ports.replica.prefetch(request.items, &wire::SyncRequest::Item::key);
     for (size_t next = 0; next < count;) {
         const size_t first = next;
-        Replica::FreshWrites writes(m_ports.replica, minter, count - first);
+        FreshWrites writes(m_ports.replica.merger(), minter, count - first);
         while (next < count && m_ports.peers.rings().holds(m_ports.peers.self(), objects[next].slot) &&
                writes.add(objects[next].slot, request.items[next].key, request.items[next].set))
             ++next;
@@ -222,7 +223,7 @@ bool ReplicaService::hasLaterWritesOf(NodeId from, const wire::WriteRequest& req
 {
     if (request.id.isNone())
         return false; // read repair: nobody counts an acknowledgement
-    return m_ports.replica.holdsLostDotsOf(m_ports.peers.actorOf(from), request.key, fresh);
+    return m_ports.replica.dots().holdsLostDotsOf(m_ports.peers.actorOf(from), request.key, fresh);
 }
 
 // Usually a later write has overtaken this one. But if the coordinator's store was restored from an old copy,

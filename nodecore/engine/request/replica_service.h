@@ -55,7 +55,7 @@ private:
     void admitRead(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void waitForRoom(MonoTime deadline, NodeId from, const wire::ReadRequest& request);
     void answer(NodeId from, const wire::ReadRequest& request, bool hasWaited = false);
-    Result<Replica::DecodedSet> receive(const wire::WriteRequest& request);
+    Result<DecodedSet> receive(const wire::WriteRequest& request);
     void mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer);
     bool hasLaterWritesOf(NodeId from, const wire::WriteRequest& request, const SiblingSet& fresh) const;
     void refuseAsOvertaken(NodeId from, const wire::WriteRequest& request,

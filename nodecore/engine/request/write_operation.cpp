@@ -7,7 +7,7 @@
 
 namespace ringmaster {
 
-PutResponse takeResponse(Replica::Minted& minted, QuorumReport report)
+PutResponse takeResponse(MintedWrite& minted, QuorumReport report)
 {
     PutResponse response{minted.dot, std::move(minted.set), std::move(report)};
     // At the time of the write, so that the answer shows the write itself, however short its TTL.
@@ -15,7 +15,7 @@ PutResponse takeResponse(Replica::Minted& minted, QuorumReport report)
     return response;
 }
 
-const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const Replica::Minted& minted)
+const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const MintedWrite& minted)
 {
     const bool takesDelta = !minted.delta.isEmpty() && (ports.transport.termsWith(primary).capabilities &
                                                         ProtocolOffer::understandsDeltas) != 0;
@@ -193,7 +193,7 @@ void WriteOperation::addFallbackFor(NodeId fallback, NodeId primary)
     m_primaryOfFallback[fallback] = primary;
 }
 
-void WriteOperation::minted(const Result<Replica::Minted>& minted)
+void WriteOperation::minted(const Result<MintedWrite>& minted)
 {
     const NodeId self = m_ports.peers.self();
     m_request.priorRead.reset(); // it may be large
@@ -271,7 +271,7 @@ bool WriteOperation::replied(NodeId from, const wire::WriteReply& reply)
     const bool needsWholeSet = asksForWholeSet(reply.error) && m_minted;
     // A store that was rolled back may have minted the dot twice. A replica notices that only as long as the
     // actor is the sender's.
-    const bool isDotDoubtful = needsWholeSet && !m_ports.replica.vouchesFor(m_minted->dot.actor);
+    const bool isDotDoubtful = needsWholeSet && !m_ports.replica.actor().vouchesFor(m_minted->dot.actor);
     if (needsWholeSet && !isDotDoubtful && std::ranges::count(m_refusedDelta, from) == 0) {
         sendWholeSet(from);
     } else if (reply.error) {

@@ -20,10 +20,10 @@
 namespace ringmaster {
 
 // Returns the answer to a write that has met its quorum. Takes the set out of `minted`.
-PutResponse takeResponse(Replica::Minted& minted, QuorumReport report);
+PutResponse takeResponse(MintedWrite& minted, QuorumReport report);
 
 // Returns the delta of a write if it has one that the primary understands, and otherwise its set.
-const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const Replica::Minted& minted);
+const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const MintedWrite& minted);
 inline bool asksForWholeSet(const std::optional<Error>& reply)
 {
     return reply && reply->code == ErrorCode::PreconditionFailed;
@@ -49,7 +49,7 @@ public:
         std::span<const NodeId> peers; // the other primaries that were reachable
         std::span<const NodeId> away;  // those that were not
         bool areHintsKept = false;     // for them
-        std::optional<Replica::Minted> minted;
+        std::optional<MintedWrite> minted;
         std::span<const NodeId> asked;
         std::vector<QuorumReport::Answer> answers; // including this node's
     };
@@ -60,7 +60,7 @@ public:
     std::optional<NodeId> hintOwner() const;
 
     // Call when the minted version is durable on this node, or minting has failed.
-    void minted(const Result<Replica::Minted>& minted);
+    void minted(const Result<MintedWrite>& minted);
     // Returns false and changes nothing if the operation does not wait for this reply from this node.
     [[nodiscard]] bool replied(NodeId from, const wire::WriteReply& reply);
     void linkLost(NodeId node);
@@ -102,7 +102,7 @@ private:
     std::vector<NodeId> m_ownHints;               // primaries for which this node will keep a hint itself
     std::vector<NodeId> m_refusedDelta;
     QuorumTally m_tally;
-    std::optional<Replica::Minted> m_minted;
+    std::optional<MintedWrite> m_minted;
     bool m_isStopped = false;
     PutCallback m_done; // null once called
 };

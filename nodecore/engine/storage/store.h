@@ -94,7 +94,6 @@ public:
     // The callback runs only after this batch and all earlier ones are synced, even in a relaxed store. A
     // synced batch may be empty.
     bool isSynced = false;
-    bool skipsIndex = false; // only for a mutant
 };
 
 struct SlotSummary {

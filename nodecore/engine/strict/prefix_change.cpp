@@ -117,7 +117,7 @@ void PrefixChange::reach(PrefixStage stage)
 void PrefixChange::becomeQuiet()
 {
     if (!m_ports.membership.settingsAreStored() || m_voter.electorate.view() == 0 ||
-        m_ports.replica.isActorSpent() || !m_ports.hints.isEmptyForGood() || m_hooks.isDeciding())
+        m_ports.replica.actor().isSpent() || !m_ports.hints.isEmptyForGood() || m_hooks.isDeciding())
         return;
     m_isWorking = true;
     WriteBatch barrier;

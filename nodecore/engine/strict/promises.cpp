@@ -53,14 +53,6 @@ void Promises::promiseForAllKeys(quint64 number)
     m_floor = std::max(m_floor, number);
 }
 
-void Promises::keyMayBeReaped()
-{
-    if (isMutant(Mutant::ReapForgetsBallot)) {
-        m_ofKeys = {};
-        m_floor = m_highest = absentVersion;
-    }
-}
-
 void Promises::whenDurable(quint64 number, Store::WriteDone done)
 {
     if (number > m_durableCeiling)

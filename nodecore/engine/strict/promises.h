@@ -32,8 +32,6 @@ public:
     quint64 promised(const Key& key) const;
     void promise(const Key& key, quint64 number);
     void promiseForAllKeys(quint64 number);
-    // Promises outlive the key; only a mutant acts on this.
-    void keyMayBeReaped();
     // Calls done, usually at once, when no restart can break a promise up to this number.
     void whenDurable(quint64 number, Store::WriteDone done);
     // Raises the stored ceiling if the next promises would have to wait for that.

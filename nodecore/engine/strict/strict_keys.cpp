@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/strict_keys.h"
 
+#include "nodecore/base/mutant.h"
 #include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/wire/hello.h"
 
@@ -123,7 +124,10 @@ bool StrictKeys::objectsToReaping(const Key& key)
 {
     if (m_proposers.contains(key) || m_requests.holds(key) || m_acceptor.isBusyWith(key))
         return true;
-    m_voter.promises.keyMayBeReaped();
+    if (isMutant(Mutant::ReapForgetsBallot)) { // promises must outlive their keys
+        std::destroy_at(&m_voter.promises);
+        std::construct_at(&m_voter.promises, m_ports.store);
+    }
     return false;
 }
 

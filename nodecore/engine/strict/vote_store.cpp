@@ -155,9 +155,9 @@ void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Sto
         done({});
     };
     if (usesReserve)
-        m_ports.replica.mergeHeld(key, chosen.set, std::move(closeVote));
+        m_ports.replica.merger().mergeHeld(key, chosen.set, std::move(closeVote));
     else
-        m_ports.replica.merge(key, chosen.set, std::move(closeVote));
+        m_ports.replica.merger().merge(key, chosen.set, std::move(closeVote));
 }
 
 bool VoteStore::isStoreFull()

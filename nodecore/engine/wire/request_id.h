@@ -7,6 +7,7 @@
 #pragma once
 
 #include "nodecore/base/env/random.h"
+#include "nodecore/base/mutant.h"
 
 #include <QString>
 
@@ -64,7 +65,7 @@ struct DroppedReplies {
 class RequestIds {
 public:
     explicit RequestIds(Random& random)
-        : m_process(random.next())
+        : m_process(isMutant(Mutant::RepeatRequestIds) ? 0 : random.next())
     {}
     RequestIds(const RequestIds&) = delete;
     RequestIds& operator=(const RequestIds&) = delete;

@@ -15,8 +15,11 @@ AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QStri
     , m_sender({.cluster = node.config().cluster, .node = node.config().name}, m_file.load(),
                std::make_unique<HttpAlertTransport>(), log)
     , m_settings(
-          node,
-          [&node] { return std::min(node.mostReplicas(), static_cast<int>(node.ring().nodes().size())); },
+          node.requests(),
+          [&node] {
+              return std::min(node.requests().mostReplicas(),
+                              static_cast<int>(node.status().ring().nodes().size()));
+          },
           m_sender.memory().settings)
 {
     QObject::connect(&m_settings, &AlertSettingsCache::changed, &m_settings, [this] {

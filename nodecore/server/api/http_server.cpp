@@ -35,32 +35,35 @@ HostPolicy::Scheme schemeOf(const HttpServerOptions& options)
 RouteFamily nativeApi(Node& node, const OutsideSource& outside, const HttpServerOptions& options,
                       const bool& isStopping, FeedServer& feed, WebGui& gui)
 {
-    Routes routes = keyRoutes(node, node, node);
-    append(routes, writeRoutes(node, node, node));
-    append(routes, updateRoutes(node, node, node));
-    append(routes, batchRoutes(node, node, node));
-    append(routes, rangeRoutes(node, node, node));
-    append(routes, bulkRoutes(node));
+    KeyService& keys = node.requests();
+    TraceService& traces = node.tracing();
+    NodeHealth& status = node.status();
+    Routes routes = keyRoutes(keys, traces, status);
+    append(routes, writeRoutes(keys, traces, status));
+    append(routes, updateRoutes(keys, traces, status));
+    append(routes, batchRoutes(keys, traces, status));
+    append(routes, rangeRoutes(keys, traces, status));
+    append(routes, bulkRoutes(keys));
     append(routes, feed.routes());
-    append(routes, clusterRoutes(node));
-    append(routes, healthRoutes(node, outside, schemeOf(options), isStopping, options.redisAddress));
-    append(routes, traceRoutes(node, node, options.clock));
-    append(routes, repairRoutes(node, node));
-    append(routes, ownDataRoutes(node, node));
-    append(routes, inspectionRoutes(node.inspector(), node));
-    append(routes, backupRoutes(node.inspector(), node, node, node, options.maxBodyBytes));
-    append(routes, restoreRoutes(node, node));
-    append(routes, changeRoutes(node, node));
-    append(routes, redisRoutes(node));
-    append(routes, strictRoutes(node, node, node));
-    append(routes, indexRoutes(node, node));
-    append(routes, faultRoutes(options.faults, node));
-    append(routes, logRoutes(options.log, node));
+    append(routes, clusterRoutes(status));
+    append(routes, healthRoutes(status, outside, schemeOf(options), isStopping, options.redisAddress));
+    append(routes, traceRoutes(traces, status, options.clock));
+    append(routes, repairRoutes(node.repair(), status));
+    append(routes, ownDataRoutes(node.ownCopies(), status));
+    append(routes, inspectionRoutes(node.inspector(), status));
+    append(routes, backupRoutes(node.inspector(), keys, status, node.strictKeys(), options.maxBodyBytes));
+    append(routes, restoreRoutes(keys, status));
+    append(routes, changeRoutes(node.ringChanges(), status));
+    append(routes, redisRoutes(node.ringChanges()));
+    append(routes, strictRoutes(node.strictKeys(), status, keys));
+    append(routes, indexRoutes(node.indexing(), status));
+    append(routes, faultRoutes(options.faults, status));
+    append(routes, logRoutes(options.log, status));
     if (options.access) {
         append(routes, userRoutes(*options.access, options.maxBodyBytes));
         append(routes, tokenRoutes(*options.access));
     }
-    append(routes, frontRoutes(gui, node, schemeOf(options)));
+    append(routes, frontRoutes(gui, status, schemeOf(options)));
     return {.routes = std::move(routes)};
 }
 
@@ -104,21 +107,21 @@ HttpServer::Impl::Impl(Node& node, HttpServerOptions given, HttpServer& owner)
     : m_owner(owner)
     , m_options(std::move(given))
     , m_feed({.feed = m_options.feed,
-              .keys = node,
-              .node = node,
+              .keys = node.requests(),
+              .node = node.status(),
               .warn = m_options.warn,
               .maxReaders = m_options.maxFeedReaders})
     , m_router(QRandomGenerator::global()->generate64())
-    , m_events(node, [this] { return outside(); })
+    , m_events(node.status(), [this] { return outside(); })
 {
     RouteFamily native = nativeApi(
         node, [this] { return outside(); }, m_options, m_isStopping, m_feed, m_gui);
     native.routes.push_back(openApiRoute(m_router));
     m_router.add(std::move(native));
-    const DialectPorts ports{.keys = node,
-                             .copies = node,
-                             .changes = node,
-                             .node = node,
+    const DialectPorts ports{.keys = node.requests(),
+                             .copies = node.ownCopies(),
+                             .changes = node.ringChanges(),
+                             .node = node.status(),
                              .mayBeCleared = m_options.mayBeCleared,
                              .tls = m_options.tls};
     for (const Dialect& dialect : allDialects()) {

@@ -61,12 +61,13 @@ Discovery::Discovery(DiscoveryOptions options, QString avroAddress, DiscoveryPor
 RegistryEntry Discovery::ownEntry() const
 {
     const Node& node = m_ports.node;
-    const bool isMember = !node.ring().isEmpty() && !node.secrets().isEmpty();
+    const bool isMember = !node.status().ring().isEmpty() && !node.requests().secrets().isEmpty();
     return {.cluster = node.config().cluster,
             .name = node.config().name,
             .peerAddress = node.config().peerAddress,
             .httpAddress = node.config().httpAddress,
-            .origin = isMember ? u"%1"_s.arg(node.secrets().sealingName(), 8, 16, QChar(u'0')) : QString()};
+            .origin = isMember ? u"%1"_s.arg(node.requests().secrets().sealingName(), 8, 16, QChar(u'0'))
+                               : QString()};
 }
 
 DiscoveryView Discovery::view() const
@@ -75,7 +76,7 @@ DiscoveryView Discovery::view() const
                        .ownMark = m_ownMark,
                        .expected = m_options.expected,
                        .hasListened = m_listeningSince && m_listedAt - *m_listeningSince >= m_options.ttl};
-    const MembersView members = m_ports.node.members();
+    const MembersView members = m_ports.node.status().members();
     QSet<NodeId> reachable{members.self};
     for (const MemberView& each : members.members) {
         if (each.member.id == members.self || isFormer(each.member))
@@ -98,10 +99,10 @@ Registration Discovery::registration() const
     const bool isMarkMissing = m_listing && !m_listing->founderMark;
     const bool marks = isMarkMissing && (m_step == DiscoveryVerdict::Step::Claim || !entry.origin.isEmpty());
     return {.entry = entry,
-            .isServing = m_ports.node.isServing(),
+            .isServing = m_ports.node.status().isServing(),
             .avroAddress = m_avroAddress,
             .founderMark = marks ? m_ownMark : QByteArray(),
-            .ring = ringToPublish(m_ports.node.members())};
+            .ring = ringToPublish(m_ports.node.status().members())};
 }
 
 // ---- exchanges with the registry ------------------------------------------------------------------------
@@ -207,7 +208,7 @@ void Discovery::reportHealth(const QString& problem)
              u"the registry ({registry}) cannot be used: {why}. The ring stays as it is; trying again"_s,
              {{"registry", m_stats.registry}, {"why", problem}},
              subject});
-    if (!m_stats.isUp && m_ports.node.ring().isEmpty())
+    if (!m_stats.isUp && m_ports.node.status().ring().isEmpty())
         m_stats.waitsFor = u"the registry"_s;
 }
 

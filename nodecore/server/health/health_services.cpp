@@ -54,15 +54,15 @@ QByteArray findingLabel(const char* name, QString value)
 
 HealthServices::HealthServices(Ports ports)
     : m_ports(std::move(ports))
-    , m_reporter({.node = m_ports.node,
+    , m_reporter({.node = m_ports.node.status(),
                   .clock = m_ports.clock,
                   .worker = m_diskWorker,
                   .security = m_ports.security,
                   .dataFolder = m_ports.dataFolder})
     , m_requests(m_ports.tls, m_certificateWorker)
-    , m_monitor(m_ports.node, m_reporter, m_requests)
+    , m_monitor(m_ports.node.status(), m_reporter, m_requests)
     , m_alerts(m_ports.node, m_ports.clock, m_ports.log, m_ports.dataFolder)
-    , m_history({.node = m_ports.node,
+    , m_history({.node = m_ports.node.status(),
                  .monitor = m_monitor,
                  .reporter = m_reporter,
                  .log = m_ports.log,

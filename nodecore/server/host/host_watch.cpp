@@ -15,7 +15,7 @@ void HostWatch::look()
 {
     lookAtStore();
     const Node& node = m_host.node();
-    if (!m_wasServing && node.isServing()) {
+    if (!m_wasServing && node.status().isServing()) {
         m_wasServing = true;
         Q_EMIT m_host.serving();
     }

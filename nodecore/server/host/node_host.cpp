@@ -211,10 +211,11 @@ void NodeHost::Impl::serveHttp()
 Result<void> NodeHost::Impl::controlAccess()
 {
     const auto replicas = [this] {
-        return std::min(node->mostReplicas(), static_cast<int>(node->ring().nodes().size()));
+        return std::min(node->requests().mostReplicas(),
+                        static_cast<int>(node->status().ring().nodes().size()));
     };
     options.access.isClosed = options.access.isClosed || options.tls;
-    return AccessControl::create(options.access, options.node.name, {*node, replicas, clock, log},
+    return AccessControl::create(options.access, options.node.name, {node->requests(), replicas, clock, log},
                                  std::make_unique<SystemWorker>())
         .map([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
 }
@@ -222,14 +223,14 @@ Result<void> NodeHost::Impl::controlAccess()
 void NodeHost::Impl::serveUpgrades(VersionInUse inUse)
 {
     const ClusterProtocolPorts used{
-        .cluster = *node,
+        .cluster = node->status(),
         .transport = peers.transport(),
         .store = store,
         .log = log,
         .settled = [this](quint16 version) { Q_EMIT host->protocolSettled(version); }};
     protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, inUse);
     http->add(upgradeRoutes({.protocol = *protocol,
-                             .names = *node,
+                             .names = node->status(),
                              .process = node->hello().process,
                              .restart = options.restart}));
 }
@@ -241,7 +242,7 @@ Result<void> NodeHost::Impl::serveAvro()
     avroOptions.maxValueBytes = options.node.maxValueBytes;
     avroOptions.access = access.get();
     avroOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "avro", line}); };
-    auto made = makeAvroServer(*node, http->clientMemory(), avroOptions);
+    auto made = makeAvroServer(node->requests(), http->clientMemory(), avroOptions);
     if (!made)
         return tl::make_unexpected(made.error());
     avro = std::move(*made);
@@ -373,8 +374,8 @@ void NodeHost::reloadTls()
 
 void NodeHost::writeMetrics(MetricWriter& to)
 {
-    m_impl->http->writeMetrics(to, *m_impl->node);
-    m_impl->node->measureLinks(); // for the next call
+    m_impl->http->writeMetrics(to, m_impl->node->status());
+    m_impl->node->status().measureLinks(); // for the next call
 }
 
 void NodeHost::announceStop()

@@ -34,8 +34,8 @@ HostPort hostPortOf(const QString& address)
 
 RedisService::RedisService(const Ports& ports, StreamMaker makeStream)
     : m_ports(ports)
-    , m_directory(ports.node, ports.options.tls)
-    , m_server({.keys = ports.node, .node = ports.node}, ports.memory,
+    , m_directory(ports.node.status(), ports.options.tls)
+    , m_server({.keys = ports.node.requests(), .node = ports.node.status()}, ports.memory,
                respOptionsOf(ports, std::move(makeStream)))
 {
     m_server.shared().memoryBytes = [this] { return processStats(m_ports.options.dataFolder).memoryBytes; };

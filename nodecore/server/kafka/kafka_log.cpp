@@ -15,7 +15,7 @@ KafkaLog::KafkaLog(const KafkaOptions& options, const Ports& ports)
     // The copy of a slot that this node no longer replicates may be stale. A key that is held back appears in
     // the change log again.
     const auto isCurrent = [&node = m_node, inspector = m_node.inspector()](const ObjectRecord& record) {
-        return node.rings().holds(node.id(), record.slot) && !inspector.isHeldBack(record.key);
+        return node.status().rings().holds(node.id(), record.slot) && !inspector.isHeldBack(record.key);
     };
     m_producer = std::make_unique<TopicProducer>(
         options, RecordOrigin{m_node.config().cluster.toUtf8(), m_node.config().name.toUtf8()},
@@ -26,7 +26,7 @@ KafkaLog::KafkaLog(const KafkaOptions& options, const Ports& ports)
                              .isCurrent = isCurrent});
     if (options.loadWithin.count() == 0 || ports.store.totals().objects > 0)
         return;
-    m_loader = std::make_unique<TopicLoader>(options, m_node, ports.store, ports.log);
+    m_loader = std::make_unique<TopicLoader>(options, m_node.status(), ports.store, ports.log);
     m_node.repairFrom(m_loader.get());
 }
 

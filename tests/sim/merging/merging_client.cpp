@@ -22,15 +22,15 @@ int fewestReached(VirtualCluster& cluster, const Key& key)
 {
     int fewest = cluster.size();
     for (int node = 0; node < cluster.size(); ++node) {
-        if (!cluster.isUp(node) || cluster.node(node).ring().isEmpty())
+        if (!cluster.isUp(node) || cluster.node(node).status().ring().isEmpty())
             continue;
         const std::vector<NodeId>& primaries =
-            cluster.node(node).ring().preferenceList(slotOf(Partitioner::Md5, key));
+            cluster.node(node).status().ring().preferenceList(slotOf(Partitioner::Md5, key));
         const auto isReached = [&primaries](const MemberView& view) {
             return view.reachable && std::ranges::count(primaries, view.member.id) > 0;
         };
-        fewest =
-            std::min(fewest, int(std::ranges::count_if(cluster.node(node).members().members, isReached)));
+        fewest = std::min(
+            fewest, int(std::ranges::count_if(cluster.node(node).status().members().members, isReached)));
     }
     return fewest;
 }
@@ -61,7 +61,8 @@ std::optional<int> MergingClient::pickNode(bool mustServe)
     VirtualCluster& cluster = m_ports.cluster;
     std::vector<int> awake;
     for (int node = 0; node < cluster.size(); ++node) {
-        if (cluster.isUp(node) && !cluster.isPaused(node) && (!mustServe || cluster.node(node).isServing()))
+        if (cluster.isUp(node) && !cluster.isPaused(node) &&
+            (!mustServe || cluster.node(node).status().isServing()))
             awake.push_back(node);
     }
     return awake.empty() ? std::nullopt : std::optional(awake[m_random.below(awake.size())]);
@@ -77,7 +78,7 @@ RequestOptions MergingClient::drawOptions(Operation& operation)
     options.sloppy = !operation.isFinal && scenario.sloppy != m_random.chance(0.25);
     const int least = operation.isWriting() ? scenario.leastWriteQuorum : 1;
     if (operation.isFinal)
-        options.quorum = m_ports.cluster.node(operation.node).ring().replicas();
+        options.quorum = m_ports.cluster.node(operation.node).status().ring().replicas();
     else if (m_random.chance(scenario.own.quorum))
         options.quorum = least + int(m_random.below(quint64(scenario.replicas - least) + 1));
     operation.quorum =
@@ -135,14 +136,14 @@ void MergingClient::attempt(OpId id, int number, const Then& then)
         });
     };
     if (call.operation.isWriting())
-        m_ports.cluster.node(node).put(std::move(request), done);
+        m_ports.cluster.node(node).requests().put(std::move(request), done);
     else
-        m_ports.cluster.node(node).get({request.key, request.options},
-                                       [done](const RequestResult<GetResponse>& got) {
-                                           done(got.map([](const GetResponse& read) {
-                                               return PutResponse{{}, read.siblings, read.quorum};
-                                           }));
-                                       });
+        m_ports.cluster.node(node).requests().get({request.key, request.options},
+                                                  [done](const RequestResult<GetResponse>& got) {
+                                                      done(got.map([](const GetResponse& read) {
+                                                          return PutResponse{{}, read.siblings, read.quorum};
+                                                      }));
+                                                  });
     m_ports.cluster.touched(node);
 }
 

@@ -118,7 +118,8 @@ void MergingWorkload::noteRemoval(int node, const WriteBatch::ObjectChange& chan
     const QByteArray& name = change.key.bytes();
     const auto client =
         std::ranges::find(m_clients, name, [](const MergingClient& each) { return each.key().name; });
-    if (client == m_clients.end() || !m_ports.cluster.node(node).rings().holds(nodeIdOf(node), change.slot))
+    if (client == m_clients.end() ||
+        !m_ports.cluster.node(node).status().rings().holds(nodeIdOf(node), change.slot))
         return;
     const auto held = m_ports.cluster.disk(node).store().latestObject(change.slot, change.key);
     const MonoTime now = m_ports.cluster.queue().now();

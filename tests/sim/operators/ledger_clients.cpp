@@ -86,7 +86,7 @@ void LedgerClients::read(int node, const QByteArray& key)
                 write(node, key, found);
         });
     };
-    m_cluster.node(node).get({keyOf(key), strictOptions()}, answered);
+    m_cluster.node(node).requests().get({keyOf(key), strictOptions()}, answered);
     m_cluster.touched(node);
 }
 
@@ -110,14 +110,14 @@ void LedgerClients::write(int node, const QByteArray& key, const SiblingSet& fou
         if (content && !account.overwritten.contains(*content))
             account.owed.insert(*content);
     };
-    m_cluster.node(node).put({keyOf(key), content, found.context(), strictOptions()}, answered);
+    m_cluster.node(node).requests().put({keyOf(key), content, found.context(), strictOptions()}, answered);
     m_cluster.touched(node);
 }
 
 bool LedgerClients::audit()
 {
     RequestOptions fromAll = strictOptions();
-    fromAll.quorum = m_cluster.node(0).mostReplicas();
+    fromAll.quorum = m_cluster.node(0).requests().mostReplicas();
     for (const QByteArray& key : m_keys) {
         const RequestResult<GetResponse> result = m_cluster.get(0, key, fromAll);
         if (!result)

@@ -37,7 +37,7 @@ Operator::Operator(VirtualCluster& cluster, const OperatorPlan& plan, Events eve
 bool Operator::isOurs(int node) const
 {
     return m_cluster.isUp(node) && !m_foreign.contains(node) &&
-           m_cluster.node(node).ring().nodes().size() > 1;
+           m_cluster.node(node).status().ring().nodes().size() > 1;
 }
 
 void Operator::carryOut(OperatorAct act)
@@ -196,7 +196,7 @@ void Operator::wipeFounder()
     m_harmed.insert(0);
     m_cluster.start(0);
     pass(3s, 5s);
-    if (!isAlone && m_cluster.node(0).ring().nodes().size() == 1)
+    if (!isAlone && m_cluster.node(0).status().ring().nodes().size() == 1)
         m_events.violation(QStringLiteral("n1 has founded a second cluster although its members are up"));
     RequestOptions alone;
     alone.quorum = 1;

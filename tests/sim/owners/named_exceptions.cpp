@@ -30,7 +30,7 @@ void NamedExceptions::look()
     for (int from = 0; from < m_cluster.size(); ++from) {
         if (!m_cluster.isUp(from))
             continue;
-        const std::vector<MemberReach> reach = m_cluster.node(from).reach();
+        const std::vector<MemberReach> reach = m_cluster.node(from).status().reach();
         for (int to = 0; to < m_cluster.size(); ++to) {
             const auto member = std::ranges::find(reach, m_ids[size_t(to)], &MemberReach::node);
             if (!m_cluster.isUp(to) || member == reach.end() || !member->isUp)
@@ -47,8 +47,8 @@ void NamedExceptions::storeLost(int node)
 
 bool NamedExceptions::isPrimary(int node, const Key& key) const
 {
-    return m_cluster.isUp(node) && !m_cluster.node(node).ring().isEmpty() &&
-           m_cluster.node(node).ring().isPrimary(m_ids[size_t(node)], slotOf(Partitioner::Md5, key));
+    return m_cluster.isUp(node) && !m_cluster.node(node).status().ring().isEmpty() &&
+           m_cluster.node(node).status().ring().isPrimary(m_ids[size_t(node)], slotOf(Partitioner::Md5, key));
 }
 
 NamedExceptions::Outset NamedExceptions::outsetOf(const Key& key, const std::vector<EarlierWrite>& earlier)

@@ -96,7 +96,9 @@ void Owner::readAndWrite(OwnedKey& owned, const OwnedWrite& write)
         m_awaited.reset();
         m_ports.cluster.queue().after(0ns, [this, &owned, write, context] { send(owned, write, context); });
     };
-    askAnyNode([&](Node& node) { node.get({owned.key, {.timeout = m_ports.scenario.timeout}}, answered); });
+    askAnyNode([&](Node& node) {
+        node.requests().get({owned.key, {.timeout = m_ports.scenario.timeout}}, answered);
+    });
 }
 
 void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& context)
@@ -121,7 +123,7 @@ void Owner::send(OwnedKey& owned, const OwnedWrite& write, const VersionVector& 
             refused(owned, write, result.error());
         pause();
     };
-    askAnyNode([&](Node& node) { node.put(request, answered); });
+    askAnyNode([&](Node& node) { node.requests().put(request, answered); });
 }
 
 // A later write may miss one that only one disk has, and a lost disk takes it along.

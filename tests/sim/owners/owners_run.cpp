@@ -88,7 +88,7 @@ std::optional<QString> OwnersRun::divergence(const std::vector<QByteArray>& keys
     if (std::ranges::any_of(m_owners, [](const Owner& owner) { return owner.awaitedNode().has_value(); }))
         return u"a request is not answered"_s;
     for (const int node : servingNodes(m_cluster)) {
-        const MembersView view = m_cluster.node(node).members();
+        const MembersView view = m_cluster.node(node).status().members();
         if (view.isMovingVotes || !std::ranges::all_of(view.members, &MemberView::isVoter))
             return nodeName(node) + u" sees a member that does not vote"_s;
     }

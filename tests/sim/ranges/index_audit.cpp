@@ -54,11 +54,11 @@ std::optional<QString> rowsApart(VirtualDisk& disk, const QByteArrayList& prefix
 std::optional<QString> indexesApart(VirtualCluster& cluster)
 {
     const std::vector<int> nodes = servingNodes(cluster);
-    const QByteArrayList prefixes = cluster.node(nodes.at(0)).indexedPrefixes();
+    const QByteArrayList prefixes = cluster.node(nodes.at(0)).status().indexedPrefixes();
     for (const int node : nodes) {
-        if (cluster.node(node).indexedPrefixes() != prefixes)
+        if (cluster.node(node).status().indexedPrefixes() != prefixes)
             return u"%1 and %2 have different indexes"_s.arg(nodeName(nodes.front()), nodeName(node));
-        if (!std::ranges::all_of(cluster.node(node).indexes(), &IndexView::isComplete))
+        if (!std::ranges::all_of(cluster.node(node).indexing().indexes(), &IndexView::isComplete))
             return nodeName(node) + u" sees an incomplete index"_s;
         if (const std::optional<QString> apart =
                 rowsApart(cluster.disk(node), prefixes, cluster.clock(node).wallNow()))
@@ -115,8 +115,8 @@ std::optional<QString> auditIndexes(VirtualCluster& cluster, RangeClients& clien
 {
     std::optional<QString> apart = awaitIndexes(cluster);
     const int node = servingNodes(cluster).at(0);
-    if (!apart && !startsWithAny(stem, cluster.node(node).indexedPrefixes())) {
-        cluster.node(node).addIndex(stem, [](const Result<void>&) {}); // a refusal fails the range
+    if (!apart && !startsWithAny(stem, cluster.node(node).status().indexedPrefixes())) {
+        cluster.node(node).indexing().addIndex(stem, [](const Result<void>&) {}); // a refusal fails the range
         cluster.touched(node);
         apart = awaitIndexes(cluster);
     }

@@ -73,9 +73,9 @@ void RangeClients::act(const IndexAct& act)
             m_trace.line(m_cluster.queue(), u"INDEX "_s + changed.error().message);
     };
     if (act.adds)
-        m_cluster.node(*node).addIndex(act.prefix, done);
+        m_cluster.node(*node).indexing().addIndex(act.prefix, done);
     else
-        m_cluster.node(*node).removeIndex(act.prefix, done);
+        m_cluster.node(*node).indexing().removeIndex(act.prefix, done);
     beginWalk(node); // before any member has followed
 }
 
@@ -117,7 +117,7 @@ RangeRequest RangeClients::drawRequest(const QByteArrayList& indexed)
 void RangeClients::beginWalk(std::optional<int> node)
 {
     if (node)
-        walk({*node, drawRequest(m_cluster.node(*node).indexedPrefixes())});
+        walk({*node, drawRequest(m_cluster.node(*node).status().indexedPrefixes())});
 }
 
 void RangeClients::walk(const PageCall& call)
@@ -137,12 +137,12 @@ void RangeClients::send(const PageCall& call, RangeCallback done)
 {
     Node& node = m_cluster.node(call.node);
     // The scrubber would hide a row that the engine has failed to write.
-    if (node.mendedIndexRows() > 0 && !m_scenario.has(FaultKind::RotDisk))
+    if (node.indexing().mendedIndexRows() > 0 && !m_scenario.has(FaultKind::RotDisk))
         object(3, nodeName(call.node) + u" has lost a row of its index on a sound disk"_s);
     m_unanswered[++m_calls] = {call.node, m_cluster.startedAt(call.node)};
-    node.range(call.request, [this, call, number = m_calls, since = m_cluster.queue().eventsRun(),
-                              judge = m_judge(call),
-                              done = std::move(done)](const RequestResult<RangePage>& page) {
+    node.requests().range(call.request, [this, call, number = m_calls, since = m_cluster.queue().eventsRun(),
+                                         judge = m_judge(call),
+                                         done = std::move(done)](const RequestResult<RangePage>& page) {
         if (m_trace.isOn())
             m_trace.line(m_cluster.queue(), u"RANGE since #%1 "_s.arg(since) + describe(call, page));
         if (m_unanswered.erase(number) == 0)

@@ -20,11 +20,11 @@ recording::Time recordedTime(MonoTime time)
 recording::Ring ringSeenBy(VirtualCluster& cluster, int observer)
 {
     const Node& node = cluster.node(observer);
-    const Replication& replication = node.settings().now;
+    const Replication& replication = node.status().settings().now;
     recording::Ring ring{replication.replicas, replication.readQuorum, replication.writeQuorum};
     for (int i = 0; i < cluster.size(); ++i) {
         QList<int> tokens;
-        for (const Token& token : node.ring().tokens()) {
+        for (const Token& token : node.status().ring().tokens()) {
             if (token.node == nodeIdOf(i))
                 tokens.append(token.slot.value);
         }
@@ -171,7 +171,7 @@ bool RunRecorder::lookAtProcess(int node)
         hasChanged = change({Process::Down, seen.state->state});
     if (isUp)
         hasChanged |= change({m_cluster->isPaused(node) ? Process::Paused : Process::Up,
-                              nameOf(m_cluster->node(node).state())});
+                              nameOf(m_cluster->node(node).status().state())});
     return hasChanged;
 }
 
@@ -194,7 +194,7 @@ void RunRecorder::lookAtRing()
 {
     std::vector<recording::Ring> rings;
     for (int node = 0; node < m_cluster->size(); ++node) {
-        if (m_cluster->isUp(node) && m_cluster->node(node).state() == MemberState::Ready)
+        if (m_cluster->isUp(node) && m_cluster->node(node).status().state() == MemberState::Ready)
             rings.push_back(ringSeenBy(*m_cluster, node));
     }
     for (const recording::Ring& ring : rings) {

@@ -22,7 +22,7 @@ quint64 highestBallot(VirtualCluster& cluster, const std::vector<int>& nodes)
 {
     quint64 highest = 0;
     for (const int node : nodes)
-        highest = std::max(highest, cluster.node(node).highestStrictVersion());
+        highest = std::max(highest, cluster.node(node).strictKeys().highestStrictVersion());
     return highest;
 }
 

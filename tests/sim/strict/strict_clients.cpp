@@ -151,9 +151,9 @@ void StrictClients::send(Client& client, int node, Duration timeout)
     PutRequest request = *client.request;
     request.options.timeout = timeout;
     if (callOf(client).kind != RegisterCall::Kind::Read)
-        m_cluster.node(node).put(std::move(request), done);
+        m_cluster.node(node).requests().put(std::move(request), done);
     else
-        m_cluster.node(node).get(
+        m_cluster.node(node).requests().get(
             {request.key, request.options}, [done](const RequestResult<GetResponse>& result) {
                 done(result.map([](const GetResponse& read) { return PutResponse{{}, read.siblings, {}}; }));
             });
@@ -219,7 +219,7 @@ void StrictClients::probe()
 {
     std::vector<int> serving;
     for (int node = 0; node < m_cluster.size(); ++node) {
-        if (m_cluster.isUp(node) && m_cluster.node(node).isServing())
+        if (m_cluster.isUp(node) && m_cluster.node(node).status().isServing())
             serving.push_back(node);
     }
     Client& client = m_clients.front();

@@ -57,9 +57,10 @@ std::vector<int> StrictLedger::runningNodes() const
 {
     std::vector<int> nodes;
     for (int node = 0; node < m_cluster.size(); ++node) {
-        if (m_cluster.isUp(node) && !m_cluster.isPaused(node) && !m_cluster.node(node).ring().isEmpty() &&
-            m_cluster.node(node).state() != MemberState::Left &&
-            m_cluster.node(node).state() != MemberState::Removed)
+        if (m_cluster.isUp(node) && !m_cluster.isPaused(node) &&
+            !m_cluster.node(node).status().ring().isEmpty() &&
+            m_cluster.node(node).status().state() != MemberState::Left &&
+            m_cluster.node(node).status().state() != MemberState::Removed)
             nodes.push_back(node);
     }
     return nodes;
@@ -70,14 +71,14 @@ std::optional<quint64> StrictLedger::sharedRings() const
     const std::vector<int> nodes = runningNodes();
     if (nodes.empty())
         return std::nullopt;
-    const quint64 digest = m_cluster.node(nodes.front()).rings().digest();
+    const quint64 digest = m_cluster.node(nodes.front()).status().rings().digest();
     const auto isThere = [&nodes](const MemberView& view) {
         return isFormer(view.member) ||
                (view.reachable && std::ranges::count(nodes, view.member.id, nodeIdOf) > 0);
     };
     const auto agrees = [&](int node) {
-        return m_cluster.node(node).rings().digest() == digest &&
-               std::ranges::all_of(m_cluster.node(node).members().members, isThere);
+        return m_cluster.node(node).status().rings().digest() == digest &&
+               std::ranges::all_of(m_cluster.node(node).status().members().members, isThere);
     };
     return std::ranges::all_of(nodes, agrees) ? std::optional(digest) : std::nullopt;
 }
@@ -111,17 +112,17 @@ void StrictLedger::write()
             list(listers[m_random.below(listers.size())], {}, audit);
         backUp(audit);
     };
-    m_cluster.node(node).put({.key = keyOf(key), .content = "paid", .context = {}, .options = {}},
-                             [this, key, check](const RequestResult<PutResponse>& written) {
-                                 if (!written)
-                                     return;
-                                 m_acknowledged.append(key);
-                                 if (m_trace.isOn())
-                                     m_trace.line(m_cluster.queue(),
-                                                  u"LEDGER has "_s + QString::fromUtf8(key));
-                                 if (m_random.chance(0.4))
-                                     m_cluster.queue().after(0ns, check);
-                             });
+    m_cluster.node(node).requests().put({.key = keyOf(key), .content = "paid", .context = {}, .options = {}},
+                                        [this, key, check](const RequestResult<PutResponse>& written) {
+                                            if (!written)
+                                                return;
+                                            m_acknowledged.append(key);
+                                            if (m_trace.isOn())
+                                                m_trace.line(m_cluster.queue(),
+                                                             u"LEDGER has "_s + QString::fromUtf8(key));
+                                            if (m_random.chance(0.4))
+                                                m_cluster.queue().after(0ns, check);
+                                        });
     m_cluster.touched(node);
 }
 
@@ -151,7 +152,7 @@ void StrictLedger::list(int node, const ObjectCursor& from, Audit audit)
             judge(audit, 8, u"a listing through "_s + nodeName(node));
         audit.done(std::nullopt);
     };
-    m_cluster.node(node).keys({.from = from, .prefix = ledgerPrefix(), .limit = 7}, listed);
+    m_cluster.node(node).requests().keys({.from = from, .prefix = ledgerPrefix(), .limit = 7}, listed);
     m_cluster.touched(node);
 }
 
@@ -168,7 +169,7 @@ void StrictLedger::backUp(const Audit& audit)
     const std::vector<int> nodes = runningNodes();
     const auto survey = std::make_shared<Survey>(Survey{audit, nodes.size()});
     for (const int node : nodes) {
-        m_cluster.node(node).finishOpenVotes([this, survey](const Result<void>& finished) {
+        m_cluster.node(node).strictKeys().finishOpenVotes([this, survey](const Result<void>& finished) {
             if (!finished)
                 survey->failure = finished.error().message;
             if (--survey->awaited == 0)

@@ -131,9 +131,9 @@ std::optional<QString> StrictRun::divergence()
             findDivergence(m_cluster, m_merging.keys(m_clients.keys()), m_spared, m_lost))
         return apart;
     for (int node = 0; node < m_cluster.size(); ++node) {
-        if (!m_cluster.isUp(node) || !m_cluster.node(node).isServing())
+        if (!m_cluster.isUp(node) || !m_cluster.node(node).status().isServing())
             continue;
-        const MembersView view = m_cluster.node(node).members();
+        const MembersView view = m_cluster.node(node).status().members();
         if (view.isMovingVotes || !std::ranges::all_of(view.members, &MemberView::isVoter))
             return nodeName(node) +
                    (view.isMovingVotes ? u" still moves votes"_s : u" sees a member that does not vote"_s);
@@ -145,7 +145,7 @@ bool StrictRun::form()
 {
     std::optional<QString> obstacle = u"the cluster did not form"_s;
     if (buildCluster(m_cluster, m_scenario) && await([this] { return divergence(); })) {
-        m_cluster.node(0).changeStrictPrefixes(
+        m_cluster.node(0).strictKeys().changeStrictPrefixes(
             *StrictPrefixes::from({strictPrefix.toByteArray()}), [&obstacle](const Result<void>& added) {
                 obstacle = added ? std::nullopt : std::optional(added.error().message);
             });
@@ -229,7 +229,7 @@ void StrictRun::restartAll()
 {
     std::vector<int> stopped;
     for (int node = 0; node < m_cluster.size(); ++node) {
-        if (m_cluster.isUp(node) && m_cluster.node(node).isServing()) {
+        if (m_cluster.isUp(node) && m_cluster.node(node).status().isServing()) {
             m_cluster.crash(node);
             m_crashed(node);
             stopped.push_back(node);

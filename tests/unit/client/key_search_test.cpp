@@ -58,7 +58,7 @@ private Q_SLOTS:
         m_node = std::make_unique<HostedNode>(
             u"n1"_s, QStringList(), [](NodeHostOptions& options, auto&) { options.node.replicas = 1; });
         m_url = QUrl(u"http://127.0.0.1:%1"_s.arg(m_node->httpPort()));
-        QTRY_VERIFY_WITH_TIMEOUT(m_node->node().isServing(), 20'000);
+        QTRY_VERIFY_WITH_TIMEOUT(m_node->node().status().isServing(), 20'000);
         for (int i = 0; i < fillerKeys; ++i)
             put("filler:" + QByteArray::number(i), "x");
         put("user:eu:1", "Oslo");
@@ -182,8 +182,8 @@ private:
         PutRequest request{*Key::fromBytes(key), std::move(value), {}, {}};
         request.ttl = ttl;
         ++m_awaitedWrites;
-        m_node->node().put(std::move(request),
-                           [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
+        m_node->node().requests().put(std::move(request),
+                                      [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
         if (m_awaitedWrites > 100)
             std::ignore = QTest::qWaitFor([this] { return m_awaitedWrites == 0; });
     }

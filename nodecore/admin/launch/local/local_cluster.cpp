@@ -27,7 +27,7 @@ namespace {
 
 constexpr std::chrono::seconds startTimeout{60}; // a node may have a lot to recover
 // Used when some node has failed and the others wait for it. They continue without it within 5 s, or never:
-// see Node::awaited().
+// see NodeHealth::awaited().
 constexpr std::chrono::seconds timeoutAfterFailure{10};
 
 QStringList withOwnArguments(QStringList arguments, const QStringList& own)

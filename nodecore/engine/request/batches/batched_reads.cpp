@@ -45,7 +45,7 @@ bool BatchedReads::join(GetRequest& request, OperationTime time, GetCallback& do
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::readQuorum);
     if (!usual || (request.asksAll && !usual->hearsEveryone()))
         return false;
-    std::optional<Replica::DecodedSet> own = m_ports.node.replica.usualCopy(request.key);
+    std::optional<DecodedSet> own = m_ports.node.replica.usualCopy(request.key);
     if (!own || !showNow(own->set, m_ports.node.clock))
         return false;
     if (purpose == Purpose::Compare && (own->set.hasExpiry() || m_ports.node.hints.holds(request.key)))

@@ -62,7 +62,7 @@ void BatchedWrites::handOverMinting(Ticket ticket)
     handOver(*ticket, {});
 }
 
-void BatchedWrites::minted(Ticket ticket, Result<Replica::Minted> minted)
+void BatchedWrites::minted(Ticket ticket, Result<MintedWrite> minted)
 {
     Write& write = *ticket;
     write.request.priorRead.reset(); // it may be large

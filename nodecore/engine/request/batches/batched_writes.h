@@ -45,7 +45,7 @@ public:
     // returns nothing, and leaves both as they are.
     [[nodiscard]] std::optional<Ticket> tryBegin(PutRequest& request, OperationTime time, PutCallback& done);
     static const PutRequest& requestOf(Ticket ticket) { return ticket->request; }
-    void minted(Ticket ticket, Result<Replica::Minted> minted);
+    void minted(Ticket ticket, Result<MintedWrite> minted);
     // Sends the batch that waits for the end of the turn. A replica refuses a write that a later one of the
     // same key has overtaken, so call this before any other write is sent.
     void flush();
@@ -61,7 +61,7 @@ private:
         OperationTime time;
         PutCallback done; // null once called or handed over
         UsualCase usual;
-        std::optional<Replica::Minted> minted = {};
+        std::optional<MintedWrite> minted = {};
         QuorumReport report = {};       // until the client is answered
         wire::RequestId operation = {}; // to which it was handed over
         qsizetype replyCount = 0;

@@ -93,7 +93,7 @@ std::vector<Key> ChangeLog::appendEntries(WriteBatch& batch)
 {
     std::vector<Key> keys;
     // Every store accepts a batch of this size.
-    qsizetype room = Replica::maxSetBytes - bytesIn(batch);
+    qsizetype room = SetMerger::maxSetBytes - bytesIn(batch);
     for (const WriteBatch::ObjectChange& change : batch.objects) {
         if (!isLogged(change) || SiblingSet::verify(change.key, *change.bytes) != Soundness::Sound)
             continue;

@@ -34,7 +34,7 @@ Routes clusterRoutes(const ClusterSight& cluster);
 // routes.
 Routes healthRoutes(NodeHealth& node, const OutsideSource& outside, HostPolicy::Scheme scheme,
                     const bool& isStopping, const std::function<QString()>& redisAddress);
-Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
+Routes traceRoutes(TraceService& traces, const NodeNames& names, const Clock* clock); // may be null
 Routes repairRoutes(RepairService& repair, const NodeHealth& node);
 Routes ownDataRoutes(const OwnCopyService& copies, const ClusterSight& cluster);
 Routes inspectionRoutes(const Inspector& inspector, const ClusterSight& cluster);

@@ -105,7 +105,7 @@ void writeTrace(JsonWriter& json, const RequestTrace& trace, const NodeNames& na
 namespace {
 
 struct TracePorts {
-    const TraceService& traces;
+    TraceService& traces;
     const NodeNames& names;
     const Clock* clock;
 };
@@ -160,7 +160,7 @@ void showTrace(const TracePorts& ports, ApiRequest& request, const HttpReply& re
 
 } // namespace
 
-Routes traceRoutes(const TraceService& traces, const NodeNames& names, const Clock* clock)
+Routes traceRoutes(TraceService& traces, const NodeNames& names, const Clock* clock)
 {
     const TracePorts ports{traces, names, clock};
     return {

@@ -39,7 +39,7 @@ std::optional<KeyMerge> outcomeOfOverlap(crdt::Overlap overlap)
 
 bool isUnfilled(const Node& node, NodeId id)
 {
-    return std::ranges::any_of(node.members().members, [id](const MemberView& each) {
+    return std::ranges::any_of(node.status().members().members, [id](const MemberView& each) {
         return each.member.id == id && each.member.isUnfilled;
     });
 }
@@ -49,8 +49,8 @@ bool isUnfilled(const Node& node, NodeId id)
 void checkCounters(Node& node, const Key& key, SiblingSet saved,
                    std::function<void(std::optional<KeyMerge>)> done)
 {
-    node.placement(key, [&node, saved = std::move(saved),
-                         done = std::move(done)](const PlacementView& placement) mutable {
+    node.requests().placement(key, [&node, saved = std::move(saved),
+                                    done = std::move(done)](const PlacementView& placement) mutable {
         SiblingSet live;
         int unheard = 0;
         for (const PlacementReplica& replica : placement.preferenceList) {
@@ -62,7 +62,7 @@ void checkCounters(Node& node, const Key& key, SiblingSet saved,
                 replica.isDamaged || (replica.reachable && isUnfilled(node, replica.node));
             unheard += hasNothing ? 0 : 1;
         }
-        if (unheard >= node.settings().now.writeQuorum)
+        if (unheard >= node.status().settings().now.writeQuorum)
             return done(KeyMerge{
                 u"Too few replicas of this counter, set or map have answered. Start or remove the nodes that are down, and merge again."_s});
         live.hideExpired(placement.at);

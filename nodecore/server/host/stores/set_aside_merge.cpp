@@ -37,7 +37,7 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     if (m_progress.isRunning)
         return failure(ErrorCode::Conflict,
                        QStringLiteral("%1 is still merging %2.").arg(name, m_progress.folder));
-    if (!m_node.isServing())
+    if (!m_node.status().isServing())
         return failure(ErrorCode::Conflict,
                        QStringLiteral("%1 does not serve, so it takes no data.").arg(name));
     Result<KeyList> disputed = KeyList::of(folder.path + QStringLiteral("/disputed"));
@@ -75,7 +75,7 @@ void SetAsideMerge::identifySource()
     const Result<Remembered> remembered = recall(*m_source);
     if (!remembered)
         return;
-    const std::vector<quint64>& ownIds = m_node.secrets().clusterIds();
+    const std::vector<quint64>& ownIds = m_node.requests().secrets().clusterIds();
     if (std::ranges::find_first_of(ownIds, remembered->secrets.clusterIds()) != ownIds.end())
         m_origin = StoreOrigin::ThisCluster;
     if (const ClusterSettings& settings = remembered->members.settings(); settings.isKnown())
@@ -91,7 +91,7 @@ void SetAsideMerge::continueLater()
 void SetAsideMerge::mergeNext()
 {
     const auto decided =
-        std::ranges::partition(m_sets, [this](const Replica::Received& one) { return !needsDecision(one); });
+        std::ranges::partition(m_sets, [this](const ReceivedSet& one) { return !needsDecision(one); });
     std::ranges::move(decided, std::back_inserter(m_strictSets));
     m_sets.erase(decided.begin(), decided.end());
     if (m_protocol.inUse() < crdt::firstVersionWithSeals)
@@ -111,13 +111,13 @@ void SetAsideMerge::mergeNext()
 }
 
 // Moves the sets that are to be merged to m_sets.
-void SetAsideMerge::checkPage(std::vector<Replica::Received> sets)
+void SetAsideMerge::checkPage(std::vector<ReceivedSet> sets)
 {
     const QPointer<QObject> alive(&m_timers);
     const size_t size = sets.size();
     const auto checkOne = [this, alive, sets = std::move(sets)](size_t index,
                                                                 std::function<void()> finished) {
-        const Replica::Received& saved = sets[index];
+        const ReceivedSet& saved = sets[index];
         const auto checked = [this, alive, saved,
                               finished = std::move(finished)](const std::optional<KeyMerge>& outcome) {
             if (alive && outcome)
@@ -139,9 +139,9 @@ void SetAsideMerge::checkPage(std::vector<Replica::Received> sets)
 }
 
 // A key that is strict only in a store of this cluster has been made ordinary on purpose.
-bool SetAsideMerge::needsDecision(const Replica::Received& saved) const
+bool SetAsideMerge::needsDecision(const ReceivedSet& saved) const
 {
-    if (!m_node.settings().isOrdinary(saved.key.bytes()))
+    if (!m_node.status().settings().isOrdinary(saved.key.bytes()))
         return true;
     if (m_origin == StoreOrigin::ThisCluster)
         return false;
@@ -150,7 +150,7 @@ bool SetAsideMerge::needsDecision(const Replica::Received& saved) const
 
 void SetAsideMerge::mergeOrdinary()
 {
-    m_node.mergeSets(m_sets, [this](const Result<Replica::Merged>& merged) {
+    m_node.mergeSets(m_sets, [this](const Result<MergedSets>& merged) {
         if (!merged)
             return finish(tl::make_unexpected(merged.error()));
         m_progress.merged += merged->complete - merged->skipped.size();
@@ -163,7 +163,7 @@ void SetAsideMerge::mergeOrdinary()
 
 void SetAsideMerge::skipStates()
 {
-    std::erase_if(m_sets, [this](const Replica::Received& saved) {
+    std::erase_if(m_sets, [this](const ReceivedSet& saved) {
         const SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
         const bool isTooNew =
             m_protocol.inUse() < firstVersionWithCrdts ? set.hasStates() : crdt::hasSeal(set);
@@ -182,7 +182,7 @@ void SetAsideMerge::mergeStrict()
     const auto mergeOne = [this, alive, trouble](size_t index, std::function<void()> finished) {
         if (!alive)
             return finished();
-        const Replica::Received& saved = m_strictSets[index];
+        const ReceivedSet& saved = m_strictSets[index];
         const QByteArray version = saved.key.bytes() + ' ' + QByteArray::number(strict::versionIn(saved.set));
         const auto ended = [this, alive, trouble, key = saved.key, version,
                             finished = std::move(finished)](const Result<KeyMerge>& merge) {
@@ -215,15 +215,15 @@ void SetAsideMerge::mergeStrict()
 }
 
 // Otherwise a later version of the key could get a number that a holder of the lock has had before.
-bool SetAsideMerge::mustSkipVersionsFor(const Replica::Received& saved)
+bool SetAsideMerge::mustSkipVersionsFor(const ReceivedSet& saved)
 {
     const quint64 version = strict::versionIn(saved.set);
-    if (version == 0 || !m_node.isStrict(saved.key) ||
+    if (version == 0 || !m_node.requests().isStrict(saved.key) ||
         SiblingSet::verify(saved.key, saved.set) != Soundness::Sound)
         return false;
     const bool isForeign = m_origin == StoreOrigin::OtherCluster;
     const quint64 highest = isForeign ? std::max(version, m_sourceCeiling) : version;
-    if (m_node.highestStrictVersion() >= highest + (isForeign ? strict::versionMargin : 0))
+    if (m_node.strictKeys().highestStrictVersion() >= highest + (isForeign ? strict::versionMargin : 0))
         return false;
     m_progress.strictVersion = std::max(m_progress.strictVersion, highest);
     return true;
@@ -262,7 +262,7 @@ void SetAsideMerge::finish(const Result<void>& outcome)
     };
     const Result<void> marked = outcome && m_progress.skipped == 0 ? markAsMerged(m_path) : keepLists();
     m_progress.isRunning = false;
-    m_node.repairNow(std::nullopt);
+    m_node.repair().repairNow(std::nullopt);
     if (marked)
         return m_log.write(
             {Severity::Warning,

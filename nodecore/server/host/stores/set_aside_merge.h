@@ -56,12 +56,12 @@ private:
     void identifySource();
     void continueLater();
     void mergeNext();
-    bool needsDecision(const Replica::Received& saved) const;
-    void checkPage(std::vector<Replica::Received> sets);
+    bool needsDecision(const ReceivedSet& saved) const;
+    void checkPage(std::vector<ReceivedSet> sets);
     void mergeOrdinary();
     void skipStates();
     void mergeStrict();
-    bool mustSkipVersionsFor(const Replica::Received& saved);
+    bool mustSkipVersionsFor(const ReceivedSet& saved);
     void count(const Key& key, const Result<KeyMerge>& merge);
     void skip(const Key& key, const QString& why);
     void finish(const Result<void>& outcome);
@@ -81,8 +81,8 @@ private:
     quint64 m_sourceCeiling = 0; // of the numbers that the folder's node has promised
     StoreOrigin m_origin = StoreOrigin::OtherCluster;
     std::optional<StrictPrefixes> m_sourcePrefixes; // nothing: unknown
-    std::vector<Replica::Received> m_sets;          // read, but not merged yet
-    std::vector<Replica::Received> m_strictSets;    // likewise, for mergeStrictKey()
+    std::vector<ReceivedSet> m_sets;                // read, but not merged yet
+    std::vector<ReceivedSet> m_strictSets;          // likewise, for mergeStrictKey()
     QObject m_timers;
 };
 

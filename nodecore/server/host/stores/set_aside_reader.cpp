@@ -31,7 +31,7 @@ Result<SetAsideReader::Page> SetAsideReader::next()
         read = readHints(page);
     else
         takeVotes(page);
-    std::erase_if(page.sets, [](const Replica::Received& one) { return isReservedKey(one.key.bytes()); });
+    std::erase_if(page.sets, [](const ReceivedSet& one) { return isReservedKey(one.key.bytes()); });
     return read.map([&page] { return std::move(page); });
 }
 
@@ -85,7 +85,7 @@ Result<void> SetAsideReader::readHints(Page& page)
         const Result<HintStore::Hint> hint = HintStore::decode(entry);
         if (!hint)
             ++page.unreadable;
-        else if (std::ranges::find(page.sets, hint->key, &Replica::Received::key) == page.sets.end())
+        else if (std::ranges::find(page.sets, hint->key, &ReceivedSet::key) == page.sets.end())
             page.sets.push_back({hint->key, hint->set});
         else
             break;

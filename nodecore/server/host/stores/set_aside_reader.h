@@ -15,9 +15,9 @@ namespace ringmaster {
 class SetAsideReader {
 public:
     struct Page {
-        std::vector<Replica::Received> sets; // each key once; no reserved key
+        std::vector<ReceivedSet> sets; // each key once; no reserved key
         // Open votes, each in place of its key's object. They may never have been decided.
-        std::vector<Replica::Received> votes;
+        std::vector<ReceivedSet> votes;
         quint64 unreadable = 0; // damaged hints and votes
     };
 

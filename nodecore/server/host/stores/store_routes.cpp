@@ -46,15 +46,15 @@ void writeMergeProgress(JsonWriter& json, const SetAsideMerge::Progress& progres
 // The answer of all three routes.
 void showStore(const StoreRoutePorts& ports, ApiRequest& /*request*/, const HttpReply& reply)
 {
-    const RefillView refill = ports.node.stats().refill;
+    const RefillView refill = ports.node.status().stats().refill;
     JsonWriter json;
     json.beginObject();
     json.textField(field::node, ports.node.config().name);
-    json.textField(store_word::clusterId, ports.node.members().clusterId);
+    json.textField(store_word::clusterId, ports.node.status().members().clusterId);
     json.textField(store_word::condition, store_word::wordOf(refill.condition));
     json.countField(store_word::lostSlots, refill.lostSlots);
     json.booleanField(store_word::awaitsAcceptance, refill.awaitsAcceptance);
-    if (const std::optional<Error> refusal = ports.node.refusalOfClients();
+    if (const std::optional<Error> refusal = ports.node.status().refusalOfClients();
         refusal && ports.node.hello().store.value_or(StoreClaim{}).isOutdated)
         json.textField(store_word::outdated, refusal->message);
     json.name(store_word::setAside);

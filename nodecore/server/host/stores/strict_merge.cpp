@@ -40,20 +40,21 @@ Result<KeyMerge> keyMergeOf(const Result<RestoreOutcome>& restored)
 
 } // namespace
 
-void mergeStrictKey(Node& node, const Replica::Received& saved, StoreOrigin origin,
+void mergeStrictKey(Node& node, const ReceivedSet& saved, StoreOrigin origin,
                     std::function<void(Result<KeyMerge>)> done)
 {
     Result<SiblingSet> set = SiblingSet::decode(saved.key, saved.set);
     if (!set)
         return done(KeyMerge{u"The folder's copy is damaged."_s});
-    node.placement(saved.key, [&node, key = saved.key, set = std::move(*set), origin,
-                               done = std::move(done)](const PlacementView& placement) mutable {
+    node.requests().placement(saved.key, [&node, key = saved.key, set = std::move(*set), origin,
+                                          done = std::move(done)](const PlacementView& placement) mutable {
         if (clusterHasSeen(set, placement, origin))
             return done(KeyMerge{});
-        if (!node.isStrict(key))
+        if (!node.requests().isStrict(key))
             return done(KeyMerge{
                 u"The key is strict in the folder, but not here. Add its prefix with \"ringctl strict add\", and merge again."_s});
-        restoreStrictKey({node, node}, key, std::move(set), {.mode = RestoreMode::Undelete},
+        restoreStrictKey({node.requests(), node.status()}, key, std::move(set),
+                         {.mode = RestoreMode::Undelete},
                          [done](const Result<RestoreOutcome>& restored) { done(keyMergeOf(restored)); });
     });
 }

@@ -23,7 +23,7 @@ struct KeyMerge {
 
 // Writes the saved value if the key is strict and has none. Calls done once, on the node's thread; with an
 // error if the cluster cannot decide now. The node must outlive the call.
-void mergeStrictKey(Node& node, const Replica::Received& saved, StoreOrigin origin,
+void mergeStrictKey(Node& node, const ReceivedSet& saved, StoreOrigin origin,
                     std::function<void(Result<KeyMerge>)> done);
 
 } // namespace ringmaster

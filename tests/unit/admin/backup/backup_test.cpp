@@ -26,7 +26,7 @@ public:
             options.access = {.isClosed = true, .anonymous = UserRole::Admin}; // an open node has no users
         })
     {
-        if (!QTest::qWaitFor([this] { return node().isServing(); }, 60'000))
+        if (!QTest::qWaitFor([this] { return node().status().isServing(); }, 60'000))
             qFatal("the node does not serve");
     }
     Node& node() { return m_hosted.node(); }
@@ -37,8 +37,8 @@ public:
     void add(const QByteArray& key, SiblingSet::Content content, const VersionVector& context = {})
     {
         bool isDone = false;
-        node().put({*Key::fromBytes(key), std::move(content), context, {}},
-                   [&](const RequestResult<PutResponse>& result) { isDone = result.has_value(); });
+        node().requests().put({*Key::fromBytes(key), std::move(content), context, {}},
+                              [&](const RequestResult<PutResponse>& result) { isDone = result.has_value(); });
         QVERIFY(QTest::qWaitFor([&] { return isDone; }));
     }
     void overwrite(const QByteArray& key, SiblingSet::Content content)
@@ -50,7 +50,10 @@ public:
         for (int i = 0; i < keys; ++i)
             add("key" + QByteArray::number(i), QByteArray(100, 'v'));
     }
-    SiblingSet setOf(const QByteArray& key) { return node().ownCopy(*Key::fromBytes(key)).value(); }
+    SiblingSet setOf(const QByteArray& key)
+    {
+        return node().ownCopies().ownCopy(*Key::fromBytes(key)).value();
+    }
     QByteArrayList values(const QByteArray& key)
     {
         QByteArrayList all;
@@ -419,9 +422,9 @@ private Q_SLOTS:
         node.fill(2);
         node.changeUser("PUT", "ann", "{}");
         QCOMPARE(node.store().totals().live, 3U);
-        QCOMPARE(node.node().stats().totals.live, 2U);
-        QCOMPARE(node.node().members().members.front().keys, 2U);
-        QCOMPARE(node.node().density(1).front(), 2U);
+        QCOMPARE(node.node().status().stats().totals.live, 2U);
+        QCOMPARE(node.node().status().members().members.front().keys, 2U);
+        QCOMPARE(node.node().ownCopies().density(1).front(), 2U);
     }
 
     void lostAnswersAndLargeKeysMakeNoDuplicates()

@@ -142,7 +142,8 @@ private Q_SLOTS:
         QVERIFY(feed.hasSorted());
         QCOMPARE(failed.size(), 1);
         for (int line = 1; line < badLine; ++line)
-            QVERIFY(fixture.node().ownCopy(*Key::fromBytes(QByteArray::number(line)))->hasValue());
+            QVERIFY(
+                fixture.node().ownCopies().ownCopy(*Key::fromBytes(QByteArray::number(line)))->hasValue());
     }
 
     void theRecordsBeforeABadOneOnTheSameLineAreWritten()

@@ -32,7 +32,7 @@ struct IndexedCluster : VirtualCluster {
     bool overwrite(const QByteArray& key, const QByteArray& value, Ttl ttl)
     {
         std::optional<bool> isWritten;
-        node(0).put(
+        node(0).requests().put(
             {.key = keyOf(key),
              .content = value,
              .context = {},
@@ -51,7 +51,8 @@ struct IndexedCluster : VirtualCluster {
     RequestResult<RangePage> page(const RangeRequest& request)
     {
         std::optional<RequestResult<RangePage>> answer;
-        node(0).range(request, [&answer](RequestResult<RangePage> found) { answer = std::move(found); });
+        node(0).requests().range(request,
+                                 [&answer](RequestResult<RangePage> found) { answer = std::move(found); });
         touched(0);
         (void)runUntil([&answer] { return answer.has_value(); });
         return answer.value();
@@ -71,12 +72,12 @@ struct IndexedCluster : VirtualCluster {
         }
     }
 
-    void change(decltype(&Node::addIndex) how, const QByteArray& prefix)
+    void change(decltype(&IndexService::addIndex) how, const QByteArray& prefix)
     {
-        (node(0).*how)(prefix, [](const Result<void>& stored) { QVERIFY(stored); });
+        (node(0).indexing().*how)(prefix, [](const Result<void>& stored) { QVERIFY(stored); });
         touched(0);
     }
-    int percent() { return node(0).indexes().at(0).members.at(0).percent; }
+    int percent() { return node(0).indexing().indexes().at(0).members.at(0).percent; }
     qsizetype rows(int i) { return std::ssize(store(i).durableSide(SideTable::Index)) - 1; } // less the state
 };
 
@@ -212,8 +213,9 @@ private Q_SLOTS:
         IndexedCluster cluster(1);
         const QByteArrayList keys = cluster.fill("k", 1);
         cluster.setCommitDelay(0, 3s);
-        cluster.node(0).put({keyOf(keys[0]), std::nullopt, cluster.get(0, keys[0])->siblings.context(), {}},
-                            [](const auto&) {});
+        cluster.node(0).requests().put(
+            {keyOf(keys[0]), std::nullopt, cluster.get(0, keys[0])->siblings.context(), {}},
+            [](const auto&) {});
         cluster.touched(0);
         cluster.runFor(10ms);
         QVERIFY(cluster.store(0).pending() > 0);
@@ -224,7 +226,7 @@ private Q_SLOTS:
     {
         IndexedCluster cluster(1, {});
         const QByteArrayList keys = cluster.fill("k", 2500);
-        cluster.change(&Node::addIndex, "");
+        cluster.change(&IndexService::addIndex, "");
         QVERIFY(cluster.runUntil([&cluster] { return cluster.percent() > 0; }));
         const int reached = cluster.percent();
         cluster.crash(0);
@@ -241,11 +243,11 @@ private Q_SLOTS:
         const QByteArrayList keys = cluster.fill("b", 5);
         const QByteArray doomed = cluster.fill("a", 1).first();
         cluster.store(0).becomeReadOnly(QStringLiteral("full"));
-        cluster.change(&Node::addIndex, "");
+        cluster.change(&IndexService::addIndex, "");
         cluster.erase(doomed);
         QCOMPARE(cluster.rows(0), 0);
         QVERIFY(cluster.keysOf().at(0).contains("being built"));
-        QCOMPARE(cluster.node(0).indexes().at(0).members.at(0).stage, IndexView::Stage::DiskFull);
+        QCOMPARE(cluster.node(0).indexing().indexes().at(0).members.at(0).stage, IndexView::Stage::DiskFull);
         cluster.store(0).recover();
         cluster.runFor(2s);
         QCOMPARE(cluster.keysOf(), keys);
@@ -258,8 +260,8 @@ private Q_SLOTS:
         const QByteArrayList keys = cluster.fill("b", 600);
         cluster.fill("c", 10);
         cluster.stop(2);
-        cluster.change(&Node::addIndex, "b");
-        cluster.change(&Node::removeIndex, "");
+        cluster.change(&IndexService::addIndex, "b");
+        cluster.change(&IndexService::removeIndex, "");
         QCOMPARE(cluster.keysOf({.keys = KeyInterval::withPrefix("b")}), keys);
         cluster.start(2);
         cluster.runFor(10s);

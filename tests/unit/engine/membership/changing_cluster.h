@@ -13,7 +13,7 @@ inline NodeId idOf(VirtualCluster& cluster, int i)
 
 inline MemberState stateOf(VirtualCluster& cluster, int observer, int i)
 {
-    for (const MemberView& view : cluster.node(observer).members().members) {
+    for (const MemberView& view : cluster.node(observer).status().members().members) {
         if (view.member.id == idOf(cluster, i))
             return view.member.state;
     }
@@ -23,7 +23,7 @@ inline MemberState stateOf(VirtualCluster& cluster, int observer, int i)
 inline bool ringIsQuiet(VirtualCluster& cluster)
 {
     for (int i = 0; i < cluster.size(); ++i) {
-        if (cluster.isUp(i) && cluster.node(i).rings().isChanging())
+        if (cluster.isUp(i) && cluster.node(i).status().rings().isChanging())
             return false;
     }
     return true;
@@ -52,7 +52,7 @@ inline QString misplaced(VirtualCluster& cluster, int keys, int observer = 0)
         for (int i = 0; i < cluster.size(); ++i) {
             if (!cluster.isUp(i))
                 continue;
-            const bool owns = cluster.node(observer).ring().isPrimary(idOf(cluster, i), slot);
+            const bool owns = cluster.node(observer).status().ring().isPrimary(idOf(cluster, i), slot);
             const bool holds = cluster.store(i).durableObject(slot, key)->has_value();
             if (owns != holds) {
                 return QStringLiteral("key %1: node %2 %3")
@@ -68,7 +68,7 @@ inline QString misplaced(VirtualCluster& cluster, int keys, int observer = 0)
 inline Result<CountedPlan> plan(VirtualCluster& cluster, const std::vector<ChangeWish>& wishes)
 {
     std::optional<Result<CountedPlan>> answer;
-    cluster.node(0).plan(wishes, [&](Result<CountedPlan> plan) { answer = std::move(plan); });
+    cluster.node(0).ringChanges().plan(wishes, [&](Result<CountedPlan> plan) { answer = std::move(plan); });
     cluster.touched(0);
     (void)cluster.runUntil([&] { return answer.has_value(); });
     return *answer;

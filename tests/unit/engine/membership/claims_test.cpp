@@ -59,7 +59,7 @@ struct FewTokens {
     void joinAtOnce(const std::vector<Slot>& tokens)
     {
         for (const int i : {2, 3}) {
-            QVERIFY(cluster.node(i).join(tokens));
+            QVERIFY(cluster.node(i).ringChanges().join(tokens));
             cluster.touched(i);
         }
     }
@@ -78,7 +78,7 @@ void ClaimsTest::ofTwoThatChooseAlikeTheLaterIdChoosesAgain()
         QVERIFY2(few.cluster.runUntil([&] { return few.bothAre(MemberState::Ready, MemberState::Ready); }),
                  qPrintable(QString::number(seed)));
         for (int i = 0; i < 4; ++i)
-            QVERIFY2(few.cluster.node(0).ring().primarySlots(idOf(few.cluster, i)) > 0,
+            QVERIFY2(few.cluster.node(0).status().ring().primarySlots(idOf(few.cluster, i)) > 0,
                      qPrintable(QStringLiteral("seed %1, n%2").arg(seed).arg(i + 1)));
         chosenAgain += few.cluster.log().filter(QStringLiteral("choosing again")).size();
     }
@@ -102,14 +102,14 @@ void ClaimsTest::aMoveToAnothersPlaceIsTakenBack()
         VirtualCluster& cluster = few.cluster;
         QVERIFY(few.begin());
         const int mover = 1 - owner;
-        const std::vector<Token> before = cluster.node(0).ring().tokens();
+        const std::vector<Token> before = cluster.node(0).status().ring().tokens();
         const auto token = std::find_if(before.begin(), before.end(),
                                         [&](const Token& one) { return one.node == idOf(cluster, owner); });
-        QVERIFY(cluster.node(mover).move({token->slot}));
+        QVERIFY(cluster.node(mover).ringChanges().move({token->slot}));
         cluster.touched(mover);
         cluster.runFor(10s);
         QVERIFY(ringIsQuiet(cluster));
-        QVERIFY(cluster.node(0).ring().tokens() == before);
+        QVERIFY(cluster.node(0).status().ring().tokens() == before);
         QCOMPARE(stateOf(cluster, 0, mover), MemberState::Ready);
     }
 }
@@ -119,17 +119,17 @@ void ClaimsTest::whatIsLeftOfTokensPlacedByHandIsTaken()
     FewTokens few(1);
     VirtualCluster& cluster = few.cluster;
     QVERIFY(few.begin());
-    const std::vector<Token> before = cluster.node(0).ring().tokens();
+    const std::vector<Token> before = cluster.node(0).status().ring().tokens();
     const Slot taken = before.front().slot;
     const Slot free{static_cast<quint16>(taken.value + 1000)};
-    QVERIFY(cluster.node(2).join({taken, free}));
+    QVERIFY(cluster.node(2).ringChanges().join({taken, free}));
     cluster.touched(2);
     QVERIFY(cluster.runUntil(
         [&] { return stateOf(cluster, 0, 2) == MemberState::Ready && ringIsQuiet(cluster); }));
     std::vector<Token> expected = before;
     expected.push_back({free, idOf(cluster, 2)});
     std::sort(expected.begin(), expected.end());
-    QVERIFY(cluster.node(0).ring().tokens() == expected);
+    QVERIFY(cluster.node(0).status().ring().tokens() == expected);
 }
 
 // With as many nodes as replicas no data moves, so both moves are over at once.
@@ -145,14 +145,14 @@ void ClaimsTest::whoIsCrowdedOutJoinsAgain()
         for (int i = 0; i < 3; ++i)
             cluster.setCommitDelay(i, std::chrono::microseconds(delays.below(2000)));
         for (const int i : {0, 1}) {
-            QVERIFY(cluster.node(i).move({Slot{100}, Slot{200}}));
+            QVERIFY(cluster.node(i).ringChanges().move({Slot{100}, Slot{200}}));
             cluster.touched(i);
         }
         cluster.runFor(8s);
         QVERIFY(ringIsQuiet(cluster));
         for (int i = 0; i < 3; ++i) {
             QCOMPARE(stateOf(cluster, 0, i), MemberState::Ready);
-            QVERIFY(cluster.node(0).ring().primarySlots(idOf(cluster, i)) > 0);
+            QVERIFY(cluster.node(0).status().ring().primarySlots(idOf(cluster, i)) > 0);
         }
         QCOMPARE(misplaced(cluster, 20), QString());
         crowdedOut += cluster.log().filter(QStringLiteral("joining again")).size();
@@ -171,12 +171,13 @@ void ClaimsTest::whoIsCrowdedOutAndGoneCanBeRemoved()
         for (int i = 0; i < 3; ++i)
             cluster.setCommitDelay(i, std::chrono::microseconds(delays.below(2000)));
         for (const int i : {0, 1}) {
-            QVERIFY(cluster.node(i).move({Slot{100}, Slot{200}}));
+            QVERIFY(cluster.node(i).ringChanges().move({Slot{100}, Slot{200}}));
             cluster.touched(i);
         }
         const auto isCrowdedOut = [&](int i) {
-            const std::vector<NodeId>& nodes = cluster.node(2).ring().nodes();
-            return stateOf(cluster, 2, i) == MemberState::Ready && !cluster.node(2).rings().isChanging() &&
+            const std::vector<NodeId>& nodes = cluster.node(2).status().ring().nodes();
+            return stateOf(cluster, 2, i) == MemberState::Ready &&
+                   !cluster.node(2).status().rings().isChanging() &&
                    !std::binary_search(nodes.begin(), nodes.end(), idOf(cluster, i));
         };
         if (!cluster.runUntil([&] { return isCrowdedOut(0) || isCrowdedOut(1); }, 8s))
@@ -185,7 +186,7 @@ void ClaimsTest::whoIsCrowdedOutAndGoneCanBeRemoved()
         cluster.crash(gone);
         cluster.runFor(20s);
         QVERIFY(isCrowdedOut(gone)); // or it had joined again before the crash
-        QVERIFY(cluster.node(2).remove(idOf(cluster, gone), Force::Yes));
+        QVERIFY(cluster.node(2).ringChanges().remove(idOf(cluster, gone), Force::Yes));
         cluster.touched(2);
         QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 2, gone) == MemberState::Removed; }));
         ++removed;

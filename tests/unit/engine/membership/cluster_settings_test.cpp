@@ -24,7 +24,7 @@ struct Founded : VirtualCluster {
     bool begin() { return startAll() && write(*this, 0, keys); }
     Result<void> set(int node, const ReplicationWish& wish, Force force = Force::No)
     {
-        const Result<void> begun = this->node(node).changeSettings(wish, force);
+        const Result<void> begun = this->node(node).ringChanges().changeSettings(wish, force);
         touched(node);
         return begun;
     }
@@ -32,7 +32,7 @@ struct Founded : VirtualCluster {
     bool have(const Replication& wanted)
     {
         for (int i = 0; i < size(); ++i) {
-            if (isUp(i) && (node(i).settings().now != wanted || node(i).settings().next))
+            if (isUp(i) && (node(i).status().settings().now != wanted || node(i).status().settings().next))
                 return false;
         }
         return true;
@@ -174,8 +174,9 @@ void ClusterSettingsTest::foldersThatKnowNoneTakeWhatTheirNodesAreStartedWith()
     }
     for (int i = 0; i < 3; ++i)
         cluster.start(i);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing() && cluster.node(1).isServing(); }));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).refusedByMembers().has_value(); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return cluster.node(0).status().isServing() && cluster.node(1).status().isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().refusedByMembers().has_value(); }));
     cluster.stop(1);
     QVERIFY(!startedWith(cluster, 1, {2, {}, {}})); // the two have agreed
     cluster.stop(2);
@@ -183,14 +184,14 @@ void ClusterSettingsTest::foldersThatKnowNoneTakeWhatTheirNodesAreStartedWith()
     cluster.start(1);
     cluster.start(2);
     QVERIFY(cluster.comesTo({1, 1, 1}));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().isServing(); }));
 }
 
 void ClusterSettingsTest::aNewNodeTakesThoseOfTheCluster()
 {
     Founded cluster(3, 1);
     QVERIFY(cluster.begin());
-    QCOMPARE(cluster.node(1).settings().now, (Replication{1, 1, 1}));
+    QCOMPARE(cluster.node(1).status().settings().now, (Replication{1, 1, 1}));
 }
 
 void ClusterSettingsTest::aNewNodeThatAsksForOthersIsToldSoAndIsNoMember()
@@ -206,8 +207,8 @@ void ClusterSettingsTest::aNewNodeThatAsksForOthersIsToldSoAndIsNoMember()
     QVERIFY2(told->message.contains(QStringLiteral("ringctl cluster set --write-quorum 2")),
              qPrintable(told->message));
     cluster.runFor(10s);
-    QVERIFY(!cluster.node(late).isServing());
-    QCOMPARE(cluster.node(0).members().members.size(), size_t(3));
+    QVERIFY(!cluster.node(late).status().isServing());
+    QCOMPARE(cluster.node(0).status().members().members.size(), size_t(3));
 }
 
 void ClusterSettingsTest::raisingNNeverHidesAKeyThoughANodeIsLate()
@@ -220,7 +221,7 @@ void ClusterSettingsTest::raisingNNeverHidesAKeyThoughANodeIsLate()
         QCOMPARE(cluster.absent(), 0);
         cluster.runFor(1s);
     }
-    QVERIFY(cluster.node(0).settings().next); // what only the late one holds is nowhere else
+    QVERIFY(cluster.node(0).status().settings().next); // what only the late one holds is nowhere else
     cluster.start(3);
     QVERIFY(cluster.comesTo({3, 2, 2}));
     QCOMPARE(misplaced(cluster, keys), QString());
@@ -233,11 +234,11 @@ void ClusterSettingsTest::whoChangesThemMayCrashInTheMiddle()
     Founded cluster(4, 1);
     QVERIFY(cluster.begin());
     QVERIFY(cluster.set(2, {3, {}, {}}));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).settings().next.has_value(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().settings().next.has_value(); }));
     cluster.crash(2);
     cluster.runFor(5s);
     QCOMPARE(cluster.absent(), 0);
-    QVERIFY(cluster.node(0).settings().next);
+    QVERIFY(cluster.node(0).status().settings().next);
     cluster.start(2);
     QVERIFY(cluster.comesTo({3, 2, 2}));
     QCOMPARE(misplaced(cluster, keys), QString());
@@ -248,12 +249,12 @@ void ClusterSettingsTest::whoChangesThemMayBeRemovedInTheMiddle()
     Founded cluster(5, 3);
     QVERIFY(cluster.begin());
     QVERIFY(cluster.set(4, {2, {}, {}}));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).settings().next.has_value(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().settings().next.has_value(); }));
     cluster.crash(4);
     bool isRemoved = false;
     for (int tries = 0; tries < 60 && !isRemoved; ++tries) { // the others notice one after another
         cluster.runFor(1s);
-        isRemoved = cluster.node(0).remove(idOf(cluster, 4)).has_value();
+        isRemoved = cluster.node(0).ringChanges().remove(idOf(cluster, 4)).has_value();
         cluster.touched(0);
     }
     QVERIFY(isRemoved);
@@ -298,15 +299,15 @@ void ClusterSettingsTest::aChangeCanBeTakenBack()
     QVERIFY(cluster.begin());
     cluster.stop(3);
     QVERIFY(cluster.set(0, {3, {}, {}}));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(1).settings().next.has_value(); }));
-    const auto refused = cluster.node(1).cancel();
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().settings().next.has_value(); }));
+    const auto refused = cluster.node(1).ringChanges().cancel();
     QVERIFY(!refused);
     QVERIFY(refused.error().message.contains(QStringLiteral("ringctl cluster cancel n1")));
-    QVERIFY(cluster.node(0).cancel());
+    QVERIFY(cluster.node(0).ringChanges().cancel());
     cluster.touched(0);
     QVERIFY(cluster.runUntil([&] { return cluster.have({1, 1, 1}); }));
     cluster.start(3);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().isServing(); }));
     QCOMPARE(cluster.absent(), 0);
     QVERIFY(cluster.runUntil([&] { return misplaced(cluster, keys).isEmpty(); }));
 }

@@ -15,7 +15,7 @@ int nodesWithDatabases(FolderCluster& cluster)
     cluster.runFor(std::chrono::seconds(5));
     int count = 0;
     for (int i = 0; i < cluster.size(); ++i)
-        count += cluster.node(i).settings().redisDatabases.isOn() ? 1 : 0;
+        count += cluster.node(i).status().settings().redisDatabases.isOn() ? 1 : 0;
     return count;
 }
 
@@ -31,7 +31,7 @@ private Q_SLOTS:
         cluster.network().withhold(ProtocolOffer::knowsRedisDatabases);
         QVERIFY(cluster.begin());
         QCOMPARE(nodesWithDatabases(cluster), 0);
-        QVERIFY(!cluster.node(1).switchRedisDatabases(true));
+        QVERIFY(!cluster.node(1).ringChanges().switchRedisDatabases(true));
 
         cluster.network().useVersion(protocolVersion);
         cluster.network().withhold(0);
@@ -43,7 +43,7 @@ private Q_SLOTS:
         QVERIFY(cluster.settle());
         QCOMPARE(nodesWithDatabases(cluster), 0);
 
-        QVERIFY(cluster.node(1).switchRedisDatabases(true));
+        QVERIFY(cluster.node(1).ringChanges().switchRedisDatabases(true));
         cluster.touched(1);
         QCOMPARE(nodesWithDatabases(cluster), 3);
     }

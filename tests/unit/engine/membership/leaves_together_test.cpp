@@ -23,7 +23,7 @@ int membersIn(VirtualCluster& cluster, MemberState state)
 {
     int members = 0;
     for (int i = 0; i < cluster.size(); ++i)
-        members += cluster.isUp(i) && cluster.node(i).state() == state ? 1 : 0;
+        members += cluster.isUp(i) && cluster.node(i).status().state() == state ? 1 : 0;
     return members;
 }
 
@@ -46,7 +46,7 @@ void LeavesTogetherTest::theSecondOneStays()
         QVERIFY(cluster.startAll());
         QVERIFY(write(cluster, 0, 100));
         for (const int leaver : {1, 3}) {
-            QVERIFY(cluster.node(leaver).leave());
+            QVERIFY(cluster.node(leaver).ringChanges().leave());
             cluster.touched(leaver);
         }
         QVERIFY(areSettled(cluster, 3, 1));
@@ -63,12 +63,12 @@ void LeavesTogetherTest::oneOfAllStays()
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 100));
     for (int leaver = 0; leaver < 4; ++leaver) {
-        QVERIFY(cluster.node(leaver).leave());
+        QVERIFY(cluster.node(leaver).ringChanges().leave());
         cluster.touched(leaver);
     }
     QVERIFY(areSettled(cluster, 1, 3));
     for (int i = 0; i < 4; ++i) {
-        if (cluster.node(i).state() == MemberState::Ready)
+        if (cluster.node(i).status().state() == MemberState::Ready)
             QCOMPARE(cluster.store(i).totals().live, 100u);
     }
 }
@@ -78,7 +78,7 @@ void LeavesTogetherTest::bothLeaveByForce()
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
     for (const int leaver : {1, 3}) {
-        QVERIFY(cluster.node(leaver).leave(Force::Yes));
+        QVERIFY(cluster.node(leaver).ringChanges().leave(Force::Yes));
         cluster.touched(leaver);
     }
     QVERIFY(areSettled(cluster, 2, 2));
@@ -89,7 +89,7 @@ void LeavesTogetherTest::aForcedLeaveOutlivesARestart()
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 100));
-    QVERIFY(cluster.node(2).leave(Force::Yes));
+    QVERIFY(cluster.node(2).ringChanges().leave(Force::Yes));
     cluster.touched(2);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, 2) == MemberState::Leaving; }));
     cluster.crash(2);

@@ -45,10 +45,10 @@ struct Upgraded : VirtualCluster {
     }
     bool set(const ReplicationWish& wish)
     {
-        const bool hasBegun = node(0).changeSettings(wish, Force::No).has_value();
+        const bool hasBegun = node(0).ringChanges().changeSettings(wish, Force::No).has_value();
         touched(0);
         runFor(30s);
-        return hasBegun && wish.fits(node(last).settings().now);
+        return hasBegun && wish.fits(node(last).status().settings().now);
     }
     // The R and W that requests to this node wait for.
     std::pair<int, int> quorumsAt(int i)

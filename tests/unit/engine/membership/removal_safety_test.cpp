@@ -91,7 +91,7 @@ VirtualClusterConfig reapingSoon(int nodes, Duration mayReturn)
 
 bool remove(VirtualCluster& cluster, int asked, int member, Force force = Force::No)
 {
-    const bool done = cluster.node(asked).remove(idOf(cluster, member), force).has_value();
+    const bool done = cluster.node(asked).ringChanges().remove(idOf(cluster, member), force).has_value();
     cluster.touched(asked);
     return done;
 }
@@ -138,7 +138,7 @@ void RemovalSafetyTest::withoutAMajorityNobodyIsRemoved()
     cutApart(cluster, {0, 1}, {2, 3});
     cluster.runFor(10s);
     for (const auto& [asked, member] : {std::pair{0, 2}, {0, 3}, {2, 0}, {3, 1}}) {
-        const auto refused = cluster.node(asked).remove(idOf(cluster, member), Force::No);
+        const auto refused = cluster.node(asked).ringChanges().remove(idOf(cluster, member), Force::No);
         QVERIFY(!refused && refused.error().code == ErrorCode::Conflict);
         QVERIFY2(refused.error().message.contains(QStringLiteral("--force")),
                  qPrintable(refused.error().message));
@@ -166,7 +166,7 @@ void RemovalSafetyTest::whoReachesTheMemberIsNamed()
     QVERIFY(cluster.startAll());
     cutApart(cluster, {0}, {2});
     cluster.runFor(10s);
-    const auto refused = cluster.node(0).remove(idOf(cluster, 2), Force::No);
+    const auto refused = cluster.node(0).ringChanges().remove(idOf(cluster, 2), Force::No);
     QVERIFY(!refused);
     QVERIFY2(refused.error().message.contains(QStringLiteral("Members that reach it: n2.")),
              qPrintable(refused.error().message));
@@ -180,7 +180,7 @@ void RemovalSafetyTest::theLastCopyIsRemovedByForceOnly()
     QVERIFY(cluster.startAll());
     cluster.crash(2);
     cluster.runFor(3s);
-    const auto refused = cluster.node(0).remove(idOf(cluster, 2), Force::No);
+    const auto refused = cluster.node(0).ringChanges().remove(idOf(cluster, 2), Force::No);
     QVERIFY(!refused);
     QVERIFY2(refused.error().message.contains(QStringLiteral("only copy")),
              qPrintable(refused.error().message));
@@ -200,10 +200,11 @@ void RemovalSafetyTest::theSmallerSideStopsAcknowledgingBeforeItIsRemoved()
         return acknowledged.put(cluster, 3, "k" + QByteArray::number(acknowledged.size()));
     };
     QVERIFY(cluster.runUntil([&] { return !takesWrites(); }, 30s));
-    QVERIFY(cluster.runUntil([&] { return !cluster.node(4).isServing(); }, 5s)); // it has a lease of its own
+    QVERIFY(cluster.runUntil([&] { return !cluster.node(4).status().isServing(); },
+                             5s)); // it has a lease of its own
     QVERIFY(seenAs(cluster, {0, 1, 2}, {3, 4}, MemberState::Ready));
     QVERIFY(!cluster.get(4, "before-1"));
-    QVERIFY(!cluster.node(3).isServing());
+    QVERIFY(!cluster.node(3).status().isServing());
     QVERIFY(cluster.runUntil(
         [&] {
             if (takesWrites())
@@ -255,12 +256,12 @@ void RemovalSafetyTest::settingsThatARemovedMemberBeganKeepNothingBack()
     cluster.runFor(5s);
     Acknowledged acknowledged;
     QCOMPARE(acknowledged.put(cluster, 3, "small-", 100), 100);
-    QVERIFY(cluster.node(3).changeSettings({2, {}, {}}, Force::Yes));
+    QVERIFY(cluster.node(3).ringChanges().changeSettings({2, {}, {}}, Force::Yes));
     cluster.touched(3);
     QVERIFY(remove(cluster, 0, 3));
     QVERIFY(remove(cluster, 0, 4));
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {0, 1, 2}, {3, 4}, MemberState::Removed); }, 120s));
-    QVERIFY(cluster.node(3).settings().version > cluster.node(0).settings().version);
+    QVERIFY(cluster.node(3).status().settings().version > cluster.node(0).status().settings().version);
     cluster.network().healAll();
     QVERIFY(cluster.runUntil([&] { return cluster.node(3).isDismissed() && cluster.node(4).isDismissed(); },
                              120s));
@@ -298,7 +299,7 @@ void RemovalSafetyTest::aRemovedMemberHasNothingLeftWhenItIsDismissed()
     // One member knew; the others hear of it.
     for (int i = 0; i < 3; ++i)
         QVERIFY(cluster.runUntil([&] {
-            const MembersView seen = cluster.node(i).members();
+            const MembersView seen = cluster.node(i).status().members();
             return std::none_of(seen.members.begin(), seen.members.end(),
                                 [](const MemberView& view) { return view.member.mayGiveBack; });
         }));
@@ -368,7 +369,7 @@ void RemovalSafetyTest::nobodyWaitsForOneThatHadLeft()
     VirtualCluster cluster(reapingSoon(4, 24h));
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 20));
-    QVERIFY(cluster.node(3).leave(Force::Yes));
+    QVERIFY(cluster.node(3).ringChanges().leave(Force::Yes));
     cluster.touched(3);
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {0, 1, 2}, {3}, MemberState::Left); }));
     cluster.crash(3);
@@ -384,9 +385,9 @@ void RemovalSafetyTest::aRemovedMemberTellsWhoHasLeft()
     const std::vector<int> others{0, 1, 2, 3};
     VirtualCluster cluster({.nodes = 6});
     QVERIFY(cluster.startAll());
-    QVERIFY(cluster.node(5).leave());
+    QVERIFY(cluster.node(5).ringChanges().leave());
     cluster.touched(5);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(5).ring().nodes().size() == 5; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(5).status().ring().nodes().size() == 5; }));
     cutApart(cluster, {4, 5}, others);
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {4}, {5}, MemberState::Left); }));
     cluster.crash(5);
@@ -406,14 +407,14 @@ void RemovalSafetyTest::oneThatNobodyWaitsForIsWrittenOffByHand()
     QVERIFY(write(cluster, 0, 20));
     cluster.crash(3);
     cluster.runFor(3s);
-    QVERIFY(!cluster.node(0).writeOff(idOf(cluster, 3))); // first it is removed
+    QVERIFY(!cluster.node(0).ringChanges().writeOff(idOf(cluster, 3))); // first it is removed
     QVERIFY(remove(cluster, 0, 3));
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {0, 1, 2}, {3}, MemberState::Removed); }));
     QVERIFY(deleteKey(cluster, 0, keyName(1)));
-    QVERIFY(cluster.node(1).writeOff(idOf(cluster, 3)));
+    QVERIFY(cluster.node(1).ringChanges().writeOff(idOf(cluster, 3)));
     cluster.touched(1);
     QVERIFY(cluster.runUntil([&] { return tombstones(cluster, {0, 1, 2}) == 0; }, 300s));
-    QVERIFY(!cluster.node(1).writeOff(idOf(cluster, 3)));
+    QVERIFY(!cluster.node(1).ringChanges().writeOff(idOf(cluster, 3)));
 }
 
 void RemovalSafetyTest::twoHalvesThatRemoveEachOtherAreOneClusterAgain()
@@ -440,7 +441,7 @@ void RemovalSafetyTest::twoHalvesThatRemoveEachOtherAreOneClusterAgain()
         const auto isSettled = [&] {
             staying.clear();
             for (int i = 0; i < 4; ++i) {
-                if (cluster.node(i).state() == MemberState::Ready)
+                if (cluster.node(i).status().state() == MemberState::Ready)
                     staying.push_back(i);
                 else if (!cluster.node(i).isDismissed())
                     return false;
@@ -471,8 +472,8 @@ void RemovalSafetyTest::halvesThatBeginToRemoveEachOtherAreOneClusterAgain()
         const auto isSettled = [&] {
             int staying = 0;
             for (int i = 0; i < 4; ++i) {
-                staying += cluster.node(i).state() == MemberState::Ready ? 1 : 0;
-                if (cluster.node(i).state() != MemberState::Ready && !cluster.node(i).isDismissed())
+                staying += cluster.node(i).status().state() == MemberState::Ready ? 1 : 0;
+                if (cluster.node(i).status().state() != MemberState::Ready && !cluster.node(i).isDismissed())
                     return false;
             }
             return staying >= 2 && ringIsQuiet(cluster);
@@ -481,7 +482,7 @@ void RemovalSafetyTest::halvesThatBeginToRemoveEachOtherAreOneClusterAgain()
         cluster.runFor(20s);
         QVERIFY(isSettled());
         for (int i = 0; i < 4; ++i) {
-            if (cluster.node(i).state() == MemberState::Ready)
+            if (cluster.node(i).status().state() == MemberState::Ready)
                 QCOMPARE(acknowledged.lost(cluster, i), QByteArray());
         }
     }

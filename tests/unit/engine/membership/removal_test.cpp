@@ -25,7 +25,7 @@ struct StuckRemoval {
         cluster.crash(3);
         cluster.crash(4);
         cluster.runFor(3s);
-        if (!cluster.node(0).remove(idOf(cluster, 3)))
+        if (!cluster.node(0).ringChanges().remove(idOf(cluster, 3)))
             return false;
         cluster.touched(0);
         cluster.runFor(10s);
@@ -87,7 +87,7 @@ void RemovalTest::aMemberThatWroteMoreThanTheOthersKnowIsToldAllTheSame()
     QVERIFY(cluster.startAll());
     cluster.crash(3);
     cluster.runFor(3s);
-    QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+    QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
     cluster.touched(0);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 3) == MemberState::Removed; }));
     cutApart(cluster, {3}, {0, 1, 2});
@@ -112,7 +112,7 @@ void RemovalTest::theRemovalOfAMemberThatIsBackIsTakenBack()
     QVERIFY(ringIsQuiet(cluster));
     cluster.start(4);
     QVERIFY(cluster.runUntil([&] { return isSettled(cluster); }, 120s));
-    QVERIFY(cluster.node(3).isServing());
+    QVERIFY(cluster.node(3).status().isServing());
     // That others wrote its record meanwhile does not look as if its disk restored to an older state.
     for (const QString& line : cluster.log())
         QVERIFY2(!line.contains(QStringLiteral("restored to an older state")), qPrintable(line));
@@ -124,8 +124,8 @@ void RemovalTest::whoIsBeingRemovedTakesNothingBackItself()
     VirtualCluster& cluster = stuck.cluster;
     QVERIFY(stuck.begin());
     cluster.start(3);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).state() == MemberState::Leaving; }));
-    QCOMPARE(cluster.node(3).cancel().error().code, ErrorCode::Conflict);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().state() == MemberState::Leaving; }));
+    QCOMPARE(cluster.node(3).ringChanges().cancel().error().code, ErrorCode::Conflict);
     QVERIFY(cluster.runUntil([&] { return allSee(cluster, 3, MemberState::Ready); }));
 }
 
@@ -135,8 +135,9 @@ void RemovalTest::aRemovalIsTakenBackByAMemberThatItWaitsFor()
     VirtualCluster& cluster = stuck.cluster;
     QVERIFY(stuck.begin());
     constexpr int waiting = 1; // for n5, as all are
-    QVERIFY(cluster.node(waiting).cancelRemoval(idOf(cluster, 3)));
-    const auto again = cluster.node(waiting).cancelRemoval(idOf(cluster, 3)); // the first is on its way
+    QVERIFY(cluster.node(waiting).ringChanges().cancelRemoval(idOf(cluster, 3)));
+    const auto again =
+        cluster.node(waiting).ringChanges().cancelRemoval(idOf(cluster, 3)); // the first is on its way
     QCOMPARE(again.error().code, ErrorCode::Conflict);
     cluster.touched(waiting);
     QVERIFY(cluster.runUntil([&] { return allSee(cluster, 3, MemberState::Ready) && ringIsQuiet(cluster); }));
@@ -146,10 +147,11 @@ void RemovalTest::aRemovalIsTakenBackByAMemberThatItWaitsFor()
     // And it can be removed another time.
     cluster.crash(3);
     cluster.runFor(3s);
-    QVERIFY(cluster.node(waiting).remove(idOf(cluster, 3)));
+    QVERIFY(cluster.node(waiting).ringChanges().remove(idOf(cluster, 3)));
     cluster.touched(waiting);
     QVERIFY(cluster.runUntil([&] { return allSee(cluster, 3, MemberState::Removed); }));
-    QCOMPARE(cluster.node(waiting).cancelRemoval(idOf(cluster, 3)).error().code, ErrorCode::Conflict);
+    QCOMPARE(cluster.node(waiting).ringChanges().cancelRemoval(idOf(cluster, 3)).error().code,
+             ErrorCode::Conflict);
 }
 
 // It may have said, before, that it has its data.
@@ -162,20 +164,20 @@ void RemovalTest::whoWasStartedSinceTakesNothingBack()
     cluster.start(1);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 3) == MemberState::Leaving; }));
     cluster.runFor(3s);
-    QCOMPARE(cluster.node(1).cancelRemoval(idOf(cluster, 3)).error().code, ErrorCode::Conflict);
-    QVERIFY(cluster.node(2).cancelRemoval(idOf(cluster, 3)));
+    QCOMPARE(cluster.node(1).ringChanges().cancelRemoval(idOf(cluster, 3)).error().code, ErrorCode::Conflict);
+    QVERIFY(cluster.node(2).ringChanges().cancelRemoval(idOf(cluster, 3)));
 }
 
 void RemovalTest::whatIsNoRemovalIsNotTakenBackByOthers()
 {
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
-    QCOMPARE(cluster.node(0).cancelRemoval(idOf(cluster, 1)).error().code, ErrorCode::Conflict);
-    QCOMPARE(cluster.node(0).cancelRemoval(NodeId{17}).error().code, ErrorCode::Absent);
-    QVERIFY(cluster.node(3).leave());
+    QCOMPARE(cluster.node(0).ringChanges().cancelRemoval(idOf(cluster, 1)).error().code, ErrorCode::Conflict);
+    QCOMPARE(cluster.node(0).ringChanges().cancelRemoval(NodeId{17}).error().code, ErrorCode::Absent);
+    QVERIFY(cluster.node(3).ringChanges().leave());
     cluster.touched(3);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, 3) == MemberState::Leaving; }));
-    QCOMPARE(cluster.node(0).cancelRemoval(idOf(cluster, 3)).error().code, ErrorCode::Conflict);
+    QCOMPARE(cluster.node(0).ringChanges().cancelRemoval(idOf(cluster, 3)).error().code, ErrorCode::Conflict);
 }
 
 // One by one each would wait for the other, to which data is to come.
@@ -188,7 +190,7 @@ void RemovalTest::severalThatAreGoneAreRemovedTogether()
     const auto planned = plan(cluster, {wish(ChangeWish::Kind::Remove, cluster.configOf(4).name)});
     QVERIFY(planned);
     QVERIFY2(planned->plan.risk.waitsFor.empty(), qPrintable(planned->plan.risk.words));
-    QVERIFY(cluster.node(1).remove(idOf(cluster, 4)));
+    QVERIFY(cluster.node(1).ringChanges().remove(idOf(cluster, 4)));
     cluster.touched(1);
     QVERIFY(cluster.runUntil(
         [&] {
@@ -196,7 +198,7 @@ void RemovalTest::severalThatAreGoneAreRemovedTogether()
                    isSettled(cluster);
         },
         120s));
-    QCOMPARE(cluster.node(0).ring().digest(), planned->plan.after.digest());
+    QCOMPARE(cluster.node(0).status().ring().digest(), planned->plan.after.digest());
 }
 
 void RemovalTest::aRemovalTakenBackAtAnyTimeEndsOneWayForAll()
@@ -209,12 +211,12 @@ void RemovalTest::aRemovalTakenBackAtAnyTimeEndsOneWayForAll()
         QVERIFY(write(cluster, 0, keyCount));
         cluster.crash(3);
         cluster.runFor(3s);
-        QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+        QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
         cluster.touched(0);
         cluster.runFor(std::chrono::microseconds(700) * step * step);
         bool isTakenBack = false;
         for (int i = 0; i < 3 && !isTakenBack; ++i) {
-            isTakenBack = cluster.node(i).cancelRemoval(idOf(cluster, 3)).has_value();
+            isTakenBack = cluster.node(i).ringChanges().cancelRemoval(idOf(cluster, 3)).has_value();
             cluster.touched(i);
         }
         ++(isTakenBack ? takenBack : removed);
@@ -240,7 +242,7 @@ void RemovalTest::aReturnAtAnyTimeEndsOneWayForAll()
         QVERIFY(write(cluster, 0, keyCount));
         cluster.crash(3);
         cluster.runFor(3s);
-        QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+        QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
         cluster.touched(0);
         cluster.runFor(std::chrono::microseconds(700) * step * step);
         cluster.start(3);
@@ -269,7 +271,7 @@ void RemovalTest::aRemovedNameJoinsAnew()
     const QString name = cluster.configOf(3).name;
     const Identity identity{cluster.configOf(3).cluster, name, Partitioner::Md5, 0};
     QCOMPARE(generationToRejoin(*recall(cluster.store(3)), identity).error().code, ErrorCode::Conflict);
-    QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+    QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
     cluster.touched(0);
     QVERIFY(cluster.runUntil([&] { return allSee(cluster, 3, MemberState::Removed); }));
     cluster.start(3);
@@ -291,15 +293,15 @@ void RemovalTest::aRemovedNameJoinsAnew()
     cluster.start(3);
     const NodeId id = nodeIdFor(name, 1);
     const auto isReady = [&](int observer) {
-        for (const MemberView& view : cluster.node(observer).members().members) {
+        for (const MemberView& view : cluster.node(observer).status().members().members) {
             if (view.member.name == name) // one record a name is shown
                 return view.member.id == id && view.member.state == MemberState::Ready;
         }
         return false;
     };
     QVERIFY(cluster.runUntil([&] { return isReady(0) && isReady(3) && ringIsQuiet(cluster); }));
-    QVERIFY(cluster.node(3).isServing());
-    QVERIFY(cluster.node(0).ring().primarySlots(id) > slotCount / 5);
+    QVERIFY(cluster.node(3).status().isServing());
+    QVERIFY(cluster.node(0).status().ring().primarySlots(id) > slotCount / 5);
     // The one of the past is still told that it is gone, and the name is taken.
     Hello past = cluster.node(3).hello();
     past.generation = 0;

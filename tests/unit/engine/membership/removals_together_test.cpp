@@ -49,14 +49,14 @@ bool prepare(VirtualCluster& cluster, const std::vector<int>& killed)
 
 Result<void> remove(VirtualCluster& cluster, int asked, int member, Force force = Force::No)
 {
-    const Result<void> begun = cluster.node(asked).remove(idOf(cluster, member), force);
+    const Result<void> begun = cluster.node(asked).ringChanges().remove(idOf(cluster, member), force);
     cluster.touched(asked);
     return begun;
 }
 
 int membersIn(VirtualCluster& cluster, MemberState state)
 {
-    const std::vector<MemberView> members = cluster.node(0).members().members;
+    const std::vector<MemberView> members = cluster.node(0).status().members().members;
     return static_cast<int>(std::ranges::count_if(
         members, [state](const MemberView& view) { return view.member.state == state; }));
 }
@@ -210,9 +210,9 @@ void RemovalsTogetherTest::aLeaveAndARemovalKeepNReplicas()
     cluster.crash(0, cluster.disk(0).pending());
     cluster.start(3);
     cluster.runFor(5s);
-    QVERIFY(cluster.node(2).leave());
+    QVERIFY(cluster.node(2).ringChanges().leave());
     cluster.touched(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(1).ring().nodes().size() == 3; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().ring().nodes().size() == 3; }));
     cluster.crash(3);
     cluster.start(0);
     QVERIFY(awaitCancellation(cluster));

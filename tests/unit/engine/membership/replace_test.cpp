@@ -32,9 +32,9 @@ int heirOf(VirtualCluster& cluster, const QString& name)
 bool waitsAsStandby(VirtualCluster& cluster, int heir, const QString& word)
 {
     return cluster.runUntil([&] {
-        return cluster.node(heir).state() == MemberState::Standby &&
+        return cluster.node(heir).status().state() == MemberState::Standby &&
                stateOf(cluster, 0, heir) == MemberState::Standby;
-    }) && cluster.node(heir).waitsBecause().contains(word);
+    }) && cluster.node(heir).status().waitsBecause().contains(word);
 }
 
 } // namespace
@@ -50,14 +50,14 @@ void ReplaceTest::aLivingMemberIsNotReplaced()
         QVERIFY(write(cluster, 0, 100));
         const int heir = heirOf(cluster, QStringLiteral("n3"));
         QVERIFY2(waitsAsStandby(cluster, heir, QStringLiteral("n3 is running")),
-                 qPrintable(cluster.node(heir).waitsBecause()));
+                 qPrintable(cluster.node(heir).status().waitsBecause()));
         cluster.runFor(20s);
         QCOMPARE(stateOf(cluster, 0, 2), MemberState::Ready);
         QCOMPARE(stateOf(cluster, 0, heir), MemberState::Standby);
         for (int key = 0; key < 100; ++key)
             QVERIFY(!valuesOf(cluster.get(0, keyName(key))->siblings).isEmpty());
-        QCOMPARE(cluster.node(heir).join({}).error().code, ErrorCode::Conflict);
-        QCOMPARE(cluster.node(heir).join({}, Force::Yes).error().code, ErrorCode::Conflict);
+        QCOMPARE(cluster.node(heir).ringChanges().join({}).error().code, ErrorCode::Conflict);
+        QCOMPARE(cluster.node(heir).ringChanges().join({}, Force::Yes).error().code, ErrorCode::Conflict);
     }
 }
 
@@ -83,7 +83,7 @@ void ReplaceTest::whoIsToReplaceNobodyWaitsAndSaysWhy()
     QVERIFY(waitsAsStandby(cluster, heir, QStringLiteral("The ring has no member n17")));
     QCOMPARE(cluster.log().filter(QStringLiteral("The ring has no member n17")).size(), 1);
     cluster.runFor(20s);
-    QCOMPARE(cluster.node(0).ring().nodes().size(), 3u);
+    QCOMPARE(cluster.node(0).status().ring().nodes().size(), 3u);
 }
 
 void ReplaceTest::aMemberThatIsBackDuringItsReplacementKeepsItsTokens()
@@ -127,8 +127,8 @@ void ReplaceTest::theLastCopyIsReplacedByForceOnly()
     cluster.runFor(4s);
     const int heir = heirOf(cluster, QStringLiteral("n3"));
     QVERIFY(waitsAsStandby(cluster, heir, QStringLiteral("only copy")));
-    QVERIFY(!cluster.node(heir).join({}));
-    QVERIFY(cluster.node(heir).join({}, Force::Yes));
+    QVERIFY(!cluster.node(heir).ringChanges().join({}));
+    QVERIFY(cluster.node(heir).ringChanges().join({}, Force::Yes));
     cluster.touched(heir);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, heir) == MemberState::Ready; }));
 }
@@ -142,13 +142,13 @@ void ReplaceTest::whoWaitedMayBeAskedWhenTheMemberIsGone()
     QVERIFY(waitsAsStandby(cluster, heir, QStringLiteral("n4 is running")));
     cluster.crash(3);
     cluster.runFor(5s);
-    QVERIFY(cluster.node(heir).join({}));
+    QVERIFY(cluster.node(heir).ringChanges().join({}));
     cluster.touched(heir);
     QVERIFY(cluster.runUntil([&] {
         return stateOf(cluster, 0, heir) == MemberState::Ready &&
                stateOf(cluster, 0, 3) == MemberState::Removed;
     }));
-    QVERIFY(cluster.node(heir).waitsBecause().isEmpty());
+    QVERIFY(cluster.node(heir).status().waitsBecause().isEmpty());
     QVERIFY(cluster.runUntil([&] { return misplaced(cluster, 100).isEmpty(); }, 120s));
 }
 

@@ -41,7 +41,7 @@ private Q_SLOTS:
 
     void aHandoverGoesOn()
     {
-        QVERIFY(m_cluster->node(restored).leave());
+        QVERIFY(m_cluster->node(restored).ringChanges().leave());
         m_cluster->touched(restored);
         QVERIFY(m_cluster->runUntil([this] { return recordAt(0).tokens.empty(); }));
         restore();
@@ -55,7 +55,8 @@ private Q_SLOTS:
         QVERIFY(m_cluster->deleteAndReapAll());
         restore();
         m_cluster->start(restored);
-        QVERIFY(m_cluster->runUntil([this] { return !m_cluster->node(restored).refusalOfClients(); }));
+        QVERIFY(
+            m_cluster->runUntil([this] { return !m_cluster->node(restored).status().refusalOfClients(); }));
         QCOMPARE(m_cluster->readAll(restored).found, 0);
         m_cluster->runFor(10s);
         QCOMPARE(m_cluster->readAll().absent, FolderCluster::keys);
@@ -84,7 +85,7 @@ private Q_SLOTS:
     {
         QVERIFY(leave());
         m_folder = m_cluster->disk(restored).backup();
-        QVERIFY(m_cluster->node(restored).join({}));
+        QVERIFY(m_cluster->node(restored).ringChanges().join({}));
         m_cluster->touched(restored);
         QVERIFY(m_cluster->runUntil([this] { return recordAt(0).state == MemberState::Ready; }));
         m_cluster->runFor(1s);
@@ -121,11 +122,11 @@ private Q_SLOTS:
 private:
     static constexpr int restored = 3;
 
-    StoreCondition condition() { return m_cluster->node(restored).stats().refill.condition; }
+    StoreCondition condition() { return m_cluster->node(restored).status().stats().refill.condition; }
 
     Member recordAt(int observer)
     {
-        for (const MemberView& view : m_cluster->node(observer).members().members) {
+        for (const MemberView& view : m_cluster->node(observer).status().members().members) {
             if (view.member.id == changing::idOf(*m_cluster, restored))
                 return view.member;
         }
@@ -134,7 +135,7 @@ private:
 
     bool leave()
     {
-        const bool hasBegun = m_cluster->node(restored).leave().has_value();
+        const bool hasBegun = m_cluster->node(restored).ringChanges().leave().has_value();
         m_cluster->touched(restored);
         return hasBegun && m_cluster->runUntil([this] { return recordAt(0).state == MemberState::Left; });
     }
@@ -142,7 +143,7 @@ private:
     bool move()
     {
         const std::vector<Slot> tokens{Slot{7}, Slot{30001}};
-        const bool hasBegun = m_cluster->node(restored).move(tokens).has_value();
+        const bool hasBegun = m_cluster->node(restored).ringChanges().move(tokens).has_value();
         m_cluster->touched(restored);
         m_cluster->runFor(10s);
         return hasBegun && recordAt(0).tokens == tokens;

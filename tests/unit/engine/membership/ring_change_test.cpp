@@ -46,13 +46,13 @@ void RingChangeTest::aJoinerIsPendingUntilItHasItsData()
     const int joiner = cluster.addNode();
     cluster.start(joiner);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Pending; }));
-    QVERIFY(!cluster.node(0).ring().isPrimary(idOf(cluster, joiner), Slot{0}) ||
-            cluster.node(0).rings().isChanging());
+    QVERIFY(!cluster.node(0).status().ring().isPrimary(idOf(cluster, joiner), Slot{0}) ||
+            cluster.node(0).status().rings().isChanging());
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Ready; }));
     for (int k = 0; k < 300; ++k) {
         const Key key = keyOf(keyName(k));
         const Slot slot = slotOf(Partitioner::Md5, key);
-        if (cluster.node(0).ring().isPrimary(idOf(cluster, joiner), slot))
+        if (cluster.node(0).status().ring().isPrimary(idOf(cluster, joiner), slot))
             QVERIFY2(cluster.store(joiner).durableObject(slot, key)->has_value(), keyName(k).constData());
     }
 }
@@ -162,13 +162,13 @@ void RingChangeTest::aJoinCanBeCancelled()
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Pending; }));
     cluster.runFor(20s);
     QCOMPARE(stateOf(cluster, 0, joiner), MemberState::Pending);
-    QVERIFY(cluster.node(joiner).cancel());
+    QVERIFY(cluster.node(joiner).ringChanges().cancel());
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Standby; }));
     cluster.start(1);
     cluster.start(2);
     QVERIFY(
         cluster.runUntil([&] { return ringIsQuiet(cluster) && misplaced(cluster, 200).isEmpty(); }, 120s));
-    QVERIFY(cluster.node(joiner).join({}));
+    QVERIFY(cluster.node(joiner).ringChanges().join({}));
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Ready; }));
 }
 
@@ -177,10 +177,10 @@ void RingChangeTest::leavingGivesEverythingAway()
     VirtualCluster cluster({.nodes = 5});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 300));
-    QVERIFY(cluster.node(4).leave());
+    QVERIFY(cluster.node(4).ringChanges().leave());
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, 4) == MemberState::Left; }));
     QVERIFY(cluster.runUntil([&] { return ringIsQuiet(cluster); })); // for all of them
-    QVERIFY(cluster.node(3).leave());
+    QVERIFY(cluster.node(3).ringChanges().leave());
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, 3) == MemberState::Left; }));
     QVERIFY(cluster.runUntil([&] { return misplaced(cluster, 300).isEmpty(); }, 120s));
     QCOMPARE(cluster.store(4).totals().objects, 0u);
@@ -201,13 +201,13 @@ void RingChangeTest::aLeaverIsLeftWhenItHoldsNothingAnyMore()
     cluster.runFor(3s);
     for (int k = 0; k < 300; ++k)
         QVERIFY(cluster.put(0, "hinted" + QByteArray::number(k), "v"));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).stats().hints > 0; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().stats().hints > 0; }));
     cluster.setCommitDelay(2, 1s);
     cluster.start(2);
     cluster.runFor(1s);
-    QVERIFY(cluster.node(3).leave());
+    QVERIFY(cluster.node(3).ringChanges().leave());
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, 3) == MemberState::Left; }, 120s));
-    QCOMPARE(cluster.node(3).stats().hints, quint64(0));
+    QCOMPARE(cluster.node(3).status().stats().hints, quint64(0));
     QCOMPARE(cluster.store(3).totals().objects, quint64(0));
     cluster.crash(3);
     for (int k = 0; k < 300; ++k)
@@ -222,8 +222,8 @@ void RingChangeTest::whatComesToOneThatHasLeftIsNotTaken()
     config.nodes = 4;
     VirtualCluster cluster(config);
     QVERIFY(cluster.startAll());
-    QVERIFY(cluster.node(3).leave());
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).state() == MemberState::Left; }, 60s));
+    QVERIFY(cluster.node(3).ringChanges().leave());
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().state() == MemberState::Left; }, 60s));
     SiblingSet set;
     set.write(keyOf("k"), {}, QByteArray("late"), ActorId{5}, WallTime{1});
     const wire::RequestId id = wire::RequestId::received(1, 1);
@@ -237,7 +237,7 @@ void RingChangeTest::whatComesToOneThatHasLeftIsNotTaken()
     cluster.touched(3);
     cluster.runFor(1s);
     QCOMPARE(cluster.store(3).totals().objects, quint64(0));
-    QCOMPARE(cluster.node(3).stats().hints, quint64(0));
+    QCOMPARE(cluster.node(3).status().stats().hints, quint64(0));
     // And what comes from it is not taken either.
     const NodeId left = cluster.node(3).id();
     QVERIFY(
@@ -251,7 +251,7 @@ void RingChangeTest::theLastOneCannotLeave()
 {
     VirtualCluster cluster({.nodes = 1});
     QVERIFY(cluster.startAll());
-    const auto refused = cluster.node(0).leave();
+    const auto refused = cluster.node(0).ringChanges().leave();
     QVERIFY(!refused);
     QVERIFY(refused.error().message.contains(QStringLiteral("last")));
 }
@@ -261,19 +261,19 @@ void RingChangeTest::oneNodeTooManyLeavesOnlyByForce()
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 50));
-    const auto refused = cluster.node(2).leave();
+    const auto refused = cluster.node(2).ringChanges().leave();
     QVERIFY(!refused);
     QCOMPARE(refused.error().code, ErrorCode::Conflict);
     QVERIFY2(refused.error().message.contains(QStringLiteral("2 replicas instead of N=3")),
              qPrintable(refused.error().message));
     QVERIFY(refused.error().message.contains(QStringLiteral("force")));
-    QCOMPARE(cluster.node(2).state(), MemberState::Ready);
+    QCOMPARE(cluster.node(2).status().state(), MemberState::Ready);
 
-    QVERIFY(cluster.node(2).leave(Force::Yes));
+    QVERIFY(cluster.node(2).ringChanges().leave(Force::Yes));
     cluster.touched(2);
     QVERIFY(cluster.runUntil(
         [&] { return stateOf(cluster, 0, 2) == MemberState::Left && ringIsQuiet(cluster); }));
-    const auto fatal = cluster.node(1).leave();
+    const auto fatal = cluster.node(1).ringChanges().leave();
     QVERIFY(!fatal);
     QVERIFY2(fatal.error().message.contains(QStringLiteral("none of their keys can be read or written")),
              qPrintable(fatal.error().message));
@@ -287,12 +287,12 @@ void RingChangeTest::oneNodeTooManyIsRemovedOnlyByForce()
     QVERIFY(cluster.startAll());
     cluster.crash(2);
     cluster.runFor(5s);
-    const auto refused = cluster.node(0).remove(idOf(cluster, 2));
+    const auto refused = cluster.node(0).ringChanges().remove(idOf(cluster, 2));
     QVERIFY(!refused);
     QVERIFY2(refused.error().message.contains(QStringLiteral("n3 cannot be removed")),
              qPrintable(refused.error().message));
     QCOMPARE(stateOf(cluster, 0, 2), MemberState::Ready);
-    QVERIFY(cluster.node(0).remove(idOf(cluster, 2), Force::Yes));
+    QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 2), Force::Yes));
     cluster.touched(0);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 2) == MemberState::Removed; }));
 }
@@ -309,7 +309,7 @@ void RingChangeTest::aStandbyHoldsNothingAndForwards()
     QVERIFY(cluster.put(standby, "k", "v"));
     QCOMPARE(valuesOf(cluster.get(standby, "k")->siblings), QByteArrayList{"v"});
     QCOMPARE(cluster.store(standby).totals().objects, 0u);
-    QVERIFY(cluster.node(standby).join({}));
+    QVERIFY(cluster.node(standby).ringChanges().join({}));
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, standby) == MemberState::Ready; }));
 }
 
@@ -318,10 +318,10 @@ void RingChangeTest::aDeadMemberIsRemovedAndItsDataRebuilt()
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 300));
-    QVERIFY(!cluster.node(0).remove(idOf(cluster, 3))); // it lives
+    QVERIFY(!cluster.node(0).ringChanges().remove(idOf(cluster, 3))); // it lives
     cluster.loseStore(3);
     cluster.runFor(3s);
-    QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+    QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 3) == MemberState::Removed; }));
     QVERIFY(
         cluster.runUntil([&] { return ringIsQuiet(cluster) && misplaced(cluster, 300).isEmpty(); }, 120s));
@@ -335,11 +335,11 @@ void RingChangeTest::aRemovedMemberIsTold()
     QVERIFY(cluster.startAll());
     cluster.crash(3);
     cluster.runFor(3s);
-    QVERIFY(cluster.node(0).remove(idOf(cluster, 3)));
+    QVERIFY(cluster.node(0).ringChanges().remove(idOf(cluster, 3)));
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 3) == MemberState::Removed; }));
     cluster.start(3);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 3, 3) == MemberState::Removed; }));
-    QVERIFY(!cluster.node(3).isServing());
+    QVERIFY(!cluster.node(3).status().isServing());
 }
 
 void RingChangeTest::aNewNodeTakesTheTokensOfADeadOne()
@@ -347,7 +347,7 @@ void RingChangeTest::aNewNodeTakesTheTokensOfADeadOne()
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 300));
-    const int before = cluster.node(0).ring().primarySlots(idOf(cluster, 3));
+    const int before = cluster.node(0).status().ring().primarySlots(idOf(cluster, 3));
     cluster.loseStore(3);
     cluster.runFor(3s);
     const int heir = cluster.addNode();
@@ -355,7 +355,7 @@ void RingChangeTest::aNewNodeTakesTheTokensOfADeadOne()
     cluster.start(heir);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, heir) == MemberState::Ready; }));
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 1, 3) == MemberState::Removed; }));
-    QCOMPARE(cluster.node(0).ring().primarySlots(idOf(cluster, heir)), before);
+    QCOMPARE(cluster.node(0).status().ring().primarySlots(idOf(cluster, heir)), before);
     QVERIFY(
         cluster.runUntil([&] { return ringIsQuiet(cluster) && misplaced(cluster, 300).isEmpty(); }, 120s));
 }
@@ -365,9 +365,10 @@ void RingChangeTest::tokensMoveBetweenMembers()
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
     QVERIFY(write(cluster, 0, 300));
-    QVERIFY(cluster.node(1).move({Slot{1000}, Slot{20'000}}));
-    QVERIFY(cluster.runUntil(
-        [&] { return ringIsQuiet(cluster) && cluster.node(0).ring().tokens().size() == 3u * 64 + 2; }));
+    QVERIFY(cluster.node(1).ringChanges().move({Slot{1000}, Slot{20'000}}));
+    QVERIFY(cluster.runUntil([&] {
+        return ringIsQuiet(cluster) && cluster.node(0).status().ring().tokens().size() == 3u * 64 + 2;
+    }));
     QVERIFY(cluster.runUntil([&] { return misplaced(cluster, 300).isEmpty(); }, 120s));
 }
 
@@ -379,7 +380,7 @@ void RingChangeTest::aNodeTakesItsShareByCapacity()
     cluster.configOf(joiner).capacity = 2;
     cluster.start(joiner);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Ready; }));
-    const int owned = cluster.node(0).ring().primarySlots(idOf(cluster, joiner));
+    const int owned = cluster.node(0).status().ring().primarySlots(idOf(cluster, joiner));
     QVERIFY2(std::abs(owned - slotCount * 2 / 5) <= 1, qPrintable(QString::number(owned)));
 }
 
@@ -387,17 +388,17 @@ void RingChangeTest::aNodeWithTokensStaysInItsZone()
 {
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
-    const QString digest = cluster.node(0).ring().digest();
+    const QString digest = cluster.node(0).status().ring().digest();
     const auto restartIn = [&](const QString& zone) {
         cluster.crash(1);
         cluster.configOf(1).zone = zone;
         cluster.start(1);
-        return cluster.runUntil([&] { return cluster.node(1).isServing(); });
+        return cluster.runUntil([&] { return cluster.node(1).status().isServing(); });
     };
     QVERIFY(restartIn(QStringLiteral("another")));
     cluster.runFor(5s);
     for (int i = 0; i < cluster.size(); ++i)
-        QCOMPARE(cluster.node(i).ring().digest(), digest);
+        QCOMPARE(cluster.node(i).status().ring().digest(), digest);
 }
 
 void RingChangeTest::aPlanForeseesWhatAJoinMoves()
@@ -422,7 +423,7 @@ void RingChangeTest::aPlanForeseesWhatAJoinMoves()
     cluster.start(joiner);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, 0, joiner) == MemberState::Ready; }));
     QCOMPARE(cluster.store(joiner).totals().objects, objects);
-    QCOMPARE(cluster.node(0).ring().digest(), planned->plan.after.digest());
+    QCOMPARE(cluster.node(0).status().ring().digest(), planned->plan.after.digest());
 }
 
 void RingChangeTest::aPlanGoesByZoneAndCapacity()

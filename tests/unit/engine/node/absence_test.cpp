@@ -42,7 +42,7 @@ void fill(VirtualCluster& cluster)
 
 bool reachesAll(VirtualCluster& cluster, int i)
 {
-    const MembersView view = cluster.node(i).members();
+    const MembersView view = cluster.node(i).status().members();
     return std::all_of(view.members.begin(), view.members.end(),
                        [](const MemberView& member) { return member.reachable; });
 }
@@ -52,7 +52,7 @@ std::vector<int> primariesOf(VirtualCluster& cluster, int asked, const QByteArra
     std::vector<int> primaries;
     const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
     for (int i = 0; i < cluster.size(); ++i) {
-        if (cluster.node(asked).ring().isPrimary(cluster.node(i).id(), slot))
+        if (cluster.node(asked).status().ring().isPrimary(cluster.node(i).id(), slot))
             primaries.push_back(i);
     }
     return primaries;
@@ -65,8 +65,8 @@ QByteArrayList listed(VirtualCluster& cluster, int i)
     std::optional<ObjectCursor> cursor = ObjectCursor{};
     while (cursor) {
         std::optional<RequestResult<PageOfKeys>> page;
-        cluster.node(i).keys({*cursor, {}, 1000},
-                             [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
+        cluster.node(i).requests().keys({*cursor, {}, 1000},
+                                        [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
         cluster.touched(i);
         if (!cluster.runUntil([&] { return page.has_value(); }))
             return {"silent"};
@@ -148,12 +148,12 @@ void AbsenceTest::aNodeThatHasRestartedIsReadyWhenItIsLinkedWithAll()
     const MonoTime began = cluster.queue().now();
     cluster.start(young);
     cluster.runFor(2s);
-    QVERIFY(!cluster.node(young).isServing());
-    QCOMPARE(cluster.node(young).awaited(), std::vector<NodeId>{cluster.node(1).id()});
+    QVERIFY(!cluster.node(young).status().isServing());
+    QCOMPARE(cluster.node(young).status().awaited(), std::vector<NodeId>{cluster.node(1).id()});
     cluster.network().healAll();
-    QVERIFY(cluster.runUntil([&] { return cluster.node(young).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(young).status().isServing(); }));
     QVERIFY(reachesAll(cluster, young));
-    QVERIFY(cluster.queue().now() - began < Node::startupBound);
+    QVERIFY(cluster.queue().now() - began < NodeHealth::startupBound);
 }
 
 void AbsenceTest::itWaitsAlsoIfALinkComesBeforeItsFirstCommit()
@@ -165,7 +165,7 @@ void AbsenceTest::itWaitsAlsoIfALinkComesBeforeItsFirstCommit()
     cluster.runFor(300ms);
     cluster.setCommitDelay(young, 2s);
     cluster.start(young);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(young).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(young).status().isServing(); }));
     QVERIFY(reachesAll(cluster, young));
 }
 
@@ -179,7 +179,7 @@ void AbsenceTest::itDoesNotWaitForAMemberThatItsPeersSeeDown()
     cluster.runFor(300ms);
     const MonoTime began = cluster.queue().now();
     cluster.start(3);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().isServing(); }));
     QVERIFY(cluster.queue().now() - began < 1s);
 }
 
@@ -189,14 +189,14 @@ void AbsenceTest::itStaysReadyWhenAMemberDiesSoonAfterItsStart()
     QVERIFY(cluster.startAll());
     cluster.crash(0);
     cluster.runFor(300ms);
-    const MonoTime bound = cluster.queue().now() + Node::startupBound;
+    const MonoTime bound = cluster.queue().now() + NodeHealth::startupBound;
     cluster.start(0);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
     cluster.crash(2);
     QVERIFY(cluster.runUntil([&] { return !reachesAll(cluster, 0); }));
     QVERIFY(cluster.queue().now() < bound);
-    QVERIFY(cluster.node(0).awaited().empty());
-    QVERIFY(cluster.node(0).isServing());
+    QVERIFY(cluster.node(0).status().awaited().empty());
+    QVERIFY(cluster.node(0).status().isServing());
 }
 
 void AbsenceTest::withoutItsPeersItIsReadyAfterTheBound()
@@ -207,9 +207,9 @@ void AbsenceTest::withoutItsPeersItIsReadyAfterTheBound()
         cluster.crash(i);
     const MonoTime began = cluster.queue().now();
     cluster.start(0);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
-    QVERIFY(cluster.queue().now() - began >= Node::startupBound);
-    QVERIFY(cluster.queue().now() - began < Node::startupBound + 1s);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
+    QVERIFY(cluster.queue().now() - began >= NodeHealth::startupBound);
+    QVERIFY(cluster.queue().now() - began < NodeHealth::startupBound + 1s);
 }
 
 void AbsenceTest::aKeyThatOnlyStandInsHoldIsListed()
@@ -230,7 +230,7 @@ void AbsenceTest::aKeyThatOnlyStandInsHoldIsListed()
     // They cannot give it back yet.
     int asked = -1;
     for (const int other : others) {
-        if (cluster.node(other).stats().hints == 0) {
+        if (cluster.node(other).status().stats().hints == 0) {
             asked = other;
             continue;
         }

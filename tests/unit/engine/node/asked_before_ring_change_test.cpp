@@ -49,10 +49,10 @@ public:
     }
     bool ownerLeaves()
     {
-        const bool isLeaving = cluster.node(owner).leave().has_value();
+        const bool isLeaving = cluster.node(owner).ringChanges().leave().has_value();
         cluster.touched(owner);
         return isLeaving && cluster.runUntil([this] {
-            return cluster.node(owner).state() == MemberState::Left &&
+            return cluster.node(owner).status().state() == MemberState::Left &&
                    cluster.store(owner).totals().objects == 0;
         });
     }
@@ -61,8 +61,8 @@ public:
     {
         RequestOptions patient;
         patient.timeout = 60s;
-        cluster.node(reader).get({keyOf(key), patient},
-                                 [this](const RequestResult<GetResponse>& got) { answer = got; });
+        cluster.node(reader).requests().get({keyOf(key), patient},
+                                            [this](const RequestResult<GetResponse>& got) { answer = got; });
         cluster.touched(reader);
     }
     Slot slot() const { return slotOf(Partitioner::Md5, keyOf(key)); }
@@ -101,10 +101,10 @@ void AskedBeforeRingChangeTest::readDoesNotBelieveANodeThatHasJustJoinedAgain()
     QVERIFY(scene.begin());
     scene.read();
     QVERIFY(scene.ownerLeaves());
-    QVERIFY(scene.cluster.node(owner).join({Slot{25'000}}));
+    QVERIFY(scene.cluster.node(owner).ringChanges().join({Slot{25'000}}));
     scene.cluster.touched(owner);
-    QVERIFY(
-        scene.cluster.runUntil([&] { return scene.cluster.node(owner).state() == MemberState::Pending; }));
+    QVERIFY(scene.cluster.runUntil(
+        [&] { return scene.cluster.node(owner).status().state() == MemberState::Pending; }));
     scene.deliver();
     QVERIFY(scene.cluster.runUntil([&] { return scene.answer.has_value(); }));
     if (*scene.answer) // an error is no false answer
@@ -116,8 +116,9 @@ void AskedBeforeRingChangeTest::listingHasKeysOfNodeThatHasLeft()
     Scene scene;
     QVERIFY(scene.begin());
     std::optional<RequestResult<PageOfKeys>> page;
-    scene.cluster.node(reader).keys({{scene.slot(), std::nullopt}, {}, 10},
-                                    [&](const RequestResult<PageOfKeys>& listed) { page = listed; });
+    scene.cluster.node(reader).requests().keys(
+        {{scene.slot(), std::nullopt}, {}, 10},
+        [&](const RequestResult<PageOfKeys>& listed) { page = listed; });
     scene.cluster.touched(reader);
     QVERIFY(scene.ownerLeaves());
     scene.deliver();

@@ -53,13 +53,14 @@ Refused refusedBy(VirtualCluster& cluster, int node, const RequestOptions& optio
 LossForecast forecastOf(const Node& node, VirtualCluster& cluster, int dead)
 {
     std::vector<NodeId> lost;
-    for (const MemberReach& member : node.reach()) {
+    for (const MemberReach& member : node.status().reach()) {
         for (int i = 0; i < nodes; ++i) {
             if (((dead >> i) & 1) && cluster.configOf(i).name == member.name)
                 lost.push_back(member.node);
         }
     }
-    return WhatIf(node.ring(), node.reach(), node.rings().replication()).without(lost);
+    return WhatIf(node.status().ring(), node.status().reach(), node.status().rings().replication())
+        .without(lost);
 }
 
 // What clients get for keys of their own, through one node.
@@ -79,7 +80,7 @@ public:
     bool writes(const QByteArray& key, const QByteArray& idempotencyId = {})
     {
         std::optional<bool> isWritten;
-        m_cluster.node(m_node).put(
+        m_cluster.node(m_node).requests().put(
             {.key = keyOf(key), .content = "w", .context = {}, .options = {}, .idempotencyId = idempotencyId},
             [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
         return answered(isWritten);
@@ -88,7 +89,7 @@ public:
     bool lists(Slot slot)
     {
         std::optional<bool> isListed;
-        m_cluster.node(m_node).keys(
+        m_cluster.node(m_node).requests().keys(
             {.from = {slot, std::nullopt}, .limit = 10, .last = slot},
             [&](const RequestResult<PageOfKeys>& page) { isListed = page.has_value(); });
         return answered(isListed);
@@ -97,13 +98,13 @@ public:
     KeyAccess promised(const QByteArray& key) const
     {
         const Node& node = m_cluster.node(m_node);
-        const ReplicaRanges ranges(node.ring(), node.reach());
-        const std::vector<Token>& tokens = node.ring().tokens();
+        const ReplicaRanges ranges(node.status().ring(), node.status().reach());
+        const std::vector<Token>& tokens = node.status().ring().tokens();
         const auto range =
             std::ranges::lower_bound(tokens, slotOf(Partitioner::Md5, keyOf(key)), {}, &Token::slot);
         return ranges
             .nodesOf(static_cast<size_t>(range - tokens.begin()) % tokens.size(),
-                     ranges.reachable(node.reach()))
+                     ranges.reachable(node.status().reach()))
             .access({.read = 2, .write = 2});
     }
 
@@ -160,10 +161,10 @@ void AvailabilityTruthTest::everySubsetMayDie()
     }
     const int up = nodes - qPopulationCount(static_cast<quint32>(dead));
     QVERIFY(cluster.runUntil([&] {
-        const Availability now = cluster.node(asked).availability();
+        const Availability now = cluster.node(asked).status().availability();
         return now.membersUp == up && now.level != Availability::Level::Unknown;
     }));
-    const Availability said = cluster.node(asked).availability();
+    const Availability said = cluster.node(asked).status().availability();
     QCOMPARE(said.sentence, forecast.availability.sentence);
     const SlotLosses& losses = forecast.outcomes.front().losses;
     const Refused refused = refusedBy(cluster, asked, {});
@@ -200,19 +201,21 @@ void AvailabilityTruthTest::hintsReachTheirLimit()
     for (const int dead : {3, 4, 5})
         cluster.crash(dead);
     const Node& asked = cluster.node(1);
-    QVERIFY(cluster.runUntil([&] { return asked.availability().membersUp == 3; }));
-    QCOMPARE(asked.availability().unwritableSlots, 0);
+    QVERIFY(cluster.runUntil([&] { return asked.status().availability().membersUp == 3; }));
+    QCOMPARE(asked.status().availability().unwritableSlots, 0);
     refusedBy(cluster, 1, {});
-    QVERIFY(cluster.runUntil(
-        [&] { return std::ranges::count(asked.reach(), false, &MemberReach::takesHints) == limited; }));
-    const Availability said = asked.availability();
+    QVERIFY(cluster.runUntil([&] {
+        return std::ranges::count(asked.status().reach(), false, &MemberReach::takesHints) == limited;
+    }));
+    const Availability said = asked.status().availability();
     QVERIFY2(said.sentence.contains(QStringLiteral("limit for hints")), qPrintable(said.sentence));
     QCOMPARE(said.unwritableSlots > 0, failsWrites);
     compare(said.unwritableSlots, refusedBy(cluster, 1, {}).writes, "writes", said.sentence);
 
     for (const int dead : {3, 4, 5})
         cluster.start(dead);
-    QVERIFY(cluster.runUntil([&] { return std::ranges::all_of(asked.reach(), &MemberReach::takesHints); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return std::ranges::all_of(asked.status().reach(), &MemberReach::takesHints); }));
 }
 
 void AvailabilityTruthTest::eachKeyGetsWhatTheRulesPromise_data()
@@ -258,7 +261,7 @@ void AvailabilityTruthTest::eachKeyGetsWhatTheRulesPromise()
         QCOMPARE(clients.writes("strict/" + key), strict.canWriteStrict);
         isAllWritten = isAllWritten && ordinary.canWrite && strict.canWriteStrict;
     }
-    const Availability said = cluster.node(0).availability();
+    const Availability said = cluster.node(0).status().availability();
     QCOMPARE(said.sentence.contains(QStringLiteral("Every key can be read and written")), isAllWritten);
     QCOMPARE(said.isWhole(), isAllWritten);
 }

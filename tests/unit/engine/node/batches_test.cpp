@@ -22,9 +22,10 @@ private Q_SLOTS:
         QCOMPARE(cluster.written.front()->quorum.answered.size(), size_t{2});
         int right = 0;
         for (int i = 0; i < keys; ++i) {
-            cluster.node(1).get({keyOf(nameOf(i)), {}}, [&right, i](const RequestResult<GetResponse>& read) {
-                right += read && valuesOf(read->siblings) == QByteArrayList{nameOf(i)} ? 1 : 0;
-            });
+            cluster.node(1).requests().get(
+                {keyOf(nameOf(i)), {}}, [&right, i](const RequestResult<GetResponse>& read) {
+                    right += read && valuesOf(read->siblings) == QByteArrayList{nameOf(i)} ? 1 : 0;
+                });
         }
         cluster.touched(1);
         cluster.runFor(10ms);
@@ -110,13 +111,13 @@ private Q_SLOTS:
             const Key key = keyOf(nameOf(i));
             if (!cluster.isPrimary(0, key))
                 continue;
-            cluster.node(0).put({key, "v", {}, {.quorum = 3, .sloppy = false}},
-                                [&, key](const RequestResult<PutResponse>& result) {
-                                    if (result)
-                                        ++succeeded;
-                                    else
-                                        failed.push_back(key);
-                                });
+            cluster.node(0).requests().put({key, "v", {}, {.quorum = 3, .sloppy = false}},
+                                           [&, key](const RequestResult<PutResponse>& result) {
+                                               if (result)
+                                                   ++succeeded;
+                                               else
+                                                   failed.push_back(key);
+                                           });
         }
         cluster.touched(0);
         cluster.runFor(10ms);
@@ -207,6 +208,7 @@ private Q_SLOTS:
         QVERIFY(!cluster.get(0, "k1", {.quorum = 3}) && !cluster.put(0, "k1", "v", {}, {.quorum = 3}));
         for (const char* special : {"k2", "absent"})
             QCOMPARE(cluster.node(0)
+                         .requests()
                          .getLocally(std::vector{keyOf("no hint"), keyOf(special)}, {.quorum = 1})
                          .size(),
                      size_t{1});
@@ -238,10 +240,10 @@ private Q_SLOTS:
     {
         BusyCluster cluster;
         size_t answers = 0;
-        cluster.node(0).get({.key = keyOf("k"), .options = {}, .asksAll = true},
-                            [&answers](const RequestResult<GetResponse>& read) {
-                                answers = read.value().quorum.answered.size();
-                            });
+        cluster.node(0).requests().get({.key = keyOf("k"), .options = {}, .asksAll = true},
+                                       [&answers](const RequestResult<GetResponse>& read) {
+                                           answers = read.value().quorum.answered.size();
+                                       });
         cluster.touched(0);
         cluster.runFor(10ms);
         QCOMPARE(answers, size_t{3});
@@ -315,10 +317,10 @@ private Q_SLOTS:
         QCOMPARE(cluster.sent<wire::ReadRequest>(), 0);
         std::optional<bool> hasValue; // of a read during which it expires
         cluster.pause(2);
-        cluster.node(0).get({keyOf("ttl"), {.quorum = 3}},
-                            [&hasValue](const RequestResult<GetResponse>& read) {
-                                hasValue = read.value().siblings.hasValue();
-                            });
+        cluster.node(0).requests().get({keyOf("ttl"), {.quorum = 3}},
+                                       [&hasValue](const RequestResult<GetResponse>& read) {
+                                           hasValue = read.value().siblings.hasValue();
+                                       });
         cluster.touched(0);
         cluster.runFor(20ms);
         cluster.resume(2);
@@ -348,8 +350,8 @@ private Q_SLOTS:
         cluster.runFor(200ms);
         QCOMPARE(cluster.acknowledged(), keys);
         // Only the failure has a trace.
-        QCOMPARE(cluster.node(0).traces(1000).size(), size_t{1});
-        QCOMPARE(cluster.node(0).trace(failure.quorum.trace)->took / 1ms, 20);
+        QCOMPARE(cluster.node(0).tracing().traces(1000).size(), size_t{1});
+        QCOMPARE(cluster.node(0).tracing().trace(failure.quorum.trace)->took / 1ms, 20);
     }
 
     void aReadWhoseCopiesDifferMergesAndRepairsThem()
@@ -368,10 +370,10 @@ private Q_SLOTS:
     void allRequestsAreTracedWhileSomebodyFollowsThem()
     {
         BusyCluster cluster;
-        cluster.node(0).followTraces();
-        QVERIFY(cluster.node(0).trace(cluster.get(0, "k")->quorum.trace));
+        cluster.node(0).tracing().followTraces();
+        QVERIFY(cluster.node(0).tracing().trace(cluster.get(0, "k")->quorum.trace));
         cluster.runFor(5s);
-        QVERIFY(!cluster.node(0).trace(cluster.get(0, "k")->quorum.trace));
+        QVERIFY(!cluster.node(0).tracing().trace(cluster.get(0, "k")->quorum.trace));
     }
 
     void antiEntropyDoesNotChaseWritesInFlight()
@@ -429,7 +431,7 @@ private Q_SLOTS:
         QVERIFY(cluster.put(0, nameOf(51), "v", {}, {.quorum = 3}));
         QList<int> copies(keys, -1);
         for (int i = 0; i < keys; ++i) {
-            cluster.node(1).placement(keyOf(nameOf(i)), [&copies, i](const PlacementView& view) {
+            cluster.node(1).requests().placement(keyOf(nameOf(i)), [&copies, i](const PlacementView& view) {
                 copies[i] = int(std::ranges::count_if(
                     view.preferenceList, [](const auto& each) { return !each.siblings.value().empty(); }));
             });
@@ -468,13 +470,13 @@ private Q_SLOTS:
         Node& node = cluster.node(0);
         for (const char* special : {"two", "large", "ttl", "deleted"}) {
             const std::vector asked{keyOf("plain"), keyOf("not durable"), keyOf(special), keyOf("plain")};
-            const std::vector<LocalValue> values = node.getLocally(asked, {.quorum = 1});
+            const std::vector<LocalValue> values = node.requests().getLocally(asked, {.quorum = 1});
             QCOMPARE(values.size(), size_t{2});
             QVERIFY(values[0].value == "v" && values[1].set.isEmpty());
-            QVERIFY(node.getLocally(asked, {}).empty()); // R is 2
-            QVERIFY(node.getLocally(asked, {.quorum = 1, .primaryQuorum = 2}).empty());
+            QVERIFY(node.requests().getLocally(asked, {}).empty()); // R is 2
+            QVERIFY(node.requests().getLocally(asked, {.quorum = 1, .primaryQuorum = 2}).empty());
         }
-        QCOMPARE(node.stats().gets, quint64{8});
+        QCOMPARE(node.status().stats().gets, quint64{8});
     }
 
     void theShortWayShowsAValueUntilItsTtlIsOver()
@@ -483,10 +485,10 @@ private Q_SLOTS:
         const std::vector asked{keyOf("ttl")};
         cluster.beginPut({.key = asked[0], .content = "v", .context = {}, .options = {}, .ttl = 20ms});
         cluster.runFor(19ms);
-        const std::vector<LocalValue> values = cluster.node(0).getLocally(asked, {.quorum = 1});
+        const std::vector<LocalValue> values = cluster.node(0).requests().getLocally(asked, {.quorum = 1});
         QVERIFY(values.size() == 1 && values[0].value == "v");
         cluster.runFor(1ms);
-        QVERIFY(cluster.node(0).getLocally(asked, {.quorum = 1}).empty());
+        QVERIFY(cluster.node(0).requests().getLocally(asked, {.quorum = 1}).empty());
     }
 
     void aboveTheRateOnlyASampleIsTraced()
@@ -496,7 +498,8 @@ private Q_SLOTS:
         const auto tracedInASecond = [&cluster](int requests) {
             int traced = 0;
             for (int i = 0; i < requests; ++i) {
-                traced += cluster.node(0).trace(cluster.get(0, "k", {.quorum = 1})->quorum.trace) ? 1 : 0;
+                traced +=
+                    cluster.node(0).tracing().trace(cluster.get(0, "k", {.quorum = 1})->quorum.trace) ? 1 : 0;
                 cluster.runFor(Duration(1s) / requests);
             }
             return traced;
@@ -513,7 +516,8 @@ private Q_SLOTS:
         BusyCluster cluster;
         cluster.pause(1);
         cluster.pause(2);
-        cluster.node(0).get({keyOf("k"), {.timeout = 1s}}, [](const RequestResult<GetResponse>&) {});
+        cluster.node(0).requests().get({keyOf("k"), {.timeout = 1s}},
+                                       [](const RequestResult<GetResponse>&) {});
         cluster.touched(0);
         cluster.runFor(200ms);
         cluster.resume(1);

@@ -50,8 +50,9 @@ public:
 
     void beginPut(PutRequest request)
     {
-        node(0).put(std::move(request),
-                    [this](RequestResult<PutResponse> result) { written.push_back(std::move(result)); });
+        node(0).requests().put(std::move(request), [this](RequestResult<PutResponse> result) {
+            written.push_back(std::move(result));
+        });
         touched(0);
     }
     void beginPuts(RequestOptions options = {})
@@ -61,7 +62,7 @@ public:
     }
     bool isPrimary(int i, const Key& key)
     {
-        return node(0).ring().isPrimary(node(i).id(), slotOf(Partitioner::Md5, key));
+        return node(0).status().ring().isPrimary(node(i).id(), slotOf(Partitioner::Md5, key));
     }
     // Returns the keys, which node 0 coordinates itself.
     std::vector<Key> beginPutsOfOwnKeys(RequestOptions options)

@@ -122,7 +122,7 @@ void ChainedWritesTest::aChainContinuesAfterARestart()
         QCOMPARE(chain.write(cluster, 0, value), size_t(2));
         cluster.crash(0);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
     }
     QCOMPARE(valuesOnAll(cluster, 0), (QByteArrayList{"3", "unseen"}));
 }
@@ -142,8 +142,11 @@ void ChainedWritesTest::aFallbackMintsNoDotTwiceAfterItsHintIsGone()
             QCOMPARE(chain.write(cluster, walk[3], "chain" + round), size_t(2));
         for (const size_t primary : {0U, 1U, 2U})
             cluster.start(walk[primary]);
-        QVERIFY(cluster.runUntil(
-            [&] { return cluster.node(walk[3]).stats().hints + cluster.node(walk[4]).stats().hints == 0; }));
+        QVERIFY(cluster.runUntil([&] {
+            return cluster.node(walk[3]).status().stats().hints +
+                       cluster.node(walk[4]).status().stats().hints ==
+                   0;
+        }));
     }
     QCOMPARE(valuesOnAll(cluster, walk[3]), (QByteArrayList{"chain1", "chain2", "unseen1", "unseen2"}));
 }

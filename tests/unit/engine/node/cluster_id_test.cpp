@@ -24,7 +24,7 @@ bool foundAgain(FolderCluster& cluster)
     cluster.stop(1);
     cluster.loseStore(0);
     cluster.start(0);
-    return cluster.runUntil([&] { return cluster.node(0).isServing(); });
+    return cluster.runUntil([&] { return cluster.node(0).status().isServing(); });
 }
 
 RequestOptions alone()
@@ -44,7 +44,7 @@ private Q_SLOTS:
         FolderCluster shop(5, 3, 1);
         FolderCluster demo(3, 3, 2);
         QVERIFY(shop.begin("shop") && demo.begin("demo"));
-        QVERIFY(shop.node(0).members().clusterId != demo.node(0).members().clusterId);
+        QVERIFY(shop.node(0).status().members().clusterId != demo.node(0).status().members().clusterId);
         const quint64 heldByN4 = shop.store(3).totals().hash;
         const quint64 heldByDemo = demo.store(0).totals().hash;
         for (const int i : {0, 1, 2})
@@ -52,7 +52,7 @@ private Q_SLOTS:
         for (const int i : {0, 1, 2})
             shop.start(i);
         shop.runFor(30s);
-        QCOMPARE(shop.node(0).members().members.size(), size_t{3});
+        QCOMPARE(shop.node(0).status().members().members.size(), size_t{3});
         QCOMPARE(shop.store(0).totals().hash, heldByDemo);
         QCOMPARE(shop.store(3).totals().hash, heldByN4);
         QVERIFY(shop.verdicts.empty());
@@ -65,11 +65,11 @@ private Q_SLOTS:
     {
         FolderCluster cluster(3);
         QVERIFY(cluster.begin());
-        const QString id = cluster.node(0).members().clusterId;
+        const QString id = cluster.node(0).status().members().clusterId;
         cluster.loseStore(0);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
-        QCOMPARE(cluster.node(0).members().clusterId, id);
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
+        QCOMPARE(cluster.node(0).status().members().clusterId, id);
         QVERIFY(cluster.settle());
         QCOMPARE(cluster.readAll().found, allKeys);
         QVERIFY(cluster.verdicts.empty());
@@ -82,7 +82,7 @@ private Q_SLOTS:
         cluster.start(2);
         cluster.runFor(10s);
         QCOMPARE(cluster.verdicts, (decltype(cluster.verdicts){{0, StoreVerdict::Discard}}));
-        QCOMPARE(cluster.node(0).stats().refill.condition, StoreCondition::Emptied);
+        QCOMPARE(cluster.node(0).status().stats().refill.condition, StoreCondition::Emptied);
         QCOMPARE(cluster.readAll(2).failed, allKeys);
         cluster.start(1);
         QVERIFY(cluster.settle());
@@ -116,8 +116,8 @@ private Q_SLOTS:
         cluster.configOf(0).isFirstStart = false;
         cluster.start(0);
         cluster.runFor(10s);
-        QVERIFY(cluster.node(0).isServing() && cluster.verdicts.empty());
-        QCOMPARE(cluster.node(0).members().members.size(), size_t{1});
+        QVERIFY(cluster.node(0).status().isServing() && cluster.verdicts.empty());
+        QCOMPARE(cluster.node(0).status().members().members.size(), size_t{1});
     }
 
     void aNewNodeDoesNotTakeThePlaceOfAMemberOfItsName()
@@ -128,7 +128,7 @@ private Q_SLOTS:
         cluster.configOf(2).isFirstStart = true;
         cluster.start(2);
         cluster.runFor(10s);
-        QVERIFY(cluster.node(2).ring().isEmpty());
+        QVERIFY(cluster.node(2).status().ring().isEmpty());
         QCOMPARE(cluster.store(2).totals().objects, quint64{0});
     }
 
@@ -155,7 +155,8 @@ private Q_SLOTS:
         QVERIFY(cluster.settle());
         cluster.runFor(5s);
         for (int i = 0; i < 4; ++i) {
-            QCOMPARE(cluster.node(i).members().clusterId, cluster.node(0).members().clusterId);
+            QCOMPARE(cluster.node(i).status().members().clusterId,
+                     cluster.node(0).status().members().clusterId);
             QVERIFY(!cluster.node(i).hello().store.value_or(StoreClaim{}).isClusterIdOpen);
         }
     }

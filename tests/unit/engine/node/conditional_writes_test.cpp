@@ -69,12 +69,13 @@ void ConditionalWritesTest::ofManyCreationsAtOnceOneSucceeds()
     int answered = 0;
     int created = 0;
     for (int i = 0; i < 20; ++i) {
-        cluster.node(i % 5).put(conditional("k", "v" + QByteArray::number(i), Precondition::Absent),
-                                [&](const PutResult& result) {
-                                    ++answered;
-                                    created += result ? 1 : 0;
-                                    QVERIFY(result || isRefused(result));
-                                });
+        cluster.node(i % 5).requests().put(
+            conditional("k", "v" + QByteArray::number(i), Precondition::Absent),
+            [&](const PutResult& result) {
+                ++answered;
+                created += result ? 1 : 0;
+                QVERIFY(result || isRefused(result));
+            });
         cluster.touched(i % 5);
     }
     QVERIFY(cluster.runUntil([&] { return answered == 20; }));
@@ -125,7 +126,7 @@ void ConditionalWritesTest::theCoordinatorsOwnCopyMayBeOld()
     VirtualCluster cluster({.nodes = 4});
     QVERIFY(cluster.startAll());
     const std::vector<NodeId> owners =
-        cluster.node(0).ring().preferenceList(slotOf(Partitioner::Md5, keyOf("k")));
+        cluster.node(0).status().ring().preferenceList(slotOf(Partitioner::Md5, keyOf("k")));
     int first = 0;
     while (cluster.node(first).id() != owners.front())
         ++first;
@@ -133,7 +134,7 @@ void ConditionalWritesTest::theCoordinatorsOwnCopyMayBeOld()
     cluster.crash(first);
     QVERIFY(cluster.put(other, "k", "there"));
     cluster.start(first);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(first).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(first).status().isServing(); }));
     QVERIFY(isRefused(putThrough(cluster, first, conditional("k", "again", Precondition::Absent))));
 }
 
@@ -142,7 +143,7 @@ void ConditionalWritesTest::aFallbackWithoutACopyDoesNotTakeTheKeyForReaped()
     VirtualCluster cluster({.nodes = 7});
     QVERIFY(cluster.startAll());
     std::vector<int> walk; // three primaries, then the fallbacks; the first of them misses the write
-    for (const NodeId id : cluster.node(0).ring().walk(slotOf(Partitioner::Md5, keyOf("k")))) {
+    for (const NodeId id : cluster.node(0).status().ring().walk(slotOf(Partitioner::Md5, keyOf("k")))) {
         walk.push_back(0);
         while (cluster.node(walk.back()).id() != id)
             ++walk.back();
@@ -153,7 +154,7 @@ void ConditionalWritesTest::aFallbackWithoutACopyDoesNotTakeTheKeyForReaped()
     const auto old = cluster.put(walk[4], "k", "old");
     QVERIFY(old);
     cluster.start(walk[3]);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(walk[3]).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(walk[3]).status().isServing(); }));
     QVERIFY(putThrough(cluster, walk[3],
                        conditional("k", "new", Precondition::Unchanged, old->siblings.context())));
 }
@@ -210,7 +211,7 @@ void ConditionalWritesTest::aStalledDiskHoldsUpNoDecisionBeyondTheDeadline()
     VirtualCluster cluster(config);
     QVERIFY(cluster.startAll());
     cluster.setCommitDelay(0, 30s);
-    cluster.node(0).put({keyOf("k"), QByteArray("stalled"), {}, {}}, [](const PutResult&) {});
+    cluster.node(0).requests().put({keyOf("k"), QByteArray("stalled"), {}, {}}, [](const PutResult&) {});
     cluster.touched(0);
     PutRequest request = conditional("k", "mine", Precondition::Absent);
     request.options.timeout = 500ms;
@@ -230,8 +231,8 @@ void ConditionalWritesTest::overwritesThroughAllNodesLeaveNoSiblings()
     for (int i = 0; i < writes; ++i) { // all at once
         PutRequest request{keyOf("k"), QByteArray::number(i), {}, {}};
         request.replacesAll = true;
-        cluster.node(i % 5).put(std::move(request),
-                                [&](const PutResult& result) { answered += result ? 1 : 0; });
+        cluster.node(i % 5).requests().put(std::move(request),
+                                           [&](const PutResult& result) { answered += result ? 1 : 0; });
         cluster.touched(i % 5);
     }
     QVERIFY(cluster.runUntil([&] { return answered == writes; }));
@@ -250,8 +251,8 @@ void ConditionalWritesTest::racingWritesOfAPresentKeyLeaveNoSiblings()
     int written = 0;
     constexpr int writes = 20;
     for (int i = 0; i < writes; ++i) {
-        cluster.node(i % 5).put(conditional("k", QByteArray::number(i), Precondition::Present),
-                                [&](const PutResult& result) { written += result ? 1 : 0; });
+        cluster.node(i % 5).requests().put(conditional("k", QByteArray::number(i), Precondition::Present),
+                                           [&](const PutResult& result) { written += result ? 1 : 0; });
         cluster.touched(i % 5);
     }
     QVERIFY(cluster.runUntil([&] { return written == writes; }));
@@ -268,7 +269,7 @@ void ConditionalWritesTest::anExpiryIsAChangeBeforeTheValueIsDeleted()
     const int entry = walk[3];
     QVERIFY(runUntilReaches(cluster, entry, 3));
     const auto leaseAfter = [&](const SiblingSet& shown) {
-        const TokenIssuer tokens = cluster.node(entry).tokens();
+        const TokenIssuer tokens = cluster.node(entry).requests().tokens();
         const QByteArray token = tokens.tokenOf(shown.context(), shown, keyOf("k"));
         const ClientContext context = decodeClientContext(token, keyOf("k"), tokens.secrets).value();
         PutRequest lease = conditional("k", "me", Precondition::Unchanged, context.seen);
@@ -297,7 +298,7 @@ void ConditionalWritesTest::beforeFinalizeATokenIsOneThatTheLastReleaseReads()
     PutRequest lease = conditional("k", "me", Precondition::Absent);
     lease.ttl = 2s;
     const SiblingSet shown = putThrough(cluster, 0, lease).value().siblings;
-    const TokenIssuer tokens = cluster.node(0).tokens();
+    const TokenIssuer tokens = cluster.node(0).requests().tokens();
     QCOMPARE(tokens.tokenOf(shown.context(), shown, lease.key),
              encodeContextToken(shown.context(), lease.key, tokens.secrets));
 }

@@ -17,13 +17,15 @@ QByteArray tokenFrom(VirtualCluster& cluster, int i, const QByteArray& key)
     const auto got = cluster.get(i, key);
     if (!got)
         return {};
-    return encodeContextToken(readView(got->siblings).context, keyOf(key), cluster.node(i).secrets());
+    return encodeContextToken(readView(got->siblings).context, keyOf(key),
+                              cluster.node(i).requests().secrets());
 }
 
 RequestResult<PutResponse> put(VirtualCluster& cluster, int i, const QByteArray& key,
                                SiblingSet::Content content, const QByteArray& token)
 {
-    const Result<VersionVector> context = decodeContextToken(token, keyOf(key), cluster.node(i).secrets());
+    const Result<VersionVector> context =
+        decodeContextToken(token, keyOf(key), cluster.node(i).requests().secrets());
     if (!context)
         return tl::make_unexpected(RequestFailure{context.error(), {}, false});
     return cluster.put(i, key, std::move(content), *context);
@@ -32,7 +34,8 @@ RequestResult<PutResponse> put(VirtualCluster& cluster, int i, const QByteArray&
 bool allKnowTheSameSecrets(VirtualCluster& cluster)
 {
     for (int i = 0; i < cluster.size(); ++i) {
-        if (cluster.node(i).secrets().isEmpty() || !(cluster.node(i).secrets() == cluster.node(0).secrets()))
+        if (cluster.node(i).requests().secrets().isEmpty() ||
+            !(cluster.node(i).requests().secrets() == cluster.node(0).requests().secrets()))
             return false;
     }
     return true;
@@ -76,7 +79,7 @@ void ContextTokensTest::aTokenOfOneNodeIsGoodAtEachOther()
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
     QVERIFY(allKnowTheSameSecrets(cluster));
-    QCOMPARE(cluster.node(0).secrets().all().size(), size_t{1});
+    QCOMPARE(cluster.node(0).requests().secrets().all().size(), size_t{1});
     QVERIFY(cluster.put(0, "k", "v0"));
     for (int i = 0; i < 9; ++i) {
         const auto written =
@@ -95,7 +98,7 @@ void ContextTokensTest::aTokenIsGoodAfterARestartOfAll()
     for (int i = 0; i < 3; ++i)
         cluster.crash(i);
     QVERIFY(cluster.startAll());
-    QCOMPARE(cluster.node(0).secrets().all().size(), size_t{1});
+    QCOMPARE(cluster.node(0).requests().secrets().all().size(), size_t{1});
     const auto written = put(cluster, 2, "k", "after", token);
     QVERIFY(written);
     QCOMPARE(written->siblings.siblingCount(), size_t{1});
@@ -112,11 +115,11 @@ void ContextTokensTest::aMemberThatJoinsOrLostItsDiskIsToldTheSecret()
     cluster.start(2);
     const int joiner = cluster.addNode();
     cluster.start(joiner);
-    QVERIFY(
-        cluster.runUntil([&] { return cluster.node(2).isServing() && cluster.node(joiner).isServing(); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return cluster.node(2).status().isServing() && cluster.node(joiner).status().isServing(); }));
     QVERIFY(allKnowTheSameSecrets(cluster));
-    QCOMPARE(cluster.node(joiner).secrets().all().size(), size_t{1});
-    QVERIFY(decodeContextToken(token, keyOf("k"), cluster.node(2).secrets()));
+    QCOMPARE(cluster.node(joiner).requests().secrets().all().size(), size_t{1});
+    QVERIFY(decodeContextToken(token, keyOf("k"), cluster.node(2).requests().secrets()));
     QVERIFY(put(cluster, joiner, "k", "after", token));
 }
 
@@ -132,8 +135,9 @@ void ContextTokensTest::membersWithoutASecretAgreeOnTheUnionOfTheirs()
     for (int i = 0; i < 3; ++i)
         cluster.start(i);
     QVERIFY(cluster.runUntil([&] {
-        return allKnowTheSameSecrets(cluster) && cluster.node(0).secrets().all().size() == 3 &&
-               cluster.node(0).isServing() && cluster.node(1).isServing() && cluster.node(2).isServing();
+        return allKnowTheSameSecrets(cluster) && cluster.node(0).requests().secrets().all().size() == 3 &&
+               cluster.node(0).status().isServing() && cluster.node(1).status().isServing() &&
+               cluster.node(2).status().isServing();
     }));
     const auto written = put(cluster, 2, "k", "after", tokenFrom(cluster, 1, "k"));
     QVERIFY(written);
@@ -141,7 +145,7 @@ void ContextTokensTest::membersWithoutASecretAgreeOnTheUnionOfTheirs()
     for (int i = 0; i < 3; ++i)
         cluster.crash(i);
     QVERIFY(cluster.startAll());
-    QCOMPARE(cluster.node(2).secrets().all().size(), size_t{3});
+    QCOMPARE(cluster.node(2).requests().secrets().all().size(), size_t{3});
 }
 
 void ContextTokensTest::aSecretSealsOnceItIsDurable()
@@ -150,15 +154,15 @@ void ContextTokensTest::aSecretSealsOnceItIsDurable()
     cluster.setCommitDelay(0, 10s);
     cluster.start(0);
     cluster.runFor(5s);
-    QVERIFY(cluster.node(0).secrets().isEmpty());
-    QVERIFY(!cluster.node(0).isServing());
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
-    const ClusterSecrets sealedWith = cluster.node(0).secrets();
+    QVERIFY(cluster.node(0).requests().secrets().isEmpty());
+    QVERIFY(!cluster.node(0).status().isServing());
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
+    const ClusterSecrets sealedWith = cluster.node(0).requests().secrets();
     cluster.crash(0);
     cluster.setCommitDelay(0, 300us);
     cluster.start(0);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
-    QVERIFY(cluster.node(0).secrets() == sealedWith);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
+    QVERIFY(cluster.node(0).requests().secrets() == sealedWith);
 }
 
 // Twelve replicas, so twelve actors in the context of a key. The cap is ten, and the version that is there

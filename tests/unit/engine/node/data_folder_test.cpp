@@ -27,17 +27,18 @@ bool returnAfterReaping(FolderCluster& cluster)
 
 bool reaches(FolderCluster& cluster, int observer, int member)
 {
-    return std::ranges::any_of(cluster.node(observer).members().members, [&](const MemberView& view) {
-        return view.member.id == cluster.node(member).id() && view.reachable;
-    });
+    return std::ranges::any_of(cluster.node(observer).status().members().members,
+                               [&](const MemberView& view) {
+                                   return view.member.id == cluster.node(member).id() && view.reachable;
+                               });
 }
 
 bool leave(FolderCluster& cluster, int node)
 {
-    if (!cluster.node(node).leave())
+    if (!cluster.node(node).ringChanges().leave())
         return false;
     cluster.touched(node);
-    return cluster.runUntil([&] { return cluster.node(node).state() == MemberState::Left; });
+    return cluster.runUntil([&] { return cluster.node(node).status().state() == MemberState::Left; });
 }
 
 void separate(FolderCluster& cluster, int a, int b)
@@ -132,7 +133,7 @@ private Q_SLOTS:
         cluster.restoreStore(2, *cluster.takeFolder(2), Restored::Copied);
         cluster.start(2);
         cluster.runFor(10s);
-        QCOMPARE(cluster.node(2).stats().refill.condition, StoreCondition::Unverified);
+        QCOMPARE(cluster.node(2).status().stats().refill.condition, StoreCondition::Unverified);
         QCOMPARE(cluster.readAll().found, allKeys);
         QVERIFY(!cluster.get(0, "never written"));
         cluster.start(1);
@@ -154,7 +155,7 @@ private Q_SLOTS:
         cluster.restoreStore(2, *own, Restored::Unseen);
         cluster.start(2);
         cluster.runFor(10s);
-        QCOMPARE(cluster.node(2).stats().refill.condition, StoreCondition::Older);
+        QCOMPARE(cluster.node(2).status().stats().refill.condition, StoreCondition::Older);
         cluster.start(1);
         QVERIFY(cluster.settle());
         QVERIFY(cluster.verdicts.empty());
@@ -205,10 +206,11 @@ private Q_SLOTS:
             cluster.runFor(3s);
         }
         QVERIFY(cluster.verdicts.empty());
-        QVERIFY(cluster.node(0).isServing());
+        QVERIFY(cluster.node(0).status().isServing());
         QCOMPARE(cluster.store(2).totals().live, quint64{allKeys});
         QCOMPARE(cluster.store(0).totals().live, quint64{0});
-        QVERIFY(cluster.node(2).refusalOfClients().value_or(Error{}).message.contains(u"--trust-copy"));
+        QVERIFY(
+            cluster.node(2).status().refusalOfClients().value_or(Error{}).message.contains(u"--trust-copy"));
         cluster.start(1);
         QVERIFY(cluster.settle());
         QCOMPARE(cluster.readAll().absent, allKeys);
@@ -331,9 +333,9 @@ private Q_SLOTS:
         const FolderCluster::Reads before = cluster.readAll();
         QCOMPARE(before.absent, 0);
         QVERIFY(before.found > 0 && before.failed > 0);
-        QVERIFY(!cluster.node(0).availability().isWhole());
+        QVERIFY(!cluster.node(0).status().availability().isWhole());
         for (const int i : {1, 2, 3}) {
-            const RefillView refill = cluster.node(i).stats().refill;
+            const RefillView refill = cluster.node(i).status().stats().refill;
             QVERIFY(refill.awaitsAcceptance && refill.lostSlots > 0);
         }
         cluster.stop(3);
@@ -346,7 +348,7 @@ private Q_SLOTS:
         }
         QVERIFY(cluster.settle());
         QCOMPARE(cluster.readAll().absent, before.failed);
-        QCOMPARE(cluster.node(1).stats().refill.lostSlots, 0U);
+        QCOMPARE(cluster.node(1).status().stats().refill.lostSlots, 0U);
     }
 
     void foldersThatWereOnlyUnmountedEndTheLoss()
@@ -361,7 +363,7 @@ private Q_SLOTS:
         }
         for (const int i : {1, 2, 3})
             cluster.start(i);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(1).stats().refill.awaitsAcceptance; }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().stats().refill.awaitsAcceptance; }));
         for (const int i : {1, 2, 3}) {
             cluster.restoreStore(i, *own[i], Restored::Unseen);
             cluster.start(i);
@@ -379,13 +381,13 @@ private Q_SLOTS:
         cluster.start(1);
         cluster.start(2);
         QVERIFY(cluster.settle());
-        const int reporter = cluster.node(1).stats().refill.lostSlots > 0 ? 1 : 2;
+        const int reporter = cluster.node(1).status().stats().refill.lostSlots > 0 ? 1 : 2;
         cluster.stop(reporter);
         cluster.start(reporter);
         QVERIFY(cluster.settle());
-        QCOMPARE(cluster.node(reporter).stats().refill.lostSlots, quint32{slotCount});
+        QCOMPARE(cluster.node(reporter).status().stats().refill.lostSlots, quint32{slotCount});
         QVERIFY(cluster.node(reporter).acceptLoss());
-        QCOMPARE(cluster.node(reporter).stats().refill.lostSlots, 0U);
+        QCOMPARE(cluster.node(reporter).status().stats().refill.lostSlots, 0U);
     }
 };
 

@@ -40,7 +40,7 @@ public:
             update.changes.push_back({crdt::Change::Verb::Put, {name}});
         PutRequest write{.key = key, .content = {}, .context = {}, .options = options, .needsNoState = true};
         setUpdate(write, update);
-        node(through).put(std::move(write), [this](const RequestResult<PutResponse>& result) {
+        node(through).requests().put(std::move(write), [this](const RequestResult<PutResponse>& result) {
             acknowledged += result && result->siblings.siblingCount() == 1 ? 1 : 0;
         });
         touched(through);
@@ -55,7 +55,7 @@ public:
     }
     int primary(size_t place)
     {
-        const NodeId id = node(0).ring().preferenceList(slotOf(Partitioner::Md5, key)).at(place);
+        const NodeId id = node(0).status().ring().preferenceList(slotOf(Partitioner::Md5, key)).at(place);
         return node(0).id() == id ? 0 : node(1).id() == id ? 1 : 2;
     }
 

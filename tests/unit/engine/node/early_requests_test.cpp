@@ -34,24 +34,25 @@ public:
             network().cut(address(other), address(young));
         }
         start(young);
-        return runUntil(
-            [this] { return std::ranges::all_of(node(0).members().members, &MemberView::reachable); });
+        return runUntil([this] {
+            return std::ranges::all_of(node(0).status().members().members, &MemberView::reachable);
+        });
     }
 
     // Through node 0, creates a new key whose first primary is the young node. Node 0 is no primary.
     void beginCreating(const QByteArray& prefix, const QByteArray& value = "v", RequestOptions options = {})
     {
-        node(0).put({.key = nextKey(prefix),
-                     .content = value,
-                     .context = {},
-                     .options = options,
-                     .precondition = Precondition::Absent},
-                    [this](const RequestResult<PutResponse>& result) {
-                        if (result)
-                            coordinators.push_back(result->quorum.coordinator);
-                        else
-                            failures.push_back(result.error().error.code);
-                    });
+        node(0).requests().put({.key = nextKey(prefix),
+                                .content = value,
+                                .context = {},
+                                .options = options,
+                                .precondition = Precondition::Absent},
+                               [this](const RequestResult<PutResponse>& result) {
+                                   if (result)
+                                       coordinators.push_back(result->quorum.coordinator);
+                                   else
+                                       failures.push_back(result.error().error.code);
+                               });
         touched(0);
     }
 
@@ -68,7 +69,7 @@ private:
 
     Key nextKey(const QByteArray& prefix)
     {
-        const HashRing& ring = node(0).ring();
+        const HashRing& ring = node(0).status().ring();
         while (true) {
             Key key = keyOf(prefix + QByteArray::number(++m_lastKey));
             const Slot slot = slotOf(Partitioner::Md5, key);

@@ -22,7 +22,7 @@ public:
     {
         network().withhold(withheld);
         QVERIFY(startAll());
-        while (node(0).ring().isPrimary(node(3).id(), slotOf(Partitioner::Md5, keyOf(key))))
+        while (node(0).status().ring().isPrimary(node(3).id(), slotOf(Partitioner::Md5, keyOf(key))))
             key += 'k';
         QVERIFY(put(0, key, "v", {}, {.quorum = 3}));
         passMessages();
@@ -81,7 +81,7 @@ private Q_SLOTS:
         QFETCH(quint64, withheld);
         SpreadCluster cluster(15ms, withheld);
         cluster.runFor(1s);
-        const quint64 dropped = cluster.node(through).stats().droppedReplies.late;
+        const quint64 dropped = cluster.node(through).status().stats().droppedReplies.late;
         for (const int far : {2, 1, -1}) {
             cluster.far = far;
             std::set<NodeId> near;
@@ -92,7 +92,7 @@ private Q_SLOTS:
             cluster.readFor(2s, through, pauseMs * 1ms);
             QCOMPARE(cluster.readFor(3s, through, pauseMs * 1ms), near);
         }
-        QCOMPARE(cluster.node(through).stats().droppedReplies.late, dropped); // not those to probes
+        QCOMPARE(cluster.node(through).status().stats().droppedReplies.late, dropped); // not those to probes
     }
 
     void aPlainWriteIsNotForwardedToTheFarPrimary()

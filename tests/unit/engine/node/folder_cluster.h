@@ -44,9 +44,10 @@ public:
         const auto isWhole = [](const MemberView& view) { return view.reachable && !view.member.isUnfilled; };
         return runUntil([&] {
             return forAll([&](int i) {
-                return isUp(i) && node(i).isServing() && std::ssize(node(i).members().members) == size() &&
-                       node(i).stats().refill.condition == StoreCondition::Complete &&
-                       std::ranges::all_of(node(i).members().members, isWhole);
+                return isUp(i) && node(i).status().isServing() &&
+                       std::ssize(node(i).status().members().members) == size() &&
+                       node(i).status().stats().refill.condition == StoreCondition::Complete &&
+                       std::ranges::all_of(node(i).status().members().members, isWhole);
             });
         });
     }

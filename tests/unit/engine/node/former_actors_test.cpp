@@ -11,13 +11,13 @@ namespace {
 
 MemberView ownView(VirtualCluster& cluster)
 {
-    return cluster.node(0).members().members.front();
+    return cluster.node(0).status().members().members.front();
 }
 
 bool restart(VirtualCluster& cluster)
 {
     cluster.start(0);
-    return cluster.runUntil([&] { return cluster.node(0).isServing(); });
+    return cluster.runUntil([&] { return cluster.node(0).status().isServing(); });
 }
 
 void put(MemoryStore& store, const QByteArray& entry)

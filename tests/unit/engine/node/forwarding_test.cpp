@@ -23,23 +23,23 @@ private Q_SLOTS:
             const auto* reply = std::get_if<wire::ForwardReply>(&message);
             refusals += reply && reply->error && reply->error->code == ErrorCode::Unavailable ? 1 : 0;
         });
-        QVERIFY(cluster.node(0).leave());
+        QVERIFY(cluster.node(0).ringChanges().leave());
         cluster.touched(0);
         int answers = 0;
         int writes = 0;
-        for (; cluster.node(1).ring().nodes().size() == 4; cluster.runFor(1ms)) {
+        for (; cluster.node(1).status().ring().nodes().size() == 4; cluster.runFor(1ms)) {
             QVERIFY(++writes < 60'000);
-            cluster.node(1).put({.key = keyOf(QByteArray::number(writes)),
-                                 .content = "v",
-                                 .context = {},
-                                 .options = {},
-                                 .idempotencyId = "a"},
-                                [&answers](const RequestResult<PutResponse>& written) {
-                                    QVERIFY2(written,
-                                             written ? "" : qPrintable(written.error().error.message));
-                                    QCOMPARE(written->siblings.siblingCount(), size_t{1});
-                                    ++answers;
-                                });
+            cluster.node(1).requests().put(
+                {.key = keyOf(QByteArray::number(writes)),
+                 .content = "v",
+                 .context = {},
+                 .options = {},
+                 .idempotencyId = "a"},
+                [&answers](const RequestResult<PutResponse>& written) {
+                    QVERIFY2(written, written ? "" : qPrintable(written.error().error.message));
+                    QCOMPARE(written->siblings.siblingCount(), size_t{1});
+                    ++answers;
+                });
             cluster.touched(1);
         }
         cluster.runFor(1s);
@@ -70,11 +70,11 @@ private Q_SLOTS:
                 write.idempotencyId = "a";
             }
             int first = 0;
-            while (cluster.node(first).id() != cluster.node(0).ring().preferenceList(slot).front())
+            while (cluster.node(first).id() != cluster.node(0).status().ring().preferenceList(slot).front())
                 ++first;
             QVERIFY(cluster.store(first).flipBit(slot, key, 40)); // in the set's head
             std::optional<RequestResult<PutResponse>> written;
-            cluster.node(through).put(
+            cluster.node(through).requests().put(
                 write, [&written](RequestResult<PutResponse> result) { written = std::move(result); });
             cluster.touched(through);
             QVERIFY(cluster.runUntil([&written] { return written.has_value(); }) && *written);

@@ -65,6 +65,7 @@ void FullDiskTest::aRetryIsStoredOnceWheneverTheDiskFills()
     const auto putNamed = [&cluster](int k) {
         std::optional<bool> isWritten;
         cluster.node(k % cluster.size())
+            .requests()
             .put({.key = keyOf(keyNumber(k)),
                   .content = "v",
                   .context = {},
@@ -96,16 +97,17 @@ void FullDiskTest::itRefillsAnotherNodeAlthoughItHasFallenBehind()
     fillDisk(cluster, 0);
     cluster.start(1);
     cluster.start(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing() && cluster.node(2).isServing(); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return cluster.node(1).status().isServing() && cluster.node(2).status().isServing(); }));
     QVERIFY(cluster.put(1, "late", "v"));
     cluster.runFor(20s);
 
     cluster.crash(2);
     cluster.loseStore(2);
     cluster.start(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().isServing(); }));
     QVERIFY(cluster.runUntil(
-        [&] { return cluster.node(2).stats().refill.condition == StoreCondition::Complete; }, 60s));
+        [&] { return cluster.node(2).status().stats().refill.condition == StoreCondition::Complete; }, 60s));
     QCOMPARE(cluster.store(2).totals().objects, quint64{2});
     QCOMPARE(cluster.store(0).totals().objects, quint64{1});
 }

@@ -10,8 +10,8 @@ namespace ringmaster {
 inline RequestResult<PutResponse> putThrough(VirtualCluster& cluster, int i, PutRequest request)
 {
     std::optional<RequestResult<PutResponse>> result;
-    cluster.node(i).put(std::move(request),
-                        [&](RequestResult<PutResponse> answer) { result = std::move(answer); });
+    cluster.node(i).requests().put(std::move(request),
+                                   [&](RequestResult<PutResponse> answer) { result = std::move(answer); });
     cluster.touched(i);
     if (!cluster.runUntil([&] { return result.has_value(); }))
         qFatal("the write was not answered");
@@ -22,7 +22,7 @@ inline RequestResult<PutResponse> putThrough(VirtualCluster& cluster, int i, Put
 inline std::vector<int> walkOf(VirtualCluster& cluster, const QByteArray& key)
 {
     std::vector<int> walk;
-    for (const NodeId id : cluster.node(0).ring().walk(slotOf(Partitioner::Md5, keyOf(key)))) {
+    for (const NodeId id : cluster.node(0).status().ring().walk(slotOf(Partitioner::Md5, keyOf(key)))) {
         int i = 0;
         while (cluster.node(i).id() != id)
             ++i;
@@ -34,8 +34,9 @@ inline std::vector<int> walkOf(VirtualCluster& cluster, const QByteArray& key)
 // Runs the cluster until node `from` reaches exactly `count` members, including itself.
 [[nodiscard]] inline bool runUntilReaches(VirtualCluster& cluster, int from, int count)
 {
-    return cluster.runUntil(
-        [&] { return std::ranges::count_if(cluster.node(from).reach(), &MemberReach::isUp) == count; });
+    return cluster.runUntil([&] {
+        return std::ranges::count_if(cluster.node(from).status().reach(), &MemberReach::isUp) == count;
+    });
 }
 
 } // namespace ringmaster

@@ -31,13 +31,14 @@ public:
 
     void read(const QByteArray& key)
     {
-        m_cluster.node(0).get({keyOf(key), {}}, [this](const auto& result) { count(result.has_value()); });
+        m_cluster.node(0).requests().get({keyOf(key), {}},
+                                         [this](const auto& result) { count(result.has_value()); });
         m_cluster.touched(0);
     }
     void write(const QByteArray& key, const QByteArray& value)
     {
-        m_cluster.node(0).put({keyOf(key), value, {}, {}},
-                              [this](const auto& result) { count(result.has_value()); });
+        m_cluster.node(0).requests().put({keyOf(key), value, {}, {}},
+                                         [this](const auto& result) { count(result.has_value()); });
         m_cluster.touched(0);
     }
     // False where one fails, or the node holds more at once than it may.
@@ -46,7 +47,7 @@ public:
         bool isBounded = true;
         const bool areAnswered = m_cluster.runUntil(
             [&] {
-                const qint64 held = m_cluster.node(0).stats().largeRequestBytes;
+                const qint64 held = m_cluster.node(0).status().stats().largeRequestBytes;
                 isBounded = isBounded && held <= LargeRequests::Limits().maxInFlight;
                 return m_answered + m_failed == number;
             },
@@ -74,11 +75,11 @@ void LargeValuesTest::manyReadsAtOnce()
     Clients readers(cluster);
     for (int i = 0; i < clients; ++i)
         readers.read("large");
-    QVERIFY(cluster.node(0).stats().largeRequestsWaiting > 0);
+    QVERIFY(cluster.node(0).status().stats().largeRequestsWaiting > 0);
     QVERIFY(cluster.get(0, "small"));
-    QVERIFY(cluster.node(0).stats().largeRequestsWaiting > 0);
+    QVERIFY(cluster.node(0).status().stats().largeRequestsWaiting > 0);
     QVERIFY(readers.areAllAnswered(clients));
-    QCOMPARE(cluster.node(0).stats().largeRequestBytes, 0);
+    QCOMPARE(cluster.node(0).status().stats().largeRequestBytes, 0);
 }
 
 void LargeValuesTest::manyWritesAtOnce()
@@ -101,7 +102,7 @@ void LargeValuesTest::aSilentReplicaDoesNotHoldUpLargeWrites()
     for (int i = 0; i < clients; ++i)
         writers.write("key" + QByteArray::number(i), QByteArray(valueBytes, 'v'));
     QVERIFY(writers.areAllAnswered(clients));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).stats().hints == clients; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().stats().hints == clients; }));
 }
 
 QTEST_GUILESS_MAIN(LargeValuesTest)

@@ -143,6 +143,7 @@ private Q_SLOTS:
         QVERIFY(shop.put(1, plain("text")));
         std::optional<QByteArrayList> found;
         shop.cluster.node(shop.walk[0])
+            .requests()
             .get({.key = keyOf("k"), .options = {}, .decidesWrite = true},
                  [&found](const RequestResult<GetResponse>& read) {
                      found = valuesOf(read.value().siblings);
@@ -189,8 +190,8 @@ private Q_SLOTS:
         shop.cluster.loseStore(shop.walk[0]);
         shop.cluster.configOf(shop.walk[0]).join = {shop.address(1)};
         shop.cluster.start(shop.walk[0]);
-        QVERIFY(shop.cluster.runUntil([&] { return shop.cluster.node(shop.walk[0]).isServing(); }));
-        QVERIFY(shop.cluster.node(shop.walk[0]).ownCopy(keyOf("k"))->isEmpty());
+        QVERIFY(shop.cluster.runUntil([&] { return shop.cluster.node(shop.walk[0]).status().isServing(); }));
+        QVERIFY(shop.cluster.node(shop.walk[0]).ownCopies().ownCopy(keyOf("k"))->isEmpty());
         QVERIFY(shop.put(0, setField("state", "done")));
         const SiblingSet last = shop.healed();
         QCOMPARE(valuesOf(last), QByteArrayList{R"({"state":"done"})"});
@@ -210,6 +211,7 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(shop.cluster.get(shop.walk[0], "k")->siblings), QByteArrayList{"first"});
         QByteArrayList found;
         shop.cluster.node(shop.walk[0])
+            .requests()
             .get({.key = keyOf("k"), .options = {}, .decidesWrite = true},
                  [&found](const RequestResult<GetResponse>& read) {
                      found = valuesOf(read.value().siblings);
@@ -234,7 +236,8 @@ private Q_SLOTS:
         shop.cluster.network().clog(shop.address(3), shop.address(0)); // the read waits for this fallback
         shop.cluster.start(shop.walk[1]);
         shop.cluster.network().tamper([&shop](int, int, QByteArray&) {
-            if (std::ranges::count_if(shop.cluster.node(shop.walk[0]).reach(), &MemberReach::isUp) == 3)
+            if (std::ranges::count_if(shop.cluster.node(shop.walk[0]).status().reach(), &MemberReach::isUp) ==
+                3)
                 shop.cluster.network().unclog(shop.address(3), shop.address(0));
         });
         QVERIFY(shop.put(0, overwrite("last")));
@@ -287,9 +290,9 @@ private Q_SLOTS:
                 PutRequest write = plain(through == 1 ? SiblingSet::Content("next") : std::nullopt, context);
                 write.precondition = Precondition::Unchanged;
                 write.idempotencyId = QByteArray::number(lead.count() + qint64(through));
-                shop.cluster.node(shop.walk[through]).put(write, [&acknowledged](const auto& result) {
-                    acknowledged += result ? 1 : 0;
-                });
+                shop.cluster.node(shop.walk[through])
+                    .requests()
+                    .put(write, [&acknowledged](const auto& result) { acknowledged += result ? 1 : 0; });
                 shop.cluster.touched(shop.walk[through]);
                 shop.cluster.runFor(lead);
             }
@@ -312,7 +315,9 @@ private Q_SLOTS:
         shop.cluster.runFor(40s);
         QVERIFY(!shop.healed().hasValue());
         shop.cluster.runFor(60s);
-        QCOMPARE(shop.cluster.node(shop.walk[0]).ownCopy(keyOf("k"))->allSiblings().at(0).tombstone, true);
+        QCOMPARE(
+            shop.cluster.node(shop.walk[0]).ownCopies().ownCopy(keyOf("k"))->allSiblings().at(0).tombstone,
+            true);
         QCOMPARE(shop.healed().versionCount(), 1U);
     }
 

@@ -57,7 +57,8 @@ struct Scene {
     RequestResult<PageOfKeys> page(const ListRequest& request)
     {
         std::optional<RequestResult<PageOfKeys>> answer;
-        cluster.node(0).keys(request, [&](RequestResult<PageOfKeys> got) { answer = std::move(got); });
+        cluster.node(0).requests().keys(request,
+                                        [&](RequestResult<PageOfKeys> got) { answer = std::move(got); });
         cluster.touched(0);
         if (!cluster.runUntil([&] { return answer.has_value(); }))
             qFatal("A listing was never answered.");
@@ -175,11 +176,11 @@ private Q_SLOTS:
         Scene scene;
         QVERIFY(scene.begin(100));
         scene.cluster.runFor(3s);
-        QVERIFY(scene.cluster.node(5).leave());
+        QVERIFY(scene.cluster.node(5).ringChanges().leave());
         scene.cluster.touched(5);
         const std::vector<Key> half(scene.keys.begin(), scene.keys.begin() + 50);
         // Time passes only within pages, so every step of the change meets one.
-        for (int pages = 0; scene.cluster.node(0).ring().nodes().size() == 6; ++pages) {
+        for (int pages = 0; scene.cluster.node(0).status().ring().nodes().size() == 6; ++pages) {
             QVERIFY(pages < 4000);
             QCOMPARE(scene.page({.limit = 1000, .last = slotOfKey(half.back())}).value().keys, half);
         }
@@ -254,7 +255,7 @@ private Q_SLOTS:
             scene.cluster.crash(i);
         }
         scene.cluster.runFor(5s);
-        const HashRing& ring = scene.cluster.node(0).ring();
+        const HashRing& ring = scene.cluster.node(0).status().ring();
         const auto primariesUp = [&](Slot slot) {
             return std::ranges::count_if(ring.preferenceList(slot),
                                          [&](NodeId node) { return !down.contains(node); });
@@ -331,7 +332,7 @@ private Q_SLOTS:
         });
         QVERIFY(scene.cluster.startAll());
         QVERIFY(std::ranges::any_of(scene.keys, [&scene](const Key& key) {
-            return std::ranges::all_of(scene.cluster.node(0).ring().preferenceList(slotOfKey(key)),
+            return std::ranges::all_of(scene.cluster.node(0).status().ring().preferenceList(slotOfKey(key)),
                                        [&scene](NodeId node) { return scene.indexOf(node) >= 3; });
         }));
         QCOMPARE(scene.walk(7).keys, scene.keys);

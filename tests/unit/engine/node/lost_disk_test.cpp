@@ -50,7 +50,7 @@ public:
         cluster.start(2);
         return cluster.runUntil([this] { return isServing(1) && isServing(2); });
     }
-    bool isServing(int i) { return cluster.node(i).isServing(); }
+    bool isServing(int i) { return cluster.node(i).status().isServing(); }
     bool isValueFound(int i)
     {
         const auto read = cluster.get(i, "k", quorum(2));
@@ -61,8 +61,8 @@ public:
 std::optional<RequestResult<PageOfKeys>> listed(VirtualCluster& cluster, int i)
 {
     std::optional<RequestResult<PageOfKeys>> page;
-    cluster.node(i).keys({ObjectCursor{}, {}, 1000},
-                         [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
+    cluster.node(i).requests().keys({ObjectCursor{}, {}, 1000},
+                                    [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
     cluster.touched(i);
     (void)cluster.runUntil([&] { return page.has_value(); });
     return page;
@@ -104,7 +104,8 @@ private Q_SLOTS:
         cluster.loseStore(2);
         cluster.start(1);
         cluster.start(2);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing() && cluster.node(2).isServing(); }));
+        QVERIFY(cluster.runUntil(
+            [&] { return cluster.node(1).status().isServing() && cluster.node(2).status().isServing(); }));
 
         for (const int asked : {1, 2}) {
             WriteBatch lateHint;
@@ -141,7 +142,7 @@ private Q_SLOTS:
         test.cluster.configOf(joiner).join = {test.cluster.address(1)};
         test.cluster.start(joiner);
         test.cluster.runFor(30s);
-        QCOMPARE(test.cluster.node(joiner).state(), MemberState::Pending);
+        QCOMPARE(test.cluster.node(joiner).status().state(), MemberState::Pending);
         test.cluster.start(0);
         QVERIFY(test.cluster.runUntil([&] { return test.isServing(joiner); }));
         QVERIFY(test.isValueFound(joiner));
@@ -168,7 +169,7 @@ private Q_SLOTS:
         cluster.start(1);
         QVERIFY(
             cluster.runUntil([&] { return hasLog(cluster, QStringLiteral("no other member has a copy")); }));
-        QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().isServing(); }));
         QVERIFY(cluster.node(1).acceptLoss());
         cluster.touched(1);
         int lost = 0;
@@ -197,7 +198,7 @@ private Q_SLOTS:
         cluster.stop(moved);
         cluster.restoreStore(moved, *cluster.disk(moved).backup(), VirtualDisk::Restored::Copied);
         cluster.start(moved);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(moved).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(moved).status().isServing(); }));
         QVERIFY(cluster.runUntil([&] { return cluster.get(0, "0").has_value(); }));
         for (int k = 0; k < 20; ++k) {
             const auto read = cluster.get(0, QByteArray::number(k));

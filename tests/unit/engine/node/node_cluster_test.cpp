@@ -61,7 +61,7 @@ QByteArray keyNotOn(VirtualCluster& cluster, int i)
     for (int k = 0;; ++k) {
         const QByteArray key = "key" + QByteArray::number(k);
         const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
-        if (!cluster.node(0).ring().isPrimary(cluster.node(i).id(), slot))
+        if (!cluster.node(0).status().ring().isPrimary(cluster.node(i).id(), slot))
             return key;
     }
 }
@@ -72,7 +72,7 @@ QStringList namesMissing(const RequestFailure& failure, Node& node)
     QStringList names;
     for (const auto& missing : failure.quorum.missing) {
         if (missing.reason != MissingReason::NotAsked)
-            names << node.nameOf(missing.node);
+            names << node.status().nameOf(missing.node);
     }
     names.sort();
     return names;
@@ -214,8 +214,8 @@ void NodeClusterTest::aForwardedWriteWhoseCoordinatorDiesMayExist()
     QVERIFY(cluster.startAll());
     const QByteArray key = keyNotOn(cluster, 0);
     std::optional<RequestResult<PutResponse>> result;
-    cluster.node(0).put({keyOf(key), QByteArray("v"), {}, {}},
-                        [&](RequestResult<PutResponse> put) { result = std::move(put); });
+    cluster.node(0).requests().put({keyOf(key), QByteArray("v"), {}, {}},
+                                   [&](RequestResult<PutResponse> put) { result = std::move(put); });
     for (int i = 1; i < 4; ++i)
         cluster.crash(i);
     QVERIFY(cluster.runUntil([&] { return result.has_value(); }));
@@ -228,7 +228,8 @@ void NodeClusterTest::nothingIsSeenBeforeItIsDurableWhereItWasMinted()
     VirtualCluster cluster({.commitDelay = 20ms});
     QVERIFY(cluster.startAll());
     bool answered = false;
-    cluster.node(0).put({keyOf("k"), QByteArray("v"), {}, {}}, [&](const auto&) { answered = true; });
+    cluster.node(0).requests().put({keyOf("k"), QByteArray("v"), {}, {}},
+                                   [&](const auto&) { answered = true; });
     cluster.touched(0);
     cluster.runFor(15ms);
     RequestOptions one;
@@ -260,18 +261,20 @@ void NodeClusterTest::aCrashedNodeServesAgainAndKeepsItsTokens()
 {
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
-    const QString digest = cluster.node(0).ring().digest();
+    const QString digest = cluster.node(0).status().ring().digest();
     const auto put = cluster.put(2, "k", "v");
     QVERIFY(put);
     cluster.crash(2);
     cluster.runFor(3s);
-    QVERIFY(!cluster.node(0).members().members[2].reachable);
-    QVERIFY(cluster.node(0).members().members[2].unreachableFor >= 2s);
+    QVERIFY(!cluster.node(0).status().members().members[2].reachable);
+    QVERIFY(cluster.node(0).status().members().members[2].unreachableFor >= 2s);
     cluster.start(2);
-    QVERIFY(cluster.runUntil(
-        [&] { return cluster.node(0).members().members[2].reachable && cluster.node(2).isServing(); }));
-    QCOMPARE(cluster.node(2).ring().digest(), digest);
-    QCOMPARE(cluster.node(0).ring().digest(), digest);
+    QVERIFY(cluster.runUntil([&] {
+        return cluster.node(0).status().members().members[2].reachable &&
+               cluster.node(2).status().isServing();
+    }));
+    QCOMPARE(cluster.node(2).status().ring().digest(), digest);
+    QCOMPARE(cluster.node(0).status().ring().digest(), digest);
     QCOMPARE(read(cluster, 2, "k"), QByteArrayList{"v"});
 }
 
@@ -279,18 +282,21 @@ void NodeClusterTest::aNodeThatLostItsStoreComesBackAsTheSameMemberWithANewActor
 {
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
-    const QString digest = cluster.node(0).ring().digest();
+    const QString digest = cluster.node(0).status().ring().digest();
     const ActorId before = cluster.node(2).hello().actor;
     cluster.loseStore(2);
     cluster.runFor(3s);
     cluster.start(2);
-    QVERIFY(cluster.runUntil(
-        [&] { return cluster.node(2).isServing() && cluster.node(0).members().members[2].reachable; }));
-    QCOMPARE(cluster.node(0).ring().digest(), digest);
-    QCOMPARE(cluster.node(2).ring().digest(), digest);
+    QVERIFY(cluster.runUntil([&] {
+        return cluster.node(2).status().isServing() &&
+               cluster.node(0).status().members().members[2].reachable;
+    }));
+    QCOMPARE(cluster.node(0).status().ring().digest(), digest);
+    QCOMPARE(cluster.node(2).status().ring().digest(), digest);
     QVERIFY(cluster.node(2).hello().actor != before);
-    QVERIFY(cluster.runUntil(
-        [&] { return cluster.node(0).members().members[2].member.actor == cluster.node(2).hello().actor; }));
+    QVERIFY(cluster.runUntil([&] {
+        return cluster.node(0).status().members().members[2].member.actor == cluster.node(2).hello().actor;
+    }));
 }
 
 void NodeClusterTest::aNodeOfAnotherNameOrClusterIsRefusedByTheStore()
@@ -389,11 +395,11 @@ void NodeClusterTest::blindWritesWithoutEndAreRefusedAndTheKeyStaysReadable()
 {
     VirtualCluster cluster({});
     QVERIFY(cluster.startAll());
-    for (size_t i = 0; i < Replica::maxSiblingsWritten; ++i)
+    for (size_t i = 0; i < DotMinter::maxSiblingsWritten; ++i)
         QVERIFY(cluster.put(0, "k", QByteArray::number(i)));
     const auto refused = cluster.put(0, "k", "one too many");
     QCOMPARE(refused.error().error.code, ErrorCode::Conflict);
-    QCOMPARE(cluster.get(1, "k")->siblings.siblingCount(), Replica::maxSiblingsWritten);
+    QCOMPARE(cluster.get(1, "k")->siblings.siblingCount(), DotMinter::maxSiblingsWritten);
     QVERIFY(cluster.put(0, "k", "decided", contextOf(cluster, 0, "k")));
     QCOMPARE(read(cluster, 2, "k"), QByteArrayList{"decided"});
 }
@@ -417,8 +423,8 @@ void NodeClusterTest::listingsShowEveryLiveKeyOnceInPages()
         std::optional<ObjectCursor> cursor = ObjectCursor{Slot{0}, std::nullopt};
         while (cursor) {
             std::optional<RequestResult<PageOfKeys>> page;
-            cluster.node(i).keys({*cursor, "a:", 7},
-                                 [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
+            cluster.node(i).requests().keys({*cursor, "a:", 7},
+                                            [&](RequestResult<PageOfKeys> got) { page = std::move(got); });
             cluster.touched(i);
             QVERIFY(cluster.runUntil([&] { return page.has_value(); }));
             QVERIFY(*page);
@@ -442,7 +448,8 @@ void NodeClusterTest::listingsSeeWhatOneReplicaMissed()
     cluster.start(2);
     QVERIFY(cluster.startAll());
     std::optional<RequestResult<PageOfKeys>> page;
-    cluster.node(2).keys({{Slot{0}, std::nullopt}, {}, 10}, [&](auto got) { page = std::move(got); });
+    cluster.node(2).requests().keys({{Slot{0}, std::nullopt}, {}, 10},
+                                    [&](auto got) { page = std::move(got); });
     cluster.touched(2);
     QVERIFY(cluster.runUntil([&] { return page.has_value(); }));
     QCOMPARE((*page)->keys.size(), size_t(1));
@@ -457,7 +464,7 @@ void NodeClusterTest::placementShowsWhatEachReplicaHolds()
     cluster.crash(1);
     cluster.runFor(1ms);
     std::optional<PlacementView> view;
-    cluster.node(0).placement(keyOf("k"), [&](PlacementView got) { view = std::move(got); });
+    cluster.node(0).requests().placement(keyOf("k"), [&](PlacementView got) { view = std::move(got); });
     cluster.touched(0);
     QVERIFY(cluster.runUntil([&] { return view.has_value(); }));
     QCOMPARE(view->slot, slotOf(Partitioner::Md5, keyOf("k")));
@@ -512,7 +519,7 @@ void NodeClusterTest::sameSeedSameRun()
                 cluster.start(1);
         }
         QStringList trace = cluster.log();
-        trace << QString::number(cluster.network().messagesSent()) << cluster.node(0).ring().digest()
+        trace << QString::number(cluster.network().messagesSent()) << cluster.node(0).status().ring().digest()
               << QString::number(cluster.store(0).totals().hash);
         return trace;
     };

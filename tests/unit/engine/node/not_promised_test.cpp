@@ -12,7 +12,7 @@ namespace {
 
 bool reaches(VirtualCluster& cluster, int from, int to)
 {
-    for (const MemberView& view : cluster.node(from).members().members) {
+    for (const MemberView& view : cluster.node(from).status().members().members) {
         if (view.member.id == cluster.node(to).id())
             return view.reachable;
     }
@@ -24,7 +24,7 @@ QByteArray keyWithPrimaries(VirtualCluster& cluster, const std::vector<int>& nod
     for (int k = 0;; ++k) {
         const Slot slot = slotOf(Partitioner::Md5, keyOf(keyName(k)));
         const auto isPrimary = [&](int node) {
-            return cluster.node(0).ring().isPrimary(idOf(cluster, node), slot);
+            return cluster.node(0).status().ring().isPrimary(idOf(cluster, node), slot);
         };
         if (std::all_of(nodes.begin(), nodes.end(), isPrimary))
             return keyName(k);
@@ -35,7 +35,7 @@ QByteArray keyWithPrimaries(VirtualCluster& cluster, const std::vector<int>& nod
 bool primariesHave(VirtualCluster& cluster, const QByteArray& key, const QByteArrayList& values)
 {
     RequestOptions all;
-    all.quorum = cluster.node(0).rings().replication().replicas;
+    all.quorum = cluster.node(0).status().rings().replication().replicas;
     all.sloppy = false;
     const auto read = cluster.get(0, key, all);
     return read && valuesOf(read->siblings) == values;
@@ -43,7 +43,8 @@ bool primariesHave(VirtualCluster& cluster, const QByteArray& key, const QByteAr
 
 bool beginRemoval(VirtualCluster& cluster, int asked, int member)
 {
-    const bool hasBegun = cluster.node(asked).remove(idOf(cluster, member), Force::No).has_value();
+    const bool hasBegun =
+        cluster.node(asked).ringChanges().remove(idOf(cluster, member), Force::No).has_value();
     cluster.touched(asked);
     return hasBegun;
 }

@@ -23,7 +23,7 @@ QByteArrayList keysOf(VirtualCluster& cluster, int coordinator, int i, int many)
     QByteArrayList keys;
     for (int k = 0; keys.size() < many; ++k) {
         const QByteArray key = "key" + QByteArray::number(k);
-        const HashRing& ring = cluster.node(i).ring();
+        const HashRing& ring = cluster.node(i).status().ring();
         const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
         if (!ring.isPrimary(cluster.node(i).id(), slot) &&
             ring.preferenceList(slot).front() == cluster.node(coordinator).id())
@@ -37,7 +37,7 @@ void restart(VirtualCluster& cluster, int i)
     cluster.crash(i);
     cluster.start(i);
     QVERIFY(cluster.runUntil([&] {
-        const MembersView view = cluster.node(i).members();
+        const MembersView view = cluster.node(i).status().members();
         return std::all_of(view.members.begin(), view.members.end(),
                            [](const MemberView& member) { return member.reachable; });
     }));
@@ -56,14 +56,14 @@ void OldAnswersTest::aForwardedWriteIsNotToldTheResultOfOneFromBeforeTheRestart(
     cluster.setCommitDelay(coordinator, 3s);
     RequestOptions patient;
     patient.timeout = 40s;
-    cluster.node(asker).put({keyOf(keys[0]), QByteArray("one"), {}, patient}, [](const auto&) {});
+    cluster.node(asker).requests().put({keyOf(keys[0]), QByteArray("one"), {}, patient}, [](const auto&) {});
     cluster.runFor(100ms);
     restart(cluster, asker);
 
     const auto put = cluster.put(asker, keys[1], "two", {}, patient);
     QVERIFY(put);
     QCOMPARE(valuesOf(put->siblings), QByteArrayList{"two"});
-    QVERIFY(cluster.node(asker).stats().droppedReplies.foreign > 0);
+    QVERIFY(cluster.node(asker).status().stats().droppedReplies.foreign > 0);
     QCOMPARE(valuesOf(cluster.get(1, keys[1])->siblings), QByteArrayList{"two"});
 }
 
@@ -82,8 +82,8 @@ void OldAnswersTest::repairAndHandoffGoOnAfterARestart()
         QVERIFY(cluster.runUntil([&] {
             quint64 hints = 0;
             for (int i = 0; i < cluster.size(); ++i)
-                hints += cluster.node(i).stats().hints;
-            return hints == 0 && cluster.node(2).isServing();
+                hints += cluster.node(i).status().stats().hints;
+            return hints == 0 && cluster.node(2).status().isServing();
         }));
     }
     for (int round = 0; round < 3; ++round)

@@ -45,7 +45,7 @@ void OverdueTest::aReplicaThatStoodStillDropsTheWritesWhoseTimeIsOver()
     cluster.resume(2);
     cluster.runFor(1ms);
     QVERIFY(!holds(cluster, 2, "k"));
-    QVERIFY(cluster.node(2).stats().overdueRequests > 0);
+    QVERIFY(cluster.node(2).status().stats().overdueRequests > 0);
     QVERIFY(cluster.put(0, "after", "v", {}, within(200ms)));
     QVERIFY(cluster.runUntil([&] { return holds(cluster, 2, "after"); }, 100ms));
 }
@@ -58,7 +58,7 @@ void OverdueTest::aForwardedWriteThatComesTooLateIsNotDone()
     QByteArray key;
     for (int k = 0; key.isEmpty(); ++k) {
         const QByteArray candidate = "key" + QByteArray::number(k);
-        const HashRing& ring = cluster.node(asker).ring();
+        const HashRing& ring = cluster.node(asker).status().ring();
         const Slot slot = slotOf(Partitioner::Md5, keyOf(candidate));
         if (!ring.isPrimary(cluster.node(asker).id(), slot) &&
             ring.preferenceList(slot).front() == cluster.node(0).id())
@@ -87,7 +87,7 @@ void OverdueTest::whatNobodyWaitsForSaysNothingOfTheSendersClock()
     all.quorum = 3;
     QVERIFY(cluster.put(0, "after", "v", {}, all));
     for (int i = 0; i < 3; ++i)
-        QCOMPARE(cluster.node(i).stats().overdueRequests, quint64(0));
+        QCOMPARE(cluster.node(i).status().stats().overdueRequests, quint64(0));
 }
 
 QTEST_GUILESS_MAIN(OverdueTest)

@@ -28,13 +28,13 @@ public:
     }
     bool beginLeave()
     {
-        const bool hasBegun = node(leaver).leave(Force::Yes).has_value();
+        const bool hasBegun = node(leaver).ringChanges().leave(Force::Yes).has_value();
         touched(leaver);
         return hasBegun;
     }
     bool endLeave()
     {
-        return runUntil([this] { return node(leaver).state() == MemberState::Left; });
+        return runUntil([this] { return node(leaver).status().state() == MemberState::Left; });
     }
     QByteArrayList valuesAtRest()
     {
@@ -67,7 +67,7 @@ private Q_SLOTS:
         });
         QVERIFY(pair.startAll() && pair.put(leaver, "k", "v"));
         QVERIFY(pair.beginLeave() && pair.endLeave());
-        QVERIFY(pair.node(leaver).join({slotOfKey()}));
+        QVERIFY(pair.node(leaver).ringChanges().join({slotOfKey()}));
         pair.touched(leaver);
         QVERIFY(pair.runUntil([&] { return isDropping; }));
         pair.setCommitDelay(stayer, 5s);
@@ -86,12 +86,12 @@ private Q_SLOTS:
         });
         QVERIFY(pair.startAll() && pair.beginLeave() && pair.endLeave() && pair.put(stayer, "k", "v"));
         isRetiring = false;
-        QVERIFY(pair.node(leaver).join({slotOfKey()}));
+        QVERIFY(pair.node(leaver).ringChanges().join({slotOfKey()}));
         pair.touched(leaver);
         QVERIFY(pair.runUntil([&] { return isRetiring; }));
         pair.setCommitDelay(stayer, 5s);
         const auto knownActor = [&pair] {
-            return pair.node(stayer).members().members.at(leaver).member.actor;
+            return pair.node(stayer).status().members().members.at(leaver).member.actor;
         };
         const ActorId before = knownActor();
         pair.loseStore(leaver);
@@ -114,7 +114,7 @@ private Q_SLOTS:
             QVERIFY(pair.beginLeave());
             pair.runFor(after);
             std::optional<bool> isWritten;
-            pair.node(leaver).put(
+            pair.node(leaver).requests().put(
                 {.key = keyOf("k"),
                  .content = "v",
                  .context = {},

@@ -120,8 +120,8 @@ void OverwritesTest::theFirstPrimaryReturns()
     bringBack(cluster, walk[0]);
     const int entry = walk[static_cast<size_t>(through)];
     QVERIFY(runUntilReaches(cluster, entry, 4));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(walk[0]).isServing(); }));
-    QCOMPARE(valuesOf(*cluster.node(walk[0]).ownCopy(keyOf("k"))), QByteArrayList{"first"});
+    QVERIFY(cluster.runUntil([&] { return cluster.node(walk[0]).status().isServing(); }));
+    QCOMPARE(valuesOf(*cluster.node(walk[0]).ownCopies().ownCopy(keyOf("k"))), QByteArrayList{"first"});
     const auto last = putThrough(cluster, entry, overwrite("last"));
     QVERIFY(last);
     QCOMPARE(last->quorum.coordinator, cluster.node(walk[0]).id());
@@ -138,7 +138,7 @@ void OverwritesTest::theSecondPrimaryTakesOverWithAnOldCopy()
     QVERIFY(putThrough(cluster, walk[2], overwrite("missed")));
     cluster.crash(walk[0]);
     QVERIFY(runUntilReaches(cluster, walk[2], 2));
-    QVERIFY(cluster.node(walk[1]).ownCopy(keyOf("k"))->isEmpty());
+    QVERIFY(cluster.node(walk[1]).ownCopies().ownCopy(keyOf("k"))->isEmpty());
     QVERIFY(putThrough(cluster, walk[2], overwrite("last")));
     QCOMPARE(valuesOnAll(cluster, walk[2], 2), QByteArrayList{"last"});
 }

@@ -40,7 +40,8 @@ struct WithNamesake {
         cluster.configOf(namesake).name = cluster.configOf(2).name;
         cluster.restoreStore(namesake, *cluster.disk(2).backup(), VirtualDisk::Restored::Copied);
         cluster.start(namesake);
-        return cluster.runUntil([this] { return cluster.node(namesake).refusedByMembers().has_value(); });
+        return cluster.runUntil(
+            [this] { return cluster.node(namesake).status().refusedByMembers().has_value(); });
     }
     VirtualCluster cluster;
     int namesake = -1;
@@ -55,9 +56,10 @@ void RefusedNodeTest::aNamesakeOfALivingMemberAcknowledgesNothing()
     VirtualCluster& cluster = refused.cluster;
     cluster.runFor(10s); // longer than a young node waits
     Node& node = cluster.node(refused.namesake);
-    QCOMPARE(node.state(), MemberState::Ready);
-    QVERIFY(!node.isServing());
-    QVERIFY2(node.refusedByMembers()->contains(QStringLiteral("n3")), qPrintable(*node.refusedByMembers()));
+    QCOMPARE(node.status().state(), MemberState::Ready);
+    QVERIFY(!node.status().isServing());
+    QVERIFY2(node.status().refusedByMembers()->contains(QStringLiteral("n3")),
+             qPrintable(*node.status().refusedByMembers()));
 
     const auto put = cluster.put(refused.namesake, "k2", "nobody will see it", {}, one());
     QVERIFY(!put);
@@ -68,7 +70,7 @@ void RefusedNodeTest::aNamesakeOfALivingMemberAcknowledgesNothing()
     QVERIFY(!got);
     QCOMPARE(got.error().error.code, ErrorCode::Unavailable);
     std::optional<ErrorCode> listing;
-    node.keys({{Slot{0}, std::nullopt}, {}, 10}, [&](const RequestResult<PageOfKeys>& page) {
+    node.requests().keys({{Slot{0}, std::nullopt}, {}, 10}, [&](const RequestResult<PageOfKeys>& page) {
         listing = page ? ErrorCode::Internal : page.error().error.code;
     });
     QCOMPARE(listing, ErrorCode::Unavailable);
@@ -81,8 +83,8 @@ void RefusedNodeTest::itServesAgainWhenAMemberAcceptsIt()
     QVERIFY(refused.start());
     VirtualCluster& cluster = refused.cluster;
     cluster.crash(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(refused.namesake).isServing(); }));
-    QVERIFY(!cluster.node(refused.namesake).refusedByMembers());
+    QVERIFY(cluster.runUntil([&] { return cluster.node(refused.namesake).status().isServing(); }));
+    QVERIFY(!cluster.node(refused.namesake).status().refusedByMembers());
     QVERIFY(cluster.put(refused.namesake, "k2", "v"));
 }
 
@@ -96,7 +98,7 @@ void RefusedNodeTest::aNodeThatHasMetNoMemberYetAcknowledgesNothing()
     QVERIFY(!put);
     QCOMPARE(put.error().error.code, ErrorCode::Unavailable);
     QVERIFY(!put.error().mayExist);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().isServing(); }));
     QVERIFY(cluster.put(2, "k", "v", {}, one()));
 }
 
@@ -107,7 +109,7 @@ void RefusedNodeTest::aMemberWhoseOthersAreDownServesAlone()
     for (int i = 0; i < 3; ++i)
         cluster.crash(i);
     cluster.start(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).isServing(); }, 10s));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().isServing(); }, 10s));
     QVERIFY(cluster.put(2, "k", "v", {}, one()));
 }
 

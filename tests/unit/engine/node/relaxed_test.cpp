@@ -54,13 +54,13 @@ private Q_SLOTS:
         QVERIFY(cluster.store(0).unsynced() > size_t{keys});
         cluster.losePower(0, keys / 2);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
         for (int k = 0; k < keys; ++k) {
             const auto blind = cluster.put(0, keyNumber(k), "blind");
             QVERIFY(blind);
             QVERIFY(blind->dot != dots[size_t(k)]);
         }
-        cluster.node(0).repairNow(std::nullopt);
+        cluster.node(0).repair().repairNow(std::nullopt);
         cluster.touched(0);
         cluster.runFor(30s);
         for (int k = 0; k < keys; ++k) {
@@ -99,13 +99,13 @@ private Q_SLOTS:
         cluster.losePower(0);
         cluster.setRelaxed(0, false);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
         const ActorId after = actorOf(cluster);
         QVERIFY(after != before);
         cluster.runFor(1s);
         cluster.crash(0);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
         QCOMPARE(actorOf(cluster), after);
     }
 
@@ -125,7 +125,7 @@ private Q_SLOTS:
         }
         cluster.stop(0); // which syncs the values
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
         cluster.runFor(1s);
         for (int k = 0; k < keys; ++k)
             QVERIFY(cluster.put(1, keyNumber(k), std::nullopt, contexts[size_t(k)], all()));
@@ -133,7 +133,7 @@ private Q_SLOTS:
         QVERIFY(cluster.runUntil([&] { return held(0) + held(1) + held(2) == 0; }, 120s));
         cluster.losePower(0);
         cluster.start(0);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
         cluster.runFor(60s);
         for (int k = 0; k < keys; ++k) {
             const auto read = cluster.get(1, keyNumber(k), all());

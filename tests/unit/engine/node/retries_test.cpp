@@ -24,8 +24,8 @@ std::shared_ptr<std::optional<RequestResult<PutResponse>>> send(VirtualCluster& 
     auto answer = std::make_shared<std::optional<RequestResult<PutResponse>>>();
     PutRequest request{keyOf(attempt.key), attempt.content, attempt.context, attempt.options};
     request.idempotencyId = attempt.id;
-    cluster.node(i).put(std::move(request),
-                        [answer](const RequestResult<PutResponse>& result) { *answer = result; });
+    cluster.node(i).requests().put(std::move(request),
+                                   [answer](const RequestResult<PutResponse>& result) { *answer = result; });
     cluster.touched(i);
     return answer;
 }
@@ -52,7 +52,7 @@ int coordinatorOf(VirtualCluster& cluster, const QByteArray& key = "k")
 {
     const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
     for (int i = 0; i < cluster.size(); ++i) {
-        if (cluster.node(i).id() == cluster.node(0).ring().preferenceList(slot).front())
+        if (cluster.node(i).id() == cluster.node(0).status().ring().preferenceList(slot).front())
             return i;
     }
     return -1;
@@ -134,7 +134,7 @@ void RetriesTest::aWriteThatFoundNoQuorumIsBroughtToOneUnderItsOwnDot()
     cluster.resume(third);
     const auto newer = cluster.put(other, "k", "newer", cluster.get(other, "k")->siblings.context());
     QVERIFY(newer);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(coordinator).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(coordinator).status().isServing(); }));
     attempt.options.timeout = 5s;
     const auto again = put(cluster, other, attempt);
     QVERIFY2(again, again ? "" : qPrintable(again.error().error.message));
@@ -205,7 +205,7 @@ void RetriesTest::afterARestartOfItsCoordinatorARetryMakesASiblingAtWorst()
     const int coordinator = coordinatorOf(cluster);
     cluster.crash(coordinator);
     cluster.start(coordinator);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(coordinator).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(coordinator).status().isServing(); }));
     QVERIFY(put(cluster, coordinator, {}));
     QCOMPARE(read(cluster, 0), (QByteArrayList{"imported", "newer"}));
 }

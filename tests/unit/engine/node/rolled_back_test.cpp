@@ -64,7 +64,7 @@ private Q_SLOTS:
         m_cluster->stop(0);
         const auto earlier = m_cluster->disk(0).backup();
         m_cluster->start(0);
-        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).isServing(); }));
+        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).status().isServing(); }));
         write();
         putBack(*earlier, VirtualDisk::Restored::RolledBack);
         firstWritesHaveNewActors();
@@ -77,13 +77,13 @@ private Q_SLOTS:
         m_cluster->stop(0);
         const auto earlier = m_cluster->disk(0).backup();
         m_cluster->start(0);
-        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).isServing(); }));
+        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).status().isServing(); }));
         write();
         m_cluster->crash(1);
         m_cluster->crash(2);
         m_cluster->restoreStore(0, *earlier, VirtualDisk::Restored::RolledBack);
         m_cluster->start(0);
-        const auto takesClients = [this] { return !m_cluster->node(0).refusalOfClients(); };
+        const auto takesClients = [this] { return !m_cluster->node(0).status().refusalOfClients(); };
         QVERIFY(m_cluster->runUntil(takesClients));
         const auto put = m_cluster->put(0, keyNumber(0), "blind", {}, quorum(1));
         QVERIFY(put && put->dot.actor != m_dots[0].actor);
@@ -166,7 +166,8 @@ private:
         const auto first = m_cluster->put(0, key, "acknowledged", {}, quorum(2));
         m_cluster->restoreStore(0, *earlier, how);
         m_cluster->start(0);
-        const bool isBack = m_cluster->runUntil([this] { return !m_cluster->node(0).refusalOfClients(); });
+        const bool isBack =
+            m_cluster->runUntil([this] { return !m_cluster->node(0).status().refusalOfClients(); });
         return isUp && first && isBack ? key : QByteArray("not prepared");
     }
 
@@ -175,7 +176,7 @@ private:
     {
         for (int k = 0;; ++k) {
             const Slot slot = slotOf(Partitioner::Md5, keyOf(keyNumber(k)));
-            const RingView& rings = m_cluster->node(0).rings();
+            const RingView& rings = m_cluster->node(0).status().rings();
             if (!rings.holds(m_cluster->node(3).id(), slot) && !rings.holds(m_cluster->node(4).id(), slot))
                 return keyNumber(k);
         }
@@ -195,7 +196,7 @@ private:
     {
         m_cluster->restoreStore(0, earlier, how);
         m_cluster->start(0);
-        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).isServing(); }));
+        QVERIFY(m_cluster->runUntil([this] { return m_cluster->node(0).status().isServing(); }));
     }
 
     void putBackUnseen()

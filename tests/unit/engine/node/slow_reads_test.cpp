@@ -182,7 +182,7 @@ private Q_SLOTS:
             QVERIFY(cluster.put(0, key, "first"));
             cluster.setSlowReads(briefReads);
             bool isWritten = false;
-            cluster.node(1).put(
+            cluster.node(1).requests().put(
                 {.key = keyOf(key), .content = "second", .context = {}, .options = {}, .replacesAll = true},
                 [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
             cluster.touched(1);
@@ -198,8 +198,8 @@ private Q_SLOTS:
         std::optional<RequestResult<PageOfKeys>> page;
         ListRequest request;
         request.limit = 10;
-        cluster.node(0).keys(request,
-                             [&page](RequestResult<PageOfKeys> listed) { page = std::move(listed); });
+        cluster.node(0).requests().keys(
+            request, [&page](RequestResult<PageOfKeys> listed) { page = std::move(listed); });
         cluster.touched(0);
         QVERIFY(!page && cluster.runUntil([&page] { return page.has_value(); }));
         QVERIFY(page->value().keys == std::vector{keyOf("k")});

@@ -23,10 +23,10 @@ std::vector<ErrorCode> refusalsOf(Node& node)
     PutRequest update = expiring;
     expiring.ttl = std::chrono::seconds(9);
     update.isUpdate = true;
-    node.put(expiring, written);
-    node.put(update, written);
-    node.addIndex("a", changed);
-    node.changeStrictPrefixes(*StrictPrefixes::from({"a"}), changed);
+    node.requests().put(expiring, written);
+    node.requests().put(update, written);
+    node.indexing().addIndex("a", changed);
+    node.strictKeys().changeStrictPrefixes(*StrictPrefixes::from({"a"}), changed);
     return codes;
 }
 

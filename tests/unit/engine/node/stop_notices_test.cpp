@@ -42,7 +42,7 @@ public:
     }
     qsizetype reachedBy(int i)
     {
-        return std::ranges::count(node(i).members().members, true, &MemberView::reachable);
+        return std::ranges::count(node(i).status().members().members, true, &MemberView::reachable);
     }
 
     // Returns a key whose first primary is the node that stops.
@@ -50,13 +50,14 @@ public:
     {
         for (int number = 0;; ++number) {
             Key key = keyOf(QByteArray::number(number));
-            if (node(0).ring().preferenceList(slotOf(Partitioner::Md5, key)).front() == node(stopping).id())
+            if (node(0).status().ring().preferenceList(slotOf(Partitioner::Md5, key)).front() ==
+                node(stopping).id())
                 return key;
         }
     }
     void beginCreating(const Key& key, int through, RequestOptions options = {})
     {
-        node(through).put(
+        node(through).requests().put(
             {.key = key,
              .content = "v",
              .context = {},
@@ -93,9 +94,9 @@ private:
         write.replacesAll = number % 4 == 1;
         write.precondition = number % 4 == 2 ? Precondition::Absent : Precondition::None;
         if (number % 4 == 3)
-            node(through).get({.key = key, .options = {}}, done);
+            node(through).requests().get({.key = key, .options = {}}, done);
         else
-            node(through).put(std::move(write), done);
+            node(through).requests().put(std::move(write), done);
         touched(through);
     }
 
@@ -185,7 +186,7 @@ private Q_SLOTS:
         const Key key = cluster.keyDecidedByStopping();
         int acknowledged = 0;
         const auto overwrite = [&](const QByteArray& value) {
-            cluster.node(0).put(
+            cluster.node(0).requests().put(
                 {.key = key, .content = value, .context = {}, .options = {}, .replacesAll = true},
                 [&](const RequestResult<PutResponse>& result) { acknowledged += result ? 1 : 0; });
             cluster.touched(0);

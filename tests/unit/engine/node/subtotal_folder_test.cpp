@@ -47,8 +47,8 @@ struct FoldingCluster : VirtualCluster {
         PutRequest write{.key = keyOf("k"), .content = {}, .context = {}, .options = {.quorum = 1}};
         setUpdate(write, update);
         std::optional<bool> isWritten;
-        node(through).put(write,
-                          [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
+        node(through).requests().put(
+            write, [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
         touched(through);
         QVERIFY(runUntil([&] { return isWritten.has_value(); }) && isWritten == true);
         runFor(1s);

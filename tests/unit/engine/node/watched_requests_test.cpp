@@ -18,14 +18,14 @@ enum class Watcher { Nobody, Budget, Client, Recorder };
 void sendEveryKindOfRequest(Node& node, const Key& key, const RequestOptions& options)
 {
     const auto ignore = [](const auto&) {};
-    node.get({key, options}, ignore);
+    node.requests().get({key, options}, ignore);
     std::vector writes(5, PutRequest{.key = key, .content = "v", .context = {}, .options = options});
     writes[1].replacesAll = true;
     writes[2].precondition = Precondition::Present;
     writes[3].idempotencyId = "id";
     writes[4].content.reset();
     for (const PutRequest& write : writes)
-        node.put(write, ignore);
+        node.requests().put(write, ignore);
 }
 
 // Returns the link and the type of each message, in order. One node goes down halfway.
@@ -42,7 +42,7 @@ QStringList messagesWatchedBy(Watcher watcher, int nodes)
             messages << u"%1 to %2: type %3"_s.arg(from).arg(to).arg(int{bytes.front()});
         });
     if (watcher == Watcher::Recorder)
-        cluster.node(0).followTraces();
+        cluster.node(0).tracing().followTraces();
     for (int i = 0; i < 40; ++i) {
         if (i == 20)
             cluster.crash(1);
@@ -58,11 +58,11 @@ QStringList messagesWatchedBy(Watcher watcher, int nodes)
 QString stepsOf(VirtualCluster& cluster, TraceId id)
 {
     cluster.runFor(5ms);
-    const RequestTrace trace = cluster.node(0).trace(id).value();
+    const RequestTrace trace = cluster.node(0).tracing().trace(id).value();
     QStringList steps;
     for (const TraceStep& step : trace.steps) {
         QStringList words{wordOf(step.event),
-                          step.node == NodeId() ? QString() : cluster.node(0).nameOf(step.node)};
+                          step.node == NodeId() ? QString() : cluster.node(0).status().nameOf(step.node)};
         for (const Dot& dot : step.dots)
             words << u"#%1"_s.arg(dot.counter);
         steps << (words << step.detail).join(u' ').simplified();
@@ -135,15 +135,16 @@ private Q_SLOTS:
         QCOMPARE(
             stepsOf(cluster, read.trace),
             u"needs 2: asked %1 digest, answered n1, answered %1 #1 after a second request, quorum_met, repaired n1"_s
-                .arg(cluster.node(0).nameOf(read.answered.back().node)));
+                .arg(cluster.node(0).status().nameOf(read.answered.back().node)));
     }
 
     void theShortWayIsTracedLikeAnyRead()
     {
         VirtualCluster cluster({.nodes = 3});
         QVERIFY(cluster.startAll() && cluster.put(0, "k", "v"));
-        QCOMPARE(cluster.node(0).getLocally(std::vector{keyOf("k")}, {.quorum = 1}).size(), size_t{1});
-        const QString steps = stepsOf(cluster, cluster.node(0).traces(1).front().id);
+        QCOMPARE(cluster.node(0).requests().getLocally(std::vector{keyOf("k")}, {.quorum = 1}).size(),
+                 size_t{1});
+        const QString steps = stepsOf(cluster, cluster.node(0).tracing().traces(1).front().id);
         QCOMPARE(steps, u"needs 1: answered n1 #1, quorum_met"_s);
         QCOMPARE(stepsOf(cluster, cluster.get(0, "k", {.quorum = 1}).value().quorum.trace), steps);
     }

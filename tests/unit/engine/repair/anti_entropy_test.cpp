@@ -89,7 +89,8 @@ void AntiEntropyTest::oneRoundCopiesSlotsThatDidNotFitIntoAListing()
     VirtualCluster cluster(twoNodes());
     QVERIFY(fillFirstOnly(cluster, 200, QByteArray(20'000, 'v')));
     const auto rounds = [&] {
-        return cluster.node(0).stats().repair.rounds + cluster.node(1).stats().repair.rounds;
+        return cluster.node(0).status().stats().repair.rounds +
+               cluster.node(1).status().stats().repair.rounds;
     };
     const quint64 before = rounds();
     QVERIFY(cluster.runUntil([&] { return rounds() > before; }));
@@ -100,12 +101,12 @@ void AntiEntropyTest::emptyNodeContinuesIfBothStartRounds()
 {
     VirtualCluster cluster(twoNodes());
     QVERIFY(fillFirstOnly(cluster, 2000));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing(); }));
-    cluster.node(0).repairNow(std::nullopt);
-    cluster.node(1).repairNow(std::nullopt);
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().isServing(); }));
+    cluster.node(0).repair().repairNow(std::nullopt);
+    cluster.node(1).repair().repairNow(std::nullopt);
     QVERIFY(cluster.runUntil([&] { return allEqual(cluster); }, 20s));
-    QVERIFY2(cluster.node(1).stats().repair.objectsTaken > 1500,
-             qPrintable(QString::number(cluster.node(1).stats().repair.objectsTaken)));
+    QVERIFY2(cluster.node(1).status().stats().repair.objectsTaken > 1500,
+             qPrintable(QString::number(cluster.node(1).status().stats().repair.objectsTaken)));
 }
 
 // One node has unowned slots for the other. The other one has nothing to request, but always starts first.
@@ -120,7 +121,8 @@ void AntiEntropyTest::deferredNodeGetsItsTurn()
     const int second = 1 - first;
     Key key = keyOf("k0");
     for (int k = 1;
-         !cluster.node(0).ring().isPrimary(cluster.node(first).id(), slotOf(Partitioner::Md5, key)); ++k)
+         !cluster.node(0).status().ring().isPrimary(cluster.node(first).id(), slotOf(Partitioner::Md5, key));
+         ++k)
         key = keyOf("k" + QByteArray::number(k));
     SiblingSet set;
     set.write(key, {}, QByteArray("v"), ActorId{1}, WallTime{1});
@@ -129,10 +131,10 @@ void AntiEntropyTest::deferredNodeGetsItsTurn()
     cluster.store(second).write(std::move(batch), [](const Result<void>&) {});
     cluster.touched(second);
     for (int round = 0; round < 10; ++round) {
-        cluster.node(second).repairNow(std::nullopt);
+        cluster.node(second).repair().repairNow(std::nullopt);
         cluster.touched(second);
         cluster.runFor(1500us); // the slot request arrives while the other node waits for its first reply
-        cluster.node(first).repairNow(std::nullopt);
+        cluster.node(first).repair().repairNow(std::nullopt);
         cluster.touched(first);
         cluster.runFor(4s);
     }
@@ -172,8 +174,8 @@ void AntiEntropyTest::bothNodesReportATransferInProgress()
     VirtualCluster cluster(twoNodes(100'000));
     QVERIFY(fillFirstOnly(cluster, 4000, QByteArray(500, 'v')));
     QVERIFY(cluster.runUntil([&] { return cluster.store(1).totals().objects > 1500; }, 60s));
-    const std::vector<TransferView> giver = cluster.node(0).transfers();
-    const std::vector<TransferView> taker = cluster.node(1).transfers();
+    const std::vector<TransferView> giver = cluster.node(0).status().transfers();
+    const std::vector<TransferView> taker = cluster.node(1).status().transfers();
     QCOMPARE(giver.size(), size_t(1));
     QCOMPARE(taker.size(), size_t(1));
     QCOMPARE(giver.front().peer, cluster.node(1).id());
@@ -188,7 +190,7 @@ void AntiEntropyTest::bothNodesReportATransferInProgress()
     }
     QVERIFY(cluster.runUntil([&] { return allEqual(cluster); }, 60s));
     const auto isOver = [&] {
-        return cluster.node(0).transfers().empty() && cluster.node(1).transfers().empty();
+        return cluster.node(0).status().transfers().empty() && cluster.node(1).status().transfers().empty();
     };
     QVERIFY(!isOver());
     QVERIFY(cluster.runUntil(isOver, 60s));
@@ -232,7 +234,7 @@ void AntiEntropyTest::statisticsSayHowManySlotsStillDiffer()
     const auto mostDiffering = [&cluster] {
         quint64 most = 0;
         for (int node = 0; node < 3; ++node) {
-            for (const LinkView& link : cluster.node(node).stats().links) {
+            for (const LinkView& link : cluster.node(node).status().stats().links) {
                 if (link.comparison)
                     most = std::max(most, link.comparison->slotsLeft);
             }
@@ -257,7 +259,7 @@ void AntiEntropyTest::mergesSiblingsWrittenOnDifferentNodes()
     QVERIFY(cluster.put(0, "cart", "milk", {}, one));
     cluster.crash(0);
     cluster.start(1);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().isServing(); }));
     QVERIFY(cluster.put(1, "cart", "jam", {}, one));
     cluster.start(0);
     cluster.start(2);
@@ -277,12 +279,13 @@ void AntiEntropyTest::equalReplicasNeedOneRequestAndReply()
     for (int k = 0; k < 2000; ++k)
         QVERIFY(cluster.put(k % 2, "k" + QByteArray::number(k), "v"));
     QVERIFY(cluster.runUntil([&] { return allEqual(cluster); }));
-    const auto roundsBegan = cluster.node(0).stats().repair.rounds + cluster.node(1).stats().repair.rounds;
+    const auto roundsBegan =
+        cluster.node(0).status().stats().repair.rounds + cluster.node(1).status().stats().repair.rounds;
     const quint64 before = cluster.network().messagesSent();
     const MonoTime began = cluster.queue().now();
     cluster.runFor(60s);
-    const auto rounds =
-        cluster.node(0).stats().repair.rounds + cluster.node(1).stats().repair.rounds - roundsBegan;
+    const auto rounds = cluster.node(0).status().stats().repair.rounds +
+                        cluster.node(1).status().stats().repair.rounds - roundsBegan;
     // Each node probes the other at most every second beat, and each answers.
     const auto beats = 4 * quint64((cluster.queue().now() - began) / (2 * PeerReach::beat) + 1);
     QVERIFY(rounds >= 20);
@@ -302,21 +305,21 @@ void AntiEntropyTest::keysStayReadableWhileNodesJoin()
     for (int n = 0; n < 4; ++n) {
         const int added = cluster.addNode();
         cluster.start(added);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(added).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(added).status().isServing(); }));
     }
     const auto everyOwnerHolds = [&] {
         for (int k = 0; k < 400; ++k) {
             const Key key = keyOf("k" + QByteArray::number(k));
             const Slot slot = slotOf(Partitioner::Md5, key);
             for (int i = 0; i < cluster.size(); ++i) {
-                if (cluster.node(0).ring().isPrimary(cluster.node(i).id(), slot) &&
+                if (cluster.node(0).status().ring().isPrimary(cluster.node(i).id(), slot) &&
                     !*cluster.store(i).durableObject(slot, key))
                     return false;
             }
         }
         return true;
     };
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).ring().nodes().size() == 7; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().ring().nodes().size() == 7; }));
     QVERIFY(cluster.runUntil(everyOwnerHolds, 120s));
     for (int k = 0; k < 400; ++k)
         QCOMPARE(valuesOf(cluster.get(k % 7, "k" + QByteArray::number(k))->siblings),
@@ -332,9 +335,9 @@ void AntiEntropyTest::refusesMessageWithDuplicateKey()
     Replica replica(store, hints, clock, Partitioner::Md5);
     SiblingSet set;
     set.write(keyOf("k"), {}, QByteArray("v"), ActorId{1}, WallTime{1});
-    std::optional<Result<Replica::Merged>> result;
-    replica.mergeAll({{keyOf("k"), set.encoded()}, {keyOf("k"), set.encoded()}},
-                     [&](const Result<Replica::Merged>& merged) { result = merged; });
+    std::optional<Result<MergedSets>> result;
+    replica.merger().mergeAll({{keyOf("k"), set.encoded()}, {keyOf("k"), set.encoded()}},
+                              [&](const Result<MergedSets>& merged) { result = merged; });
     QCOMPARE(result->error().code, ErrorCode::Malformed);
     QCOMPARE(store.totals().objects, quint64(0));
 }

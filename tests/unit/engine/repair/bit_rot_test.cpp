@@ -76,7 +76,7 @@ RequestOptions quorumOf(int quorum)
 
 IntegrityView integrityOf(VirtualCluster& cluster, int i)
 {
-    return cluster.node(i).stats().integrity;
+    return cluster.node(i).status().stats().integrity;
 }
 
 // Without scrubbing, only reads find damage.
@@ -170,7 +170,7 @@ void BitRotTest::requestedScrubReadsEverythingAtOnce()
         QVERIFY(cluster.put(0, QByteArray::number(i), "value", {}, quorumOf(3)));
     for (int i = 0; i < 500; i += 50)
         QVERIFY(flip(cluster, 1, QByteArray::number(i), static_cast<quint64>(i * 13)));
-    cluster.node(1).scrubNow();
+    cluster.node(1).repair().scrubNow();
     cluster.touched(1);
     QVERIFY(cluster.runUntil([&] { return integrityOf(cluster, 1).scrub.passes == 1; }, 10s));
     QCOMPARE(integrityOf(cluster, 1).scrub.objects, quint64(500));
@@ -192,7 +192,7 @@ void BitRotTest::aStepOfTheScrubReadsSeveralSlotsWithinItsBudget()
             if (isDamaged)
                 QVERIFY(flip(cluster, 0, key, bitOf(cluster, 0, key, "vvvvvvvv")));
         }
-        cluster.node(0).scrubNow();
+        cluster.node(0).repair().scrubNow();
         cluster.touched(0);
         cluster.runFor(1ms);
         QCOMPARE(integrityOf(cluster, 0).scrub.objects, quint64(inFirstStep));
@@ -228,7 +228,7 @@ void BitRotTest::lostHistoryIsUnreadableUntilAllReplicasAnswer()
     QVERIFY(cluster.startAll());
     QVERIFY(cluster.put(0, "k", "old", {}, quorumOf(3)));
     cluster.crash(1);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).stats().connectedPeers == 1; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().stats().connectedPeers == 1; }));
     const auto read = cluster.get(0, "k");
     RequestOptions strict = quorumOf(2);
     strict.sloppy = false;
@@ -348,26 +348,26 @@ void BitRotTest::damagedHintIsNotDelivered()
     QByteArray key;
     for (int i = 0; key.isEmpty(); ++i) {
         const QByteArray one = QByteArray::number(i);
-        if (!cluster.node(0).ring().isPrimary(cluster.node(3).id(), slotOfKey(one)))
+        if (!cluster.node(0).status().ring().isPrimary(cluster.node(3).id(), slotOfKey(one)))
             key = one;
     }
     cluster.crash(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).stats().connectedPeers == 2; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().stats().connectedPeers == 2; }));
     QVERIFY(cluster.put(0, key, "value"));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).stats().hints == 1; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().stats().hints == 1; }));
     cluster.runFor(1s); // until the hint is on disk
     const auto hints = cluster.store(3).sideScan(SideTable::Hints, {}, 10);
     QCOMPARE(hints->size(), size_t(1));
-    const ActorId before = cluster.node(3).members().members[3].member.actor;
+    const ActorId before = cluster.node(3).status().members().members[3].member.actor;
     const auto at = static_cast<quint64>(hints->front().bytes.lastIndexOf("value"));
     QVERIFY(cluster.store(3).flipBit(SideTable::Hints, hints->front().name, at * 8 + 1));
     cluster.start(2);
     QVERIFY(cluster.runUntil([&] { return storedAt(cluster, 2, key) == storedAt(cluster, 0, key); }, 60s));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).stats().hints == 0; }, 60s));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().stats().hints == 0; }, 60s));
     QCOMPARE(integrityOf(cluster, 3).counters.damagedHints, quint64(1));
     QVERIFY(cluster.store(3).sideScan(SideTable::Hints, {}, 10)->empty());
     // The damaged hint may have had a dot that this node minted, so the actor id is replaced.
-    QVERIFY(cluster.node(3).members().members[3].member.actor != before);
+    QVERIFY(cluster.node(3).status().members().members[3].member.actor != before);
     QCOMPARE(valuesOf(cluster.get(2, key, quorumOf(3))->siblings), QByteArrayList{"value"});
 }
 
@@ -379,11 +379,11 @@ void BitRotTest::keepsSoundVersionOfDamagedHint()
     QByteArray key;
     for (int i = 0; key.isEmpty(); ++i) {
         const QByteArray one = QByteArray::number(i);
-        if (!cluster.node(0).ring().isPrimary(cluster.node(3).id(), slotOfKey(one)))
+        if (!cluster.node(0).status().ring().isPrimary(cluster.node(3).id(), slotOfKey(one)))
             key = one;
     }
     cluster.crash(2);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).stats().connectedPeers == 2; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().stats().connectedPeers == 2; }));
     SiblingSet both;
     both.write(keyOf(key), {}, QByteArray("first"), ActorId{5}, WallTime{1});
     both.write(keyOf(key), {}, QByteArray("other"), ActorId{6}, WallTime{1});
@@ -392,7 +392,7 @@ void BitRotTest::keepsSoundVersionOfDamagedHint()
         nodeIdFor(cluster.configOf(2).name, 0), {}};
     QVERIFY(cluster.node(3).receive(cluster.node(0).id(), wire::encode(asHint)));
     cluster.touched(3);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).stats().hints == 1; }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().stats().hints == 1; }));
     cluster.runFor(1s); // until the hint is on disk
     const auto hints = cluster.store(3).sideScan(SideTable::Hints, {}, 10);
     QCOMPARE(hints->size(), size_t(1));
@@ -504,7 +504,7 @@ void BitRotTest::replicasWithOldRecordFormatConverge()
     QVERIFY(hasTrueSummaries(cluster, 1));
     cluster.runFor(20s);
     for (int i = 0; i < 3; ++i)
-        QCOMPARE(cluster.node(i).stats().repair.divergentSlots, quint64(0));
+        QCOMPARE(cluster.node(i).status().stats().repair.divergentSlots, quint64(0));
 }
 
 void BitRotTest::twoContentsWithOneDotRaiseAnAlarm()

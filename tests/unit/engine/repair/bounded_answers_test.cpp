@@ -3,7 +3,7 @@
 #include "nodecore/engine/node/change_planner.h"
 #include "nodecore/engine/repair/slot_listing.h"
 #include "nodecore/engine/request/local_listing.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>
@@ -203,8 +203,8 @@ void BoundedAnswersTest::mergesHintsForLargeSetsInSeveralSteps()
     EventQueue queue;
     VirtualClock clock(queue);
     Replica replica(store, hints, clock, Partitioner::Md5);
-    std::vector<Replica::Received> large;
-    std::vector<Replica::Received> small;
+    std::vector<ReceivedSet> large;
+    std::vector<ReceivedSet> small;
     for (int k = 0; k < 40; ++k) {
         SiblingSet set;
         const Key key = keyOf(QByteArray::number(k));
@@ -214,14 +214,15 @@ void BoundedAnswersTest::mergesHintsForLargeSetsInSeveralSteps()
         other.write(key, {}, QByteArray("v"), ActorId{6}, WallTime{1});
         small.push_back({key, other.encoded()});
     }
-    for (const Replica::Received& one : large) {
-        replica.merge(one.key, one.set, [](const Result<void>&) {});
+    for (const ReceivedSet& one : large) {
+        replica.merger().merge(one.key, one.set, [](const Result<void>&) {});
         store.commitPending();
     }
     int calls = 0;
     while (!small.empty()) {
         size_t complete = 0;
-        replica.mergeAll(small, [&](const Result<Replica::Merged>& merged) { complete = merged->complete; });
+        replica.merger().mergeAll(small,
+                                  [&](const Result<MergedSets>& merged) { complete = merged->complete; });
         store.commitPending();
         QVERIFY(complete > 0 && complete < 20);
         small.erase(small.begin(), small.begin() + ptrdiff_t(complete));
@@ -263,11 +264,11 @@ void BoundedAnswersTest::boundsListingsOfLargeHints()
     EventQueue queue;
     const VirtualClock clock(queue);
     Replica replica(store, hints, clock, Partitioner::Md5);
-    replica.setActor(ActorId{1});
+    replica.minter().setActor(ActorId{1});
     for (int k = 0; k < 10; ++k) {
-        replica.mintAsHint(NodeId{2}, *Key::fromBytes(QByteArray::number(k)),
-                           {.content = QByteArray(1024 * 1024, 'v'), .context = {}}, {},
-                           [](const Result<Replica::Minted>& minted) { QVERIFY(minted); });
+        replica.minter().mintAsHint(NodeId{2}, *Key::fromBytes(QByteArray::number(k)),
+                                    {.content = QByteArray(1024 * 1024, 'v'), .context = {}}, {},
+                                    [](const Result<MintedWrite>& minted) { QVERIFY(minted); });
     }
     wire::KeysRequest request;
     request.ofHints = true;

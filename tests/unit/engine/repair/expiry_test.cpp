@@ -19,13 +19,15 @@ constexpr std::chrono::milliseconds threeDays = 72h;
 size_t conflictsOn(const Node& node)
 {
     size_t count = SIZE_MAX;
-    node.conflicts({}, 10, [&count](const Result<PageOfConflicts>& page) { count = page->conflicts.size(); });
+    node.ownCopies().conflicts(
+        {}, 10, [&count](const Result<PageOfConflicts>& page) { count = page->conflicts.size(); });
     return count;
 }
 size_t objectsOn(const Node& node)
 {
     size_t count = SIZE_MAX;
-    node.ownObjects({}, [&count](const Result<OwnObjectsPage>& page) { count = page->objects.size(); });
+    node.ownCopies().ownObjects(
+        {}, [&count](const Result<OwnObjectsPage>& page) { count = page->objects.size(); });
     return count;
 }
 
@@ -37,7 +39,8 @@ public:
     {
         if (!startAll())
             qFatal("the cluster did not form");
-        for (const NodeId primary : node(0).ring().preferenceList(slotOf(Partitioner::Md5, keyOf("k")))) {
+        for (const NodeId primary :
+             node(0).status().ring().preferenceList(slotOf(Partitioner::Md5, keyOf("k")))) {
             for (int i = 0; i < size(); ++i) {
                 if (node(i).id() == primary)
                     primaries.push_back(i);
@@ -50,8 +53,8 @@ public:
     RequestResult<PutResponse> send(int through, PutRequest request)
     {
         std::optional<RequestResult<PutResponse>> answer;
-        node(through).put(std::move(request),
-                          [&answer](RequestResult<PutResponse> result) { answer = std::move(result); });
+        node(through).requests().put(
+            std::move(request), [&answer](RequestResult<PutResponse> result) { answer = std::move(result); });
         touched(through);
         if (!runUntil([&answer] { return answer.has_value(); }))
             qFatal("a write was not answered");
@@ -78,8 +81,8 @@ public:
         size_t keys = 0;
         for (std::optional<ObjectCursor> next = ObjectCursor{}; next;) {
             std::optional<PageOfKeys> page;
-            node(through).keys({*next, {}, 1000},
-                               [&page](const RequestResult<PageOfKeys>& got) { page = got.value(); });
+            node(through).requests().keys(
+                {*next, {}, 1000}, [&page](const RequestResult<PageOfKeys>& got) { page = got.value(); });
             touched(through);
             if (!runUntil([&page] { return page.has_value(); }))
                 qFatal("a listing was not answered");
@@ -125,7 +128,7 @@ private Q_SLOTS:
         cluster.runFor(3s);
         for (const int primary : cluster.primaries)
             QCOMPARE(cluster.stored(primary), QByteArrayList{"(deleted)"});
-        QCOMPARE(cluster.node(cluster.primaries[0]).stats().expiry.deleted, 1u);
+        QCOMPARE(cluster.node(cluster.primaries[0]).status().stats().expiry.deleted, 1u);
         QVERIFY(cluster.runUntil([&] { return cluster.records() == 0; }));
     }
 
@@ -159,11 +162,11 @@ private Q_SLOTS:
         QCOMPARE(conflictsOn(cluster.node(leader)), 1u);
         cluster.runFor(20s);
         QCOMPARE(cluster.stored(leader), (QByteArrayList{"a", "b"}));
-        QVERIFY(cluster.node(leader).stats().expiry.waitsFor.contains(u"cannot be reached"));
+        QVERIFY(cluster.node(leader).status().stats().expiry.waitsFor.contains(u"cannot be reached"));
         QCOMPARE(cluster.log().filter(QStringLiteral("expired values stay")).size(), 1);
         QCOMPARE(cluster.shown(cluster.outsider), nothing);
         QCOMPARE(cluster.listed(cluster.outsider), 0u);
-        QVERIFY(!cluster.node(leader).ownCopy(keyOf("k"))->hasValue());
+        QVERIFY(!cluster.node(leader).ownCopies().ownCopy(keyOf("k"))->hasValue());
         QCOMPARE(objectsOn(cluster.node(leader)), 0u);
         QCOMPARE(conflictsOn(cluster.node(leader)), 0u);
         QVERIFY(!cluster.write(cluster.outsider, "c", noTtl, Precondition::Present));
@@ -250,7 +253,7 @@ private Q_SLOTS:
         cluster.runFor(15s);
         cluster.start(late);
         QVERIFY(cluster.runUntil([&] { return cluster.stored(late) == QByteArrayList{"v"}; }));
-        QVERIFY(!cluster.node(late).ownCopy(keyOf("k")).value_or(SiblingSet()).hasValue());
+        QVERIFY(!cluster.node(late).ownCopies().ownCopy(keyOf("k")).value_or(SiblingSet()).hasValue());
         QVERIFY(cluster.runUntil([&] { return cluster.stored(late) == QByteArrayList{"(deleted)"}; }));
     }
 
@@ -309,7 +312,7 @@ private Q_SLOTS:
         cluster.store(voter).write(std::move(loss), [](const Result<void>&) {});
         cluster.runFor(10s);
         QCOMPARE(cluster.stored(voter), QByteArrayList{"v"});
-        cluster.node(voter).scrubNow();
+        cluster.node(voter).repair().scrubNow();
         cluster.touched(voter);
         QVERIFY(cluster.runUntil([&] { return cluster.stored(voter) == QByteArrayList{"(deleted)"}; }));
     }

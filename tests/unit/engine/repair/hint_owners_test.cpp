@@ -29,7 +29,7 @@ quint64 allHints(VirtualCluster& cluster)
 {
     quint64 hints = 0;
     for (int i = 0; i < cluster.size(); ++i)
-        hints += cluster.isUp(i) ? cluster.node(i).stats().hints : 0;
+        hints += cluster.isUp(i) ? cluster.node(i).status().stats().hints : 0;
     return hints;
 }
 
@@ -98,7 +98,7 @@ void HintOwnersTest::ownerIsRemovedAndItsNameJoinsAnew()
 {
     Shop shop;
     QVERIFY(shop.open());
-    QVERIFY(shop.cluster.node(0).remove(idOf(shop.cluster, Shop::owner)));
+    QVERIFY(shop.cluster.node(0).ringChanges().remove(idOf(shop.cluster, Shop::owner)));
     shop.cluster.touched(0);
     QVERIFY(
         shop.cluster.runUntil([&] { return stateOf(shop.cluster, 0, Shop::owner) == MemberState::Removed; }));
@@ -112,12 +112,12 @@ void HintOwnersTest::ownerLeftTheRingBeforeTheHintWasDelivered()
     Shop shop;
     QVERIFY(shop.open());
     int keeper = 0;
-    while (shop.cluster.node(keeper).stats().hints == 0)
+    while (shop.cluster.node(keeper).status().stats().hints == 0)
         ++keeper;
     shop.cluster.crash(keeper);
     shop.cluster.start(Shop::owner);
-    QVERIFY(shop.cluster.runUntil([&] { return shop.cluster.node(Shop::owner).isServing(); }));
-    QVERIFY(shop.cluster.node(Shop::owner).leave());
+    QVERIFY(shop.cluster.runUntil([&] { return shop.cluster.node(Shop::owner).status().isServing(); }));
+    QVERIFY(shop.cluster.node(Shop::owner).ringChanges().leave());
     shop.cluster.touched(Shop::owner);
     shop.cluster.runFor(5s);
     shop.cluster.start(keeper);
@@ -132,15 +132,15 @@ void HintOwnersTest::keeperLeavesTheRing()
     Shop shop;
     QVERIFY(shop.open());
     int keeper = 3;
-    while (shop.cluster.node(keeper).stats().hints == 0)
+    while (shop.cluster.node(keeper).status().stats().hints == 0)
         --keeper;
     // The owner is down, so the ring can spare the keeper only once it is back.
-    QVERIFY(shop.cluster.node(keeper).leave());
+    QVERIFY(shop.cluster.node(keeper).ringChanges().leave());
     shop.cluster.touched(keeper);
     shop.cluster.runFor(10s);
     shop.cluster.start(Shop::owner);
-    QVERIFY(
-        shop.cluster.runUntil([&] { return shop.cluster.node(keeper).state() == MemberState::Left; }, 120s));
+    QVERIFY(shop.cluster.runUntil(
+        [&] { return shop.cluster.node(keeper).status().state() == MemberState::Left; }, 120s));
     QVERIFY(shop.isTidy());
 }
 
@@ -153,7 +153,7 @@ void HintOwnersTest::keeperHasLeftAndGetsItsOldDiskBack()
     const auto withHints = cluster.disk(keeper).backup();
     cluster.start(Shop::owner);
     QVERIFY(shop.isTidy());
-    QVERIFY(cluster.node(keeper).leave());
+    QVERIFY(cluster.node(keeper).ringChanges().leave());
     cluster.touched(keeper);
     QVERIFY(cluster.runUntil([&] { return stateOf(cluster, Shop::owner, keeper) == MemberState::Left; }));
 
@@ -161,7 +161,7 @@ void HintOwnersTest::keeperHasLeftAndGetsItsOldDiskBack()
     QVERIFY(!cluster.disk(keeper).durableSide(SideTable::Hints).empty());
     cluster.start(keeper);
     QVERIFY(cluster.runUntil([&] { return cluster.disk(keeper).durableSide(SideTable::Hints).empty(); }));
-    QCOMPARE(cluster.node(keeper).state(), MemberState::Left);
+    QCOMPARE(cluster.node(keeper).status().state(), MemberState::Left);
     QVERIFY(shop.isComplete());
 }
 

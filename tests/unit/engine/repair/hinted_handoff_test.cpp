@@ -35,7 +35,7 @@ constexpr Duration noRepairYet = 1500ms; // less than the time to the first anti
 
 quint64 hintsAt(VirtualCluster& cluster, int i)
 {
-    return cluster.node(i).stats().hints;
+    return cluster.node(i).status().stats().hints;
 }
 
 quint64 allHints(VirtualCluster& cluster)
@@ -50,7 +50,7 @@ quint64 allHints(VirtualCluster& cluster)
 std::vector<int> walkOf(VirtualCluster& cluster, const QByteArray& key)
 {
     std::vector<int> walk;
-    for (const NodeId id : cluster.node(0).ring().walk(slotOf(Partitioner::Md5, keyOf(key)))) {
+    for (const NodeId id : cluster.node(0).status().ring().walk(slotOf(Partitioner::Md5, keyOf(key)))) {
         for (int i = 0; i < cluster.size(); ++i) {
             if (nodeIdFor(QStringLiteral("n%1").arg(i + 1), 0) == id)
                 walk.push_back(i);
@@ -117,7 +117,7 @@ void HintedHandoffTest::hintsForRemovedMemberGoToNewOwners()
     QVERIFY(cluster.put(walk[0], "cart", "milk"));
     cluster.runFor(10ms);
     QCOMPARE(allHints(cluster), quint64(1));
-    QVERIFY(cluster.node(walk[0]).remove(nodeIdFor(cluster.configOf(walk[1]).name, 0)));
+    QVERIFY(cluster.node(walk[0]).ringChanges().remove(nodeIdFor(cluster.configOf(walk[1]).name, 0)));
     cluster.touched(walk[0]);
     const auto isWithItsOwners = [&] {
         return holds(cluster, walk[0], "cart") && holds(cluster, walk[2], "cart") &&
@@ -248,7 +248,7 @@ void HintedHandoffTest::hintsSurviveRestart()
     cluster.runFor(10ms);
     cluster.crash(0);
     cluster.start(0);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing(); }));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(0).status().isServing(); }));
     QCOMPARE(hintsAt(cluster, 0), quint64(1));
     cluster.start(2);
     QVERIFY(cluster.runUntil([&] { return holds(cluster, 2, "k"); }, 10s));

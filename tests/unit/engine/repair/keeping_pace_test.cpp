@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reaping and expiry under many deletes, in virtual time: nothing piles up, and nothing goes early.
 #include "nodecore/engine/repair/reaping/tombstone_ages.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QtTest>
@@ -25,7 +25,7 @@ public:
     {
         for (; time > 0s; time -= 100ms) {
             for (int i = 0; i < keysPerSecond / 10; ++i) {
-                node(0).put(
+                node(0).requests().put(
                     {.key = keyOf(QByteArray::number(m_sent++)),
                      .content = ttl == noTtl ? SiblingSet::Content() : QByteArray("v"),
                      .context = {},
@@ -100,7 +100,7 @@ private Q_SLOTS:
         constexpr int rate = 8000;
         Churning cluster(2, {.after = 1s, .quiet = 6s});
         cluster.churn(rate, 7s);
-        QCOMPARE(cluster.node(0).stats().reaper.reaped, 0U);
+        QCOMPARE(cluster.node(0).status().stats().reaper.reaped, 0U);
         cluster.churn(rate, 23s);
         QVERIFY(cluster.acknowledgesAll());
         const quint64 secondsHeld = cluster.store(0).totals().objects / rate;
@@ -126,7 +126,7 @@ private Q_SLOTS:
         cluster.churn(100, 1s);
         cluster.churn(100, 1s, 10s);
         cluster.runFor(4s);
-        const auto stats = [&cluster] { return cluster.node(0).stats(); };
+        const auto stats = [&cluster] { return cluster.node(0).status().stats(); };
         const quint64 led = stats().reaper.waiting;
         QCOMPARE(stats().reaper.backlog.items + stats().expiry.backlog.items, 0U);
         cluster.crash(2);

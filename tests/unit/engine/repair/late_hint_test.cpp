@@ -24,7 +24,7 @@ const Slot slotOfCart = slotOf(Partitioner::Md5, *Key::fromBytes("cart"));
 std::vector<int> walkOf(VirtualCluster& cluster)
 {
     std::vector<int> walk;
-    for (const NodeId id : cluster.node(0).ring().walk(slotOfCart)) {
+    for (const NodeId id : cluster.node(0).status().ring().walk(slotOfCart)) {
         for (int i = 0; i < cluster.size(); ++i) {
             if (cluster.node(i).id() == id)
                 walk.push_back(i);
@@ -64,8 +64,9 @@ public:
         if (!cluster.put(walk[0], cart, "milk"))
             return false;
         cluster.runFor(1s); // the coordinator hears of both hints, and keeps none itself
-        return cluster.node(walk[3]).stats().hints == 1 && cluster.node(walk[4]).stats().hints == 1 &&
-               cluster.node(walk[0]).stats().hints == 0;
+        return cluster.node(walk[3]).status().stats().hints == 1 &&
+               cluster.node(walk[4]).status().stats().hints == 1 &&
+               cluster.node(walk[0]).status().stats().hints == 0;
     }
     // The nodes with the hints stop before the owners return.
     void swapFallbacksForOwners()
@@ -109,10 +110,10 @@ void LateHintTest::damagedCopyIsRepairedFromHintBeforeItsDelivery()
     Shop shop;
     QVERIFY(shop.open());
     QVERIFY(damageValueAt(shop.cluster, shop.walk[0]));
-    shop.cluster.node(shop.walk[0]).scrubNow(); // a read would repair the copy
+    shop.cluster.node(shop.walk[0]).repair().scrubNow(); // a read would repair the copy
     shop.cluster.touched(shop.walk[0]);
     QVERIFY(shop.cluster.runUntil([&] { return storedAt(shop.cluster, shop.walk[0]).contains("milk"); }));
-    QCOMPARE(shop.cluster.node(shop.walk[3]).stats().hints, quint64(1));
+    QCOMPARE(shop.cluster.node(shop.walk[3]).status().stats().hints, quint64(1));
 }
 
 void LateHintTest::whatNoMemberHoldsIsBeyondRepair()

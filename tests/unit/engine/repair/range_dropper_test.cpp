@@ -109,9 +109,9 @@ private Q_SLOTS:
         Handover cluster;
         QVERIFY(cluster.begin());
         cluster.setCommitDelay(giver, 300ms);
-        QVERIFY(cluster.node(taker).leave(Force::Yes));
+        QVERIFY(cluster.node(taker).ringChanges().leave(Force::Yes));
         cluster.touched(taker);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(taker).state() == MemberState::Left; }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(taker).status().state() == MemberState::Left; }));
         cluster.runFor(20s);
         QCOMPARE_LT(cluster.steps().size(), 4);
         QCOMPARE(cluster.keysOf(giver), manyKeys);
@@ -140,7 +140,8 @@ private Q_SLOTS:
         cluster.loseStore(taker);
         cluster.runFor(100ms);
         cluster.start(taker);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(giver).members().members.at(taker).reachable; }));
+        QVERIFY(cluster.runUntil(
+            [&] { return cluster.node(giver).status().members().members.at(taker).reachable; }));
         cluster.pause(taker);
         cluster.setCommitDelay(giver, 1us);
         cluster.runFor(1s);

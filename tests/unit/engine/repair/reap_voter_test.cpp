@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // ReapVoter: the two votes of one member. The test delivers each message itself.
 #include "nodecore/engine/repair/reaping/reap_voter.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>
@@ -52,7 +52,7 @@ class Voting {
 public:
     Voting()
     {
-        m_replica.setActor(ActorId{7});
+        m_replica.minter().setActor(ActorId{7});
         const VersionVector seen = write(QByteArray("old"), {});
         old = held();
         write(std::nullopt, seen);
@@ -88,8 +88,8 @@ public:
     VersionVector write(SiblingSet::Content content, const VersionVector& context)
     {
         VersionVector now;
-        m_replica.mint(key, {std::move(content), context},
-                       [&now](const Result<Replica::Minted>& minted) { now = minted->set.context(); });
+        m_replica.minter().mint(key, {std::move(content), context},
+                                [&now](const Result<MintedWrite>& minted) { now = minted->set.context(); });
         store.commitPending();
         return now;
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The scrub on a slow disk. bit_rot_test has the rest, in a cluster where reading takes no time.
 #include "nodecore/engine/repair/scrubber.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 
 #include <QtTest>
 
@@ -36,7 +36,7 @@ private Q_SLOTS:
             const Key key = *Key::fromBytes(QByteArray::number(i));
             SiblingSet set;
             set.write(key, {}, QByteArray("milk"), ActorId{7}, WallTime{1000});
-            replica.merge(key, set.encoded(), [](const Result<void>& merged) { QVERIFY(merged); });
+            replica.merger().merge(key, set.encoded(), [](const Result<void>& merged) { QVERIFY(merged); });
         }
         Scrubber scrubber({clock, timers, store, replica, hints}, 0s);
         clock.read = [&scrubber] { return scrubber.progress().objects; };

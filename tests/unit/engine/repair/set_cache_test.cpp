@@ -47,7 +47,7 @@ struct CachedCluster : VirtualCluster {
     }
     [[nodiscard]] bool replace(const QByteArray& key, const SiblingSet::Content& content)
     {
-        return put(0, key, content, node(0).ownCopy(keyOf(key))->context()).has_value();
+        return put(0, key, content, node(0).ownCopies().ownCopy(keyOf(key))->context()).has_value();
     }
     void startWithCache(int i)
     {
@@ -69,7 +69,8 @@ struct CachedCluster : VirtualCluster {
     {
         quint64 objects = 0;
         for (int i = 0; i < size(); ++i)
-            objects += node(i).stats().repair.objectsGiven + node(i).stats().repair.objectsTaken;
+            objects +=
+                node(i).status().stats().repair.objectsGiven + node(i).status().stats().repair.objectsTaken;
         return objects;
     }
 
@@ -97,15 +98,15 @@ private Q_SLOTS:
         cluster.runFor(10s);
         const int added = cluster.addNode();
         cluster.startWithCache(added);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(added).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(added).status().isServing(); }));
         const Node& node = cluster.node(added);
         size_t owned = 0;
         for (const Key& key : cluster.cache.sets.keys())
-            owned += node.ring().isPrimary(node.id(), slotOf(Partitioner::Md5, key));
+            owned += node.status().ring().isPrimary(node.id(), slotOf(Partitioner::Md5, key));
         QVERIFY(owned > 0 && owned < size_t(keys));
         QCOMPARE(cluster.store(added).totals().objects, owned);
         QCOMPARE(cluster.cache.merged, owned);
-        QCOMPARE(node.stats().repair.objectsTaken, 0U);
+        QCOMPARE(node.status().stats().repair.objectsTaken, 0U);
     }
 
     void staleForgedAndReapedSetsAreNotTaken()
@@ -113,7 +114,7 @@ private Q_SLOTS:
         CachedCluster cluster;
         QVERIFY(cluster.startAll() && cluster.write(10, "cached"));
         QVERIFY(cluster.replace("0", std::nullopt) && cluster.replace("1", "newer"));
-        SiblingSet forged = cluster.node(0).ownCopy(keyOf("2")).value();
+        SiblingSet forged = cluster.node(0).ownCopies().ownCopy(keyOf("2")).value();
         forged.write(keyOf("2"), forged.context(), QByteArray("forged"), ActorId{666}, {});
         cluster.cache.sets[keyOf("2")] = forged.encoded();
         cluster.runFor(60s);
@@ -124,9 +125,9 @@ private Q_SLOTS:
         cluster.runFor(30s);
         QCOMPARE(cluster.cache.merged, 7U);
         for (int i = 0; i < cluster.size(); ++i) {
-            QVERIFY(cluster.node(i).ownCopy(keyOf("0"))->isEmpty());
-            QCOMPARE(valuesOf(*cluster.node(i).ownCopy(keyOf("1"))), QByteArrayList{"newer"});
-            QCOMPARE(valuesOf(*cluster.node(i).ownCopy(keyOf("2"))), QByteArrayList{"cached"});
+            QVERIFY(cluster.node(i).ownCopies().ownCopy(keyOf("0"))->isEmpty());
+            QCOMPARE(valuesOf(*cluster.node(i).ownCopies().ownCopy(keyOf("1"))), QByteArrayList{"newer"});
+            QCOMPARE(valuesOf(*cluster.node(i).ownCopies().ownCopy(keyOf("2"))), QByteArrayList{"cached"});
         }
     }
 

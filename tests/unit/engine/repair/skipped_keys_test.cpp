@@ -62,7 +62,8 @@ bool holdTheSame(VirtualCluster& cluster)
 
 quint64 skippedBy(VirtualCluster& cluster)
 {
-    return std::max(cluster.node(0).stats().repair.skippedCount, cluster.node(1).stats().repair.skippedCount);
+    return std::max(cluster.node(0).status().stats().repair.skippedCount,
+                    cluster.node(1).status().stats().repair.skippedCount);
 }
 
 } // namespace
@@ -137,7 +138,7 @@ void SkippedKeysTest::hintThatCannotBeMergedDoesNotBlockOthers()
     for (int k = 0; keys.size() < 30; ++k) {
         const QByteArray key = "k" + QByteArray::number(k);
         const Slot slot = slotOf(Partitioner::Md5, keyOf(key));
-        const HashRing& ring = cluster.node(0).ring();
+        const HashRing& ring = cluster.node(0).status().ring();
         if (ring.isPrimary(cluster.node(0).id(), slot) && ring.isPrimary(cluster.node(1).id(), slot))
             keys << key;
     }
@@ -149,9 +150,9 @@ void SkippedKeysTest::hintThatCannotBeMergedDoesNotBlockOthers()
     for (int k = 1; k < keys.size(); ++k)
         QVERIFY(cluster.put(1, keys[k], "v"));
     cluster.runFor(1s);
-    QVERIFY(cluster.node(2).stats().hints >= 30);
+    QVERIFY(cluster.node(2).status().stats().hints >= 30);
     setLink(cluster, 0, 2, false);
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).stats().hints == 1; }, 60s));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().stats().hints == 1; }, 60s));
     QCOMPARE(cluster.store(0).totals().objects, quint64(30));
 
     setLink(cluster, 0, 1, false);
@@ -159,7 +160,7 @@ void SkippedKeysTest::hintThatCannotBeMergedDoesNotBlockOthers()
     const auto read = cluster.get(1, keys[0], {.quorum = 2});
     QCOMPARE(read->siblings.siblingCount(), size_t(2));
     QVERIFY(cluster.put(1, keys[0], "resolved", read->siblings.context(), {.quorum = 2}));
-    QVERIFY(cluster.runUntil([&] { return cluster.node(2).stats().hints == 0; }, 5min));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(2).status().stats().hints == 0; }, 5min));
     QCOMPARE(valuesOf(cluster.get(0, keys[0], {.quorum = 2})->siblings), QByteArrayList{"resolved"});
 }
 

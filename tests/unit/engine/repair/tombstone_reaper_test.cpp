@@ -40,7 +40,7 @@ QByteArray keyLedByAnother(VirtualCluster& cluster, NodeId than)
     for (int k = 0;; ++k) {
         const QByteArray name = "k" + QByteArray::number(k);
         const Slot slot = slotOf(Partitioner::Md5, *Key::fromBytes(name));
-        if (cluster.node(0).ring().preferenceList(slot).front() != than)
+        if (cluster.node(0).status().ring().preferenceList(slot).front() != than)
             return name;
     }
 }
@@ -88,7 +88,7 @@ void TombstoneReaperTest::removesTombstoneHeldByAllMembers()
     QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 0; }, 60s));
     quint64 reaped = 0;
     for (int i = 0; i < 3; ++i)
-        reaped += cluster.node(i).stats().reaper.reaped;
+        reaped += cluster.node(i).status().stats().reaper.reaped;
     QCOMPARE(reaped, 3u);
     cluster.runFor(30s); // and the key does not return
     QCOMPARE(objectsEverywhere(cluster), 0u);
@@ -142,7 +142,8 @@ void TombstoneReaperTest::waitsForUnreachableMember()
     QVERIFY(objectsEverywhere(cluster) > 0);
     bool saysSo = false;
     for (int i = 0; i < 3; ++i)
-        saysSo |= cluster.node(i).stats().reaper.waitsFor.contains(cluster.node(0).nameOf(away));
+        saysSo |=
+            cluster.node(i).status().stats().reaper.waitsFor.contains(cluster.node(0).status().nameOf(away));
     QVERIFY(saysSo);
     cluster.start(3);
     QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 0; }, 90s));
@@ -201,7 +202,7 @@ void TombstoneReaperTest::removesNothingIfDisabled()
     QVERIFY(writeAndDelete(cluster, 0, "k"));
     cluster.runFor(10min);
     QCOMPARE(objectsEverywhere(cluster), 3u);
-    QVERIFY(!cluster.node(0).stats().reaper.enabled);
+    QVERIFY(!cluster.node(0).status().stats().reaper.enabled);
 }
 
 // A client read the key before the delete, and writes with that context after another client has written the
@@ -238,7 +239,8 @@ void TombstoneReaperTest::counterOfRemovedKeySurvivesRestart()
         cluster.crash(i);
         cluster.start(i);
     }
-    QVERIFY(cluster.runUntil([&] { return cluster.node(0).isServing() && cluster.node(1).isServing(); }));
+    QVERIFY(cluster.runUntil(
+        [&] { return cluster.node(0).status().isServing() && cluster.node(1).status().isServing(); }));
     const auto put = cluster.put(0, "k", "new");
     QVERIFY(put);
     QVERIFY(!seen.covers(put->dot));
@@ -273,7 +275,7 @@ void TombstoneReaperTest::removesTombstonesAfterLeaderRestart()
         QVERIFY(cluster.runUntil([&] { return objectsEverywhere(cluster) == 0; }, 60s));
         cluster.crash(i);
         cluster.start(i);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(i).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(i).status().isServing(); }));
     }
     for (int k = 0; k < 30; ++k)
         QVERIFY(writeAndDelete(cluster, k % 3, "after" + QByteArray::number(k)));
@@ -345,8 +347,8 @@ void TombstoneReaperTest::doesNotWaitForMemberThatLeft()
     QVERIFY(cluster.startAll());
     for (int k = 0; k < 200; ++k)
         QVERIFY(cluster.put(k % 4, "k" + QByteArray::number(k), "v"));
-    QVERIFY(cluster.node(3).leave());
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).state() == MemberState::Left; }));
+    QVERIFY(cluster.node(3).ringChanges().leave());
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().state() == MemberState::Left; }));
     QCOMPARE(cluster.store(3).totals().objects, quint64(0));
     cluster.runFor(1s);
     cluster.crash(3);
@@ -367,8 +369,8 @@ void TombstoneReaperTest::oldDiskOfMemberThatLeftBringsNothingBack()
         contexts.push_back(put->siblings.context());
     }
     const auto earlier = cluster.disk(3).backup();
-    QVERIFY(cluster.node(3).leave());
-    QVERIFY(cluster.runUntil([&] { return cluster.node(3).state() == MemberState::Left; }, 60s));
+    QVERIFY(cluster.node(3).ringChanges().leave());
+    QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().state() == MemberState::Left; }, 60s));
     cluster.runFor(1s);
     cluster.crash(3);
     for (int k = 0; k < 40; ++k)
@@ -378,11 +380,11 @@ void TombstoneReaperTest::oldDiskOfMemberThatLeftBringsNothingBack()
     cluster.restoreStore(3, *earlier, VirtualDisk::Restored::RolledBack);
     cluster.start(3);
     cluster.runFor(60s);
-    QCOMPARE(cluster.node(3).state(), MemberState::Left);
+    QCOMPARE(cluster.node(3).status().state(), MemberState::Left);
     QVERIFY(cluster.store(3).totals().objects > 0);
     for (int i = 0; i < 3; ++i)
         QCOMPARE(cluster.store(i).totals().objects, quint64(0));
-    const Result<void> joined = cluster.node(3).join({});
+    const Result<void> joined = cluster.node(3).ringChanges().join({});
     QVERIFY(!joined && joined.error().message.contains(QStringLiteral("empty folder")));
 }
 

@@ -26,7 +26,7 @@ private Q_SLOTS:
             VirtualCluster cluster({});
             QVERIFY(cluster.startAll());
             bool hasTurn = false;
-            cluster.node(holder).askForTurn(keyOf("k"), [&hasTurn] { hasTurn = true; });
+            cluster.node(holder).requests().askForTurn(keyOf("k"), [&hasTurn] { hasTurn = true; });
             cluster.touched(holder);
             cluster.runFor(50ms);
             QVERIFY(hasTurn);
@@ -35,14 +35,14 @@ private Q_SLOTS:
             PutRequest write{
                 .key = keyOf("k"), .content = "v", .context = {}, .options = {}, .replacesAll = true};
             write.options.timeout = ending == "impatient" ? 600ms : 5000ms;
-            cluster.node(writer).put(write, [&isWritten](const RequestResult<PutResponse>& result) {
-                isWritten = result.has_value();
-            });
+            cluster.node(writer).requests().put(
+                write,
+                [&isWritten](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
             cluster.touched(writer);
             cluster.runFor(200ms);
             QVERIFY(!isWritten.has_value());
             if (ending == "given back") {
-                cluster.node(holder).endTurn(keyOf("k"));
+                cluster.node(holder).requests().endTurn(keyOf("k"));
                 cluster.touched(holder);
             } else if (ending == "crashed") {
                 cluster.crash(holder);
@@ -58,8 +58,8 @@ private Q_SLOTS:
         QVERIFY(cluster.startAll());
         int begun = 0;
         for (int caller = 0; caller < 2; ++caller)
-            cluster.node(0).askForTurn(keyOf("k"), [&begun] { ++begun; });
-        cluster.node(0).endTurn(keyOf("k"));
+            cluster.node(0).requests().askForTurn(keyOf("k"), [&begun] { ++begun; });
+        cluster.node(0).requests().endTurn(keyOf("k"));
         cluster.touched(0);
         cluster.runFor(50ms);
         QCOMPARE(begun, 2);

@@ -52,8 +52,8 @@ struct Scene {
     {
         PutRequest request = overwrite(value);
         request.options.timeout = timeout;
-        cluster.node(entry).put(std::move(request),
-                                [this](RequestResult<PutResponse> result) { outcome = std::move(result); });
+        cluster.node(entry).requests().put(
+            std::move(request), [this](RequestResult<PutResponse> result) { outcome = std::move(result); });
         cluster.touched(entry);
     }
 
@@ -213,9 +213,9 @@ private Q_SLOTS:
     {
         Scene scene;
         QVERIFY(scene.start());
-        scene.cluster.node(scene.coordinator).askForTurn(keyOf("k"), [] {});
+        scene.cluster.node(scene.coordinator).requests().askForTurn(keyOf("k"), [] {});
         scene.cluster.touched(scene.coordinator);
-        scene.cluster.node(scene.entry).put(overwrite("failed"), [](const auto&) {});
+        scene.cluster.node(scene.entry).requests().put(overwrite("failed"), [](const auto&) {});
         scene.cluster.touched(scene.entry);
         scene.cluster.runFor(50ms);
         scene.cluster.crash(std::exchange(scene.entry, scene.coordinator));

@@ -2,7 +2,7 @@
 // What a ReadOperation needs before it reports a key as absent. The test delivers each message itself.
 #include "nodecore/engine/request/read_operation.h"
 #include "nodecore/engine/request/shortage.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

@@ -26,15 +26,15 @@ MonoTime at(Duration time)
     return MonoTime{time};
 }
 
-Replica::Minted minted(const QByteArray& value)
+MintedWrite minted(const QByteArray& value)
 {
-    Replica::Minted one;
+    MintedWrite one;
     one.dot = one.set.write(*Key::fromBytes("k"), {}, value, ActorId{1}, WallTime{1});
     one.encoded = one.set.encoded();
     return one;
 }
 
-PutResponse responseOf(const Replica::Minted& one)
+PutResponse responseOf(const MintedWrite& one)
 {
     return {one.dot, one.set, {}};
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How ReplicaService answers reads of large keys. In virtual time.
 #include "nodecore/engine/request/replica_service.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>

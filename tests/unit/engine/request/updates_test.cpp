@@ -34,7 +34,7 @@ struct UpdatedCluster : VirtualCluster {
     Answer send(int i, const PutRequest& write)
     {
         std::optional<Answer> answer;
-        node(i).put(write, [&answer](Answer result) { answer = std::move(result); });
+        node(i).requests().put(write, [&answer](Answer result) { answer = std::move(result); });
         touched(i);
         (void)runUntil([&answer] { return answer.has_value(); });
         runFor(20ms);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which answers a WriteOperation counts, and which nodes keep hints. The test delivers each message itself.
 #include "nodecore/engine/request/write_operation.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>
@@ -57,14 +57,14 @@ public:
                       {m_clock.now(), m_clock.now() + 2s},
                       [this](RequestResult<PutResponse> result) { answer = std::move(result); })
     {
-        m_replica.setActor(ActorId{7});
+        m_replica.minter().setActor(ActorId{7});
     }
     bool starts() { return m_operation.start(); }
     void begin()
     {
         QVERIFY(m_operation.start());
-        m_replica.mint(request().key, {request().content},
-                       [this](const Result<Replica::Minted>& minted) { m_operation.minted(minted); });
+        m_replica.minter().mint(request().key, {request().content},
+                                [this](const Result<MintedWrite>& minted) { m_operation.minted(minted); });
     }
     void mintIsDurable() { m_store.commitPending(); }
     void replied(NodeId from) { QVERIFY(takes(from, request().key)); }

@@ -2,9 +2,9 @@
 // The change log over a store in memory that crashes, fills up and is restored, and over the store on disk.
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/storage/changelog/change_log.h"
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/version/sibling_set.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
+#include "tests/support/memory_store.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>

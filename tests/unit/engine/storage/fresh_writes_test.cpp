@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/replica.h"
+#include "nodecore/engine/storage/replica/fresh_writes.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QTest>
@@ -20,10 +21,10 @@ private Q_SLOTS:
         MemoryStore store(MemoryStore::Commit::AtOnce);
         HintStore hints(store);
         Replica replica(store, hints, clock, Partitioner::Md5);
-        replica.setActor(ActorId{1});
+        replica.minter().setActor(ActorId{1});
         constexpr int keys = 1000;
         const ActorId minter{2};
-        Replica::FreshWrites writes(replica, minter, keys);
+        FreshWrites writes(replica.merger(), minter, keys);
         for (const bool isFirst : {true, false}) {
             for (int i = 0; i < keys; ++i) {
                 const Key key = *Key::fromBytes(QByteArray::number(i));

@@ -2,7 +2,7 @@
 // Hints while the store refuses writes.
 #include "nodecore/engine/storage/hint_store.h"
 #include "nodecore/engine/storage/integrity_log.h"
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 
 #include <QtTest>
 

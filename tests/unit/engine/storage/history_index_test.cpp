@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/storage/forwarding_store.h"
 #include "nodecore/engine/storage/history_index.h"
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/version_history.h"
+#include "tests/support/memory_store.h"
 
 #include <QTest>
 

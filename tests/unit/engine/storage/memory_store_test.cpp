@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/engine/storage/memory_store.h"
+#include "tests/support/memory_store.h"
 #include "tests/unit/engine/storage/store_contract.h"
 
 using namespace ringmaster;

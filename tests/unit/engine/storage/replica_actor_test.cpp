@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a replica does when it hears of dots of its own that its store has forgotten.
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/replica.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>
@@ -39,9 +39,9 @@ private Q_SLOTS:
         m_store.emplace();
         m_hints.emplace(*m_store);
         m_replica.emplace(*m_store, *m_hints, *m_clock, Partitioner::Md5);
-        m_replica->setActor(first);
+        m_replica->minter().setActor(first);
         m_spent = 0;
-        m_replica->onSpentActor([this] { ++m_spent; });
+        m_replica->actor().onSpent([this] { ++m_spent; });
         m_minted.clear();
     }
 
@@ -51,17 +51,17 @@ private Q_SLOTS:
         m_store->commitPending();
         const QByteArray known = m_minted.at(0)->encoded;
         mint("k", "two");
-        m_replica->merge(keyOf("k"), known, {});
+        m_replica->merger().merge(keyOf("k"), known, {});
         m_store->commitPending();
-        m_replica->merge(keyOf("k"), m_minted.at(1)->encoded, {});
+        m_replica->merger().merge(keyOf("k"), m_minted.at(1)->encoded, {});
         QCOMPARE(m_spent, 0);
     }
 
     void aLaterDotOfItsOwnIs()
     {
-        m_replica->merge(keyOf("k"), elsewhere({"one", "two"}).encoded(), {});
+        m_replica->merger().merge(keyOf("k"), elsewhere({"one", "two"}).encoded(), {});
         QCOMPARE(m_spent, 1);
-        m_replica->merge(keyOf("k"), elsewhere({"one", "two", "three"}).encoded(), {});
+        m_replica->merger().merge(keyOf("k"), elsewhere({"one", "two", "three"}).encoded(), {});
         QCOMPARE(m_spent, 1); // once is enough
     }
 
@@ -69,7 +69,7 @@ private Q_SLOTS:
     {
         mint("k", "mine");
         m_store->commitPending();
-        m_replica->merge(keyOf("k"), elsewhere({"theirs"}).encoded(), {});
+        m_replica->merger().merge(keyOf("k"), elsewhere({"theirs"}).encoded(), {});
         m_store->commitPending();
         QCOMPARE(m_spent, 1);
         QCOMPARE(sortedValuesOf(held("k")), QByteArrayList{"theirs"}); // as all others have it
@@ -82,17 +82,17 @@ private Q_SLOTS:
         const SiblingSet reaped = m_minted.at(0)->set;
         QCOMPARE(m_replica->reap({{keyOf("k"), *m_replica->heldHashes(keyOf("k"))->latest}}), size_t{1});
         m_store->commitPending();
-        m_replica->merge(keyOf("k"), reaped.encoded(), {});
+        m_replica->merger().merge(keyOf("k"), reaped.encoded(), {});
         QCOMPARE(m_spent, 0);
     }
 
     void nothingIsMintedUntilThereIsANewActor()
     {
-        m_replica->actorIsSpent();
+        m_replica->actor().markSpent();
         mint("k", "v");
         m_store->commitPending();
         QVERIFY(!m_minted.at(0));
-        m_replica->setActor(second);
+        m_replica->minter().setActor(second);
         m_store->commitPending();
         QCOMPARE(m_minted.at(0)->dot, (Dot{second, 1}));
     }
@@ -102,12 +102,12 @@ private Q_SLOTS:
         mint("k", "mine");
         mint("other", "a");
         mint("other", "b");
-        m_replica->merge(keyOf("k"), elsewhere({"theirs"}).encoded(), {});
+        m_replica->merger().merge(keyOf("k"), elsewhere({"theirs"}).encoded(), {});
         QCOMPARE(m_spent, 1);
         m_store->commitPending();
         for (const auto& minted : m_minted)
             QVERIFY(!minted); // nobody is shown them
-        m_replica->setActor(second);
+        m_replica->minter().setActor(second);
         m_store->commitPending();
         m_store->commitPending();
         for (const auto& minted : m_minted)
@@ -121,11 +121,11 @@ private Q_SLOTS:
     void whatIsMintedAnewIsShownUnderItsNewDotOnly()
     {
         mint("k", "mine");
-        m_replica->actorIsSpent();
+        m_replica->actor().markSpent();
         m_store->commitPending();
         QCOMPARE(m_replica->read(keyOf("k")).error().code, ErrorCode::Unavailable);
         QVERIFY(m_replica->isHeldBack(keyOf("k")));
-        m_replica->setActor(second);
+        m_replica->minter().setActor(second);
         QCOMPARE(m_replica->read(keyOf("k")).error().code, ErrorCode::Unavailable);
         m_store->commitPending();
         m_store->commitPending();
@@ -140,10 +140,10 @@ private Q_SLOTS:
         mint("k", "old");
         m_store->commitPending();
         mint("k", "mine");
-        m_replica->actorIsSpent();
+        m_replica->actor().markSpent();
         m_store->commitPending();
         m_store->becomeReadOnly(QStringLiteral("full"));
-        m_replica->setActor(second);
+        m_replica->minter().setActor(second);
         m_store->commitPending();
         QVERIFY(!m_minted.at(1));
         QVERIFY(!m_replica->isHeldBack(keyOf("k")));
@@ -152,16 +152,16 @@ private Q_SLOTS:
 
     void whereNoNewActorCanBeStoredMintsFail()
     {
-        m_replica->actorIsSpent();
+        m_replica->actor().markSpent();
         std::optional<Error> why;
-        const auto done = [&](const Result<Replica::Minted>& minted) { why = minted.error(); };
-        m_replica->mint(keyOf("k"), {"v"}, done);
-        m_replica->refuseMints({ErrorCode::ReadOnly, QStringLiteral("full")});
+        const auto done = [&](const Result<MintedWrite>& minted) { why = minted.error(); };
+        m_replica->minter().mint(keyOf("k"), {"v"}, done);
+        m_replica->minter().refuseMints({ErrorCode::ReadOnly, QStringLiteral("full")});
         QCOMPARE(why->code, ErrorCode::ReadOnly);
         why.reset();
-        m_replica->mint(keyOf("k"), {"v"}, done);
+        m_replica->minter().mint(keyOf("k"), {"v"}, done);
         QCOMPARE(why->code, ErrorCode::ReadOnly);
-        m_replica->setActor(second);
+        m_replica->minter().setActor(second);
         mint("k", "v");
         m_store->commitPending();
         QVERIFY(m_minted.at(0));
@@ -171,9 +171,9 @@ private Q_SLOTS:
     void aWriteThatBecameAHintMeanwhileMayExist()
     {
         std::optional<Error> why;
-        m_replica->mintAsHint(NodeId{9}, keyOf("k"), {"v"}, {},
-                              [&](const Result<Replica::Minted>& minted) { why = minted.error(); });
-        m_replica->actorIsSpent();
+        m_replica->minter().mintAsHint(NodeId{9}, keyOf("k"), {"v"}, {},
+                                       [&](const Result<MintedWrite>& minted) { why = minted.error(); });
+        m_replica->actor().markSpent();
         m_store->commitPending();
         QVERIFY(why);
         QCOMPARE(why->code, ErrorCode::Internal); // as after a sync that failed
@@ -185,7 +185,7 @@ private:
     {
         const size_t number = m_minted.size();
         m_minted.emplace_back();
-        m_replica->mint(keyOf(key), {content}, [this, number](const Result<Replica::Minted>& minted) {
+        m_replica->minter().mint(keyOf(key), {content}, [this, number](const Result<MintedWrite>& minted) {
             if (minted)
                 m_minted[number] = *minted;
         });
@@ -210,7 +210,7 @@ private:
     std::optional<HintStore> m_hints;
     std::optional<Replica> m_replica;
     int m_spent = 0;
-    std::vector<std::optional<Replica::Minted>> m_minted;
+    std::vector<std::optional<MintedWrite>> m_minted;
 };
 
 QTEST_GUILESS_MAIN(ReplicaActorTest)

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // How much one key may hold: what is refused when it is written, and what never is.
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/replica.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>
@@ -14,20 +14,20 @@ constexpr qsizetype mib = 1024 * 1024;
 
 class OneReplica {
 public:
-    OneReplica() { m_replica.setActor(ActorId{1}); }
+    OneReplica() { m_replica.minter().setActor(ActorId{1}); }
 
-    Result<Replica::Minted> write(SiblingSet::Content content, const VersionVector& context = {})
+    Result<MintedWrite> write(SiblingSet::Content content, const VersionVector& context = {})
     {
-        std::optional<Result<Replica::Minted>> result;
-        m_replica.mint(m_key, {std::move(content), context},
-                       [&](Result<Replica::Minted> minted) { result = std::move(minted); });
+        std::optional<Result<MintedWrite>> result;
+        m_replica.minter().mint(m_key, {std::move(content), context},
+                                [&](Result<MintedWrite> minted) { result = std::move(minted); });
         return *result;
     }
-    Result<Replica::Minted> writeAsHint(SiblingSet::Content content, const VersionVector& context = {})
+    Result<MintedWrite> writeAsHint(SiblingSet::Content content, const VersionVector& context = {})
     {
-        std::optional<Result<Replica::Minted>> result;
-        m_replica.mintAsHint(NodeId{9}, m_key, {std::move(content), context}, {},
-                             [&](Result<Replica::Minted> minted) { result = std::move(minted); });
+        std::optional<Result<MintedWrite>> result;
+        m_replica.minter().mintAsHint(NodeId{9}, m_key, {std::move(content), context}, {},
+                                      [&](Result<MintedWrite> minted) { result = std::move(minted); });
         return *result;
     }
     // As a merge with what others wrote meanwhile leaves it.
@@ -76,7 +76,7 @@ private Q_SLOTS:
     {
         OneReplica replica;
         int written = 0;
-        Result<Replica::Minted> last = replica.write(QByteArray(mib, 'v'));
+        Result<MintedWrite> last = replica.write(QByteArray(mib, 'v'));
         for (; last && written < 20; ++written)
             last = replica.write(QByteArray(mib, 'v'));
         QVERIFY(!last);

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Superseded versions: which are kept, for how long, and with what.
 #include "nodecore/engine/storage/forwarding_store.h"
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/storage/version_history.h"
 #include "nodecore/engine/version/seen.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/virtual_time.h"
 
 #include <QtTest>
@@ -23,7 +23,7 @@ struct Kept {
         : store(from ? std::move(from) : std::make_unique<MemoryStore>(MemoryStore::Commit::AtOnce))
         , history(*store, clock, timers, limits)
     {
-        replica.setActor(ActorId{1});
+        replica.minter().setActor(ActorId{1});
         if (history.isOn())
             replica.keepHistoryIn(history);
         history.start();
@@ -32,8 +32,8 @@ struct Kept {
     Dot write(const QByteArray& value, const VersionVector& context)
     {
         Dot dot;
-        replica.mint(key, Edit{.content = value, .context = context},
-                     [&](const Result<Replica::Minted>& minted) { dot = minted ? minted->dot : Dot(); });
+        replica.minter().mint(key, Edit{.content = value, .context = context},
+                              [&](const Result<MintedWrite>& minted) { dot = minted ? minted->dot : Dot(); });
         return dot;
     }
     // Writes value over everything that is there.
@@ -114,7 +114,8 @@ void VersionHistoryTest::aMergeSupersedesToo()
     SiblingSet newer = *SiblingSet::decode(key, *kept.replica.read(key));
     newer.write(key, newer.context(), QByteArray("new"), ActorId{2}, {});
     bool isMerged = false;
-    kept.replica.merge(key, newer.encoded(), [&](const Result<void>& done) { isMerged = bool(done); });
+    kept.replica.merger().merge(key, newer.encoded(),
+                                [&](const Result<void>& done) { isMerged = bool(done); });
     QVERIFY(isMerged);
     QCOMPARE(kept.superseded(), QList<QByteArray>{"old"});
 }
@@ -177,8 +178,9 @@ void VersionHistoryTest::removalKeepsPaceWithWrites()
         const Key other = *Key::fromBytes(QByteArray::number(number));
         VersionVector seen;
         for (const char* value : {"old", "new"})
-            kept.replica.mint(other, Edit{.content = value, .context = seen},
-                              [&](const Result<Replica::Minted>& minted) { seen = minted->set.context(); });
+            kept.replica.minter().mint(
+                other, Edit{.content = value, .context = seen},
+                [&](const Result<MintedWrite>& minted) { seen = minted->set.context(); });
     };
     constexpr int keys = 2000;
     for (int i = 0; i < keys; ++i)
@@ -240,8 +242,8 @@ void VersionHistoryTest::aStoreWithoutRoomKeepsNone()
     kept.store->becomeReadOnly(QStringLiteral("The disk is full."));
     const VersionVector context = SiblingSet::decode(key, *kept.replica.read(key))->context();
     bool isDeleted = false;
-    kept.replica.mint(key, Edit{.content = std::nullopt, .context = context},
-                      [&](const Result<Replica::Minted>& minted) { isDeleted = minted.has_value(); });
+    kept.replica.minter().mint(key, Edit{.content = std::nullopt, .context = context},
+                               [&](const Result<MintedWrite>& minted) { isDeleted = minted.has_value(); });
     QVERIFY(isDeleted);
     QVERIFY(kept.superseded().isEmpty());
 }

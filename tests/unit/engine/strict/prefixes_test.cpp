@@ -15,10 +15,11 @@ Result<void> setPrefixes(VirtualCluster& cluster, const QByteArrayList& prefixes
 {
     Result<void> result = failure(ErrorCode::Internal, {});
     bool isAnswered = false;
-    cluster.node(0).changeStrictPrefixes(*StrictPrefixes::from(prefixes), [&](const Result<void>& changed) {
-        result = changed;
-        isAnswered = true;
-    });
+    cluster.node(0).strictKeys().changeStrictPrefixes(*StrictPrefixes::from(prefixes),
+                                                      [&](const Result<void>& changed) {
+                                                          result = changed;
+                                                          isAnswered = true;
+                                                      });
     cluster.touched(0);
     (void)cluster.runUntil([&] { return isAnswered; });
     return result;
@@ -35,16 +36,16 @@ void writeSoon(VirtualCluster& cluster, SeededRandom& random, int count, QByteAr
 {
     const Duration first = random.between(0us, 3ms);
     for (int i = 0; i < count; ++i) {
-        cluster.queue().after(
-            first + i * 100us, [&, key = QByteArray("s/" + QByteArray::number(random.next()))] {
-                const int node = int(random.below(quint64(cluster.size())));
-                cluster.node(node).put({keyOf(key), "v", {}, {}},
-                                       [&acknowledged, key](const RequestResult<PutResponse>& written) {
-                                           if (written)
-                                               acknowledged.append(key);
-                                       });
-                cluster.touched(node);
-            });
+        cluster.queue().after(first + i * 100us, [&, key = QByteArray("s/" +
+                                                                      QByteArray::number(random.next()))] {
+            const int node = int(random.below(quint64(cluster.size())));
+            cluster.node(node).requests().put(
+                {keyOf(key), "v", {}, {}}, [&acknowledged, key](const RequestResult<PutResponse>& written) {
+                    if (written)
+                        acknowledged.append(key);
+                });
+            cluster.touched(node);
+        });
     }
 }
 
@@ -112,7 +113,7 @@ private Q_SLOTS:
             cluster.losePower(node);
         for (int node = 0; node < 3; ++node)
             cluster.start(node);
-        QVERIFY(cluster.runUntil([&] { return cluster.node(1).isServing(); }));
+        QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().isServing(); }));
         QCOMPARE(valuesAt(cluster, 1, "k"), QByteArrayList{"v"});
     }
 
@@ -140,7 +141,7 @@ private Q_SLOTS:
         for (int dead = 0; dead < 3; ++dead) {
             VirtualCluster cluster({});
             QVERIFY(cluster.startAll() && setPrefixes(cluster, {""}));
-            cluster.node(0).put(
+            cluster.node(0).requests().put(
                 {.key = keyOf("lock"), .content = "alice", .context = {}, .options = {}, .ttl = 30s},
                 [](const RequestResult<PutResponse>&) {});
             cluster.touched(0);
@@ -162,12 +163,12 @@ private Q_SLOTS:
         cluster.crash(4);
         cluster.crash(5);
         cluster.runFor(20s);
-        QVERIFY(cluster.node(0).remove(one));
+        QVERIFY(cluster.node(0).ringChanges().remove(one));
         cluster.touched(0);
         cluster.runFor(5s);
-        const Result<void> second = cluster.node(0).remove(other);
+        const Result<void> second = cluster.node(0).ringChanges().remove(other);
         QVERIFY(!second && second.error().message.contains(u"strict"));
-        QVERIFY(cluster.node(0).remove(other, Force::Yes));
+        QVERIFY(cluster.node(0).ringChanges().remove(other, Force::Yes));
         cluster.touched(0);
         cluster.runFor(30s);
         QVERIFY(cluster.log().join(u' ').contains(u"strict keys was removed"));

@@ -35,8 +35,8 @@ public:
     RequestResult<PutResponse> write(int through, PutRequest request)
     {
         std::optional<RequestResult<PutResponse>> result;
-        node(through).put(std::move(request),
-                          [&result](RequestResult<PutResponse> got) { result = std::move(got); });
+        node(through).requests().put(std::move(request),
+                                     [&result](RequestResult<PutResponse> got) { result = std::move(got); });
         touched(through);
         (void)runUntil([&result] { return result.has_value(); });
         return std::move(result).value();
@@ -51,7 +51,7 @@ public:
     QByteArrayList listing(int through)
     {
         std::optional<QByteArrayList> keys;
-        node(through).keys({.limit = 100}, [&keys](const RequestResult<PageOfKeys>& page) {
+        node(through).requests().keys({.limit = 100}, [&keys](const RequestResult<PageOfKeys>& page) {
             keys = page ? QByteArrayList() : QByteArrayList{page.error().error.message.toUtf8()};
             for (const Key& key : page ? page->keys : std::vector<Key>())
                 keys->append(key.bytes());
@@ -65,7 +65,7 @@ public:
     QString finishVotes(int at)
     {
         std::optional<QString> problem;
-        node(at).finishOpenVotes(
+        node(at).strictKeys().finishOpenVotes(
             [&problem](const Result<void>& done) { problem = done ? QString() : done.error().message; });
         touched(at);
         (void)runUntil([&problem] { return problem.has_value(); });
@@ -75,7 +75,8 @@ public:
     // index: in the key's preference list. The first primary leads.
     int primaryOf(const QByteArray& key, size_t index)
     {
-        const NodeId wanted = node(0).ring().preferenceList(slotOf(Partitioner::Md5, keyOf(key))).at(index);
+        const NodeId wanted =
+            node(0).status().ring().preferenceList(slotOf(Partitioner::Md5, keyOf(key))).at(index);
         int found = 0;
         while (node(found).id() != wanted)
             ++found;

@@ -81,7 +81,7 @@ QByteArray pingFrom(NodeId sender, quint32 sequence, NodeId about = two)
 
 std::optional<SwimState> stateOf(HostedNode& observer, const QString& name)
 {
-    for (const MemberView& view : observer.node().members().members) {
+    for (const MemberView& view : observer.node().status().members().members) {
         if (view.member.name == name && view.member.state == MemberState::Ready)
             return view.observed;
     }

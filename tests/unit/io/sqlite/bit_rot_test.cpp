@@ -86,8 +86,8 @@ private Q_SLOTS:
         damageValue(a);
         damageValue(b);
         start();
-        m_replica->mergeAll({{keyNumber(a), m_sound[size_t(a)]}, {keyNumber(b), m_sound[size_t(b)]}},
-                            [this](const auto& merged) { m_merged += merged ? 1 : 0; });
+        m_replica->merger().mergeAll({{keyNumber(a), m_sound[size_t(a)]}, {keyNumber(b), m_sound[size_t(b)]}},
+                                     [this](const auto& merged) { m_merged += merged ? 1 : 0; });
         QVERIFY(m_harness->waitFor([this] { return m_merged == keys + 1; }));
         QCOMPARE(*m_replica->read(keyNumber(a)), m_sound[size_t(a)]);
         QCOMPARE(*m_replica->read(keyNumber(b)), m_sound[size_t(b)]);
@@ -161,7 +161,7 @@ private Q_SLOTS:
         QVERIFY(flipped && !flipped->records.empty());
         for (const ObjectRecord& record : flipped->records) {
             QVERIFY(!record.live);
-            m_replica->inspect(record);
+            m_replica->mender().inspect(record);
         }
         const auto repaired = [&] { return m_replica->integrity().counters().repairedRecords; };
         QVERIFY(m_harness->waitFor([&] { return repaired() == flipped->records.size(); }));
@@ -186,7 +186,7 @@ private Q_SLOTS:
         QCOMPARE(*m_replica->read(keyNumber(7)), m_sound[7]);
         QByteArray onDisk = m_sound[7];
         onDisk.back() = '#';
-        m_replica->inspect({slotOfNumber(7), keyNumber(7), onDisk, true});
+        m_replica->mender().inspect({slotOfNumber(7), keyNumber(7), onDisk, true});
         QCOMPARE(m_replica->integrity().counters().damagedRecords, quint64{1});
         QVERIFY(m_harness->waitFor([this] { return m_replica->integrity().damaged().empty(); }));
         QVERIFY(hasTrueSummaries());
@@ -226,7 +226,7 @@ private:
         m_hints = std::make_unique<HintStore>(m_harness->store());
         m_replica =
             std::make_unique<Replica>(m_harness->store(), *m_hints, m_clock, Partitioner::Md5Mod10000);
-        m_replica->setActor(ActorId{9});
+        m_replica->minter().setActor(ActorId{9});
         QVERIFY(m_hints->load());
         QVERIFY(m_replica->load());
     }
@@ -240,8 +240,8 @@ private:
 
     void merge(int i)
     {
-        m_replica->merge(keyNumber(i), m_sound[size_t(i)],
-                         [this](const Result<void>& merged) { m_merged += merged ? 1 : 0; });
+        m_replica->merger().merge(keyNumber(i), m_sound[size_t(i)],
+                                  [this](const Result<void>& merged) { m_merged += merged ? 1 : 0; });
     }
 
     static std::pair<int, int> twoOfOneSlot()

@@ -46,7 +46,7 @@ private Q_SLOTS:
         HostedNode node(QStringLiteral("n1"), {}, [](NodeHostOptions& options, MemoryStore&) {
             options.node.replicas = options.node.readQuorum = options.node.writeQuorum = 1;
         });
-        QTRY_VERIFY(node.node().isServing());
+        QTRY_VERIFY(node.node().status().isServing());
         const auto told = [&node] { return node.logged(QStringLiteral("limit of open files")); };
         const QByteArray question = "GET /health HTTP/1.1\r\nHost: localhost\r\n\r\n";
         std::vector<std::unique_ptr<HttpRawClient>> clients;

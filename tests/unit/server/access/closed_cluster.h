@@ -140,7 +140,8 @@ private:
     bool isSettled() const
     {
         return std::all_of(nodes.begin(), nodes.end(), [this](const auto& each) {
-            return each->node().isServing() && each->node().ring().nodes().size() == nodes.size();
+            return each->node().status().isServing() &&
+                   each->node().status().ring().nodes().size() == nodes.size();
         });
     }
 

@@ -409,7 +409,7 @@ void MatrixTest::withoutAQuorumOnlyRootOutlastsTheGrace()
 void MatrixTest::anOpenNodeTakesNoUsers()
 {
     HostedNode open(QStringLiteral("n1"));
-    QTRY_VERIFY_WITH_TIMEOUT(open.node().isServing(), patience);
+    QTRY_VERIFY_WITH_TIMEOUT(open.node().status().isServing(), patience);
     HttpRawClient client(open.httpPort());
     QCOMPARE(client.ask(requestText("PUT /api/v1/users/eve", {}, R"({"role":"admin"})")).status, 409);
     QCOMPARE(client.ask(requestText("GET /api/v1/users")).body, R"({"users":[]})");
@@ -465,7 +465,7 @@ void MatrixTest::aStolenServerIsShutOut()
     const QByteArray removal = R"({"node":"n3","force":true})"; // two members are fewer than N
     QVERIFY(QTest::qWaitFor(
         [&] { return cluster.asRoot("POST /api/v1/cluster/remove", removal).status / 100 == 2; }, patience));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.host(1).node().ring().nodes().size(), 2U, patience);
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.host(1).node().status().ring().nodes().size(), 2U, patience);
     QCOMPARE(cluster.host(2).linkCount(), 0);
 }
 

@@ -127,7 +127,7 @@ struct AccessBench {
     }
 
     HttpNodeFixture node;
-    WatchedKeys keys{node.node()};
+    WatchedKeys keys{node.node().requests()};
     SetClock clock;
     NoLog log;
     CountingWorker* worker = new CountingWorker;
@@ -155,7 +155,7 @@ private Q_SLOTS:
     void theShortWayEndsBeforeAKeyThatIsNotGranted()
     {
         HttpNodeFixture node;
-        WatchedKeys service(node.node());
+        WatchedKeys service(node.node().requests());
         const std::vector asked{*Key::fromBytes("ann:1"), *Key::fromBytes("bob:1"),
                                 *Key::fromBytes("\xFF"
                                                 "ringmaster/users")};
@@ -316,7 +316,7 @@ void AccessPartsTest::wrongTokensShareOneRead()
     QCOMPARE(bench.logIn(tokens), QList<int>(500, 401));
     QCOMPARE(bench.keys.reads, before + 1);
     QVERIFY(!bench.keys.lastRead.sloppy);
-    QCOMPARE(bench.node.node().stats().gets, 0U);
+    QCOMPARE(bench.node.node().status().stats().gets, 0U);
 }
 
 void AccessPartsTest::theCopyIsUsedForTheGraceOnly()
@@ -336,7 +336,7 @@ void AccessPartsTest::theCopyIsUsedForTheGraceOnly()
 void AccessPartsTest::anUnboundHandleRefusesEveryKey()
 {
     HttpNodeFixture node;
-    const ClientKeys keys(node.node());
+    const ClientKeys keys(node.node().requests());
     QVERIFY(keys.refusalOf("a", UserRole::Reader));
     QVERIFY(!keys.forClient(openPrincipal()).refusalOf("a", UserRole::Writer));
 }
@@ -352,11 +352,12 @@ void AccessPartsTest::cursorsNameNoKeysOfOthers()
         const QByteArray key = (i % 100 == 0 ? "own/" : "secret/") + QByteArray::number(i);
         if (key.startsWith("own/"))
             own += key;
-        node.node().put({*Key::fromBytes(key), "v", {}, {.timeout = 60s}}, [&](const auto&) { --unwritten; });
+        node.node().requests().put({*Key::fromBytes(key), "v", {}, {.timeout = 60s}},
+                                   [&](const auto&) { --unwritten; });
     }
     QTRY_COMPARE_WITH_TIMEOUT(unwritten, 0, 60'000);
     const ClientKeys keys =
-        ClientKeys(node.node())
+        ClientKeys(node.node().requests())
             .forClient(std::make_shared<const Principal>(Principal{ann, {UserRole::None, {{"own/"}}}}));
     const auto pageAt = [&keys](const ObjectCursor& from) {
         std::optional<RequestResult<PageOfKeys>> page;

@@ -19,7 +19,7 @@ public:
         : m_fixture(replicas)
     {
         options.warn = [this](const QString& line) { log.append(line); };
-        server.emplace(m_fixture.node(), m_fixture.server().clientMemory(), std::move(options));
+        server.emplace(m_fixture.node().requests(), m_fixture.server().clientMemory(), std::move(options));
         if (!m_fixture.waitUntilServing() || !server->serve(QStringLiteral("127.0.0.1:0")))
             qFatal("The node does not serve.");
     }

@@ -68,9 +68,9 @@ struct PatientServer {
     static constexpr int entries = 500;
 
     explicit PatientServer(Node& node)
-        : keys(node.secrets())
+        : keys(node.requests().secrets())
     {
-        router.add({.routes = batchRoutes(keys, node, node)});
+        router.add({.routes = batchRoutes(keys, node.tracing(), node.status())});
         QByteArrayList writes;
         for (int i = 0; i < entries; ++i)
             writes.append(R"({"op": "put", "value": "", "key": ")" + QByteArray::number(i) + "\"}");

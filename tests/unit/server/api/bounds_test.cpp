@@ -98,7 +98,8 @@ void ApiBoundsTest::initTestCase()
         join = {m_nodes.front()->host->peerAddress()};
     }
     for (const auto& node : m_nodes)
-        QTRY_VERIFY_WITH_TIMEOUT(node->node().ring().nodes().size() == 3 && node->node().isServing(), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            node->node().status().ring().nodes().size() == 3 && node->node().status().isServing(), 30'000);
     QTRY_VERIFY(isLinked());
 }
 
@@ -160,7 +161,8 @@ void ApiBoundsTest::aMemberMayMoveAllOfItsTokens()
     QVERIFY2(client.last.status == 200, client.last.body);
     const NodeId mover = m_nodes.back()->node().id();
     const auto hasMoved = [&](const auto& node) {
-        return node->node().ring().ownerOf(tokens.front()) == mover && !node->node().rings().isChanging();
+        return node->node().status().ring().ownerOf(tokens.front()) == mover &&
+               !node->node().status().rings().isChanging();
     };
     QTRY_VERIFY_WITH_TIMEOUT(std::all_of(m_nodes.begin(), m_nodes.end(), hasMoved), 30'000);
     verifyNoLinkWasLost();

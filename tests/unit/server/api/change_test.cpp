@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Planning and making changes of the ring, over HTTP, on whole nodes in one process.
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/server/host/node_host.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/memory_store.h"
 #include "tests/support/no_log.h"
 
 #include <QJsonArray>
@@ -61,8 +61,9 @@ struct WithStandby {
     {
         return QTest::qWaitFor(
             [&] {
-                return first.host->node().isServing() && !second.host->node().ring().isEmpty() &&
-                       first.host->node().members().members.size() == 2;
+                return first.host->node().status().isServing() &&
+                       !second.host->node().status().ring().isEmpty() &&
+                       first.host->node().status().members().members.size() == 2;
             },
             deadlineMs);
     }
@@ -73,11 +74,11 @@ struct WithStandby {
         bool isWell = true;
         for (int i = 0; i < keys; ++i) {
             const Key key = *Key::fromBytes("key-" + QByteArray::number(i));
-            first.host->node().put({key, QByteArray("value"), {}, {}, {}},
-                                   [&](const RequestResult<PutResponse>& result) {
-                                       ++answered;
-                                       isWell = isWell && result;
-                                   });
+            first.host->node().requests().put({key, QByteArray("value"), {}, {}, {}},
+                                              [&](const RequestResult<PutResponse>& result) {
+                                                  ++answered;
+                                                  isWell = isWell && result;
+                                              });
         }
         return QTest::qWaitFor([&] { return answered == keys; }, deadlineMs) && isWell;
     }
@@ -190,7 +191,7 @@ void ApiChangeTest::aPlanThatMakesNoSenseIsAnError()
 {
     QFETCH(QByteArray, change);
     HostedNode node(u"n1"_s);
-    QTRY_VERIFY(node.host->node().isServing());
+    QTRY_VERIFY(node.host->node().status().isServing());
     const QJsonObject answer = node.tell("plan", R"({"changes": [)" + change + "]}");
     QTEST(node.status(), "status");
     QVERIFY(!message(answer).isEmpty());
@@ -214,12 +215,12 @@ void ApiChangeTest::whatJoinsCanLeaveAgain()
 void ApiChangeTest::aMoveGoesToTheSlotsThatAreNamed()
 {
     HostedNode node(u"n1"_s);
-    QTRY_VERIFY(node.host->node().isServing());
+    QTRY_VERIFY(node.host->node().status().isServing());
     QCOMPARE(word(node.tell("move")), u"malformed"_s);
     node.tell("move", R"({"positions": [7, 40000]})");
     QCOMPARE(node.status(), 200);
-    QTRY_COMPARE_WITH_TIMEOUT(node.host->node().ring().tokens().size(), size_t{2}, deadlineMs);
-    QCOMPARE(node.host->node().ring().tokens().front().slot, Slot{7});
+    QTRY_COMPARE_WITH_TIMEOUT(node.host->node().status().ring().tokens().size(), size_t{2}, deadlineMs);
+    QCOMPARE(node.host->node().status().ring().tokens().front().slot, Slot{7});
 }
 
 void ApiChangeTest::aStandbySaysHowItJoins()
@@ -238,7 +239,7 @@ void ApiChangeTest::aStandbySaysHowItJoins()
 void ApiChangeTest::whatCannotBeDoneNowIsAConflict()
 {
     HostedNode node(u"n1"_s);
-    QTRY_VERIFY(node.host->node().isServing());
+    QTRY_VERIFY(node.host->node().status().isServing());
     for (const char* act : {"join", "leave", "cancel"}) {
         QCOMPARE(word(node.tell(act)), u"conflict"_s);
         QCOMPARE(node.status(), 409);
@@ -249,7 +250,7 @@ void ApiChangeTest::whatCannotBeDoneNowIsAConflict()
 void ApiChangeTest::removingAStrangerIsAbsent()
 {
     HostedNode node(u"n1"_s);
-    QTRY_VERIFY(node.host->node().isServing());
+    QTRY_VERIFY(node.host->node().status().isServing());
     QCOMPARE(word(node.tell("remove", R"({"node": "n9"})")), u"absent"_s);
     QCOMPARE(node.status(), 404);
     QCOMPARE(word(node.tell("remove")), u"malformed"_s);

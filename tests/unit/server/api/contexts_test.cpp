@@ -171,7 +171,7 @@ void ApiContextsTest::aChainOfWritesKeepsOneValueBesideAnOlderSiblingOfItsNode()
 void ApiContextsTest::ifMatchFailsOnceAValueOfItsContextHasExpired()
 {
     const Key key = *Key::fromBytes("lease");
-    const ClusterSecrets& secrets = m_fixture->node().secrets();
+    const ClusterSecrets& secrets = m_fixture->node().requests().secrets();
     const QByteArray written = contextOf(m_client->ask("PUT", kv + "lease?ttl_s=3600", "me"));
     QCOMPARE(contextOf(m_client->get(kv + "lease")), written);
     const ClientContext context = decodeClientContext(written, key, secrets).value();

@@ -27,8 +27,10 @@ public:
         , m_client(m_server.port())
     {
         Node& served = cluster.node(node);
-        m_router.add(expressDialect({served, served, served, served}));
-        m_router.add(dropwizardDialect({served, served, served, served}));
+        m_router.add(
+            expressDialect({served.requests(), served.ownCopies(), served.ringChanges(), served.status()}));
+        m_router.add(dropwizardDialect(
+            {served.requests(), served.ownCopies(), served.ringChanges(), served.status()}));
         QObject::connect(&m_heart, &QTimer::timeout, &m_heart,
                          [&cluster] { cluster.runFor(std::chrono::milliseconds(20)); });
         m_heart.start(1);

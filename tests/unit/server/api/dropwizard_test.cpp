@@ -167,7 +167,7 @@ void DropwizardTest::takesAVersionThatTheClientHasEncodedAgain()
 void DropwizardTest::aVersionOfManyActorsFitsIntoTenEntries()
 {
     DropwizardNode node;
-    const ClusterSecrets& secrets = node.fixture.node().secrets();
+    const ClusterSecrets& secrets = node.fixture.node().requests().secrets();
     const Key key = *Key::fromBytes("key");
     VersionVector context;
     for (quint64 actor = 1; actor <= dropwizard::maxActorsInVersion; ++actor)
@@ -223,10 +223,10 @@ void DropwizardTest::answers503WhenTheQuorumIsNotMet()
 {
     DropwizardNode node;
     for (const ErrorCode code : {ErrorCode::QuorumNotMet, ErrorCode::DeadlinePassed}) {
-        SilentKeys keys(code, node.fixture.node().secrets());
+        SilentKeys keys(code, node.fixture.node().requests().secrets());
         Node& served = node.fixture.node();
         Router router(0);
-        router.add(dropwizardDialect({keys, served, served, served}));
+        router.add(dropwizardDialect({keys, served.ownCopies(), served.ringChanges(), served.status()}));
         HttpTestServer server(
             {}, [&router](HttpRequest& request, const HttpReply& reply) { router.handle(request, reply); });
         HttpApiClient client(server.port());
@@ -247,9 +247,9 @@ void DropwizardTest::aWriteWaitsForAReadQuorum()
     HttpNodeFixture fixture(3);
     QVERIFY(fixture.waitUntilServing());
     Node& node = fixture.node();
-    SilentKeys keys(ErrorCode::QuorumNotMet, node.secrets());
+    SilentKeys keys(ErrorCode::QuorumNotMet, node.requests().secrets());
     Router router(0);
-    router.add(dropwizardDialect({keys, node, node, node}));
+    router.add(dropwizardDialect({keys, node.ownCopies(), node.ringChanges(), node.status()}));
     HttpTestServer server(
         {}, [&router](HttpRequest& request, const HttpReply& reply) { router.handle(request, reply); });
     HttpApiClient client(server.port());

@@ -46,7 +46,7 @@ private Q_SLOTS:
 void EchoDialectTest::sharesKeysWithTheNativeApi()
 {
     HttpNodeFixture fixture;
-    fixture.server().add(echoDialect(fixture.node()));
+    fixture.server().add(echoDialect(fixture.node().requests()));
     QVERIFY(fixture.waitUntilServing());
     HttpApiClient client(fixture.port());
     client.ask("POST", "/echo/cave?say=hello");

@@ -128,7 +128,7 @@ void EventBroadcasterTest::tellsOfRequests()
     QCOMPARE(put.value(QStringLiteral("request_count")).toInt(), 1);
     QCOMPARE(put.value(QStringLiteral("answered")).toArray(), QJsonArray{QStringLiteral("n1")});
     QVERIFY(put.value(QStringLiteral("ms")).isDouble());
-    QCOMPARE(text(put, "trace"), m_fixture->node().traces(2).back().id.toString());
+    QCOMPARE(text(put, "trace"), m_fixture->node().tracing().traces(2).back().id.toString());
     QCOMPARE(text(listener.ofType("request").last(), "key_base64"), QStringLiteral("/w=="));
 }
 
@@ -182,7 +182,7 @@ void EventBroadcasterTest::tellsOfMembersAndTheRing()
     const QJsonObject members = listener.ofType("members").first();
     QCOMPARE(members.value(QStringLiteral("members")).toArray().size(), 1);
     QCOMPARE(text(members, "self"), QStringLiteral("n1"));
-    QCOMPARE(text(listener.ofType("ring").first(), "digest"), m_fixture->node().ring().digest());
+    QCOMPARE(text(listener.ofType("ring").first(), "digest"), m_fixture->node().status().ring().digest());
 }
 
 void EventBroadcasterTest::tellsTheStatisticsWhileSomebodyListens()

@@ -214,10 +214,10 @@ void ExpressTest::saysThatTheQuorumIsNotMet()
     node.client.ask("POST", "/v1/k", R"({"value": "V"})");
     const QByteArray update = R"({"value": "V", "clock": ")" + node.clock("/v1/k") + "\"}";
     for (const ErrorCode code : {ErrorCode::QuorumNotMet, ErrorCode::DeadlinePassed}) {
-        SilentKeys keys(code, node.fixture.node().secrets());
+        SilentKeys keys(code, node.fixture.node().requests().secrets());
         Node& served = node.fixture.node();
         Router router(0);
-        router.add(expressDialect({keys, served, served, served}));
+        router.add(expressDialect({keys, served.ownCopies(), served.ringChanges(), served.status()}));
         HttpTestServer server(
             {}, [&router](HttpRequest& request, const HttpReply& reply) { router.handle(request, reply); });
         HttpApiClient client(server.port());

@@ -49,7 +49,7 @@ public:
             options.http.maxFeedReaders = mostReaders;
         })
     {
-        if (!QTest::qWaitFor([this] { return hosted.node().isServing(); }, patience))
+        if (!QTest::qWaitFor([this] { return hosted.node().status().isServing(); }, patience))
             qFatal("the node does not serve");
     }
 

@@ -87,8 +87,9 @@ struct FlaskCluster {
                 const auto nodes = all();
                 return std::all_of(nodes.begin(), nodes.end(), [](FlaskNode* each) {
                     const Node& node = each->hosted.node();
-                    return node.ring().tokens().size() == 2 && node.members().members.size() == 3 &&
-                           !node.refusalOfClients() && !node.change().isChanging && node.change().allAgree;
+                    return node.status().ring().tokens().size() == 2 &&
+                           node.status().members().members.size() == 3 && !node.status().refusalOfClients() &&
+                           !node.status().change().isChanging && node.status().change().allAgree;
                 });
             },
             patienceMs);
@@ -131,7 +132,7 @@ private Q_SLOTS:
 void FlaskTest::aRoutedValueIsRead()
 {
     FlaskNode node(QStringLiteral("n1"), 3000);
-    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().isServing(); }, patienceMs));
+    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().status().isServing(); }, patienceMs));
     QCOMPARE(node.get("/route?key=a+key"), QByteArray("N/A"));
     QCOMPARE(node.status(), 200);
     QCOMPARE(node.ask("POST", "/route", "key=a+key&val=1%2B1"), QByteArray("OK"));
@@ -269,7 +270,7 @@ void FlaskTest::changesThatCannotBeAreRefused()
 void FlaskTest::onlyAMeantGetChangesTheRing()
 {
     FlaskNode node(QStringLiteral("n1"), 3000);
-    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().isServing(); }, patienceMs));
+    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().status().isServing(); }, patienceMs));
     const QByteArray target = "/remove_node/" + node.address();
     HttpApiClient page(node.dialectPort());
     page.ask("GET", target, {}, {}, "Sec-Fetch-Site: cross-site\r\n");
@@ -322,7 +323,7 @@ void FlaskTest::malformedRequestsAreRefusedAsText()
     QFETCH(const QByteArray, type);
     QFETCH(const QByteArray, body);
     FlaskNode node(QStringLiteral("n1"), 3000);
-    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().isServing(); }, patienceMs));
+    QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().status().isServing(); }, patienceMs));
     HttpApiClient client(node.dialectPort());
     client.ask(method, path, body, {}, type.isEmpty() ? QByteArray() : "Content-Type: " + type + "\r\n");
     QTEST(client.last.status, "status");

@@ -22,7 +22,8 @@ QMultiMap<QByteArray, qint64> expiriesOf(const SiblingSet& set)
 bool restores(VirtualCluster& cluster, int entry, const SiblingSet& saved)
 {
     std::optional<Result<RestoreOutcome>> outcome;
-    restoreKey({cluster.node(entry), cluster.node(entry)}, keyOf("k"), saved, {.mode = RestoreMode::Replace},
+    restoreKey({cluster.node(entry).requests(), cluster.node(entry).status()}, keyOf("k"), saved,
+               {.mode = RestoreMode::Replace},
                [&](Result<RestoreOutcome> result) { outcome = std::move(result); });
     cluster.touched(entry);
     return cluster.runUntil([&] { return outcome.has_value(); }) && *outcome == RestoreOutcome::Written;
@@ -70,7 +71,7 @@ private Q_SLOTS:
         cluster.runFor(10s);
         const int entry = walkOf(cluster, "k")[3];
         bool isStrict = false;
-        cluster.node(entry).changeStrictPrefixes(
+        cluster.node(entry).strictKeys().changeStrictPrefixes(
             *StrictPrefixes::from({"k"}),
             [&](const Result<void>& changed) { isStrict = changed.has_value(); });
         cluster.touched(entry);

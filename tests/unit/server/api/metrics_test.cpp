@@ -85,7 +85,7 @@ void MetricsTest::theTextIsWhatPrometheusReads()
     HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, [](NodeHostOptions& options, MemoryStore&) {
         options.node.replicas = options.node.readQuorum = options.node.writeQuorum = 1;
     });
-    QTRY_VERIFY(n1.node().isServing() && n2.node().isServing());
+    QTRY_VERIFY(n1.node().status().isServing() && n2.node().status().isServing());
     HttpApiClient client(n1.httpPort());
     client.ask("PUT", "/api/v1/kv/k", "v");
     QCOMPARE(client.last.status, 200);
@@ -115,7 +115,7 @@ void MetricsTest::bothRenderingsSayTheSame()
     HostedNode n1(QStringLiteral("n1"), {}, [](NodeHostOptions& options, MemoryStore&) {
         options.node.replicas = options.node.readQuorum = options.node.writeQuorum = 1;
     });
-    QTRY_VERIFY(n1.node().isServing());
+    QTRY_VERIFY(n1.node().status().isServing());
     HttpApiClient client(n1.httpPort());
     for (int k = 0; k < 5; ++k)
         client.ask("PUT", "/api/v1/kv/k" + QByteArray::number(k), "v");

@@ -133,7 +133,7 @@ void RailsTest::aWriteAnswersInTheShapeOfARead()
 {
     const QJsonValue written = m_client->write(fields("113", "milk"));
     QCOMPARE(m_client->http.last.status, 200);
-    const QString actor = m_fixture->node().members().members.front().member.actor.toString();
+    const QString actor = m_fixture->node().status().members().members.front().member.actor.toString();
     const QJsonObject expected{
         {actor + QStringLiteral("=1;"),
          QJsonObject{{actor, QStringLiteral("1")}, {QStringLiteral("value"), QStringLiteral("milk")}}}};
@@ -143,7 +143,7 @@ void RailsTest::aWriteAnswersInTheShapeOfARead()
 
 void RailsTest::anUnknownKeyHasOneEntryOfZeros()
 {
-    const QString actor = m_fixture->node().members().members.front().member.actor.toString();
+    const QString actor = m_fixture->node().status().members().members.front().member.actor.toString();
     QCOMPARE(
         m_client->read("key=nobody").toObject(),
         (QJsonObject{{actor + QStringLiteral("=0;"),
@@ -210,7 +210,7 @@ void RailsTest::aMadeUpClockReplacesNothing()
 {
     m_client->write(fields("k", "a"));
     Row row = m_client->rowOf("k", "a");
-    const QString actor = m_fixture->node().members().members.front().member.actor.toString();
+    const QString actor = m_fixture->node().status().members().members.front().member.actor.toString();
     for (const char* count : {"7", "18446744073709551616", "0"}) {
         row.sibling.insert(actor, QString::fromLatin1(count));
         m_client->write(withClock(fields("k", "b"), {row}));
@@ -309,7 +309,8 @@ void RailsTest::listsWhatTheNodeHolds()
 void RailsTest::listsForFewClientsAtOnce()
 {
     for (int key = 1; key <= 1000; ++key) // several pages
-        m_fixture->node().put({*Key::fromBytes(QByteArray::number(key)), "v", {}, {}}, [](const auto&) {});
+        m_fixture->node().requests().put({*Key::fromBytes(QByteArray::number(key)), "v", {}, {}},
+                                         [](const auto&) {});
     const auto isListed = [](HttpRawClient& client) {
         const RawAnswer answer = client.next();
         return answer.status == 200 || (answer.status == 503 && answer.body.contains("Try again"))
@@ -342,7 +343,7 @@ void RailsTest::namesTheRequest()
     m_client->http.ask("GET", "/node/read_key?key=k", {}, {}, "CORRELATION-ID: c7\r\n");
     QVERIFY(m_client->http.last.has("X-Correlation-Id: c7"));
     m_client->read("key=k&correlation_id=c8");
-    QCOMPARE(m_fixture->node().traces(1).front().correlation.text(), QByteArrayView("c8"));
+    QCOMPARE(m_fixture->node().tracing().traces(1).front().correlation.text(), QByteArrayView("c8"));
 }
 
 void RailsTest::badInputIsRefused_data()

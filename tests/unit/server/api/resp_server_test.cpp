@@ -76,7 +76,7 @@ public:
         : m_fixture(replicas)
     {
         options.warn = [this](const QString& line) { log.append(line); };
-        server.emplace(RespPorts{m_keys, m_fixture.node()}, m_fixture.server().clientMemory(),
+        server.emplace(RespPorts{m_keys, m_fixture.node().status()}, m_fixture.server().clientMemory(),
                        std::move(options));
         if (!m_fixture.waitUntilServing() || !server->serve(QStringLiteral("127.0.0.1:0")))
             qFatal("The node does not serve.");
@@ -87,7 +87,7 @@ public:
 
 private:
     HttpNodeFixture m_fixture;
-    OverlappingKeys m_keys{m_fixture.node()};
+    OverlappingKeys m_keys{m_fixture.node().requests()};
 
 public:
     QStringList log;

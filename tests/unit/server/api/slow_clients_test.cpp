@@ -39,7 +39,7 @@ private Q_SLOTS:
                 options.node.replicas = options.node.readQuorum = options.node.writeQuorum = 1;
                 options.http.memory = budget;
             });
-        QTRY_VERIFY(m_node->node().isServing());
+        QTRY_VERIFY(m_node->node().status().isServing());
     }
     void cleanup()
     {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // POST /api/v1/faults on whole nodes in one process.
-#include "nodecore/engine/storage/memory_store.h"
 #include "nodecore/server/host/node_host.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/memory_store.h"
 
 #include <QElapsedTimer>
 #include <QJsonArray>
@@ -35,7 +35,7 @@ public:
     QJsonObject told() { return client->get("/api/v1/faults"); }
     bool sees(const QString& name) const
     {
-        for (const MemberView& each : host->node().members().members) {
+        for (const MemberView& each : host->node().status().members().members) {
             if (each.member.name == name)
                 return each.reachable;
         }
@@ -85,7 +85,7 @@ private Q_SLOTS:
     void aFullDiskRefusesWritesUntilTheFaultIsGone()
     {
         HostedNode n1(u"n1"_s);
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         QVERIFY(n1.tell(R"({"disk": {"full": true}})").value("disk"_L1).toObject().value("full"_L1).toBool());
         n1.client->ask("PUT", "/api/v1/kv/k?w=1", "v");
         QCOMPARE(n1.client->last.status, 503);
@@ -100,7 +100,7 @@ private Q_SLOTS:
     void aSlowDiskAnswersLate()
     {
         HostedNode n1(u"n1"_s);
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         n1.tell(R"({"disk": {"slow_ms": 300}})");
         QElapsedTimer clock;
         clock.start();
@@ -112,7 +112,7 @@ private Q_SLOTS:
     void aClockThatJumpsShowsInWhatIsWritten()
     {
         HostedNode n1(u"n1"_s);
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         n1.tell(R"({"clock_jump_ms": -864000000})");
         n1.client->ask("PUT", "/api/v1/kv/k?w=1", "v");
         const QJsonArray siblings = n1.client->get("/api/v1/kv/k?r=1").value("siblings"_L1).toArray();
@@ -123,7 +123,7 @@ private Q_SLOTS:
     void aPauseBeginsAfterItsAnswerAndStopsTheNode()
     {
         HostedNode n1(u"n1"_s);
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         QElapsedTimer clock;
         clock.start();
         // The pause stops this thread, so the answer is timed on another.

@@ -45,7 +45,7 @@ private Q_SLOTS:
     void oneNodeServesByItself()
     {
         HostedNode n1(QStringLiteral("n1"), {});
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         QVERIFY(!n1.host->httpAddress().endsWith(QStringLiteral(":0")));
         QCOMPARE(n1.host->node().config().httpAddress, n1.host->httpAddress());
         QCOMPARE(n1.host->node().config().peerAddress, n1.host->peerAddress());
@@ -57,20 +57,20 @@ private Q_SLOTS:
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()});
         HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()});
         for (const HostedNode* node : {&n1, &n2, &n3}) {
-            QTRY_COMPARE_WITH_TIMEOUT(node->host->node().ring().nodes().size(), size_t{3}, 20'000);
+            QTRY_COMPARE_WITH_TIMEOUT(node->host->node().status().ring().nodes().size(), size_t{3}, 20'000);
             QTRY_COMPARE(node->host->linkCount(), 2);
         }
 
         bool isWritten = false;
-        n1.host->node().put({key("greeting"), QByteArray("hello"), {}, {}},
-                            [&](RequestResult<PutResponse> result) {
-                                QVERIFY2(result, result ? "" : qPrintable(result.error().error.message));
-                                isWritten = true;
-                            });
+        n1.host->node().requests().put(
+            {key("greeting"), QByteArray("hello"), {}, {}}, [&](RequestResult<PutResponse> result) {
+                QVERIFY2(result, result ? "" : qPrintable(result.error().error.message));
+                isWritten = true;
+            });
         QTRY_VERIFY(isWritten);
 
         std::vector<Sibling> read;
-        n3.host->node().get({key("greeting"), {}}, [&](RequestResult<GetResponse> result) {
+        n3.host->node().requests().get({key("greeting"), {}}, [&](RequestResult<GetResponse> result) {
             QVERIFY2(result, result ? "" : qPrintable(result.error().error.message));
             read = result->siblings.siblings();
         });
@@ -89,7 +89,7 @@ private Q_SLOTS:
         HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()}, speaksSixOnly);
         const std::vector<HostedNode*> nodes{&n1, &n2, &n3};
         for (HostedNode* node : nodes) {
-            QTRY_COMPARE_WITH_TIMEOUT(node->node().ring().nodes().size(), size_t{3}, 20'000);
+            QTRY_COMPARE_WITH_TIMEOUT(node->node().status().ring().nodes().size(), size_t{3}, 20'000);
             QTRY_COMPARE(node->host->linkCount(), 2);
         }
         for (HostedNode* writer : nodes) {
@@ -97,13 +97,13 @@ private Q_SLOTS:
             RequestOptions all;
             all.quorum = 3;
             bool isWritten = false;
-            writer->node().put(
+            writer->node().requests().put(
                 {written, QByteArray("hello"), {}, all},
                 [&](const RequestResult<PutResponse>& result) { isWritten = result.has_value(); });
             QTRY_VERIFY(isWritten);
             for (HostedNode* reader : nodes) {
                 size_t siblings = 0;
-                reader->node().get({written, all}, [&](const RequestResult<GetResponse>& result) {
+                reader->node().requests().get({written, all}, [&](const RequestResult<GetResponse>& result) {
                     siblings = result ? result->siblings.siblings().size() : 0;
                 });
                 QTRY_COMPARE(siblings, size_t{1});
@@ -161,9 +161,9 @@ private Q_SLOTS:
                             QByteArray::fromHex("01010203040506070802060200010400026869"), true);
             store.write(std::move(batch), [](const Result<void>&) {});
         });
-        QTRY_VERIFY(n1.node().isServing());
+        QTRY_VERIFY(n1.node().status().isServing());
         QByteArrayList values;
-        n1.node().get({old, {}}, [&values](const RequestResult<GetResponse>& result) {
+        n1.node().requests().get({old, {}}, [&values](const RequestResult<GetResponse>& result) {
             QVERIFY(result);
             for (const Sibling& sibling : result->siblings.siblings())
                 values.append(sibling.value);
@@ -178,7 +178,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(n1.host->linkCount(), 1, 20'000);
         n2.reset();
         QTRY_COMPARE(n1.host->linkCount(), 0);
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
     }
 
     void anAddressInUseIsUnavailable_data()
@@ -223,12 +223,12 @@ private Q_SLOTS:
     void aFailedStoreIsAnnouncedOnce()
     {
         HostedNode n1(QStringLiteral("n1"), {});
-        QTRY_VERIFY(n1.host->node().isServing());
+        QTRY_VERIFY(n1.host->node().status().isServing());
         QStringList reasons;
         connect(n1.host.get(), &NodeHost::storeFailed, this, [&](const QString& why) { reasons += why; });
         n1.store.fail(QStringLiteral("the disk is gone"));
         QTRY_COMPARE(reasons, QStringList{QStringLiteral("the disk is gone")});
-        QVERIFY(!n1.host->node().isServing());
+        QVERIFY(!n1.host->node().status().isServing());
     }
 };
 

@@ -77,14 +77,14 @@ public:
                 prepare(options, disk);
         })
     {
-        (void)QTest::qWaitFor([this] { return m_hosted.node().isServing(); }, deadlineMs);
+        (void)QTest::qWaitFor([this] { return m_hosted.node().status().isServing(); }, deadlineMs);
     }
 
     // Replaces the key's values. The store commits at once.
     [[nodiscard]] bool put(const QByteArray& key, const SiblingSet::Content& content)
     {
         const auto isWritten = std::make_shared<std::optional<bool>>();
-        m_hosted.node().put(
+        m_hosted.node().requests().put(
             {.key = keyOf(key), .content = content, .context = {}, .options = {}, .replacesAll = true},
             [isWritten](const auto& result) { *isWritten = result.has_value(); });
         return QTest::qWaitFor([&] { return isWritten->has_value(); }, deadlineMs) && **isWritten;

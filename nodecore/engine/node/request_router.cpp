@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Node: where writes wait for their turn.
-#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/node/request_router.h"
 
 #include <chrono>
 #include <functional>
@@ -29,18 +28,39 @@ void holdBackForwarded(KeyTurns& turns, const wire::ForwardRequest& write,
 
 } // namespace
 
-// An overwrite replaces what this node holds, so it must read the others first if it has overtaken a write.
-void Node::Impl::beforeOverwrite(const Key& key)
+void RequestRouter::get(GetRequest&& request, GetCallback&& done)
 {
-    if (m_inbox.holdsSetOf(key))
-        m_coordinator.missedWrites().suspectOwnCopies(m_ports.clock.now());
+    if (request.options.allowsStale)
+        request.options.quorum = request.options.quorum.value_or(1);
+    if (request.options.allowsStale || m_ports.peers.isOrdinary(request.key.bytes()))
+        m_ports.coordinator.get(std::move(request), std::move(done));
+    else
+        m_ports.strictKeys.get(std::move(request), std::move(done));
 }
 
-void Node::Impl::putInTurn(PutRequest&& request, PutCallback&& done)
+void RequestRouter::put(PutRequest&& request, PutCallback&& done)
+{
+    if (!m_ports.peers.isOrdinary(request.key.bytes()))
+        return m_ports.strictKeys.put(std::move(request), std::move(done));
+    if (!request.increment)
+        return m_ports.coordinator.put(std::move(request), std::move(done));
+    const QString why =
+        u"Only a strict key counts exactly, and this key is not strict. Nothing was written. Declare a prefix for counters with \"ringctl strict add PREFIX\", or use a counter that merges itself: \"ringctl counter add KEY N\"."_s;
+    done(tl::make_unexpected(RequestFailure{.error = {ErrorCode::Conflict, why}, .quorum = {}}));
+}
+
+// An overwrite replaces what this node holds, so it must read the others first if it has overtaken a write.
+void RequestRouter::beforeOverwrite(const Key& key)
+{
+    if (m_ports.inbox.holdsSetOf(key))
+        m_ports.coordinator.missedWrites().suspectOwnCopies(m_ports.clock.now());
+}
+
+void RequestRouter::putInTurn(PutRequest&& request, PutCallback&& done)
 {
     if (request.replacesAll)
         beforeOverwrite(request.key);
-    if (!m_turns.isInTheWay(self(), request.key, request.precondition))
+    if (!m_turns.isInTheWay(m_ports.peers.self(), request.key, request.precondition))
         return put(std::move(request), std::move(done));
     m_turns.holdBack(request.key, request.content.value_or(QByteArray()).size(), request.options.timeout,
                      [this, request, done = std::move(done)](Duration waited) mutable {
@@ -55,7 +75,7 @@ void Node::Impl::putInTurn(PutRequest&& request, PutCallback&& done)
                      });
 }
 
-void Node::Impl::handleInTurn(NodeId from, wire::ForwardRequest&& request)
+void RequestRouter::handleInTurn(NodeId from, wire::ForwardRequest&& request)
 {
     if (m_early.shouldHold(request))
         return m_early.hold(std::move(request), [this, from](wire::ForwardRequest write) {
@@ -64,13 +84,13 @@ void Node::Impl::handleInTurn(NodeId from, wire::ForwardRequest&& request)
     if (request.replacesAll)
         beforeOverwrite(request.key);
     if (!m_turns.isInTheWay(from, request.key, request.precondition))
-        return m_coordinator.handle(from, std::move(request));
+        return m_ports.coordinator.handle(from, std::move(request));
     holdBackForwarded(m_turns, request, [this, from](wire::ForwardRequest write) {
-        m_coordinator.handle(from, std::move(write));
+        m_ports.coordinator.handle(from, std::move(write));
     });
 }
 
-void Node::Impl::handleInTurn(NodeId from, wire::LeadRequest&& request)
+void RequestRouter::handleInTurn(NodeId from, wire::LeadRequest&& request)
 {
     if (m_early.shouldHold(request.write))
         return m_early.hold(request.write, [this, from, request](wire::ForwardRequest write) mutable {
@@ -78,21 +98,19 @@ void Node::Impl::handleInTurn(NodeId from, wire::LeadRequest&& request)
             handleInTurn(from, std::move(request));
         });
     if (request.isRead || !m_turns.isInTheWay(from, request.write.key, request.write.precondition))
-        return m_strict.handle(from, std::move(request));
+        return m_ports.strictKeys.handle(from, std::move(request));
     holdBackForwarded(m_turns, request.write, [this, from, request](wire::ForwardRequest write) mutable {
         request.write = std::move(write);
-        m_strict.handle(from, std::move(request));
+        m_ports.strictKeys.handle(from, std::move(request));
     });
 }
 
-void Node::askForTurn(const Key& key, const std::function<void()>& begin)
+std::vector<bool> RequestRouter::areInFlight(const std::vector<Key>& keys)
 {
-    m_impl->m_turns.ask(key, m_impl->m_replica.slot(key), begin);
-}
-
-void Node::endTurn(const Key& key)
-{
-    m_impl->m_turns.end(key);
+    std::vector<bool> busy = m_ports.coordinator.areInFlight(keys);
+    for (size_t i = 0; i < keys.size(); ++i)
+        busy[i] = busy[i] || m_ports.strictKeys.objectsToReaping(keys[i]);
+    return busy;
 }
 
 } // namespace ringmaster

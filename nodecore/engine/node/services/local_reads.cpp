@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Node::getLocally(). It answers what Node::get() would, and checks once what does not depend on the key.
+#include "nodecore/engine/node/services/local_reads.h"
+
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/node/node_parts.h"
 #include "nodecore/engine/version/sole_value.h"
+
+#include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -34,54 +38,55 @@ QuorumReport traceLocalRead(const OperationPorts& ports, TraceBudget& budget, co
 
 } // namespace
 
-std::vector<LocalValue> Node::getLocally(std::span<const Key> keys, const RequestOptions& options)
+std::vector<LocalValue> readOwnCopies(NodeParts& parts, std::span<const Key> keys,
+                                      const RequestOptions& options)
 {
-    Impl& impl = *m_impl;
-    const MonoTime began = impl.m_ports.clock.now();
-    if (!isOwnCopyEnough(impl, options) || !impl.m_largeReads.hasTurnTime() || refusalOfClients())
+    const MonoTime began = parts.ports.clock.now();
+    if (!isOwnCopyEnough(parts.peers, options) || !parts.largeReads.hasTurnTime() ||
+        parts.readiness.refusalOfClients())
         return {};
-    const std::vector<Prefetcher::Object> objects = impl.m_replica.prefetch(keys);
-    const auto isReachable = [&impl](NodeId node) { return impl.isReachable(node); };
-    const bool reachesAll =
-        ring().nodes().size() <= keys.size() && std::ranges::all_of(ring().nodes(), isReachable);
+    const std::vector<Prefetcher::Object> objects = parts.replica.prefetch(keys);
+    const auto isReachable = [&parts](NodeId node) { return parts.peers.isReachable(node); };
+    const bool reachesAll = parts.peers.ring().nodes().size() <= keys.size() &&
+                            std::ranges::all_of(parts.peers.ring().nodes(), isReachable);
     std::vector<LocalValue> values;
     values.reserve(keys.size());
     for (const auto& [slot, name] : objects) {
-        if (isReservedKey(name) || !impl.isOrdinary(name) || !ring().isPrimary(id(), slot))
+        if (isReservedKey(name) || !parts.peers.isOrdinary(name) ||
+            !parts.peers.ring().isPrimary(parts.peers.self(), slot))
             break;
         const Key& key = keys[values.size()];
-        if (!impl.m_gate.isOpen(key, KeyGate::Access::Read))
+        if (!parts.gate.isOpen(key, KeyGate::Access::Read))
             break;
-        std::optional<QByteArray> held = impl.m_replica.unverifiedCopy(slot, key);
+        std::optional<QByteArray> held = parts.replica.unverifiedCopy(slot, key);
         if (held && held->size() >= LargeRequests::Limits().smallBelow) {
-            impl.m_largeReads.addTurnTime(impl.m_ports.clock.now() - began);
+            parts.largeReads.addTurnTime(parts.ports.clock.now() - began);
             break;
         }
         const std::optional<SoleValue> sole = held ? soleValueIn(key, *held) : std::nullopt;
         if (!held || (!sole && !held->isEmpty()))
             break;
         // While a primary is away, any other node may have the only value.
-        if (!sole && !reachesAll && !std::ranges::all_of(ring().preferenceList(slot), isReachable))
+        if (!sole && !reachesAll &&
+            !std::ranges::all_of(parts.peers.ring().preferenceList(slot), isReachable))
             break;
         // Hiding a value takes the clocks of all replicas; showing it takes only one.
-        if (sole && sole->expiry && *sole->expiry <= impl.m_ports.clock.wallNow())
+        if (sole && sole->expiry && *sole->expiry <= parts.ports.clock.wallNow())
             break;
         values.push_back({std::move(*held), sole ? sole->value : QByteArrayView()});
     }
-    const MonoTime now = impl.m_ports.clock.now();
-    if (values.empty() || whyNotToAcknowledge())
+    const MonoTime now = parts.ports.clock.now();
+    if (values.empty() || parts.peers.whyNotToAcknowledge())
         return {};
     for (size_t i = 0; i < values.size(); ++i) {
-        impl.m_meter.count(RequestTrace::Kind::Get, now - began, std::nullopt, now);
-        impl.m_hotSpots.count(keys[i], objects[i].slot, now);
         QuorumReport report;
-        if (impl.m_traceBudget.wouldTrace(options, now))
-            report = traceLocalRead(impl.m_coordinator.ports(), impl.m_traceBudget, keys[i], values[i],
+        if (parts.watch.budget().wouldTrace(options, now))
+            report = traceLocalRead(parts.coordinator.ports(), parts.watch.budget(), keys[i], values[i],
                                     options, now - began);
         else
-            report.trace = impl.m_traceBudget.skip(now);
-        impl.publish(
-            RequestFinished{.key = keys[i], .ok = true, .took = now - began, .quorum = std::move(report)});
+            report.trace = parts.watch.budget().skip(now);
+        parts.watch.count({.key = keys[i], .ok = true, .took = now - began, .quorum = std::move(report)},
+                          objects[i].slot, std::nullopt, now);
     }
     return values;
 }

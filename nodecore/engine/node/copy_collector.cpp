@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Node: asks the other members for what they hold of damaged records.
-#include "nodecore/engine/node/node_impl.h"
+#include "nodecore/engine/node/copy_collector.h"
+
+#include <utility>
+#include <vector>
 
 namespace ringmaster {
 
@@ -30,49 +32,35 @@ SiblingSet mergedCopies(const PlacementView& view, NodeId self)
 
 } // namespace
 
-void Node::Impl::watchIntegrity()
-{
-    m_replica.integrity().onWarning([this](const QString& line) {
-        m_ports.log.write({Severity::Warning, "integrity", line});
-    });
-    m_replica.integrity().onDamage([this] { m_healer.wake(); });
-    m_replica.integrity().onDamagedKey([this](const Key& key) {
-        if (!isOrdinary(key.bytes()))
-            m_strict.votesMayBeLost();
-    });
-}
-
 // The replicas answer last: a hint is deleted only after its owner has it, so one that was delivered
 // meanwhile is in the owner's answer.
-void Node::Impl::askOthers(const Key& key, RecordHealer::Whom whom,
-                           std::function<void(RecordHealer::Answers)> answer)
+void CopyCollector::askOthers(const Key& key, RecordHealer::Whom whom, Answer answer)
 {
     if (whom == RecordHealer::Whom::Replicas)
         return askReplicas(key, {}, std::move(answer));
-    std::vector<NodeId> others = membersThatMayHold();
-    std::erase(others, self());
+    std::vector<NodeId> others = peers.membersThatMayHold();
+    std::erase(others, peers.self());
     const auto askTheReplicas = [this, key, answer = std::move(answer)](const PlacementView& view) {
-        RecordHealer::Answers known{mergedCopies(view, self()), {}, heardFrom(view, self())};
-        if (const Result<SiblingSet> own = m_hints.durableFor(key))
+        RecordHealer::Answers known{mergedCopies(view, peers.self()), {}, heardFrom(view, peers.self())};
+        if (const Result<SiblingSet> own = hints.durableFor(key))
             known.merged.merge(*own);
         askReplicas(key, std::move(known), answer);
     };
-    m_coordinator.heldBy(others, key, positionOf(m_config.partitioner, key), askTheReplicas);
+    coordinator.heldBy(others, key, positionOf(partitioner, key), askTheReplicas);
 }
 
-void Node::Impl::askReplicas(const Key& key, RecordHealer::Answers known,
-                             std::function<void(RecordHealer::Answers)> answer)
+void CopyCollector::askReplicas(const Key& key, RecordHealer::Answers known, Answer answer)
 {
-    const auto add = [this, ringDigest = rings().digest(), known = std::move(known),
+    const auto add = [this, ringDigest = peers.rings().digest(), known = std::move(known),
                       answer = std::move(answer)](const PlacementView& view) {
         RecordHealer::Answers all = known;
-        all.merged.merge(mergedCopies(view, self()));
+        all.merged.merge(mergedCopies(view, peers.self()));
         // Nodes that were replicas when they were asked, and are none any more, prove nothing.
-        if (!view.preferenceList.empty() && rings().digest() == ringDigest)
-            all.replicas = heardFrom(view, self());
+        if (!view.preferenceList.empty() && peers.rings().digest() == ringDigest)
+            all.replicas = heardFrom(view, peers.self());
         answer(std::move(all));
     };
-    m_coordinator.placement(key, positionOf(m_config.partitioner, key), add);
+    coordinator.placement(key, positionOf(partitioner, key), add);
 }
 
 } // namespace ringmaster
