@@ -104,4 +104,46 @@ Findings checkClassNames(const QList<SourceFile>& files)
     return findings;
 }
 
+Findings checkClassSizes(const QList<SourceFile>& files)
+{
+    struct Size {
+        Finding first;
+        qsizetype functions = 0;
+        qsizetype lines = 0;
+    };
+    // clang-format begins a definition in the first column, and ends it there with a brace.
+    static const QRegularExpression defines(
+        QStringLiteral(R"(^(?:[^\s(][^(=]*?[ &*])?((?:[A-Z]\w*::)+)(?:~?\w+|operator\S+)\(.*(?<!;)$)"));
+    QMap<std::pair<QString, QString>, Size> sizes; // by folder and class
+    for (const SourceFile& file : files) {
+        if (!file.path.endsWith(QLatin1String(".cpp")) || file.path.startsWith(QLatin1String("tests/")))
+            continue;
+        const QStringList lines = file.codeLines();
+        Size* open = nullptr;
+        for (int i = 0; i < lines.size(); ++i) {
+            if (const auto defined = defines.match(lines[i]); defined.hasMatch()) {
+                open = &sizes[{file.path.section(QLatin1Char('/'), 0, -2), defined.captured(1).chopped(2)}];
+                if (++open->functions == 1)
+                    open->first = {file.path, i + 1, {}};
+            }
+            if (open != nullptr)
+                ++open->lines;
+            if (lines[i].startsWith(QLatin1Char('}')) || lines[i] == QLatin1String("{}"))
+                open = nullptr;
+        }
+    }
+    Findings findings;
+    for (auto [place, size] : sizes.asKeyValueRange()) {
+        size.first.message =
+            QStringLiteral(
+                "%1 has %2 functions of %3 lines together: take out an object with a job of its own")
+                .arg(place.second)
+                .arg(size.functions)
+                .arg(size.lines);
+        if (size.functions > mostFunctionsInAClass || size.lines > mostLinesInAClass)
+            findings.append(size.first);
+    }
+    return findings;
+}
+
 } // namespace ringmaster::tidy

@@ -67,6 +67,7 @@ private Q_SLOTS:
     void findsMissingReadmes();
     void agreementsCloseNoCircle();
     void findsAClassThatIsDefinedTwice();
+    void addsUpAClassOverItsFiles();
     void keepsTheLinesOfWhatItBlanks();
 };
 
@@ -455,6 +456,22 @@ void RulesTest::findsAClassThatIsDefinedTwice()
     const SourceFile second = file("ui/b.h", "namespace a {\nclass Page;\nnamespace b {\nclass Page {\n"
                                              "} // namespace b\nclass Page : public B {\n");
     QCOMPARE(linesOf(checkClassNames({first, second})), QStringLiteral("6"));
+}
+
+void RulesTest::addsUpAClassOverItsFiles()
+{
+    const auto part = [](const char* path, int functions, int lines) {
+        const QString body = QStringLiteral("    Other::call();\n").repeated(lines - 3);
+        return SourceFile{
+            QLatin1String(path),
+            QStringLiteral("const A& Big::f(int a) const\n{\n%1}\n\n").arg(body).repeated(functions)};
+    };
+    const int half = mostFunctionsInAClass / 2;
+    QVERIFY(checkClassSizes({part("ui/a.cpp", half, 3), part("ui/b.cpp", half, 3)}).isEmpty());
+    QCOMPARE(checkClassSizes({part("ui/a.cpp", half, 3), part("ui/b.cpp", half + 1, 3)}).size(), 1);
+    const SourceFile large = part("ui/a.cpp", 10, mostLinesInAClass / 10);
+    QVERIFY(checkClassSizes({large, part("app/b.cpp", 1, 3)}).isEmpty());
+    QCOMPARE(checkClassSizes({large, part("ui/b.cpp", 1, 3)}).size(), 1);
 }
 
 void RulesTest::keepsTheLinesOfWhatItBlanks()

@@ -73,6 +73,7 @@ private Q_SLOTS:
     void everySourceSaysItsLicence() { expectNone(checkHeading); }
     void nothingIsLeftForLater() { expectNone(checkWords); }
     void filesAndFunctionsAreShort() { expectNone(checkLength); }
+    void classesAreSmall() { QVERIFY2(none(checkClassSizes(m_files)), "the findings are listed above"); }
     void namesAreSnakeCase() { expectNone(checkName); }
     void noClassIsDefinedTwice()
     {
