@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/delete_prefix.h"
 
+#include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
 #include "app/ringctl/parts/output.h"
@@ -26,7 +27,7 @@ struct Outcome {
     QList<BulkFailure> left;                 // keys that could not be deleted
     std::optional<ClientError> listingError; // set if the keys could not be listed to the end
     ListingGaps gaps;                        // of the latest listing
-    QString receiptProblem;                  // empty if the receipt is complete, or none was wanted
+    QString receiptProblem;                  // why the receipt has stopped the delete
     bool isInterrupted = false;
     bool isDryRun = false;
 };
@@ -46,6 +47,19 @@ ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix, 
     return outcome;
 }
 
+void warnUnlessUndoable(const Invocation& in, const QByteArray& prefix)
+{
+    NodeClient client(in.nodes);
+    const Result<Key> key = Key::fromBytes(prefix);
+    const auto ask = [&](QObject* context, auto done) { client.history(*key, context, done); };
+    if (!key)
+        return;
+    if (const auto history = await<ClientKeyHistory>(ask); history && history->keeps == 0)
+        printWarnings(
+            {u"%1 keeps no history, so \"ringctl undo\" may bring back nothing. A receipt holds no values. Export the keys first, or run the nodes with --history."_s
+                 .arg(history->node)});
+}
+
 // Lists the keys again, so they need not fit into memory. Deleting keys does not invalidate the listing's
 // cursor.
 void deleteAll(const Invocation& in, const QByteArray& prefix, BulkOptions options, QFile& receipt,
@@ -57,10 +71,12 @@ void deleteAll(const Invocation& in, const QByteArray& prefix, BulkOptions optio
     QObject::connect(&job, &BulkJob::failed, &job,
                      [&outcome](const BulkFailure& failure) { outcome.left.append(failure); });
     QObject::connect(&job, &DeleteJob::receiptGrew, &job, [&](const QByteArray& line) {
-        if (receipt.isOpen() && receipt.write(line) != line.size()) {
-            outcome.receiptProblem = receipt.errorString();
-            job.cancel();
-        }
+        const qint64 written = receipt.isOpen() ? receipt.write(line) : line.size();
+        if (written == line.size())
+            return;
+        outcome.receiptProblem = receipt.errorString();
+        receipt.resize(receipt.size() - std::max<qint64>(written, 0)); // a torn line would spoil the file
+        job.cancel();
     });
     BulkRun(job, options.isDryRun ? u"checking"_s : u"deleting"_s).run();
     outcome.listingError = job.report().problem;
@@ -94,7 +110,9 @@ void printOutcome(const Outcome& outcome)
     if (!outcome.gaps.isEmpty())
         note(u"Some keys may be left. "_s + outcome.gaps.words());
     if (!outcome.receiptProblem.isEmpty())
-        note(u"The receipt lacks some of the deleted keys: %1"_s.arg(outcome.receiptProblem));
+        note(
+            u"The delete has stopped, because the receipt cannot grow: %1. It names all keys that were deleted."_s
+                .arg(outcome.receiptProblem));
     if (codeOf(outcome) != ExitCode::Ok && !outcome.isDryRun)
         note(u"Run the command again to delete the remaining keys."_s);
 }
@@ -159,6 +177,8 @@ ExitCode deletePrefix(const Invocation& in)
                                                counted(outcome.counted, u"key"_s), shown(*prefix)));
     if (outcome.counted == 0)
         return in.json ? report(in, *prefix, outcome) : ExitCode::Ok;
+    if (in.isSet(u"receipt"_s))
+        warnUnlessUndoable(in, *prefix);
     if (const auto declined = options->isDryRun ? std::nullopt : confirm(in))
         return *declined;
     QFile receipt(in.value(u"receipt"_s));

@@ -30,7 +30,8 @@ void KeyRemover::attempt(const JobPtr& job)
         if (!found)
             return retryOrFail(job, found.error());
         // Another client may have deleted the key already.
-        if (found->siblings.isEmpty())
+        job->wasAbsent = found->siblings.isEmpty() && !job->hasSentDelete;
+        if (found->siblings.isEmpty() || m_writes == Writes::None)
             return finishRemoved(job);
         job->todo.context = found->context;
         const qint64 nowMs = QDateTime::currentMSecsSinceEpoch();
@@ -42,12 +43,18 @@ void KeyRemover::attempt(const JobPtr& job)
                                     sibling.crdtType() ? digestOfRemoved(sibling.value) : QString()});
         }
         job->hasMore = found->siblingsLeft > 0;
-        m_writes == Writes::Real ? remove(job) : finishRemoved(job);
+        if (!m_retries.isCancelled() && !job->values.isEmpty())
+            Q_EMIT aboutToRemove({job->todo.key, job->values});
+        if (!m_retries.isCancelled())
+            return remove(job);
+        --m_pending;
+        Q_EMIT keySpared();
     });
 }
 
 void KeyRemover::remove(const JobPtr& job)
 {
+    job->hasSentDelete = true;
     m_keys.remove(*Key::fromBytes(job->todo.key), *job->todo.context, job->name,
                   [this, job](const ClientResult<ClientValue>& removed) {
                       if (!removed && job->hasMergingValue && removed.error().word == ErrorWord::Conflict)
@@ -83,17 +90,10 @@ void KeyRemover::removeWhole(const JobPtr& job)
                     });
 }
 
-void KeyRemover::end(const JobPtr& job)
-{
-    --m_pending;
-    if (!job->values.isEmpty())
-        Q_EMIT valuesRemoved({job->todo.key, job->values});
-}
-
 void KeyRemover::finishRemoved(const JobPtr& job)
 {
-    end(job);
-    Q_EMIT keyRemoved(job->todo.key);
+    --m_pending;
+    Q_EMIT keyRemoved(job->todo.key, job->wasAbsent);
 }
 
 void KeyRemover::retryOrFail(const JobPtr& job, const ClientError& error)
@@ -101,7 +101,7 @@ void KeyRemover::retryOrFail(const JobPtr& job, const ClientError& error)
     if (job->name.isEmpty())
         job->name = newWriteName();
     const auto fail = [this, job, error] {
-        end(job);
+        --m_pending;
         Q_EMIT keyFailed(job->todo.key, error);
     };
     m_retries.after(error, job->backoff, {.repeat = [this, job] { attempt(job); }, .giveUp = fail});

@@ -35,10 +35,14 @@ public:
     void add(const KeyToRemove& key);
 
 Q_SIGNALS:
-    // What a KeyReviver needs. Precedes the other two signals if the remover has read values of the key; a
-    // delete that failed may have removed them too.
-    void valuesRemoved(const ringmaster::RemovedKey& removed);
-    void keyRemoved(const QByteArray& key);
+    // What a KeyReviver needs, if the remover has read values of the key. The delete is sent afterwards,
+    // unless the retries are cancelled by then. If the key must be read again, a later signal replaces this
+    // one.
+    void aboutToRemove(const ringmaster::RemovedKey& removed);
+    // wasAbsent: the remover's read has found no value.
+    void keyRemoved(const QByteArray& key, bool wasAbsent);
+    // No delete was sent, because the retries are cancelled.
+    void keySpared();
     // The key may still exist.
     void keyFailed(const QByteArray& key, const ringmaster::ClientError& error);
 
@@ -50,6 +54,8 @@ private:
         Backoff backoff;
         int conflicts = 0; // with updates of its counter
         bool hasMergingValue = false;
+        bool wasAbsent = false;
+        bool hasSentDelete = false;
         bool hasMore = false; // the read did not show all siblings, so its context does not cover them
     };
     using JobPtr = std::shared_ptr<Job>;
@@ -58,7 +64,6 @@ private:
     void remove(const JobPtr& job);
     void removeWhole(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
-    void end(const JobPtr& job);
     void finishRemoved(const JobPtr& job);
 
     Retries& m_retries;

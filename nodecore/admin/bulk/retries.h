@@ -39,6 +39,7 @@ public:
     void after(const ClientError& error, Backoff& backoff, Choice choice);
     // Gives up the requests that wait, and all that fail later.
     void cancel();
+    bool isCancelled() const { return m_isCancelled; }
     std::chrono::milliseconds patience() const { return m_patience; }
 
 Q_SIGNALS:

@@ -81,6 +81,10 @@ void askWriteLimits(NodeClient& client, QObject* context, std::function<void(con
             WriteLimits all = limits;
             if (const auto cluster = membersFrom(members.value_or(QJsonObject()))) {
                 all.strict = cluster->strict;
+                for (const MemberSnapshot& member : cluster->members) {
+                    if (!member.reachable && member.replicaSlots > 0)
+                        all.awayMembers.append(member.name);
+                }
                 all.hasRedisDatabases = cluster->hasRedisDatabases;
             }
             done(all);

@@ -21,6 +21,7 @@ struct WriteLimits {
     std::optional<AccessRights> rights = {};
     StrictPrefixes strict = {};
     std::optional<bool> hasRedisDatabases = {};
+    QStringList awayMembers = {};
     QString problem = {}; // why no node has told its limits
 
     [[nodiscard]] Result<void> checkKey(const QByteArray& key) const;

@@ -6,6 +6,7 @@ import os
 import select
 import signal
 import subprocess
+import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -317,6 +318,36 @@ class Imports(Usage):
         for command in ["import", table, "--dry-run"], ["export", table, "--keep-going"]:
             self.assertNotEqual(self.box.run("ringctl", *command, "--retry-seconds", 0).returncode, 0, command)
         self.assertEqual(table.read_text(), "k\tv\n")
+
+    def test_the_receipt_has_each_deleted_key_after_a_kill_and_a_full_disk(self):
+        node, receipt = self.serve("--history", 4), self.box.folder / "receipt"
+        self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\tv\n" for number in range(6000))))
+        delete = [self.box.programs / "ringctl", "delete", "--prefix", "k", "--yes", "--receipt", receipt]
+        node.api("faults", "POST", {"disk": {"slow_ms": 200}})
+        job = self.box.spawn(delete, self.box.folder / "out")
+        wait_for("it deletes", lambda: receipt.exists() and receipt.stat().st_size)
+        job.kill()
+        job.wait()
+        node.api("faults", "POST", {"clear": True})
+        limit = f"trap '' XFSZ; exec prlimit --fsize={receipt.stat().st_size + 10_000} \"$@\" >/dev/null 2>&1"
+        self.assertEqual(self.box.spawn(["sh", "-c", limit, "sh", *delete], self.box.folder / "out").wait(60), 1)
+        self.assertLess(len(self.box.ctl("keys").split()), 6000)
+        self.box.ctl("undo", "--receipt", receipt, "--yes")
+        self.assertEqual(len(self.box.ctl("export", "-").splitlines()), 6000)
+
+    def test_a_receipt_without_a_history_gets_a_warning(self):
+        self.serve().write(b"k", b"v")
+        self.assertIn("keeps no history", self.said(0, "delete", "--prefix", "k", "--receipt", "receipt", "--dry-run"))
+
+    def test_the_latest_sibling_stays_the_latest(self):
+        nodes = self.cluster()
+        for key, writers in (b"a", nodes), (b"b", nodes[::-1]):
+            for number, node in enumerate(writers):
+                node.write(key, b"%d" % number)
+                written = max(each["written_ms"] for each in node.read(key)["siblings"])
+                wait_for("the clock has moved", lambda: time.time() * 1000 > written + 1)
+        lines = map(json.loads, self.box.ctl("export", "-").splitlines())
+        self.assertEqual([[each["value"] for each in line["values"]] for line in lines], 2 * [["2", "1", "0"]])
 
     def test_concurrent_deletes_are_no_conflict(self):
         node = self.serve()

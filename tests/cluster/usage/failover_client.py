@@ -12,7 +12,8 @@ options = {"socket_timeout": 2}
 if "ca" in settings:
     options |= {"ssl": True, "ssl_ca_certs": settings["ca"], "ssl_check_hostname": True,
                 "username": settings["username"], "password": settings["password"]}
-client = redis.Sentinel(settings["sentinels"], sentinel_kwargs=options, **options).master_for("ringmaster")
+at_once = redis.retry.Retry(redis.backoff.NoBackoff(), 0)
+client = redis.Sentinel(settings["sentinels"], sentinel_kwargs=dict(options, retry=at_once), **options).master_for("ringmaster")
 
 for number in itertools.count():
     try:

@@ -132,16 +132,37 @@ class RedisImport(Usage):
         for code, *options in (1,), (6, "--verify"):
             self.assertIn("keeps another value here: revoked", self.said(code, "import", self.url, *options))
 
-    def test_a_shard_without_the_first_slot(self):
+    def test_a_shard_answers_only_for_its_own_keys(self):
+        node, shards = self.cluster("--replicas", 1, size=1)[0], []
+        for slots in (0, 5000), (5001, 16383):  # "b" is of the first, and "a" and "c" are of the second
+            bus = self.box.free_port()
+            shards.append(self.start_redis("--cluster-enabled", "yes", "--cluster-port", bus, "--cluster-config-file", f"{bus}.conf",
+                                           "--cluster-announce-ip", self.box.host))
+            shards[-1]("CLUSTER", "ADDSLOTSRANGE", *slots)
+        shards[0]("CLUSTER", "MEET", *self.address, bus)
+        wait_for("the shards serve", lambda: all(b"cluster_state:ok" in shard("CLUSTER", "INFO") for shard in shards))
+        shards[1]("SET", "a", "v")
+        for key in b"b", b"c":
+            node.write(key, b"v")
+        report = self.report(0, self.url, "--prune", "--yes")
+        self.assertEqual((report["imported"], report["pruned"]), (1, 1))
+        self.assertEqual(sorted(self.box.ctl("keys").split()), ["a", "b"])
+
+    def test_a_replica_without_its_master_prunes_nothing(self):
         self.cluster("--replicas", 1, size=1)
-        theirs = self.start_redis("--cluster-enabled", "yes", "--cluster-port", self.box.free_port(),
-                                  "--cluster-require-full-coverage", "no")
-        theirs("CLUSTER", "ADDSLOTS", theirs("CLUSTER", "KEYSLOT", "k"))
-        wait_for("the shard serves", lambda: b"cluster_state:ok" in theirs("CLUSTER", "INFO"))
-        theirs("SET", "k", "v")
-        self.assertEqual(self.report(0, self.url)["imported"], 1)
+        self.start_redis().pipeline([("SET", "k", "v"), ("REPLICAOF", self.box.host, self.box.free_port())])
+        self.assertIn("may be old", self.said(0, "import", self.url))
         for mode in "--yes", "--dry-run":
-            self.assertIn("shard", self.said(6, "import", self.url, "--prune", mode))
+            self.assertIn("lost its master", self.said(6, "import", self.url, "--prune", mode))
+
+    def test_verify_while_a_node_is_away(self):
+        nodes, theirs = self.cluster(), self.start_redis()
+        theirs.pipeline([("SET", number, "v") for number in range(1000)])
+        nodes[2].stop(signal.SIGKILL)
+        self.report(0, self.url)
+        theirs("DEL", *range(500))
+        self.assertEqual(self.report(0, self.url, "--prune", "--yes")["pruned"], 500)
+        self.assertIn(f"A node is away: {nodes[2].name}.", self.said(0, "import", self.url, "--verify"))
 
     def test_a_server_near_its_memory_limit_keeps_its_keys(self):
         self.cluster("--replicas", 1, size=1)
@@ -168,7 +189,7 @@ class RedisImport(Usage):
 
     def test_tls_and_a_user_who_only_reads(self):
         self.box.use_tls()
-        self.cluster("--replicas", 1, size=1)
+        root = self.cluster("--replicas", 1, size=1)[0]
         pki, port = self.box.pki, self.box.free_port()
         theirs = self.start_redis("--tls-port", port, "--tls-cert-file", pki / "n1.crt", "--tls-key-file", pki / "n1.key",
                                   "--tls-ca-cert-file", pki / "ca.crt")
@@ -184,6 +205,9 @@ class RedisImport(Usage):
         self.assertNotIn("another", self.said(2, "import", f"redis+tls://:another@{host}"))
         self.assertEqual(self.report(0, f"rediss://mover:p%40ss%2Fword@{host}", *tls)["imported"], 1)
         self.assertEqual(self.report(0, f"valkeys://{host}/0", *tls, REDISCLI_AUTH="another")["skipped"], 1)
+        root.api("users/viewer", "PUT", {"role": "reader"})
+        token = root.api("tokens", "POST", {"user": "viewer"})["token"]
+        self.assertEqual(self.report(0, f"rediss://:another@{host}", *tls, "--verify", RINGCTL_TOKEN=token)["equal"], 1)
 
     def test_a_lost_connection_is_made_again_but_not_to_a_restarted_server(self):
         node, theirs = self.cluster("--replicas", 1, size=1)[0], self.start_redis()

@@ -192,6 +192,10 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
             u"The dump has U+FFFD, which its tool may have written for bytes that are no text, in"
             " these keys"_s,
             name);
+    if (entryField(entry, {"expire"}).startsWith('{'))
+        m_findings.warnOfKey(
+            u"Fields do not expire by themselves in Ringmaster, so the fields of these hashes stay, expired ones too"_s,
+            name);
     value->ttl = *ttl;
     record->append(*value);
     return record;

@@ -9,9 +9,9 @@ DeleteJob::DeleteJob(const QList<QUrl>& nodes, std::unique_ptr<KeySource> keys, 
     : KeyJob(nodes, std::move(keys), options)
     , m_remover(nodes, retries(), options.isDryRun ? Writes::None : Writes::Real)
 {
-    if (!options.isDryRun)
-        connect(&m_remover, &KeyRemover::valuesRemoved, this,
-                [this](const RemovedKey& removed) { Q_EMIT receiptGrew(receiptLine(removed)); });
+    connect(&m_remover, &KeyRemover::keySpared, this, &DeleteJob::advance);
+    connect(&m_remover, &KeyRemover::aboutToRemove, this,
+            [this](const RemovedKey& removed) { Q_EMIT receiptGrew(receiptLine(removed)); });
     connect(&m_remover, &KeyRemover::keyFailed, this, &DeleteJob::keyFailed);
     connect(&m_remover, &KeyRemover::keyRemoved, this, [this] {
         m_failuresInRow = 0;

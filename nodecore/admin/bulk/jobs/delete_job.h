@@ -15,7 +15,8 @@ public:
     DeleteJob(const QList<QUrl>& nodes, std::unique_ptr<KeySource> keys, BulkOptions options = {});
 
 Q_SIGNALS:
-    // A line of the receipt, from which an UndoJob brings the values back; see removed_key.h.
+    // A line of the receipt, from which an UndoJob brings the values back; see removed_key.h. It precedes
+    // the key's delete, which a cancel() during this signal prevents.
     void receiptGrew(const QByteArray& line);
 
 private:

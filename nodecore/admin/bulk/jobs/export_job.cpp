@@ -10,11 +10,14 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Without deleted siblings. No values: the key is absent.
+// Without deleted siblings, and the latest first, as an import takes them. No values: the key is absent.
 Record recordOf(const QByteArray& key, const ClientValue& value)
 {
     Record record{.key = key, .values = {}, .isStrict = value.isStrict()};
-    for (const ClientSibling& sibling : value.siblings) {
+    QList<ClientSibling> siblings = value.siblings;
+    if (siblings.size() > 1)
+        std::ranges::stable_sort(siblings, std::greater(), &ClientSibling::writtenMs);
+    for (const ClientSibling& sibling : std::as_const(siblings)) {
         if (!sibling.deleted)
             record.append(sibling.whole());
     }

@@ -57,10 +57,16 @@ void UndoJob::keyDone(const RemovedKey& removed, Revival outcome, const QString&
 {
     if (outcome == Revival::Back) {
         ++tally().done;
+        // A delete that has read its key again has written a second line for it.
+        if (m_leftAlone.remove(removed.key))
+            tally().failed -= tally().failures.removeIf(
+                [&removed](const BulkFailure& failure) { return failure.key == removed.key; });
     } else if (outcome == Revival::Failed) {
         m_failedLines += receiptLine(removed);
         addFailure({.key = removed.key, .error = refusalOf({ErrorCode::Unavailable, why})});
     } else {
+        if (outcome == Revival::WrittenSince && report().failures.size() < BulkReport::mostNamed)
+            m_leftAlone.insert(removed.key);
         addFailure({.key = removed.key, .error = refusalOf({ErrorCode::Conflict, why})});
     }
     advance();

@@ -7,6 +7,7 @@
 #include "nodecore/admin/bulk/key_reviver.h"
 
 #include <QIODevice>
+#include <QSet>
 
 #include <memory>
 
@@ -38,6 +39,7 @@ private:
     KeyReviver m_reviver;
     std::unique_ptr<QIODevice> m_receipt;
     QByteArray m_failedLines;
+    QSet<QByteArray> m_leftAlone; // the keys among the named failures that a later line may bring back
 };
 
 } // namespace ringmaster

@@ -41,18 +41,19 @@ void AbsentKeys::askMore()
         if (!listed)
             return;
         ++m_asked;
-        m_connection.ask(
-            {"TYPE", listed->key.mid(m_prefixBytes)}, [this, key = *listed](const RedisReply& type) {
-                --m_asked;
-                if (type.kind != RedisReply::Kind::Words)
-                    return Q_EMIT broke(
-                        refusalOf({ErrorCode::Internal, u"The server does not say whether it has a key: "_s +
-                                                            QString::fromUtf8(type.first().left(200))}));
-                if (type.first() == "none")
-                    m_absent.push_back(key);
-                askMore();
-                Q_EMIT ready();
-            });
+        m_connection.ask({"TYPE", listed->key.mid(m_prefixBytes)}, [this,
+                                                                    key = *listed](const RedisReply& type) {
+            --m_asked;
+            const bool isOfOtherShard = type.first().startsWith("MOVED ") || type.first().startsWith("ASK ");
+            if (type.kind != RedisReply::Kind::Words && !isOfOtherShard)
+                return Q_EMIT broke(
+                    refusalOf({ErrorCode::Internal, u"The server does not say whether it has a key: "_s +
+                                                        QString::fromUtf8(type.first().left(200))}));
+            if (type.first() == "none")
+                m_absent.push_back(key);
+            askMore();
+            Q_EMIT ready();
+        });
     }
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The keys of a cluster that a Redis server does not have. It lists the cluster, and asks the server about
-// each key, so it holds only a few pages in memory.
+// each key, so it holds only a few pages in memory. A shard of a Redis Cluster answers only for its own keys.
 #pragma once
 
 #include "nodecore/admin/bulk/jobs/key_source.h"

@@ -40,16 +40,21 @@ RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, Bu
     connect(&m_importer, &Importer::recordFailed, this,
             [this](const Record& record, const ClientError& error) { keyFailed(record.key, error); });
     connect(&m_remover, &KeyRemover::keyFailed, this, &RedisImportJob::keyFailed);
-    connect(&m_remover, &KeyRemover::keyRemoved, this, [this](const QByteArray& key) {
-        ++m_pruned;
-        Q_EMIT keyPruned(key);
+    connect(&m_remover, &KeyRemover::keySpared, this, &RedisImportJob::advance);
+    connect(&m_remover, &KeyRemover::keyRemoved, this, [this](const QByteArray& key, bool wasAbsent) {
+        if (!wasAbsent) { // while a node is away, a listing also has deleted keys
+            ++m_pruned;
+            Q_EMIT keyPruned(key);
+        }
         advance();
     });
-    connect(&m_leftOutReader, &KeyRemover::valuesRemoved, this, [this](const RemovedKey& held) {
-        ++m_outdated;
-        Q_EMIT keyOutdated(held.key);
+    connect(&m_leftOutReader, &KeyRemover::keyRemoved, this, [this](const QByteArray& key, bool wasAbsent) {
+        if (!wasAbsent) {
+            ++m_outdated;
+            Q_EMIT keyOutdated(key);
+        }
+        advance();
     });
-    connect(&m_leftOutReader, &KeyRemover::keyRemoved, this, &RedisImportJob::advance);
     connect(&m_leftOutReader, &KeyRemover::keyFailed, this,
             [this, keepsGoing = options.keepsGoing](const QByteArray&, const ClientError& error) {
                 isStopped() || keepsGoing ? advance() : stopFor(error);
@@ -58,7 +63,10 @@ RedisImportJob::RedisImportJob(const QList<QUrl>& nodes, RedisImport request, Bu
 
 void RedisImportJob::open()
 {
-    m_importer.checkAgainst(limits());
+    m_limits = limits();
+    if (m_request.others == RedisImport::Others::AreNamed)
+        m_limits.rights.reset(); // a reader may compare
+    m_importer.checkAgainst(m_limits);
     m_connection.open();
 }
 
@@ -66,10 +74,10 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
 {
     constexpr qint64 usualMaxValueBytes = qint64{1} << 20;
     m_facts = facts;
-    if (m_request.others == RedisImport::Others::AreDeleted && m_facts.isShard)
+    if (m_request.others == RedisImport::Others::AreDeleted && m_facts.isCutOffReplica)
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
-             u"The server is one shard of a Redis Cluster, so pruning would delete the keys of the others."_s}));
+             u"The server is a replica that has lost its master, so pruning could delete newer keys. Import from the master."_s}));
     m_scan = std::make_unique<RedisScan>(
         m_connection,
         RedisScan::Options{m_request.prefix, limits().maxValueBytes.value_or(usualMaxValueBytes)});
@@ -85,8 +93,7 @@ bool RedisImportJob::beginMore()
 {
     if (!m_scan || copyMore(*m_scan) || !hasCheckedEvictions())
         return true;
-    return m_request.others != RedisImport::Others::Stay && !m_facts.isShard &&
-           (!m_importer.isIdle() || pruneMore());
+    return m_request.others != RedisImport::Others::Stay && (!m_importer.isIdle() || pruneMore());
 }
 
 bool RedisImportJob::hasCheckedEvictions()
@@ -119,7 +126,7 @@ QString RedisImportJob::refusalOfRecord(const Record& record) const
         return u"A name has 1 to %1 bytes, with the prefix of its database."_s.arg(Key::maxBytes);
     if (databaseOf(record.key) != m_request.source.database)
         return u"Such a name belongs to another database."_s;
-    const Result<void> fits = limits().check(record);
+    const Result<void> fits = m_limits.check(record);
     return fits ? QString() : fits.error().message;
 }
 
@@ -136,7 +143,7 @@ void RedisImportJob::copy(RedisScan::Item item)
     addFailure({.key = record.key, .error = refusalOf({ErrorCode::TooLarge, why})});
     const bool mayBeHeld = Key::fromBytes(record.key) &&
                            databaseOf(record.key) == m_request.source.database &&
-                           limits().checkKey(record.key);
+                           m_limits.checkKey(record.key);
     if (mayBeHeld && limits().problem.isEmpty())
         m_leftOutReader.add({.key = record.key});
 }
@@ -168,7 +175,7 @@ bool RedisImportJob::pruneMore()
         const std::optional<KeyToRemove> key = m_absent->next();
         if (!key)
             break;
-        if (const Result<void> allowed = limits().checkKey(key->key))
+        if (const Result<void> allowed = m_limits.checkKey(key->key))
             m_remover.add(*key);
         else
             keyFailed(key->key, refusalOf(allowed.error()));
@@ -223,10 +230,11 @@ void RedisImportJob::conclude()
         tally().warnings.append(
             u"This cluster has only database 0, so Redis clients see these keys under the prefix %1 until you run \"ringctl redis databases on\"."_s
                 .arg(QString::fromLatin1(prefixOfDatabase(database))));
-    if (const qint64 uncertain = m_importer.uncertain(); uncertain > 0)
+    if (!limits().awayMembers.isEmpty() || m_importer.uncertain() > 0)
         tally().warnings.append(
-            u"A node has failed and is not back. Keys of which it may hold a second copy with the same value: %1. Import again when it is back."_s
-                .arg(uncertain));
+            u"A node is away%1. Writes of an import that only this node has stored return with it, also beside newer values and deletes. When it is back, import and verify again before you start the application."_s
+                .arg(limits().awayMembers.isEmpty() ? QString()
+                                                    : u": "_s + limits().awayMembers.join(u", "_s)));
 }
 
 } // namespace ringmaster

@@ -67,6 +67,7 @@ private:
     const RedisImport m_request;
     RedisConnection m_connection;
     RedisServerFacts m_facts;
+    WriteLimits m_limits;
     std::unique_ptr<RedisScan> m_scan;    // once the facts are known
     std::unique_ptr<AbsentKeys> m_absent; // once all keys are copied
     Importer m_importer;

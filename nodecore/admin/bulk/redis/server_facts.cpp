@@ -57,6 +57,8 @@ RedisServerFacts RedisServerFacts::from(const QByteArray& info)
         const int database = name.mid(2).toInt(&isDatabase);
         if (name == "run_id") {
             facts.runId = value;
+        } else if (name == "master_link_status") {
+            facts.isCutOffReplica = value != "up";
         } else if (name == "evicted_keys") {
             facts.evictedKeys = value.toLongLong();
         } else if (name == "cluster_enabled") {
@@ -93,6 +95,8 @@ QStringList RedisServerFacts::warningsFor(int database) const
     if (!hasCommandCounts)
         sentences.append(
             u"The server does not answer INFO, so its commands, its other databases and the TTLs of its fields are unknown."_s);
+    if (isCutOffReplica)
+        sentences.append(u"The server is a replica that has lost its master, so its data may be old."_s);
     if (isShard)
         sentences.append(u"The server is one shard of a Redis Cluster. Import from each of its masters."_s);
     if (const qint64 hashes = fieldTtls.value(database); hashes > 0)

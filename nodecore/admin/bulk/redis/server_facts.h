@@ -16,6 +16,7 @@ struct RedisServerFacts {
 
     QByteArray runId = {};            // changes with each start
     bool isShard = false;             // of a Redis Cluster
+    bool isCutOffReplica = false;     // its link with its master is down
     qint64 evictedKeys = 0;           // since its start
     QMap<int, qint64> keys = {};      // by database
     QMap<int, qint64> fieldTtls = {}; // hashes with them, by database

@@ -238,6 +238,12 @@ private Q_SLOTS:
         QCOMPARE(warnings.value(0), uR"(Lists are left out: "q" and 1 more.)"_s);
         QCOMPARE(warnings.value(1), uR"(Sorted sets are left out: "z".)"_s);
         QVERIFY(warnings.value(2).contains(u"U+FFFD"));
+        const QByteArray fieldTtls =
+            R"([{"key":"h","type":"hash","hash":{"otp":"1"},"expire":{"otp":1700000000000}}])";
+        QVERIFY(readingOf(fieldTtls, redisJson)
+                    .findings.warnings()
+                    .value(0)
+                    .endsWith(uR"(expired ones too: "h".)"));
     }
 
     void aDumpWithoutTypesPointsToItsRdbFile()
