@@ -19,8 +19,7 @@ public:
     RequestWatch(const Clock& clock, Random& random, NodePublisher publisher, int tracesPerSecond,
                  quint64 idBase)
         : m_publisher(publisher)
-        , m_meter(clock.now())
-        , m_hotSpots(clock.now())
+        , m_began(clock.now())
         , m_log(random.next() / 2) // far below firstUntracedId
         , m_budget(m_log, clock, tracesPerSecond, idBase)
     {}
@@ -42,8 +41,9 @@ public:
 
 private:
     NodePublisher m_publisher;
-    RequestMeter m_meter;
-    HotSpotCounter m_hotSpots;
+    MonoTime m_began;
+    RequestMeter m_meter{m_began};
+    HotSpotCounter m_hotSpots{m_began};
     TraceLog m_log;
     TraceBudget m_budget;
 };
