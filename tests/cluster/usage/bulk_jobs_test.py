@@ -320,7 +320,7 @@ class Imports(Usage):
         self.assertEqual(table.read_text(), "k\tv\n")
 
     def test_the_receipt_has_each_deleted_key_after_a_kill_and_a_full_disk(self):
-        node, receipt = self.serve("--history", 4), self.box.folder / "receipt"
+        node, receipt = self.serve("--history", 4, "--enable-fault-injection"), self.box.folder / "receipt"
         self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\tv\n" for number in range(6000))))
         delete = [self.box.programs / "ringctl", "delete", "--prefix", "k", "--yes", "--receipt", receipt]
         node.api("faults", "POST", {"disk": {"slow_ms": 200}})

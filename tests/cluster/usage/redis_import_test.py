@@ -206,7 +206,7 @@ class RedisImport(Usage):
         self.assertEqual(self.report(0, f"rediss://mover:p%40ss%2Fword@{host}", *tls)["imported"], 1)
         self.assertEqual(self.report(0, f"valkeys://{host}/0", *tls, REDISCLI_AUTH="another")["skipped"], 1)
         root.api("users/viewer", "PUT", {"role": "reader"})
-        token = root.api("tokens", "POST", {"user": "viewer"})["token"]
+        token = root.api("tokens", "POST", {"user": "viewer", "ttl_s": 3600})["token"]
         self.assertEqual(self.report(0, f"rediss://:another@{host}", *tls, "--verify", RINGCTL_TOKEN=token)["equal"], 1)
 
     def test_a_lost_connection_is_made_again_but_not_to_a_restarted_server(self):
