@@ -16,7 +16,6 @@
 #include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QDir>
-#include <QFileInfo>
 #include <QProcess>
 #include <QTimer>
 
@@ -29,7 +28,6 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr std::chrono::seconds stopTimeout{10};
-constexpr std::chrono::milliseconds logCheckInterval{500};
 constexpr std::chrono::milliseconds lockRetryInterval{100};
 constexpr std::chrono::milliseconds signalDelay{500};
 
@@ -71,12 +69,9 @@ private:
     void watchProcess(const ProcessIdentity& process);
     void ended();
     void fail(const QString& why, NodeObstacle cause = NodeObstacle::None);
-    void checkLog();
 
     QTimer stopTimer;
-    QTimer logTimer;
     QDeadlineTimer ownSignalSettles;
-    qint64 logSize = 0;
     Requested requested = Requested::Nothing;
     bool hasServed = false;
 };
@@ -89,9 +84,7 @@ NodeProcess::Impl::Impl(NodeProcess* self, NodeProcessSpec nodeSpec, QString pro
 {
     stopTimer.setSingleShot(true);
     stopTimer.setInterval(stopTimeout);
-    logTimer.setInterval(logCheckInterval);
     QObject::connect(&stopTimer, &QTimer::timeout, q, [this] { kill(); });
-    QObject::connect(&logTimer, &QTimer::timeout, q, [this] { checkLog(); });
     QObject::connect(&probe, &HealthProbe::changed, q, [this] { updateFromHealth(); });
 }
 
@@ -185,8 +178,6 @@ void NodeProcess::Impl::watchProcess(const ProcessIdentity& process)
     watch = std::make_unique<ProcessWatch>(process);
     QObject::connect(watch.get(), &ProcessWatch::ended, q, [this] { ended(); });
     probe.start();
-    logSize = QFileInfo(logFile()).size();
-    logTimer.start();
     setState(State::Starting);
 }
 
@@ -263,10 +254,8 @@ void NodeProcess::Impl::ended()
     suspended = false;
     probe.stop();
     stopTimer.stop();
-    logTimer.stop();
     if (watch)
         watch.release()->deleteLater(); // its signal is calling this function
-    checkLog();
 
     if (requested == Requested::Stop || stoppedByOther) {
         problem.clear();
@@ -314,13 +303,6 @@ void NodeProcess::Impl::setSuspended(bool suspend)
     suspended = suspend;
     ownSignalSettles.setRemainingTime(signalDelay);
     Q_EMIT q->stateChanged(state);
-}
-
-void NodeProcess::Impl::checkLog()
-{
-    const qint64 size = QFileInfo(logFile()).size();
-    if (size != std::exchange(logSize, size))
-        Q_EMIT q->logGrew();
 }
 
 NodeProcess::NodeProcess(NodeProcessSpec spec, QString program, QObject* parent)

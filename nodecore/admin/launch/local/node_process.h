@@ -88,7 +88,6 @@ public:
 Q_SIGNALS:
     // Also emitted when the state stays the same and lastProblem() or whyNotServing() changes.
     void stateChanged(ringmaster::NodeProcess::State state);
-    void logGrew();
 
 private:
     class Impl;

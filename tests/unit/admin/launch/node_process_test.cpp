@@ -76,7 +76,6 @@ void NodeProcessTest::startsServesAndStops()
 {
     Fixture fixture;
     const auto node = fixture.process();
-    QSignalSpy grew(node.get(), &NodeProcess::logGrew);
     QCOMPARE(node->state(), State::Stopped);
     node->start();
     QCOMPARE(node->state(), State::Starting);
@@ -88,7 +87,6 @@ void NodeProcessTest::startsServesAndStops()
     QCOMPARE(node->state(), State::Stopping);
     QTRY_COMPARE(node->state(), State::Stopped);
     QCOMPARE(node->pid(), 0);
-    QVERIFY(!grew.isEmpty());
 }
 
 void NodeProcessTest::killedNodeHasDied()
