@@ -115,7 +115,9 @@ class LocalJobs(Usage):
         folder = self.start("shop", "--nodes", 4)
         self.said(0, "put", "greeting", "hello", "--dir", folder)
         self.said(0, "cluster", "retire", "n1", "--yes", "--dir", folder)
-        self.assertEqual(self.nodes(folder)["n1"]["pid"], 0)
+        self.said(0, "cluster", "start", "--detach", "--dir", folder)
+        self.assertEqual([self.nodes(folder)["n1"][field] for field in ("pid", "state")], [0, "removed"])
+        self.said(0, "cluster", "status", "--dir", folder)
         self.assertEqual(self.box.ctl("get", "greeting", "--quorum", 3, "--dir", folder), "hello\n")
         self.assertIn("Add a node first", self.said(6, "cluster", "retire", "n2", "--yes", "--dir", folder))
         pids = [node["pid"] for node in self.nodes(folder).values() if node["pid"]]

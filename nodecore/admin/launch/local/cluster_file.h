@@ -29,7 +29,7 @@ struct ClusterFile {
         QString name;
         QString http;
         QString peer;
-        bool isDone = false; // it was removed, and nobody waits for its data: it is not started again
+        bool isDone = false; // retired, or removed and nobody waits for its data: it is not started again
         QString redis = {};  // the address of its Redis port; empty: none
         friend bool operator==(const Node&, const Node&) = default;
     };

@@ -282,7 +282,8 @@ void LocalCluster::Impl::keepInFile(const ClusterSnapshot& members)
             if (member.name != node.name)
                 continue;
             isListed = true;
-            isMember |= member.state != MemberState::Removed;
+            const bool isRetired = node.isDone && member.state == MemberState::Left;
+            isMember |= member.state != MemberState::Removed && !isRetired;
             isAwaited |= member.mayGiveBack;
         }
         if (!isListed)

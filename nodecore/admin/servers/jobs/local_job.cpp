@@ -148,6 +148,19 @@ Result<void> noLocalNode(const LocalCluster& cluster, const QString& name)
                    u"The cluster in %1 has no node \"%2\"."_s.arg(cluster.spec().folder, name));
 }
 
+// A start of the cluster then leaves the node out, and its status calls the node removed.
+Result<void> markAsDone(const LocalCluster& cluster, const NodeProcess& node)
+{
+    const QString& folder = cluster.spec().folder;
+    return ClusterFile::read(folder).and_then([&](std::optional<ClusterFile> file) {
+        if (!file)
+            return Result<void>();
+        for (ClusterFile::Node& entry : file->nodes)
+            entry.isDone |= entry.name == node.spec().name;
+        return file->write(folder);
+    });
+}
+
 Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 {
     const QString name = job.request.nodes.value(0);
@@ -166,8 +179,9 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
             return change ? addDeparture(job, others, *change) : Result<void>();
         })
         .map([&] {
-            job.add({name, u"Stop it; its folder stays"_s,
-                     [node](const Step&) { return stopLocalNodes({node}); }});
+            job.add({name, u"Stop it; its folder stays"_s, [node, &cluster](const Step&) {
+                         return stopLocalNodes({node}).and_then([&] { return markAsDone(cluster, *node); });
+                     }});
         });
 }
 
