@@ -55,7 +55,7 @@ class ColumnOnNodesTest : public QObject {
     {
         const auto isOffered = [&] {
             const QString node = session().facts().sides.value(side).members.value(0);
-            return part("liveOffer")->text() == u"Write the key through "_s + node;
+            return part("liveOffer")->text() == u"Write the key through %1…"_s.arg(node);
         };
         if (!comesTrue(isOffered))
             return false;

@@ -46,6 +46,7 @@ private Q_SLOTS:
     void theRingSelectsNodes();
     void keysFindsAndInspectsAKey();
     void thePaletteFindsAKeyByItsBeginning();
+    void thePaletteSearchesTheManual();
     void requestsShowsTheTimelineOfAWrite();
     void conflictsWritesAMerge();
     void theDashboardShowsOneNode();
@@ -171,6 +172,20 @@ void KeyboardTest::thePaletteFindsAKeyByItsBeginning()
     press("Up");
     press("Return");
     QCOMPARE(m_window->session().selection(), Selection(*Key::fromBytes("cart")));
+}
+
+void KeyboardTest::thePaletteSearchesTheManual()
+{
+    press("Ctrl+K");
+    type(u"hinted handoff"_s);
+    press("Down");
+    press("Return");
+    QLineEdit* find = nullptr;
+    QTRY_VERIFY_WITH_TIMEOUT((find = m_window->findChild<QLineEdit*>(u"manualFind"_s)), patienceMs);
+    QCOMPARE(find->text(), u"hinted handoff"_s);
+    find->window()->close();
+    m_window->activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&*m_window));
 }
 
 void KeyboardTest::requestsShowsTheTimelineOfAWrite()

@@ -464,7 +464,7 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
     QTest::keyClicks(QApplication::focusWidget(), QString::fromLatin1(key));
     press(Qt::Key_Tab);
     writeValue(u"left"_s);
-    SOON(offers(u"Write the key through n1"_s));
+    SOON(offers(u"Write the key through n1…"_s));
     press(Qt::Key_S, Qt::ControlModifier);
     press(Qt::Key_Tab);
     QTest::keyClicks(QApplication::focusWidget(), u"again"_s);

@@ -144,6 +144,10 @@ void CommandPalette::offer()
     if (const Result<Key> key = Key::fromBytes(typed.toUtf8())) {
         const bool isCommand = !entries.isEmpty() && namesCommand(typed, entries.first());
         entries.insert(isCommand ? 1 : 0, entryFor(*key, tr("look up this key")));
+        if (std::ranges::all_of(typed, [](QChar letter) { return letter.isLetter() || letter.isSpace(); }))
+            entries.append({tr("Search the manual for %1").arg(visibleText(typed)), {}, [this, typed] {
+                                Q_EMIT manualAsked(typed);
+                            }});
         entries.append({tr("Keys that begin with %1").arg(visibleText(typed)), {}, [this, typed] {
                             Q_EMIT prefixAsked(typed);
                         }});

@@ -47,6 +47,7 @@ public:
 Q_SIGNALS:
     void keyAsked(const ringmaster::Key& key);
     void prefixAsked(const QString& prefix);
+    void manualAsked(const QString& words);
     // The user has left the field, or has taken an entry, which runs next.
     void left();
 

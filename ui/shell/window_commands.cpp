@@ -76,6 +76,8 @@ void WindowCommands::addPalette()
     connect(m_palette, &CommandPalette::keyAsked, &m_area, &PageArea::showKey);
     connect(m_palette, &CommandPalette::prefixAsked, this,
             [this](const QString& prefix) { m_area.enterPage(u"keys"_s, prefix); });
+    connect(m_palette, &CommandPalette::manualAsked, this,
+            [this](const QString& words) { m_area.openPage(ManualWindow::pageId, u'?' + words); });
     connect(m_palette, &CommandPalette::left, this, [this] { m_area.deck().current().page->setFocus(); });
 }
 

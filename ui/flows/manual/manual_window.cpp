@@ -105,7 +105,10 @@ void ManualWindow::open(const QString& place)
     show();
     raise();
     activateWindow();
-    if (place.isEmpty())
+    const bool searches = place.startsWith(u'?');
+    if (searches)
+        m_find->setText(place.mid(1));
+    if (searches || place.isEmpty())
         m_find->setFocus();
     else
         goTo(place, u"README.md"_s);

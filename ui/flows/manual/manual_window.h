@@ -26,7 +26,7 @@ public:
     ManualWindow(const Theme& theme, QWidget* parent);
 
     // Shows and raises the window. place: a chapter with an optional heading, such as
-    // "operating/backup.md#restore"; empty keeps the present one.
+    // "operating/backup.md#restore"; empty keeps the present one; "?words" searches.
     void open(const QString& place);
 
 private:

@@ -163,7 +163,7 @@ LiveActs::Offer LiveActs::offerWriteOn(int side)
         return {};
     const QString node = m_session.facts().sides.at(side).members.first();
     const bool merges = mergingKindOf(m_session.keyAnswers()).has_value();
-    const QString text = merges ? tr("Update the key through %1") : tr("Write the key through %1");
+    const QString text = merges ? tr("Update the key through %1…") : tr("Write the key through %1…");
     return {text.arg(node), [this, node, merges, chosen = *key] {
                 m_session.port().setThrough(node);
                 m_guidedThrough = node;
