@@ -263,7 +263,7 @@ ExitCode showHelp(const QStringList& words)
     const std::optional<QString> help =
         words.isEmpty() ? cli::overviewOf(ringctlText(), cli::helpColumns())
                         : cli::helpOfTopic(ringctlText(), words.first(), cli::helpColumns());
-    if (!help)
+    if (!help || words.size() > 1)
         return runCommandLine(words + QStringList{u"--help"_s});
     print(*help);
     return ExitCode::Ok;

@@ -28,7 +28,8 @@ constexpr qsizetype undoPreviewBytes = 1024;
 
 Error errorFor(NoUndo why)
 {
-    const QString choose = u"\"ringctl history\" lists the values that are kept; choose one with --to DOT."_s;
+    const QString choose =
+        u"\"ringctl history KEY --verbose\" lists the versions that are kept; choose one with --to DOT."_s;
     switch (why) {
     case NoUndo::NoHistory:
         return {ErrorCode::Absent,

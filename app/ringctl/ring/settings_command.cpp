@@ -61,6 +61,17 @@ void updateClusterFile(const Invocation& in)
         note(written.error().message);
 }
 
+void printEffect(const Invocation& in, const ReplicationWish& asked)
+{
+    const auto now = snapshotOf(in).map(replicationOf);
+    const auto next = now ? changed(*now, asked) : Result<Replication>();
+    if (!now || !next)
+        return; // the change itself reports why
+    print(u"%1 becomes %2."_s.arg(describe(*now), describe(*next)));
+    if (next->readQuorum + next->writeQuorum <= next->replicas)
+        print(u"R + W is not above N, so a read may miss an acknowledged write."_s);
+}
+
 ExitCode set(const Invocation& in)
 {
     const auto asked = requestedSettings(in);
@@ -73,6 +84,8 @@ ExitCode set(const Invocation& in)
     if (request.node.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s,
                     u"The settings cannot be changed: no member is READY."_s, in.json);
+    if (in.isOnTerminal && !in.json)
+        printEffect(in, *asked);
     const ExitCode code = carryOut(in, request);
     updateClusterFile(in);
     return code;
