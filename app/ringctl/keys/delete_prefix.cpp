@@ -11,6 +11,7 @@
 #include "nodecore/client/client_json.h"
 
 #include <QFile>
+#include <QFileInfo>
 #include <QJsonArray>
 
 namespace ringmaster::ctl {
@@ -47,6 +48,15 @@ ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix, 
     return outcome;
 }
 
+// An undo refuses a file with any other line.
+bool holdsOtherLines(const QString& path)
+{
+    constexpr qint64 longestLine = qint64{1} << 20;
+    QFile file(path);
+    return QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) && !file.atEnd() &&
+           !removedKeyFrom(file.readLine(longestLine));
+}
+
 void warnUnlessUndoable(const Invocation& in, const QByteArray& prefix)
 {
     NodeClient client(in.nodes);
@@ -74,7 +84,7 @@ void deleteAll(const Invocation& in, const QByteArray& prefix, BulkOptions optio
         const qint64 written = receipt.isOpen() ? receipt.write(line) : line.size();
         if (written == line.size())
             return;
-        outcome.receiptProblem = receipt.errorString();
+        outcome.receiptProblem = written < 0 ? receipt.errorString() : u"there is no room"_s;
         receipt.resize(receipt.size() - std::max<qint64>(written, 0)); // a torn line would spoil the file
         job.cancel();
     });
@@ -162,6 +172,10 @@ ExitCode deletePrefix(const Invocation& in)
     if (prefix->isEmpty())
         return fail(ExitCode::Usage, u"usage"_s,
                     u"--prefix is empty, which would match every key of the cluster. Nothing was deleted."_s,
+                    in.json);
+    if (holdsOtherLines(in.value(u"receipt"_s)))
+        return fail(ExitCode::Usage, u"usage"_s,
+                    u"%1 exists, and is no receipt. Nothing was deleted."_s.arg(in.value(u"receipt"_s)),
                     in.json);
     const Result<BulkOptions> options = bulkOptionsOf(in);
     if (!options)

@@ -16,7 +16,7 @@ HistoryFinder::HistoryFinder(const ClusterSnapshot& cluster, QObject* parent)
 {}
 
 void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done,
-                         IsUnfit isUnfit)
+                         IsUnfit isUnfit, Unreachable unreachable)
 {
     const auto search = std::make_shared<Search>(
         Search{.key = key, .dots = dots, .done = std::move(done), .isUnfit = std::move(isUnfit)});
@@ -27,7 +27,7 @@ void HistoryFinder::find(const Key& key, const QStringList& dots, ClientCallback
         const MemberSnapshot& member = m_members.at(index);
         if (member.reachable && !m_silent.contains(member.name))
             search->members.append(member.name);
-        else if (member.reachable || primaries.contains(index))
+        else if (member.reachable || (primaries.contains(index) && unreachable == Unreachable::AreAskedLast))
             silent.append(member.name);
     }
     search->members += silent;

@@ -17,6 +17,7 @@ public:
     // A history stays on its node when the ring changes, so some members after the primaries are asked too.
     static constexpr qsizetype mostAsked = 12;
     using IsUnfit = std::function<bool(const ClientVersion&)>;
+    enum class Unreachable : quint8 { AreAskedLast, AreLeftOut };
 
     explicit HistoryFinder(const ClusterSnapshot& cluster, QObject* parent = nullptr);
 
@@ -24,7 +25,7 @@ public:
     // Fails instead if a member that might have them all does not answer. Never calls done before it returns,
     // or after this object is destroyed. Versions that are unfit count as missing.
     void find(const Key& key, const QStringList& dots, ClientCallback<ClientKeyHistory> done,
-              IsUnfit isUnfit = {});
+              IsUnfit isUnfit = {}, Unreachable unreachable = Unreachable::AreAskedLast);
 
 private:
     struct Search {

@@ -43,8 +43,11 @@ void KeyRemover::attempt(const JobPtr& job)
                                     sibling.crdtType() ? digestOfRemoved(sibling.value) : QString()});
         }
         job->hasMore = found->siblingsLeft > 0;
-        if (!m_retries.isCancelled() && !job->values.isEmpty())
-            Q_EMIT aboutToRemove({job->todo.key, job->values});
+        if (!m_retries.isCancelled() && !job->values.isEmpty()) {
+            const QString earlier =
+                job->announced ? digestOfRemoved(receiptLine(*job->announced)) : QString();
+            Q_EMIT aboutToRemove(job->announced.emplace(RemovedKey{job->todo.key, job->values, earlier}));
+        }
         if (!m_retries.isCancelled())
             return remove(job);
         --m_pending;
@@ -59,6 +62,8 @@ void KeyRemover::remove(const JobPtr& job)
                   [this, job](const ClientResult<ClientValue>& removed) {
                       if (!removed && job->hasMergingValue && removed.error().word == ErrorWord::Conflict)
                           return removeWhole(job);
+                      if (!removed && removed.error().word == ErrorWord::PreconditionFailed)
+                          return failUnlessAbsent(job, removed.error());
                       if (!removed)
                           return retryOrFail(job, removed.error());
                       if (!std::exchange(job->hasMore, false))
@@ -67,6 +72,16 @@ void KeyRemover::remove(const JobPtr& job)
                       job->name.clear();
                       attempt(job);
                   });
+}
+
+// A strict key refuses the retry of a delete that has taken effect.
+void KeyRemover::failUnlessAbsent(const JobPtr& job, const ClientError& refusal)
+{
+    m_keys.get(*Key::fromBytes(job->todo.key), [this, job, refusal](const ClientResult<ClientValue>& found) {
+        if (found && found->siblings.isEmpty())
+            return finishRemoved(job);
+        retryOrFail(job, found ? refusal : found.error());
+    });
 }
 
 void KeyRemover::removeWhole(const JobPtr& job)

@@ -36,12 +36,11 @@ public:
 
 Q_SIGNALS:
     // What a KeyReviver needs, if the remover has read values of the key. The delete is sent afterwards,
-    // unless the retries are cancelled by then. If the key must be read again, a later signal replaces this
-    // one.
+    // unless the retries are cancelled by then.
     void aboutToRemove(const ringmaster::RemovedKey& removed);
     // wasAbsent: the remover's read has found no value.
     void keyRemoved(const QByteArray& key, bool wasAbsent);
-    // No delete was sent, because the retries are cancelled.
+    // The remover has given the key up before a delete, because the retries are cancelled.
     void keySpared();
     // The key may still exist.
     void keyFailed(const QByteArray& key, const ringmaster::ClientError& error);
@@ -49,8 +48,9 @@ Q_SIGNALS:
 private:
     struct Job {
         KeyToRemove todo;
-        QByteArray name;            // idempotency id of the retries; empty before the first one
-        QList<RemovedValue> values; // that its reads have returned
+        QByteArray name;                     // idempotency id of the retries; empty before the first one
+        QList<RemovedValue> values;          // that its reads have returned
+        std::optional<RemovedKey> announced; // by the last aboutToRemove()
         Backoff backoff;
         int conflicts = 0; // with updates of its counter
         bool hasMergingValue = false;
@@ -62,6 +62,7 @@ private:
 
     void attempt(const JobPtr& job);
     void remove(const JobPtr& job);
+    void failUnlessAbsent(const JobPtr& job, const ClientError& refusal);
     void removeWhole(const JobPtr& job);
     void retryOrFail(const JobPtr& job, const ClientError& error);
     void finishRemoved(const JobPtr& job);

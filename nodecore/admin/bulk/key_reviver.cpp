@@ -43,19 +43,25 @@ bool hasLaterValue(const ClientKeyHistory& history, const QStringList& dots)
            });
 }
 
-// True if the key has exactly the removed values again, as after an earlier undo.
-bool hasRemovedValues(const ClientValue& present, const QStringList& dots, const ClientKeyHistory& history)
+// Returns a sibling for each removed value, if the key has all of these values again and no others, as after
+// an earlier undo. Otherwise returns none.
+QList<WholeValue> valuesThatAreBack(const ClientValue& present, const QStringList& dots,
+                                    const ClientKeyHistory& history)
 {
-    using Content = std::pair<QByteArray, QByteArray>;
-    QList<Content> removed;
+    QList<WholeValue> back;
+    QList<ClientSibling> others = present.siblings;
     for (const ClientVersion& version : history.versions) {
-        if (dots.contains(version.dot))
-            removed.emplace_back(version.value, version.contentType);
+        if (!dots.contains(version.dot))
+            continue;
+        const auto isCopy = [&version](const ClientSibling& sibling) {
+            return !sibling.deleted && sibling.value == version.value &&
+                   sibling.contentType == version.contentType;
+        };
+        if (const auto copy = std::ranges::find_if(present.siblings, isCopy); copy != present.siblings.end())
+            back.append(copy->whole());
+        others.removeIf(isCopy);
     }
-    QList<Content> shown;
-    for (const ClientSibling& sibling : present.siblings)
-        shown.emplace_back(sibling.value, sibling.contentType);
-    return removed.size() == dots.size() && std::ranges::is_permutation(removed, shown);
+    return back.size() == dots.size() && others.isEmpty() ? back : QList<WholeValue>();
 }
 
 ClientOptions readOfAllPrimaries(const ClusterSnapshot& cluster)
@@ -182,10 +188,16 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
         return writeNext(job);
     }
     const auto compare = [this, job, present, dots](const ClientResult<ClientKeyHistory>& history) {
-        finish(job,
-               history && hasRemovedValues(present, dots, *history) ? Revival::Back : Revival::WrittenSince);
+        const QList<WholeValue> back = valuesThatAreBack(present, dots, history.value_or(ClientKeyHistory()));
+        if (back.isEmpty() || back.size() >= present.siblings.size())
+            return finish(job, back.isEmpty() ? Revival::WrittenSince : Revival::Back);
+        // A write of an earlier undo was stored twice.
+        job->context = present.context;
+        job->plan = {.values = back};
+        writeNext(job);
     };
-    m_histories.find(job->key, dots, compare, std::bind_front(isOtherJoin, job->removed));
+    m_histories.find(job->key, dots, compare, std::bind_front(isOtherJoin, job->removed),
+                     HistoryFinder::Unreachable::AreLeftOut);
 }
 
 // All values carry the context of the same read, so they do not replace each other.
@@ -227,6 +239,8 @@ void KeyReviver::retryOrFail(const JobPtr& job, ClientError error)
 void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)
 {
     --m_pending;
+    if (job->mayBeStored)
+        ++m_unconfirmed;
     if (job->next > 0 && job->plan.hasHiddenTypes)
         ++m_backWithHiddenTypes;
     if (QList<RemovedKey>& waiting = m_inFlight[job->removed.key]; !waiting.isEmpty())

@@ -4,7 +4,7 @@
 // would have expired.
 //
 // A key that somebody has written since the delete is left alone, also if that value is gone again. A write
-// that races with the undo stays as a sibling. So an undo can be repeated.
+// that races with the undo stays as a sibling. So an undo can be repeated, and then merges its own copies.
 #pragma once
 
 #include "nodecore/admin/bulk/history_finder.h"
@@ -52,6 +52,8 @@ public:
     // The number of keys that are back without a content type, because a node of an earlier release has not
     // shown whether they had one.
     qint64 backWithHiddenTypes() const { return m_backWithHiddenTypes; }
+    // The number of keys with a write that has failed, but may be stored on a node that does not answer now.
+    qint64 unconfirmed() const { return m_unconfirmed; }
 
 Q_SIGNALS:
     // Once for each add(). why: for people; empty for Revival::Back.
@@ -85,6 +87,7 @@ private:
     HistoryFinder m_histories;
     QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
     int m_pending = 0;
+    qint64 m_unconfirmed = 0;
     qint64 m_backWithHiddenTypes = 0;
 };
 

@@ -143,7 +143,7 @@ void NodeParts::connectReplica(ActorId actor)
     replica.setMayLack([this](Slot slot) { return membership.mayLack(slot); });
     replica.actor().onSpent([this] {
         const bool isForWantOfMembers =
-            !readiness.isStarting() && !membership.hasMetMembers(); // see NodeParts::start()
+            !readiness.isStarting() && !membership.hasMetMembers(); // see endStartup() in node.cpp
         if (!isForWantOfMembers && !membership.whyStoreIsWithheld())
             ports.log.write(
                 {Severity::Warning, "store-put-back",

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Each job on many keys goes through an outage, a cancel and a dry run. All jobs of a test share one cluster."""
 
+import fcntl
 import json
 import os
 import select
@@ -334,6 +335,43 @@ class Imports(Usage):
         self.assertLess(len(self.box.ctl("keys").split()), 6000)
         self.box.ctl("undo", "--receipt", receipt, "--yes")
         self.assertEqual(len(self.box.ctl("export", "-").splitlines()), 6000)
+
+    def test_only_the_last_read_of_a_busy_counter_counts_in_the_receipt(self):
+        node, pipe = self.serve("--history", 1), self.box.folder / "pipe"
+        node.api("counter/k?by=5", "POST")
+        os.mkfifo(pipe)
+        with open(pipe, "r+b", buffering=0) as lines:  # A full pipe holds the delete between its read and its write.
+            room = lines.write(bytes(fcntl.fcntl(lines, fcntl.F_GETPIPE_SZ)))
+            reads = node.api("stats")["requests"]["get"]
+            job = self.box.spawn([self.box.programs / "ringctl", "delete", "--prefix", "k", "--yes", "--receipt", pipe],
+                                 self.box.folder / "out")
+            wait_for("it has read the counter", lambda: node.api("stats")["requests"]["get"] > reads)
+            node.api("counter/k?by=100", "POST")
+            lines.read(room)
+            self.assertEqual(job.wait(60), 0)
+            receipt = self.save("receipt", lines.read(room).decode())
+        self.assertEqual(len(receipt.read_text().splitlines()), 2)
+        self.assertIn("brought back 1 of 1 key", self.said(0, "undo", "--receipt", receipt, "--yes"))
+        self.assertEqual(self.box.ctl("get", "k"), "105\n")
+
+    def test_a_second_undo_merges_the_copies_of_the_first(self):
+        node = self.serve("--history", 4)
+        node.write(b"k", b"v")
+        self.assertIn("no receipt", self.said(2, "delete", "--prefix", "k", "--yes", "--receipt", self.save("export", "k\tv\n")))
+        self.box.ctl("delete", "--prefix", "k", "--yes", "--receipt", "receipt")
+        self.box.ctl("undo", "--receipt", "receipt", "--yes")
+        node.write(b"k", b"v")
+        self.box.ctl("undo", "--receipt", "receipt", "--yes")
+        self.assertEqual([each["value"] for each in node.read(b"k")["siblings"]], ["v"])
+
+    def test_strict_keys_that_are_deleted_while_a_node_dies_are_reported_so(self):
+        nodes, receipt = self.cluster("--strict", "k"), self.box.folder / "receipt"
+        self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\tv\n" for number in range(5000))))
+        job = self.box.spawn([self.box.programs / "ringctl", "delete", "--prefix", "k", "--yes", "--receipt", receipt],
+                             self.box.folder / "out")
+        wait_for("it deletes", lambda: receipt.exists() and receipt.stat().st_size > 150_000)
+        nodes[1].stop(signal.SIGKILL)
+        self.assertEqual(job.wait(120), 0, (self.box.folder / "out").read_text()[-1000:])
 
     def test_a_receipt_without_a_history_gets_a_warning(self):
         self.serve().write(b"k", b"v")

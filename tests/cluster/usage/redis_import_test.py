@@ -4,6 +4,7 @@
 import json
 import os
 import random
+import re
 import signal
 import sys
 import unittest
@@ -83,7 +84,8 @@ class RedisImport(Usage):
         settle(nodes)
 
         arrive = [key for key, _, can_come in keys if can_come]
-        self.assertEqual([(each["imported"], each["failed"]) for each in (dry, real)], 2 * [(len(arrive), len(keys) - len(arrive))])
+        self.assertEqual([(each["imported"], each["failed"]) for each in (dry, real)],
+                         2 * [(len(arrive), len(keys) - len(arrive))])
         self.assertEqual(output.read_bytes().count(b"left out: "), real["failed"])
         self.assertEqual(len(real["left"]), 1000)
         self.assertLessEqual({"rpush", "zadd", "xadd"}, set(dry["lacking_commands"]))
@@ -136,8 +138,8 @@ class RedisImport(Usage):
         node, shards = self.cluster("--replicas", 1, size=1)[0], []
         for slots in (0, 5000), (5001, 16383):  # "b" is of the first, and "a" and "c" are of the second
             bus = self.box.free_port()
-            shards.append(self.start_redis("--cluster-enabled", "yes", "--cluster-port", bus, "--cluster-config-file", f"{bus}.conf",
-                                           "--cluster-announce-ip", self.box.host))
+            shards.append(self.start_redis("--cluster-enabled", "yes", "--cluster-port", bus,
+                                           "--cluster-config-file", f"{bus}.conf", "--cluster-announce-ip", self.box.host))
             shards[-1]("CLUSTER", "ADDSLOTSRANGE", *slots)
         shards[0]("CLUSTER", "MEET", *self.address, bus)
         wait_for("the shards serve", lambda: all(b"cluster_state:ok" in shard("CLUSTER", "INFO") for shard in shards))
@@ -198,7 +200,8 @@ class RedisImport(Usage):
         host, tls = f"{self.box.host}:{port}", ["--source-ca", pki / "ca.crt", "--source-cert", pki / "root.crt"]
         for address, options, words in [(f"rediss://{host}", tls, "NOAUTH"), (f"rediss://mover:wrong@{host}", tls, "WRONGPASS"),
                                         (f"rediss://:another@{host}", tls[2:], "certificate"),
-                                        (f"redis://:another@{host}", [], "rediss://"), (f"rediss://another@{host}", tls, "colon")]:
+                                        (f"redis://:another@{host}", [], "rediss://"),
+                                        (f"rediss://another@{host}", tls, "colon")]:
             said = self.said(1, "import", address, *options)
             self.assertIn(words, said)
             self.assertNotRegex(said, "wrong@|another")
@@ -217,7 +220,7 @@ class RedisImport(Usage):
             theirs.pipeline([("SET", number, "v") for number in range(30_000)])
             output = self.box.folder / f"import{database}.out"
             job = self.box.spawn([self.box.programs / "ringctl", "import", f"{self.url}/{database}"], output)
-            wait_for("the import reads", lambda: b"cmd=get " in theirs("CLIENT", "LIST") or b"cmd=type " in theirs("CLIENT", "LIST"))
+            wait_for("the import reads", lambda: re.search(b"cmd=(get|type) ", theirs("CLIENT", "LIST")))
             if ends_well:
                 self.assertEqual(theirs("CLIENT", "KILL", "TYPE", "normal"), 2)
             else:

@@ -65,7 +65,8 @@ QWidget* makeDeleteDetails(const ChosenKeys& keys, const QString& script)
 QString deletedWords(const QByteArray& receipt)
 {
     return BulkActs::tr("Deleted %1.")
-        .arg(counted(receipt.count('\n'), BulkActs::tr("key"), BulkActs::tr("keys")));
+        .arg(counted(receipt.count('\n') - receipt.count("\"replaces\":"), BulkActs::tr("key"),
+                     BulkActs::tr("keys")));
 }
 
 } // namespace

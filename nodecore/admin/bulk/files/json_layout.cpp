@@ -263,6 +263,9 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
     }
     doubtBase64(members);
     warnOfLease(members);
+    if (m_origin == Origin::Etcd && m_value < 0)
+        m_findings.note(
+            u"Keys without a value get an empty one. An export with --keys-only has no values at all."_s);
     const auto value = valueOf(object, members);
     const auto ttl = m_ttl < 0
                          ? Result<std::chrono::seconds>(0)

@@ -14,7 +14,7 @@
 namespace ringmaster {
 
 // Checks every line, so that a wrong file changes nothing, and goes back to the first. Returns the number of
-// lines, or Malformed.
+// deletes, or Malformed.
 [[nodiscard]] Result<qint64> countReceipt(QIODevice& receipt);
 
 class UndoJob : public BulkJob {
@@ -30,6 +30,7 @@ public:
     QByteArray takeRest() { return m_failedLines + m_receipt->readAll(); }
 
 private:
+    void open() override;
     bool beginMore() override;
     bool isIdle() const override { return m_reviver.isIdle(); }
     double share() const override { return shareOf(m_receipt->pos(), m_receipt->size()); }
@@ -39,7 +40,7 @@ private:
     KeyReviver m_reviver;
     std::unique_ptr<QIODevice> m_receipt;
     QByteArray m_failedLines;
-    QSet<QByteArray> m_leftAlone; // the keys among the named failures that a later line may bring back
+    QSet<QString> m_replaced; // the digests of lines
 };
 
 } // namespace ringmaster

@@ -96,7 +96,8 @@ void RedisConnection::takeGreeting(const RedisReply& reply)
     const bool isInfo = --m_greetings == 0;
     const bool isError = reply.kind == RedisReply::Kind::Error;
     const QByteArray text = reply.first().left(300);
-    const bool mayBeRefused = isInfo || (m_greetings == 1 && text.startsWith("NOPERM"));
+    const bool mayBeRefused =
+        isInfo || (m_greetings == 1 && (text.startsWith("NOPERM") || text.startsWith("ERR unknown command")));
     if (isError && !mayBeRefused) {
         const bool isBusy = text.startsWith("LOADING") || text.startsWith("BUSY");
         m_hasAnswered |= isBusy;
