@@ -27,6 +27,7 @@ private Q_SLOTS:
     void everyLinkToAChapterFindsItsHeading();
     void aLinkIsFollowedAndBackReturns();
     void aSearchOpensTheBestSection();
+    void itsBackgroundFollowsTheTheme();
 
 private:
     Theme m_theme{ThemeMode::Light};
@@ -117,6 +118,19 @@ void ManualTest::aSearchOpensTheBestSection()
     find->setText(u"story xyzzy"_s);
     QTRY_COMPARE(window.findChild<QListWidget*>(u"manualChapters"_s)->count(), 0);
     QVERIFY(window.findChild<QLabel*>(u"manualNote"_s)->text().startsWith(u"No section"));
+}
+
+void ManualTest::itsBackgroundFollowsTheTheme()
+{
+    FakeSource source;
+    Theme theme(ThemeMode::Light);
+    MainWindow window(source, theme);
+    window.show();
+    QVERIFY(QTest::qWaitForWindowActive(&window));
+    QTest::keyClick(&window, Qt::Key_F2);
+    QWidget* const manual = window.findChild<QLineEdit*>(u"manualFind"_s)->window();
+    theme.setMode(ThemeMode::Dark);
+    QTRY_COMPARE(manual->grab().toImage().pixelColor(1, 1), theme.palette().background);
 }
 
 QTEST_MAIN(ManualTest)

@@ -13,7 +13,7 @@ constexpr qsizetype maxToolTip = 2000;
 
 const char* const labelsAndGrounds = R"(
 * { font-family: "$family"; font-size: 13px; outline: none; }
-QMainWindow, QDialog { background: $background; }
+QMainWindow, QDialog, #manualWindow { background: $background; }
 *[ground="panel"] { background: $panel; }
 *[ground="background"] { background: $background; }
 QFrame[rule="across"] { background: $hairline; border: none; max-height: 1px; min-height: 1px; }

@@ -38,6 +38,8 @@ ManualWindow::ManualWindow(const Theme& theme, QWidget* parent)
     , m_note(makeLabel({}, u"secondary"_s, this))
 {
     setWindowTitle(tr("Ringmaster manual"));
+    setObjectName(u"manualWindow"_s);
+    setAttribute(Qt::WA_StyledBackground);
     resize(manualWindowSize.boundedTo(screen()->availableSize() * 0.9));
     build();
     theme.applyTo(this);
