@@ -287,9 +287,9 @@ void ClustersWindow::forget(const KnownCluster& cluster)
         !hasToken
             ? tr("Its addresses and its mark are erased here. Its nodes and their data are not touched.")
         : login.tokenId.isEmpty()
-            ? tr("The token that you have pasted is erased here. It stays valid, because "
+            ? tr("The access token that you have pasted is erased here. It stays valid, because "
                  "other programs may use it.")
-            : tr("The window's token is revoked. The cluster keeps running."),
+            : tr("The window's access token is revoked. The cluster keeps running."),
         tr("Forget")};
     DangerPrompt::ask(danger, {}, this, forgetNow);
 }
