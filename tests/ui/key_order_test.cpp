@@ -254,17 +254,21 @@ private:
 
     QByteArrayList offeredFor(const QString& typed)
     {
-        constexpr int entriesBeforeKeys = 2;
         QWidget window;
         QLineEdit field(&window);
         const CommandPalette palette(
             &field, [] { return QList<PaletteEntry>(); }, *m_source, m_theme);
         QTest::keyClicks(&field, typed);
-        comesTrue([&] { return palette.count() == entriesBeforeKeys + CommandPalette::mostKeys; });
-        QByteArrayList keys;
-        for (int row = entriesBeforeKeys; row < palette.count(); ++row)
-            keys.append(palette.item(row)->text().toUtf8());
-        return keys;
+        const auto offeredKeys = [&palette] {
+            QByteArrayList keys;
+            for (int row = 0; row < palette.count(); ++row) {
+                if (palette.item(row)->data(Qt::AccessibleDescriptionRole) == u"key"_s)
+                    keys.append(palette.item(row)->text().toUtf8());
+            }
+            return keys;
+        };
+        comesTrue([&] { return offeredKeys().size() >= CommandPalette::mostKeys; });
+        return offeredKeys();
     }
 
     const QByteArrayList m_keys = sampleKeys();
