@@ -36,7 +36,7 @@ void BulkJob::start()
 {
     if (m_isStopped)
         return;
-    m_state = State::Open;
+    m_phase = Phase::Open;
     open();
     advance();
 }
@@ -51,7 +51,7 @@ void BulkJob::cancel()
 
 void BulkJob::stop()
 {
-    if (!std::exchange(m_isStopped, true) && m_state == State::Open)
+    if (!std::exchange(m_isStopped, true) && m_phase == Phase::Open)
         closeInput();
     m_retries.cancel();
     advance();
@@ -82,9 +82,9 @@ void BulkJob::advance()
 void BulkJob::step()
 {
     m_isStepDue = false;
-    if (isFinished() || (m_state == State::New && !m_isStopped))
+    if (isFinished() || (m_phase == Phase::New && !m_isStopped))
         return;
-    if (m_state == State::Open) {
+    if (m_phase == Phase::Open) {
         const bool hasMore = !m_isStopped && beginMore();
         m_report.share = share();
         Q_EMIT progressed();
@@ -92,7 +92,7 @@ void BulkJob::step()
             return;
         conclude();
     }
-    m_state = State::Finished;
+    m_phase = Phase::Finished;
     Q_EMIT finished();
 }
 

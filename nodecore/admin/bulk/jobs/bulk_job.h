@@ -52,7 +52,7 @@ public:
     // Begins nothing more, and repeats nothing. What is under way still ends, and finished() follows.
     void cancel();
 
-    bool isFinished() const { return m_state == State::Finished; }
+    bool isFinished() const { return m_phase == Phase::Finished; }
     const BulkOptions& options() const { return m_options; }
     const BulkReport& report() const { return m_report; }
 
@@ -91,7 +91,7 @@ protected:
     BulkReport& tally() { return m_report; }
 
 private:
-    enum class State : quint8 { New, Open, Finished };
+    enum class Phase : quint8 { New, Open, Finished };
     void start();
     void step();
 
@@ -101,7 +101,7 @@ private:
     Retries m_retries;
     WriteLimits m_limits;
     BulkReport m_report;
-    State m_state = State::New;
+    Phase m_phase = Phase::New;
     bool m_isStopped = false;
     bool m_isStepDue = false;
 };
