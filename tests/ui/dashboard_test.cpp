@@ -418,8 +418,10 @@ void DashboardTest::aPauseOfTheWritesIsSaidWithItsLength()
     const auto notesAt = [&](int second) {
         return writes->words(points.at(second), points, false).notes.join(u'|');
     };
+    QCOMPARE(notesAt(19), QStringLiteral("no writes for 13 s|before that, p99 2.5 ms"));
+    points[17].failed = 1;
     QCOMPARE(notesAt(19), QStringLiteral("no write succeeded for 13 s|before that, p99 2.5 ms"));
-    QCOMPARE(notesAt(3), QStringLiteral("no write succeeded for 4 s"));
+    QCOMPARE(notesAt(3), QStringLiteral("no writes for 4 s"));
     points[15].followsGap = true;
     QCOMPARE(notesAt(19), QStringLiteral("no write succeeded for 5 s"));
 }

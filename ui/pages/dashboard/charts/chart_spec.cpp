@@ -57,11 +57,17 @@ ChartWords describeLatency(double p50, double p99)
             {chartText("━ p99, 1 in 100 is slower"), chartText("╌ p50 %1").arg(latencyWords(p50))}};
 }
 
+struct PauseWords {
+    QString idle; // nothing has failed meanwhile
+    QString failing;
+};
+
 // Says for how long before `now` no request has succeeded, and the latency before that.
 ChartWords describePause(const FigurePoint& now, const QList<FigurePoint>& all, double FigurePoint::*p99,
-                         const QString& noneFor)
+                         const PauseWords& words)
 {
     const FigurePoint* first = &now;
+    bool hasFailures = now.failed > 0;
     QStringList notes;
     for (auto point = all.rbegin(); point != all.rend() && !first->followsGap; ++point) {
         if (point->span.fromMs >= now.span.fromMs)
@@ -71,7 +77,9 @@ ChartWords describePause(const FigurePoint& now, const QList<FigurePoint>& all, 
             break;
         }
         first = &*point;
+        hasFailures = hasFailures || point->failed > 0;
     }
+    const QString& noneFor = hasFailures ? words.failing : words.idle;
     notes.prepend(noneFor.arg(durationWords(std::max<qint64>(1000, now.span.toMs - first->span.fromMs))));
     return {QStringLiteral("–"), notes};
 }
@@ -197,9 +205,10 @@ QList<ChartSpec> chartSpecs()
          .axisWords = latencyMark,
          .words =
              [](const P& now, const QList<P>& all, bool) {
-                 return std::isnan(now.readP99)
-                            ? describePause(now, all, &P::readP99, chartText("no read succeeded for %1"))
-                            : describeLatency(now.readP50, now.readP99);
+                 return std::isnan(now.readP99) ? describePause(now, all, &P::readP99,
+                                                                {chartText("no reads for %1"),
+                                                                 chartText("no read succeeded for %1")})
+                                                : describeLatency(now.readP50, now.readP99);
              }},
         {.id = QStringLiteral("writeLatency"),
          .title = chartText("Write latency"),
@@ -208,9 +217,10 @@ QList<ChartSpec> chartSpecs()
          .axisWords = latencyMark,
          .words =
              [](const P& now, const QList<P>& all, bool) {
-                 return std::isnan(now.writeP99)
-                            ? describePause(now, all, &P::writeP99, chartText("no write succeeded for %1"))
-                            : describeLatency(now.writeP50, now.writeP99);
+                 return std::isnan(now.writeP99) ? describePause(now, all, &P::writeP99,
+                                                                 {chartText("no writes for %1"),
+                                                                  chartText("no write succeeded for %1")})
+                                                 : describeLatency(now.writeP50, now.writeP99);
              }},
         {.id = QStringLiteral("hints"),
          .title = chartText("Hints owed"),
