@@ -193,7 +193,8 @@ void LogsTest::aFilterHidesLines()
     model.setFilter(filter);
     model.add({record(3, "down", Severity::Error, "n2")});
     QTEST(shown(model), "left");
-    QCOMPARE(model.lineCount(), 3);
+    model.setFilter({});
+    QCOMPARE(model.rowCount(), 3);
 }
 
 void LogsTest::theOldestLinesGo()
@@ -208,9 +209,10 @@ void LogsTest::theOldestLinesGo()
     QCOMPARE(model.rowCount(), LogModel::mostLines / 2);
     model.add({record(LogModel::mostLines, "new", Severity::Error),
                record(LogModel::mostLines, "newest", Severity::Error)});
-    QCOMPARE(model.lineCount(), LogModel::mostLines);
     QCOMPARE(model.rowCount(), LogModel::mostLines / 2 + 1);
     QCOMPARE(model.index(model.rowCount() - 1).data().toString(), QStringLiteral("newest"));
+    model.setFilter({});
+    QCOMPARE(model.rowCount(), LogModel::mostLines);
 }
 
 void LogsTest::aSelectedLineIsFoundAgain()

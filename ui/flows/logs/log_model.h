@@ -29,7 +29,6 @@ public:
     void replaceEvent(const LogRecord& event);
     void setFilter(const LogFilter& filter);
     const LogFilter& filter() const { return m_filter; }
-    qsizetype lineCount() const { return m_all.size(); } // including those that the filter hides
 
     int rowOf(const LogRecord& record) const; // -1: not shown
     // The line as it is in the file, for copying.
