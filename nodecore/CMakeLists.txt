@@ -17,9 +17,9 @@ target_sources(ringmaster_base PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/build.cpp")
 
 # checksum.cpp includes a header that is a whole library, with macros of its own.
 ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto
-    HOT . index membership node repair request storage strict+repair/reaping version/checksum.cpp)
+    HOT . index+repair membership node request storage strict+repair/reaping version/checksum.cpp)
 
-ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT . COLD health)
+ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)
 
 ringmaster_group(io HEADERS network USES ringmaster_engine Qt6::Network Qt6::Sql Abseil::btree
     PRIVATELY OpenSSL::SSL "${RINGMASTER_ZSTD}"
@@ -32,7 +32,7 @@ ringmaster_optional(server Lua::lua WITH resp/scripts/lua/ WITHOUT lua_absent.cp
 ringmaster_group(server HEADERS network USES ringmaster_io ringmaster_protocol Qt6::HttpServer
     PRIVATELY "${RINGMASTER_ARGON2}" OpenSSL::Crypto ${server_libraries} EXCLUDE ${server_excluded}
     HOT api http+access+host api/resp+api/backup+modify
-    COLD .+api/accounts health api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
+    COLD .+api/accounts+health api/dialects+host/stores+host/upgrade api/dialects/dropwizard api/dialects/rails)
 
 ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Qt6::WebSockets PRIVATELY dtl::dtl
     HOT batch+listing+merge+watch+call_options.cpp+client_json.cpp+node_client.cpp
@@ -40,12 +40,12 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 
 ringmaster_group(admin HEADERS network USES ringmaster_client
     PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive "${RINGMASTER_DEFLATE}"
-    HOT bulk bulk/jobs+bulk/redis
-    COLD . health servers servers/jobs servers/ssh bundle)
+    HOT bulk
+    COLD .+health+bundle servers)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history
-    COLD . scenario)
+    COLD .)
 
 ringmaster_add_resources(ringmaster_server ../resources/web/web.qrc ../resources/api/api.qrc)
 ringmaster_add_resources(ringmaster_lab ../resources/stories/stories.qrc)

@@ -2,7 +2,7 @@
 ringmaster_library(ringmaster_ui FOLDER . HEADERS window USES ringmaster_lab Qt6::Widgets Qt6::Charts
     HOT widgets/ring+theme widgets/scene
     COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets
-         session/servers+flows/servers pages/servers widgets/slides+flows/present+pages/stories)
+         session/servers+flows/servers+pages/servers widgets/slides+flows/present+pages/stories)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
 
 set(manual "${CMAKE_SOURCE_DIR}/resources/manual")

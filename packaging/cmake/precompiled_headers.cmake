@@ -32,14 +32,19 @@ ringmaster_header_set(engine USES ringmaster_options Qt6::Core tl::expected HEAD
     <algorithm> <array> <chrono> <cmath> <deque> <functional> <map> <memory> <numeric> <optional> <set> <span>
     <unordered_map> <utility> <variant> <vector>
     <QHash> <QMap> <QObject> <QSet> <QStringList> <QtEndian>
-    <nodecore/base/env/clock.h> <nodecore/base/env/timers.h> <nodecore/engine/ring/partitioner.h>
-    <nodecore/engine/ring/ring_view.h> <nodecore/engine/wire/message.h>)
+    <nodecore/base/env/clock.h> <nodecore/base/env/log.h> <nodecore/base/env/timers.h> <nodecore/base/env/transport.h>
+    <nodecore/engine/membership/table/member_table.h> <nodecore/engine/request/client_request.h>
+    <nodecore/engine/ring/partitioner.h> <nodecore/engine/ring/ring_view.h>
+    <nodecore/engine/version/crdt/state.h> <nodecore/engine/version/kinds.h> <nodecore/engine/wire/message.h>)
 
+# This set serves several groups, so it has headers that some of them may not use. tests/repo/layers keeps them apart.
 ringmaster_header_set(network EXTENDS engine USES Qt6::Network Qt6::Sql HEADERS
     <condition_variable> <mutex> <thread>
     <QCoreApplication> <QDateTime> <QDeadlineTimer> <QDir> <QElapsedTimer> <QFile> <QHostAddress> <QJsonArray>
-    <QJsonDocument> <QJsonObject> <QPointer> <QProcess> <QRandomGenerator> <QRegularExpression> <QTcpServer> <QTcpSocket>
-    <QThread> <QTimer> <QUrl>)
+    <QJsonDocument> <QJsonObject> <QPointer> <QProcess> <QRandomGenerator> <QRegularExpression> <QSocketNotifier>
+    <QSslConfiguration> <QStringDecoder> <QTcpServer> <QTcpSocket> <QThread> <QTimer> <QUrl>
+    <nodecore/base/json_document.h> <nodecore/client/client_json.h> <nodecore/client/node_client.h>
+    <nodecore/client/node_inspection.h> <nodecore/protocol/route.h> <nodecore/protocol/words/error_word.h>)
 
 ringmaster_header_set(window EXTENDS network USES Qt6::WebSockets Qt6::Widgets HEADERS
     <QAction> <QApplication> <QBoxLayout> <QButtonGroup> <QDialog> <QFormLayout> <QGridLayout> <QHeaderView> <QKeyEvent>
