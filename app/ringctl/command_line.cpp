@@ -107,7 +107,9 @@ QString problemOf(const QCommandLineParser& parser, const Command& command)
     QStringList known;
     for (const QCommandLineOption& option : optionsOf(command))
         known += option.names();
-    const QString guess = cli::suggestion(unknown.first(), known, u"--"_s);
+    known.removeIf([](const QString& name) { return name.size() == 1; }); // any letter is near any other
+    const bool isLetterOfQuorum = QStringList{u"r"_s, u"w"_s}.contains(unknown.first(), Qt::CaseInsensitive);
+    const QString guess = cli::suggestion(isLetterOfQuorum ? u"quorum"_s : unknown.first(), known, u"--"_s);
     return u"There is no option --%1%2"_s.arg(unknown.first(), guess.isEmpty() ? u"."_s : guess);
 }
 

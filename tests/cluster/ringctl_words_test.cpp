@@ -74,6 +74,9 @@ void RingctlWordsTest::aGroupOfCommandsHasHelp_data()
     leadsTo("set members tags", 2, "ringctl get KEY");
     leadsTo("set greeting hello", 2, "ringctl put KEY VALUE --replace");
     leadsTo("set ad tags red", 2, "did you mean set add?");
+    leadsTo("put a b --w 3", 2, "did you mean --quorum?");
+    leadsTo("get a -R 1", 2, "did you mean --quorum?");
+    leadsTo("get a --x", 2, "There is no option --x. See");
     leadsTo("kill n3", 2, "ringctl cluster kill");
     leadsTo("cluster set history=16", 2, "ringctl cluster configure --set");
     leadsTo("cluster configure --replicas 5", 2, "ringctl cluster set");
