@@ -13,7 +13,7 @@ RequestSight::Outcome requestOutcome(const ClientResult<ClientValue>& answer)
 {
     using Outcome = RequestSight::Outcome;
     if (answer)
-        return Outcome::Done;
+        return Outcome::Succeeded;
     if (answer.error().word == ErrorWord::PreconditionFailed)
         return Outcome::Taken;
     if (answer.error().mayExist)

@@ -45,12 +45,13 @@ struct TreeSight {
 
 // A request of the script, and what its client was told.
 struct RequestSight {
-    enum class Outcome { Done, Taken, NoQuorum, Refused, Unknown }; // Unknown: a failed write that may exist
+    // Unknown: a failed write that may exist.
+    enum class Outcome { Succeeded, Taken, NoQuorum, Refused, Unknown };
 
     QString via;                // the node that took it
     QString trace = {};         // its id; may be empty
     QByteArrayList values = {}; // that were written or read; see itemsOf()
-    Outcome outcome = Outcome::Done;
+    Outcome outcome = Outcome::Succeeded;
     quint64 token = 0; // of a granted lock
 };
 

@@ -142,7 +142,7 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
     QByteArrayList& seen = m_seen[{statement.key, statement.request.client}];
     const ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
-    if (after.request.outcome == scenario::RequestSight::Outcome::Done)
+    if (after.request.outcome == scenario::RequestSight::Outcome::Succeeded)
         seen = after.request.values;
     markKey(statement.key);
     if (told.voters == 0 && isRead(statement.verb))

@@ -75,7 +75,7 @@ public:
 
     ToldAnswer answer() const
     {
-        if (m_request.outcome != RequestSight::Outcome::Done)
+        if (m_request.outcome != RequestSight::Outcome::Succeeded)
             return refusal();
         if (isRead(m_statement.verb))
             return readAnswer();
@@ -216,12 +216,13 @@ ToldRequest toldRequest(const scenario::Statement& statement, const scenario::Si
     const RequestTeller teller(statement, sight, needed);
     const ToldAnswer answer = teller.answer();
     const Health failed = request.outcome == RequestSight::Outcome::Unknown ? Health::Warning : Health::Bad;
-    return {.client = clientName(statement.request.client),
-            .via = request.via,
-            .question = teller.question(seen),
-            .answer = {answer.words, answer.caption},
-            .told = {answer.onCard, request.outcome == RequestSight::Outcome::Done ? Health::Good : failed},
-            .voters = teller.isStrict() ? sight.cluster.replicas : 0};
+    return {
+        .client = clientName(statement.request.client),
+        .via = request.via,
+        .question = teller.question(seen),
+        .answer = {answer.words, answer.caption},
+        .told = {answer.onCard, request.outcome == RequestSight::Outcome::Succeeded ? Health::Good : failed},
+        .voters = teller.isStrict() ? sight.cluster.replicas : 0};
 }
 
 QString faultSentence(Verb verb, const QStringList& nodes)
