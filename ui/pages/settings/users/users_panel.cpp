@@ -85,15 +85,18 @@ void UsersPanel::addCommands()
     add(tr("List the users"), [] { return QStringList{u"user"_s, u"list"_s}; });
     add(tr("List the access tokens"), [] { return QStringList{u"token"_s, u"list"_s}; });
     add(tr("Remove the selected user"), [this] {
-        return chosenUser() ? QStringList{u"user"_s, u"remove"_s, u"--"_s, chosenUser()->user}
-                            : QStringList();
+        if (!chosenUser())
+            return QStringList();
+        return QStringList{u"user"_s, u"remove"_s, u"--"_s, chosenUser()->user};
     });
     add(tr("Take the selected grant away"), [this] {
         return chosenGrant() ? grantArguments({.user = chosenUser()->user, .prefix = chosenGrant()->prefix})
                              : QStringList();
     });
     add(tr("Revoke the selected access token"), [this] {
-        return chosenToken() ? QStringList{u"token"_s, u"revoke"_s, chosenToken()->id} : QStringList();
+        if (!chosenToken())
+            return QStringList();
+        return QStringList{u"token"_s, u"revoke"_s, chosenToken()->id};
     });
 }
 
