@@ -57,6 +57,9 @@ Result<ChangePlanner::Made> ChangePlanner::make(const PlanTask& task, const std:
         random, [&] { return isGivenUp.load(); });
     if (!plan)
         return tl::make_unexpected(plan.error());
+    addFullMembers(
+        plan->risk, plan->before, plan->after, plan->members, {task.rules, plan->replication}, task.full,
+        [&](NodeId node) { return task.members.find(node) == nullptr || task.reachable.contains(node); });
     PlannedMoves moves(plan->moves.moves);
     return Made{std::move(*plan), std::move(moves)};
 }

@@ -27,6 +27,7 @@ struct PlanTask {
     std::vector<ChangeWish> wishes;
     Replication rules; // the cluster's current settings
     std::set<NodeId> reachable;
+    std::set<NodeId> full = {}; // reachable, but they take no writes
 };
 
 struct CountedPlan {

@@ -228,6 +228,9 @@ void AntiEntropy::endRound(bool completed)
     if (isExchanged && !round->hasDamage)
         m_differences.repaired(round->peer, round->skipped.size());
     m_counters.rounds += isExchanged ? 1 : 0;
+    // At the pace of a ring change, a full disk would get the same sets ten times a second.
+    if ((round->onlyTakes || round->isOwnDiskFull) && m_ports.peers.rings().isChanging())
+        m_deferred[round->peer] = m_ports.clock.now() + roundInterval;
     m_ports.timers.cancel(m_roundTimer);
     beginLater();
 }

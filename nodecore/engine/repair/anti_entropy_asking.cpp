@@ -425,6 +425,7 @@ void AntiEntropy::mergeReceived(SetsToMerge sets, MonoTime asked)
             if (!isCurrent(round))
                 return;
             --m_round->merging;
+            m_round->isOwnDiskFull = !merged && merged.error().code == ErrorCode::ReadOnly;
             if (!merged)
                 return endRound(false);
             for (const size_t number : merged->skipped)

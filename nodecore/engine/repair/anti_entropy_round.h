@@ -60,6 +60,7 @@ struct AntiEntropy::Round {
     bool hasDamage = false;
     // The peer's store takes no writes, so the rest of the round offers nothing.
     bool onlyTakes = false;
+    bool isOwnDiskFull = false; // it has refused what the peer gave
 
     bool isDescending() const { return level < HashTree::leafLevel; }
     bool hasMore() const

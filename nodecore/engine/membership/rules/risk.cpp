@@ -261,4 +261,36 @@ ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTab
     return risk;
 }
 
+void addFullMembers(ChangeRisk& risk, const HashRing& before, const HashRing& after,
+                    const MemberTable& members, const PlanRules& rules, const std::set<NodeId>& full,
+                    const std::function<bool(NodeId)>& isReachable)
+{
+    if (full.empty())
+        return;
+    const std::set<NodeId> noneRemoved;
+    const std::function<bool(NodeId)> takesWrites = [&](NodeId node) {
+        return isReachable(node) && !full.contains(node);
+    };
+    Weighing weighed(before, after, noneRemoved, rules, takesWrites);
+    for (const SlotRange range : commonRanges(before, after))
+        weighed.weigh(range.first, range.slots());
+    const auto hasRoom = [&full](NodeId node) { return !full.contains(node); };
+    std::erase_if(weighed.receiversAway, hasRoom);
+    std::erase_if(weighed.away, hasRoom);
+    QStringList parts;
+    if (!weighed.receiversAway.empty())
+        parts.append(
+            QStringLiteral(
+                "data must go to %1, where no writes are taken: the change waits until there is room")
+                .arg(namesOf(weighed.receiversAway, members)));
+    if (weighed.slotsAtRisk > risk.slotsAtRisk)
+        parts.append(QStringLiteral("%1 have no quorum for writes during the change, because none are taken "
+                                    "on %2: strict writes of their keys would fail")
+                         .arg(slotsOfAll(weighed.slotsAtRisk), namesOf(weighed.away, members)));
+    if (!risk.words.isEmpty())
+        parts.prepend(risk.words);
+    risk.words = parts.join(QStringLiteral("; "));
+    risk.slotsAtRisk = weighed.slotsAtRisk;
+}
+
 } // namespace ringmaster

@@ -12,8 +12,11 @@ void RingControl::plan(const std::vector<ChangeWish>& wishes, PlanCallback done)
 {
     PlanTask task{m_parts.membership.table(), wishes, m_parts.membership.settings().now, {}};
     for (const auto& [id, member] : task.members.members()) {
-        if (m_parts.peers.isReachable(id))
-            task.reachable.insert(id);
+        if (!m_parts.peers.isReachable(id))
+            continue;
+        task.reachable.insert(id);
+        if (!m_parts.peers.takesValues(id))
+            task.full.insert(id);
     }
     m_parts.planner.plan(std::move(task), std::move(done));
 }

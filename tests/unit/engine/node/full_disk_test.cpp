@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // A node whose disk is full serves its clients all the same, as long as others have room. In virtual time.
 #include "tests/support/virtual_cluster.h"
+#include "tests/unit/engine/membership/changing_cluster.h"
 
 #include <QtTest>
 
@@ -14,6 +15,7 @@ private Q_SLOTS:
     void whereNobodyHasRoomItSaysSo();
     void aRetryIsStoredOnceWheneverTheDiskFills();
     void itRefillsAnotherNodeAlthoughItHasFallenBehind();
+    void aRingChangeIsWarnedOfItAndWaitsQuietly();
 };
 
 namespace {
@@ -110,6 +112,34 @@ void FullDiskTest::itRefillsAnotherNodeAlthoughItHasFallenBehind()
         [&] { return cluster.node(2).status().stats().refill.condition == StoreCondition::Complete; }, 60s));
     QCOMPARE(cluster.store(2).totals().objects, quint64{2});
     QCOMPARE(cluster.store(0).totals().objects, quint64{1});
+}
+
+void FullDiskTest::aRingChangeIsWarnedOfItAndWaitsQuietly()
+{
+    constexpr int keys = 300;
+    const QByteArray value(2000, 'v');
+    VirtualCluster cluster({.nodes = 5});
+    QVERIFY(cluster.startAll());
+    for (int k = 0; k < keys; ++k)
+        QVERIFY(cluster.put(0, keyNumber(k), value));
+    const std::vector leaving{changing::wish(ChangeWish::Kind::Leave, cluster.configOf(4).name)};
+    QCOMPARE(changing::plan(cluster, leaving)->plan.risk.words, QString());
+    fillDisk(cluster, 3);
+    const QString risk = changing::plan(cluster, leaving)->plan.risk.words;
+    QVERIFY2(risk.contains(QStringLiteral("data must go to ") + cluster.configOf(3).name), qPrintable(risk));
+
+    qsizetype bytesToIt = 0;
+    cluster.network().watch([&bytesToIt](int, int to, VirtualNetwork::Fate, QByteArrayView message,
+                                         MonoTime) { bytesToIt += to == 3 ? message.size() : 0; });
+    QVERIFY(cluster.node(4).ringChanges().leave());
+    cluster.touched(4);
+    cluster.runFor(30s);
+    cluster.network().watch(nullptr);
+    QVERIFY2(bytesToIt < 10 * value.size() * keys, qPrintable(QString::number(bytesToIt)));
+
+    cluster.disk(3).recover();
+    cluster.touched(3);
+    QVERIFY(cluster.runUntil([&] { return changing::stateOf(cluster, 0, 4) == MemberState::Left; }, 30s));
 }
 
 QTEST_GUILESS_MAIN(FullDiskTest)
