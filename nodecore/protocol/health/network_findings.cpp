@@ -20,6 +20,22 @@ QStringList cutOffFrom(const NodeReport& report, const Evidence& evidence)
     });
 }
 
+// Says what a client gets through each of these nodes. Those with the same effect share a sentence.
+QString effectsThrough(const QStringList& nodes, const Evidence& evidence)
+{
+    QStringList effects;
+    QHash<QString, QStringList> nodesWith;
+    for (const QString& node : nodes) {
+        const QString effect = effectOf(evidence.reportOf(node)->failing, false);
+        if (!nodesWith.contains(effect))
+            effects.append(effect);
+        nodesWith[effect].append(node);
+    }
+    for (QString& effect : effects)
+        effect = u"Through %1: %2"_s.arg(about(nodesWith.value(effect), u"%1"_s, u"%1"_s), effect);
+    return effects.join(u' ');
+}
+
 std::optional<Finding> splitIn(const Evidence& evidence)
 {
     // The node that misses the most members names the cut.
@@ -36,18 +52,21 @@ std::optional<Finding> splitIn(const Evidence& evidence)
         return std::nullopt;
     const QStringList side =
         evidence.reporting([&](const NodeReport& report) { return cutOffFrom(report, evidence) == missed; });
-    const QString through = about(side, u"%1"_s, u"%1"_s);
-    const QString others = about(missed, u"%1"_s, u"%1"_s);
-    const NodeReport* other = evidence.reportOf(missed.first());
+    const bool hasMoreCuts = std::ranges::any_of(missed, [&](const QString& node) {
+        const QStringList cut = cutOffFrom(*evidence.reportOf(node), evidence);
+        return std::ranges::find_first_of(cut, missed) != cut.end();
+    });
+    const bool isFailing = std::ranges::any_of(
+        side + missed, [&](const QString& node) { return evidence.reportOf(node)->failing.isAny(); });
     return Finding{
         .code = FindingCode::Split,
-        .severity = worst->failing.isAny() || other->failing.isAny() ? FindingSeverity::Critical
-                                                                     : FindingSeverity::Warning,
+        .severity = isFailing ? FindingSeverity::Critical : FindingSeverity::Warning,
         .subjects = evidence.placesOf(side),
         .since = evidence.missedSince(side),
-        .title = u"The network is split: %1 cannot reach %2"_s.arg(through, others),
-        .effect = u"Through %1: %2 Through %3: %4"_s.arg(through, effectOf(worst->failing, false), others,
-                                                         effectOf(other->failing, false)),
+        .title = u"The network is split: %1 cannot reach %2%3"_s.arg(
+            about(side, u"%1"_s, u"%1"_s), about(missed, u"%1"_s, u"%1"_s),
+            hasMoreCuts ? u", which are split too"_s : QString()),
+        .effect = effectsThrough(side, evidence) + u' ' + effectsThrough(missed, evidence),
         .remedy = {.advice = u"Repair the network, and replace no node that runs. Keys that are written on "
                              "both sides get siblings."_s}};
 }

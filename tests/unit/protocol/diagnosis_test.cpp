@@ -254,6 +254,24 @@ private Q_SLOTS:
                  u"The network is split: n4 and n5 cannot reach n1, n2 and n3"_s);
     }
 
+    void aThirdSideIsNotCountedAmongThoseThatServe()
+    {
+        Shop shop;
+        for (const int alone : {4, 5}) {
+            shop.report(alone).failing = {.reads = slotCount, .writes = slotCount};
+            for (int other = 1; other < alone; ++other) {
+                shop.report(alone).silentMs.insert(u"n%1"_s.arg(other), 9000);
+                shop.report(other).silentMs.insert(u"n%1"_s.arg(alone), 9000);
+            }
+        }
+        const Finding split = shop.ofManager().findings.first();
+        QVERIFY2(split.title.endsWith(u"n4 cannot reach n1, n2, n3 and n5, which are split too"),
+                 qPrintable(split.title));
+        QCOMPARE(
+            split.effect,
+            u"Through n4: No key can be read or written. Through n1, n2 and n3: Every key can be read and written. Through n5: No key can be read or written."_s);
+    }
+
     void failingRequestsWithoutACauseAreAFinding()
     {
         Shop shop;
