@@ -103,6 +103,9 @@ void PageModelsTest::aReplicaThatDiffersIsNamed()
     QCOMPARE(detailOf({placement}).exception, QStringLiteral("n3 is silent"));
     placement.replicas = {replica("n1", {one}), replica("n2", {})};
     QCOMPARE(detailOf({placement}).differing, QStringList{QStringLiteral("n2")});
+    placement.replicas = {replica("n1", {two}), replica("n2", {one}), replica("n3", {one})};
+    const QStringList behind{QStringLiteral("n2"), QStringLiteral("n3")};
+    QCOMPARE(detailOf({.placement = placement, .behind = behind}).differing, behind);
 }
 
 void PageModelsTest::conflictsComeAndGo()

@@ -27,6 +27,8 @@ Parsed<KeySummary> keySummaryFrom(const QJsonObject& object)
                            .preview = from.bytes(field::preview).value_or(QByteArray()).left(maxPreviewBytes),
                            .ttl = std::chrono::seconds(ttl),
                            .contentType = contentTypeFrom(from)};
+        for (const QJsonValue node : from.object().value(field::behind).toArray())
+            summary.behind.append(node.toString());
         return finished(from, std::move(summary));
     });
 }

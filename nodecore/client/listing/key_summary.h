@@ -15,6 +15,7 @@ struct KeySummary {
     QByteArray preview = {};     // the beginning of the first value
     std::chrono::seconds ttl{0}; // the time that the first value has left; 0: it does not expire
     QByteArray contentType = {}; // of the first value
+    QStringList behind = {};     // the replicas that lack a version that another one has
 
     // True if the key is known to be deleted or expired, or if no replica holds it.
     bool isAbsent() const;

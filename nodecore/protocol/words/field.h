@@ -19,6 +19,7 @@ inline constexpr QLatin1StringView awaited("awaited");
 inline constexpr QLatin1StringView before("before");
 inline constexpr QLatin1StringView beganMs("began_ms");
 inline constexpr QLatin1StringView beganUs("began_us");
+inline constexpr QLatin1StringView behind("behind");
 inline constexpr QLatin1StringView beingFilled("being_filled");
 inline constexpr QLatin1StringView build("build");
 inline constexpr QLatin1StringView busy("busy");

@@ -26,12 +26,16 @@ QString exceptionOf(const ClientPlacement::Replica& replica)
                                        : KeyDetails::tr("%1 differs").arg(replica.node);
 }
 
-QStringList dotsOfMost(const ClientPlacement& placement)
+// Returns the dots of a replica that has every version; if none has, those that most replicas hold.
+QStringList usualDots(const KeySummary& summary)
 {
     QMap<QStringList, int> groups;
-    for (const ClientPlacement::Replica& replica : placement.replicas) {
-        if (replica.siblings)
-            ++groups[dotsOf(replica)];
+    for (const ClientPlacement::Replica& replica : summary.placement.replicas) {
+        if (!replica.siblings)
+            continue;
+        if (!summary.behind.isEmpty() && !summary.behind.contains(replica.node))
+            return dotsOf(replica);
+        ++groups[dotsOf(replica)];
     }
     QStringList dots;
     int most = 0;
@@ -71,7 +75,7 @@ KeyDetail detailOf(const KeySummary& summary)
         detail.kind = UpdateWords::kind(*kind);
     if (summary.ttl.count() > 0)
         detail.expiry.setRemainingTime(summary.ttl);
-    const QStringList usual = dotsOfMost(summary.placement);
+    const QStringList usual = usualDots(summary);
     QStringList exceptions;
     for (const ClientPlacement::Replica& replica : summary.placement.replicas) {
         if (replica.siblings && dotsOf(replica) == usual)

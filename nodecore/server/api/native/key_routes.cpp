@@ -181,7 +181,7 @@ QByteArray beginningOf(const QByteArray& value, qsizetype most)
 }
 
 // Describes what a read of all replicas that have answered would return.
-void writeSummary(JsonWriter& json, const PlacementView& view, int previewBytes)
+void writeSummary(JsonWriter& json, const PlacementView& view, const NodeNames& names, int previewBytes)
 {
     SiblingSet merged;
     for (const PlacementReplica& replica : view.preferenceList)
@@ -196,6 +196,13 @@ void writeSummary(JsonWriter& json, const PlacementView& view, int previewBytes)
     json.beginObject();
     json.countField(field::siblings, values.empty() ? 0 : merged.siblingCount());
     json.integerField(field::bytes, bytes);
+    json.name(field::behind);
+    json.beginArray();
+    for (const PlacementReplica& replica : view.preferenceList) {
+        if (replica.siblings && !replica.set.context().descends(merged.context()))
+            json.text(names.nameOf(replica.node));
+    }
+    json.endArray();
     if (!values.empty()) {
         json.bytesField(field::preview, beginningOf(values.front().value, previewBytes));
         writeContentType(json, values.front());
@@ -219,7 +226,7 @@ QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNa
         writeReplica(json, replica, names);
     json.endArray();
     if (previewBytes)
-        writeSummary(json, view, *previewBytes);
+        writeSummary(json, view, names, *previewBytes);
     json.endObject();
     return json.take();
 }
