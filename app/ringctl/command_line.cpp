@@ -6,6 +6,7 @@
 #include "app/common/text/help_text.h"
 #include "app/common/written_path.h"
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/advice.h"
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/cluster_choice.h"
 #include "app/ringctl/one_cluster.h"
@@ -14,6 +15,8 @@
 #include "app/ringctl/text_commands.h"
 #include "nodecore/base/build.h"
 #include "nodecore/base/typed_text.h"
+
+#include <QScopeGuard>
 
 #include <unistd.h>
 
@@ -248,6 +251,8 @@ ExitCode run(const Command& command, const QStringList& arguments)
         return chosen.error().code == ErrorCode::Unavailable
                    ? fail(ExitCode::NoAnswer, u"unavailable"_s, chosen.error().message, json)
                    : fail(chosen.error(), json);
+    rewriteNotes([&invocation](const QString& line) { return withClusterOptions(line, invocation); });
+    const auto endRewriting = qScopeGuard([] { rewriteNotes(nullptr); });
     if (asksNodes(command, invocation)) {
         if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)
             return fail(used.error(), json);

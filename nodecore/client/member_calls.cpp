@@ -17,6 +17,16 @@ const MemberSnapshot* findMember(const MemberList& members, const QString& name)
     return found;
 }
 
+QStringList fullMembers(const MemberList& members)
+{
+    QStringList names;
+    for (const MemberSnapshot& member : members) {
+        if (member.reachable && !member.takesWrites)
+            names.append(member.name);
+    }
+    return names;
+}
+
 MemberList reachableMembers(MemberList members)
 {
     members.removeIf([](const MemberSnapshot& member) { return !member.reachable; });

@@ -16,6 +16,8 @@ using MemberList = QList<MemberSnapshot>; // sorted by name
 // returns the later member.
 const MemberSnapshot* findMember(const MemberList& members, const QString& name);
 MemberList reachableMembers(MemberList members);
+// The names of the members that are reachable, but take no writes.
+QStringList fullMembers(const MemberList& members);
 
 // Asks any node of the cluster for its members and settings. The members keep the scheme of the client.
 void askForMembers(NodeClient& cluster, QObject* context, ClientCallback<ClusterSnapshot> done);

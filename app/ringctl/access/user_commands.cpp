@@ -130,7 +130,8 @@ ExitCode listUsers(const Invocation& in)
     if (in.json)
         printJson(*answer);
     else if (rows.isEmpty())
-        print(u"There are no users. Add one with \"ringctl user add NAME --role ROLE\"."_s);
+        print(u"There are no users. Add one with \"%1\"."_s.arg(
+            in.nextCommand(u"user add NAME --role ROLE"_s)));
     else
         print(table({u"USER"_s, u"ROLE"_s, u"PASSWORD"_s, u"GRANTS"_s}, rows));
     return ExitCode::Ok;

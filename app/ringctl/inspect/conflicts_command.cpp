@@ -26,7 +26,7 @@ QJsonObject conflictsJson(const Conflicts& found)
     return {{u"conflicts"_s, list}, {u"not_known"_s, QJsonArray::fromStringList(found.silent.keys())}};
 }
 
-void printConflicts(const Conflicts& found)
+void printConflicts(const Invocation& in, const Conflicts& found)
 {
     if (found.byKey.isEmpty())
         return print(u"No key has siblings."_s);
@@ -34,8 +34,8 @@ void printConflicts(const Conflicts& found)
     for (auto it = found.byKey.begin(); it != found.byKey.end(); ++it)
         rows.append({QString::number(it->siblings), it->nodes.join(u' '), shown(it.key())});
     print(table({u"SIBLINGS"_s, u"HELD BY"_s, u"KEY"_s}, rows, {0}));
-    print(u"%1 with siblings. Merge them with: ringctl resolve KEY"_s.arg(
-        counted(found.byKey.size(), u"key"_s)));
+    print(u"%1 with siblings. Merge them with: %2"_s.arg(counted(found.byKey.size(), u"key"_s),
+                                                         in.nextCommand(u"resolve KEY"_s)));
 }
 
 ExitCode conflicts(const Invocation& in)
@@ -47,7 +47,7 @@ ExitCode conflicts(const Invocation& in)
     if (in.json)
         printJson(conflictsJson(found));
     else
-        printConflicts(found);
+        printConflicts(in, found);
     for (auto it = found.silent.begin(); it != found.silent.end() && !in.json; ++it)
         note(u"%1 %2: the list may be incomplete."_s.arg(it.key(), it.value()));
     return found.silent.isEmpty() ? ExitCode::Ok : ExitCode::Failed;

@@ -35,7 +35,15 @@ QJsonObject hintsJson(const HintAnswers& answers)
     return {{u"count"_s, total}, {u"nodes"_s, nodes}};
 }
 
-void printHints(const HintAnswers& answers)
+QString stateOfHints(const ClientHints::Owed& owed, const Members& members)
+{
+    if (!owed.reachable)
+        return u"waiting for %1"_s.arg(owed.to);
+    return fullMembers(members).contains(owed.to) ? u"waiting for room on %1"_s.arg(owed.to)
+                                                  : u"being delivered"_s;
+}
+
+void printHints(const HintAnswers& answers, const Members& members)
 {
     QList<QStringList> rows;
     for (const auto& [member, answer] : answers) {
@@ -43,7 +51,7 @@ void printHints(const HintAnswers& answers)
             continue;
         for (const ClientHints::Owed& one : answer->owed)
             rows.append({member, one.to, QString::number(one.hints), QString::number(one.bytes),
-                         one.reachable ? u"being delivered"_s : u"waiting for %1"_s.arg(one.to)});
+                         stateOfHints(one, members)});
     }
     if (rows.isEmpty())
         print(u"No node keeps hints."_s);
@@ -63,7 +71,7 @@ ExitCode hints(const Invocation& in)
     if (in.json)
         printJson(hintsJson(answers));
     else
-        printHints(answers);
+        printHints(answers, *members);
     bool isWhole = true;
     for (const auto& [member, answer] : answers) {
         isWhole = isWhole && answer;

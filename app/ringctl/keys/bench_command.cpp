@@ -199,8 +199,8 @@ ExitCode report(const Invocation& in, const LoadSpec& spec, const BenchOutcome& 
     for (auto it = result.errors.begin(); it != result.errors.end(); ++it)
         print(u"errors: %1 × %2"_s.arg(it.value()).arg(it.key()));
     if (!cleanup)
-        print(u"The keys were kept. To remove them: ringctl delete --prefix %1"_s.arg(
-            QString::fromLatin1(spec.keyPrefix)));
+        print(u"The keys were kept. To remove them: %1"_s.arg(
+            in.nextCommand(u"delete --prefix "_s + QString::fromLatin1(spec.keyPrefix))));
     else if (!isClean)
         note(u"ringctl: "_s + leftText(spec, *cleanup));
     return code;

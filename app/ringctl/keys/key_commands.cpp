@@ -61,8 +61,9 @@ void printSiblings(const Invocation& in, const Key& key, const ClientValue& valu
         print(u"To choose one or to merge them: %1\nTo overwrite them: %2"_s.arg(
             nextCommandOnKey(in, u"resolve"_s), nextCommandOnKey(in, u"put"_s, u"VALUE --replace"_s)));
     else
-        print(u"Merge them with \"ringctl resolve KEY\", or with: ringctl put KEY VALUE --context %1"_s.arg(
-            QString::fromLatin1(value.context)));
+        print(u"Merge them with \"%1\", or with: %2 --context %3"_s.arg(in.nextCommand(u"resolve KEY"_s),
+                                                                        in.nextCommand(u"put KEY VALUE"_s),
+                                                                        QString::fromLatin1(value.context)));
 }
 
 ExitCode printValue(const Invocation& in, const Key& key, const ClientValue& value)
@@ -175,6 +176,7 @@ struct Replaced {
     QByteArray context = {};
     bool isEverything = false;
     std::optional<crdt::Type> type = {}; // if a read has found a counter, a set or a map
+    bool hadNoValue = false;             // as a read has found
 };
 
 // From --context, from a new read if readFirst is true, or nothing. A write after that read must not fail
@@ -191,7 +193,9 @@ ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, cons
         const bool isEverything = !isCondition && mayCount(present.siblings);
         return Replaced{.context = isCondition || isEverything ? QByteArray() : present.context,
                         .isEverything = isEverything,
-                        .type = commonCrdtType(present.siblings)};
+                        .type = commonCrdtType(present.siblings),
+                        .hadNoValue = present.siblingsLeft == 0 &&
+                                      std::ranges::all_of(present.siblings, &ClientSibling::deleted)};
     });
 }
 
@@ -245,7 +249,7 @@ ExitCode reportWrite(const Invocation& in, const Key& key, const ClientValue& va
         print(siblingsAdvice(in, key, value));
     else if (value.siblingCount > 1)
         print(u"The key now has %1 siblings, because this write did not cover the others. Merge them with "
-              "\"ringctl resolve\"."_s.arg(value.siblingCount));
+              "\"%2\"."_s.arg(QString::number(value.siblingCount), in.nextCommand(u"resolve"_s)));
     printTimeline(in, timeline);
     return ExitCode::Ok;
 }
@@ -347,10 +351,16 @@ ExitCode remove(const Invocation& in)
     const auto removed = await<ClientValue>([&](QObject* context, auto done) {
         client.remove(call->key, replaced->context, options, context, done);
     });
-    const QString what = in.isSet(u"context"_s) && removed && !removed->version
+    if (!removed)
+        return failWithTrace(in, removed.error());
+    if (replaced->hadNoValue && !in.json)
+        note(u"\"%1\" had no value. To delete the keys that begin alike, use --prefix."_s.arg(
+            shown(call->key.bytes())));
+    const QString what = in.isSet(u"context"_s) && !removed->version
                              ? u"deleted the siblings of %1 that the context covers"_s
-                             : u"deleted %1"_s;
-    return removed ? reportWrite(in, call->key, *removed, what) : failWithTrace(in, removed.error());
+                         : replaced->hadNoValue && in.isOnTerminal ? u"marked %1 as deleted"_s
+                                                                   : u"deleted %1"_s;
+    return reportWrite(in, call->key, *removed, what);
 }
 
 QString heldText(const ClientPlacement::Replica& replica, const ClockNames& names)

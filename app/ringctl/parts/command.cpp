@@ -29,12 +29,17 @@ QString Invocation::value(const QString& name) const
 
 QString Invocation::nextCommand(const QString& words) const
 {
-    QString command = u"ringctl "_s + words;
+    return u"ringctl "_s + words + clusterOptions();
+}
+
+QString Invocation::clusterOptions() const
+{
+    QString words;
     for (const QString& name : {u"url"_s, u"dir"_s, u"ca"_s, u"cert"_s, u"key"_s, u"user"_s}) {
         if (isSet(name))
-            command += u" --%1 %2"_s.arg(name, shellQuoted(options->value(name)));
+            words += u" --%1 %2"_s.arg(name, shellQuoted(options->value(name)));
     }
-    return command;
+    return words;
 }
 
 Result<int> Invocation::intValue(const QString& name, int least, int most) const

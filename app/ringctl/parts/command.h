@@ -39,7 +39,9 @@ struct Invocation {
     QString value(const QString& name) const;
     // True on a terminal without --verbose: the output leaves out dots, contexts and timings.
     bool isBrief() const { return isOnTerminal && !isSet(QStringLiteral("verbose")); }
-    // Returns "ringctl WORDS" for an advice, with the options that named the cluster and the user.
+    // Returns the options that named the cluster and the user, each after a blank.
+    QString clusterOptions() const;
+    // Returns "ringctl WORDS" with these options, for an advice on stdout. note() adds them by itself.
     QString nextCommand(const QString& words) const;
     // Fail with Malformed, naming the option, if the value is not a number or out of range.
     [[nodiscard]] Result<int> intValue(const QString& name, int least, int most) const;

@@ -18,6 +18,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
+std::function<QString(const QString&)> rewriteNote;
+
 // Without the number of answers that were needed: the error's message says which of these count.
 QString answersOfFailure(const ClientQuorum& quorum)
 {
@@ -25,8 +27,9 @@ QString answersOfFailure(const ClientQuorum& quorum)
     for (const ClientQuorum::Answer& answer : quorum.answered)
         answered.append(
             u"%1 (%2) %3 ms"_s.arg(answer.node, answer.role.text(), QString::number(answer.ms, 'f', 1)));
-    return u"%1; coordinated by %2"_s.arg(answered.isEmpty() ? u"no node"_s : answered.join(u", "_s),
-                                          quorum.coordinator);
+    const QString nodes = answered.isEmpty() ? u"no node"_s : answered.join(u", "_s);
+    const bool isCoordinated = quorum.coordinator != NodeId().toString();
+    return isCoordinated ? u"%1; coordinated by %2"_s.arg(nodes, quorum.coordinator) : nodes;
 }
 
 QString escaped(QChar c)
@@ -79,8 +82,13 @@ void printRaw(const QByteArray& bytes)
 void note(const QString& line)
 {
     flushOutput();
-    const QByteArray bytes = harmless(line).toUtf8() + '\n';
+    const QByteArray bytes = harmless(rewriteNote ? rewriteNote(line) : line).toUtf8() + '\n';
     std::fwrite(bytes.constData(), 1, static_cast<size_t>(bytes.size()), stderr);
+}
+
+void rewriteNotes(std::function<QString(const QString&)> rewrite)
+{
+    rewriteNote = std::move(rewrite);
 }
 
 void redraw(const QString& text)

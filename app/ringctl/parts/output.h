@@ -7,11 +7,15 @@
 #include <QJsonObject>
 #include <QStringList>
 
+#include <functional>
+
 namespace ringmaster::ctl {
 
 void print(const QString& line);        // to stdout, with a line feed
 void printRaw(const QByteArray& bytes); // to stdout, unchanged
 void note(const QString& line);         // to stderr, with a line feed
+// From now on, note() prints what this function makes of each line. Null ends that.
+void rewriteNotes(std::function<QString(const QString&)> rewrite);
 // Replaces the content of the terminal; text that does not fit is cut.
 void redraw(const QString& text);
 void printJson(const QJsonObject& object);

@@ -240,10 +240,14 @@ ExitCode progress(const Invocation& in)
     const auto nodes = progressOfAll(in);
     if (!nodes)
         return fail(nodes.error(), in.json);
-    if (in.json)
+    if (in.json) {
         printJson(progressJson(*nodes));
-    else
-        print(progressText(*nodes));
+        return ExitCode::Ok;
+    }
+    print(progressText(*nodes));
+    const QStringList full = fullMembers(membersOf(in).value_or(Members()));
+    if (!full.isEmpty() && std::ranges::any_of(*nodes, &ClientProgress::changing))
+        note(fullMembersText(full));
     return ExitCode::Ok;
 }
 

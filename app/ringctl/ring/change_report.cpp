@@ -191,6 +191,12 @@ QJsonArray transfersJson(const QList<ClientProgress>& nodes)
     return transfers;
 }
 
+QString fullMembersText(const QStringList& members)
+{
+    return u"No writes are taken on %1: the change waits for room there if data must go there."_s.arg(
+        members.join(u", "_s));
+}
+
 QString progressText(const QList<ClientProgress>& nodes)
 {
     QStringList lines;

@@ -19,6 +19,8 @@ QJsonArray transfersJson(const QList<ClientProgress>& nodes);
 // "about 42 seconds".
 QString timeText(double ms);
 
+// Says that a change may wait for these members, which take no writes.
+QString fullMembersText(const QStringList& members);
 // One line per member that changes, and the running transfers.
 QString progressText(const QList<ClientProgress>& nodes);
 QJsonObject progressJson(const QList<ClientProgress>& nodes);

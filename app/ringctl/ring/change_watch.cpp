@@ -35,8 +35,11 @@ public:
             !std::exchange(m_hasToldToWait, true))
             say(u"%1 cannot be reached: the change waits if %1 must receive data"_s.arg(
                 status.unreachable.join(u", "_s)));
+        if (std::exchange(m_full, status.full) != status.full && !status.full.isEmpty())
+            say(fullMembersText(status.full));
         m_progress.show(status.incomingObjects, status.incomingObjects,
-                        status.timeLeftMs ? timeText(*status.timeLeftMs) + u" left"_s : QString());
+                        status.timeLeftMs && m_full.isEmpty() ? timeText(*status.timeLeftMs) + u" left"_s
+                                                              : QString());
     }
 
 private:
@@ -50,6 +53,7 @@ private:
     Progress m_progress;
     ApiWord<MemberState> m_state;
     bool m_hasToldToWait = false;
+    QStringList m_full;
 };
 
 Force forceOf(const Invocation& in)

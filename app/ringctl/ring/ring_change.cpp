@@ -139,7 +139,8 @@ ExitCode carryOut(const Invocation& in, const ChangeRequest& change,
         if (in.json)
             printJson(report);
         else
-            print(u"The change has started. Follow it with \"ringctl cluster progress\"."_s);
+            print(u"The change has started. Follow it with \"%1\"."_s.arg(
+                in.nextCommand(u"cluster progress"_s)));
         return ExitCode::Ok;
     }
     report.insert(u"seconds"_s, static_cast<double>(clock.elapsed()) / 1000);

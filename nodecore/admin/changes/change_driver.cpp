@@ -30,6 +30,7 @@ ChangeStatus statusOf(const QString& name, const QList<ClientProgress>& nodes, c
         if (member.tokens > 0 && !member.reachable && member.name != name)
             status.unreachable.append(member.name);
     }
+    status.full = fullMembers(members);
     for (const ClientProgress& node : nodes) {
         if (node.node == name) // knows its own state before the others do
             status.state = node.state;

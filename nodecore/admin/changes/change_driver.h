@@ -20,6 +20,7 @@ struct ChangeStatus {
     qint64 incomingObjects = 0;
     std::optional<double> timeLeftMs; // of the slowest transfer
     QStringList unreachable;          // other members of the ring; the change waits if they must receive data
+    QStringList full;                 // members that take no writes; the change waits for them likewise
 };
 
 class ChangeDriver : public QObject {

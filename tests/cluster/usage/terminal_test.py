@@ -60,6 +60,22 @@ class Terminal(Usage):
         url = self.serve().url
         shown = self.shown(f"for value in a b; do ringctl put 'my key' $value --url {url}; done")
         self.assertIn(f"merge them: ringctl resolve 'my key' --url {url}\n", shown)
+        for command, advice in [
+            ("lock nightly {} -- true", "ringctl strict add {} "),
+            ("range chat/ {}", "ringctl index add {} "),
+            ("incr visits {}", "ringctl strict add {} "),
+            ("watch {}", "ringctl cluster configure {} "),
+            ("conflicts {}", "ringctl resolve KEY {}"),
+        ]:
+            option = f"--url {url}"
+            with self.subTest(command):
+                self.assertIn(advice.format(option), on_terminal(self.box, "ringctl " + command.format(option))[1])
+
+    def test_a_delete_says_that_the_key_had_no_value(self):
+        self.serve()
+        self.assertNotIn("had no value", self.shown("ringctl put fruit:1 a && ringctl delete fruit:1"))
+        for key in ("fruit:", "fruit:1"):
+            self.assertIn(f'"{key}" had no value', self.shown(f"ringctl delete {key}"))
 
 
 if __name__ == "__main__":

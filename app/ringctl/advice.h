@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Makes the commands that a message advises act on the cluster of the command that was typed.
+#pragma once
+
+#include "app/ringctl/parts/command.h"
+
+namespace ringmaster::ctl {
+
+// Returns the message with the options that named the cluster and the user behind each "ringctl COMMAND".
+// A command that names a cluster already, or cannot take one, stays as it is.
+QString withClusterOptions(QString message, const Invocation& in);
+
+} // namespace ringmaster::ctl
