@@ -107,6 +107,11 @@ void ConvergenceTest::itSaysWhyReplicasDiffer_data()
         "n3 is back, and is receiving 1 write.", [](Replicas& now) {
             now.of(n1).hints.owed = {{n3, 1}};
         });
+    row("it is full", State::Differing, "1 write missing on a replica",
+        "n3 takes no writes. Waiting for room there: 1 write.", [](Replicas& now) {
+            now.snapshot.members[2].takesWrites = false;
+            now.of(n1).hints.owed = {{n3, 1}};
+        });
     row("nothing is written meanwhile", State::Unknown, "No difference among those that answer",
         "No write is known to wait for n3.",
         [](Replicas& now) { now.snapshot.members[2].reachable = false; });

@@ -47,7 +47,7 @@ QStringList newsOf(const QList<ClusterFacts>& looks)
     return labels;
 }
 
-QStringList ringEventsOf(const QList<ClusterFacts>& looks)
+QStringList eventsOf(const QList<ClusterFacts>& looks)
 {
     LogModel timeline;
     EventLog log(timeline);
@@ -56,7 +56,12 @@ QStringList ringEventsOf(const QList<ClusterFacts>& looks)
     QStringList words;
     for (int row = 0; row < timeline.rowCount(); ++row)
         words.append(timeline.index(row).data().toString());
-    return words.filter(u" ring"_s);
+    return words;
+}
+
+QStringList ringEventsOf(const QList<ClusterFacts>& looks)
+{
+    return eventsOf(looks).filter(u" ring"_s);
 }
 
 } // namespace
@@ -74,6 +79,18 @@ private Q_SLOTS:
         QCOMPARE(newsOf(looks), (QStringList{u"n4 joins"_s, u"n4 joined"_s}));
         QCOMPARE(ringEventsOf(looks), (QStringList{u"n4 joins the ring."_s, u"n4 has joined the ring."_s}));
         QCOMPARE(sceneOf(copying).ring.headline, u"n4 joins the ring"_s);
+    }
+
+    // The node and its members see a full disk, and its end, one after the other.
+    void aFullDiskIsOneLineAndItsEndAnother()
+    {
+        QList<ClusterFacts> looks;
+        for (const char* problem : {"", "has a full disk", "takes no writes", ""}) {
+            looks.append(withFourth(MemberState::Ready, Process::Serving));
+            looks.last().nodes.last().problem = QString::fromLatin1(problem);
+        }
+        QCOMPARE(eventsOf(looks).filter(u"n4"_s),
+                 (QStringList{u"n4 has a full disk"_s, u"n4 is in order again."_s}));
     }
 
     void aJoinThatEndsBetweenTwoLooks()

@@ -238,15 +238,18 @@ void ChangesPage::showChanges()
     QList<TextRow> rows;
     for (const WatchedWrite& write : m_changes.latestFirst())
         rows += changeRow(write);
-    m_table->setEmptyText(
-        m_refusal.isEmpty() ? tr("There is no recent change. Writes and deletes appear here as they happen.")
-                            : m_refusal);
+    const QString none =
+        m_listedPrefix.isEmpty()
+            ? tr("There is no recent change.")
+            : tr("None of the latest %1 changes has this prefix.").arg(RecentChanges::mostChanges);
+    m_table->setEmptyText(m_refusal.isEmpty() ? none + tr(" Writes and deletes appear here as they happen.")
+                                              : m_refusal);
     m_table->setRows(rows);
     if (m_table->chosenId().isEmpty() && !rows.isEmpty()) {
         m_table->choose(rows.first().id);
         showChange(rows.first().id);
     }
-    m_pane->setVisible(!m_table->chosenId().isEmpty());
+    m_pane->setVisible(!rows.isEmpty() && !m_table->chosenId().isEmpty());
     m_settings->setVisible(!m_refusal.isEmpty() && m_context.session.source().managesProcesses());
     m_state->setText(stateWords());
     setLook(m_state, "role", m_refusal.isEmpty() ? u"secondary"_s : u"warning"_s);

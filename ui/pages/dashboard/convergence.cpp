@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/dashboard/convergence.h"
 
+#include "nodecore/client/member_calls.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -90,9 +91,11 @@ private:
             if (writes > 0)
                 m_found.pair = QStringList{QString(), owner};
             if (writes > 0)
-                m_found.reasons.append((isReachable(owner)
-                                            ? text("%1 is back, and is receiving %2.")
-                                            : text("%1 cannot be reached. Waiting for it: %2."))
+                m_found.reasons.append((!isReachable(owner)
+                                            ? text("%1 cannot be reached. Waiting for it: %2.")
+                                        : fullMembers(m_members).contains(owner)
+                                            ? text("%1 takes no writes. Waiting for room there: %2.")
+                                            : text("%1 is back, and is receiving %2."))
                                            .arg(owner, writeWords(writes)));
         }
         m_found.reasons.append(unreachableKeepers);
@@ -114,7 +117,9 @@ private:
                 if (slotsLeft.value_or(0) > 0)
                     pairs.emplace_back(
                         *slotsLeft,
-                        text("%1 and %2 differ in %3; repair is copying.")
+                        (a->takesWrites && b->takesWrites
+                             ? text("%1 and %2 differ in %3; repair is copying.")
+                             : text("%1 and %2 differ in %3; repair waits for room."))
                             .arg(a->name, b->name, counted(*slotsLeft, text("slot"), text("slots"))));
             }
         }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // runReport() and differenceWords() of plan_report.h.
+#include "nodecore/client/member_calls.h"
 #include "ui/pages/plan/plan_report.h"
 #include "ui/pages/plan/plan_words.h"
 #include "ui/session/words.h"
@@ -134,6 +135,13 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
         report.verdicts = {{planText("This step cannot end while %1 cannot be reached.")
                                 .arg(listed(awaited, planText("and"))),
                             Health::Warning}};
+    if (const QStringList full = fullMembers(snapshot.members); !full.isEmpty()) {
+        report.centre.below.clear();
+        report.verdicts.append(
+            {planText("No writes are taken on %1: this step waits for room there if data must go there.")
+                 .arg(listed(full, planText("and"))),
+             Health::Warning});
+    }
     if (!run.problem().isEmpty())
         report.verdicts = {
             {run.problem(), run.phase() == PlanRun::Phase::Failed ? Health::Bad : Health::Warning}};

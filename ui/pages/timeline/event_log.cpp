@@ -143,7 +143,11 @@ void EventLog::compare(const NodeRow& before, const NodeRow& now, qint64 nowMs)
     if (now.state == before.state && now.problem == before.problem)
         return;
     if (now.state == before.state) {
-        if (!now.problem.isEmpty())
+        // A node that serves and its members tell of the same trouble in other words, and of its end in turn.
+        const bool goesOn = now.state == NodeState::Up && !before.problem.isEmpty();
+        if (goesOn && now.problem.isEmpty())
+            add(nowMs, eventText("%1 is in order again.").arg(now.name), now.name, {.health = Health::Good});
+        else if (!goesOn && !now.problem.isEmpty())
             add(nowMs, now.name + QLatin1Char(' ') + problemWords(now), now.name,
                 {.health = Health::Warning});
         return;
@@ -152,7 +156,8 @@ void EventLog::compare(const NodeRow& before, const NodeRow& now, qint64 nowMs)
     switch (now.state) {
     case NodeState::Up:
         words = before.state == NodeState::Down
-                    ? eventText("%1 is back after %2.").arg(now.name, durationWords(before.downMs))
+                    ? eventText("%1 is back after %2.")
+                          .arg(now.name, durationWords(std::max<qint64>(1000, before.downMs)))
                     : eventText("%1 is up.").arg(now.name);
         break;
     case NodeState::Down:

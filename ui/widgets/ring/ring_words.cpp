@@ -88,7 +88,8 @@ QList<RingLine> availabilityLines(const Availability& availability, const Cluste
                           .arg(whoWords(names.full, ringText("and"))),
                       whole ? Health::Warning : Health::Bad});
     if (whole && !availability.critical.isEmpty())
-        lines.append({criticalWords(availability.critical, names.down.isEmpty()), Health::Unknown});
+        lines.append({criticalWords(availability.critical, names.down.isEmpty() && names.full.isEmpty()),
+                      Health::Unknown});
     return lines;
 }
 

@@ -147,10 +147,9 @@ void NodeProcess::Impl::reportUnwatchedEnd()
     const auto self = identityOf(QCoreApplication::applicationPid());
     if (state == State::Stopped && pidFile && !pidFile->stopping && self &&
         pidFile->process.boot == self->boot)
-        fail(
-            u"%1 ended while no program was watching it. Its data is kept: start it again."_s.arg(spec.name) +
-                logEnding(logFile()),
-            obstacleOf(spec, logFile()));
+        fail(u"%1 has ended without being stopped. Its data is kept: start it again."_s.arg(spec.name) +
+                 logEnding(logFile()),
+             obstacleOf(spec, logFile()));
 }
 
 void NodeProcess::Impl::followOthers()

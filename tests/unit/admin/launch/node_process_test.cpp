@@ -311,7 +311,7 @@ void NodeProcessTest::nodeThatEndedUnwatchedHasDied()
     const auto second = fixture.process();
     QVERIFY(!second->adoptRunning());
     QCOMPARE(second->state(), State::Died);
-    QVERIFY(second->lastProblem().contains(QStringLiteral("no program was watching")));
+    QVERIFY(second->lastProblem().contains(QStringLiteral("without being stopped")));
     second->start();
     QTRY_COMPARE(second->state(), State::Serving);
 }

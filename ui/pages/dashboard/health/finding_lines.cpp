@@ -62,7 +62,7 @@ FindingLine lineWithoutTime(const Finding& finding)
             .sign = signOf(finding.severity),
             .severity = severityWords(finding),
             .title = visibleText(finding.title),
-            .text = visibleText(finding.effect)};
+            .text = visibleLines(finding.effect)};
 }
 
 } // namespace
@@ -70,7 +70,7 @@ FindingLine lineWithoutTime(const Finding& finding)
 FindingLine lineOf(const Finding& finding, const QDateTime& now)
 {
     FindingLine line = lineWithoutTime(finding);
-    line.text = (line.text + u' ' + visibleText(finding.remedy.advice)).trimmed();
+    line.text = (line.text + u' ' + visibleLines(finding.remedy.advice)).trimmed();
     line.time = ageWords(finding.since, now);
     return line;
 }
