@@ -2,6 +2,7 @@
 #include "app/ringctl/advice.h"
 
 #include "app/ringctl/all_commands.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 
 #include <QRegularExpression>
 
@@ -25,13 +26,26 @@ const Command* commandBeginning(const QString& words)
     return longest;
 }
 
-bool takesClusterOf(const Command& advised, const Invocation& in)
+// Returns the options that make the advised command act on the cluster of `in`. rest: what follows its name.
+QString optionsFor(const Command& advised, const QString& rest, const Invocation& in)
 {
-    if (advised.asksNodes)
-        return true;
-    const bool makesCluster = advised.name == u"cluster start" || advised.name == u"cluster adopt";
-    const bool isOnProcesses = advised.name.startsWith(u"cluster ") && advised.name != u"cluster list";
-    return isOnProcesses && (in.isSet(u"dir"_s) || !makesCluster);
+    static const QRegularExpression needsNone(u"^[^\"\\n]* --(dir|url|on|help)\\b"_s);
+    static const QRegularExpression argument(u"^ [^ -]"_s);
+    if (needsNone.match(rest).hasMatch() || advised.name == u"cluster list")
+        return {};
+    const bool isNamed = in.isSet(u"url"_s) || in.isSet(u"dir"_s);
+    if (advised.asksNodes || advised.name == u"health")
+        return isNamed ? in.clusterOptions() : QString();
+    const bool hasArgument = argument.match(rest).hasMatch();
+    const bool makesCluster =
+        advised.name == u"cluster adopt" || (advised.name == u"cluster start" && !hasArgument);
+    if (!advised.name.startsWith(u"cluster ") || (makesCluster && !in.isSet(u"dir"_s)))
+        return {};
+    if (isNamed)
+        return in.clusterOptions();
+    // Without an argument, a command on processes ignores RINGCTL_URL; see chooseCluster().
+    return in.nodesGiven && !hasArgument ? u" --url "_s + shellQuoted(in.nodes.first().toString())
+                                         : QString();
 }
 
 } // namespace
@@ -39,16 +53,17 @@ bool takesClusterOf(const Command& advised, const Invocation& in)
 QString withClusterOptions(QString message, const Invocation& in)
 {
     static const QRegularExpression advice(u"(?<![\\w/])ringctl ([a-z][a-z -]*)"_s);
-    static const QRegularExpression needsNone(u"^[^\"\\n]* --(dir|url|on|help)\\b"_s);
-    if (!in.isSet(u"url"_s) && !in.isSet(u"dir"_s))
-        return message;
+    if (in.arguments.value(0).contains(advice))
+        return message; // it may quote this key
     for (auto found = advice.match(message); found.hasMatch();) {
-        const qsizetype words = found.capturedStart(1);
-        const Command* advised = commandBeginning(found.captured(1));
-        if (advised != nullptr && takesClusterOf(*advised, in) &&
-            !needsNone.match(message.mid(words)).hasMatch())
-            message.insert(words + advised->name.size(), in.clusterOptions());
-        found = advice.match(message, words);
+        qsizetype end = found.capturedStart(1);
+        if (const Command* advised = commandBeginning(found.captured(1))) {
+            end += advised->name.size();
+            const QString options = optionsFor(*advised, message.mid(end), in);
+            message.insert(end, options);
+            end += options.size();
+        }
+        found = advice.match(message, end);
     }
     return message;
 }

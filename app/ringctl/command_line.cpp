@@ -251,7 +251,10 @@ ExitCode run(const Command& command, const QStringList& arguments)
         return chosen.error().code == ErrorCode::Unavailable
                    ? fail(ExitCode::NoAnswer, u"unavailable"_s, chosen.error().message, json)
                    : fail(chosen.error(), json);
-    rewriteNotes([&invocation](const QString& line) { return withClusterOptions(line, invocation); });
+    // Where RINGCTL_URL has not chosen the command's cluster, it must not choose that of an advice.
+    Invocation typed = invocation;
+    typed.nodesGiven = invocation.nodesGiven && asksNodes(command, invocation);
+    rewriteNotes([&typed](const QString& line) { return withClusterOptions(line, typed); });
     const auto endRewriting = qScopeGuard([] { rewriteNotes(nullptr); });
     if (asksNodes(command, invocation)) {
         if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)

@@ -108,7 +108,7 @@ void ConvergenceTest::itSaysWhyReplicasDiffer_data()
             now.of(n1).hints.owed = {{n3, 1}};
         });
     row("it is full", State::Differing, "1 write missing on a replica",
-        "n3 takes no writes. Waiting for room there: 1 write.", [](Replicas& now) {
+        "n3 takes no writes. Waiting for it: 1 write.", [](Replicas& now) {
             now.snapshot.members[2].takesWrites = false;
             now.of(n1).hints.owed = {{n3, 1}};
         });

@@ -89,6 +89,7 @@ private Q_SLOTS:
             looks.append(withFourth(MemberState::Ready, Process::Serving));
             looks.last().nodes.last().problem = QString::fromLatin1(problem);
         }
+        looks[2].nodes.last().isProblemGossip = true;
         QCOMPARE(eventsOf(looks).filter(u"n4"_s),
                  (QStringList{u"n4 has a full disk"_s, u"n4 is in order again."_s}));
     }

@@ -74,7 +74,8 @@ void addMembers(QList<NodeRow>& rows, const ClusterSnapshot& snapshot, qint64 ag
         row.address = member.httpAddress;
         row.keys = member.keys;
         row.requestsPerSecond = member.reachable ? member.requestsPerSecond : 0;
-        if (member.reachable && !member.takesWrites)
+        row.isProblemGossip = member.reachable && !member.takesWrites;
+        if (row.isProblemGossip)
             row.problem = rowText("takes no writes: its disk is full, or its store has failed");
         row.inRing = true;
         row.isFormer = member.state == MemberState::Left;
@@ -134,8 +135,10 @@ void addProcess(NodeRow& row, const ProcessFacts& process)
     // A node that is off the ring, or on its way on or off, does not serve, and that is correct.
     const bool isSilentByDesign =
         process.state == NodeProcess::State::Starting && row.inRing && isOffRing(row.state);
-    if (!process.problem.isEmpty() && (!isSilentByDesign || row.state == NodeState::Joining))
+    if (!process.problem.isEmpty() && (!isSilentByDesign || row.state == NodeState::Joining)) {
         row.problem = process.problem;
+        row.isProblemGossip = false;
+    }
     if (process.isPaused) {
         row.state = NodeState::Paused;
         row.observer.clear();

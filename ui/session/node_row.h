@@ -35,7 +35,8 @@ struct NodeRow {
     bool inRing = false;     // the cluster lists it as a member
     bool hasProcess = false; // started by this program, so it can be stopped and started
     QString problem;
-    qint64 hints = 0;      // writes that other members keep for this one
+    bool isProblemGossip = false; // the members tell it, and learn of its end later than the node
+    qint64 hints = 0;             // writes that other members keep for this one
     QString observer = {}; // the member whose view `state` is; empty: this program sees the process itself
     NodeObstacle obstacle = NodeObstacle::None;
     bool isFormer = false;  // has left the ring or was removed

@@ -39,7 +39,7 @@ QString stateOfHints(const ClientHints::Owed& owed, const Members& members)
 {
     if (!owed.reachable)
         return u"waiting for %1"_s.arg(owed.to);
-    return fullMembers(members).contains(owed.to) ? u"waiting for room on %1"_s.arg(owed.to)
+    return fullMembers(members).contains(owed.to) ? u"%1 takes no writes"_s.arg(owed.to)
                                                   : u"being delivered"_s;
 }
 

@@ -354,8 +354,7 @@ ExitCode remove(const Invocation& in)
     if (!removed)
         return failWithTrace(in, removed.error());
     if (replaced->hadNoValue && !in.json)
-        note(u"\"%1\" had no value. To delete the keys that begin alike, use --prefix."_s.arg(
-            shown(call->key.bytes())));
+        note(u"No value was found under this key. To delete the keys that begin with it, use --prefix."_s);
     const QString what = in.isSet(u"context"_s) && !removed->version
                              ? u"deleted the siblings of %1 that the context covers"_s
                          : replaced->hadNoValue && in.isOnTerminal ? u"marked %1 as deleted"_s

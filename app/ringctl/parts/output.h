@@ -14,7 +14,8 @@ namespace ringmaster::ctl {
 void print(const QString& line);        // to stdout, with a line feed
 void printRaw(const QByteArray& bytes); // to stdout, unchanged
 void note(const QString& line);         // to stderr, with a line feed
-// From now on, note() prints what this function makes of each line. Null ends that.
+// From now on, note() prints what this function makes of each line. Null ends that. Call it only while no
+// other thread runs; the function is called on every thread that notes.
 void rewriteNotes(std::function<QString(const QString&)> rewrite);
 // Replaces the content of the terminal; text that does not fit is cut.
 void redraw(const QString& text);

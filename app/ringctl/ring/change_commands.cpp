@@ -316,11 +316,10 @@ QList<Command> planningCommands()
         {.name = u"cluster plan"_s,
          .arguments = {},
          .summary = u"Show the effect of changes to the ring without making them."_s,
-         .help = u"Shows the load before and after, the data that moves between nodes, and the estimated "
-                 u"time. Exit "
-                 "code 4 if a quorum is at risk or the change would wait for an unreachable member. Options "
-                 "can be "
-                 "repeated."_s,
+         .help =
+             u"Shows the load before and after, the data that moves between nodes, and the estimated "
+             u"time. Exit "
+             "code 4 if a quorum is at risk or the change would wait for a member that is unreachable or takes no writes. Options can be repeated."_s,
          .options =
              QList<QCommandLineOption>{
                  {u"join"_s, u"NODE joins; it need not run yet."_s, u"NODE"_s},

@@ -193,7 +193,7 @@ QJsonArray transfersJson(const QList<ClientProgress>& nodes)
 
 QString fullMembersText(const QStringList& members)
 {
-    return u"No writes are taken on %1: the change waits for room there if data must go there."_s.arg(
+    return u"No writes are taken on %1: if data must go there, the change waits until that ends."_s.arg(
         members.join(u", "_s));
 }
 

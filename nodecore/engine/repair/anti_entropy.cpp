@@ -90,9 +90,11 @@ std::vector<NodeId> AntiEntropy::partners() const
 std::optional<NodeId> AntiEntropy::nextPeer()
 {
     std::vector<NodeId> candidates = partners();
+    const MonoTime now = m_ports.clock.now();
+    std::erase_if(m_refused, [now](const auto& refused) { return refused.second <= now; });
+    std::erase_if(candidates, [this](NodeId peer) { return m_refused.contains(peer); });
     // A deferred peer comes first as soon as its delay is over. In the usual order, two nodes with the same
     // rhythm would meet in the middle of each other's rounds again and again.
-    const MonoTime now = m_ports.clock.now();
     std::optional<NodeId> ready;
     std::erase_if(m_deferred, [&](const auto& deferred) {
         const auto [peer, over] = deferred;
@@ -230,7 +232,7 @@ void AntiEntropy::endRound(bool completed)
     m_counters.rounds += isExchanged ? 1 : 0;
     // At the pace of a ring change, a full disk would get the same sets ten times a second.
     if ((round->onlyTakes || round->isOwnDiskFull) && m_ports.peers.rings().isChanging())
-        m_deferred[round->peer] = m_ports.clock.now() + roundInterval;
+        m_refused[round->peer] = m_ports.clock.now() + roundInterval;
     m_ports.timers.cancel(m_roundTimer);
     beginLater();
 }

@@ -176,8 +176,9 @@ private:
     std::function<void(const Key&, QByteArrayView)> m_onTakenFromCache;
     std::unique_ptr<Round> m_round;
     std::deque<NodeId> m_urgent;
-    std::map<NodeId, MonoTime> m_deferred;        // peers that are busy or full: no round before this time
-    std::optional<NodeId> m_lastRetried;          // the deferred peer that was tried again last
+    std::map<NodeId, MonoTime> m_deferred; // peers that run a round with this node: not before this time
+    std::optional<NodeId> m_lastRetried;   // the deferred peer that was tried again last
+    std::map<NodeId, MonoTime> m_refused;  // a full disk has ended the last round: none before this time
     std::multimap<NodeId, Slot> m_requestedSlots; // to compare key by key in the next round with the peer
     // By peer: unowned slots that were copied to it. They are not copied again while the rings, the link and
     // the slot's hash stay the same. The peer's own hash may differ, because its copy may be newer.

@@ -24,7 +24,7 @@ class FullNode(Usage):
                        for each in placements)
 
         wait_for("only n3 is behind", only_it_is_behind)
-        self.assertIn("waiting for room on n3", self.box.ctl("hints"))
+        self.assertIn("n3 takes no writes", self.box.ctl("hints"))
         self.assertIn("AT RISK: data must go to n3", self.box.run("ringctl", "cluster", "plan", "--leave", "n4").stdout)
         self.box.ctl("cluster", "leave", "n4", "--yes", "--no-wait")
         wait_for("the progress names n3", lambda: "No writes are taken on n3" in self.said(0, "cluster", "progress"))

@@ -70,12 +70,14 @@ class Terminal(Usage):
             option = f"--url {url}"
             with self.subTest(command):
                 self.assertIn(advice.format(option), on_terminal(self.box, "ringctl " + command.format(option))[1])
+        self.assertIn(f"ringctl cluster configure --url {url} --set", self.shown("ringctl history 'my key'"))
+        self.assertIn('"ringctl status"', on_terminal(self.box, f"ringctl lock 'ringctl status' --url {url} -- true")[1])
 
     def test_a_delete_says_that_the_key_had_no_value(self):
         self.serve()
-        self.assertNotIn("had no value", self.shown("ringctl put fruit:1 a && ringctl delete fruit:1"))
+        self.assertNotIn("No value was found", self.shown("ringctl put fruit:1 a && ringctl delete fruit:1"))
         for key in ("fruit:", "fruit:1"):
-            self.assertIn(f'"{key}" had no value', self.shown(f"ringctl delete {key}"))
+            self.assertIn("No value was found", self.shown(f"ringctl delete {key}"))
 
 
 if __name__ == "__main__":

@@ -239,7 +239,7 @@ void ChangesPage::showChanges()
     for (const WatchedWrite& write : m_changes.latestFirst())
         rows += changeRow(write);
     const QString none =
-        m_listedPrefix.isEmpty()
+        m_listedPrefix.isEmpty() || !m_hasStarted
             ? tr("There is no recent change.")
             : tr("None of the latest %1 changes has this prefix.").arg(RecentChanges::mostChanges);
     m_table->setEmptyText(m_refusal.isEmpty() ? none + tr(" Writes and deletes appear here as they happen.")

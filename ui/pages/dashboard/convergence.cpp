@@ -94,7 +94,7 @@ private:
                 m_found.reasons.append((!isReachable(owner)
                                             ? text("%1 cannot be reached. Waiting for it: %2.")
                                         : fullMembers(m_members).contains(owner)
-                                            ? text("%1 takes no writes. Waiting for room there: %2.")
+                                            ? text("%1 takes no writes. Waiting for it: %2.")
                                             : text("%1 is back, and is receiving %2."))
                                            .arg(owner, writeWords(writes)));
         }
@@ -119,7 +119,7 @@ private:
                         *slotsLeft,
                         (a->takesWrites && b->takesWrites
                              ? text("%1 and %2 differ in %3; repair is copying.")
-                             : text("%1 and %2 differ in %3; repair waits for room."))
+                             : text("%1 and %2 differ in %3, and not both take writes."))
                             .arg(a->name, b->name, counted(*slotsLeft, text("slot"), text("slots"))));
             }
         }

@@ -138,7 +138,7 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
     if (const QStringList full = fullMembers(snapshot.members); !full.isEmpty()) {
         report.centre.below.clear();
         report.verdicts.append(
-            {planText("No writes are taken on %1: this step waits for room there if data must go there.")
+            {planText("No writes are taken on %1: if data must go there, this step waits until that ends.")
                  .arg(listed(full, planText("and"))),
              Health::Warning});
     }

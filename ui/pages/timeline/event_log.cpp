@@ -143,11 +143,10 @@ void EventLog::compare(const NodeRow& before, const NodeRow& now, qint64 nowMs)
     if (now.state == before.state && now.problem == before.problem)
         return;
     if (now.state == before.state) {
-        // A node that serves and its members tell of the same trouble in other words, and of its end in turn.
-        const bool goesOn = now.state == NodeState::Up && !before.problem.isEmpty();
-        if (goesOn && now.problem.isEmpty())
+        const bool isEcho = now.isProblemGossip && !before.problem.isEmpty();
+        if (now.problem.isEmpty() && now.state == NodeState::Up)
             add(nowMs, eventText("%1 is in order again.").arg(now.name), now.name, {.health = Health::Good});
-        else if (!goesOn && !now.problem.isEmpty())
+        else if (!now.problem.isEmpty() && !isEcho)
             add(nowMs, now.name + QLatin1Char(' ') + problemWords(now), now.name,
                 {.health = Health::Warning});
         return;

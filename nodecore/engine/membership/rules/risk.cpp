@@ -280,17 +280,15 @@ void addFullMembers(ChangeRisk& risk, const HashRing& before, const HashRing& af
     QStringList parts;
     if (!weighed.receiversAway.empty())
         parts.append(
-            QStringLiteral(
-                "data must go to %1, where no writes are taken: the change waits until there is room")
+            QStringLiteral("data must go to %1, where no writes are taken: the change waits until that ends")
                 .arg(namesOf(weighed.receiversAway, members)));
     if (weighed.slotsAtRisk > risk.slotsAtRisk)
-        parts.append(QStringLiteral("%1 have no quorum for writes during the change, because none are taken "
-                                    "on %2: strict writes of their keys would fail")
+        parts.append(QStringLiteral("%1 have no quorum of replicas that answer and take writes, because none "
+                                    "are taken on %2: strict writes of their keys may fail")
                          .arg(slotsOfAll(weighed.slotsAtRisk), namesOf(weighed.away, members)));
     if (!risk.words.isEmpty())
         parts.prepend(risk.words);
     risk.words = parts.join(QStringLiteral("; "));
-    risk.slotsAtRisk = weighed.slotsAtRisk;
 }
 
 } // namespace ringmaster

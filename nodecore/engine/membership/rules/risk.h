@@ -55,7 +55,7 @@ ChangeRisk riskOf(const HashRing& before, const HashRing& after, const MemberTab
                   const std::set<NodeId>& removed, const PlanRules& rules,
                   const std::function<bool(NodeId)>& isReachable);
 
-// Adds what follows from members that answer, but take no writes, to the words and to slotsAtRisk.
+// Adds what follows from members that answer, but take no writes, to the words.
 void addFullMembers(ChangeRisk& risk, const HashRing& before, const HashRing& after,
                     const MemberTable& members, const PlanRules& rules, const std::set<NodeId>& full,
                     const std::function<bool(NodeId)>& isReachable);
