@@ -185,6 +185,27 @@ private Q_SLOTS:
         QCOMPARE(list()->shownLines().first().id, deadServers().identity());
     }
 
+    void aRowThatHidesUnderThePointerLeavesNoCopies()
+    {
+        struct PointerLeaves : QObject {
+            bool eventFilter(QObject*, QEvent* event) override
+            {
+                QEvent leave(QEvent::Leave);
+                if (event->type() == QEvent::Hide)
+                    QCoreApplication::sendEvent(parent(), &leave);
+                return false;
+            }
+        };
+        FindingList findings(m_theme, nullptr);
+        findings.setLines({{.id = u"ends"_s}, {.id = u"stays"_s}});
+        findings.show();
+        PointerLeaves pointer;
+        pointer.setParent(&findings);
+        findings.findChild<FindingRow*>()->installEventFilter(&pointer);
+        findings.setLines({{.id = u"stays"_s}});
+        QCOMPARE(std::ranges::count_if(findings.findChildren<FindingRow*>(), &QWidget::isVisible), 1);
+    }
+
     void theChartsKeepTheirRoom_data()
     {
         QTest::addColumn<int>("count");

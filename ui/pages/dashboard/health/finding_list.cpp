@@ -4,6 +4,8 @@
 #include "ui/pages/dashboard/health/finding_row.h"
 
 #include <QEvent>
+#include <QScopedValueRollback>
+#include <QTimer>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -53,8 +55,12 @@ void FindingList::setMostHeight(int height)
     fitHeight();
 }
 
+// A row that appears or hides under the pointer makes Qt send enter and leave events at once.
 void FindingList::showLines()
 {
+    if (m_isShowing)
+        return QTimer::singleShot(0, this, &FindingList::showLines);
+    const QScopedValueRollback showing(m_isShowing, true);
     const QList<FindingLine> shown = shownLines();
     const QList<FindingLine> lines = m_isHeld ? inShownOrder(m_wanted, shown) : m_wanted;
     if (lines == shown)

@@ -49,6 +49,7 @@ private:
     QList<FindingRow*> m_rows;
     int m_mostHeight = QWIDGETSIZE_MAX;
     bool m_isHeld = false;
+    bool m_isShowing = false; // showLines() runs
 };
 
 } // namespace ringmaster
