@@ -67,8 +67,8 @@ private Q_SLOTS:
         look(1);
         for (int key = 0; key < 100; ++key)
             failRequest(QString::number(key), 2 + key);
-        QCOMPARE(lines(),
-                 (QStringList{u"n3 went down."_s, u"A GET of 99 failed. So did 99 requests before it."_s}));
+        QCOMPARE(lines(), (QStringList{u"n3 went down."_s,
+                                       u"A GET of 99 failed. So did at least 99 requests before it."_s}));
     }
 
     void logLinesStandBetweenTheEventsOnDemand()

@@ -39,7 +39,7 @@ constexpr std::array effectWords{
     EffectWords{RestoreEffect::LeftNew, "left_new"_L1, "not in the backup, and would be kept"_L1},
     EffectWords{RestoreEffect::LeftExpired, "left_expired"_L1,
                 "expired in the backup, and would not be restored"_L1},
-    EffectWords{RestoreEffect::Unchanged, "unchanged"_L1, "already as in the backup"_L1}};
+    EffectWords{RestoreEffect::Unchanged, "unchanged"_L1, "holding all saved values already"_L1}};
 
 void printPreviewJson(const Manifest& manifest, const RestorePreview& preview, const RestoreOptions& options)
 {

@@ -123,7 +123,7 @@ void printRestoreText(const RestoreSummary& summary, const UsersWords& users, do
     };
     print(u"Restored %1 in %2 s."_s.arg(counted(report.count(RestoreOutcome::Written), u"key"_s),
                                         QString::number(seconds, 'f', 1)));
-    line(report.count(RestoreOutcome::Unchanged), u"key"_s, u"already as in the backup"_s);
+    line(report.count(RestoreOutcome::Unchanged), u"key"_s, u"holding all saved values already"_s);
     line(report.count(RestoreOutcome::Newer), u"key"_s,
          u"changed since, and kept; --replace goes back, unless the saved value has expired"_s);
     line(report.count(RestoreOutcome::Deleted), u"key"_s,

@@ -163,7 +163,7 @@ QString BackupTexts::meaning(RestoreEffect effect)
     case RestoreEffect::Unchanged:
         break;
     }
-    return tr("Left: already as in the backup");
+    return tr("Left: holds all saved values already");
 }
 
 QList<TextRow> BackupTexts::rows(const RestoreEffects& effects)

@@ -81,8 +81,9 @@ QString smallestLossWords(const NextLoss& next, bool isFurther)
 {
     if (next.members == 0)
         return planText("No key can be read or written any more.");
-    const QString opening = isFurther ? planText("The smallest further loss that denies requests is %1")
-                                      : planText("The smallest loss that denies requests is %1");
+    const QString opening =
+        isFurther ? planText("The smallest further loss that stops requests for stored keys is %1")
+                  : planText("The smallest loss that stops requests for stored keys is %1");
     if (next.isAny && next.members == 1)
         return opening.arg(planText("any one node: too few would be left for a quorum."));
     if (next.isAny)

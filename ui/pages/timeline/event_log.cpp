@@ -52,7 +52,7 @@ void EventLog::add(qint64 nowMs, const QString& words, const QString& node, LogE
     }
     ++m_repeats;
     const QString text =
-        followsFailure ? eventText("%1 So did %2 before it.")
+        followsFailure ? eventText("%1 So did at least %2 before it.")
                              .arg(words, counted(m_repeats, eventText("request"), eventText("requests")))
                        : eventText("%1 (%2 times)").arg(words, grouped(m_repeats + 1));
     m_timeline.replaceEvent({.atMs = m_latest.atMs, .node = node, .text = text, .event = event});

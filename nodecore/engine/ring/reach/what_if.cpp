@@ -224,8 +224,8 @@ NextLoss nextLoss(const ReplicaRanges& ranges, const std::vector<MemberReach>& m
     const bool isWhole = std::all_of(members.begin(), members.end(), [](const MemberReach& member) {
         return !member.belongs || member.isUp;
     });
-    const QString smallest = isWhole ? u"The smallest loss that stops requests"_s
-                                     : u"The smallest further loss that stops requests"_s;
+    const QString smallest = isWhole ? u"The smallest loss that stops requests for stored keys"_s
+                                     : u"The smallest further loss that stops requests for stored keys"_s;
     if (groups.found().empty()) {
         next.members = *any.fewest();
         next.isAny = true;

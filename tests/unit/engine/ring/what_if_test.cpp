@@ -256,15 +256,17 @@ void WhatIfTest::saysTheSmallestLossInWords_data()
     QTest::addColumn<QString>("sentence");
     QTest::newRow("a group holds all copies")
         << 8 << Replication{3, 2, 2} << 0
-        << u"The smallest loss that stops requests is n1, n2 and n3: then values of 13 % of the keys (8192 "
+        << u"The smallest loss that stops requests for stored keys is n1, n2 and n3: then values of 13 % of "
+           u"the keys (8192 "
            u"of "
            "65536 slots) cannot be read. There are 8 such groups; none holds more keys."_s;
-    QTest::newRow("any nodes") << 3 << Replication{3, 2, 2} << 0
-                               << u"The smallest loss that stops requests is any 2 nodes: then no key can be "
-                                  "read or written."_s;
+    QTest::newRow("any nodes")
+        << 3 << Replication{3, 2, 2} << 0
+        << u"The smallest loss that stops requests for stored keys is any 2 nodes: then no key can be "
+           "read or written."_s;
     QTest::newRow("any further node")
         << 3 << Replication{3, 1, 2} << 1
-        << u"The smallest further loss that stops requests is any node: then no "
+        << u"The smallest further loss that stops requests for stored keys is any node: then no "
            "key can be written."_s;
     QTest::newRow("nothing is left to lose") << 3 << Replication{3, 2, 2} << 2 << QString();
 }
