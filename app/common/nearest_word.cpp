@@ -32,6 +32,11 @@ int distance(const QString& a, const QString& b)
 
 std::optional<QString> nearestWord(const QString& word, const QStringList& known)
 {
+    const auto isAbbreviated = [&word](const QString& candidate) {
+        return word.size() >= 3 && candidate.startsWith(word);
+    };
+    if (std::ranges::count_if(known, isAbbreviated) == 1)
+        return *std::ranges::find_if(known, isAbbreviated);
     std::optional<QString> nearest;
     int best = 1 + static_cast<int>(std::min<qsizetype>(word.size() / 3, 3));
     for (const QString& candidate : known) {

@@ -9,8 +9,8 @@
 
 namespace ringmaster::cli {
 
-// Returns the known word with the smallest edit distance to `word`, or nothing if none is close enough to be
-// a typing error.
+// Returns the only known word that `word` abbreviates, else the one with the smallest edit distance, or
+// nothing if none is close enough to be a typing error.
 std::optional<QString> nearestWord(const QString& word, const QStringList& known);
 
 // Returns "; did you mean --http?", or an empty string if no known word is near. prefix: printed before the

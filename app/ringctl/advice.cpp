@@ -2,6 +2,8 @@
 #include "app/ringctl/advice.h"
 
 #include "app/ringctl/all_commands.h"
+#include "app/ringctl/cluster_choice.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
 
 #include <QRegularExpression>
@@ -39,13 +41,16 @@ QString optionsFor(const Command& advised, const QString& rest, const Invocation
     const bool hasArgument = argument.match(rest).hasMatch();
     const bool makesCluster =
         advised.name == u"cluster adopt" || (advised.name == u"cluster start" && !hasArgument);
-    if (!advised.name.startsWith(u"cluster ") || (makesCluster && !in.isSet(u"dir"_s)))
+    if (!advised.name.startsWith(u"cluster "))
         return {};
-    if (isNamed)
+    if (in.isSet(u"dir"_s) || (isNamed && !makesCluster))
         return in.clusterOptions();
     // Without an argument, a command on processes ignores RINGCTL_URL; see chooseCluster().
-    return in.nodesGiven && !hasArgument ? u" --url "_s + shellQuoted(in.nodes.first().toString())
-                                         : QString();
+    if (!in.nodesGiven || hasArgument)
+        return {};
+    if (const QString folder = folderWith(in.nodes); !folder.isEmpty())
+        return folder == defaultClusterFolder() ? QString() : u" --dir "_s + shellQuoted(folder);
+    return makesCluster ? QString() : u" --url "_s + shellQuoted(in.nodes.first().toString());
 }
 
 } // namespace

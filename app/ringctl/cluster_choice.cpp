@@ -5,8 +5,10 @@
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/servers/ssh_prompt.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
+#include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/servers/borrowed_login.h"
+#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/client/member_calls.h"
 
 #include <QFile>
@@ -36,23 +38,7 @@ Result<QList<QUrl>> urlsIn(const QString& folder)
         });
 }
 
-// The default folder comes first. Empty if no known cluster has one of these addresses.
-QString folderWith(QList<QUrl> nodes)
-{
-    for (QUrl& node : nodes) {
-        node.setPath({});
-        if (node.host() == u"localhost")
-            node.setHost(u"127.0.0.1"_s);
-    }
-    for (const QString& folder : knownClusterFolders(runningNodes())) {
-        const QList<QUrl> own = urlsIn(folder).value_or(QList<QUrl>());
-        if (std::ranges::find_first_of(nodes, own) != nodes.end())
-            return folder;
-    }
-    return {};
-}
-
-Result<void> chooseFolderByUrl(Invocation& in)
+Result<void> chooseFolderByUrl(const Command& command, Invocation& in)
 {
     in.folder = folderWith(in.nodes);
     if (!in.folder.isEmpty())
@@ -69,7 +55,9 @@ Result<void> chooseFolderByUrl(Invocation& in)
     const QString host = in.nodes.first().host();
     const bool isOwnMachine = host == u"localhost" || QHostAddress(host).isLoopback();
     const bool isSilent = !cluster && exitCodeFor(cluster.error()) == ExitCode::NoAnswer;
-    if (!in.folder.isEmpty() || (isSilent && isOwnMachine && !in.isSet(u"url"_s)))
+    // It is also left over from a cluster that was just destroyed, and all local ones have the same name.
+    const bool mayBeLeftOver = !in.isSet(u"url"_s) && command.name != u"cluster destroy";
+    if (!in.folder.isEmpty() || (isSilent && isOwnMachine && mayBeLeftOver))
         return {};
     return failure(
         ErrorCode::Conflict,
@@ -95,6 +83,19 @@ Result<void> chooseNodesByFolder(Invocation& in)
     });
 }
 
+void warnIfAddressIsIgnored(const Invocation& in)
+{
+    if (!in.nodesGiven || !QFile::exists(ClusterFile::pathIn(defaultClusterFolder())))
+        return;
+    const QString named = folderWith(in.nodes);
+    if (named == defaultClusterFolder())
+        return;
+    const QString way =
+        named.isEmpty() ? QString() : u" For that one, add --dir %1."_s.arg(shellQuoted(named));
+    note(u"ringctl: warning: This command means the cluster in %1, and not the one at %2.%3"_s.arg(
+        defaultClusterFolder(), in.nodes.first().toString(), way));
+}
+
 bool hasOwnOption(const Command& command, const QString& name)
 {
     return std::ranges::any_of(
@@ -102,6 +103,21 @@ bool hasOwnOption(const Command& command, const QString& name)
 }
 
 } // namespace
+
+QString folderWith(QList<QUrl> nodes)
+{
+    for (QUrl& node : nodes) {
+        node.setPath({});
+        if (node.host() == u"localhost")
+            node.setHost(u"127.0.0.1"_s);
+    }
+    for (const QString& folder : knownClusterFolders(runningNodes())) {
+        const QList<QUrl> own = urlsIn(folder).value_or(QList<QUrl>());
+        if (std::ranges::find_first_of(nodes, own) != nodes.end())
+            return folder;
+    }
+    return {};
+}
 
 bool asksNodes(const Command& command, const Invocation& in)
 {
@@ -130,7 +146,11 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
                             command.name.startsWith("cluster "_L1) && !makesCluster;
     // RINGCTL_URL counts where the command names a node, because each cluster has an n1.
     const bool namesCluster = in.isSet(u"url"_s) || (in.nodesGiven && !in.arguments.isEmpty());
-    return usesFolder && namesCluster ? chooseFolderByUrl(in) : Result<void>();
+    if (usesFolder && namesCluster)
+        return chooseFolderByUrl(command, in);
+    if (usesFolder || (command.name == u"cluster start" && !in.isSet(u"on"_s)))
+        warnIfAddressIsIgnored(in);
+    return {};
 }
 
 } // namespace ringmaster::ctl

@@ -6,6 +6,9 @@
 
 namespace ringmaster::ctl {
 
+// Returns the folder of the known cluster that has one of these addresses, the default one first; else empty.
+QString folderWith(QList<QUrl> nodes);
+
 // False also for a job with --on, which signs in by itself.
 bool asksNodes(const Command& command, const Invocation& in);
 

@@ -292,6 +292,11 @@ Result<QList<QUrl>> nodesToAsk(const Invocation& in)
                        u"An address cannot contain a user or a password. Use --user."_s);
     QList<QUrl> nodes;
     for (const QString& part : typedList(text)) {
+        bool isPort = false;
+        if (const ushort port = part.toUShort(&isPort);
+            isPort && port > 0) // QUrl would take it for an IP address
+            return failure(ErrorCode::Malformed,
+                           u"\"%1\" is only a port. Write 127.0.0.1:%1 for this machine."_s.arg(part));
         QString address = part;
         if (!address.contains(u"://"_s))
             address.prepend(namesAuthority(in) ? u"https://"_s : u"http://"_s);

@@ -77,6 +77,8 @@ void RingctlWordsTest::aGroupOfCommandsHasHelp_data()
     leadsTo("put a b --w 3", 2, "did you mean --quorum?");
     leadsTo("get a -R 1", 2, "did you mean --quorum?");
     leadsTo("get a --x", 2, "There is no option --x. See");
+    leadsTo("get a --url 8101", 2, "Write 127.0.0.1:8101");
+    leadsTo("del a", 2, "did you mean delete?");
     leadsTo("kill n3", 2, "ringctl cluster kill");
     leadsTo("cluster set history=16", 2, "ringctl cluster configure --set");
     leadsTo("cluster configure --replicas 5", 2, "ringctl cluster set");

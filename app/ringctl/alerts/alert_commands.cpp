@@ -4,6 +4,7 @@
 #include "app/common/file_bytes.h"
 #include "app/common/value_reader.h"
 #include "app/ringctl/access/password_prompt.h"
+#include "app/ringctl/advice.h"
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/alerts/alert_client.h"
@@ -77,7 +78,7 @@ ExitCode printAlertStatus(const Invocation& in, ClientResult<AlertStatus> status
     if (in.json)
         printJson(toJson(*status));
     else
-        print(alertStatusLines(*status).join(u'\n'));
+        print(withClusterOptions(alertStatusLines(*status).join(u'\n'), in));
     return ExitCode::Ok;
 }
 

@@ -32,6 +32,17 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "kill", "n2", "--url", self.nodes(other)["n1"]["url"])
         self.assertEqual([self.nodes(folder)["n2"]["state"] for folder in (default, other)], ["serving", "died"])
 
+    def test_the_variable_never_leads_to_the_default_cluster_unannounced(self):
+        default = self.start(self.box.folder / ".local/share/ringmaster/local", "--nodes", 1)
+        other = self.start(self.box.folder / "other", "--nodes", 1)
+        variable = {"RINGCTL_URL": self.nodes(other)["n1"]["url"]}
+        self.assertIn(f"For that one, add --dir {other}.", self.said(0, "cluster", "status", **variable))
+        self.said(0, "cluster", "stop", "--dir", other)
+        self.assertIn(f"ringctl cluster start --dir {other}", self.said(5, "get", "k", **variable))
+        self.said(0, "cluster", "destroy", "local", "--yes", **variable)
+        self.assertIn("Nothing was changed", self.said(6, "cluster", "destroy", "local", "--yes", **variable))
+        self.assertEqual(self.nodes(default)["n1"]["state"], "serving")
+
     def test_the_folder_has_the_addresses_and_one_node_can_be_paused_stopped_and_started(self):
         folder = self.start("shop")
         self.said(0, "put", "greeting", "hello", "--dir", folder)
