@@ -18,7 +18,7 @@ ringmaster_library(ringnode_parts FOLDER ringnode ONLY / EXCLUDE ${ringnode_excl
 ringmaster_program(ringnode EXCLUDE / HEADERS network USES ringnode_parts ringmaster_allocator COLD .)
 
 ringmaster_program(ringctl HEADERS network USES ringmaster_common ringmaster_lab ringmaster_allocator
-    COLD . access+inspect cluster+ring+lab+servers+health)
+    COLD .+access+inspect cluster+ring+lab+servers+health)
 
 ringmaster_program(ringmaster HEADERS window USES ringmaster_common ringmaster_ui COLD .)
 

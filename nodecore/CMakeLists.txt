@@ -17,13 +17,13 @@ target_sources(ringmaster_base PRIVATE "${CMAKE_CURRENT_BINARY_DIR}/build.cpp")
 
 # checksum.cpp includes a header that is a whole library, with macros of its own.
 ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::Crypto
-    HOT . index+repair membership node request storage strict+repair/reaping version/checksum.cpp)
+    HOT . index+repair membership node request storage+strict+repair/reaping version/checksum.cpp)
 
 ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)
 
 ringmaster_group(io HEADERS network USES ringmaster_engine Qt6::Network Qt6::Sql Abseil::btree
     PRIVATELY OpenSSL::SSL "${RINGMASTER_ZSTD}"
-    HOT . sqlite+files sqlite/segments+tls)
+    HOT .+sqlite/segments+tls sqlite+files)
 
 ringmaster_optional(server RdKafka::rdkafka WITH kafka/rdkafka_client.cpp WITHOUT kafka/missing_client.cpp)
 ringmaster_optional(server ZooKeeper::mt WITH discovery/zookeeper/ WITHOUT zookeeper_absent.cpp)
@@ -41,7 +41,7 @@ ringmaster_group(client HEADERS network USES ringmaster_io ringmaster_protocol Q
 ringmaster_group(admin HEADERS network USES ringmaster_client
     PRIVATELY ZLIB::ZLIB "${RINGMASTER_LIBZIP}" LibArchive::LibArchive "${RINGMASTER_DEFLATE}"
     HOT bulk
-    COLD .+health+bundle servers)
+    COLD .)
 
 ringmaster_group(lab HEADERS network USES ringmaster_admin
     HOT bench+check/history

@@ -1,8 +1,9 @@
 # HOT is what runs for each frame of the live picture.
 ringmaster_library(ringmaster_ui FOLDER . HEADERS window USES ringmaster_lab Qt6::Widgets Qt6::Charts
     HOT widgets/ring+theme widgets/scene
-    COLD .+flows/restart flows pages pages/dashboard+pages/plan+pages/replicas pages/keys+pages/conflicts+pages/live widgets
-         session/servers+flows/servers+pages/servers widgets/slides+flows/present+pages/stories)
+    COLD .+flows/restart flows pages+pages/servers+flows/servers+session/servers
+         pages/dashboard+pages/plan+pages/replicas
+         pages/keys+pages/conflicts+pages/live+widgets/slides+flows/present+pages/stories widgets)
 target_link_libraries(ringmaster_ui INTERFACE $<LINK_ONLY:qt6keychain>) # without the definitions of Qt D-Bus
 
 set(manual "${CMAKE_SOURCE_DIR}/resources/manual")
