@@ -46,7 +46,8 @@ ProgramText nodeText()
                 "unchanged")},
         {4, QStringLiteral(
                 "the node cannot listen on an address: it is in use, or not an address of this machine")},
-        {5, QStringLiteral("the disk failed while the node ran; writes acknowledged before are kept")},
+        {5, QStringLiteral("the disk failed, or the store was deleted, while the node ran; a failed disk "
+                           "keeps the writes acknowledged before")},
         {6, QStringLiteral("no member accepts the node: its name is taken, the cluster is another one, or "
                            "the settings differ")},
         {7, QStringLiteral("the node was removed from its cluster and has handed over its data; --rejoin "

@@ -118,7 +118,8 @@ private:
     void startReaders(ReaderPool::Later later);
     Result<void> settleIdentity();
     Result<void> settleOpenMark(const OpenedDatabase& opened);
-    void readAllBlocks(); // so that health() knows of damage
+    void readAllBlocks();                                   // so that health() knows of damage
+    void failIfDeleted(std::chrono::milliseconds interval); // checks again and again
     // Adds the stamp to a batch, which makes it durable.
     void addStamp(PendingBatch& pending);
 

@@ -8,6 +8,7 @@
 #include <QDeadlineTimer>
 #include <QFile>
 #include <QFileInfo>
+#include <QTimer>
 
 namespace ringmaster {
 
@@ -57,9 +58,27 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     store->restartFilter();
     if (QFileInfo(StorePaths(options.directory).database).size() <= options.checkUpToBytes)
         store->readAllBlocks();
-    if (options.hasThread)
+    if (options.hasThread) {
         store->startReaders(nullptr);
+        store->failIfDeleted(options.recoveryInterval);
+    }
     return store;
+}
+
+// The writer stays healthy, so closing the store still copies a deleted log into the database file.
+void SqliteStore::failIfDeleted(std::chrono::milliseconds interval)
+{
+    if (!m_room)
+        return; // closed
+    if (m_room->isDeleted()) {
+        m_health = {
+            StoreHealth::State::Failed,
+            QStringLiteral("The files of the store in \"%1\" were deleted or replaced while the node "
+                           "ran, so further writes would be lost. Start the node again, and the other "
+                           "replicas refill it.")
+                .arg(m_paths.directory)};
+    }
+    QTimer::singleShot(interval, &m_postbox, [this, interval] { failIfDeleted(interval); });
 }
 
 void SqliteStore::startReaders(ReaderPool::Later later)

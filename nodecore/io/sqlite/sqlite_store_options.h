@@ -54,7 +54,7 @@ struct SqliteStoreOptions {
     // quarter of this for itself (sqlite/tables/volume_room.h), and a file keeps half of it for the next
     // opening (sqlite/folder/reserve_file.h).
     qint64 reserveBytes = qint64{16} << 20;
-    // How often a read-only store checks whether there is space again.
+    // How often a read-only store checks whether there is space again, and any store whether its files exist.
     std::chrono::milliseconds recoveryInterval{1000};
     // Maximum size of the database file in pages of 4 KiB; 0: no limit. Reaching it has the same effect as a
     // full disk.

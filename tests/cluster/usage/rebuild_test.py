@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """A node with an unreadable block says so, and rebuilds its store when that does no harm."""
 
+import shutil
 import signal
 import sqlite3
 import unittest
@@ -57,6 +58,17 @@ class Rebuild(Usage):
         spoil_a_block(nodes[0], b"key")
         nodes[0].start(nodes)
         self.assert_rebuilt(nodes)
+
+    def test_a_node_whose_folder_is_deleted_stops_and_is_refilled(self):
+        nodes = self.cluster()
+        nodes[0].write(b"k", b"v", query="?w=3")
+        shutil.rmtree(nodes[2].data)
+        wait_for("n3 has ended", lambda: nodes[2].process.poll() is not None)
+        self.assertEqual(nodes[2].process.returncode, 5)
+        self.assertIn("were deleted or replaced while the node ran", nodes[2].log.read_text())
+        nodes[2].start(nodes)
+        settle(nodes)
+        wait_for("n3 has the key again", lambda: [each["keys"] for each in nodes[2].api("members")["members"]] == [1, 1, 1])
 
     def test_a_running_node_waits_until_no_other_is_down(self):
         one, _, three = nodes = self.filled_cluster()

@@ -6,6 +6,7 @@
 #include <QFile>
 
 #include <algorithm>
+#include <cerrno>
 #include <fcntl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -22,14 +23,32 @@ int openFile(const QString& path)
     return ::open(QFile::encodeName(path).constData(), O_RDWR | O_CLOEXEC);
 }
 
+QString logOf(const QString& database)
+{
+    return database + QStringLiteral("-wal");
+}
+
+// A moved file keeps its link. Some network file systems count no links, so the path must confirm the loss.
+bool isUnlinked(int file, const QString& path)
+{
+    struct stat opened = {};
+    if (::fstat(file, &opened) != 0 || opened.st_nlink > 0)
+        return false;
+    struct stat named = {};
+    if (::stat(QFile::encodeName(path).constData(), &named) != 0)
+        return errno == ENOENT;
+    return named.st_ino != opened.st_ino;
+}
+
 } // namespace
 
 VolumeRoom::VolumeRoom(const QString& database, std::function<qint64()> freeBytes, qint64 logBytes,
                        const ReserveFile& reserve)
     : m_askFreeBytes(std::move(freeBytes))
     , m_reserve(reserve)
+    , m_path(database)
     , m_database(openFile(database))
-    , m_log(openFile(database + QStringLiteral("-wal")))
+    , m_log(openFile(logOf(database)))
     , m_logBytes(logBytes)
     , m_allocatedAtOpening(allocatedBytes(m_database) + allocatedBytes(m_log))
 {
@@ -94,6 +113,11 @@ void VolumeRoom::holdAgain(qint64 bytes, FreePages& pages)
     m_heldBytes = 0;
     allocateAvailableBlocks(m_log, m_logBytes);
     (void)hold(bytes, pages);
+}
+
+bool VolumeRoom::isDeleted() const
+{
+    return isUnlinked(m_database, m_path) || isUnlinked(m_log, logOf(m_path));
 }
 
 } // namespace ringmaster

@@ -51,9 +51,14 @@ public:
     // beyond.
     void holdAgain(qint64 bytes, FreePages& pages);
 
+    // Returns true if somebody has deleted the database file or its log, or has put another file in its
+    // place. Writes to the open file still succeed then, but no later opening finds them. For any thread.
+    bool isDeleted() const;
+
 private:
     const std::function<qint64()> m_askFreeBytes;
     const ReserveFile& m_reserve;
+    const QString m_path; // of the database file
     const int m_database;
     const int m_log;
     const qint64 m_logBytes;

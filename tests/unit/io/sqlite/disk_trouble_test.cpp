@@ -122,6 +122,30 @@ private Q_SLOTS:
         QCOMPARE(durable(harness.store(), 1, "k"), Bytes("again"));
     }
 
+    void aStoreWhoseFileIsDeletedAcknowledgesNoMore_data()
+    {
+        QTest::addColumn<QString>("file");
+        QTest::newRow("database") << QStringLiteral("ringmaster.db");
+        QTest::newRow("log") << QStringLiteral("ringmaster.db-wal");
+    }
+    void aStoreWhoseFileIsDeletedAcknowledgesNoMore()
+    {
+        QFETCH(QString, file);
+        SqliteHarness harness;
+        harness.options().recoveryInterval = std::chrono::milliseconds(10);
+        QVERIFY(harness.writeAndSettle(put(1, "k", "durable")));
+        QVERIFY(QDir(harness.options().directory).remove(file));
+        QVERIFY(harness.waitFor([&] { return stateOf(harness) == StoreHealth::State::Failed; }));
+        Outcomes outcomes;
+        harness.store().write(put(1, "k", "lost"), outcomes.next());
+        QVERIFY(harness.waitFor([&] { return outcomes.seen.size() == 1; }));
+        QCOMPARE(outcomes.seen[0], ErrorCode::Internal);
+        if (!file.endsWith(u"-wal"))
+            return;
+        harness.reopen();
+        QCOMPARE(durable(harness.store(), 1, "k"), Bytes("durable"));
+    }
+
     // They were computed from what was refused, even if there is room for them.
     void whatWaitsBehindARefusedWriteIsRefusedToo()
     {
