@@ -83,7 +83,10 @@ StoreHealth FaultyStore::health() const
 {
     StoreHealth health = under().health();
     if (m_fault.full && health.state == StoreHealth::State::Ok)
-        health = {StoreHealth::State::ReadOnly, fullMessage(), health.damage};
+        health = {.state = StoreHealth::State::ReadOnly,
+                  .reason = fullMessage(),
+                  .damage = health.damage,
+                  .isInjected = true};
     return health;
 }
 

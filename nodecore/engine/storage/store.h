@@ -147,13 +147,14 @@ struct StoreHealth {
     enum class State {
         Ok,
         ReadOnly, // reads and deletes work; batches with values are refused until there is room
-        Failed,   // a sync failed, so the content of the disk is unknown and the node must stop
+        Failed,   // a sync failed or the files are gone, so the node must stop
     };
     State state = State::Ok;
     QString reason; // for people; empty if the state is Ok
     // The first part of the store that could not be read, for people; empty if there is none. Reads and
     // writes that need such a part fail with Damaged. A value with a wrong checksum is no such damage.
     QString damage = {};
+    bool isInjected = false; // the state is an injected fault
 };
 
 // The reads of a Store. Each may wait for the disk, unless it was preloaded.

@@ -70,7 +70,8 @@ struct NodeReport {
     qint64 diskBytes = 0; // of the file system; 0: not known
     qint64 freeBytes = 0;
     qint64 storedBytes = 0;
-    QString damage = {}; // see StoreHealth::damage
+    bool isFullByFault = false; // the disk has room, but an injected fault refuses values
+    QString damage = {};        // see StoreHealth::damage
     qint64 damagedRecords = 0;
     int lostSlots = 0;
     bool isRefilling = false;

@@ -38,6 +38,12 @@ bool isFillingUp(const NodeReport& report)
 // Full servers hand their data over in turn, unless their certificates have expired there.
 Remedy remedyForFullDisks(const Evidence& evidence, const QStringList& full)
 {
+    const QStringList injected =
+        evidence.placesOf(evidence.reporting([](const NodeReport& report) { return report.isFullByFault; }));
+    if (std::ranges::all_of(full, [&injected](const QString& place) { return injected.contains(place); }))
+        return {
+            .advice =
+                u"This is an injected fault. Heal it in the window's Faults, or run \"ringctl fault clear\"."_s};
     Remedy remedy{
         .action = evidence.servers.isEmpty() ? RemedyAction::None : RemedyAction::Replace,
         .targets = full,

@@ -41,6 +41,7 @@ void addMembersTo(NodeReport& report, const NodeHealth& node, const StatsView& s
     }
     if (stats.storage.state != StoreHealth::State::Ok)
         report.fullMembers.append(report.name);
+    report.isFullByFault = stats.storage.isInjected;
     for (const LinkView& link : stats.links) {
         if (link.reachable && link.measurements > 0 && link.roundTrip > 1s && link.roundTripAge < 15s)
             report.slowMembers.append(node.nameOf(link.peer));

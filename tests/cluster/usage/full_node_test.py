@@ -29,6 +29,18 @@ class FullNode(Usage):
         self.box.ctl("cluster", "leave", "n4", "--yes", "--no-wait")
         wait_for("the progress names n3", lambda: "No writes are taken on n3" in self.said(0, "cluster", "progress"))
 
+    def test_the_advice_for_an_injected_fault_works(self):
+        self.cluster()
+        self.box.ctl("fault", "disk", "n3", "full")
+
+        def health():
+            return self.box.run("ringctl", "health").stdout
+
+        wait_for("the fault is found", lambda: "ringctl fault clear" in health())
+        self.assertNotIn("Free some space", health())
+        self.box.ctl("fault", "clear")
+        wait_for("the finding has gone", lambda: "takes no writes" not in health())
+
 
 if __name__ == "__main__":
     unittest.main()
