@@ -199,7 +199,7 @@ class RedisImport(Usage):
                          ("CONFIG", "SET", "requirepass", "another")])
         host, tls = f"{self.box.host}:{port}", ["--source-ca", pki / "ca.crt", "--source-cert", pki / "root.crt"]
         for address, options, words in [(f"rediss://{host}", tls, "NOAUTH"), (f"rediss://mover:wrong@{host}", tls, "WRONGPASS"),
-                                        (f"rediss://:another@{host}", tls[2:], "certificate"),
+                                        (f"rediss://:another@{host}", tls[2:], "--source-ca"),
                                         (f"redis://:another@{host}", [], "rediss://"),
                                         (f"rediss://another@{host}", tls, "colon")]:
             said = self.said(1, "import", address, *options)

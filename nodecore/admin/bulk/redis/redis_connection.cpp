@@ -162,11 +162,16 @@ void RedisConnection::lose(const QString& why, bool mayPass)
 {
     const bool mayLackTls = !m_address.usesTls && m_socket != nullptr &&
                             m_socket->error() == QAbstractSocket::RemoteHostClosedError;
+    const auto* const tls = qobject_cast<const QSslSocket*>(m_socket);
+    const bool isUntrusted = tls != nullptr && !tls->sslHandshakeErrors().isEmpty();
     dropSocket();
     ClientError error = refusalOf({mayPass && m_hasAnswered ? ErrorCode::Unavailable : ErrorCode::Internal,
                                    u"Cannot read from %1. %2"_s.arg(m_address.text(), why)});
     if (mayLackTls && !m_hasAnswered)
         error.message += u" If it uses TLS, its address begins with rediss://."_s;
+    if (isUntrusted && m_address.tls.authority.isEmpty())
+        error.message +=
+            u" If a private authority has signed its certificate, name that authority's file (--source-ca)."_s;
     if (why.contains(u"WRONGPASS") && m_address.password.isEmpty())
         error.message += u" A password follows a colon, as in redis://:PASSWORD@HOST."_s;
     const auto giveUp = [this, error] {
