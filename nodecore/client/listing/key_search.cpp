@@ -56,7 +56,7 @@ void KeySearch::divideRing(int parts)
     m_parts.clear();
     for (int i = 0; i < parts; ++i) {
         const int first = slotCount * i / parts;
-        m_parts.push_back({.first = first, .end = slotCount * (i + 1) / parts, .next = first});
+        m_parts.push_back({.first = first, .end = slotCount * (i + 1) / parts, .next = first, .node = i});
     }
 }
 
@@ -105,11 +105,9 @@ void KeySearch::run(const QList<QUrl>& nodes)
     }
     if (!m_query.text.isEmpty())
         m_reader = new KeyBatcher(nodes, {}, {}, m_calls);
-    QList<QUrl> order = nodes;
     for (Part& part : m_parts) {
-        part.client = new NodeClient(order, m_calls);
-        if (!order.isEmpty())
-            order.append(order.takeFirst());
+        const qsizetype first = nodes.isEmpty() ? 0 : part.node % nodes.size();
+        part.client = new NodeClient(nodes.mid(first) + nodes.first(first), m_calls);
     }
     askIndexOrRing();
 }
@@ -208,6 +206,7 @@ void KeySearch::ask(Part& part)
             return match(std::move(keys),
                          std::bind_front(&KeySearch::advance, this, std::ref(part), listed->page));
         }
+        ++part.node;
         if (listed.error().word != ErrorWord::Malformed || m_parts.size() == 1)
             return end(State::Failed, listed.error());
         continueWithoutParts();

@@ -88,6 +88,8 @@ private:
         int end = 0;  // the slot after the last
         int next = 0; // the slot in which the next page begins
         QString cursor = {};
+        // Grows when a page fails, because the node may be cut off from the others while it answers clients.
+        qsizetype node = 0;           // the one to ask first, modulo their number
         NodeClient* client = nullptr; // a child of m_calls
     };
 

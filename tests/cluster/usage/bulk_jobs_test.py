@@ -240,6 +240,16 @@ class BulkJobs(Usage):
             with self.subTest(job.name):
                 self.assertEqual(job.process.wait(180), 0, job.output.read_text()[-2000:])
 
+    def test_the_first_node_answers_but_is_cut_off(self):
+        first, *others = self.nodes
+        self.cut(first, others)
+        wait_for("the others have noticed", lambda: all(first.name not in node.reaches() for node in others))
+        for job in self.jobs:
+            if not isinstance(job, Restore):  # which needs every replica
+                with self.subTest(job.name):
+                    self.box.ctl(*job.command)
+                    self.assertTrue(job.is_done())
+
     def test_dry_run(self):
         for job in self.jobs:
             with self.subTest(job.name):
