@@ -142,7 +142,7 @@ ExitCode undoKey(const Invocation& in)
     if (!members)
         return fail(members.error(), in.json);
     NodeClient client(in.nodes);
-    const auto present = read(client, {call->key, {}});
+    const auto present = readBeforeWrite(client, *call);
     if (!present)
         return fail(present.error(), in.json);
     const History history = historyFrom(*members, call->key);

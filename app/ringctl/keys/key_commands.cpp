@@ -188,7 +188,7 @@ ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, cons
         return Replaced{in.value(u"context"_s).toLatin1()};
     if (!readFirst)
         return Replaced();
-    return read(client, KeyCall{call.key, {}}).map([](const ClientValue& present) {
+    return readBeforeWrite(client, call).map([](const ClientValue& present) {
         const bool isCondition = traitsOfKey(present.isStrict()).contextIsCondition;
         const bool isEverything = !isCondition && mayCount(present.siblings);
         return Replaced{.context = isCondition || isEverything ? QByteArray() : present.context,

@@ -271,7 +271,7 @@ ExitCode resolveKey(const Invocation& in)
     if (!type)
         return fail(ExitCode::Usage, u"usage"_s, type.error().message, in.json);
     NodeClient client(in.nodes);
-    const auto seen = read(client, {call->key, {.needsContentTypes = true}});
+    const auto seen = readBeforeWrite(client, *call, {.needsContentTypes = true});
     if (!seen)
         return fail(seen.error(), in.json);
     ShownConflict conflict{.call = *call, .seen = *seen, .sinceRead = {}, .givenType = *type};
@@ -324,9 +324,10 @@ QList<Command> resolveCommands()
          0,
          u"Show the siblings of a key and replace them by one value."_s,
          u"Replaces exactly the siblings that it shows; a concurrent write becomes a sibling again. Without "
-         "an option it asks on the terminal. The column CLOCK (SEEN in a pipe) counts, for each node, the "
-         "writes that a sibling includes. Exit code 6 "
-         "if the key keeps its siblings.\nA sibling that is taken keeps its content type and the rest of its "
+         "an option it asks on the terminal. The column CLOCK (SEEN in a pipe) has the number of the "
+         "sibling's write at the node that took it, and for each other node that of the last replaced write. "
+         "No sibling includes another one, even if its number is higher. Exit code 6 if the key keeps its "
+         "siblings.\nA sibling that is taken keeps its content type and the rest of its "
          "TTL. A merged value "
          "gets the latest content type, and the longest TTL of the siblings, or none if one of them has none."
          "\nWith --rule, it shows what the rule makes of many keys, asks for confirmation, and leaves alone each key that has changed meanwhile. union unites JSON objects or arrays, unless the siblings disagree on a member. newest trusts the nodes' clocks. node:NAME keeps the newest sibling that this node wrote."_s,

@@ -131,6 +131,19 @@ ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call)
         [&](QObject* context, auto done) { client.get(call.key, call.options, context, done); });
 }
 
+ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write, ClientOptions reading)
+{
+    ClientResult<ClientValue> found = read(client, {write.key, reading});
+    reading.quorum = write.options.quorum;
+    if (!found && found.error().quorum && reading.quorum && *reading.quorum < found.error().quorum->needed) {
+        if (ClientResult<ClientValue> ofFewer = read(client, {write.key, reading}))
+            return ofFewer;
+    }
+    if (!found)
+        found.error().message += u" Nothing was written, because the command reads the key first."_s;
+    return found;
+}
+
 Result<QByteArray> valueOfFile(const QString& path)
 {
     return cli::bytesOfFile(path, maxValueBytes).map_error([](const Error& error) {

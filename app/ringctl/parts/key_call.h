@@ -35,6 +35,10 @@ struct KeyCall {
 void warnOfHiddenType();
 
 ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
+// Reads what `write` is going to replace. If the cluster's R cannot be met, a lower --quorum of the write
+// counts for the read too. The error says that nothing was written.
+ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write,
+                                          ClientOptions reading = {});
 
 // Reads a whole file; "-" is the standard input. The error message says that nothing was written.
 [[nodiscard]] Result<QByteArray> valueOfFile(const QString& path);

@@ -24,6 +24,20 @@ QString actorOfDot(const QString& dot)
     return dot.section(u':', 0, 0);
 }
 
+// Two siblings of one actor look as if the higher number had replaced the lower. Returns a line that explains
+// the first such pair, or nothing. An actor's siblings follow each other, the latest first.
+QString noteOnSharedActor(const QList<ClientSibling>& siblings, const ClockNames& names)
+{
+    const auto later = std::adjacent_find(siblings.begin(), siblings.end(),
+                                          [](const ClientSibling& one, const ClientSibling& next) {
+                                              return actorOfDot(one.dot) == actorOfDot(next.dot);
+                                          });
+    if (later == siblings.end())
+        return {};
+    return u"\nOne node took both %1 and %2, but the later writer had not read the earlier value."_s.arg(
+        names.dotText(std::next(later)->dot), names.dotText(later->dot));
+}
+
 } // namespace
 
 ClockNames::ClockNames(const Invocation& in, const QStringList& dots)
@@ -134,7 +148,7 @@ QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
     if (!in.isBrief())
         return table(head, rows, {0, 4});
     moveValuesForward(head, rows, 1);
-    return table(head, rows, {0});
+    return table(head, rows, {0}) + noteOnSharedActor(siblings, names);
 }
 
 QString siblingsTitle(const Key& key, const ClientValue& value)

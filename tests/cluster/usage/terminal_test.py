@@ -47,6 +47,23 @@ class Terminal(Usage):
         rows = re.findall(r"^\d  v\d +((?:n\d'*:\d+ )+) +\d{4}-", self.shown("ringctl get greeting"), re.MULTILINE)
         self.assertEqual(len(set(rows)), 3, rows)
 
+    def test_two_siblings_of_one_node_are_explained(self):
+        self.serve()
+        shown = self.shown("ringctl put k a && ringctl put k b && ringctl get k")
+        self.assertIn("One node took both n1:1 and n1:2, but the later writer had not read", shown)
+
+    def test_the_advice_after_a_put_works_with_the_same_quorum(self):
+        first, *others = self.cluster()
+        for node in others:
+            node.stop()
+        self.box.environment["RINGCTL_URL"] = first.url
+        for advised in "put k c --replace", "resolve k --value c", "delete k":
+            self.assertIn("--replace", self.shown("ringctl put k a --quorum 1 && ringctl put k b --quorum 1"))
+            self.assertIn("Nothing was written", self.said(4, *advised.split()))
+            self.said(0, *advised.split(), "--quorum", 1)
+            left = first.read(b"k", "?r=1")["siblings"]
+            self.assertEqual([each["value"] for each in left if "value" in each], [] if "delete" in advised else ["c"])
+
     def test_put_delete_put_is_explained_with_the_flag_that_mends_it(self):
         self.serve()
         shown = self.shown("ringctl put k a && ringctl delete k && ringctl put k b && ringctl get k")
