@@ -27,12 +27,20 @@ ExitCode reportGaps(const ListingGaps& gaps, const Invocation& in)
     return gaps.isEmpty() ? ExitCode::Ok : fail(gaps.error(), in.json);
 }
 
+KeyQuery keyQueryOf(const Invocation& in)
+{
+    KeyQuery query{.prefix = in.value(u"prefix"_s).toUtf8(),
+                   .pattern = in.value(u"match"_s).toUtf8(),
+                   .text = in.value(u"contains"_s).toUtf8(),
+                   .range = {.start = in.value(u"start"_s).toUtf8()}};
+    if (!in.value(u"end"_s).isEmpty())
+        query.range.end = in.value(u"end"_s).toUtf8();
+    return query;
+}
+
 ExitCode sortedKeys(const Invocation& in, qint64 most)
 {
-    KeySearch search({.prefix = in.value(u"prefix"_s).toUtf8(),
-                      .pattern = in.value(u"match"_s).toUtf8(),
-                      .text = in.value(u"contains"_s).toUtf8()},
-                     AtGap::GoOn);
+    KeySearch search(keyQueryOf(in), AtGap::GoOn);
     search.beginWithIndex(KeyOrder::Ascending, search.query().isOnlyPrefix()
                                                    ? indexBudget(search.prefix(), most)
                                                    : indexBudget(search.prefix()));
@@ -65,7 +73,7 @@ ExitCode keys(const Invocation& in)
         return sortedKeys(in, left);
     if (left == 0)
         return ExitCode::Ok;
-    KeySearch search({.prefix = in.value(u"prefix"_s).toUtf8()}, AtGap::GoOn);
+    KeySearch search(keyQueryOf(in), AtGap::GoOn);
     search.keepRingOrder(static_cast<int>(qMin<qint64>(left, std::numeric_limits<int>::max())));
     awaitSearch(search, in.nodes, [&](const QList<QByteArray>& found) {
         for (const QByteArray& key : found.mid(0, left))
@@ -93,6 +101,8 @@ QList<Command> listCommands()
          u"List the keys, in ring order or sorted."_s,
          u"With --json, prints one object per line. --match and --contains imply --sort. Where a range lacks its quorum, prints the keys of the replicas that answer, then says what may be missing; the exit code is 4."_s,
          {prefix,
+          {u"start"_s, u"Only this key and greater ones."_s, u"KEY"_s},
+          {u"end"_s, u"Only keys that are less than this one."_s, u"KEY"_s},
           {u"match"_s, u"Only keys that match PATTERN as a whole, with *, ? and [a-z]."_s, u"PATTERN"_s},
           {u"contains"_s, u"Only keys with a value that contains TEXT; reads each key."_s, u"TEXT"_s},
           {u"sort"_s,

@@ -29,6 +29,23 @@ class RangeCommand(Indexed):
         self.assertEqual(self.lines(*rest, "--keys-only"), keys[1500:])
         self.assertEqual(self.lines(*rest, "--count", "--json"), ['{"count":600}'])
 
+    def test_keys_takes_the_same_bounds_with_and_without_an_index(self) -> None:
+        node = self.serve()
+        keys = numbered("k/", 30)
+        self.load(["a", *keys, "z"])
+        for has_index in False, True:
+            if has_index:
+                add_index([node], "")
+            for options, expected in [(["--start", keys[5], "--end", keys[8]], keys[5:8]),
+                                      (["--start", keys[28], "--end", ""], [*keys[28:], "z"]),
+                                      (["--prefix", "k/", "--end", keys[2]], keys[:2]),
+                                      (["--start", keys[10], "--match", "*9"], [keys[19], keys[29]]),
+                                      (["--start", keys[8], "--end", keys[5]], [])]:
+                with self.subTest(options, has_index=has_index):
+                    self.assertEqual(sorted(self.lines("keys", *options)), expected)
+                    self.assertEqual(self.lines("keys", "--sort", *options), expected)
+                    self.assertEqual(self.lines("keys", "--sort", "--limit", 1, *options), expected[:1])
+
     def test_text_is_safe_and_json_is_that_of_get(self) -> None:
         node = self.serve()
         add_index([node], "")

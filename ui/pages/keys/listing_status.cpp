@@ -131,8 +131,7 @@ void describeOrder(ListingStatus& status, const KeyCatalog& catalog, int unread)
 
 QStringList listingArguments(const KeyQuery& query)
 {
-    QStringList arguments = query.range == KeyInterval() ? QStringList{u"keys"_s, u"--sort"_s}
-                                                         : QStringList{u"range"_s, u"--keys-only"_s};
+    QStringList arguments{u"keys"_s, u"--sort"_s};
     for (const auto& [option, bytes] : {std::pair{u"--prefix="_s, query.prefix},
                                         {u"--start="_s, query.range.start},
                                         {u"--end="_s, query.range.end.value_or(QByteArray())},
