@@ -3,7 +3,9 @@
 
 #include "app/ringctl/all_commands.h"
 #include "app/ringctl/cluster_choice.h"
+#include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
+#include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
 
 #include <QRegularExpression>
@@ -53,10 +55,32 @@ QString optionsFor(const Command& advised, const QString& rest, const Invocation
     return makesCluster ? QString() : u" --url "_s + shellQuoted(in.nodes.first().toString());
 }
 
+// Returns the advice for a stopped node of a local cluster whose other nodes run; otherwise adviceToStart().
+QString adviceForSilentNode(const QUrl& url)
+{
+    const QString folder = folderWith({url});
+    QStringList running;
+    for (const RunningNode& node : runningNodes()) {
+        if (node.clusterFolder() == folder)
+            running.append(node.name);
+    }
+    const auto file = running.isEmpty() ? std::nullopt : ClusterFile::read(folder).value_or(std::nullopt);
+    for (const ClusterFile::Node& node : file ? file->nodes : QList<ClusterFile::Node>()) {
+        if (node.isDone || running.contains(node.name) || QUrl(u"http://"_s + node.http).port() != url.port())
+            continue;
+        const QString dir = u"--dir "_s + shellQuoted(folder);
+        return u"%1 is not running, but other nodes of its cluster are. To ask them, add %2. Or start %1 with \"ringctl cluster start %1 %2\"."_s
+            .arg(node.name, dir);
+    }
+    return adviceToStart();
+}
+
 } // namespace
 
 QString withClusterOptions(QString message, const Invocation& in)
 {
+    if (in.nodes.size() == 1 && message.contains(adviceToStart()))
+        message.replace(adviceToStart(), adviceForSilentNode(in.nodes.first()));
     static const QRegularExpression advice(u"(?<![\\w/])ringctl ([a-z][a-z -]*)"_s);
     if (in.arguments.value(0).contains(advice))
         return message; // it may quote this key

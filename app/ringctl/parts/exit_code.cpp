@@ -77,9 +77,13 @@ QString adviceFor(const ClientError& error)
     if (error.word == ErrorWord::Unauthenticated)
         return u"Sign in with --user NAME, with --cert FILE, or with a token in RINGCTL_TOKEN."_s;
     if (error.status == 0)
-        return u"Start a cluster with \"ringctl cluster start\", or give its address with --url or RINGCTL_URL."_s +
-               hintOfClustersOnServers();
+        return adviceToStart() + hintOfClustersOnServers();
     return {};
+}
+
+QString adviceToStart()
+{
+    return u"Start a cluster with \"ringctl cluster start\", or give its address with --url or RINGCTL_URL."_s;
 }
 
 QString hintOfClustersOnServers()

@@ -27,6 +27,8 @@ ExitCode exitCodeFor(const ClientError& error); // Usage if inOptions() changed 
 ExitCode exitCodeFor(const Error& error);
 // Says what to do about the error, in ringctl's terms; empty if its message says all.
 QString adviceFor(const ClientError& error);
+// That advice where no node answers.
+QString adviceToStart();
 // A space and a sentence that names the clusters on servers, for a user who has forgotten --dir. Empty if
 // there are none.
 QString hintOfClustersOnServers();

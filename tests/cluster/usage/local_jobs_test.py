@@ -43,6 +43,17 @@ class LocalJobs(Usage):
         self.assertIn("Nothing was changed", self.said(6, "cluster", "destroy", "local", "--yes", **variable))
         self.assertEqual(self.nodes(default)["n1"]["state"], "serving")
 
+    def test_the_advice_for_one_stopped_node_starts_only_that_node(self):
+        folder = self.start(self.box.folder / "shop")
+        variable = {"RINGCTL_URL": self.nodes(folder)["n1"]["url"]}
+        self.box.ctl("put", "k", "v", "--dir", folder)
+        self.box.ctl("cluster", "kill", "n1", "--dir", folder)
+        advice = self.said(5, "get", "k", **variable)
+        self.assertIn(f'To ask them, add --dir {folder}. Or start n1 with "ringctl cluster start n1 --dir {folder}".', advice)
+        self.assertIn("v", self.said(0, "get", "k", "--dir", folder, **variable))
+        self.said(0, "cluster", "start", "n1", "--dir", folder, **variable)
+        self.assertIn("v", self.said(0, "get", "k", **variable))
+
     def test_the_folder_has_the_addresses_and_one_node_can_be_paused_stopped_and_started(self):
         folder = self.start("shop")
         self.said(0, "put", "greeting", "hello", "--dir", folder)
