@@ -12,6 +12,7 @@
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"
+#include "ui/shell/status_line.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -217,6 +218,7 @@ void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()
     QCOMPARE(ringctl({u"put"_s, u"user:3"_s, u"later"_s, u"--replace"_s}), 0);
     QCOMPARE(ringctl({u"put"_s, u"user:4"_s, u"later"_s, u"--quorum=3"_s}), 0);
     QCOMPARE(ringctl({u"delete"_s, u"user:4"_s, u"--quorum=3"_s}), 0);
+    m_window->findChild<StatusLine*>()->sayWithUndo(u"Deleted."_s); // the real message may have timed out
     part<QPushButton>("undoDelete")->click();
     QTRY_COMPARE_WITH_TIMEOUT(label("jobWords"),
                               u"Brought back %1 keys, 2 not brought back"_s.arg(grouped(1098)), patienceMs);
@@ -226,6 +228,7 @@ void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()
     QCOMPARE(valuesOf("user:3"), QByteArrayList{"later"});
     QVERIFY(valuesOf("user:4").isEmpty());
     QVERIFY(!part<QPushButton>("undoDelete")->isVisible());
+    QVERIFY(!part<QPushButton>("statusUndo")->isVisible()); // it would take back an earlier write
 }
 
 void BulkTest::closingStopsADeleteAfterAQuestion()

@@ -153,6 +153,7 @@ void MainWindow::followWrites()
     connect(writer, &KeyWriter::wrote, this, [this](const QString& report, bool canUndo) {
         canUndo ? m_frame->status().sayWithUndo(report) : m_frame->status().say(report);
     });
+    connect(writer, &KeyWriter::undoWithdrawn, &m_frame->status(), &StatusLine::withdrawUndo);
     connect(writer, &KeyWriter::undoFailed, &m_frame->status(), &StatusLine::refuse);
     connect(&m_frame->status(), &StatusLine::undoAsked, writer, &KeyWriter::undo);
 }

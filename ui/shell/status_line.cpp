@@ -125,6 +125,12 @@ void StatusLine::sayWithUndo(const QString& message)
     showWords();
 }
 
+void StatusLine::withdrawUndo()
+{
+    if (!m_undo->isHidden())
+        say({});
+}
+
 void StatusLine::refuse(const QString& message)
 {
     showMessage(message, QStringLiteral("bad"));

@@ -29,6 +29,7 @@ public:
     // Both for a few seconds, in place of the sentence.
     void say(const QString& message);
     void sayWithUndo(const QString& message); // beside a button that emits undoAsked()
+    void withdrawUndo();                      // removes such a message, if one is shown
     void refuse(const QString& message);      // something could not be done
     QString sentence() const;
     Health health() const { return m_health; }

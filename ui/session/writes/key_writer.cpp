@@ -268,12 +268,14 @@ void KeyWriter::setUndoOfJob(const QString& report, const std::function<void()>&
     m_undos.removeIf([](const Undo& each) { return each.job != nullptr; });
     if (undo)
         push({.report = report, .job = undo});
+    Q_EMIT undoWithdrawn();
 }
 
 void KeyWriter::forgetUndos()
 {
     m_undos.clear();
     m_undoing.reset();
+    Q_EMIT undoWithdrawn();
 }
 
 void KeyWriter::undo()

@@ -65,6 +65,8 @@ Q_SIGNALS:
     // The receiver asks the user, and calls `answer` once. Without a receiver, the write is never sent.
     void consentNeeded(const ringmaster::WriteQuestion& question, const std::function<void(bool)>& answer);
     void wrote(const QString& report, bool canUndo);
+    // The write that wrote() has reported last is no longer the one that undo() takes back.
+    void undoWithdrawn();
     void undoFailed(const QString& problem);
     void keyRestored(const ringmaster::Key& key); // by an undo
 
