@@ -115,6 +115,13 @@ void ManualTest::aSearchOpensTheBestSection()
     const auto* text = window.findChild<QTextBrowser*>(u"manualText"_s);
     QTRY_COMPARE(text->cursorForPosition({40, 12}).block().text(), u"Your own story"_s);
     QVERIFY(!text->extraSelections().isEmpty());
+    find->setText(u"--reap-after"_s); // far below its heading
+    const auto isInView = [text](const QTextEdit::ExtraSelection& mark) {
+        return mark.cursor.selectedText() == u"--reap-after" &&
+               text->viewport()->rect().contains(text->cursorRect(mark.cursor));
+    };
+    QTRY_VERIFY(std::ranges::any_of(text->extraSelections(), isInView));
+    QVERIFY(!text->toPlainText().contains(u"<!--"));
     find->setText(u"story xyzzy"_s);
     QTRY_COMPARE(window.findChild<QListWidget*>(u"manualChapters"_s)->count(), 0);
     QVERIFY(window.findChild<QLabel*>(u"manualNote"_s)->text().startsWith(u"No section"));

@@ -168,10 +168,11 @@ QStringList manualChapters()
 
 QString manualText(const QString& chapter)
 {
-    static const QRegularExpression picture(QStringLiteral(R"(!\[[^\]]*\]\([^)]*\)|<picture>.*?</picture>)"),
-                                            QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression unshown(
+        QStringLiteral(R"(!\[[^\]]*\]\([^)]*\)|<picture>.*?</picture>|<!--.*?-->)"),
+        QRegularExpression::DotMatchesEverythingOption);
     QFile file(manualFolder().filePath(chapter));
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).remove(picture) : QString();
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()).remove(unshown) : QString();
 }
 
 QString manualTitle(const QString& chapter)

@@ -12,7 +12,7 @@ namespace ringmaster {
 
 // Returns paths such as "operating/backup.md", in the order in which the first one, README.md, links to them.
 QStringList manualChapters();
-// Returns Markdown without pictures; empty if there is no such chapter.
+// Returns Markdown without pictures and comments; empty if there is no such chapter.
 QString manualText(const QString& chapter);
 QString manualTitle(const QString& chapter);
 

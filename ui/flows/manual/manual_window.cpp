@@ -14,6 +14,8 @@
 #include <QShortcut>
 #include <QTextBrowser>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -51,8 +53,10 @@ ManualWindow::ManualWindow(const Theme& theme, QWidget* parent)
     connect(m_text, &QTextBrowser::anchorClicked, this,
             [this](const QUrl& link) { goTo(link.toString(), m_chapter); });
     connect(m_list, &QListWidget::currentItemChanged, this, [this](const QListWidgetItem* item) {
-        if (item != nullptr && item->data(Qt::UserRole) != m_chapter)
-            goTo(item->data(Qt::UserRole).toString(), u"README.md"_s);
+        if (item == nullptr || item->data(Qt::UserRole) == m_chapter)
+            return;
+        goTo(item->data(Qt::UserRole).toString(), u"README.md"_s);
+        revealMatch();
     });
     connect(m_back, &QPushButton::clicked, this, [this] { showChapter(m_before.takeLast()); });
     connect(&theme, &Theme::changed, this, [this] {
@@ -155,6 +159,20 @@ void ManualWindow::goTo(const QString& link, const QString& from)
     m_text->scrollToAnchor(target.section(u'#', 1));
 }
 
+// In a long section, the searched word may be far below the heading.
+void ManualWindow::revealMatch()
+{
+    const QStringList words = m_find->text().split(u' ', Qt::SkipEmptyParts);
+    if (words.isEmpty())
+        return;
+    const QString& longest = *std::ranges::max_element(words, {}, &QString::size);
+    const QTextCursor found = m_text->document()->find(longest, m_text->cursorForPosition({0, 0}));
+    const int height = m_text->viewport()->height();
+    QScrollBar& bar = *m_text->verticalScrollBar();
+    if (!found.isNull() && m_text->cursorRect(found).bottom() > height)
+        bar.setValue(bar.value() + m_text->cursorRect(found).top() - height / 3);
+}
+
 void ManualWindow::showChapter(const Place& place)
 {
     m_chapter = place.chapter;
@@ -162,6 +180,7 @@ void ManualWindow::showChapter(const Place& place)
         if (m_list->item(row)->data(Qt::UserRole) == m_chapter)
             m_list->setCurrentRow(row);
     }
+    m_text->setExtraSelections({}); // each edit of the document would move all their cursors
     setManualChapter(*m_text->document(), m_chapter, m_theme);
     m_text->moveCursor(QTextCursor::End); // lays out all of it, so that the scroll bar has its range
     m_text->moveCursor(QTextCursor::Start);

@@ -38,6 +38,7 @@ private:
     void build();
     void fillList();
     void goTo(const QString& link, const QString& from); // from: the chapter to which the link is relative
+    void revealMatch();
     void showChapter(const Place& place);
     void markWords();
 
