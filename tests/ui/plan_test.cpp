@@ -58,6 +58,7 @@ private Q_SLOTS:
     void theForecastKnowsMovesAndLoads();
     void slotsThatMoveTwiceAreCounted();
     void aStepThatWaitsForAMemberIsARisk();
+    void quorumsThatNeedNotOverlapAreARisk();
     void aNameIsNotCapitalised();
     void arrivedKeysAreCountedInTheMovingRangesOnly();
     void theDifferenceIsSaid_data();
@@ -194,6 +195,16 @@ void PlanTest::aStepThatWaitsForAMemberIsARisk()
     snapshot.members[2].reachable = false;
     QCOMPARE(firstRisk().text, u"Step 2 (move n1) cannot end while n3 cannot be reached."_s);
     QCOMPARE(firstRisk().tone, Health::Warning);
+}
+
+void PlanTest::quorumsThatNeedNotOverlapAreARisk()
+{
+    const auto lastRisk = [](const Replication& rules) {
+        const RingOrder order{.kind = Kind::Settings, .node = {}, .replication = rules};
+        return draftRisks(forecastOf(sample::facts(sample::snapshot(3, 1)), {order}, {})).last().text;
+    };
+    QVERIFY(lastRisk({3, 1, 2}).contains(u"a read may miss"));
+    QVERIFY(!lastRisk({3, 1, 3}).contains(u"a read may miss"));
 }
 
 void PlanTest::aNameIsNotCapitalised()

@@ -166,7 +166,7 @@ QWidget* FaultsPage::buildBroken()
             key, m_broken, this, [this] { healRow(m_broken->currentIndex().row()); }, Qt::WidgetShortcut);
     auto* first = new QHBoxLayout;
     first->setSpacing(8);
-    first->addWidget(makeLabel(tr("Broken now"), QStringLiteral("strong"), part));
+    first->addWidget(makeLabel(tr("Broken on purpose"), QStringLiteral("strong"), part));
     first->addWidget(m_count, 1);
     first->addWidget(m_healAll);
     auto* layout = new QVBoxLayout(part);

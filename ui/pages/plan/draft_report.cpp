@@ -206,6 +206,12 @@ QList<PlanSentence> draftRisks(const PlanForecast& forecast)
     if (const Health tone = toneOf(forecast.plan); tone != Health::Good || isHarmless)
         risks.prepend({riskWords(forecast.plan), tone});
     risks.append(reserveAfter(forecast.after.availability));
+    const auto rulesOf = [](const ClusterSnapshot& cluster) {
+        return Replication{cluster.replicas, cluster.readQuorum, cluster.writeQuorum};
+    };
+    const Replication after = rulesOf(forecast.after.snapshot);
+    if (!after.isStrong() && after != rulesOf(forecast.now.snapshot))
+        risks.append({planText("Afterwards R + W ≤ N, so a read may miss the last write."), Health::Warning});
     return risks;
 }
 

@@ -95,7 +95,7 @@ QList<PlanSentence> doneVerdicts(const PlanRun& run)
         words += planText(" The prediction cannot know later writes and deletes.");
     if (!isExact)
         words += planText(
-            " Tombstones were copied too; the prediction estimates their share and leaves them out.");
+            " The count includes any tombstones; the prediction estimates their share and leaves them out.");
     QList<PlanSentence> verdicts{{words, isClose ? Health::Good : Health::Warning}};
     if (run.hasPlannedRing() == true)
         verdicts.append({planText("The ring is exactly the planned one."), Health::Good});

@@ -59,11 +59,15 @@ QString downWords(const UpAndDown& names, bool answered)
         .arg(down, others);
 }
 
-QString criticalWords(const QStringList& critical, bool isFirst)
+// "That" is the line above, which says that the nodes are up or that others answer.
+QString criticalWords(const QStringList& critical, const UpAndDown& names)
 {
     const QString who =
         critical.size() > mostNames ? ringText("any further node") : listed(critical, ringText("or"));
-    return (isFirst ? ringText("Losing %1 would end that") : ringText("Losing %1 as well would end that"))
+    if (!names.full.isEmpty())
+        return ringText("Losing %1 as well would make requests fail").arg(who);
+    return (names.down.isEmpty() ? ringText("Losing %1 would end that")
+                                 : ringText("Losing %1 as well would end that"))
         .arg(who);
 }
 
@@ -88,8 +92,7 @@ QList<RingLine> availabilityLines(const Availability& availability, const Cluste
                           .arg(whoWords(names.full, ringText("and"))),
                       whole ? Health::Warning : Health::Bad});
     if (whole && !availability.critical.isEmpty())
-        lines.append({criticalWords(availability.critical, names.down.isEmpty() && names.full.isEmpty()),
-                      Health::Unknown});
+        lines.append({criticalWords(availability.critical, names), Health::Unknown});
     return lines;
 }
 
