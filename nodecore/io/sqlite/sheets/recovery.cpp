@@ -7,6 +7,14 @@
 
 namespace ringmaster::sheets {
 
+namespace {
+
+// Single pages mostly hold folded rows, and a gap shows if they do not. A larger area may hide the journal's
+// end.
+constexpr int mostUnreadablePages = 8;
+
+} // namespace
+
 Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64 syncedSeq,
                          std::map<quint64, QByteArray>& journal)
 {
@@ -33,8 +41,9 @@ Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64
             found.unsynced.insert(*row);
     }
     found.mayHaveLost = !isClosed && (sheets->hasBrokenSheet || sheets->lastSeq > found.lastSeq + 1);
-    if (found.lastSeq >= syncedSeq)
+    if (found.lastSeq >= syncedSeq && sheets->unreadablePages <= mostUnreadablePages)
         return found;
+    journal.insert(sheets->complete.begin(), sheets->complete.upper_bound(limit));
     return failure(ErrorCode::Damaged,
                    QStringLiteral("\"%1\" is damaged: a part of the journal is missing.").arg(sheetPath));
 }

@@ -22,7 +22,8 @@ struct Recovery {
 };
 
 // Adds the rows on sheets to `journal`, which has those of the main database, by seq. syncedSeq: the highest
-// seq in the main database. Changes no file. Returns Damaged if a synced row is missing.
+// seq in the main database. Changes no file. Returns Damaged if a synced row is missing, or more than a few
+// pages. `journal` then also has the rows behind the gap, for a rebuild.
 [[nodiscard]] Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64 syncedSeq,
                                        std::map<quint64, QByteArray>& journal);
 

@@ -18,9 +18,6 @@ namespace {
 
 constexpr RowId headRow = 0;
 constexpr qint64 pageBytes = 4096;
-// Single pages mostly hold folded rows, and a gap shows if they do not. A larger area may hide the journal's
-// end.
-constexpr int mostUnreadable = 8;
 
 QByteArray encodeFileHead(quint64 id, size_t sheets)
 {
@@ -85,12 +82,12 @@ std::map<quint64, QByteArray> completeRowsOf(std::vector<Sheet> sheets)
 Result<SheetRows> readSheets(segments::BlobTable& table, RowId count, quint64 foldedSeq)
 {
     SheetRows found;
-    int unreadable = 0;
     std::vector<Sheet> unfolded;
     for (RowId id = 1; id <= count; ++id) {
         const Result<QByteArray> bytes = table.read(id);
-        if (!bytes && (bytes.error().code != ErrorCode::Damaged || ++unreadable > mostUnreadable))
+        if (!bytes && bytes.error().code != ErrorCode::Damaged)
             return tl::make_unexpected(bytes.error());
+        found.unreadablePages += bytes ? 0 : 1;
         std::optional<Sheet> sheet = decodeSheet(id, bytes.value_or(QByteArray()));
         found.hasBrokenSheet |= !sheet;
         if (sheet && sheet->head.seq > foldedSeq) {
@@ -175,8 +172,10 @@ Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedS
     return Connection::open(path, Connection::Access::ReadOnly)
         .and_then([&](const std::unique_ptr<Connection>& connection) {
             segments::BlobTable table = sheetTableOn(*connection);
-            // One lock for all sheets.
-            return connection->execute(u"BEGIN"_s)
+            // Without the pragma, SQLite reads nothing of a file that is cut short. BEGIN takes one lock for
+            // all sheets.
+            return connection->execute(u"PRAGMA writable_schema=ON"_s)
+                .and_then([&] { return connection->execute(u"BEGIN"_s); })
                 .and_then([&] { return readFileHead(table, path, id); })
                 .and_then([&](RowId count) { return readSheets(table, count, foldedSeq); });
         });

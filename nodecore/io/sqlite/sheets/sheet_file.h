@@ -47,10 +47,11 @@ struct SheetRows {
     quint64 lastSeq = 0;                    // the highest of any sheet
     quint64 syncedSeq = 0;                  // the highest that a sheet names
     bool hasBrokenSheet = false;
+    int unreadablePages = 0;
 };
 
-// Returns the rows after foldedSeq. Changes nothing. Returns Damaged if the file is missing, has another id,
-// or has lost more than a few pages.
+// Returns the rows after foldedSeq. Changes nothing. Returns Damaged if the file is missing, or if its head
+// does not have this id.
 [[nodiscard]] Result<SheetRows> readSheetFile(const QString& path, quint64 id, quint64 foldedSeq);
 
 } // namespace ringmaster::sheets

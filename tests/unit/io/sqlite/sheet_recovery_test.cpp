@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What an opening makes of a sheet file after a crash, a lost write, or damage.
+#include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/io/sqlite/set_aside.h"
 #include "tests/unit/io/sqlite/journal_store.h"
 
@@ -8,6 +9,8 @@ using namespace ringmaster::contract;
 using namespace Qt::StringLiterals;
 
 namespace {
+
+using Harm = std::function<void(JournalStore&)>;
 
 // Gives `killed` the values "a", "b" and "c" of one key, on sheets 1, 2 and 3.
 void killAfterThreeRows(JournalStore& killed)
@@ -109,6 +112,37 @@ private Q_SLOTS:
         QVERIFY(disk.isRefusedAsDamaged());
     }
 
+    void aRebuildTakesEveryRowThatCanBeRead_data()
+    {
+        QTest::addColumn<Harm>("harm");
+        QTest::addColumn<int>("lostKey");
+        QTest::newRow("the first row") << Harm([](JournalStore& disk) { disk.blankSheet(1); }) << 1;
+        QTest::newRow("a later row") << Harm([](JournalStore& disk) { disk.blankSheet(3); }) << 3;
+        QTest::newRow("many pages") << Harm([](JournalStore& disk) { zeroPages(disk, blank(10), 20); }) << 0;
+        QTest::newRow("the file's end")
+            << Harm([](JournalStore& disk) { QFile::resize(disk.sheetPath(), qint64{16} * 4096); }) << 0;
+    }
+    void aRebuildTakesEveryRowThatCanBeRead()
+    {
+        QFETCH(Harm, harm);
+        QFETCH(int, lostKey);
+        constexpr int keys = 5;
+        std::array<JournalStore, 2> disks;
+        disks[0].createSheets();
+        for (int id = 1; id <= keys; ++id)
+            disks[0].commit(put(1, QByteArray::number(id), "v"));
+        disks[0].commit(put(2, "load", "replaced"));
+        disks[0].copyTo(disks[1]);
+        harm(disks[1]);
+        QVERIFY(disks[1].isRefusedAsDamaged());
+        QVERIFY(rebuildStore(disks[1].options(),
+                             {.isForced = true, .hasOtherReplicas = [](Store&) { return false; }}));
+        for (int id = 1; id <= keys; ++id)
+            QCOMPARE(durable(disks[1].store(), 1, QByteArray::number(id)).has_value(), id != lostKey);
+        QCOMPARE(durable(disks[1].store(), 2, "load"), Bytes("replaced"));
+        QVERIFY(disks[1].store().hasLostWrites());
+    }
+
     void aRowInTheMainDatabaseProvesTheSheetsBeforeIt()
     {
         std::array<JournalStore, 2> disks;
@@ -179,7 +213,6 @@ private Q_SLOTS:
 
     void aStoreThatHasLostAPartDoesNotOpen_data()
     {
-        using Harm = std::function<void(JournalStore&)>;
         QTest::addColumn<Harm>("harm");
         QTest::newRow("the file") << Harm([](JournalStore& disk) { QFile::remove(disk.sheetPath()); });
         QTest::newRow("its content") << Harm([](JournalStore& disk) { QFile::resize(disk.sheetPath(), 0); });
@@ -199,7 +232,7 @@ private Q_SLOTS:
     }
     void aStoreThatHasLostAPartDoesNotOpen()
     {
-        QFETCH(std::function<void(JournalStore&)>, harm);
+        QFETCH(Harm, harm);
         JournalStore disk;
         killAfterThreeRows(disk);
         harm(disk);
