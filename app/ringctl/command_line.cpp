@@ -16,8 +16,10 @@
 #include "nodecore/base/build.h"
 #include "nodecore/base/typed_text.h"
 
+#include <QRegularExpression>
 #include <QScopeGuard>
 
+#include <algorithm>
 #include <unistd.h>
 
 namespace ringmaster::ctl {
@@ -53,6 +55,24 @@ QString adviceOnWrongCommand(const QList<Command>& commands, const QStringList& 
     return {};
 }
 
+// A sentence with the first commands that have the word in their summary or as an option; empty if none has.
+QString commandsAbout(const QList<Command>& commands, const QString& word)
+{
+    constexpr qsizetype mostNamed = 6;
+    const QRegularExpression mention(u"\\b%1s?\\b"_s.arg(QRegularExpression::escape(word)),
+                                     QRegularExpression::CaseInsensitiveOption);
+    QStringList names;
+    for (const Command& command : commands) {
+        const auto isNamed = [&word](const QCommandLineOption& each) { return each.names().contains(word); };
+        if (command.summary.contains(mention) || std::ranges::any_of(command.options, isNamed))
+            names.append(command.name);
+    }
+    if (names.isEmpty() || word.isEmpty())
+        return {};
+    return u" The word is in the help of: %1%2."_s.arg(
+        names.mid(0, mostNamed).join(u", "_s), names.size() > mostNamed ? u" and others"_s : QString());
+}
+
 // The error for an unknown command, with a suggestion.
 QString noSuchCommand(const QList<Command>& commands, const QStringList& words)
 {
@@ -69,7 +89,8 @@ QString noSuchCommand(const QList<Command>& commands, const QStringList& words)
     if (const QString advice = adviceOnWrongCommand(commands, words); !advice.isEmpty())
         return u"There is no command \"%1\". %2"_s.arg(typed, advice);
     const QString guess = cli::suggestion(typed, names);
-    return u"There is no command \"%1\"%2"_s.arg(typed, guess.isEmpty() ? u"."_s : guess);
+    return u"There is no command \"%1\"%2"_s.arg(
+        typed, guess.isEmpty() ? u'.' + commandsAbout(commands, typed) : guess);
 }
 
 // Returns the command whose name the arguments begin with, or null.

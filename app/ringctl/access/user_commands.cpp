@@ -117,6 +117,14 @@ ExitCode putUser(const Invocation& in, UserAct act)
     return printUser(in, awaitUserCall(in, storeUser, request));
 }
 
+QString adviceOnFirstUser(const Invocation& in)
+{
+    const auto security = parsedAnswer(getJson(in, route::stats), securityInStats);
+    if (security && !security->tls)
+        return u"Without TLS everybody may do everything. For users, start the nodes with --tls-cert, --tls-key and --tls-ca."_s;
+    return u"Add one with \"%1\"."_s.arg(in.nextCommand(u"user add NAME --role ROLE"_s));
+}
+
 ExitCode listUsers(const Invocation& in)
 {
     const auto answer = getJson(in, route::users);
@@ -130,8 +138,7 @@ ExitCode listUsers(const Invocation& in)
     if (in.json)
         printJson(*answer);
     else if (rows.isEmpty())
-        print(u"There are no users. Add one with \"%1\"."_s.arg(
-            in.nextCommand(u"user add NAME --role ROLE"_s)));
+        print(u"There are no users. "_s + adviceOnFirstUser(in));
     else
         print(table({u"USER"_s, u"ROLE"_s, u"PASSWORD"_s, u"GRANTS"_s}, rows));
     return ExitCode::Ok;

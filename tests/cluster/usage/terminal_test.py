@@ -96,6 +96,15 @@ class Terminal(Usage):
         for key in ("fruit:", "fruit:1"):
             self.assertIn("No value was found", self.shown(f"ringctl delete {key}"))
 
+    def test_an_open_cluster_is_not_advised_to_add_a_user(self):
+        self.serve()
+        self.assertIn("--tls-cert", self.shown("ringctl user list"))
+        self.assertNotIn("user add", self.shown("ringctl user list"))
+
+    def test_the_help_on_a_subject_names_its_commands(self):
+        for subject, command in ("ttl", "put"), ("sibling", "resolve"):
+            self.assertRegex(self.said(2, "help", subject), rf"help of: [a-z, ]*\b{command}\b")
+
 
 if __name__ == "__main__":
     unittest.main()
