@@ -81,6 +81,18 @@ private Q_SLOTS:
         keepScreenshot(shown.page, u"changes"_s);
     }
 
+    void thePaneFollowsThePrefix()
+    {
+        ShownPage shown(1 << 20);
+        QTRY_VERIFY_WITH_TIMEOUT(shown.state().startsWith(u"Following"), patienceMs);
+        const auto* difference = shown.page.findChild<DiffView*>();
+        QVERIFY(shown.replace("user:1", "ada"));
+        QTRY_VERIFY_WITH_TIMEOUT(difference->toPlainText().contains(u"ada"), patienceMs);
+        QVERIFY(shown.replace("cart:1", "tea"));
+        shown.page.findChild<QLineEdit*>()->setText(u"cart:"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(difference->toPlainText().contains(u"tea"), patienceMs);
+    }
+
     void thePageOpensWithTheRecentChangesOnly_data()
     {
         QTest::addColumn<int>("logBytes");

@@ -194,6 +194,8 @@ void ChangesPage::restart()
         m_position = {};
         m_gap.clear();
     }
+    if (m_changes.find(m_table->chosenId()) == nullptr)
+        m_table->choose({}); // the pane must not go on showing a key of another prefix
     follow();
     showChanges();
 }
