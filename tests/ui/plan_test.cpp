@@ -59,6 +59,7 @@ private Q_SLOTS:
     void slotsThatMoveTwiceAreCounted();
     void aStepThatWaitsForAMemberIsARisk();
     void quorumsThatNeedNotOverlapAreARisk();
+    void aDeadNodeIsMarked();
     void aNameIsNotCapitalised();
     void arrivedKeysAreCountedInTheMovingRangesOnly();
     void theDifferenceIsSaid_data();
@@ -205,6 +206,16 @@ void PlanTest::quorumsThatNeedNotOverlapAreARisk()
     };
     QVERIFY(lastRisk({3, 1, 2}).contains(u"a read may miss"));
     QVERIFY(!lastRisk({3, 1, 3}).contains(u"a read may miss"));
+}
+
+void PlanTest::aDeadNodeIsMarked()
+{
+    ClusterSnapshot snapshot = sample::snapshot(3, 1);
+    snapshot.members[2].reachable = false;
+    const PlanScene scene = planScene(forecastOf(sample::facts(snapshot), {}, {}), u"n4"_s);
+    QCOMPARE(scene.nodes.size(), 4);
+    for (const SceneNode& node : scene.nodes)
+        QCOMPARE(node.isDown, node.name == u"n3");
 }
 
 void PlanTest::aNameIsNotCapitalised()

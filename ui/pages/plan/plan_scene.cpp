@@ -50,7 +50,8 @@ QList<SceneNode> sceneNodes(const PlanForecast& forecast)
         if (!isOnRing && !isNew && tokens.at(i).isEmpty())
             continue;
         const Role role = !isOnRing ? Role::Joins : tokens.at(i).isEmpty() ? Role::Departs : Role::Stays;
-        nodes.append({name, forecast.after.hues.hueOf(name), role, tokens.at(i)});
+        const bool isDown = !isNew && !forecast.now.snapshot.members.at(i).reachable;
+        nodes.append({name, forecast.after.hues.hueOf(name), role, tokens.at(i), isDown});
     }
     return nodes;
 }

@@ -34,6 +34,7 @@ struct SceneNode {
     int hue = 0;
     Role role = Role::Stays;
     QList<Slot> tokens{}; // after the plan, ascending; a joiner has none until the cluster has chosen them
+    bool isDown = false;
     friend bool operator==(const SceneNode&, const SceneNode&) = default;
 };
 

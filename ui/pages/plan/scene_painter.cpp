@@ -61,12 +61,13 @@ void drawNodeDisc(QPainter& painter, const SceneLayout& layout, const NodeDisc& 
     const Palette& palette = theme.palette();
     const Role role = disc.node.role;
     const bool isPlanned = role == Role::Ghost || role == Role::Joins;
-    QPen pen(palette.node(disc.node.hue), 1.5);
+    const QColor bad = colourOfTone(Health::Bad, palette);
+    QPen pen(disc.node.isDown ? bad : palette.node(disc.node.hue), 1.5);
     painter.setPen(pen);
     if (disc.token)
         painter.drawLine(disc.centre,
                          layout.after.at((disc.token->value + 1.0) / slotCount, layout.after.outer));
-    pen.setStyle(isPlanned ? Qt::DashLine : Qt::SolidLine);
+    pen.setStyle(isPlanned ? Qt::DashLine : disc.node.isDown ? Qt::DotLine : Qt::SolidLine);
     painter.setPen(pen);
     painter.setBrush(role == Role::Ghost || role == Role::Departs ? palette.background : palette.panel);
     painter.drawEllipse(disc.centre, radius, radius);
@@ -74,7 +75,8 @@ void drawNodeDisc(QPainter& painter, const SceneLayout& layout, const NodeDisc& 
     font.setPixelSize(11);
     font.setStrikeOut(role == Role::Departs);
     painter.setFont(font);
-    painter.setPen(role == Role::Ghost || role == Role::Departs ? palette.secondary : palette.text);
+    const QColor ink = role == Role::Ghost || role == Role::Departs ? palette.secondary : palette.text;
+    painter.setPen(disc.node.isDown ? bad : ink);
     const QRectF box(disc.centre - QPointF(radius, radius), QSizeF(2 * radius, 2 * radius));
     painter.drawText(box, Qt::AlignCenter,
                      painter.fontMetrics().elidedText(disc.node.name, Qt::ElideLeft, int(box.width()) - 2));
