@@ -101,6 +101,12 @@ class AlertsTest(OnServers):
     def backup_timer(self, verb):
         self.as_op("db2", 'XDG_RUNTIME_DIR=/run/user/1000 systemctl --user "$1" "$(basename .config/systemd/user/*.timer)"', verb)
 
+    def is_backing_up(self):
+        """Stopping the timer does not end a backup that it has begun."""
+        state = self.as_op("db2", 'XDG_RUNTIME_DIR=/run/user/1000 systemctl --user show --value -p ActiveState -p Job '
+                                  '"$(basename .config/systemd/user/*.timer .timer).service"')
+        return state.split() != ["inactive"]
+
     def last_backup(self):
         return int(self.as_op("db2", f"readlink {FOLDER}/backup/verified || echo 0").split()[-1])
 
@@ -108,6 +114,7 @@ class AlertsTest(OnServers):
         """The first node dies, so another one sends. That one has the full disk, and restarts on it."""
         self.wait_for("a backup is made", lambda: self.last_backup() > 0)
         self.backup_timer("stop")
+        self.wait_for("no backup runs that the mishaps would fail", self.is_backing_up, False)
         backed_up = self.last_backup()
         self.hosts.power_off("db1")
         died = time.time()
