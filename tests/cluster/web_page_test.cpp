@@ -104,7 +104,7 @@ void WebPageTest::showsTheVerdictAndTheFindings()
     setDisk("true");
     QTRY_VERIFY2_WITH_TIMEOUT(shown().contains(u"The disk of n1 is full"), qPrintable(shown()),
                               Browser::deadlineMs);
-    QVERIFY(shown().contains(u"critical, since") && shown().contains(u"Free some space"));
+    QVERIFY(shown().contains(u"critical, since") && shown().contains(u"ringctl fault clear"));
     setDisk("false");
     QTRY_VERIFY2_WITH_TIMEOUT(shown().startsWith(u"All is well"), qPrintable(shown()), Browser::deadlineMs);
 }
