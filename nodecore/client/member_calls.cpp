@@ -5,6 +5,8 @@
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/protocol/route.h"
 
+#include <algorithm>
+
 namespace ringmaster {
 
 const MemberSnapshot* findMember(const MemberList& members, const QString& name)
@@ -31,6 +33,16 @@ MemberList reachableMembers(MemberList members)
 {
     members.removeIf([](const MemberSnapshot& member) { return !member.reachable; });
     return members;
+}
+
+const MemberSnapshot* memberToConnectTo(const MemberList& members)
+{
+    auto found = std::ranges::find_if(members, [](const MemberSnapshot& member) {
+        return member.reachable && member.state == MemberState::Ready;
+    });
+    if (found == members.end())
+        found = std::ranges::find_if(members, &MemberSnapshot::reachable);
+    return found == members.end() ? nullptr : &*found;
 }
 
 void askForMembers(NodeClient& cluster, QObject* context, ClientCallback<ClusterSnapshot> done)

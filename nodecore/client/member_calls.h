@@ -16,6 +16,9 @@ using MemberList = QList<MemberSnapshot>; // sorted by name
 // returns the later member.
 const MemberSnapshot* findMember(const MemberList& members, const QString& name);
 MemberList reachableMembers(MemberList members);
+// Returns the reachable member whose address a person should copy: if possible one that is on the ring and
+// stays there. Null if none is reachable.
+const MemberSnapshot* memberToConnectTo(const MemberList& members);
 // The names of the members that are reachable, but take no writes.
 QStringList fullMembers(const MemberList& members);
 

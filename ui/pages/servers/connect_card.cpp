@@ -95,14 +95,14 @@ void ConnectCard::showEvent(QShowEvent* event)
 SnippetTarget ConnectCard::target() const
 {
     ClusterSource& source = m_context.session.source();
-    const MemberList up = reachableMembers(m_context.session.facts().snapshot.members);
-    if (up.isEmpty())
+    const MemberSnapshot* const member = memberToConnectTo(m_context.session.facts().snapshot.members);
+    if (member == nullptr)
         return {};
     const bool wantsRedis = m_kinds->checkedId() == static_cast<int>(SnippetKind::Redis);
-    return {.node = up.first().url(),
+    return {.node = member->url(),
             .authority = source.access() != nullptr ? source.access()->login().files.authority : QString(),
             .token = m_token,
-            .redisAddress = wantsRedis ? source.redisAddressOf(up.first().name) : QString()};
+            .redisAddress = wantsRedis ? source.redisAddressOf(member->name) : QString()};
 }
 
 void ConnectCard::showSnippet()

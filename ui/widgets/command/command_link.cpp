@@ -24,8 +24,8 @@ namespace {
 QStringList connectionOptions(ClusterSource& source, const QStringList& given)
 {
     QStringList options;
-    const MemberList up = reachableMembers(source.snapshot().members);
-    const QUrl node = up.isEmpty() ? source.client().nodes().value(0) : up.first().url();
+    const MemberSnapshot* const member = memberToConnectTo(source.snapshot().members);
+    const QUrl node = member != nullptr ? member->url() : source.client().nodes().value(0);
     if (!node.isEmpty() && !given.contains(u"--url"_s))
         options << u"--url"_s << node.toString();
     if (const ClusterAccess* access = source.access()) {
