@@ -55,8 +55,9 @@ QString adviceOnWrongCommand(const QList<Command>& commands, const QStringList& 
     return {};
 }
 
-// A sentence with the first commands that have the word in their summary or as an option; empty if none has.
-QString commandsAbout(const QList<Command>& commands, const QString& word)
+// A sentence with the topics and the first commands that have the word in their summary or as an option;
+// empty if none has.
+QString helpAbout(const QList<Command>& commands, const QString& word)
 {
     constexpr qsizetype mostNamed = 6;
     const QRegularExpression mention(u"\\b%1s?\\b"_s.arg(QRegularExpression::escape(word)),
@@ -66,6 +67,10 @@ QString commandsAbout(const QList<Command>& commands, const QString& word)
         const auto isNamed = [&word](const QCommandLineOption& each) { return each.names().contains(word); };
         if (command.summary.contains(mention) || std::ranges::any_of(command.options, isNamed))
             names.append(command.name);
+    }
+    for (const cli::CommandGroup& group : ringctlText().groups) {
+        if (group.title.contains(mention) || group.help.contains(mention))
+            names.prepend(group.topic);
     }
     if (names.isEmpty() || word.isEmpty())
         return {};
@@ -89,8 +94,8 @@ QString noSuchCommand(const QList<Command>& commands, const QStringList& words)
     if (const QString advice = adviceOnWrongCommand(commands, words); !advice.isEmpty())
         return u"There is no command \"%1\". %2"_s.arg(typed, advice);
     const QString guess = cli::suggestion(typed, names);
-    return u"There is no command \"%1\"%2"_s.arg(
-        typed, guess.isEmpty() ? u'.' + commandsAbout(commands, typed) : guess);
+    return u"There is no command \"%1\"%2"_s.arg(typed,
+                                                 guess.isEmpty() ? u'.' + helpAbout(commands, typed) : guess);
 }
 
 // Returns the command whose name the arguments begin with, or null.

@@ -102,7 +102,7 @@ class Terminal(Usage):
         self.assertNotIn("user add", self.shown("ringctl user list"))
 
     def test_the_help_on_a_subject_names_its_commands(self):
-        for subject, command in ("ttl", "put"), ("sibling", "resolve"):
+        for subject, command in ("ttl", "put"), ("sibling", "resolve"), ("tls", "security"):
             self.assertRegex(self.said(2, "help", subject), rf"help of: [a-z, ]*\b{command}\b")
 
 
