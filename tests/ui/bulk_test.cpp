@@ -295,12 +295,17 @@ void BulkTest::ringctlUndoesADeleteAndResolvesByARule()
 void BulkTest::aRunningRedisIsComparedAndImported()
 {
     const FakeRedis redis({{"INFO ALL", "+cmdstat_lpush:calls=7\r\n"},
-                           {"SCAN 0 MATCH * COUNT 1000", "*2\r\n+0\r\n*2\r\n+login\r\n+jobs\r\n"},
+                           {"SCAN 0 MATCH * COUNT 1000", "*2\r\n+0\r\n*3\r\n+login\r\n+jobs\r\n+skin\r\n"},
                            {"TYPE login", "+string\r\n"},
                            {"TYPE jobs", "+list\r\n"},
                            {"STRLEN login", ":3\r\n"},
                            {"PTTL login", ":3600000\r\n"},
-                           {"GET login", "$3\r\nada\r\n"}});
+                           {"GET login", "$3\r\nada\r\n"},
+                           {"TYPE skin", "+string\r\n"},
+                           {"STRLEN skin", ":4\r\n"},
+                           {"PTTL skin", ":-1\r\n"},
+                           {"GET skin", "$4\r\ndark\r\n"}});
+    QCOMPARE(ringctl({u"put"_s, u"skin"_s, u"dark"_s}), 0);
     m_window->openPage(u"keys"_s);
     part<QPushButton>("importKeys")->menu()->actions().constLast()->trigger();
     part<QLineEdit>("redisAddress")->setText(u"127.0.0.1:%1/16"_s.arg(redis.port()));
@@ -312,11 +317,12 @@ void BulkTest::aRunningRedisIsComparedAndImported()
         part<QPlainTextEdit>("redisDetails")->toPlainText().endsWith(u"jobs: Ringmaster has no lists."),
         patienceMs);
     QVERIFY(part<QPlainTextEdit>("redisDetails")->toPlainText().contains(u"LPUSH (7)"));
-    QVERIFY(label("redisCount").startsWith(u"1 key to import · 1 left out"));
+    QVERIFY(label("redisCount").startsWith(u"1 key to import · 1 equal · 1 left out"));
     QVERIFY(valuesOf("login").isEmpty());
     keepScreenshot(*part<QPushButton>("importRedis")->window(), u"bulk-redis"_s);
     part<QPushButton>("importRedis")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(label("jobWords").startsWith(u"Imported 1 key, 1 left out"), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(label("jobWords").startsWith(u"Imported 1 key, 1 equal, 1 left out"),
+                             patienceMs);
     QCOMPARE(valuesOf("login"), QByteArrayList{"ada"});
     QVERIFY(read("login").siblings.first().ttl.count() > 3000);
 }

@@ -301,7 +301,8 @@ void BulkActs::importFromRedis(const RedisImport& request)
             m_bar->run(new RedisImportJob(reachableNodes(m_session), request), {.running = tr("Importing"),
                                                                                 .done = tr("Imported"),
                                                                                 .changesKeys = true,
-                                                                                .notDone = tr("left out")});
+                                                                                .notDone = tr("left out"),
+                                                                                .skipped = tr("equal")});
     };
     const QString loss =
         tr("Each key that differs in %1 loses its present value.").arg(visibleText(request.source.text()));

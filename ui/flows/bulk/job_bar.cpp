@@ -42,7 +42,8 @@ QString outcomeWords(const JobVerb& verb, const BulkReport& report)
     const auto tr = [](const char* text) { return JobBar::tr(text); };
     QString words = tr("%1 %2").arg(verb.done, counted(report.done, tr("key"), tr("keys")));
     if (report.skipped > 0)
-        words += tr(", %1 skipped").arg(grouped(report.skipped));
+        words +=
+            tr(", %1 %2").arg(grouped(report.skipped), verb.skipped.isEmpty() ? tr("skipped") : verb.skipped);
     words += failureWords(verb, report);
     if (report.problem)
         words += tr(". It ended early: %1").arg(visibleText(report.problem->message));

@@ -18,6 +18,7 @@ struct JobVerb {
     QString done;    // "Deleted"
     bool changesKeys = false;
     QString notDone = {}; // in the place of "failed"
+    QString skipped = {}; // in the place of "skipped"
     QString command = {}; // does the same in a terminal; may be empty
 };
 
