@@ -38,9 +38,9 @@ KeyQuery keyQueryOf(const Invocation& in)
     return query;
 }
 
-ExitCode sortedKeys(const Invocation& in, qint64 most)
+ExitCode sortedKeys(const Invocation& in, const KeyQuery& query, qint64 most)
 {
-    KeySearch search(keyQueryOf(in), AtGap::GoOn);
+    KeySearch search(query, AtGap::GoOn);
     search.beginWithIndex(KeyOrder::Ascending, search.query().isOnlyPrefix()
                                                    ? indexBudget(search.prefix(), most)
                                                    : indexBudget(search.prefix()));
@@ -62,6 +62,9 @@ ExitCode sortedKeys(const Invocation& in, qint64 most)
 // In ring order, prints page by page: the keys of a cluster need not fit into memory.
 ExitCode keys(const Invocation& in)
 {
+    const KeyQuery query = keyQueryOf(in);
+    if (query.range.end && *query.range.end < query.range.start)
+        return fail(ExitCode::Usage, u"usage"_s, u"--end lies before --start."_s, in.json);
     qint64 left = std::numeric_limits<qint64>::max();
     if (in.isSet(u"limit"_s)) {
         const auto limit = in.intValue(u"limit"_s, 0, std::numeric_limits<int>::max());
@@ -70,10 +73,10 @@ ExitCode keys(const Invocation& in)
         left = *limit;
     }
     if (in.isSet(u"sort"_s) || in.isSet(u"match"_s) || in.isSet(u"contains"_s))
-        return sortedKeys(in, left);
+        return sortedKeys(in, query, left);
     if (left == 0)
         return ExitCode::Ok;
-    KeySearch search(keyQueryOf(in), AtGap::GoOn);
+    KeySearch search(query, AtGap::GoOn);
     search.keepRingOrder(static_cast<int>(qMin<qint64>(left, std::numeric_limits<int>::max())));
     awaitSearch(search, in.nodes, [&](const QList<QByteArray>& found) {
         for (const QByteArray& key : found.mid(0, left))

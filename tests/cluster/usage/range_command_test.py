@@ -40,11 +40,12 @@ class RangeCommand(Indexed):
                                       (["--start", keys[28], "--end", ""], [*keys[28:], "z"]),
                                       (["--prefix", "k/", "--end", keys[2]], keys[:2]),
                                       (["--start", keys[10], "--match", "*9"], [keys[19], keys[29]]),
-                                      (["--start", keys[8], "--end", keys[5]], [])]:
+                                      (["--start", keys[8], "--end", keys[8]], [])]:
                 with self.subTest(options, has_index=has_index):
                     self.assertEqual(sorted(self.lines("keys", *options)), expected)
                     self.assertEqual(self.lines("keys", "--sort", *options), expected)
                     self.assertEqual(self.lines("keys", "--sort", "--limit", 1, *options), expected[:1])
+        self.assertIn("--end lies before --start", self.said(2, "keys", "--start", "b", "--end", "a"))
 
     def test_text_is_safe_and_json_is_that_of_get(self) -> None:
         node = self.serve()
