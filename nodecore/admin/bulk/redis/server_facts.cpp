@@ -90,8 +90,8 @@ QStringList RedisServerFacts::warningsFor(int database) const
         commands.append(u"%1 (%2)"_s.arg(QString::fromUtf8(name.toUpper()), QString::number(calls)));
     if (!commands.isEmpty())
         sentences.append(
-            u"Since its start, the server has run commands that Ringmaster lacks, so many times: %1."_s.arg(
-                commands.join(u", "_s)));
+            u"Since its start, the server has run commands that Ringmaster lacks (with the number of calls): %1."_s
+                .arg(commands.join(u", "_s)));
     if (!hasCommandCounts)
         sentences.append(
             u"The server does not answer INFO, so its commands, its other databases and the TTLs of its fields are unknown."_s);
