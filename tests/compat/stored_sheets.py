@@ -4,6 +4,7 @@
 The node has no peer, so no repair can hide what a later build fails to read."""
 
 import hashlib
+import random
 import signal
 from pathlib import Path
 
@@ -13,7 +14,8 @@ from stored_format import pack, save, versions
 
 SHEET_FILE = "ringmaster.db-sheets"
 CONTENT_TYPES = ("image/png", "text/html; charset=utf-8", "application/vnd.shop+json", "")
-LARGE = b" is too large for a block or a sheet." * 300
+LARGE = random.Random(0).randbytes(11_000)  # too large for a block or a sheet, and packing does not shrink it
+PACKABLE = b" repeats itself, so the store packs it." * 300
 
 
 def description_of(node: Node, key: bytes) -> Json:
@@ -31,10 +33,11 @@ def replace(node: Node, key: bytes, value: bytes | None, content_type: str = "")
 
 
 def write_layer(node: Node, layer: bytes, keys: list[bytes]) -> None:
-    """Each value names its layer. One key gets a large value, one a sibling, and one a tombstone."""
-    for number, key in enumerate(keys[:-3]):
+    """Each value names its layer. One key gets a packed value, one a large value, one a sibling, and one a tombstone."""
+    for number, key in enumerate(keys[:-4]):
         replace(node, key, b"%s \xff %s" % (layer, key), CONTENT_TYPES[number % len(CONTENT_TYPES)])
-    replace(node, keys[-3], layer + LARGE, "text/plain")
+    replace(node, keys[-4], layer + PACKABLE, "text/plain")
+    replace(node, keys[-3], layer + LARGE, "image/png")
     node.write(keys[-2], layer)
     replace(node, keys[-1], None)
 
