@@ -11,6 +11,11 @@ from stored_servers import FOLDER, UNITS, Laptop
 from host_set import obstacle  # stored_servers has put its folder on the path
 
 
+def units_of(laptop):
+    """The units of the schedule have a part that names their server, which older releases lack."""
+    return set(re.sub(rb"\.\w+\.backup\.", b".backup.", laptop.on_server(f"ls {UNITS}")).split())
+
+
 @unittest.skipIf(obstacle(), obstacle())
 class ServersTest(StoredTest):
     def test_the_cluster_is_managed_upgraded_and_destroyed(self):
@@ -25,7 +30,7 @@ class ServersTest(StoredTest):
 
     def check_cluster(self, laptop):
         file = laptop.sandbox.folder / "record/cluster.json"
-        before, units = json.loads(file.read_text()), laptop.on_server(f"ls {UNITS}").split()
+        before, units = json.loads(file.read_text()), units_of(laptop)
         laptop.run_jobs()
         laptop.ctl("cluster upgrade --yes")
         after = json.loads(file.read_text())
@@ -34,9 +39,7 @@ class ServersTest(StoredTest):
         for field in "settings", "backup":
             self.assertLessEqual(before[field].items(), after[field].items())
         self.assertEqual([node["previous_build"] for node in after["nodes"]], [node["build"] for node in before["nodes"]])
-        # The units of the schedule gain a part that names their server.
-        upgraded = re.sub(rb"\.\w+\.backup\.", b".backup.", laptop.on_server(f"ls {UNITS}"))
-        self.assertLessEqual(set(units), set(upgraded.split()))
+        self.assertLessEqual(units, units_of(laptop))
         self.assertEqual(laptop.ctl("get greeting")[0]["siblings"][0]["value"], "hello")
         laptop.ctl("cluster destroy shop --yes")
         self.assertEqual(laptop.on_server(f"find . -name '*.service' -o -name '*.timer'; ls {FOLDER}"), b"backups\n")
