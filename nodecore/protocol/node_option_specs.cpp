@@ -211,6 +211,8 @@ QList<OptionSpec> testSpecs()
          u"let clients cut links, fill the disk and pause the node (POST /api/v1/faults); for demos and tests"_s},
         {u"offer-protocol"_s, u"VERSION"_s,
          u"offer other nodes no newer peer protocol than this, as an older ringnode does; for tests of upgrades"_s},
+        {u"alert-delay"_s, u"DURATION"_s,
+         u"begin an alert when its finding has held this long, and end it when the finding has been gone this long (default: 45s and 30s; at most 10m); for trying a receiver"_s},
         {u"allow-clear-cache"_s,
          {},
          u"let clients delete everything that the node holds with GET /clear_cache, as the Flask store did; for test clusters"_s},

@@ -303,6 +303,14 @@ void readProtocol(ValueReader& from, NodeOptions& to)
         QStringLiteral("offer-protocol"), protocolVersion, oldestProtocolVersion, protocolVersion));
 }
 
+void readAlertDelay(ValueReader& from, NodeOptions& to)
+{
+    using std::chrono::seconds;
+    AlertDelays& delays = to.host.alertDelays;
+    for (seconds* delay : {&delays.beginsAfter, &delays.endsAfter})
+        *delay = from.duration(QStringLiteral("alert-delay"), *delay, seconds(1), std::chrono::minutes(10));
+}
+
 void readReaping(ValueReader& from, NodeOptions& to)
 {
     using std::chrono::duration_cast;
@@ -420,6 +428,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readUpkeep(reader, command.options);
     readFlags(reader, command.options);
     readProtocol(reader, command.options);
+    readAlertDelay(reader, command.options);
     readLogging(reader, command.options);
     readAccessOptions(reader, command.options);
     if (const QString audit = QStringLiteral("audit-log"); reader.has(audit) && reader.text(audit).isEmpty())

@@ -82,6 +82,7 @@ public:
     JobRun* q = nullptr;
     QString folder;
     JobRequest request;
+    JobWaits waits;
     std::shared_ptr<ServerShell> shell;
     State state = State::Idle;
     JobPlan plan;
@@ -107,6 +108,7 @@ void JobRun::Impl::work(JobRequest wanted, JobMode mode, const std::stop_token& 
 {
     const auto show = [this](const JobPlan& now) { post([this, now] { plan = now; }); };
     Job job(std::move(wanted), token, show);
+    job.waits = waits;
     bool isPlanned = false;
     const Result<void> done = carryOutJob(job, folder, shell.get(), mode, [&] {
         isPlanned = true;
@@ -140,6 +142,11 @@ JobRun::~JobRun()
     interrupt();
     if (m_impl->thread)
         m_impl->thread->wait();
+}
+
+void JobRun::setWaits(const JobWaits& waits)
+{
+    m_impl->waits = waits;
 }
 
 void JobRun::makePlan()

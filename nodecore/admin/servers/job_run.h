@@ -10,6 +10,7 @@
 
 #include <QObject>
 
+#include <chrono>
 #include <memory>
 
 namespace ringmaster {
@@ -30,6 +31,12 @@ struct JobPlan {
     friend bool operator==(const JobPlan&, const JobPlan&) = default;
 };
 
+// How long a job waits for the cluster. A test shortens a wait whose end it wants to see.
+struct JobWaits {
+    std::chrono::seconds failureDetection{20}; // until the members notice that a node has ended
+    std::chrono::seconds missingMember{30};    // until a member returns that a refill needs
+};
+
 class JobRun : public QObject {
     Q_OBJECT
 public:
@@ -47,6 +54,8 @@ public:
     // cluster.
     JobRun(QString folder, JobRequest request, std::shared_ptr<ServerShell> shell, QObject* parent = nullptr);
     ~JobRun() override; // interrupts the job, and waits for its thread
+
+    void setWaits(const JobWaits& waits); // REQUIRES: !isBusy()
 
     // Logs in and checks, but changes nothing. Ends in Planned or Failed. REQUIRES: !isBusy().
     void makePlan();

@@ -29,10 +29,11 @@ bool AlertSender::Channel::needsRepeat(MonoTime now) const
 }
 
 AlertSender::AlertSender(AlertOrigin origin, const AlertMemory& memory,
-                         std::unique_ptr<AlertTransport> transport, Log& log)
+                         std::unique_ptr<AlertTransport> transport, Log& log, AlertDelays delays)
     : m_origin(std::move(origin))
     , m_log(log)
     , m_settings(memory.settings)
+    , m_tracker(delays)
     , m_transport(std::move(transport))
 {
     m_tracker.restore(memory.open);

@@ -30,7 +30,7 @@ public:
 
     // log must outlive the sender.
     AlertSender(AlertOrigin origin, const AlertMemory& memory, std::unique_ptr<AlertTransport> transport,
-                Log& log);
+                Log& log, AlertDelays delays = {});
 
     void setSettings(const AlertSettings& settings);
     // The sender decides round.isMuted by itself.

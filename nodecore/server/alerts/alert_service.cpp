@@ -9,11 +9,12 @@
 
 namespace ringmaster {
 
-AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder)
+AlertService::AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder,
+                           AlertDelays delays)
     : m_clock(clock)
     , m_file(dataFolder, node.config().cluster, std::make_unique<SystemWorker>())
     , m_sender({.cluster = node.config().cluster, .node = node.config().name}, m_file.load(),
-               std::make_unique<HttpAlertTransport>(), log)
+               std::make_unique<HttpAlertTransport>(), log, delays)
     , m_settings(
           node.requests(),
           [&node] {

@@ -14,7 +14,7 @@ class Node;
 class AlertService {
 public:
     // The references must outlive the service. dataFolder: empty for a node without files.
-    AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder);
+    AlertService(Node& node, const Clock& clock, Log& log, const QString& dataFolder, AlertDelays delays);
 
     // Call this after each round of the HealthMonitor. The service fills in the times.
     void takeRound(AlertRound round);

@@ -96,16 +96,18 @@ void AlertTracker::ripenTogether(const Finding& finding, Duration elapsed)
         if (found != m_entries.end() && !found->second.isOpen)
             waiting.append(&found->second);
     }
-    const auto isRipe = [elapsed](const Entry* entry) { return entry->held + elapsed >= beginsAfter; };
+    const auto isRipe = [this, elapsed](const Entry* entry) {
+        return entry->held + elapsed >= m_delays.beginsAfter;
+    };
     if (finding.isPlanned || finding.severity == FindingSeverity::Notice ||
         std::ranges::none_of(waiting, isRipe))
         return;
     for (Entry* entry : waiting)
-        entry->held = std::max<Duration>(entry->held, beginsAfter);
+        entry->held = std::max<Duration>(entry->held, m_delays.beginsAfter);
 }
 
 std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding& finding, Duration elapsed,
-                                                    const AlertRound& round)
+                                                    const AlertRound& round) const
 {
     entry.absent = {};
     entry.isConfirmed = true;
@@ -115,7 +117,7 @@ std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding&
     if (!entry.isOpen) {
         entry.alert.finding = finding;
         entry.alert.isOwn = false;
-        entry.isOpen = entry.held >= beginsAfter && !round.isMuted;
+        entry.isOpen = entry.held >= m_delays.beginsAfter && !round.isMuted;
         return entry.isOpen ? std::optional(AlertTurn::Began) : std::nullopt;
     }
     const FindingSeverity announced = entry.alert.finding.severity;
@@ -126,11 +128,11 @@ std::optional<AlertTurn> AlertTracker::takePresence(Entry& entry, const Finding&
     return std::nullopt;
 }
 
-std::optional<AlertTurn> AlertTracker::takeAbsence(Entry& entry, Duration elapsed)
+std::optional<AlertTurn> AlertTracker::takeAbsence(Entry& entry, Duration elapsed) const
 {
     entry.absent += elapsed;
     const bool flaps = entry.isOpen && entry.recentEnds >= endsBeforeFlapping;
-    if (entry.absent < (flaps ? Duration(flapEndsAfter) : Duration(endsAfter)))
+    if (entry.absent < (flaps ? Duration(flapEndsAfter) : Duration(m_delays.endsAfter)))
         return std::nullopt;
     entry.held = {};
     if (!entry.isOpen)
@@ -165,7 +167,7 @@ void AlertTracker::restore(const QList<Alert>& alerts)
     for (const Alert& alert : alerts)
         m_entries.insert_or_assign(
             {alert.finding.code.text(), alert.subject},
-            Entry{.alert = alert, .isOpen = true, .isConfirmed = false, .held = beginsAfter});
+            Entry{.alert = alert, .isOpen = true, .isConfirmed = false, .held = m_delays.beginsAfter});
 }
 
 void AlertTracker::beginAgain()

@@ -4,6 +4,7 @@
 
 #include "nodecore/base/types.h"
 #include "nodecore/server/alerts/alert.h"
+#include "nodecore/server/alerts/alert_delays.h"
 
 #include <chrono>
 #include <map>
@@ -22,12 +23,13 @@ struct AlertRound {
 
 class AlertTracker {
 public:
-    // A restart takes less. Gaps that are shorter than endsAfter do not reset this time.
-    static constexpr std::chrono::seconds beginsAfter{45};
-    static constexpr std::chrono::seconds endsAfter{30};
     // An alert that has ended twice, and begins again within flapMemory, ends only after flapEndsAfter.
     static constexpr std::chrono::minutes flapMemory{30};
     static constexpr std::chrono::minutes flapEndsAfter{10};
+
+    explicit AlertTracker(AlertDelays delays = {})
+        : m_delays(delays)
+    {}
 
     QList<AlertEvent> observe(const AlertRound& round);
 
@@ -52,10 +54,11 @@ private:
     using Entries = std::map<std::pair<QString, QString>, Entry>; // by code and subject
 
     void ripenTogether(const Finding& finding, Duration elapsed);
-    static std::optional<AlertTurn> takePresence(Entry& entry, const Finding& finding, Duration elapsed,
-                                                 const AlertRound& round);
-    static std::optional<AlertTurn> takeAbsence(Entry& entry, Duration elapsed);
+    std::optional<AlertTurn> takePresence(Entry& entry, const Finding& finding, Duration elapsed,
+                                          const AlertRound& round) const;
+    std::optional<AlertTurn> takeAbsence(Entry& entry, Duration elapsed) const;
 
+    AlertDelays m_delays;
     Entries m_entries;
     std::optional<MonoTime> m_lastRound;
 };

@@ -61,7 +61,7 @@ HealthServices::HealthServices(Ports ports)
                   .dataFolder = m_ports.dataFolder})
     , m_requests(m_ports.tls, m_certificateWorker)
     , m_monitor(m_ports.node.status(), m_reporter, m_requests)
-    , m_alerts(m_ports.node, m_ports.clock, m_ports.log, m_ports.dataFolder)
+    , m_alerts(m_ports.node, m_ports.clock, m_ports.log, m_ports.dataFolder, m_ports.alertDelays)
     , m_history({.node = m_ports.node.status(),
                  .monitor = m_monitor,
                  .reporter = m_reporter,

@@ -29,6 +29,7 @@ public:
         std::function<NodeSecurity()> security;
         std::optional<TlsFiles> tls;
         QString dataFolder; // empty if the store has none
+        AlertDelays alertDelays;
     };
     explicit HealthServices(Ports ports);
 

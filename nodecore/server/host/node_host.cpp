@@ -205,7 +205,8 @@ void NodeHost::Impl::serveHttp()
                                                                       .log = log,
                                                                       .security = httpOptions.security,
                                                                       .tls = options.tls,
-                                                                      .dataFolder = options.dataFolder});
+                                                                      .dataFolder = options.dataFolder,
+                                                                      .alertDelays = options.alertDelays});
 }
 
 Result<void> NodeHost::Impl::controlAccess()

@@ -7,6 +7,7 @@
 #include "nodecore/io/peer/transport.h"
 #include "nodecore/io/tls/files.h"
 #include "nodecore/server/access/access_options.h"
+#include "nodecore/server/alerts/alert_delays.h"
 #include "nodecore/server/api/http_server.h"
 #include "nodecore/server/api/resp/commands.h"
 #include "nodecore/server/discovery/discovery_options.h"
@@ -59,6 +60,7 @@ struct NodeHostOptions {
     // Allows anybody who can reach the node to inject faults over HTTP (POST /api/v1/faults). For demos and
     // tests.
     bool faultInjection = false;
+    AlertDelays alertDelays = {};
 };
 
 class NodeHost : public QObject {

@@ -72,6 +72,7 @@ public:
     }
 
     JobRequest request;
+    JobWaits waits;
     const std::stop_token stop;
 
 private:

@@ -18,7 +18,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr std::chrono::seconds longestWaitForMember{30};
 constexpr std::chrono::seconds clearNodeTimeout{150};
 
 QString refillWaitsNote(const QStringList& down)
@@ -37,7 +36,7 @@ bool awaitsAcceptance(const Step& step, const NodeRecord& node)
 
 Result<void> awaitRefill(const Step& step, const ManagedCluster& cluster, const NodeRecord& node)
 {
-    QDeadlineTimer giveUp(longestWaitForMember);
+    QDeadlineTimer giveUp(cluster.job.waits.missingMember);
     do {
         if (awaitsAcceptance(step, node)) {
             cluster.job.addNote(
@@ -49,7 +48,7 @@ Result<void> awaitRefill(const Step& step, const ManagedCluster& cluster, const 
         if (const MemberSnapshot* own = findMember(members, node.name); own != nullptr && !own->isBeingFilled)
             return {};
         if (ring && membersDown(members).isEmpty())
-            giveUp.setRemainingTime(longestWaitForMember);
+            giveUp.setRemainingTime(cluster.job.waits.missingMember);
         if (giveUp.hasExpired())
             return ring.map(
                 [&](const ClusterSnapshot&) { cluster.job.addNote(refillWaitsNote(membersDown(members))); });
@@ -153,7 +152,7 @@ QStringList emptyMembersBesides(const ClusterSnapshot& ring, const QStringList& 
 Result<ClusterSnapshot> awaitOtherRefills(const Step& step, const ManagedCluster& cluster,
                                           const QStringList& nodes)
 {
-    QDeadlineTimer giveUp(longestWaitForMember);
+    QDeadlineTimer giveUp(cluster.job.waits.missingMember);
     do {
         const Result<ClusterSnapshot> ring = membersAt(step.job(), cluster.memberUrls());
         const QStringList empty = emptyMembersBesides(ring.value_or(ClusterSnapshot()), nodes);
@@ -165,7 +164,7 @@ Result<ClusterSnapshot> awaitOtherRefills(const Step& step, const ManagedCluster
                                 return node == nullptr || awaitsAcceptance(step, *node);
                             });
         if (mayEnd)
-            giveUp.setRemainingTime(longestWaitForMember);
+            giveUp.setRemainingTime(cluster.job.waits.missingMember);
         if (giveUp.hasExpired())
             return ring.and_then([&](const ClusterSnapshot&) -> Result<ClusterSnapshot> {
                 return failure(

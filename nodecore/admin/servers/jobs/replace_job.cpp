@@ -20,7 +20,6 @@ namespace {
 
 using NewServers = QMap<QString, QString>; // by node; as the request names them
 
-constexpr std::chrono::seconds failureDetectionTime{20};
 constexpr qint64 leastBytesOfWellServer = 1'000'000'000;
 
 // The node with another name that takes or has taken this one's tokens; null if there is none.
@@ -105,7 +104,7 @@ bool needsNoReplacement(const ManagedCluster& cluster, const NewServers& servers
 // Returns an empty snapshot if no node answers. Waits until the members have noticed which nodes have ended.
 ClusterSnapshot ringForReplacement(const ManagedCluster& cluster, const QStringList& nodes)
 {
-    const QDeadlineTimer deadline(failureDetectionTime);
+    const QDeadlineTimer deadline(cluster.job.waits.failureDetection);
     for (;;) {
         ClusterSnapshot ring = membersAt(cluster.job, cluster.memberUrls()).value_or(ClusterSnapshot());
         const bool isBehind = std::ranges::any_of(nodes, [&](const QString& name) {
