@@ -53,7 +53,7 @@ ringmaster_header_set(window EXTENDS network USES Qt6::WebSockets Qt6::Widgets H
     <ui/session/session.h> <ui/theme/theme.h>)
 
 ringmaster_header_set(tests EXTENDS network USES Qt6::Test HEADERS
-    <QtTest> <tests/support/virtual_cluster.h>)
+    <QtTest> <tests/support/patience.h> <tests/support/virtual_cluster.h>)
 
 ringmaster_header_set(window_tests EXTENDS window USES Qt6::Test HEADERS
-    <QMainWindow> <QtTest>)
+    <QMainWindow> <QtTest> <tests/support/patience.h>)

@@ -2,6 +2,7 @@
 // Apache's Avro library against the Avro port of a real node.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QTemporaryDir>
 
@@ -17,7 +18,7 @@ QStringList linesOf(const QString& address, const QString& calls)
     client.start(QStringLiteral("/usr/bin/python3"),
                  QStringList{sourcePath("tests/cluster/avro_client.py"), address} +
                      calls.split(QLatin1Char(' ')));
-    const bool ended = client.waitForFinished(RingnodeProcess::deadlineMs);
+    const bool ended = client.waitForFinished(patienceMs);
     if (!ended || client.exitCode() != 0)
         qWarning("%s", client.readAllStandardError().constData());
     return QString::fromUtf8(client.readAllStandardOutput()).trimmed().split(QLatin1Char('\n'));

@@ -5,6 +5,7 @@
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QDir>
 
@@ -93,13 +94,6 @@ private:
     ClientOptions m_options;
 };
 
-[[nodiscard]] bool killNode(ChaosCluster& cluster, int i)
-{
-    ::kill(static_cast<pid_t>(cluster.node(i)->pid()), SIGKILL);
-    return QTest::qWaitFor(
-        [&] { return !cluster.member(cluster.name(i)).value("reachable"_L1).toBool(true); }, 60'000);
-}
-
 } // namespace
 
 class BackupRestoreTest : public QObject {
@@ -121,7 +115,7 @@ void BackupRestoreTest::aBackupUnderLoadOutlivesItsCluster()
         QVERIFY(cluster.start());
         certain = fill(cluster, 300);
         CountingWriter writer(cluster.url(1));
-        QVERIFY(QTest::qWaitFor([&] { return writer.acknowledged >= 20; }, 60'000));
+        QVERIFY(QTest::qWaitFor([&] { return writer.acknowledged >= 20; }, patienceMs));
         countBefore = writer.acknowledged;
         QCOMPARE(cluster.ctl({u"backup"_s, folder.path()}).exitCode, 0);
         countAfter = writer.acknowledged;
@@ -156,10 +150,11 @@ void BackupRestoreTest::aBackupUnderLoadOutlivesItsCluster()
     QVERIFY(five.inject(4, {{u"disk"_s, QJsonObject{{u"slow_ms"_s, 60'000}}}}));
     QProcess interrupted;
     interrupted.start(programPath("ringctl"), restore + QStringList{u"--url"_s, five.url(0).toString()});
-    QVERIFY(QTest::qWaitFor([&] { return five.json(0, u"/api/v1/stats"_s)["keys"_L1].toInt() > 0; }, 60'000));
-    QVERIFY(killNode(five, 4));
+    QVERIFY(
+        QTest::qWaitFor([&] { return five.json(0, u"/api/v1/stats"_s)["keys"_L1].toInt() > 0; }, patienceMs));
+    QVERIFY(five.kill(4));
     interrupted.kill();
-    QVERIFY(interrupted.waitForFinished());
+    QVERIFY(interrupted.waitForFinished(patienceMs));
     QVERIFY(five.stop() && five.start());
     const QJsonObject resumed = jsonOf(five.ctl(restore));
     QVERIFY(resumed["complete"_L1].toBool() && resumed["written"_L1].toInt() > 0);
@@ -173,13 +168,13 @@ void BackupRestoreTest::aBackupReadsHintsWhileANodeIsDown()
     ChaosCluster cluster(3,
                          {u"--replicas"_s, u"2"_s, u"--write-quorum"_s, u"2"_s, u"--read-quorum"_s, u"1"_s});
     QVERIFY(cluster.start());
-    QVERIFY(killNode(cluster, 2));
+    QVERIFY(cluster.kill(2));
     const Contents written = fill(cluster, 45);
     // Node 1 now takes the writes of which it is no replica as hints, and cannot deliver them.
     const QJsonObject cut{{u"peer"_s, cluster.name(0)}, {u"cut"_s, u"both"_s}};
     QVERIFY(cluster.inject(1, {{u"links"_s, QJsonArray{cut}}}));
     QVERIFY(QTest::qWaitFor([&] { return !cluster.member(cluster.name(0), 1)["reachable"_L1].toBool(true); },
-                            60'000));
+                            patienceMs));
     Asker alone(cluster.url(1));
     alone.options() = {.quorum = 1, .primaryQuorum = {}, .sloppy = true, .timeoutMs = 30'000};
     for (int i = 0; i < 30; ++i)
@@ -206,7 +201,7 @@ void BackupRestoreTest::aBackupFollowsTheRingButNeedsEnoughMembers()
     const auto joinEarly = [&](int segments, qint64) {
         if (segments == 16)
             QVERIFY(cluster.addNode() == 2 &&
-                    QTest::qWaitFor([&] { return keysOfOldNodes() < written.size(); }, 120'000));
+                    QTest::qWaitFor([&] { return keysOfOldNodes() < written.size(); }, patienceMs));
     };
     PoolPort port;
     const Result<BackupReport> made =
@@ -214,7 +209,7 @@ void BackupRestoreTest::aBackupFollowsTheRingButNeedsEnoughMembers()
     QVERIFY2(made, qPrintable(made ? QString() : made.error().message));
     QCOMPARE(made->manifest.counts().keys, written.size());
 
-    QVERIFY(killNode(cluster, 2));
+    QVERIFY(cluster.kill(2));
     const Result<BackupReport> refused =
         takeBackup(port, folder, {.nodes = {cluster.url(0)}, .patience = {}});
     QVERIFY(!refused && refused.error().code == ErrorCode::QuorumNotMet);

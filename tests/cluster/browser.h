@@ -2,6 +2,8 @@
 // A headless Chromium with one page, driven by the DevTools protocol. The destructor ends it.
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -16,8 +18,6 @@ namespace ringmaster {
 
 class Browser {
 public:
-    static constexpr int deadlineMs = 30'000;
-
     // Empty if none is installed.
     static QString program()
     {
@@ -32,7 +32,7 @@ public:
     ~Browser()
     {
         m_process.kill();
-        m_process.waitForFinished(deadlineMs);
+        m_process.waitForFinished(patienceMs);
     }
 
     [[nodiscard]] bool open(const QString& url, const QStringList& options = {})
@@ -55,8 +55,8 @@ public:
             return false;
         m_socket.open(QUrl(address));
         return QTest::qWaitFor([this] { return m_socket.state() == QAbstractSocket::ConnectedState; },
-                               deadlineMs) &&
-               QTest::qWaitFor([this] { return attach(); }, deadlineMs);
+                               patienceMs) &&
+               QTest::qWaitFor([this] { return attach(); }, patienceMs);
     }
 
     // The value of a JavaScript expression in the page.
@@ -85,7 +85,7 @@ public:
             message.insert(QStringLiteral("sessionId"), m_session);
         m_socket.sendTextMessage(QString::fromUtf8(QJsonDocument(message).toJson()));
         (void)QTest::qWaitFor([this] { return m_answer.value(QStringLiteral("id")).toInt() == m_id; },
-                              deadlineMs);
+                              patienceMs);
         return m_answer.value(QStringLiteral("result")).toObject();
     }
 
@@ -99,7 +99,7 @@ private:
                 log += QString::fromUtf8(m_process.readAllStandardError());
                 return pattern.match(log).hasMatch() || m_process.state() == QProcess::NotRunning;
             },
-            deadlineMs);
+            patienceMs);
         return pattern.match(log).captured(1);
     }
 

@@ -2,6 +2,7 @@
 // The real ringctl pki and ringnode: closed by default, TLS on every port, renewal without a restart.
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 
 #include <QSslSocket>
@@ -10,8 +11,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = RingnodeProcess::deadlineMs;
 
 quint16 portOf(RingnodeProcess& node, const QString& door)
 {

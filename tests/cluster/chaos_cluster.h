@@ -5,13 +5,16 @@
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/node_client.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/answer_to.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 
+#include <algorithm>
 #include <csignal>
 
 namespace ringmaster {
@@ -50,9 +53,8 @@ public:
         QSignalSpy serving(m_cluster.get(), &LocalCluster::allServing);
         QSignalSpy failed(m_cluster.get(), &LocalCluster::startFailed);
         m_cluster->startAll();
-        constexpr int deadlineMs = 60'000;
         const bool decided =
-            QTest::qWaitFor([&] { return !serving.isEmpty() || !failed.isEmpty(); }, deadlineMs);
+            QTest::qWaitFor([&] { return !serving.isEmpty() || !failed.isEmpty(); }, patienceMs);
         if (!failed.isEmpty())
             qWarning("%s", qPrintable(failed.first().first().toString()));
         return decided && !serving.isEmpty();
@@ -63,7 +65,7 @@ public:
     {
         QSignalSpy stopped(m_cluster.get(), &LocalCluster::stopped);
         m_cluster->stopAll();
-        return QTest::qWaitFor([&] { return !stopped.isEmpty(); }, 60'000);
+        return QTest::qWaitFor([&] { return !stopped.isEmpty(); }, patienceMs);
     }
     // Starts another node, which joins the ring. Returns its index, or -1 on failure.
     [[nodiscard]] int addNode()
@@ -72,6 +74,19 @@ public:
         if (!added)
             qWarning("%s", qPrintable(added.error().message));
         return added ? size() - 1 : -1;
+    }
+
+    // Returns when the process has ended, and no other node reaches it. REQUIRES: no node is frozen.
+    [[nodiscard]] bool kill(int i) const
+    {
+        node(i)->kill();
+        const auto isNoticed = [&] {
+            return node(i)->pid() == 0 && std::ranges::none_of(present(), [&](int observer) {
+                       return node(observer)->pid() > 0 &&
+                              member(name(i), observer).value(QStringLiteral("reachable")).toBool();
+                   });
+        };
+        return QTest::qWaitFor(isNoticed, patienceMs);
     }
 
     LocalCluster& local() { return *m_cluster; }
@@ -102,22 +117,16 @@ public:
     QJsonObject json(int i, const QString& path) const
     {
         NodeClient client({url(i)});
-        QObject context;
-        std::optional<QJsonObject> got;
-        client.json(path, &context,
-                    [&](const ClientResult<QJsonObject>& answer) { got = answer.value_or(QJsonObject()); });
-        [[maybe_unused]] const bool came = QTest::qWaitFor([&] { return got.has_value(); }, 10'000);
-        return got.value_or(QJsonObject());
+        return answerTo<QJsonObject>([&](QObject* context, auto done) { client.json(path, context, done); })
+            .value_or(QJsonObject());
     }
     // Returns true if a node accepted the request.
     [[nodiscard]] bool post(int i, const QString& path, const QJsonObject& body = {}) const
     {
         NodeClient client({url(i)});
-        QObject context;
-        std::optional<bool> done;
-        client.post(path, body, &context,
-                    [&](const ClientResult<QJsonObject>& answer) { done = answer.has_value(); });
-        return QTest::qWaitFor([&] { return done.has_value(); }, 10'000) && *done;
+        return answerTo<QJsonObject>(
+                   [&](QObject* context, auto done) { client.post(path, body, context, done); })
+            .has_value();
     }
     // POST /api/v1/faults
     [[nodiscard]] bool inject(int i, const QJsonObject& faults) const

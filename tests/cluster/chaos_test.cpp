@@ -5,15 +5,15 @@
 //
 // RINGMASTER_CHAOS_SECONDS: duration of each variant (default 20; 600 for the full run). ctest allows
 // 15 minutes in all, so start the program itself for more than 150.
-// RINGMASTER_CHAOS_SEED: repeats the random choices of a run, but not its timing.
+// RINGMASTER_SEED: changes the random choices of a run.
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/chaos_faults.h"
 #include "tests/cluster/chaos_history.h"
 #include "tests/cluster/chaos_ring.h"
 #include "tests/cluster/chaos_writers.h"
 #include "tests/cluster/cluster_at_rest.h"
-
-#include <QRandomGenerator>
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 
 using namespace ringmaster;
 using Disaster = ChaosFaults::Disaster;
@@ -22,7 +22,6 @@ namespace {
 
 constexpr int nodes = 5;
 constexpr int writers = 24;
-constexpr int healDeadlineMs = 120'000;
 
 int numberFromEnvironment(const char* name, int otherwise)
 {
@@ -69,7 +68,7 @@ QList<QByteArray> unequalKeys(const ChaosCluster& cluster, const QList<QByteArra
     constexpr int atOnce = 32;
     for (int i = 0; i < atOnce; ++i)
         askNext();
-    const bool all = QTest::qWaitFor([&] { return left == 0; }, healDeadlineMs);
+    const bool all = QTest::qWaitFor([&] { return left == 0; }, patienceMs);
     return all ? unequal : keys;
 }
 
@@ -95,7 +94,7 @@ public:
     static void initMain()
     {
         constexpr int variants = 4;
-        const int msOfVariant = 1000 * secondsOfVariant() + 2 * healDeadlineMs;
+        const int msOfVariant = 1000 * secondsOfVariant() + 2 * patienceMs;
         qputenv("QTEST_FUNCTION_TIMEOUT", QByteArray::number(variants * msOfVariant));
     }
 
@@ -117,8 +116,7 @@ void ChaosTest::nothingAcknowledgedIsLost()
     QFETCH(Disaster, disaster);
     QFETCH(bool, ringChanges);
     const int seconds = secondsOfVariant();
-    const auto seed = static_cast<quint64>(
-        numberFromEnvironment("RINGMASTER_CHAOS_SEED", QRandomGenerator::global()->bounded(1'000'000)));
+    const quint64 seed = testSeed();
     qInfo("seed %llu, %d s", static_cast<unsigned long long>(seed), seconds);
 
     // A removed member never returns here, and would keep all tombstones from being reaped.
@@ -140,32 +138,28 @@ void ChaosTest::nothingAcknowledgedIsLost()
         ring.start();
     QTRY_VERIFY_WITH_TIMEOUT(isOver, (seconds + 10) * 1000);
     faults.stop();
-    QTRY_VERIFY_WITH_TIMEOUT(faults.isDone(), healDeadlineMs);
+    QTRY_VERIFY(faults.isDone());
     ring.stop();
-    QTRY_VERIFY2_WITH_TIMEOUT(ring.isDone(), qPrintable(ring.waitsFor()), healDeadlineMs);
+    QTRY_VERIFY2(ring.isDone(), qPrintable(ring.waitsFor()));
     for (int i = 0; i < cluster.size(); ++i) {
         if (ring.isAway(cluster.node(i)))
             cluster.setAway(i);
     }
     clients.stop();
-    QTRY_VERIFY_WITH_TIMEOUT(clients.isIdle(), healDeadlineMs);
+    QTRY_VERIFY(clients.isIdle());
 
     const int reapedUnderLoad = sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("reaped"));
     QElapsedTimer healing;
     healing.start();
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.ctl(QStringLiteral("keys --prefix brief/").split(u' ')).output, "",
-                              healDeadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(sumOfRepair(cluster, QStringLiteral("hints")), 0, healDeadlineMs);
+    QTRY_COMPARE(cluster.ctl(QStringLiteral("keys --prefix brief/").split(u' ')).output, "");
+    QTRY_COMPARE(sumOfRepair(cluster, QStringLiteral("hints")), 0);
     const qint64 hintsGoneMs = healing.elapsed();
     QList<QByteArray> unequal = history.keys();
-    QTRY_VERIFY2_WITH_TIMEOUT(
-        (unequal = unequalKeys(cluster, unequal)).isEmpty(),
-        (QByteArray::number(unequal.size()) + " keys differ: " + unequal.value(0)).constData(),
-        healDeadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(sumOfRepair(cluster, QStringLiteral("divergent_slots")), 0, healDeadlineMs);
+    QTRY_VERIFY2((unequal = unequalKeys(cluster, unequal)).isEmpty(),
+                 (QByteArray::number(unequal.size()) + " keys differ: " + unequal.value(0)).constData());
+    QTRY_COMPARE(sumOfRepair(cluster, QStringLiteral("divergent_slots")), 0);
     const qint64 equalMs = healing.elapsed();
-    QTRY_COMPARE_WITH_TIMEOUT(sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("held")), 0,
-                              healDeadlineMs);
+    QTRY_COMPARE(sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("held")), 0);
     const int reaped = sumOfStats(cluster, QStringLiteral("reaper"), QStringLiteral("reaped"));
     const ChaosWriters::Counts& counts = clients.counts();
     qInfo("%d attempts, %d acknowledged, %d failed; %d reads, %d failed, %d answered by primaries, %d "

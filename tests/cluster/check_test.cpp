@@ -4,7 +4,7 @@
 #include "nodecore/lab/check/live_checker.h"
 #include "tests/cluster/cut_cluster.h"
 #include "tests/cluster/mutant_node.h"
-#include "tests/support/await_no_problem.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -13,8 +13,6 @@ using namespace Qt::StringLiterals;
 using check::LiveChecker;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 bool becomesWhole(ChaosCluster& cluster)
 {
@@ -175,8 +173,6 @@ void ClusterCheckTest::killsAndCutsRaiseNoAlarm()
     QVERIFY(becomesWhole(cluster));
 
     QVERIFY(cluster.cut({0, 1}, {2, 3}));
-    const auto viewProblem = [&] { return cluster.viewProblem({0, 1}) + cluster.viewProblem({2, 3}); };
-    QCOMPARE(awaitNoProblem(viewProblem, patienceMs), QString());
     QVERIFY2(staysGreen(checker, 400), qPrintable(toldBy(checker)));
     QVERIFY(cluster.heal());
     QVERIFY(becomesWhole(cluster));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a real ringnode with TLS and users refuses: unfit options, and too many connections of strangers.
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/door_requests.h"
 
 using namespace ringmaster;
@@ -55,7 +56,7 @@ void ClosedNodeLimitsTest::strangersDisplaceOnlyStrangersOfTheirAddress()
     const auto open = [this](Sockets& to, const char* door, auto dial) -> QTcpSocket& {
         to.push_back(dial(m_node->listening(QLatin1StringView(door)), m_pki.clientConfiguration()));
         const auto& socket = static_cast<QSslSocket&>(*to.back());
-        (void)QTest::qWaitFor([&] { return socket.isEncrypted(); }, RingnodeProcess::deadlineMs);
+        (void)QTest::qWaitFor([&] { return socket.isEncrypted(); }, patienceMs);
         return *to.back();
     };
     const auto connected = [](const Sockets& sockets) {
@@ -79,7 +80,7 @@ void ClosedNodeLimitsTest::strangersDisplaceOnlyStrangersOfTheirAddress()
                 .contains(" 200 "));
     for (const char* door : {"redis", "avro", "http", "http", "http"})
         open(strangers, door, dialTlsFromElsewhere);
-    QTRY_COMPARE_WITH_TIMEOUT(connected(strangers), "...xxx", RingnodeProcess::deadlineMs);
+    QTRY_COMPARE(connected(strangers), "...xxx");
     QVERIFY(converse(open(users, "http", dialTlsFromElsewhere), whoami, "ann").contains("ann"));
     QCOMPARE(connected(users) + connected(unlimited), QByteArray(17, 'x'));
     QVERIFY(m_node->waitForLog(u"--max-unauthenticated"_s));

@@ -2,6 +2,7 @@
 // A real ringnode with TLS and users: its web page in a browser, its audit log, and what no log may contain.
 #include "tests/cluster/browser.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/door_requests.h"
 
 using namespace ringmaster;
@@ -52,7 +53,7 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
         const auto isShown = [&] {
             return browser.evaluate(u"document.body.innerText"_s).toString().contains(words);
         };
-        return QTest::qWaitFor(isShown, Browser::deadlineMs);
+        return QTest::qWaitFor(isShown, patienceMs);
     };
     const auto submit = [&browser](const QString& form, const QString& fields) {
         browser.evaluate(
@@ -105,7 +106,7 @@ void ClosedNodeTest::leaveCanaries()
     const auto redis = dialTls(m_node->listening(u"redis"_s), m_pki.clientConfiguration());
     redis->write("AUTH CANARY\r\nAUTH ann \"CANARY password\"\r\nSET viaRedis CANARY\r\n");
     redis->write("AUTH " + m_token + "\r\nQUIT\r\n");
-    QTRY_COMPARE_WITH_TIMEOUT(redis->state(), QAbstractSocket::UnconnectedState, RingnodeProcess::deadlineMs);
+    QTRY_COMPARE(redis->state(), QAbstractSocket::UnconnectedState);
 
     TlsCaller root = caller({}, m_root);
     QCOMPARE(root.call("PUT /api/v1/users/ann", R"({"password":"CANARY broken)").status, 400);

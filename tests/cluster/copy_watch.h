@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/patience.h"
 
 #include <algorithm>
 
@@ -31,7 +32,7 @@ inline bool slowDisks(const ChaosCluster& cluster, const QList<int>& nodes, int 
 {
     const QJsonObject slow{{QStringLiteral("disk"), QJsonObject{{QStringLiteral("slow_ms"), ms}}}};
     return std::all_of(nodes.begin(), nodes.end(), [&](int i) {
-        return QTest::qWaitFor([&] { return cluster.inject(i, slow); }, 30'000);
+        return QTest::qWaitFor([&] { return cluster.inject(i, slow); }, patienceMs);
     });
 }
 
@@ -42,7 +43,7 @@ inline int addSlowJoiner(ChaosCluster& cluster, int ms)
         return -1;
     const int joiner = cluster.size() - 1;
     const auto join = [&] { return cluster.post(joiner, QStringLiteral("/api/v1/cluster/join")); };
-    return slowDisks(cluster, {joiner}, ms) && QTest::qWaitFor(join, 30'000) ? joiner : -1;
+    return slowDisks(cluster, {joiner}, ms) && QTest::qWaitFor(join, patienceMs) ? joiner : -1;
 }
 
 // Waits until the first data has arrived. Returns true if the transfer is not complete yet.
@@ -52,7 +53,7 @@ inline bool waitForPartialCopy(const ChaosCluster& cluster, const QList<int>& no
     constexpr double nearlyAll = 0.9;
     double share = 0;
     [[maybe_unused]] const bool came =
-        QTest::qWaitFor([&] { return (share = receivedShare(cluster, nodes, keys)) > some; }, 60'000);
+        QTest::qWaitFor([&] { return (share = receivedShare(cluster, nodes, keys)) > some; }, patienceMs);
     qInfo("%.0f %% has arrived", 100 * share);
     return share > some && share < nearlyAll;
 }

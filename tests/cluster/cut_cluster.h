@@ -5,8 +5,8 @@
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_writers.h"
 #include "tests/cluster/cluster_at_rest.h"
-
-#include <QRandomGenerator>
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 
 namespace ringmaster {
 
@@ -16,9 +16,7 @@ class CutCluster : public ChaosCluster {
 public:
     explicit CutCluster(int nodes)
         : ChaosCluster(nodes)
-    {
-        qInfo("seed %llu", static_cast<unsigned long long>(m_seed));
-    }
+    {}
 
     // Starts the cluster and writes keys. Returns the problem, or an empty string.
     QString begin(int hotKeys)
@@ -28,12 +26,18 @@ public:
             return QStringLiteral("the nodes do not start");
         QString trouble;
         [[maybe_unused]] const bool isWhole =
-            QTest::qWaitFor([&] { return (trouble = unreachableMembers(*this)).isEmpty(); }, 60'000);
+            QTest::qWaitFor([&] { return (trouble = unreachableMembers(*this)).isEmpty(); }, patienceMs);
         return trouble.isEmpty() ? fillHotKeys(url(0), m_history, m_hotKeys) : trouble;
     }
 
-    // Cuts all links between the two sides, in both directions.
+    // Returns when the nodes of each side see exactly their own side.
     bool cut(const Side& one, const Side& other) const
+    {
+        return cutLinks(one, other) &&
+               QTest::qWaitFor([&] { return (viewProblem(one) + viewProblem(other)).isEmpty(); }, patienceMs);
+    }
+    // Cuts all links between the two sides, in both directions, and returns before any node has noticed.
+    bool cutLinks(const Side& one, const Side& other) const
     {
         bool isCut = true;
         for (const int i : one + other) {
@@ -121,7 +125,7 @@ public:
 
 private:
     int m_hotKeys = 0;
-    quint64 m_seed = QRandomGenerator::global()->bounded(1'000'000);
+    quint64 m_seed = testSeed();
     ChaosHistory m_history;
 };
 

@@ -3,6 +3,7 @@
 #include "nodecore/admin/launch/local/ports.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -14,8 +15,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 // Nodes on fixed ports, numbered from 1. Only the first has no --join.
 class Nodes {

@@ -3,13 +3,12 @@
 // write must survive, and no read may miss one.
 //
 // RINGMASTER_KILL_CYCLES: number of kills (default 10; 100 for the full run).
-// RINGMASTER_CHAOS_SEED: repeats the random choices of a run, but not its timing.
+// RINGMASTER_SEED: changes the random choices of a run.
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/chaos_history.h"
 #include "tests/cluster/chaos_writers.h"
 #include "tests/cluster/cluster_at_rest.h"
-
-#include <QRandomGenerator>
+#include "tests/support/test_seed.h"
 
 #include <random>
 
@@ -19,7 +18,6 @@ namespace {
 
 constexpr int nodes = 3;
 constexpr int writers = 16;
-constexpr int deadlineMs = 120'000;
 constexpr int leastWritesBetween = 20; // acknowledged writes before the next kill
 
 int given(const char* variable, int otherwise)
@@ -37,8 +35,7 @@ private Q_SLOTS:
     void everyAcknowledgedWriteOutlivesKillsOfAnyNumber()
     {
         const int cycles = given("RINGMASTER_KILL_CYCLES", 10);
-        const auto seed = static_cast<quint64>(
-            given("RINGMASTER_CHAOS_SEED", QRandomGenerator::global()->bounded(1'000'000)));
+        const quint64 seed = testSeed();
         qInfo("seed %llu, %d cycles", static_cast<unsigned long long>(seed), cycles);
         std::mt19937_64 random(seed);
         ChaosCluster cluster(nodes);
@@ -49,7 +46,7 @@ private Q_SLOTS:
         int killed[nodes + 1] = {};
         for (int cycle = 0; cycle < cycles; ++cycle) {
             const int enough = history.acknowledged() + leastWritesBetween + static_cast<int>(random() % 200);
-            QTRY_VERIFY_WITH_TIMEOUT(history.acknowledged() >= enough, deadlineMs);
+            QTRY_VERIFY(history.acknowledged() >= enough);
             QList<int> victims{0, 1, 2};
             std::shuffle(victims.begin(), victims.end(), random);
             victims.resize(1 + static_cast<qsizetype>(random() % nodes));
@@ -57,18 +54,16 @@ private Q_SLOTS:
             for (const int victim : std::as_const(victims))
                 ::kill(static_cast<pid_t>(cluster.node(victim)->pid()), SIGKILL);
             for (const int victim : std::as_const(victims)) {
-                QTRY_COMPARE_WITH_TIMEOUT(cluster.node(victim)->pid(), 0, deadlineMs);
+                QTRY_COMPARE(cluster.node(victim)->pid(), 0);
                 cluster.node(victim)->start();
             }
             for (const int victim : std::as_const(victims))
-                QTRY_COMPARE_WITH_TIMEOUT(cluster.node(victim)->state(), NodeProcess::State::Serving,
-                                          deadlineMs);
+                QTRY_COMPARE(cluster.node(victim)->state(), NodeProcess::State::Serving);
         }
         clients.stop();
-        QTRY_VERIFY_WITH_TIMEOUT(clients.isIdle(), deadlineMs);
+        QTRY_VERIFY(clients.isIdle());
         QString underWay;
-        QTRY_VERIFY2_WITH_TIMEOUT((underWay = unfinishedWork(cluster)).isEmpty(), qPrintable(underWay),
-                                  deadlineMs);
+        QTRY_VERIFY2((underWay = unfinishedWork(cluster)).isEmpty(), qPrintable(underWay));
         const ChaosWriters::Counts& counts = clients.counts();
         qInfo("one, two, all three killed: %d, %d, %d times; %d attempts, %d acknowledged, %d failed; %d "
               "reads, %d failed, %d answered by primaries",

@@ -5,6 +5,7 @@
 #include "tests/cluster/telemetry_receivers.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 #include "tests/support/text_matches.h"
 
@@ -14,8 +15,6 @@
 using namespace ringmaster;
 
 namespace {
-
-constexpr int deadlineMs = RingnodeProcess::deadlineMs;
 
 QString monitoringFile(const char* name)
 {
@@ -30,7 +29,7 @@ QByteArray objectionsOfPromtool(const char* command, const QStringList& files, c
     promtool.start(QStringLiteral("promtool"), QString::fromLatin1(command).split(u' ') + files);
     promtool.write(input);
     promtool.closeWriteChannel();
-    if (!promtool.waitForFinished(4 * deadlineMs))
+    if (!promtool.waitForFinished(patienceMs))
         return "promtool does not run";
     return promtool.exitCode() == 0 ? QByteArray() : "refused: " + promtool.readAll();
 }
@@ -122,8 +121,8 @@ private Q_SLOTS:
         RingnodeProcess peer(
             RingnodeProcess::alone(QStringLiteral("n2"), folder.path()) +
             QStringList{QStringLiteral("--join"), node.process.listening(QStringLiteral("peer"))});
-        QTRY_COMPARE_WITH_TIMEOUT(node.metric("peer_reachable{peer=\"n2\"}"), 1.0, deadlineMs);
-        QTRY_VERIFY_WITH_TIMEOUT(!node.ask("PUT", "/api/v1/kv/k", "v").isEmpty(), deadlineMs);
+        QTRY_COMPARE(node.metric("peer_reachable{peer=\"n2\"}"), 1.0);
+        QTRY_VERIFY(!node.ask("PUT", "/api/v1/kv/k", "v").isEmpty());
         const QByteArray text = node.ask("GET", "/metrics");
         QVERIFY(text.contains("ringmaster_request_duration_seconds_bucket{"));
         QCOMPARE(objectionsOfPromtool("check metrics", {}, text), "");
@@ -147,13 +146,13 @@ private Q_SLOTS:
                        .arg(root.authority, root.certificate, root.key,
                             node.process.listening(QStringLiteral("http")))
                        .split(u' '));
-        QVERIFY(curl.waitForFinished());
+        QVERIFY(curl.waitForFinished(patienceMs));
         const QByteArray text = curl.readAllStandardOutput();
         QCOMPARE(objectionsOfPromtool("check metrics", {}, text), "");
         curl.start(QStringLiteral("curl"), QStringLiteral("-sf --noproxy * http://%1/metrics")
                                                .arg(seeker.process.listening(QStringLiteral("http")))
                                                .split(u' '));
-        QVERIFY(curl.waitForFinished());
+        QVERIFY(curl.waitForFinished(patienceMs));
         const QSet<QString> served =
             allMatches(R"(^(?:# TYPE )?(ringmaster_\w+))", text + curl.readAllStandardOutput());
         for (const char* file : {"alerts.yml", "grafana.json"}) {
@@ -178,15 +177,15 @@ private Q_SLOTS:
         carbon.start();
 
         const QString prefix = QStringLiteral("ringmaster.shop_eu.n1.");
-        QTRY_VERIFY2_WITH_TIMEOUT(carbon.has(prefix + QLatin1String("http_answers_total.PUT.api_v1_kv_key")),
-                                  carbon.output(), 2 * deadlineMs);
+        QTRY_VERIFY2(carbon.has(prefix + QLatin1String("http_answers_total.PUT.api_v1_kv_key")),
+                     carbon.output());
         QMap<qint64, double> puts;
         QVERIFY(QTest::qWaitFor(
             [&] {
                 puts = carbon.valuesOf(prefix + QLatin1String("requests_total.put"));
                 return !puts.isEmpty() && puts.last() == 1;
             },
-            deadlineMs));
+            patienceMs));
         QVERIFY(puts.firstKey() <= startedAt);
         QCOMPARE(puts.first(), 0.0);
         QVERIFY(node.process.waitForLog(QStringLiteral("again; 0 lines were dropped")));
@@ -212,9 +211,9 @@ private Q_SLOTS:
         QVERIFY(node.process.waitForLog(QStringLiteral("cannot deliver to syslog")));
         QVERIFY(node.metric("outbox_queued{outbox=\"syslog\"}") >= 2);
         rsyslog.start();
-        QTRY_VERIFY2_WITH_TIMEOUT(!rsyslog.message("outbox-up").isEmpty(), rsyslog.output(), deadlineMs);
+        QTRY_VERIFY2(!rsyslog.message("outbox-up").isEmpty(), rsyslog.output());
         QVERIFY(node.stop());
-        QTRY_VERIFY_WITH_TIMEOUT(!rsyslog.message("stopped").isEmpty(), deadlineMs);
+        QTRY_VERIFY(!rsyslog.message("stopped").isEmpty());
 
         const QJsonObject listening = rsyslog.message("listening");
         QCOMPARE(listening[u"app-name"].toString(), u"ringnode");

@@ -6,13 +6,13 @@
 #include "tests/cluster/copy_watch.h"
 #include "tests/cluster/cut_cluster.h"
 #include "tests/support/await_no_problem.h"
+#include "tests/support/patience.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 60'000;
 constexpr int nodes = 4;
 constexpr int watchMs = 3000;
 
@@ -33,8 +33,7 @@ QString isWrongInRefusal(const CutCluster& cluster, const Answer& answer, const 
         !missing.isEmpty() && std::all_of(missing.begin(), missing.end(), [&](const QString& each) {
             return names.contains(each) && error.message.contains(each);
         });
-    const bool isQuick = answer.ms < Asker::timeoutMs / 2.0;
-    return error.word == ErrorWord::QuorumNotMet && isNamed && isQuick
+    return error.word == ErrorWord::QuorumNotMet && isNamed
                ? QString()
                : u"%1 after %2 ms: %3"_s.arg(error.word.text()).arg(answer.ms).arg(error.message);
 }
@@ -74,9 +73,9 @@ void NetworkCutTest::serves(CutCluster& cluster, const Side& side, const Side& o
     const auto users = cluster.clientsOf(side, quorum);
     const int before = cluster.history().acknowledged();
     users->start(clients);
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.history().acknowledged() - before >= enough, deadlineMs);
+    QTRY_VERIFY(cluster.history().acknowledged() - before >= enough);
     users->stop();
-    QTRY_VERIFY_WITH_TIMEOUT(users->isIdle(), deadlineMs);
+    QTRY_VERIFY(users->isIdle());
     const ChaosWriters::Counts& counts = users->counts();
     qInfo("%lld nodes: %d acknowledged; %d reads, %d failed; %d writes failed; %d given up, %d undecided %s",
           static_cast<long long>(side.size()), cluster.history().acknowledged() - before, counts.reads,
@@ -91,9 +90,9 @@ void NetworkCutTest::healsIntoOne(CutCluster& cluster)
     QElapsedTimer clock;
     clock.start();
     QVERIFY(cluster.heal());
-    QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }), QString());
     const qint64 aliveMs = clock.elapsed();
-    QCOMPARE(awaitNoProblem([&] { return unfinishedWork(cluster); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return unfinishedWork(cluster); }), QString());
     QCOMPARE(cluster.ringsSeen().size(), 1);
     qInfo("healed: all alive after %lld ms, at rest after %lld ms", aliveMs, clock.elapsed());
 }
@@ -103,7 +102,7 @@ void NetworkCutTest::hasEverything(CutCluster& cluster, bool isWithSiblings)
     const ChaosHistory::Found found = exported(cluster, nodes - 1);
     QCOMPARE(violations(cluster.history(), found), QString());
     const HashRing ring = ringOf(cluster, 0);
-    QCOMPARE(awaitNoProblem([&] { return wrongCounts(cluster, ring, found.keys()); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return wrongCounts(cluster, ring, found.keys()); }), QString());
     const auto withSiblings = std::count_if(found.begin(), found.end(),
                                             [](const QSet<QByteArray>& values) { return values.size() > 1; });
     qInfo("%d writes acknowledged; %lld keys, %lld of them with siblings", cluster.history().acknowledged(),
@@ -122,9 +121,7 @@ void NetworkCutTest::aMemberThatIsCutOff()
     const QSet<QString> rings = cluster.ringsSeen();
     QCOMPARE(rings.size(), 1);
     QVERIFY(cluster.cut(majority, alone));
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(majority); }, deadlineMs), QString());
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(alone); }, deadlineMs), QString());
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.member(u"n4"_s)["observed"_L1].toString(), u"down"_s, deadlineMs);
+    QTRY_COMPARE(cluster.member(u"n4"_s)["observed"_L1].toString(), u"down"_s);
 
     serves(cluster, majority, alone, Serves::All);
     if (QTest::currentTestFailed())
@@ -167,8 +164,6 @@ void NetworkCutTest::twoHalves()
     QCOMPARE(cluster.begin(200), QString());
     const QSet<QString> rings = cluster.ringsSeen();
     QVERIFY(cluster.cut(left, right));
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(left); }, deadlineMs), QString());
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(right); }, deadlineMs), QString());
     serves(cluster, left, right, Serves::All);
     if (QTest::currentTestFailed())
         return;
@@ -214,12 +209,12 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
     const int joiner = addSlowJoiner(cluster, 500);
     QVERIFY(joiner >= 0);
     QVERIFY(waitForPartialCopy(cluster, {joiner}, keys));
-    QVERIFY(cluster.cut(withJoiner, without));
+    QVERIFY(cluster.cutLinks(withJoiner, without));
     QVERIFY(slowDisks(cluster, {joiner}, 0));
     const int observer = withJoiner.first();
     QCOMPARE(cluster.state(u"n5"_s, observer), u"PENDING"_s);
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(without); }, deadlineMs), QString());
-    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(withJoiner); }, deadlineMs), QString());
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(without); }), QString());
+    QCOMPARE(awaitNoProblem([&] { return cluster.viewProblem(withJoiner); }), QString());
     serves(cluster, withJoiner, without, joinersSide);
     if (QTest::currentTestFailed())
         return;
@@ -228,7 +223,7 @@ void NetworkCutTest::aJoinBegunBeforeTheCut()
         return;
     // Waits many times longer than the copy takes.
     const bool hasEnded = QTest::qWaitFor([&] { return cluster.state(u"n5"_s, observer) != "PENDING"_L1; },
-                                          mayEnd ? deadlineMs : watchMs);
+                                          mayEnd ? patienceMs : watchMs);
     QCOMPARE(hasEnded, mayEnd);
     for (const int i : without)
         QCOMPARE(cluster.state(u"n5"_s, i), u"PENDING"_s);

@@ -2,6 +2,7 @@
 // packaging/node-per-core: two "servers" with two nodes each form one cluster.
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>
@@ -10,8 +11,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int deadlineMs = 60'000;
 
 // The script chooses its ports, so each server gets a loopback address that nobody else uses.
 class Server {
@@ -33,7 +32,7 @@ public:
     int stop()
     {
         m_script.terminate();
-        m_script.waitForFinished(deadlineMs);
+        m_script.waitForFinished(patienceMs);
         return m_script.exitCode();
     }
 
@@ -56,7 +55,7 @@ private Q_SLOTS:
         Server first(u"a"_s, {u"--"_s, u"--replicas"_s, u"2"_s, u"--read-quorum"_s, u"1"_s});
         Server second(u"b"_s, {u"--join"_s, first.host + u":27101"_s});
         const QString url = u"http://%1:28102"_s.arg(second.host);
-        QTRY_VERIFY_WITH_TIMEOUT(ringctl({u"status"_s}, {}, url).output.count("READY") == 4, deadlineMs);
+        QTRY_VERIFY(ringctl({u"status"_s}, {}, url).output.count("READY") == 4);
         for (int i = 0; i < 10; ++i)
             QCOMPARE(ringctl({u"put"_s, QString::number(i), u"v"_s}, {}, url).exitCode, 0);
 
@@ -68,7 +67,7 @@ private Q_SLOTS:
     void anUnknownOptionIsRefused()
     {
         Server server(u"a"_s, {u"--cores"_s});
-        QTRY_VERIFY_WITH_TIMEOUT(!server.isRunning(), deadlineMs);
+        QTRY_VERIFY(!server.isRunning());
         QCOMPARE(server.stop(), 2);
     }
 };

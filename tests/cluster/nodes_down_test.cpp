@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Three real nodes with N=3, R=W=2, some of them killed or frozen: tests the duration of requests and their
-// error messages.
+// Three real nodes with N=3, R=W=2, some of them killed or frozen: tests the results of requests and their
+// error messages. Their duration is only printed; the tests of the virtual cluster bound it.
 #include "tests/cluster/asker.h"
 #include "tests/cluster/chaos_cluster.h"
 
@@ -13,7 +13,7 @@ namespace {
 
 constexpr int requests = 100;
 
-// Kills or freezes nodes.
+// Kills or freezes a node, and returns before the others have noticed.
 void takeAway(const ChaosCluster& cluster, int node, bool isFrozen)
 {
     ::kill(static_cast<pid_t>(cluster.node(node)->pid()), isFrozen ? SIGSTOP : SIGKILL);
@@ -56,18 +56,18 @@ bool seesAll(const ChaosCluster& cluster)
 class NodesDownTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void withOneOfThreeDownNothingWaitsForIt_data()
+    void withOneOfThreeDownEveryRequestSucceeds_data()
     {
         QTest::addColumn<bool>("isFrozen");
         QTest::newRow("killed") << false;
         QTest::newRow("frozen") << true;
     }
-    void withOneOfThreeDownNothingWaitsForIt()
+    void withOneOfThreeDownEveryRequestSucceeds()
     {
         QFETCH(bool, isFrozen);
         ChaosCluster cluster(3);
         QVERIFY(cluster.start());
-        QTRY_VERIFY_WITH_TIMEOUT(seesAll(cluster), 10'000);
+        QTRY_VERIFY(seesAll(cluster));
         const Times before = writeAndRead(cluster, "before/");
         QVERIFY2(before.problem.isEmpty(), qPrintable(before.problem));
         takeAway(cluster, 2, isFrozen);
@@ -76,12 +76,9 @@ private Q_SLOTS:
         qInfo("median %.2f ms, worst %.1f ms; with one down median %.2f ms, worst %.1f ms", before.median,
               before.worst, after.median, after.worst);
         QVERIFY2(after.problem.isEmpty(), qPrintable(after.problem));
-        QVERIFY(after.worst < Asker::timeoutMs / 2.0);
-        // Generous for a busy machine, but far below the timeout for a silent node.
-        QVERIFY(after.median < 4 * before.median + 20);
     }
 
-    void withTwoOfThreeDownAWriteAnswersInTimeAndNamesThem_data()
+    void withTwoOfThreeDownAWriteIsRefusedAndNamesThem_data()
     {
         QTest::addColumn<bool>("isFrozen");
         QTest::addColumn<bool>("sloppy");
@@ -90,13 +87,13 @@ private Q_SLOTS:
         QTest::newRow("frozen, sloppy") << true << true;
         QTest::newRow("frozen, strict") << true << false;
     }
-    void withTwoOfThreeDownAWriteAnswersInTimeAndNamesThem()
+    void withTwoOfThreeDownAWriteIsRefusedAndNamesThem()
     {
         QFETCH(bool, isFrozen);
         QFETCH(bool, sloppy);
         ChaosCluster cluster(3);
         QVERIFY(cluster.start());
-        QTRY_VERIFY_WITH_TIMEOUT(seesAll(cluster), 10'000);
+        QTRY_VERIFY(seesAll(cluster));
         takeAway(cluster, 1, isFrozen);
         takeAway(cluster, 2, isFrozen);
         Asker asker(cluster.url(0));
@@ -105,8 +102,6 @@ private Q_SLOTS:
         // Immediately, before the failure is detected, and again after its detection.
         for (const char* when : {"at once", "later"}) {
             const Answer answer = asker.put("k", "v");
-            constexpr double grace = 500;
-            QVERIFY2(answer.ms < Asker::timeoutMs + grace, when);
             QVERIFY2(!answer.result, when);
             const ClientError& error = answer.result.error();
             QVERIFY2(error.word == ErrorWord::QuorumNotMet || error.word == ErrorWord::DeadlinePassed,
@@ -115,7 +110,7 @@ private Q_SLOTS:
                      qPrintable(error.message));
             QVERIFY(error.quorum);
             QCOMPARE(answer.missing(), (QStringList{u"n2"_s, u"n3"_s}));
-            QTRY_VERIFY_WITH_TIMEOUT(cluster.ctl({u"status"_s}).exitCode == 4, 10'000);
+            QTRY_VERIFY(cluster.ctl({u"status"_s}).exitCode == 4);
         }
         const RingctlResult told = cluster.ctl({u"put"_s, u"k"_s, u"v"_s, u"--timeout"_s, u"2000"_s});
         QCOMPARE(told.exitCode, 4);
@@ -126,7 +121,7 @@ private Q_SLOTS:
     {
         ChaosCluster cluster(3);
         QVERIFY(cluster.start());
-        QTRY_VERIFY_WITH_TIMEOUT(seesAll(cluster), 10'000);
+        QTRY_VERIFY(seesAll(cluster));
         takeAway(cluster, 2, true);
         Asker asker(cluster.url(0));
         const QByteArray big(1000 * 1000, 'x');

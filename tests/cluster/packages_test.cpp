@@ -7,6 +7,7 @@
 #include "nodecore/client/node_client.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QElapsedTimer>
 #include <QMap>
@@ -18,8 +19,6 @@
 using namespace ringmaster;
 
 namespace {
-
-constexpr int startTimeoutMs = 60000;
 
 // Three nodes on free ports. The processes always end with the test.
 class Cluster {
@@ -51,7 +50,7 @@ public:
         QSignalSpy failed(m_cluster.get(), &LocalCluster::startFailed);
         m_cluster->startAll();
         const bool decided =
-            QTest::qWaitFor([&] { return !serving.isEmpty() || !failed.isEmpty(); }, startTimeoutMs);
+            QTest::qWaitFor([&] { return !serving.isEmpty() || !failed.isEmpty(); }, patienceMs);
         if (!failed.isEmpty())
             qWarning("%s", qPrintable(failed.first().first().toString()));
         return decided && !serving.isEmpty();
@@ -121,7 +120,7 @@ ClientResult<ClientValue> waitFor(const std::function<void(QObject*, ClientCallb
     QObject context;
     std::optional<ClientResult<ClientValue>> result;
     call(&context, [&](ClientResult<ClientValue> answer) { result = std::move(answer); });
-    if (!QTest::qWaitFor([&] { return result.has_value(); }, 10000))
+    if (!QTest::qWaitFor([&] { return result.has_value(); }, patienceMs))
         return tl::make_unexpected(ClientError{});
     return *result;
 }
@@ -172,7 +171,7 @@ void PackagesTest::everyPackageOutlivesANode()
     expected.insert(versionsIn(more));
 
     cluster.node(2)->start();
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.node(2)->state(), NodeProcess::State::Serving, startTimeoutMs);
+    QTRY_COMPARE(cluster.node(2)->state(), NodeProcess::State::Serving);
     compare(readBack(cluster.url(2)), expected);
 }
 
@@ -191,17 +190,17 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
         lines += "key-" + QByteArray::number(i) + "\tvalue-" + QByteArray::number(i) + '\n';
     feed.take(lines);
     feed.end();
-    QTRY_VERIFY_WITH_TIMEOUT(feed.importer().written() > keyCount / 4, startTimeoutMs);
+    QTRY_VERIFY(feed.importer().written() > keyCount / 4);
     ::kill(static_cast<pid_t>(cluster.node(1)->pid()), SIGKILL);
     QTRY_COMPARE(cluster.node(1)->state(), NodeProcess::State::Died);
     QVERIFY2(finished.isEmpty(), "the import ended before the node");
     cluster.node(1)->start();
-    QTRY_VERIFY_WITH_TIMEOUT(!finished.isEmpty(), 3 * startTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!finished.isEmpty(), 3 * patienceMs);
     QCOMPARE(failed.size(), 0);
     QCOMPARE(feed.importer().written(), keyCount);
     QCOMPARE(feed.importer().uncertain(), 0);
 
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.node(1)->state(), NodeProcess::State::Serving, startTimeoutMs);
+    QTRY_COMPARE(cluster.node(1)->state(), NodeProcess::State::Serving);
     ClientOptions fromAll;
     fromAll.quorum = 3;
     KeyBatcher reader(nodes, fromAll, {});
@@ -215,7 +214,7 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
                 wrong += number + (value ? ": " + sorted(value->siblings).join(' ') : ": no answer");
         });
     }
-    QTRY_COMPARE_WITH_TIMEOUT(answered, keyCount, startTimeoutMs);
+    QTRY_COMPARE(answered, keyCount);
     QVERIFY2(wrong.isEmpty(),
              (QByteArray::number(wrong.size()) + " wrong: " + wrong.mid(0, 10).join(", ")).constData());
 }
@@ -273,7 +272,7 @@ void PackagesTest::aViewLeavesAFrozenNode()
     QTRY_VERIFY(!view.snapshot().members.first().reachable);
     QTRY_COMPARE(availabilityOf(view.snapshot()).level, Availability::Level::Fragile);
     ::kill(static_cast<pid_t>(cluster.node(0)->pid()), SIGCONT);
-    QTRY_COMPARE_WITH_TIMEOUT(availabilityOf(view.snapshot()).level, Availability::Level::Full, 20000);
+    QTRY_COMPARE(availabilityOf(view.snapshot()).level, Availability::Level::Full);
 }
 
 QTEST_GUILESS_MAIN(PackagesTest)

@@ -2,6 +2,7 @@
 // Real clients of Redis against the Redis port of a real node: a library, redis-cli and redis-benchmark.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QTemporaryDir>
 
@@ -48,7 +49,7 @@ QString RedisClientsTest::outputOf(const QString& program, const QStringList& ar
     QProcess client;
     client.setProcessChannelMode(QProcess::MergedChannels);
     client.start(program, arguments);
-    if (!client.waitForFinished(RingnodeProcess::deadlineMs))
+    if (!client.waitForFinished(patienceMs))
         return QStringLiteral("%1 did not end").arg(program);
     return QString::fromUtf8(client.readAllStandardOutput());
 }

@@ -12,7 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 60'000;
 constexpr int keyCount = 1000;
 constexpr int replicas = 3;
 constexpr int slotsOfARing = 65'536;
@@ -104,7 +103,7 @@ void RingActsCommandsTest::aRebalanceEvensOutTheLoad()
         const int owned = memberOf(cluster, cluster.name(i)).value("primary_slots"_L1).toInt();
         QVERIFY2(owned <= 1.05 * slotsOfARing / cluster.size(), qPrintable(QString::number(owned)));
     }
-    QTRY_COMPARE_WITH_TIMEOUT(copies(cluster), qint64{replicas * keyCount}, deadlineMs);
+    QTRY_COMPARE(copies(cluster), qint64{replicas * keyCount});
     QCOMPARE(cluster.ctl({u"keys"_s}).output.count('\n'), qsizetype{keyCount});
     const RingctlResult again = onCluster(cluster, {u"rebalance"_s});
     QCOMPARE(again.exitCode, 0);
@@ -115,8 +114,7 @@ void RingActsCommandsTest::aRebalanceWithoutAMemberIsRefused()
 {
     ChaosCluster cluster(3);
     QVERIFY(cluster.start());
-    cluster.node(2)->kill();
-    QTRY_VERIFY_WITH_TIMEOUT(isGone(cluster, u"n3"_s), deadlineMs);
+    QVERIFY(cluster.kill(2));
     const RingctlResult refused = onCluster(cluster, {u"rebalance"_s, u"--yes"_s});
     QCOMPARE(refused.exitCode, 6);
     QVERIFY2(refused.errors.contains("n3 cannot be reached"), refused.errors.constData());
@@ -127,8 +125,7 @@ void RingActsCommandsTest::aRemovedNodeJoinsAnewUnderItsName()
     ChaosCluster cluster(4);
     QVERIFY(cluster.start());
     QVERIFY(fill(cluster));
-    cluster.node(3)->kill();
-    QTRY_VERIFY_WITH_TIMEOUT(isGone(cluster, u"n4"_s), deadlineMs);
+    QVERIFY(cluster.kill(3));
     const QStringList arguments = startedAgain(cluster, 3);
     const QStringList anew = arguments + QStringList{u"--rejoin"_s};
     {
@@ -149,7 +146,7 @@ void RingActsCommandsTest::aRemovedNodeJoinsAnewUnderItsName()
     {
         RingnodeProcess joined(anew);
         QVERIFY2(joined.waitUntilServing(), qPrintable(joined.log()));
-        QTRY_COMPARE_WITH_TIMEOUT(stateOf(cluster, u"n4"_s), u"READY"_s, deadlineMs);
+        QTRY_COMPARE(stateOf(cluster, u"n4"_s), u"READY"_s);
         QVERIFY(memberOf(cluster, u"n4"_s).value("primary_slots"_L1).toInt() > slotsOfARing / 5);
         QVERIFY(data.exists(u"set-aside-1"_s));
         joined.signal(SIGTERM);
@@ -169,10 +166,8 @@ void RingActsCommandsTest::aRemovalIsTakenBackThroughAnyMember()
 {
     ChaosCluster cluster(5);
     QVERIFY(cluster.start());
-    for (const int node : {3, 4}) {
-        cluster.node(node)->kill();
-        QTRY_VERIFY_WITH_TIMEOUT(isGone(cluster, cluster.name(node)), deadlineMs);
-    }
+    for (const int node : {3, 4})
+        QVERIFY(cluster.kill(node));
     // n5 must receive data that n4 held, so the removal cannot complete.
     const RingctlResult plan = onCluster(cluster, {u"plan"_s, u"--remove"_s, u"n4"_s});
     QCOMPARE(plan.exitCode, 4);
@@ -181,10 +176,10 @@ void RingActsCommandsTest::aRemovalIsTakenBackThroughAnyMember()
         const RingctlResult begun = onCluster(cluster, {u"remove"_s, u"n4"_s, u"--yes"_s, u"--no-wait"_s});
         QVERIFY2(begun.exitCode == 0, begun.errors.constData());
         for (int i = 0; i < 3; ++i)
-            QTRY_COMPARE_WITH_TIMEOUT(stateOf(cluster, u"n4"_s, i), u"LEAVING"_s, deadlineMs);
+            QTRY_COMPARE(stateOf(cluster, u"n4"_s, i), u"LEAVING"_s);
         const RingctlResult cancelled = onCluster(cluster, {u"cancel"_s, u"n4"_s}, asked);
         QVERIFY2(cancelled.exitCode == 0, cancelled.errors.constData());
-        QTRY_COMPARE_WITH_TIMEOUT(stateOf(cluster, u"n4"_s), u"READY"_s, deadlineMs);
+        QTRY_COMPARE(stateOf(cluster, u"n4"_s), u"READY"_s);
     }
     QCOMPARE(onCluster(cluster, {u"cancel"_s, u"n4"_s}).exitCode, 6);
 }
@@ -202,8 +197,7 @@ void RingActsCommandsTest::anotherNIsTheClustersFromThenOn()
     QCOMPARE(cluster.json(0, u"/api/v1/members"_s).value("replicas"_L1).toInt(), 2);
     QCOMPARE(cluster.ctl({u"keys"_s}).output.count('\n'), qsizetype{keyCount});
 
-    cluster.node(2)->kill();
-    QTRY_VERIFY_WITH_TIMEOUT(isGone(cluster, u"n3"_s), deadlineMs);
+    QVERIFY(cluster.kill(2));
     const QString stranger = cluster.node(2)->spec().folder + u"/stranger"_s;
     const QStringList asAnother = RingnodeProcess::alone(u"n9"_s, stranger) + startedAgain(cluster, 2).mid(8);
     for (const auto& [arguments, code] : {std::pair{startedAgain(cluster, 2), dataRefusedExitCode},
@@ -214,7 +208,7 @@ void RingActsCommandsTest::anotherNIsTheClustersFromThenOn()
         QVERIFY2(refused.log().contains(u"ringctl cluster set --replicas 3"_s), qPrintable(refused.log()));
     }
     cluster.node(2)->start(); // with its original options
-    QTRY_VERIFY_WITH_TIMEOUT(!isGone(cluster, u"n3"_s), deadlineMs);
+    QTRY_VERIFY(!isGone(cluster, u"n3"_s));
 }
 
 QTEST_GUILESS_MAIN(RingActsCommandsTest)

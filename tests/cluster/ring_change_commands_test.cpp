@@ -2,6 +2,7 @@
 // Tests ringctl's commands that change the ring, with real processes.
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -11,7 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 60'000;
 constexpr int keyCount = 3000;
 constexpr int replicas = 3;
 constexpr int removedExitCode = 7;
@@ -98,7 +98,7 @@ private:
         client.json(u"/api/v1/stats"_s, &context, [&](const ClientResult<QJsonObject>& answer) {
             keys = answer ? answer->value("keys"_L1).toInteger() : 0;
         });
-        [[maybe_unused]] const bool came = QTest::qWaitFor([&] { return keys.has_value(); }, 10'000);
+        [[maybe_unused]] const bool came = QTest::qWaitFor([&] { return keys.has_value(); }, patienceMs);
         return keys.value_or(0);
     }
     void reopen()
@@ -140,13 +140,13 @@ void RingChangeCommandsTest::threeBecomeFiveAndThreeAgain()
         QVERIFY2(joined.exitCode == 0, joined.errors.constData());
         QVERIFY2(joined.output.contains("FROM"), joined.output.constData());
         QVERIFY2(joined.errors.contains(joiner.toUtf8() + " is READY"), joined.errors.constData());
-        QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+        QTRY_COMPARE(cluster.copies(), qint64{replicas * keyCount});
     }
     for (const QString& leaver : {u"n2"_s, u"n4"_s}) {
         const RingctlResult left = cluster.cluster({u"leave"_s, leaver, u"--yes"_s});
         QVERIFY2(left.exitCode == 0, left.errors.constData());
         QCOMPARE(cluster.state(leaver), u"LEFT"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+        QTRY_COMPARE(cluster.copies(), qint64{replicas * keyCount});
     }
     QCOMPARE(cluster.listed(), qint64{keyCount});
     const RingctlResult progress = cluster.cluster({u"progress"_s});
@@ -175,7 +175,7 @@ void RingChangeCommandsTest::aJoinMovesWhatItsPlanForetold()
     QCOMPARE(parsed(joined).value("outcome"_L1).toString(), u"done"_s);
     QCOMPARE(cluster.json(0, u"/api/v1/ring"_s).value("digest"_L1), plan.value("digest_after"_L1));
     QCOMPARE(cluster.keysOf(u"n4"_s), objects);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+    QTRY_COMPARE(cluster.copies(), qint64{replicas * keyCount});
 
     for (const QStringList& change :
          {QStringList{u"move"_s, u"n4"_s}, {u"join"_s, u"--dir"_s, cluster.folder()}}) {
@@ -203,7 +203,7 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
     for (int write = 1; write <= 2; ++write) {
         client.put(*Key::fromBytes("cart"), {.bytes = "milk"}, {}, options, &client,
                    [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
-        QTRY_COMPARE_WITH_TIMEOUT(written, write, deadlineMs);
+        QTRY_COMPARE(written, write);
     }
     // n1 gets a new actor only if it drops a key that it has minted, and an import may leave no such key.
     constexpr int ownKeys = 100;
@@ -211,7 +211,7 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
         client.put(*Key::fromBytes("own-" + QByteArray::number(i)), {.bytes = "v"}, {}, options, &client,
                    [&](const ClientResult<ClientValue>& answer) { written += answer ? 1 : 0; });
     }
-    QTRY_COMPARE_WITH_TIMEOUT(written, 2 + ownKeys, deadlineMs);
+    QTRY_COMPARE(written, 2 + ownKeys);
     static const QRegularExpression dot(u"\\bn1[^ :]*:[0-9]+"_s);
     const auto names = [&](const QString& command) {
         QStringList found;
@@ -228,7 +228,7 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
     const auto n1 = [&] { return cluster.json(0, u"/api/v1/members"_s).value("members"_L1)[0].toObject(); };
     const QJsonValue first = n1().value("actor"_L1);
     QCOMPARE(cluster.cluster({u"join"_s, u"--dir"_s, cluster.folder(), u"--yes"_s}).exitCode, 0);
-    QTRY_VERIFY_WITH_TIMEOUT(n1().value("actor"_L1) != first, deadlineMs);
+    QTRY_VERIFY(n1().value("actor"_L1) != first);
     QCOMPARE(n1().value("former_actors"_L1)[0], first);
     for (const QString& command : {u"get"_s, u"placement"_s, u"history"_s})
         QCOMPARE(names(command), before);
@@ -260,13 +260,13 @@ void RingChangeCommandsTest::aDeadMemberIsRemovedAndCannotComeBack()
     QVERIFY(cluster.start());
     QVERIFY(cluster.fill());
     cluster.killNode(u"n4"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!cluster.member(u"n4"_s).value("reachable"_L1).toBool(), deadlineMs);
+    QTRY_VERIFY(!cluster.member(u"n4"_s).value("reachable"_L1).toBool());
     QVERIFY(QDir(cluster.folder() + u"/n4"_s).rename(cluster.dataOf(u"n4"_s), cluster.folder() + u"/lost"_s));
     const RingctlResult removed = cluster.cluster({u"remove"_s, u"n4"_s, u"--yes"_s});
     QVERIFY2(removed.exitCode == 0, removed.errors.constData());
     QVERIFY2(removed.output.contains("Make sure that n4 cannot run"), removed.output.constData());
     QCOMPARE(cluster.state(u"n4"_s), u"REMOVED"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+    QTRY_COMPARE(cluster.copies(), qint64{replicas * keyCount});
 
     for (const QString& data : {cluster.folder() + u"/lost"_s, cluster.folder() + u"/empty"_s}) {
         RingnodeProcess back(cluster.joining(u"n4"_s, data));
@@ -289,7 +289,7 @@ void RingChangeCommandsTest::aNewNodeTakesTheTokensOfADeadOne()
         cluster.cluster({u"replace"_s, u"n4"_s, u"--dir"_s, cluster.folder(), u"--yes"_s});
     QVERIFY2(living.exitCode == 6, living.errors.constData());
     cluster.killNode(u"n4"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!cluster.member(u"n4"_s).value("reachable"_L1).toBool(), deadlineMs);
+    QTRY_VERIFY(!cluster.member(u"n4"_s).value("reachable"_L1).toBool());
     QVERIFY(QDir(cluster.dataOf(u"n4"_s)).removeRecursively());
     const RingctlResult replaced =
         cluster.cluster({u"replace"_s, u"n4"_s, u"--dir"_s, cluster.folder(), u"--yes"_s});
@@ -297,7 +297,7 @@ void RingChangeCommandsTest::aNewNodeTakesTheTokensOfADeadOne()
     QCOMPARE(cluster.state(u"n4"_s), u"REMOVED"_s);
     QCOMPARE(cluster.state(u"n5"_s), u"READY"_s);
     QCOMPARE(cluster.member(u"n5"_s).value("primary_slots"_L1), owned);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.copies(), qint64{replicas * keyCount}, deadlineMs);
+    QTRY_COMPARE(cluster.copies(), qint64{replicas * keyCount});
     QCOMPARE(cluster.listed(), qint64{keyCount});
 
     // The replaced node is no failure, now and after a restart.

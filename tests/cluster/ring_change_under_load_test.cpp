@@ -5,15 +5,14 @@
 #include "tests/cluster/chaos_writers.h"
 #include "tests/cluster/cluster_at_rest.h"
 #include "tests/cluster/copy_watch.h"
-
-#include <QRandomGenerator>
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 60'000;
 constexpr int replicas = 3;
 constexpr int slowMs = 100;
 
@@ -46,7 +45,7 @@ public:
     {
         const qint64 underLoadMs = m_clock.elapsed();
         m_writers->stop();
-        if (!QTest::qWaitFor([&] { return m_writers->isIdle(); }, deadlineMs))
+        if (!QTest::qWaitFor([&] { return m_writers->isIdle(); }, patienceMs))
             return u"requests do not end"_s;
         const ChaosWriters::Counts& counts = m_writers->counts();
         qInfo("%lld ms under load: %d writes and deletes, %d of them acknowledged, %d failed; %d reads, %d "
@@ -57,7 +56,7 @@ public:
         if (counts.givenUp != 0)
             return u"%1 requests failed whichever node was asked"_s.arg(counts.givenUp);
         QString trouble;
-        if (!QTest::qWaitFor([&] { return (trouble = unfinishedWork(*this)).isEmpty(); }, deadlineMs))
+        if (!QTest::qWaitFor([&] { return (trouble = unfinishedWork(*this)).isEmpty(); }, patienceMs))
             return trouble;
         return whatIsWrongAtRest();
     }
@@ -79,11 +78,6 @@ public:
         return ringmaster::waitForPartialCopy(*this, nodes, m_keys);
     }
 
-    bool killNode(int i)
-    {
-        node(i)->kill();
-        return QTest::qWaitFor([&] { return node(i)->pid() == 0; }, deadlineMs);
-    }
     // Reads the data of a killed node from a copy of its folder, so that the folder does not change.
     qsizetype objectsHeldBy(int i) const
     {
@@ -100,7 +94,7 @@ private:
         const HashRing ring = ringOf(*this, 0);
         QString wrong;
         if (!QTest::qWaitFor([&] { return (wrong = wrongCounts(*this, ring, found.keys())).isEmpty(); },
-                             deadlineMs))
+                             patienceMs))
             return wrong;
         if (!stop())
             return u"the nodes do not end"_s;
@@ -111,7 +105,7 @@ private:
     }
 
     int m_keys;
-    quint64 m_seed = QRandomGenerator::global()->bounded(1'000'000);
+    quint64 m_seed = testSeed();
     ChaosHistory m_history;
     std::optional<ChaosWriters> m_writers;
     QElapsedTimer m_clock;
@@ -137,14 +131,14 @@ void RingChangeUnderLoadTest::threeBecomeFiveAndThreeAgain()
     for (int joiner = 3; joiner < 5; ++joiner) {
         clock.start();
         QCOMPARE(cluster.addNode(), joiner);
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(cluster.name(joiner), u"READY"_s), deadlineMs);
+        QTRY_VERIFY(cluster.isEverywhere(cluster.name(joiner), u"READY"_s));
         qInfo("%s has joined after %lld ms", qPrintable(cluster.name(joiner)), clock.elapsed());
         cluster.use(joiner);
     }
     for (const int leaver : {1, 3}) {
         clock.start();
         QVERIFY(cluster.post(leaver, u"/api/v1/cluster/leave"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(cluster.name(leaver), u"LEFT"_s), deadlineMs);
+        QTRY_VERIFY(cluster.isEverywhere(cluster.name(leaver), u"LEFT"_s));
         qInfo("%s has left after %lld ms", qPrintable(cluster.name(leaver)), clock.elapsed());
     }
     QCOMPARE(cluster.end(), QString());
@@ -156,8 +150,8 @@ void RingChangeUnderLoadTest::twoJoinAtTheSameMoment()
     QCOMPARE(cluster.begin(8), QString());
     QCOMPARE(cluster.addNode(), 3);
     QCOMPARE(cluster.addNode(), 4);
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(u"n4"_s, u"READY"_s), deadlineMs);
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(u"n5"_s, u"READY"_s), deadlineMs);
+    QTRY_VERIFY(cluster.isEverywhere(u"n4"_s, u"READY"_s));
+    QTRY_VERIFY(cluster.isEverywhere(u"n5"_s, u"READY"_s));
     QCOMPARE(cluster.end(), QString());
 }
 
@@ -169,14 +163,14 @@ void RingChangeUnderLoadTest::aJoinerThatIsKilledInTheMiddleGoesOn()
     const int joiner = addSlowJoiner(cluster, slowMs);
     QVERIFY(joiner >= 0);
     QVERIFY(cluster.waitForPartialCopy({joiner}));
-    QVERIFY(cluster.killNode(joiner));
+    QVERIFY(cluster.kill(joiner));
     const qsizetype held = cluster.objectsHeldBy(joiner);
     qInfo("it holds %lld", static_cast<long long>(held));
     QVERIFY(held > 0 && held < keys * replicas / 4);
-    QTRY_VERIFY_WITH_TIMEOUT(!cluster.member(u"n4"_s)["reachable"_L1].toBool(), deadlineMs);
+    QTRY_VERIFY(!cluster.member(u"n4"_s)["reachable"_L1].toBool());
     QCOMPARE(cluster.state(u"n4"_s), u"PENDING"_s);
     cluster.node(joiner)->start();
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(u"n4"_s, u"READY"_s), deadlineMs);
+    QTRY_VERIFY(cluster.isEverywhere(u"n4"_s, u"READY"_s));
     QCOMPARE(cluster.end(), QString());
 }
 
@@ -188,12 +182,12 @@ void RingChangeUnderLoadTest::aSenderThatIsKilledInTheMiddleComesBack()
     QVERIFY(joiner >= 0);
     constexpr int sender = 1;
     QVERIFY(cluster.waitForPartialCopy({joiner}));
-    QVERIFY(cluster.killNode(sender));
+    QVERIFY(cluster.kill(sender));
     QCOMPARE(cluster.state(u"n4"_s), u"PENDING"_s);
     QVERIFY(slowDisks(cluster, {joiner}, 0));
-    QTRY_VERIFY_WITH_TIMEOUT(!cluster.member(cluster.name(sender))["reachable"_L1].toBool(), deadlineMs);
+    QTRY_VERIFY(!cluster.member(cluster.name(sender))["reachable"_L1].toBool());
     cluster.node(sender)->start();
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(u"n4"_s, u"READY"_s), deadlineMs);
+    QTRY_VERIFY(cluster.isEverywhere(u"n4"_s, u"READY"_s));
     QCOMPARE(cluster.end(), QString());
 }
 
@@ -206,12 +200,12 @@ void RingChangeUnderLoadTest::aLeaverThatIsKilledInTheMiddleGoesOn()
     QVERIFY(slowDisks(cluster, receivers, slowMs));
     QVERIFY(cluster.post(leaver, u"/api/v1/cluster/leave"_s));
     QVERIFY(cluster.waitForPartialCopy(receivers));
-    QVERIFY(cluster.killNode(leaver));
+    QVERIFY(cluster.kill(leaver));
     QVERIFY(slowDisks(cluster, receivers, 0));
-    QTRY_VERIFY_WITH_TIMEOUT(!cluster.member(u"n4"_s)["reachable"_L1].toBool(), deadlineMs);
+    QTRY_VERIFY(!cluster.member(u"n4"_s)["reachable"_L1].toBool());
     QCOMPARE(cluster.state(u"n4"_s), u"LEAVING"_s);
     cluster.node(leaver)->start();
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.isEverywhere(u"n4"_s, u"LEFT"_s), deadlineMs);
+    QTRY_VERIFY(cluster.isEverywhere(u"n4"_s, u"LEFT"_s));
     QCOMPARE(cluster.end(), QString());
 }
 

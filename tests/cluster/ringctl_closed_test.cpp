@@ -5,6 +5,7 @@
 #include "nodecore/io/httpclient/keyring.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 
 #include <QSslServer>
@@ -14,8 +15,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 60000;
 
 QStringList words(const char* line)
 {

@@ -328,9 +328,9 @@ void RingctlCommandsTest::aBenchLeavesNothing()
     QProcess interrupted;
     interrupted.start(programPath("ringctl"), words("bench --seconds 600 --connections 4 --keys 20 --url")
                                                   << store.url());
-    QTRY_VERIFY_WITH_TIMEOUT(store.node.count("/api/v1/kv/ringctl-bench-") > before + 20, 30000);
+    QTRY_VERIFY(store.node.count("/api/v1/kv/ringctl-bench-") > before + 20);
     ::kill(static_cast<pid_t>(interrupted.processId()), SIGINT);
-    QTRY_COMPARE_WITH_TIMEOUT(interrupted.state(), QProcess::NotRunning, 30000);
+    QTRY_COMPARE(interrupted.state(), QProcess::NotRunning);
     QVERIFY(interrupted.readAllStandardOutput().contains("writes"));
     QCOMPARE(store.values.size(), 1);
     const RingctlResult kept = store.run(words((load + QStringLiteral(" --keep")).toUtf8().constData()));

@@ -110,10 +110,10 @@ void RingctlFaultTest::faultsAddUpUntilTheyAreTakenAway()
 void RingctlFaultTest::aNodeThatIsCutOffIsSeenToBe()
 {
     run("fault cut n3 n1 --direction out");
-    QTRY_VERIFY_WITH_TIMEOUT(run("status").output.contains("unreachable"), 20'000);
+    QTRY_VERIFY(run("status").output.contains("unreachable"));
     QCOMPARE(run("put k v").exitCode, 0);
     run("fault clear");
-    QTRY_VERIFY_WITH_TIMEOUT(!run("status").output.contains("unreachable"), 20'000);
+    QTRY_VERIFY(!run("status").output.contains("unreachable"));
 }
 
 void RingctlFaultTest::aPausedNodeGoesOn()
@@ -121,7 +121,7 @@ void RingctlFaultTest::aPausedNodeGoesOn()
     const RingctlResult done = run("fault pause n3 700");
     QVERIFY2(done.exitCode == 0, done.errors.constData());
     QCOMPARE(done.output, QByteArray("n3: paused for 700 ms\n"));
-    QTRY_VERIFY_WITH_TIMEOUT(run("get absent", 2).exitCode == 3, 20'000);
+    QTRY_VERIFY(run("get absent", 2).exitCode == 3);
 }
 
 void RingctlFaultTest::aProgramGetsJson()

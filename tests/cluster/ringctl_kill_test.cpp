@@ -3,6 +3,7 @@
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -74,17 +75,17 @@ void RingctlKillTest::aStartInTheForegroundReportsTheEndAndDoesNotRestartTheNode
     foreground.setProcessChannelMode(QProcess::MergedChannels);
     foreground.start(programPath("ringctl"), {u"cluster"_s, u"start"_s, u"--dir"_s, folder()});
     QByteArray said;
-    QTRY_VERIFY_WITH_TIMEOUT(said.append(foreground.readAll()).contains("Press Ctrl-C"), 60000);
+    QTRY_VERIFY(said.append(foreground.readAll()).contains("Press Ctrl-C"));
 
     QCOMPARE(cluster(u"kill n2"_s).exitCode, 0);
-    QTRY_VERIFY_WITH_TIMEOUT(said.append(foreground.readAll()).contains("it crashed or was killed"), 30000);
+    QTRY_VERIFY(said.append(foreground.readAll()).contains("it crashed or was killed"));
     QCOMPARE(pidOf(1), 0);
 
     // The command in the foreground also stops the node that another command has started again.
     QCOMPARE(cluster(u"start --detach"_s).exitCode, 0);
     QVERIFY(pidOf(1) > 0);
     foreground.terminate();
-    QVERIFY(foreground.waitForFinished());
+    QVERIFY(foreground.waitForFinished(patienceMs));
     QCOMPARE(pidOf(1), 0);
 }
 
@@ -110,7 +111,7 @@ void RingctlKillTest::aProcessThatReusesThePidIsLeftAlone()
     QCOMPARE(cluster(u"kill n2"_s).exitCode, 0);
     QProcess other;
     other.start(u"cat"_s, QStringList());
-    QVERIFY(other.waitForStarted());
+    QVERIFY(other.waitForStarted(patienceMs));
     const QString path = folder() + u"/n2/node.pid"_s;
     PidFile stale = PidFile::read(path).value_or(PidFile());
     stale.process.pid = other.processId();
@@ -120,7 +121,7 @@ void RingctlKillTest::aProcessThatReusesThePidIsLeftAlone()
     QCOMPARE(result.exitCode, 6);
     QVERIFY2(result.errors.contains("n2 is not running"), result.errors.constData());
     other.closeWriteChannel();
-    QVERIFY(other.waitForFinished());
+    QVERIFY(other.waitForFinished(patienceMs));
     QCOMPARE(other.exitStatus(), QProcess::NormalExit);
 }
 

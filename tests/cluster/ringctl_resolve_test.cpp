@@ -2,6 +2,7 @@
 // Tests "ringctl conflicts", "resolve" and "repair" against real nodes.
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QStandardPaths>
@@ -277,9 +278,9 @@ void RingctlResolveTest::onATerminalItAsks()
         shown += terminal.readAll();
         return shown.contains("Keep which sibling?");
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(isAsked(), shown.constData(), 30'000);
+    QTRY_VERIFY2(isAsked(), shown.constData());
     terminal.write(typed);
-    QVERIFY(!finished.isEmpty() || finished.wait(30'000));
+    QVERIFY(!finished.isEmpty() || finished.wait(patienceMs));
     QTEST(terminal.exitCode(), "code");
     QCOMPARE(siblingsOf(key).size(), siblingsLeft);
 }
@@ -325,8 +326,7 @@ void RingctlResolveTest::aRepairLeavesNothing()
     QVERIFY(json.value("idle"_L1).toBool());
     QCOMPARE(json.value("nodes"_L1).toArray().size(), 3);
 
-    m_cluster->node(2)->kill();
-    QTRY_COMPARE(m_cluster->node(2)->pid(), 0);
+    QVERIFY(m_cluster->kill(2));
     const RingctlResult partly = run({u"repair"_s});
     QCOMPARE(partly.exitCode, 1);
     QVERIFY2(partly.output.contains("n3") && partly.output.contains("does not answer"),

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QProcess>
 #include <QProcessEnvironment>
@@ -34,7 +35,7 @@ inline RingctlResult runProgram(const QString& program, const QStringList& argum
     process.write(input);
     process.closeWriteChannel();
     // An event loop instead of polling, so that a fake node answers without delay.
-    if (process.state() != QProcess::NotRunning && !finished.wait(120000)) {
+    if (process.state() != QProcess::NotRunning && !finished.wait(patienceMs)) {
         process.kill();
         process.waitForFinished();
     }

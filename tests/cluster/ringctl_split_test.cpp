@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // "ringctl status" on real nodes with cut links.
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/patience.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 30000;
 
 QJsonObject cutsTo(const QStringList& peers)
 {

@@ -84,12 +84,11 @@ private Q_SLOTS:
         watching.start(programPath("ringctl"),
                        {u"status"_s, u"--watch"_s, u"--json"_s, u"--url"_s, cluster.node.url().toString()});
         const auto looks = [&] { return cluster.node.count("/api/v1/ring"); };
-        QTRY_VERIFY_WITH_TIMEOUT(looks() >= 3, 30000);
+        QTRY_VERIFY(looks() >= 3);
         cluster.n2State = u"LEAVING"_s;
-        QTRY_COMPARE_WITH_TIMEOUT(watching.bytesAvailable() > 0 && watching.peek(100000).count('\n') == 2,
-                                  true, 30000);
+        QTRY_COMPARE(watching.bytesAvailable() > 0 && watching.peek(100000).count('\n') == 2, true);
         ::kill(static_cast<pid_t>(watching.processId()), SIGINT);
-        QTRY_COMPARE_WITH_TIMEOUT(watching.state(), QProcess::NotRunning, 30000);
+        QTRY_COMPARE(watching.state(), QProcess::NotRunning);
     }
 
     // The median ignores one slow answer.

@@ -2,6 +2,7 @@
 // Tests the output of --trace, "ringctl trace" and "hints" for a write that misses a node, and for the return
 // of its hint.
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QRegularExpression>
@@ -11,7 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 30'000;
 const QString key = u"greeting"_s;
 
 QStringList words(const QString& line)
@@ -111,7 +111,7 @@ QString RingctlTraceTest::takeAPrimaryAway(ChaosCluster& cluster)
     NodeProcess* const victim = cluster.node(numberOf(cluster, primaries.last()));
     victim->kill();
     const bool isKnown = QTest::qWaitFor(
-        [&] { return victim->pid() == 0 && allSee(cluster, primaries.last(), false); }, deadlineMs);
+        [&] { return victim->pid() == 0 && allSee(cluster, primaries.last(), false); }, patienceMs);
     return isKnown ? primaries.last() : QString();
 }
 
@@ -127,7 +127,7 @@ void RingctlTraceTest::aWriteShowsItsHintAndTheReturn()
     QFETCH(int, nodes);
     ChaosCluster cluster(nodes);
     QVERIFY(cluster.start());
-    QTRY_VERIFY_WITH_TIMEOUT(allSeeAll(cluster), deadlineMs);
+    QTRY_VERIFY(allSeeAll(cluster));
     const QStringList primaries = primariesOf(cluster);
     const QString away = takeAPrimaryAway(cluster);
     QVERIFY(!away.isEmpty());
@@ -154,17 +154,16 @@ void RingctlTraceTest::aWriteShowsItsHintAndTheReturn()
         trace = cluster.ctl({u"trace"_s, id});
         return showsReturn(trace.output, keeper, away);
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(hasReturned(), trace.output.constData(), deadlineMs);
+    QTRY_VERIFY2(hasReturned(), trace.output.constData());
     QVERIFY(!trace.output.contains("keeps the hint until"));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.ctl({u"hints"_s}).output, QByteArray("No node keeps hints.\n"),
-                              deadlineMs);
+    QTRY_COMPARE(cluster.ctl({u"hints"_s}).output, QByteArray("No node keeps hints.\n"));
 }
 
 void RingctlTraceTest::aProgramGetsTheSame()
 {
     ChaosCluster cluster(5);
     QVERIFY(cluster.start());
-    QTRY_VERIFY_WITH_TIMEOUT(allSeeAll(cluster), deadlineMs);
+    QTRY_VERIFY(allSeeAll(cluster));
     const QString away = takeAPrimaryAway(cluster);
     QVERIFY(!away.isEmpty());
     for (const QString& line : {u"put greeting hello"_s, u"delete greeting"_s}) {
@@ -192,11 +191,10 @@ void RingctlTraceTest::whatFailedShowsHow()
 {
     ChaosCluster cluster(3);
     QVERIFY(cluster.start());
-    QTRY_VERIFY_WITH_TIMEOUT(allSeeAll(cluster), deadlineMs);
+    QTRY_VERIFY(allSeeAll(cluster));
     for (const int i : {1, 2}) {
         cluster.node(i)->kill();
-        QTRY_VERIFY_WITH_TIMEOUT(cluster.node(i)->pid() == 0 && allSee(cluster, cluster.name(i), false),
-                                 deadlineMs);
+        QTRY_VERIFY(cluster.node(i)->pid() == 0 && allSee(cluster, cluster.name(i), false));
     }
     const RingctlResult put = cluster.ctl({u"put"_s, key, u"hello"_s, u"--trace"_s});
     QCOMPARE(put.exitCode, 4);

@@ -5,6 +5,8 @@
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QRandomGenerator>
@@ -15,12 +17,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 120'000;
-
 // QTest::qWaitFor() sleeps between its checks, which would slow the writers down to a trickle.
 bool runUntil(const std::function<bool()>& condition)
 {
-    const QDeadlineTimer deadline(deadlineMs);
+    const QDeadlineTimer deadline(patienceMs);
     while (!condition() && !deadline.hasExpired()) {
         QEventLoop loop;
         QTimer::singleShot(10, &loop, &QEventLoop::quit);
@@ -44,7 +44,7 @@ public:
     {
         if (m_process.state() != QProcess::NotRunning && m_process.waitForStarted()) {
             ::kill(static_cast<pid_t>(m_process.processId()), signal);
-            m_process.waitForFinished(deadlineMs);
+            m_process.waitForFinished(patienceMs);
         }
         return m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
     }
@@ -53,7 +53,7 @@ public:
     [[nodiscard]] bool says(const QByteArray& words)
     {
         return QTest::qWaitFor([&] { return errors().contains(words) || output().contains(words); },
-                               deadlineMs);
+                               patienceMs);
     }
     // Returns the complete lines of JSON since the last call.
     QList<QJsonObject> takeLines()
@@ -153,27 +153,27 @@ void RingctlWatchTest::aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite(
         }
         return printed.size();
     };
+    QRandomGenerator random(testSeed());
     for (int kill = 0; kill < kills; ++kill) {
         // Some runs die before they have stored their tokens, most of them later.
-        const qsizetype enough = collect() + 1 + QRandomGenerator::global()->bounded(1500);
+        const qsizetype enough = collect() + 1 + random.bounded(1500);
         QVERIFY2(runUntil([&] { return collect() >= enough; }), watch->errors());
         if (kill % 10 == 3) {
             NodeProcess* victim = cluster.node(1 + kill / 10 % 2);
             ::kill(static_cast<pid_t>(victim->pid()), SIGKILL);
-            QTRY_COMPARE_WITH_TIMEOUT(victim->pid(), 0, deadlineMs);
+            QTRY_COMPARE(victim->pid(), 0);
             QVERIFY2(watch->says("Waiting for"), watch->errors());
             victim->start();
-            QTRY_COMPARE_WITH_TIMEOUT(victim->state(), NodeProcess::State::Serving, deadlineMs);
+            QTRY_COMPARE(victim->state(), NodeProcess::State::Serving);
         }
         QCOMPARE(watch->end(SIGKILL), -1);
         collect();
         watch = std::make_unique<Watch>(cluster.url(0), arguments);
     }
     load.isStopped = true;
-    QTRY_COMPARE_WITH_TIMEOUT(load.running, 0, deadlineMs);
+    QTRY_COMPARE(load.running, 0);
     const auto missed = [&] { return collect(), load.acknowledged - printed; };
-    QTRY_VERIFY2_WITH_TIMEOUT(missed().isEmpty(), qPrintable(missed().values().mid(0, 20).join(u", "_s)),
-                              deadlineMs);
+    QTRY_VERIFY2(missed().isEmpty(), qPrintable(missed().values().mid(0, 20).join(u", "_s)));
     QCOMPARE(badLines, 0);
     qInfo("%d kills, %lld acknowledged writes, %lld lines", kills, qint64(load.acknowledged.size()),
           qint64(lines));
@@ -206,7 +206,7 @@ void RingctlWatchTest::aWatchPrintsEachWriteOnceAndFollowsANewMember()
         QFile file(folder.filePath(u"state"_s));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(state().contains('"' + cluster.name(2).toUtf8() + '"'), deadlineMs);
+    QTRY_VERIFY(state().contains('"' + cluster.name(2).toUtf8() + '"'));
     QCOMPARE(watch.end(SIGINT), 0);
 
     QCOMPARE(put(u"cart:2"_s), 0);
@@ -274,7 +274,7 @@ void RingctlWatchTest::aWatchOfAClosedClusterShowsWhatItsUserMayRead()
     ClosedNodes nodes(network);
     QVERIFY(nodes.start(1, withLog) && nodes.start(2, withLog));
     const auto asRoot = [&nodes](const QString& line) { return nodes.asRoot(line.split(u' ')).exitCode; };
-    QTRY_COMPARE_WITH_TIMEOUT(asRoot(u"put early v"_s), 0, deadlineMs);
+    QTRY_COMPARE(asRoot(u"put early v"_s), 0);
     const QUrl url(nodes.url());
     const QStringList trusting{u"--ca"_s, nodes.authority()};
     Watch all(url, trusting + QStringList{u"--cert"_s, nodes.file(u"root.crt"_s)});

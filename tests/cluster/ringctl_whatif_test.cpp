@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What "ringctl cluster whatif" predicts, beside what happens when the nodes are then killed.
 #include "tests/cluster/chaos_cluster.h"
+#include "tests/support/patience.h"
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 30'000;
-
-} // namespace
 
 class RingctlWhatifTest : public QObject {
     Q_OBJECT
@@ -62,7 +57,7 @@ void RingctlWhatifTest::aLossHappensAsPredicted()
     QVERIFY2(predicted.startsWith(u"2 of 4 nodes up."_s), qPrintable(predicted));
     QVERIFY(availability().startsWith(u"4 of 4 nodes up."_s)); // nothing was changed
     for (const int lost : {1, 2})
-        m_cluster->node(lost)->kill();
+        QVERIFY(m_cluster->kill(lost));
     QTRY_COMPARE_WITH_TIMEOUT(availability(), predicted, patienceMs);
 }
 

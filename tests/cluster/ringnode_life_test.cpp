@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Tests how ringnode serves, restarts and stops.
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -30,7 +31,7 @@ Answer ask(RingnodeProcess& node, const QString& path, const std::optional<QByte
     request.setHeader(QNetworkRequest::ContentTypeHeader, QStringLiteral("text/plain"));
     request.setRawHeader("X-Correlation-Id", "order-7");
     reply.reset(body ? manager.put(request, *body) : manager.get(request));
-    if (!QTest::qWaitFor([&] { return reply->isFinished(); }, RingnodeProcess::deadlineMs))
+    if (!QTest::qWaitFor([&] { return reply->isFinished(); }, patienceMs))
         return {};
     return {reply->attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt(), reply->readAll()};
 }

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QFile>
 #include <QProcess>
@@ -15,8 +16,6 @@ namespace ringmaster {
 
 class RingnodeProcess {
 public:
-    static constexpr int deadlineMs = 30'000;
-
     explicit RingnodeProcess(const QStringList& arguments, const QString& program = programPath("ringnode"))
     {
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -45,7 +44,7 @@ public:
     }
 
     bool isRunning() const { return m_process.state() != QProcess::NotRunning; }
-    bool waitForEnd() { return !isRunning() || m_process.waitForFinished(deadlineMs); }
+    bool waitForEnd() { return !isRunning() || m_process.waitForFinished(patienceMs); }
     int exitCode() const
     {
         return m_process.exitStatus() == QProcess::NormalExit ? m_process.exitCode() : -1;
@@ -63,7 +62,7 @@ public:
     // Waits for a log line. Returns false on timeout or if the process ends.
     bool waitForLog(const QString& part)
     {
-        return QTest::qWaitFor([&] { return log().contains(part) || !isRunning(); }, deadlineMs) &&
+        return QTest::qWaitFor([&] { return log().contains(part) || !isRunning(); }, patienceMs) &&
                log().contains(part);
     }
     bool waitUntilServing() { return waitForLog(QStringLiteral(" serving ")); }

@@ -12,6 +12,7 @@
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/http_raw_client.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QJsonDocument>
 #include <QTemporaryDir>
@@ -21,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 60'000;
 constexpr int newer = protocolVersion;
 constexpr int older = firstVersionWithTtl - 1;
 const QString realProgram = programPath("ringnode");

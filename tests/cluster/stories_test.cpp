@@ -7,6 +7,7 @@
 #include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -18,9 +19,6 @@ using namespace ringmaster::scenario;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 180'000;
-constexpr int listingLagMs = 30'000; // a listing may lag behind a delete
 
 const QByteArray breaksEverything = R"(put "x" via A w=3
 load start
@@ -104,7 +102,7 @@ const Run& StoriesTest::played(const QByteArray& text)
     QSignalSpy finished(&m_runner, &Runner::finished);
     m_runner.start(parseScript(text, u"test"_s).value(), m_cluster);
     m_runner.play();
-    finished.wait(patienceMs);
+    finished.wait(2 * patienceMs);
     return m_runner.run();
 }
 
@@ -129,7 +127,7 @@ void StoriesTest::aFalseAssertionFailsAndEverythingIsCleanedUp()
     QCOMPARE(run.problem, run.cast.filled(uR"(Line 11: expected that {A} holds "y", but {A} holds "x".)"_s));
     QCOMPARE(run.steps.size(), 1);
     QCOMPARE(run.leftovers, QString());
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray());
 }
 
 // Even where every node is told to compare its hash trees at once.
@@ -166,7 +164,7 @@ void StoriesTest::aRunIsSteppedAndStopped()
     QTRY_COMPARE_WITH_TIMEOUT(run.phase, Run::Phase::Finished, patienceMs);
     QCOMPARE(run.outcome, Run::Outcome::Stopped);
     QCOMPARE(run.steps.size(), 2);
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray());
 }
 
 void StoriesTest::keysOfEveryKindGetShortNamesThatAreFree()
@@ -201,7 +199,7 @@ expect answer is outdated
     m_cluster.names = Naming::Random;
     QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
     QCOMPARE(run.key, QByteArray("demo:note-2"));
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray("demo:note\n"), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray("demo:note\n"));
     QCOMPARE(ringctl({u"get"_s, u"demo:note"_s}, {}, m_url).output.trimmed(), QByteArray("mine"));
     QCOMPARE(ringctl({u"delete"_s, u"demo:note"_s}, {}, m_url).exitCode, 0);
 }
@@ -231,7 +229,7 @@ void StoriesTest::ringctlRefusesWhatItCannotRun()
     const RingctlResult elsewhere = ringctl({u"scenario"_s, u"run"_s, u"failover"_s}, {}, m_url);
     QCOMPARE(elsewhere.exitCode, 6);
     QVERIFY(elsewhere.errors.contains("--temporary"));
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray());
 }
 
 void StoriesTest::ringctlAsksBeforeItBreaksAGivenCluster()
@@ -271,7 +269,7 @@ void StoriesTest::ringctlHealsAfterCtrlC()
     QTRY_COMPARE_WITH_TIMEOUT(process.state(), QProcess::NotRunning, patienceMs);
     QCOMPARE(process.exitCode(), 1);
     QVERIFY(process.readAllStandardError().contains("test.ring: stopped."));
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray());
 }
 
 void StoriesTest::ringctlStartsAndEndsAClusterOfItsOwn()
@@ -308,7 +306,7 @@ void StoriesTest::everyStoryShowsWhatItClaims()
     QVERIFY2(run.outcome == Run::Outcome::Passed, qPrintable(run.problem));
     QCOMPARE(run.checksHeld(), source.count("\n  expect ") + source.count("\n  wait "));
     QCOMPARE(run.leftovers, QString());
-    QTRY_COMPARE_WITH_TIMEOUT(leftInCluster(), QByteArray(), listingLagMs);
+    QTRY_COMPARE(leftInCluster(), QByteArray());
 }
 
 QTEST_GUILESS_MAIN(StoriesTest)

@@ -5,6 +5,7 @@
 #include "app/ringnode/systemd/long_step.h"
 #include "app/ringnode/systemd/service_notifier.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 
 #include <QTemporaryDir>
 
@@ -53,7 +54,7 @@ public:
     }
     bool waitFor(const QByteArray& prefix, qsizetype times = 1)
     {
-        return QTest::qWaitFor([&] { return received(prefix).size() >= times; }, RingnodeProcess::deadlineMs);
+        return QTest::qWaitFor([&] { return received(prefix).size() >= times; }, patienceMs);
     }
 
 private:
@@ -118,7 +119,7 @@ void SystemdNotifyTest::aBusyStepExtendsTheTimeOut()
 {
     NotifySocket systemd;
     const cli::LongStep step(u"Working"_s, 50ms);
-    const QDeadlineTimer deadline(RingnodeProcess::deadlineMs);
+    const QDeadlineTimer deadline(patienceMs);
     while (systemd.received("EXTEND_TIMEOUT_USEC=").size() < 2) // busy, and without an event loop
         QVERIFY(!deadline.hasExpired());
 }

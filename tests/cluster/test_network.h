@@ -6,6 +6,8 @@
 // all of them vanish with their processes, and the machine's own network is never touched.
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QCoreApplication>
 #include <QProcess>
 #include <QStandardPaths>
@@ -79,7 +81,7 @@ private:
         process.start(ipProgram(), {QStringLiteral("-batch"), QStringLiteral("-")});
         process.write(lines.toUtf8() + '\n');
         process.closeWriteChannel();
-        return process.waitForFinished(60'000) && process.exitCode() == 0;
+        return process.waitForFinished(patienceMs) && process.exitCode() == 0;
     }
 
     int m_home = -1; // the bridge's namespace; -1: no namespaces are used

@@ -40,17 +40,15 @@ private Q_SLOTS:
     {
         m_http->ask("PUT", "/api/v1/kv/short?ttl_s=1", "v");
         QCOMPARE(m_http->last.status, 200);
-        QTRY_COMPARE_WITH_TIMEOUT(
-            sumOf([](const QJsonObject& stats) { return stats["expiry"_L1]["deleted"_L1]; }), 1, 60'000);
+        QTRY_COMPARE(sumOf([](const QJsonObject& stats) { return stats["expiry"_L1]["deleted"_L1]; }), 1);
         QCOMPARE(run(u"get short"_s).exitCode, 3);
-        QTRY_COMPARE_WITH_TIMEOUT(sumOf([](const QJsonObject& stats) { return stats["objects"_L1]; }), 0,
-                                  60'000);
+        QTRY_COMPARE(sumOf([](const QJsonObject& stats) { return stats["objects"_L1]; }), 0);
     }
 
     void anUndoGivesAValueItsTtlAgain()
     {
         QVERIFY(run(u"undo short --yes"_s).output.contains("its TTL of 1s"));
-        QTRY_COMPARE_WITH_TIMEOUT(run(u"get short"_s).exitCode, 3, 60'000);
+        QTRY_COMPARE(run(u"get short"_s).exitCode, 3);
     }
 
     void aBadTtlWritesNothing()

@@ -61,7 +61,7 @@ private Q_SLOTS:
         QFETCH(QString, direction);
         ChaosCluster cluster(nodes);
         QVERIFY(cluster.start());
-        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }), QString());
         QVERIFY(cluster.inject(victim, linkFaults(cluster, peers, u"udp_cut"_s, direction)));
         QString missed;
         const bool isAnyMissed = QTest::qWaitFor(
@@ -78,11 +78,11 @@ private Q_SLOTS:
     {
         ChaosCluster cluster(nodes);
         QVERIFY(cluster.start());
-        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }), QString());
         QVERIFY(cluster.inject(victim, linkFaults(cluster, {0, 1, 3}, u"cut"_s, u"both"_s)));
-        QTRY_VERIFY_WITH_TIMEOUT(isDownWithAll(cluster, victim), 20'000);
+        QTRY_VERIFY(isDownWithAll(cluster, victim));
         QVERIFY(cluster.inject(victim, {{u"clear"_s, true}}));
-        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }, 20'000), QString());
+        QCOMPARE(awaitNoProblem([&] { return unreachableMembers(cluster); }), QString());
     }
 };
 

@@ -2,6 +2,7 @@
 // The web page of a headless node in a real browser: what a person types, clicks and sees.
 #include "tests/cluster/browser.h"
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 
 #include <QFile>
 #include <QJsonArray>
@@ -77,15 +78,14 @@ QStringList WebPageTest::submit(const QString& form, const QMap<QString, QString
             rows = shown.toVariant().toStringList();
             return !rows.isEmpty();
         },
-        Browser::deadlineMs);
+        patienceMs);
     return rows;
 }
 
 void WebPageTest::showsTheMembers()
 {
     const QString members = QStringLiteral("document.getElementById('members').tBodies[0].innerText");
-    QTRY_VERIFY_WITH_TIMEOUT(m_browser->evaluate(members).toString().contains(QStringLiteral("READY")),
-                             Browser::deadlineMs);
+    QTRY_VERIFY(m_browser->evaluate(members).toString().contains(QStringLiteral("READY")));
     QVERIFY(m_browser->evaluate(members).toString().startsWith(QStringLiteral("n1")));
 }
 
@@ -100,13 +100,12 @@ void WebPageTest::showsTheVerdictAndTheFindings()
                                            "body: JSON.stringify({ disk: { full: %1 } }) })")
                                 .arg(QLatin1StringView(isFull)));
     };
-    QTRY_VERIFY2_WITH_TIMEOUT(shown().startsWith(u"All is well"), qPrintable(shown()), Browser::deadlineMs);
+    QTRY_VERIFY2(shown().startsWith(u"All is well"), qPrintable(shown()));
     setDisk("true");
-    QTRY_VERIFY2_WITH_TIMEOUT(shown().contains(u"The disk of n1 is full"), qPrintable(shown()),
-                              Browser::deadlineMs);
+    QTRY_VERIFY2(shown().contains(u"The disk of n1 is full"), qPrintable(shown()));
     QVERIFY(shown().contains(u"critical, since") && shown().contains(u"ringctl fault clear"));
     setDisk("false");
-    QTRY_VERIFY2_WITH_TIMEOUT(shown().startsWith(u"All is well"), qPrintable(shown()), Browser::deadlineMs);
+    QTRY_VERIFY2(shown().startsWith(u"All is well"), qPrintable(shown()));
 }
 
 void WebPageTest::resolvesOneOfTwoSiblings()
@@ -154,7 +153,7 @@ void WebPageTest::theWriteFormCarriesTheClockOfOneKey()
     type("value", "tea");
     QCOMPARE(text(effect), QStringLiteral("Replaces “milk” by a value that never expires."));
     text("write.querySelector('button').click()");
-    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("tea"), Browser::deadlineMs);
+    QTRY_COMPARE(text(values), QStringLiteral("tea"));
 
     type("value", "jam");
     type("key", "other");
@@ -162,14 +161,14 @@ void WebPageTest::theWriteFormCarriesTheClockOfOneKey()
     type("key", "list");
     QCOMPARE(text("write.value.value"), QStringLiteral("jam"));
     text("element('second-client').click()");
-    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("jam,tea"), Browser::deadlineMs);
+    QTRY_COMPARE(text(values), QStringLiteral("jam,tea"));
     QCOMPARE(text("write.querySelector('li').textContent"),
              QStringLiteral("Conflict: the key has 2 siblings."));
 
     type("value", "jam, tea");
     QVERIFY(text(effect).startsWith(QStringLiteral("Replaces 2 siblings")));
     text("write.querySelector('button').click()");
-    QTRY_COMPARE_WITH_TIMEOUT(text(values), QStringLiteral("jam, tea"), Browser::deadlineMs);
+    QTRY_COMPARE(text(values), QStringLiteral("jam, tea"));
 }
 
 void WebPageTest::showsKeepsAndRemovesTheFacts()

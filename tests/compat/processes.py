@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """Runs the programs of any release in a temporary folder, and talks to their nodes."""
 
+import functools
 import http.client
 import json
 import os
@@ -21,7 +22,7 @@ from typing import Any, Self
 
 Json = Any
 PORTS = range(26000, 27000)  # below the ports of outgoing connections
-WAIT_SECONDS = 60
+WAIT_SECONDS = 120  # the one deadline of all waits; only a test that fails waits this long
 
 
 class Failure(AssertionError):
@@ -40,6 +41,15 @@ def wait_for(what: str, condition: Callable[[], object], seconds: float = WAIT_S
             problem = error
         time.sleep(0.05)
     raise Failure(f"waited {seconds:.0f} s in vain until {what}: {problem}")
+
+
+@functools.cache
+def test_seed() -> int:
+    """1, unless RINGMASTER_SEED is another number or "random". The first call prints the seed."""
+    wish = os.environ.get("RINGMASTER_SEED", "1")
+    seed = random.randrange(2**32) if wish == "random" else int(wish)
+    print(f"RINGMASTER_SEED={seed}", file=sys.stderr)
+    return seed
 
 
 def quoted(key: bytes) -> str:
@@ -77,6 +87,7 @@ class Sandbox(ExitStack):
         self.environment |= {"HOME": str(self.folder), "RINGCTL_URL": f"http://{self.host}:{PORTS.stop}"}
         self.ports = iter(random.sample(PORTS, len(PORTS)))
         self.pki: Path | None = None
+        self.nodes: list[Node] = []
         self.push(self.print_logs_after_failure)
 
     def __enter__(self) -> Self:
@@ -143,6 +154,7 @@ class Node:
         self.http, self.peer = sandbox.free_address(), sandbox.free_address()
         self.process: subprocess.Popen[bytes] | None = None
         self.as_root = self.as_stranger = None
+        sandbox.nodes.append(self)
         if pki := sandbox.pki:
             sandbox.ctl("pki", "issue", pki, "--node", name, "--host", sandbox.host)
             self.options += ["--tls-cert", pki / f"{name}.crt", "--tls-key", pki / f"{name}.key", "--tls-ca", pki / "ca.crt"]
@@ -162,11 +174,45 @@ class Node:
         self.process = self.sandbox.spawn([self.program, *self.arguments(join)], self.log)
 
     def stop(self, how: signal.Signals = signal.SIGTERM) -> None:
+        """Returns when the other nodes have noticed."""
+        self.end(how)
+        self.await_missed_by(self.sandbox.nodes)
+
+    def end(self, how: signal.Signals) -> None:
+        """Returns as soon as the process has ended, for a test of what happens before the other nodes notice."""
         assert self.process
         self.process.send_signal(how)
         code = self.process.wait(WAIT_SECONDS)
         if code != (0 if how == signal.SIGTERM else -how):
             raise Failure(f"{self.name} ended with {code} after {how.name}")
+
+    def freeze(self) -> None:
+        """Returns when the other nodes have noticed."""
+        assert self.process
+        self.process.send_signal(signal.SIGSTOP)
+        self.await_missed_by(self.sandbox.nodes)
+
+    def cut(self, others: Sequence["Node"]) -> None:
+        """Ends the node's earlier faults, and cuts its links to the others. Returns when both sides have noticed."""
+        self.api("faults", "POST", {"clear": True, "links": [{"peer": other.name, "cut": "both"} for other in others]})
+        self.await_missed_by(others)
+        for other in others:
+            other.await_missed_by([self])
+
+    def await_missed_by(self, observers: Sequence["Node"]) -> None:
+        def is_reached_by(observer: Node) -> bool:
+            try:
+                return observer is not self and observer.is_awake() and any(
+                    each["reachable"] and each["peer"] == self.peer for each in observer.api("members")["members"])
+            except (OSError, http.client.HTTPException, Failure):  # a node that does not serve passes no request on
+                return False
+
+        wait_for(f"the others miss {self.name}", lambda: not any(map(is_reached_by, observers)))
+
+    def is_awake(self) -> bool:
+        """False if the process has ended or is frozen."""
+        return (self.process is not None and self.process.poll() is None
+                and "(stopped)" not in Path(f"/proc/{self.process.pid}/status").read_text())
 
     def call(self, method: str, path: str, body: Json = None, headers: dict[str, str] | None = None) -> Answer:
         """`body` is bytes, or a value to send as JSON. A request with Authorization shows no certificate."""

@@ -136,7 +136,7 @@ def make_cluster(programs: Path, target: Path, name: str, how: signal.Signals, i
             sandbox.ctl("backup", "backup", "--url", n1.url)
             pack(target / "backup.tar.xz", sandbox.folder, ["backup"])
         for node in running:
-            node.stop(how)
+            node.end(how)
         pack(target / f"{name}.tar.xz", sandbox.folder, NAMES)
         save(target / f"{name}.json", {"options": " ".join(options), "ring": ring, "access": access, "context": context,
                                        "hint_counts": hint_counts, "keys": keys,

@@ -90,7 +90,7 @@ def make(programs: Path, target: Path) -> None:
         record = {"options": " ".join(options), "indexes": list(INDEXES)} | {node.name: indexed(node, 1) for node in nodes}
         kept = sandbox.folder / "kept"
         for node in nodes:
-            node.stop(signal.SIGKILL)
+            node.end(signal.SIGKILL)
             shutil.copytree(node.data, kept / node.name)
 
         start(nodes)

@@ -35,7 +35,7 @@ def kill_during_accept(nodes: list[Node]) -> None:
             pool.submit(leaders[key].api, f"kv/{quoted(key)}?timeout_ms=30000", "PUT", value, {"Content-Type": "text/x-vote"})
         wait_for("all nodes have voted", lambda: all(files_with(node.data, value) for node in nodes for value in OPEN.values()))
         for node in nodes:
-            node.stop(signal.SIGKILL)
+            node.end(signal.SIGKILL)
 
 
 def make(programs: Path, target: Path) -> None:

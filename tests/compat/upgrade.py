@@ -15,7 +15,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 
-from processes import WAIT_SECONDS, Failure, Json, Node, Refused, Sandbox, found, quoted, settle, wait_for
+from processes import WAIT_SECONDS, Failure, Json, Node, Refused, Sandbox, found, quoted, settle, test_seed, wait_for
 from release_programs import ROOT, add_release_arguments, build, build_release
 from upgrade_merging import MergingValue, MergingValues, WrongAnswer
 
@@ -261,7 +261,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(prog="packaging/upgrade-test", description=__doc__)
     add_release_arguments(parser)
     parser.add_argument("--new-programs", type=Path, metavar="DIR", help="the programs to upgrade to; default: build them")
-    parser.add_argument("--seed", type=int, default=random.randrange(10**6), help="of the clients")
+    parser.add_argument("--seed", type=int, default=test_seed(), help="of the clients")
     options = parser.parse_args()
     old = options.programs or build_release(options.commit, ["ringnode"])
     new = options.new_programs or build(ROOT, ["ringnode", "ringctl"])

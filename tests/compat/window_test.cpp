@@ -6,6 +6,7 @@
 #include "nodecore/admin/servers/job_run.h"
 #include "tests/support/local_shell.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/flows/servers/job_fields.h"
@@ -99,12 +100,10 @@ private Q_SLOTS:
         QVERIFY(holdsAuthority(folder()));
         QCOMPARE(problemOf({.kind = JobKind::Start}), QString());
         QCOMPARE(ClusterRecord::read(folder())->urls().size(), 2);
-        QTRY_COMPARE_WITH_TIMEOUT(greeting(), QByteArray("hello"), waitMs);
+        QTRY_COMPARE(greeting(), QByteArray("hello"));
     }
 
 private:
-    static constexpr int waitMs = 30'000;
-
     static void addAllReleases()
     {
         QTest::addColumn<QString>("archive");
@@ -126,7 +125,7 @@ private:
     {
         JobRun run(folder(), request, m_server);
         run.start();
-        if (!QTest::qWaitFor([&] { return !run.isBusy(); }, 4 * waitMs))
+        if (!QTest::qWaitFor([&] { return !run.isBusy(); }, patienceMs))
             return u"The job does not end."_s;
         return run.problem().message;
     }
@@ -141,7 +140,7 @@ private:
         ringctl.start(programPath("ringctl"),
                       {u"get"_s, u"greeting"_s, u"--raw"_s, u"--url"_s, node.toString(), u"--ca"_s,
                        files.authority, u"--cert"_s, files.certificate, u"--key"_s, files.key});
-        ringctl.waitForFinished(waitMs);
+        ringctl.waitForFinished(patienceMs);
         return ringctl.exitCode() == 0 ? ringctl.readAllStandardOutput() : ringctl.readAllStandardError();
     }
 

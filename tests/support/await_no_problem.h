@@ -2,15 +2,16 @@
 // Waits for a state of real nodes.
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QTest>
 
 #include <functional>
 
 namespace ringmaster {
 
-// Returns an empty string as soon as findProblem does, or its last answer after the time. QTRY_COMPARE asks
-// twice more after a success, and so fails if a late rumour makes a member suspect for a moment.
-[[nodiscard]] inline QString awaitNoProblem(const std::function<QString()>& findProblem, int patienceMs)
+// Returns an empty string as soon as findProblem does, or its last answer after the deadline.
+[[nodiscard]] inline QString awaitNoProblem(const std::function<QString()>& findProblem)
 {
     QString problem;
     const auto isSolved = [&] {

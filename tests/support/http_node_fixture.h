@@ -8,6 +8,7 @@
 #include "tests/support/http_raw_client.h"
 #include "tests/support/memory_store.h"
 #include "tests/support/no_log.h"
+#include "tests/support/patience.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -55,7 +56,7 @@ public:
 
     [[nodiscard]] bool waitUntilServing()
     {
-        return QTest::qWaitFor([this] { return m_node->status().isServing(); });
+        return QTest::qWaitFor([this] { return m_node->status().isServing(); }, patienceMs);
     }
 
     Node& node() { return *m_node; }

@@ -2,6 +2,8 @@
 // An HTTP client that sends exactly the given bytes and parses the answers.
 #pragma once
 
+#include "tests/support/patience.h"
+
 #include <QByteArray>
 #include <QHostAddress>
 #include <QList>
@@ -32,18 +34,19 @@ public:
 
     void send(const QByteArray& bytes)
     {
-        (void)QTest::qWaitFor([this] { return m_socket.state() != QAbstractSocket::ConnectingState; });
+        (void)QTest::qWaitFor([this] { return m_socket.state() != QAbstractSocket::ConnectingState; },
+                              patienceMs);
         m_socket.setSocketOption(QAbstractSocket::LowDelayOption, 1);
         m_socket.write(bytes);
         m_socket.flush();
     }
 
-    // Returns the next answer, or status 0 if none arrives before the connection ends or within ten seconds.
+    // Returns the next answer, or status 0 if none arrives before the connection ends or before the deadline.
     // afterHead: the answer to a HEAD request has no body, despite its Content-Length.
     RawAnswer next(bool afterHead = false)
     {
         RawAnswer answer;
-        (void)QTest::qWaitFor([&] { return take(answer, afterHead) || hasEnded(); }, 10'000);
+        (void)QTest::qWaitFor([&] { return take(answer, afterHead) || hasEnded(); }, patienceMs);
         if (answer.status == 0)
             take(answer, afterHead);
         return answer;
@@ -56,7 +59,7 @@ public:
 
     bool waitForEnd()
     {
-        return QTest::qWaitFor([this] { return hasEnded(); }, 10'000);
+        return QTest::qWaitFor([this] { return hasEnded(); }, patienceMs);
     }
     bool hasEnded() const { return m_socket.state() == QAbstractSocket::UnconnectedState; }
     QByteArray rest() { return m_in + m_socket.readAll(); }

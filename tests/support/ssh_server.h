@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/admin/launch/local/ports.h"
+#include "tests/support/patience.h"
 
 #include <QDir>
 #include <QProcess>
@@ -58,7 +59,7 @@ public:
                 socket.connectToHost(QStringLiteral("127.0.0.1"), static_cast<quint16>(m_port));
                 return socket.waitForConnected(200);
             },
-            20000);
+            patienceMs);
     }
     QString log() const { return QString::fromUtf8(read(QStringLiteral("log"))); }
     qsizetype logins() const { return log().count(QLatin1String("Accepted ")); }

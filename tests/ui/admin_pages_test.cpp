@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/ports.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/clusters/forget_login.h"
 #include "ui/pages/settings/settings_words.h"
@@ -22,12 +23,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 30000;
-
-} // namespace
 
 #define WAIT_FOR(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, patienceMs)
 

@@ -20,12 +20,6 @@
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
-namespace {
-
-constexpr int alertsPatienceMs = 30000;
-
-} // namespace
-
 class AlertsOnNodesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
@@ -43,7 +37,7 @@ private Q_SLOTS:
         const QString hooks = u"http://127.0.0.1:%1/hooks/"_s.arg(port->serverPort());
 
         HostedNode node(u"n1"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(node.node().status().isServing(), alertsPatienceMs);
+        QTRY_VERIFY(node.node().status().isServing());
         FakeSource source;
         source.nobody.setNodes({QUrl(u"http://"_s + node.host->httpAddress())});
         Session session(source);
@@ -53,30 +47,30 @@ private Q_SLOTS:
         const auto* line = link.findChild<ElidedLabel*>();
         const auto click = [&link](const QString& name) { link.findChild<QPushButton*>(name)->click(); };
         const auto outcome = [&link] { return link.findChild<QLabel*>(u"alertsOutcome"_s)->text(); };
-        QTRY_COMPARE_WITH_TIMEOUT(line->whole(), u"No alerts are sent."_s, alertsPatienceMs);
+        QTRY_COMPARE(line->whole(), u"No alerts are sent."_s);
 
         click(u"changeAlerts"_s);
         auto* webhook = link.findChild<QLineEdit*>(u"alertsWebhook"_s);
         QTest::keyClicks(webhook, u"chat"_s);
         click(u"saveAlerts"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(outcome().contains(u"must begin with https://"_s), alertsPatienceMs);
+        QTRY_VERIFY(outcome().contains(u"must begin with https://"_s));
 
         webhook->selectAll();
         QTest::keyClicks(webhook, hooks + u"wrong"_s);
         QCOMPARE(link.findChild<QComboBox*>(u"alertsFormat"_s)->currentText(), u"Mattermost"_s);
         QTest::keyClicks(link.findChild<QLineEdit*>(u"alertsName"_s), u"the team's chat"_s);
         click(u"testAlerts"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(outcome().contains(u"status 404"_s), alertsPatienceMs);
+        QTRY_VERIFY(outcome().contains(u"status 404"_s));
 
         webhook->setText(hooks + u"secret"_s);
         click(u"testAlerts"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(outcome(), u"n1 has delivered a test message."_s, alertsPatienceMs);
+        QTRY_COMPARE(outcome(), u"n1 has delivered a test message."_s);
         QCOMPARE(received.size(), 1);
-        QTRY_COMPARE_WITH_TIMEOUT(line->whole(), u"Alerts go to the team's chat."_s, alertsPatienceMs);
+        QTRY_COMPARE(line->whole(), u"Alerts go to the team's chat."_s);
         keepScreenshot(*link.findChild<QDialog*>(), u"alerts"_s);
 
         click(u"silenceAlerts"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(line->whole().contains(u"are silenced until"_s), alertsPatienceMs);
+        QTRY_VERIFY(line->whole().contains(u"are silenced until"_s));
     }
 
     void theLineNamesTheLastAlertUnlessSendingFails()

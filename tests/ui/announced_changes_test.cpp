@@ -7,6 +7,8 @@
 // one seed may part; a failure prints the acts that led to it.
 #include "tests/support/hosted_node.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/ui/editor_user.h"
 #include "tests/ui/forms_user.h"
 #include "tests/ui/screenshots.h"
@@ -69,7 +71,7 @@ void AnnouncedChangesTest::cleanup()
     m_window.reset();
     if (m_source->managesProcesses()) {
         m_source->stopAll();
-        QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, KeyModel::patienceMs);
+        QTRY_COMPARE(m_source->phase(), ClusterSource::Phase::Stopped);
     }
     m_session.reset();
     m_source.reset();
@@ -102,9 +104,8 @@ void AnnouncedChangesTest::openWindow(int replicas)
     m_source->start();
     QTRY_VERIFY_WITH_TIMEOUT(session.facts().availability.isWhole() &&
                                  std::ssize(session.facts().ring.hashRing().nodes()) == replicas,
-                             2 * KeyModel::patienceMs);
-    const int seed = numberFromEnvironment("RINGMASTER_SEED", 1);
-    qInfo("RINGMASTER_SEED=%d", seed);
+                             2 * patienceMs);
+    const quint32 seed = testSeed();
     m_model = std::make_unique<KeyModel>(session.facts().member(u"n1"_s)->url(), replicas, seed);
     m_formsUser.emplace(*forms, *m_model);
     m_editorUser.emplace(*editor, session, *m_model);

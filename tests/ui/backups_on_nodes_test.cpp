@@ -2,6 +2,7 @@
 // The page Backups on real ringnode processes, and the commands of ringctl that it shows. The functions build
 // on each other.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/backups/backups_page.h"
 #include "ui/session/local_source.h"
@@ -21,8 +22,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 30000;
 
 // Returns the output of a shell line; nothing if it fails.
 std::optional<QByteArray> outputOf(const QString& line)

@@ -5,6 +5,7 @@
 #include "tests/support/fake_redis.h"
 #include "tests/support/live_values.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/flows/bulk/import_prompt.h"
@@ -32,12 +33,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60000;
-
-} // namespace
 
 class BulkTest : public QObject {
     Q_OBJECT

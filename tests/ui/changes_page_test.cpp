@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Changes on a real node, with and without a change log.
 #include "tests/support/hosted_node.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/changes/changes_page.h"
 #include "ui/session/remote_source.h"
@@ -15,8 +16,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 struct ShownPage {
     explicit ShownPage(qint64 logBytes)

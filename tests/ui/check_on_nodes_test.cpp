@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Check page on a cluster of real processes, by keyboard alone.
 #include "tests/cluster/mutant_node.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/check/freshness_chart.h"
@@ -20,12 +21,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60'000;
-
-} // namespace
 
 class CheckOnNodesTest : public QObject {
     Q_OBJECT

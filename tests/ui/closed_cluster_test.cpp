@@ -2,6 +2,7 @@
 // The window on three real nodes with TLS and users, each in a network namespace of its own. The tests build
 // on each other, and no node is ever restarted.
 #include "tests/cluster/closed_nodes.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/access/security_notice.h"
 #include "ui/flows/clusters/attach_form.h"
@@ -19,7 +20,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 60000;
 const QByteArray password = "ada's canary päss";
 
 } // namespace

@@ -3,6 +3,7 @@
 // been typed. The user knows only the widgets, and nothing of how they ask.
 #pragma once
 
+#include "tests/support/patience.h"
 #include "ui/widgets/forms/forms_panel.h"
 
 #include <QAbstractItemView>
@@ -60,7 +61,7 @@ public:
     {
         QWidget& place = dialog() != nullptr ? *dialog() : editor;
         place.activateWindow();
-        if (!QTest::qWaitFor([&place] { return QApplication::activeWindow() == place.window(); }))
+        if (!QTest::qWaitFor([&place] { return QApplication::activeWindow() == place.window(); }, patienceMs))
             return QStringLiteral("cannot reach the editor");
         const int dice = below(10);
         if (dice < 2)

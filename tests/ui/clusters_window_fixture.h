@@ -2,6 +2,7 @@
 // The start screen in a home folder of its own, and its use by mouse and keyboard. A base of test suites.
 #pragma once
 
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/shell/clusters_window.h"
 
@@ -15,8 +16,6 @@ namespace ringmaster {
 
 class ClustersWindowFixture {
 protected:
-    static constexpr int patienceMs = 60000;
-
     void showWindow();
     template <class T>
     T* part(const char* name, QWidget* in = nullptr) const

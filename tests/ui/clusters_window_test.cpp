@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The start screen with real nodes, used by mouse and keyboard.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/clusters_window_fixture.h"
 #include "ui/flows/clusters/cluster_memory.h"
 #include "ui/session/local_source.h"

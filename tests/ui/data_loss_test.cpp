@@ -5,6 +5,7 @@
 #include "nodecore/admin/bulk/jobs/import_job.h"
 #include "tests/support/live_values.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/job_bar.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -26,7 +27,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 30000;
 const QByteArray truncatedRecords = "whole\tvalue\ncut\tval";
 
 ChosenKeys allOf(const QByteArrayList& keys)

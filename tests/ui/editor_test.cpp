@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The key editor on a real node, and its conversion of values to text and back.
 #include "tests/support/hosted_node.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/remote_source.h"
 #include "ui/session/session.h"
@@ -22,8 +23,6 @@ using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 Key keyOf(const QByteArray& name)
 {

@@ -2,6 +2,7 @@
 // The Faults page on a cluster of real ringnode processes, by mouse and keyboard.
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/faults/faults_page.h"
 #include "ui/session/local_source.h"
@@ -23,12 +24,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 30000;
-
-} // namespace
 
 class FaultsOnNodesTest : public QObject {
     Q_OBJECT

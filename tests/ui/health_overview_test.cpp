@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The findings in the window, on a made-up cluster.
+#include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/sample_servers.h"
@@ -325,7 +326,7 @@ private:
         m_source->nowHealth.inOrder = u"Certificates, clocks and stores are in order."_s;
         QSignalSpy changed(&m_window->session().health(), &HealthWatch::changed);
         m_window->session().health().checkSoon();
-        const bool hasChanged = changed.wait(30'000);
+        const bool hasChanged = changed.wait(patienceMs);
         QCoreApplication::processEvents(); // the layouts follow
         return hasChanged;
     }

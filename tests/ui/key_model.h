@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
+#include "tests/support/patience.h"
 
 #include <QMap>
 #include <QTest>
@@ -44,8 +45,6 @@ inline void typeOver(QWidget* field, const QString& text)
 
 class KeyModel {
 public:
-    static constexpr int patienceMs = 30'000;
-
     static constexpr char strictPrefix[] = "door";
 
     KeyModel(const QUrl& node, int replicas, quint64 seed)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The inspector for a key on a cluster of real ringnode processes: a split and its merge, and a hint.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
@@ -17,12 +18,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60'000;
-
-} // namespace
 
 class KeyOnNodesTest : public QObject {
     Q_OBJECT

@@ -2,6 +2,7 @@
 // The whole window on real ringnode processes, used by keyboard alone: each key goes to the widget that has
 // the focus, and no test moves the focus or a selection by other means.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "ui/pages/page.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
@@ -21,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 30000;
 constexpr int mostTabs = 200;
 
 QList<QWidget*> controlsOf(const Page& page)

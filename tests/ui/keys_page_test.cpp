@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Keys page on one real node: its tree, its searches, and a selection that stays with its key.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/keys/key_table.h"
 #include "ui/pages/keys/prefix_tree.h"
@@ -16,12 +17,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 20'000;
-
-} // namespace
 
 class KeysPageTest : public QObject {
     Q_OBJECT

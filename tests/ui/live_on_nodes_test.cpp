@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live picture on real nodes: what it draws has happened, and failover and a conflict take few acts.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/live/key_in_split.h"
 #include "ui/session/faults/fault_watch.h"
@@ -24,7 +25,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 60'000;
 #define SOON(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, patienceMs)
 
 // Returns whether one of the nodes' traces has the step that the flight claims.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the window says on real nodes while a fifth node joins, and while two of the five are down.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -15,12 +16,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60'000;
-
-} // namespace
 
 class OutageOnNodesTest : public QObject {
     Q_OBJECT

@@ -2,6 +2,7 @@
 // The pages Keys, Conflicts, Requests, Events and Dashboard on a cluster of real ringnode processes, used by
 // mouse and keyboard.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/bulk/bulk_acts.h"
 #include "ui/pages/conflicts/conflicts_page.h"
@@ -31,12 +32,6 @@
 #include <QTest>
 
 using namespace ringmaster;
-
-namespace {
-
-constexpr int patienceMs = 30000;
-
-} // namespace
 
 class PagesOnNodesTest : public QObject {
     Q_OBJECT

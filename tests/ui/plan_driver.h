@@ -2,6 +2,7 @@
 // Works the page Plan of a window, for tests on real nodes.
 #pragma once
 
+#include "tests/support/patience.h"
 #include "ui/pages/plan/plan_page.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
@@ -12,7 +13,7 @@ namespace ringmaster {
 
 // Waits until the draft is planned, commits it, agrees to the question if there is one, and waits for the
 // end. Returns true if all steps were made.
-[[nodiscard]] inline bool commitPlan(QWidget& window, int patienceMs)
+[[nodiscard]] inline bool commitPlan(QWidget& window)
 {
     const auto* page = window.findChild<PlanPage*>();
     auto* commit = window.findChild<QPushButton*>(QStringLiteral("planProceed"));

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The page Plan on real ringnode processes, by keyboard alone: what it predicts beside what then happens.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/changes/positions_field.h"
 #include "ui/pages/plan/plan_page.h"
@@ -21,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 90'000;
 constexpr int keyCount = 3000;
 constexpr int keysEachBatch = 250;
 

@@ -3,6 +3,7 @@
 #include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/painted_text.h"
 #include "tests/ui/sample_scenes.h"
 #include "ui/flows/present/picture_files.h"
@@ -20,8 +21,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 90'000;
 
 scenario::Script scriptOf(const QByteArray& text)
 {

@@ -2,6 +2,7 @@
 // Real ringnode processes that cannot start or are off the ring, and the buttons that help them.
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/plan_driver.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
@@ -21,7 +22,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 60000;
 constexpr int keys = 50;
 
 [[nodiscard]] bool occupy(QTcpServer& server, const QString& address)
@@ -171,7 +171,7 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
 {
     m_window->session().select(SelectedNode{u"n3"_s});
     part<QAction>("leaveRing")->trigger();
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QVERIFY(becomes(u"n3"_s, NodeState::Left));
     QVERIFY(part<QLabel>("nodeAdvice")->text().startsWith(u"n3 has left the ring"_s));
     m_window->openPage(u"servers"_s);
@@ -183,7 +183,7 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
     QTest::mouseClick(part<QPushButton>("formerMembers"), Qt::LeftButton);
     QCOMPARE(rows->rowCount(), all);
     QVERIFY(clickRemedy(u"n3"_s, u"Let it join…"_s));
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QVERIFY(becomes(u"n3"_s, NodeState::Up));
 }
 
@@ -196,12 +196,12 @@ void RemediesTest::aRemovedNodeIsReadmitted()
     };
     QTRY_VERIFY_WITH_TIMEOUT(isMissed(), patienceMs);
     part<QAction>("removeNode")->trigger();
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QVERIFY(becomes(u"n4"_s, NodeState::Removed));
     m_source->restartNode(u"n4"_s);
     QVERIFY(clickRemedy(u"n4"_s, u"Readmit it"_s));
     QVERIFY(clickRemedy(u"n4"_s, u"Let it join…"_s));
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QVERIFY(becomes(u"n4"_s, NodeState::Up));
     QVERIFY(QFile::exists(dataFile(u"n4"_s, u"set-aside-1/ringmaster.db"_s)));
 }

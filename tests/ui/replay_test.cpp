@@ -4,6 +4,7 @@
 #include "nodecore/lab/recording/recording_writer.h"
 #include "tests/cluster/chaos_cluster.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/screenshots.h"
 #include "ui/replay/lane_painter.h"
@@ -24,7 +25,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int patienceMs = 60'000;
 const QString programs = programFolder();
 
 // The first seed that catches AckBeforeCommit by rule 7; 0 if there is none. Seeds change with the scenarios.

@@ -3,6 +3,7 @@
 // alone.
 #include "nodecore/engine/ring/partitioner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
@@ -22,8 +23,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 30000;
 
 Key keyOf(const QByteArray& bytes)
 {
@@ -110,7 +109,7 @@ void ReplicasOnNodesTest::initTestCase()
         entries.append({RequestTrace::Kind::Put, keyOf("user:" + QByteArray::number(i)), {.bytes = "x"}});
     ClientOptions options;
     options.quorum = 3;
-    options.timeoutMs = patienceMs;
+    options.timeoutMs = 30'000;
     answerOf<QList<ClientResult<ClientValue>>>(
         [&](NodeClient& n1, auto... rest) { n1.batch(entries, options, rest...); });
 }
@@ -148,7 +147,7 @@ void ReplicasOnNodesTest::replace(const QByteArray& key, const std::optional<QBy
     const QByteArray context = read(key).context;
     ClientOptions options;
     options.quorum = quorum;
-    options.timeoutMs = patienceMs;
+    options.timeoutMs = 30'000;
     answerOf<ClientValue>([&](NodeClient& n1, auto... rest) {
         if (value)
             n1.put(keyOf(key), {.bytes = *value}, context, options, rest...);

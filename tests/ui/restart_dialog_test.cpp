@@ -2,6 +2,7 @@
 // The window's rolling restart, on a local cluster of real nodes.
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/flows/restart/restart_dialog.h"
 #include "ui/session/local_source.h"
@@ -17,12 +18,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60000;
-
-} // namespace
 
 class RestartDialogTest : public QObject {
     Q_OBJECT

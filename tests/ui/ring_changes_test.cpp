@@ -2,6 +2,7 @@
 // A cluster of real ringnode processes whose ring is changed in the window alone: a node joins, another
 // leaves, and a dead one is replaced, each after its plan. No key is lost.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/plan_driver.h"
 #include "ui/flows/clusters/new_cluster.h"
 #include "ui/session/local_source.h"
@@ -18,7 +19,6 @@ using namespace ringmaster;
 
 namespace {
 
-constexpr int patienceMs = 60000;
 constexpr int keys = 200;
 
 } // namespace
@@ -121,14 +121,14 @@ void RingChangesTest::aNodeMoves()
 
     positions->selectAll();
     QTest::keyClicks(positions, free);
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QTRY_COMPARE_WITH_TIMEOUT(member(QStringLiteral("n1")).tokens, 2, patienceMs);
 }
 
 void RingChangesTest::aNodeLeaves()
 {
     QVERIFY(ask(QStringLiteral("n2"), "leaveRing"));
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QTRY_COMPARE_WITH_TIMEOUT(member(QStringLiteral("n2")).tokens, 0, patienceMs);
 }
 
@@ -137,7 +137,7 @@ void RingChangesTest::aDeadNodeIsReplaced()
     m_source->killNode(QStringLiteral("n3"));
     QTRY_VERIFY_WITH_TIMEOUT(!member(QStringLiteral("n3")).reachable, patienceMs);
     QVERIFY(ask(QStringLiteral("n3"), "replaceNode"));
-    QVERIFY(commitPlan(*m_window, patienceMs));
+    QVERIFY(commitPlan(*m_window));
     QTRY_VERIFY_WITH_TIMEOUT(member(QStringLiteral("n6")).tokens > 0, patienceMs);
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a screen reader is told about the whole window, on real ringnode processes with a conflict selected.
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/theme/accessibility.h"
@@ -17,8 +18,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 // Includes hidden parts, which a page may show later.
 QList<QAccessibleInterface*> treeOf(QObject* root)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // From the fields of a job to its request and its command, and the questions of ssh.
 #include "nodecore/admin/servers/local_settings.h"
+#include "tests/support/patience.h"
 #include "ui/flows/changes/plan_job.h"
 #include "ui/flows/servers/job_form.h"
 #include "ui/flows/servers/job_words.h"
@@ -213,10 +214,10 @@ private:
             std::async(std::launch::async, askInDialogs(),
                        SshQuestion{.server = u"db1"_s, .text = u"op@db1's password:"_s}, stop.get_token());
         const auto prompt = [&] { return window.findChild<SshQuestionDialog*>(); };
-        const bool hasAppeared = QTest::qWaitFor([&] { return prompt() != nullptr; });
+        const bool hasAppeared = QTest::qWaitFor([&] { return prompt() != nullptr; }, patienceMs);
         if (hasAppeared)
             act(*prompt(), stop);
-        const bool hasVanished = QTest::qWaitFor([&] { return prompt() == nullptr; });
+        const bool hasVanished = QTest::qWaitFor([&] { return prompt() == nullptr; }, patienceMs);
         stop.request_stop();
         return hasAppeared && hasVanished ? answer.get() : u"no prompt came and went"_s;
     }

@@ -5,6 +5,7 @@
 #include "nodecore/admin/launch/local/node_services.h"
 #include "nodecore/admin/servers/cluster_record.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/support/ssh_server.h"
 #include "tests/ui/clusters_window_fixture.h"
 #include "ui/flows/logs/log_model.h"
@@ -40,7 +41,7 @@ QString outputOfSnippet(const QString& program, const QString& snippet)
     process.start(program, {});
     process.write(snippet.toUtf8());
     process.closeWriteChannel();
-    std::ignore = QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 30'000);
+    std::ignore = QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, patienceMs);
     return QString::fromUtf8(process.readAll());
 }
 

@@ -5,6 +5,7 @@
 // RINGMASTER_SEED and RINGMASTER_ACTS choose another run. The window also reads on timers, so two runs with
 // one seed may part; a failure prints the acts that led to it.
 #include "nodecore/engine/version/crdt/json.h"
+#include "tests/support/test_seed.h"
 #include "tests/ui/clumsy_user.h"
 #include "tests/ui/production_window.h"
 
@@ -113,11 +114,7 @@ class SlipsRandomTest : public QObject {
     std::unique_ptr<ProductionWindow> m_shop;
 
 private Q_SLOTS:
-    void initTestCase()
-    {
-        qInfo("RINGMASTER_SEED=%d", setting("RINGMASTER_SEED", 1));
-        m_shop = std::make_unique<ProductionWindow>();
-    }
+    void initTestCase() { m_shop = std::make_unique<ProductionWindow>(); }
     void cleanupTestCase() { m_shop.reset(); }
 
     void nothingIsLostUnasked_data()
@@ -160,7 +157,7 @@ private Q_SLOTS:
         const QByteArray key = QTest::currentDataTag();
         QVERIFY(m_shop->open(true));
         QVERIFY(m_shop->store(key, stored) && m_shop->store("other", {{"this"}, {"that"}}));
-        ClumsyUser user(m_shop->window(), setting("RINGMASTER_SEED", 1) * 1000U + qChecksum(key));
+        ClumsyUser user(m_shop->window(), testSeed() * 1000U + qChecksum(key));
         QStringList acts;
         while (acts.size() < setting("RINGMASTER_ACTS", 60)) {
             QWidget* editor = user.dialog() != nullptr ? user.dialog() : enter(page, form, key);

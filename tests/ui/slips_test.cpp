@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Single slips in a window on a real node: what the window asks, what it says, and what its undo brings back.
 #include "nodecore/client/merge/common_ancestor.h"
+#include "tests/support/patience.h"
 #include "tests/ui/production_window.h"
 #include "ui/session/writes/key_writer.h"
 #include "ui/theme/text_table.h"
@@ -82,7 +83,7 @@ class SlipsTest : public QObject {
     {
         QSignalSpy undone(&window().session().writer(), &KeyWriter::wrote);
         QTest::keyClick(&window(), Qt::Key_Z, Qt::ControlModifier | Qt::AltModifier);
-        return undone.wait(30'000) && says(u"Undone: "_s);
+        return undone.wait(patienceMs) && says(u"Undone: "_s);
     }
     static QByteArray picture(const char* format)
     {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Small screens, and the smallest window that a person can make: what matters is still there, and nothing
 // covers anything.
+#include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
 #include "tests/ui/screenshots.h"
@@ -142,7 +143,7 @@ void SmallWindowTest::nothingIsClipped()
                                        Selection(SelectedNode{QStringLiteral("n2")})}) {
         m_window->session().select(selection);
         QCoreApplication::processEvents();
-        const bool fits = QTest::qWaitFor([this] { return clippedIn(*m_window).isEmpty(); }, 1000);
+        const bool fits = QTest::qWaitFor([this] { return clippedIn(*m_window).isEmpty(); }, patienceMs);
         keepScreenshot(*m_window, QStringLiteral("small-") + QLatin1String(QTest::currentDataTag()));
         QVERIFY2(fits, qPrintable(clippedIn(*m_window)));
     }

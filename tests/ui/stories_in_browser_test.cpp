@@ -2,6 +2,7 @@
 // Saved stories and pictures in a real browser: what a student presses, touches and sees.
 #include "tests/cluster/browser.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/sample_decks.h"
 #include "ui/flows/present/picture_files.h"
 
@@ -132,8 +133,7 @@ private:
         m_browser.call(u"Page.navigate"_s,
                        {{u"url"_s, QUrl::fromLocalFile(m_folder.filePath(name)).toString()}});
         return QTest::qWaitFor(
-            [this] { return holds("!window.isOld && document.readyState === 'complete'"); },
-            Browser::deadlineMs);
+            [this] { return holds("!window.isOld && document.readyState === 'complete'"); }, patienceMs);
     }
 
     void press(const QString& key, int modifiers = 0)

@@ -3,6 +3,7 @@
 #include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/stories/script_text.h"
 #include "ui/session/local_source.h"
@@ -22,12 +23,6 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-
-namespace {
-
-constexpr int patienceMs = 60'000;
-
-} // namespace
 
 class StoriesPageTest : public QObject {
     Q_OBJECT

@@ -2,6 +2,7 @@
 // Every page and prompt in a made-up language whose texts are marked and 40 % longer: fails on texts that
 // cannot be translated, and on texts for which there is no room.
 #include "nodecore/base/build.h"
+#include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/pseudo_locale.h"
 #include "tests/ui/sample_cluster.h"
@@ -162,7 +163,7 @@ QString TextsTest::lastingProblemsIn(QWidget& window) const
             problems = problemsIn(window);
             return problems.isEmpty();
         },
-        1000);
+        patienceMs);
     return problems;
 }
 

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Two windows on one cluster of real processes tell the truth after each of many random acts. The truth comes
-// from the test's ledger and from asking each node. TRUTH_SEED and TRUTH_ACTS choose another run.
+// from the test's ledger and from asking each node. RINGMASTER_SEED and TRUTH_ACTS choose another run.
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/ui/truth_ledger.h"
 #include "tests/ui/waiting.h"
 #include "ui/session/faults/fault_watch.h"
@@ -22,7 +24,6 @@ namespace {
 using Life = TruthLedger::Life;
 using Hints = QMap<QString, QMap<QString, qint64>>; // by keeper, then by owner
 
-constexpr int patienceMs = 30000;
 constexpr int firstNodes = 4;
 constexpr int mostNodes = 7;
 constexpr int oldKeys = 32;
@@ -536,10 +537,8 @@ void TruthOnNodesTest::report() const
 
 void TruthOnNodesTest::bothWindowsTellTheTruthAfterEachAct()
 {
-    const int seed = fromEnvironment("TRUTH_SEED", 1);
     const int acts = fromEnvironment("TRUTH_ACTS", usualActs);
-    qInfo("TRUTH_SEED=%d", seed);
-    m_random.seed(static_cast<quint32>(seed));
+    m_random.seed(testSeed());
     for (m_act = 1; m_act <= acts; ++m_act) {
         m_before = m_ledger;
         m_sinceAct.start();

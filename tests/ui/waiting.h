@@ -2,22 +2,21 @@
 // Waits for conditions and answers while a cluster of processes works.
 #pragma once
 
-#include "nodecore/client/node_client.h"
+#include "tests/support/answer_to.h" // IWYU pragma: export
+#include "tests/support/patience.h"
 
 #include <QDeadlineTimer>
 #include <QEventLoop>
 #include <QTimer>
 
-#include <chrono>
 #include <functional>
-#include <utility>
 
 namespace ringmaster {
 
 // Unlike QTest::qWaitFor(), this leaves the processor to the nodes.
 inline bool comesTrue(const std::function<bool()>& condition)
 {
-    const QDeadlineTimer deadline(std::chrono::seconds(30));
+    const QDeadlineTimer deadline(patienceMs);
     while (!condition()) {
         if (deadline.hasExpired())
             return false;
@@ -26,19 +25,6 @@ inline bool comesTrue(const std::function<bool()>& condition)
         loop.exec();
     }
     return true;
-}
-
-template <class T, class Call>
-ClientResult<T> answerTo(Call call)
-{
-    QEventLoop loop;
-    ClientResult<T> answer;
-    call(&loop, [&](ClientResult<T> result) {
-        answer = std::move(result);
-        loop.quit();
-    });
-    loop.exec();
-    return answer;
 }
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 // The window on a cluster of real ringnode processes, used as a person would use it.
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
@@ -24,8 +25,6 @@
 using namespace ringmaster;
 
 namespace {
-
-constexpr int patienceMs = 30000;
 
 LocalClusterSpec specIn(const QString& folder)
 {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The window on real nodes in two zones: the primaries that it shows are those that the cluster uses.
 #include "tests/support/hosted_node.h"
+#include "tests/support/patience.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/inspector/key_pane.h"
@@ -10,12 +11,6 @@
 #include <QTest>
 
 using namespace ringmaster;
-
-namespace {
-
-constexpr int patienceMs = 30'000;
-
-} // namespace
 
 class ZonesTest : public QObject {
     Q_OBJECT

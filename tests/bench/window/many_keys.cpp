@@ -3,8 +3,8 @@
 
 #include "nodecore/client/listing/range_calls.h"
 #include "tests/bench/window/measures.h"
+#include "tests/support/answer_to.h"
 #include "tests/support/paths/paths.h"
-#include "tests/ui/waiting.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/shell/main_window.h"

@@ -5,6 +5,7 @@
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QTemporaryDir>
 
@@ -36,10 +37,12 @@ public:
         m_nodes.at(node)->signal(SIGTERM);
         return m_nodes.at(node)->waitForEnd() && launch(node) && waitUntilSettled();
     }
+    // Returns when no other node reaches it.
     [[nodiscard]] bool kill(size_t node)
     {
         m_nodes.at(node)->signal(SIGKILL);
-        return m_nodes.at(node)->waitForEnd();
+        return m_nodes.at(node)->waitForEnd() &&
+               QTest::qWaitFor([&] { return !isReached(QStringLiteral("n%1").arg(node + 1)); }, patienceMs);
     }
 
     // body: sent with contentType, if that is given. Returns a JSON object in the answer, if it is one.
@@ -82,7 +85,20 @@ private:
     }
     bool waitUntilSettled()
     {
-        return QTest::qWaitFor([this] { return isSettled(); }, RingnodeProcess::deadlineMs);
+        return QTest::qWaitFor([this] { return isSettled(); }, patienceMs);
+    }
+    bool isReached(const QString& name)
+    {
+        for (size_t i = 0; i < m_nodes.size(); ++i) {
+            if (!m_nodes.at(i)->isRunning())
+                continue;
+            const QJsonArray members = at(get(i, "/api/v1/members"), "members").toArray();
+            for (const QJsonValue& each : members) {
+                if (text(each.toObject(), "name") == name && at(each.toObject(), "reachable").toBool())
+                    return true;
+            }
+        }
+        return false;
     }
     // Every node can reach all others, and all see the same ring, which is not changing.
     bool isSettled()

@@ -16,7 +16,7 @@ using namespace ringmaster;
 #define EVENTUALLY(actual, expected)                                                                         \
     do {                                                                                                     \
         auto seen = (actual);                                                                                \
-        QTRY_COMPARE_WITH_TIMEOUT(seen == (expected) ? seen : (seen = (actual)), expected, 60'000);          \
+        QTRY_COMPARE(seen == (expected) ? seen : (seen = (actual)), expected);                               \
     } while (false)
 // Runs one part of a longer test, and ends the test if that part fails.
 #define PART(call)                                                                                           \

@@ -6,6 +6,7 @@
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 #include "tests/support/virtual_cluster.h"
 #include "tests/unit/server/kafka/mock_broker_process.h"
 
@@ -16,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 240'000;
+constexpr int brokerMs = 2 * patienceMs; // the test waits through outages of the brokers
 // Every key is written once in each round. The last round deletes every tenth key.
 constexpr int rounds = 5;
 
@@ -112,24 +113,24 @@ private Q_SLOTS:
             QVERIFY(kafkaStats(i)[u"behind_changes"].toInt() >= m_keys);
         }
         QTRY_VERIFY2_WITH_TIMEOUT(status().contains("WARNING: n1, n2, n3 cannot deliver to Kafka: "),
-                                  status(), deadlineMs);
+                                  status(), brokerMs);
         QVERIFY2(status().contains(" changes behind, on n"), status());
         const int outageMs = 1000 * sizeFrom("RINGMASTER_KAFKA_OUTAGE_SECONDS", 0);
-        QTRY_VERIFY_WITH_TIMEOUT(kafkaStats(0)[u"waiting_ms"].toInt() >= outageMs, outageMs + deadlineMs);
+        QTRY_VERIFY_WITH_TIMEOUT(kafkaStats(0)[u"waiting_ms"].toInt() >= outageMs, outageMs + brokerMs);
         QVERIFY(m_broker.obey("up"));
         QCOMPARE(writeRound(4), QString());
 
         // The third replica of a write may still be committing it.
         QString flaw;
         for (int attempt = 0; attempt < 3 && (attempt == 0 || !flaw.isEmpty()); ++attempt) {
-            QTRY_VERIFY_WITH_TIMEOUT(haveCaughtUp(), deadlineMs);
+            QTRY_VERIFY_WITH_TIMEOUT(haveCaughtUp(), brokerMs);
             flaw = flawOfTopic();
         }
         QVERIFY2(flaw.isEmpty(), qPrintable(flaw));
         QTRY_COMPARE_WITH_TIMEOUT(m_nodes[0]->log().count(u"cannot deliver"_s),
-                                  m_nodes[0]->log().count(u"writes again"_s), deadlineMs);
+                                  m_nodes[0]->log().count(u"writes again"_s), brokerMs);
         QTRY_VERIFY2_WITH_TIMEOUT(status().contains("no change waits") && !status().contains("WARNING"),
-                                  status(), deadlineMs);
+                                  status(), brokerMs);
         for (int i = 0; i < 3; ++i)
             QCOMPARE(kafkaStats(i)[u"scans"], 0);
     }
@@ -183,7 +184,7 @@ private Q_SLOTS:
         QCOMPARE(m_nodes[0]->exitCode(), 0);
         QVERIFY(m_broker.obey("up"));
         QVERIFY(start(0));
-        QTRY_COMPARE_WITH_TIMEOUT(kafkaStats(0)[u"behind_changes"], 0, deadlineMs);
+        QTRY_COMPARE_WITH_TIMEOUT(kafkaStats(0)[u"behind_changes"], 0, brokerMs);
         const int produced = kafkaStats(0)[u"produced"].toInt();
         QVERIFY2(produced >= behind && produced <= 30, qPrintable(QString::number(produced)));
     }
@@ -192,7 +193,7 @@ private Q_SLOTS:
     {
         QVERIFY(start(1, {u"--discover"_s, u"etcd:http://127.0.0.1:1"_s}));
         QTRY_VERIFY2_WITH_TIMEOUT(status().contains("WARNING: n2 cannot use the registry: "), status(),
-                                  deadlineMs);
+                                  brokerMs);
         const QJsonValue member = QJsonDocument::fromJson(status({u"--json"_s}))[u"members"][1];
         QCOMPARE(member[u"discovery"][u"up"], false);
         QCOMPARE(member[u"kafka"][u"topic"].toString(), u"writes");
@@ -213,7 +214,7 @@ private:
         m_nodes[i] = std::make_unique<RingnodeProcess>(arguments + more);
         RingnodeProcess& node = *m_nodes[i];
         const auto isServing = [&node] { return node.log().contains(u" serving "); };
-        return QTest::qWaitFor([&] { return isServing() || !node.isRunning(); }, deadlineMs) && isServing();
+        return QTest::qWaitFor([&] { return isServing() || !node.isRunning(); }, brokerMs) && isServing();
     }
 
     quint16 portOf(int i) { return m_nodes[i]->listening(u"http"_s).section(u':', -1).toUShort(); }

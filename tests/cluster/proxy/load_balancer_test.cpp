@@ -6,6 +6,7 @@
 #include "tests/cluster/closed_nodes.h"
 #include "tests/cluster/proxy/load_balancer.h"
 #include "tests/cluster/proxy/steady_clients.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 using namespace ringmaster;
@@ -246,7 +247,7 @@ private Q_SLOTS:
         EventStream stream;
         QSignalSpy events(&stream, &EventStream::eventReceived);
         stream.follow(balancer.url());
-        QVERIFY(events.wait(RingnodeProcess::deadlineMs));
+        QVERIFY(events.wait(patienceMs));
     }
 
     void keepsAClosedClusterClosed_data() { addFormats(); }

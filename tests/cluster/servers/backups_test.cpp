@@ -63,8 +63,7 @@ private Q_SLOTS:
         VERIFY_SAYS(m_cluster.run({.kind = JobKind::BackUp}), u"its hand-over has failed: cp: "_s);
         const ServerStatus failed = statusOn(u"db2"_s);
         QVERIFY(failed.lastGoodBackup.isValid() && failed.lastCopy && !failed.lastCopy->isVerified);
-        QTRY_VERIFY_WITH_TIMEOUT(ringctlOn(m_cluster, {u"health"_s}).text.contains(u"cp: "_s),
-                                 ServerCluster::waitMs);
+        QTRY_VERIFY(ringctlOn(m_cluster, {u"health"_s}).text.contains(u"cp: "_s));
         const QDir safe(m_cluster.shell->homeOf(u"safe"_s));
         VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
         QVERIFY(statusOn(u"db2"_s).lastCopy.value_or(BackupResult()).isVerified);
@@ -124,7 +123,7 @@ private Q_SLOTS:
     void anotherServerBacksUpForADeadOne()
     {
         VERIFY_DONE(schedule({.servers = {u"db1"_s}}));
-        m_cluster.shell->lose(u"db1"_s);
+        QVERIFY(m_cluster.lose(u"db1"_s));
         const int before = statusOn(u"db2"_s).keptBackups;
         VERIFY_DONE(m_cluster.run({.kind = JobKind::BackUp}));
         QCOMPARE(statusOn(u"db2"_s).keptBackups, before + 1);

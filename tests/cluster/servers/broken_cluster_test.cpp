@@ -25,7 +25,7 @@ private Q_SLOTS:
     void aDeadServerIsReplacedWhileAnotherIsDead()
     {
         create(u"db1,db2,db3,db4,db5"_s);
-        lose(u"db4,db5"_s, 3);
+        lose(u"db4,db5"_s);
         VERIFY_DONE(replace(u"db4"_s, u"db6"_s));
         VERIFY_SAYS(notes(), u"may be lost unless the data of n5 returns"_s);
         VERIFY_DONE(replace(u"db5"_s, u"db7"_s));
@@ -43,8 +43,8 @@ private Q_SLOTS:
     void aDeadAndAWipedServerWithTwoNodesEachAreReplacedWithoutAMajority()
     {
         create(u"db1,db1,db2,db2,db3,db3"_s);
-        m_cluster->shell->wipe(u"db3"_s);
-        lose(u"db2"_s, 2);
+        QVERIFY(m_cluster->wipe(u"db3"_s));
+        lose(u"db2"_s);
         VERIFY_SAYS(replace(u"db2,db3"_s, u"db4"_s), u"Name one new server for each"_s);
         VERIFY_DONE(replace(u"db2,db3"_s, u"db4,db3"_s));
         VERIFY_SAYS(notes(), u"Acknowledged writes may be lost: a write needs W=2"_s);
@@ -58,7 +58,7 @@ private Q_SLOTS:
     {
         create(u"db1,db2,db3,db4,db5"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db5"_s}}));
-        lose(u"db1,db2"_s, 2);
+        lose(u"db1,db2"_s);
         JobRequest request{
             .kind = JobKind::Replace, .servers = {u"db5"_s, u"db6"_s}, .nodes = {u"db1"_s, u"db2"_s}};
         request.serverFolder = u"larger/shop"_s;
@@ -70,7 +70,7 @@ private Q_SLOTS:
     void deadServersAreRetiredTogetherWithOneThatRuns()
     {
         create(u"db1,db2,db3,db4,db5,db6"_s);
-        lose(u"db5,db6"_s, 4);
+        lose(u"db5,db6"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db5"_s}}),
                     u"ringctl cluster retire n5,n6"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db4"_s, u"db5"_s, u"n6"_s}}));
@@ -103,8 +103,10 @@ private Q_SLOTS:
     {
         create(u"db1,db2,db3,db4,db5"_s);
         ServerCluster::write(m_cluster->shell->homeOf(u"db2"_s) + u"/full"_s, {});
-        lose(u"db1,db5"_s, 3);
+        lose(u"db1,db5"_s);
+        m_cluster->waits.missingMember = std::chrono::seconds(2);
         VERIFY_SAYS(replace(u"db1,db2"_s, u"db6,db7"_s), u"n2 may have the last copy"_s);
+        m_cluster->waits = {};
         QCOMPARE(m_cluster->record().node(u"n2"_s)->server, u"db2"_s);
         QVERIFY(m_cluster->processOf(u"n2"_s).isAlive());
         m_cluster->shell->regain(u"db5"_s);
@@ -135,7 +137,7 @@ private Q_SLOTS:
     {
         create(u"db1,db2,db3"_s);
         const QByteArray key = contentOf(m_cluster->pathOn(u"db3"_s, u"n3/tls/node.key"_s));
-        lose(u"db3"_s, 2);
+        lose(u"db3"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::NewAuthority}));
         VERIFY_SAYS(notes(), u"db3 does not answer"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Start}), u"db3 does not answer"_s);
@@ -161,7 +163,7 @@ private Q_SLOTS:
         backdate(m_cluster->pathOn(u"db1"_s, u"n1/tls/node"_s), 366, -1);
         backdate(m_cluster->pathOn(u"db2"_s, u"n2/tls/node"_s), 366, -1);
         backdate(pkiFolderIn(m_cluster->folder()) + u"/root"_s, 366, -1);
-        m_cluster->shell->lose(u"db3"_s);
+        QVERIFY(m_cluster->lose(u"db3"_s));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Add, .servers = {u"db4"_s}}),
                     u"ringctl cluster renew"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Start}), u"db3 does not answer"_s);
@@ -210,7 +212,7 @@ private Q_SLOTS:
             m_cluster->bundle(u"2.0.0"_s, u"case $* in *--check) ;; *name=n2*) exit 3 ;; esac"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Upgrade, .bundles = {broken}}),
                     u"n2 runs its previous build again"_s);
-        lose(u"db2"_s, 2);
+        lose(u"db2"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Continue}), u"db2 does not answer"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Renew}));
         VERIFY_DONE(replace(u"db2"_s, u"db4"_s));
@@ -222,7 +224,7 @@ private Q_SLOTS:
     void aReplacementWhoseNewServerDiesIsReplacedAgain()
     {
         create(u"db1,db2,db3"_s);
-        lose(u"db3"_s, 2);
+        lose(u"db3"_s);
         const QString broken =
             m_cluster->bundle(u"1.0.1"_s, u"case $* in *--check | --version) ;; *) exit 3 ;; esac"_s);
         QVERIFY(!m_cluster
@@ -232,7 +234,7 @@ private Q_SLOTS:
                             .bundles = {broken}})
                      .isEmpty());
         QVERIFY(m_cluster->record().unfinished);
-        m_cluster->shell->lose(u"db4"_s);
+        QVERIFY(m_cluster->lose(u"db4"_s));
         VERIFY_DONE(replace(u"db3"_s, u"db5"_s));
         QCOMPARE(m_cluster->record().servers(), u"db1,db2,db5"_s.split(u','));
         QVERIFY(!m_cluster->record().unfinished);
@@ -245,12 +247,9 @@ private Q_SLOTS:
         const QString second = m_cluster->path(u"second"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Adopt, .servers = {u"db1"_s}}, second));
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db1"_s}}));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready(loginFilesIn(second)), QStringList(),
-                                  ServerCluster::waitMs);
-        QTRY_VERIFY_WITH_TIMEOUT(
-            openRoutesWithLogin(*m_cluster->shell, second, *ClusterRecord::read(second)) &&
-                m_cluster->ready(loginFilesIn(second)).size() == 3,
-            ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready(loginFilesIn(second)), QStringList());
+        QTRY_VERIFY(openRoutesWithLogin(*m_cluster->shell, second, *ClusterRecord::read(second)) &&
+                    m_cluster->ready(loginFilesIn(second)).size() == 3);
     }
 
 private:
@@ -265,16 +264,14 @@ private:
                 client.put(keyNumber(number), {.bytes = "value"}, {},
                            {.quorum = 3, .sloppy = false, .overwrites = true}, context, done);
             };
-            QTRY_VERIFY_WITH_TIMEOUT(m_cluster->ask<ClientValue>(loginFilesIn(m_cluster->folder()), put),
-                                     ServerCluster::waitMs);
+            QTRY_VERIFY(m_cluster->ask<ClientValue>(loginFilesIn(m_cluster->folder()), put));
         }
     }
 
-    void lose(const QString& servers, int nodesLeft)
+    void lose(const QString& servers)
     {
         for (const QString& server : servers.split(u','))
-            m_cluster->shell->lose(server);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), nodesLeft, ServerCluster::waitMs);
+            QVERIFY(m_cluster->lose(server));
     }
 
     QString replace(const QString& old, const QString& spares)
@@ -311,7 +308,7 @@ private:
 
     void verifyServing(int nodes) const
     {
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), nodes, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready().size(), nodes);
         for (int number = 0; number < keyCount; ++number) {
             const auto get = [number](NodeClient& client, QObject* context, auto done) {
                 client.get(keyNumber(number), {}, context, done);
@@ -322,7 +319,7 @@ private:
                     .siblings.value(0)
                     .value;
             };
-            QTRY_COMPARE_WITH_TIMEOUT(read(), QByteArray("value"), ServerCluster::waitMs);
+            QTRY_COMPARE(read(), QByteArray("value"));
         }
     }
 

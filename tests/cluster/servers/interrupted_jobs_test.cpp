@@ -2,10 +2,11 @@
 // Each job is cut off once in each of its steps, as if the laptop had died, and is then continued. A client
 // writes all the time. The functions depend on each other: they follow the life of one cluster.
 //
-// RINGMASTER_JOBS_SEED: repeats the points of the interruptions, but not the timing.
+// RINGMASTER_SEED: changes the points of the interruptions.
 #include "nodecore/admin/servers/jobs/server_job.h"
 #include "nodecore/io/tls/certificate.h"
 #include "tests/cluster/servers/server_cluster.h"
+#include "tests/support/test_seed.h"
 
 #include <QThread>
 #include <QTimer>
@@ -59,10 +60,7 @@ class InterruptedJobsTest : public QObject {
 private Q_SLOTS:
     void initTestCase()
     {
-        const quint32 seed = qEnvironmentVariableIsSet("RINGMASTER_JOBS_SEED")
-                                 ? qEnvironmentVariableIntValue("RINGMASTER_JOBS_SEED")
-                                 : QRandomGenerator::global()->bounded(1'000'000);
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         m_random.seed(seed);
         m_writer.callOnTimeout([this] { write(); });
     }
@@ -155,8 +153,8 @@ private Q_SLOTS:
 
     void replacement()
     {
-        m_cluster.shell->lose(u"db1"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}), ServerCluster::waitMs);
+        QVERIFY(m_cluster.lose(u"db1"_s));
+        QTRY_COMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}));
         VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"db5"_s}, .nodes = {u"n1"_s}}));
         QCOMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n5"_s}));
         QCOMPARE(m_cluster.record().servers(), (QStringList{u"db2"_s, u"db4"_s, u"db5"_s}));
@@ -164,8 +162,8 @@ private Q_SLOTS:
 
     void replacementOnTheWipedServerUnderAnotherName()
     {
-        m_cluster.shell->wipe(u"db5"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}), ServerCluster::waitMs);
+        QVERIFY(m_cluster.wipe(u"db5"_s));
+        QTRY_COMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s}));
         VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"op@db5"_s}, .nodes = {u"n5"_s}}));
         QCOMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n6"_s}));
         QCOMPARE(m_cluster.processOf(u"n6"_s).version, u"1.0.0"_s);
@@ -178,8 +176,7 @@ private Q_SLOTS:
             u"case $HOME in */db5) df() { echo 'disk 900000 890000 10000 99% /'; } ;; esac"_s);
         const auto roomy = qScopeGuard([this] { m_cluster.shell->setPrelude({}); });
         VERIFY_DONE(finish({.kind = JobKind::Replace, .servers = {u"db6"_s}, .nodes = {u"op@db5"_s}}));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n6"_s}),
-                                  ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster.ready(), (QStringList{u"n2"_s, u"n4"_s, u"n6"_s}));
         QCOMPARE(m_cluster.record().servers(), (QStringList{u"db2"_s, u"db4"_s, u"db6"_s}));
         QVERIFY(QFile::exists(m_cluster.pathOn(u"db5"_s, u"n6/data"_s)));
         QVERIFY(!QFile::exists(m_cluster.pathOn(u"db5"_s, u"n6/tls"_s)));
@@ -194,8 +191,8 @@ private Q_SLOTS:
         QVERIFY(holdsAuthority(m_cluster.folder()));
         CredentialFiles lost = loginFilesIn(m_cluster.path(u"lost"_s));
         lost.authority = loginFilesIn(m_cluster.folder()).authority;
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready(lost), QStringList(), ServerCluster::waitMs);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready().size(), 3, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster.ready(lost), QStringList());
+        QTRY_COMPARE(m_cluster.ready().size(), 3);
     }
 
     void stopAndStart()
@@ -204,7 +201,7 @@ private Q_SLOTS:
         for (const NodeRecord& node : m_cluster.record().activeNodes())
             QCOMPARE(m_cluster.processOf(node.name).state, ProcessStatus::State::Stopped);
         VERIFY_DONE(finish({.kind = JobKind::Start}));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster.ready().size(), 3, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster.ready().size(), 3);
     }
 
     void noAcknowledgedWriteIsLost()

@@ -76,7 +76,7 @@ private Q_SLOTS:
         VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db3"_s, u"db2"_s, u"db1"_s})));
         QCOMPARE(m_cluster->record().nodes.size(), 3);
         QCOMPARE(contentOf(m_cluster->pathOn(u"db2"_s, u"n2/tls/ca.crt"_s)), authority);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 3, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready().size(), 3);
     }
 
     void aWipedServerGetsNothingUntilItIsNamedAsAReplacement()
@@ -88,18 +88,18 @@ private Q_SLOTS:
                                      contentOf(m_cluster->pathOn(u"db1"_s, u"n1/tls/node.key"_s))));
         const CredentialFiles asOld{loginFilesIn(m_cluster->folder()).authority, old, old};
         QCOMPARE(m_cluster->ready(asOld).size(), 3);
-        m_cluster->shell->wipe(u"db1"_s);
+        QVERIFY(m_cluster->wipe(u"db1"_s));
         for (const JobKind kind : {JobKind::Start, JobKind::Configure})
             VERIFY_SAYS(m_cluster->run({.kind = kind}), u"db1 does not hold n1"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Renew}));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Add, .servers = {u"db1"_s}}), u"db1 does not hold n1"_s);
         QCOMPARE(m_cluster->filesOn(u"db1"_s), QStringList());
 
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 2, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready().size(), 2);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Replace, .servers = {u"db1"_s}, .nodes = {u"n1"_s}}));
         QCOMPARE(m_cluster->ready(), (QStringList{u"n2"_s, u"n3"_s, u"n4"_s}));
         QCOMPARE(m_cluster->record().node(u"n4"_s)->url(), m_cluster->record().node(u"n1"_s)->url());
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready(asOld), QStringList(), ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready(asOld), QStringList());
     }
 
     void aChangeThatANodeDoesNotSurviveIsTakenBack()
@@ -164,12 +164,11 @@ private Q_SLOTS:
                 shellQuoted(m_cluster->path(u"go"_s))))};
         JobRun job(second, slow, m_cluster->shell);
         job.start();
-        QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(m_cluster->pathOn(u"db4"_s, u"n4/node.pid"_s)),
-                                 ServerCluster::waitMs);
+        QTRY_VERIFY(QFile::exists(m_cluster->pathOn(u"db4"_s, u"n4/node.pid"_s)));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Renew}), u"Another job runs on this cluster, from"_s);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Stop}, second), u"Another job runs on the cluster in"_s);
         job.interrupt();
-        QTRY_COMPARE_WITH_TIMEOUT(job.state(), JobRun::State::Interrupted, ServerCluster::waitMs);
+        QTRY_COMPARE(job.state(), JobRun::State::Interrupted);
         ServerCluster::write(m_cluster->path(u"go"_s), {});
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Continue}));
         QCOMPARE(m_cluster->ready().size(), 4);
@@ -195,7 +194,7 @@ private Q_SLOTS:
         QCOMPARE(contentOf(m_cluster->pathOn(u"db1"_s, u"n1/tls/ca.crt"_s)), authority);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Renew}), u"needs the key of the cluster's authority"_s);
         for (const QString& server : stale.servers())
-            m_cluster->shell->lose(server);
+            QVERIFY(m_cluster->lose(server));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Schedule}), u"db1 does not answer"_s);
     }
 
@@ -213,8 +212,8 @@ private Q_SLOTS:
         VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s, u"db1"_s, u"db2"_s, u"db3"_s})));
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}}),
                     u"the loss of one server can stop requests"_s);
-        m_cluster->shell->lose(u"db3"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 3, ServerCluster::waitMs);
+        QVERIFY(m_cluster->lose(u"db3"_s));
+        QTRY_COMPARE(m_cluster->ready().size(), 3);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}, .isForced = true}));
         m_cluster->shell->regain(u"db3"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"db3"_s}}));
@@ -252,25 +251,21 @@ private Q_SLOTS:
     {
         VERIFY_DONE(m_cluster->run(m_cluster->creation()));
         Supervisor supervisor(m_cluster->folder(), m_cluster->record(), m_cluster->shell);
-        QTRY_COMPARE_WITH_TIMEOUT(supervisor.processOf(u"n2"_s).state, State::Running, ServerCluster::waitMs);
+        QTRY_COMPARE(supervisor.processOf(u"n2"_s).state, State::Running);
         supervisor.act(u"n1"_s, NodeAct::Kill, this, {});
-        QTRY_COMPARE_WITH_TIMEOUT(supervisor.processOf(u"n1"_s).state, State::Killed, ServerCluster::waitMs);
+        QTRY_COMPARE(supervisor.processOf(u"n1"_s).state, State::Killed);
         const qint64 pid = supervisor.processOf(u"n2"_s).pid;
         QCOMPARE(::kill(static_cast<pid_t>(pid), SIGKILL), 0);
-        QTRY_VERIFY_WITH_TIMEOUT(supervisor.processOf(u"n2"_s).isAlive() &&
-                                     supervisor.processOf(u"n2"_s).pid != pid,
-                                 ServerCluster::waitMs);
+        QTRY_VERIFY(supervisor.processOf(u"n2"_s).isAlive() && supervisor.processOf(u"n2"_s).pid != pid);
         QCOMPARE(m_cluster->processOf(u"n1"_s).state, State::Killed);
         QVERIFY(m_cluster->agentOf(u"n1"_s).readLog(u"n1"_s, 100)->join(u'\n').contains(u" n1 serving "_s));
 
         QVERIFY(QFile::remove(m_cluster->pathOn(u"db1"_s, u"n1/tls/node.crt"_s)));
         supervisor.act(u"n1"_s, NodeAct::Start, this, {});
-        m_cluster->shell->lose(u"db3"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(supervisor.processOf(u"n1"_s).problem.contains(u"node.crt"_s),
-                                 ServerCluster::waitMs);
+        QVERIFY(m_cluster->lose(u"db3"_s));
+        QTRY_VERIFY(supervisor.processOf(u"n1"_s).problem.contains(u"node.crt"_s));
         QCOMPARE(supervisor.processOf(u"n1"_s).state, State::Ended);
-        QTRY_COMPARE_WITH_TIMEOUT(supervisor.processOf(u"n3"_s).problem, u"db3 does not answer."_s,
-                                  ServerCluster::waitMs);
+        QTRY_COMPARE(supervisor.processOf(u"n3"_s).problem, u"db3 does not answer."_s);
         QCOMPARE(supervisor.processOf(u"n3"_s).state, State::Unknown);
     }
 
@@ -278,7 +273,7 @@ private Q_SLOTS:
     {
         VERIFY_DONE(m_cluster->run(m_cluster->creation()));
         QVERIFY(m_cluster->agentOf(u"n3"_s).act(u"n3"_s, NodeAct::Kill));
-        QTRY_COMPARE_WITH_TIMEOUT(m_cluster->ready().size(), 2, ServerCluster::waitMs);
+        QTRY_COMPARE(m_cluster->ready().size(), 2);
         VERIFY_SAYS(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"n3"_s}}), u"Add a node first"_s);
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Retire, .nodes = {u"n3"_s}, .isForced = true}));
         QVERIFY(QFile::exists(m_cluster->pathOn(u"db3"_s, u"n3/data/ringmaster.db"_s)));
@@ -314,8 +309,7 @@ private Q_SLOTS:
                 !m_cluster->commandLineOf(u"n2"_s).contains("--data="));
 
         QCOMPARE(::kill(static_cast<pid_t>(m_cluster->processOf(u"n2"_s).pid), SIGKILL), 0);
-        QTRY_VERIFY_WITH_TIMEOUT(m_cluster->commandLineOf(u"n2"_s).contains("--data="),
-                                 ServerCluster::waitMs);
+        QTRY_VERIFY(m_cluster->commandLineOf(u"n2"_s).contains("--data="));
         VERIFY_DONE(m_cluster->run({.kind = JobKind::Upgrade, .bundles = {m_cluster->bundle(u"2.0.0"_s)}}));
         QCOMPARE(m_cluster->ready(earlier).size(), 3);
     }

@@ -2,6 +2,7 @@
 // "ringctl __ports" between two real processes.
 #include "nodecore/admin/launch/local/ports.h"
 #include "tests/cluster/ringctl_runner.h"
+#include "tests/support/patience.h"
 
 #include <QTcpServer>
 #include <QUdpSocket>
@@ -38,12 +39,12 @@ void PortProbeTest::namesOnlyThePortsThatDoNotAnswer()
     const QList<int> ports = freePorts(2);
     QProcess listener;
     listener.start(programPath("ringctl"), probeArguments(u"listen"_s, 60, bothProtocols(ports.at(0))));
-    QVERIFY(listener.waitForReadyRead());
+    QVERIFY(listener.waitForReadyRead(patienceMs));
     QCOMPARE(listener.readAll(), "listening\n");
     const QStringList closed = bothProtocols(ports.at(1)) << u"tcp:[::1]:%1"_s.arg(ports.at(1));
     const RingctlResult reach = ringctl(probeArguments(u"reach"_s, 2, bothProtocols(ports.at(0)) + closed));
     listener.terminate();
-    QVERIFY(listener.waitForFinished());
+    QVERIFY(listener.waitForFinished(patienceMs));
     QCOMPARE(listener.exitCode(), 0);
     QCOMPARE(reach.exitCode, 0);
     QCOMPARE(QString::fromUtf8(reach.output), u"unreachable %1\n"_s.arg(closed.join(u"\nunreachable "_s)));
@@ -58,10 +59,10 @@ void PortProbeTest::waitsForAListenerThatStartsLate()
     const QStringList witnessed{u"udp:127.0.0.1:%1"_s.arg(witness.localPort())};
     QProcess reach;
     reach.start(programPath("ringctl"), probeArguments(u"reach"_s, 600, endpoints + witnessed));
-    QVERIFY(witness.waitForReadyRead()); // the first attempts have failed
+    QVERIFY(witness.waitForReadyRead(patienceMs)); // the first attempts have failed
     witness.close();
     QCOMPARE(ringctl(probeArguments(u"listen"_s, 2, endpoints + witnessed)).exitCode, 0);
-    QVERIFY(reach.state() == QProcess::NotRunning || reach.waitForFinished());
+    QVERIFY(reach.state() == QProcess::NotRunning || reach.waitForFinished(patienceMs));
     QCOMPARE(reach.readAll(), "");
 }
 

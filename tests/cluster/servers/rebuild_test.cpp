@@ -39,9 +39,9 @@ private Q_SLOTS:
 
     void aClusterThatLivesIsNotReplaced()
     {
-        m_cluster.shell->lose(u"db1"_s);
+        QVERIFY(m_cluster.lose(u"db1"_s));
         VERIFY_SAYS(m_cluster.run(rebuildOn({u"db3"_s})), u"shop is not lost: it is still on db2"_s);
-        m_cluster.shell->lose(u"db2"_s);
+        QVERIFY(m_cluster.lose(u"db2"_s));
     }
 
     void aWrongFolderChangesNothing()
@@ -81,7 +81,7 @@ private Q_SLOTS:
             }
         });
         job.start();
-        QTRY_VERIFY_WITH_TIMEOUT(!job.isBusy(), ServerCluster::waitMs);
+        QTRY_VERIFY(!job.isBusy());
         QVERIFY2(job.state() == JobRun::State::Interrupted, qPrintable(job.problem().message));
         m_cluster.shell->pretendSystemd(true);
         VERIFY_DONE(m_cluster.run(rebuildOn({u"db3"_s, u"db4"_s})));

@@ -8,8 +8,10 @@
 #include "nodecore/admin/servers/server_agent.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/client/member_calls.h"
+#include "tests/support/answer_to.h"
 #include "tests/support/local_shell.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -19,8 +21,6 @@ using namespace Qt::StringLiterals;
 
 class ServerCluster {
 public:
-    static constexpr int waitMs = 120'000;
-
     ServerCluster() { qputenv("XDG_DATA_HOME", QFile::encodeName(m_laptop.filePath(u"data"_s))); }
 
     QString path(const QString& name) const { return m_laptop.filePath(name); }
@@ -65,11 +65,24 @@ public:
     QString run(const JobRequest& request, const QString& otherFolder = {})
     {
         JobRun job(otherFolder.isEmpty() ? folder() : otherFolder, request, shell);
+        job.setWaits(waits);
         job.start();
-        if (!QTest::qWaitFor([&job] { return !job.isBusy(); }, waitMs))
+        if (!QTest::qWaitFor([&job] { return !job.isBusy(); }, patienceMs))
             return u"The job does not end."_s;
         lastPlan = job.plan();
         return job.problem().message;
+    }
+
+    // These act as those of LocalShell, and return when no other node reaches the server's nodes.
+    [[nodiscard]] bool lose(const QString& server) const
+    {
+        shell->lose(server);
+        return QTest::qWaitFor([&] { return !isReached(server); }, patienceMs);
+    }
+    [[nodiscard]] bool wipe(const QString& server) const
+    {
+        shell->wipe(server);
+        return QTest::qWaitFor([&] { return !isReached(server); }, patienceMs);
     }
 
     ServerAgent agentOf(const QString& node) const
@@ -86,16 +99,13 @@ public:
     }
 
     // Calls start(client, context, callback) for a client with these files, and returns the answer.
+    // url: of the only node to ask.
     template <class T, class Start>
-    ClientResult<T> ask(const CredentialFiles& files, Start start) const
+    ClientResult<T> ask(const CredentialFiles& files, Start start, const QUrl& url = {}) const
     {
-        NodeClient client(record().urls());
+        NodeClient client(url.isEmpty() ? record().urls() : QList<QUrl>{url});
         client.setCredentials(Credentials::load(files).value_or(Credentials::anonymous()));
-        std::optional<ClientResult<T>> answer;
-        start(client, &client, [&answer](ClientResult<T> result) { answer = std::move(result); });
-        return QTest::qWaitFor([&answer] { return answer.has_value(); }, waitMs)
-                   ? *answer
-                   : tl::make_unexpected(ClientError());
+        return answerTo<T>([&](QObject* context, auto done) { start(client, context, done); });
     }
     // The names of the members that are READY and reachable; empty if the cluster refuses these files.
     QStringList ready(const std::optional<CredentialFiles>& files = {}) const
@@ -135,9 +145,25 @@ public:
     }
 
     const std::shared_ptr<LocalShell> shell = std::make_shared<LocalShell>();
+    JobWaits waits;
     JobPlan lastPlan;
 
 private:
+    bool isReached(const QString& server) const
+    {
+        const ClusterRecord now = record();
+        for (const QUrl& url : now.urls()) {
+            const ClusterSnapshot view =
+                ask<ClusterSnapshot>(loginFilesIn(folder()), askForMembers, url).value_or(ClusterSnapshot());
+            for (const NodeRecord& node : now.nodesOn(server)) {
+                if (const MemberSnapshot* member = findMember(view.members, node.name);
+                    member && member->reachable)
+                    return true;
+            }
+        }
+        return false;
+    }
+
     QTemporaryDir m_laptop;
     const int m_port = freePorts(1).value(0); // the servers have addresses of their own
     const QString m_architecture =

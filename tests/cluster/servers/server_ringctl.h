@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tests/cluster/servers/server_cluster.h"
+#include "tests/support/patience.h"
 
 namespace ringmaster {
 
@@ -23,7 +24,7 @@ inline RingctlAnswer ringctlOn(const ServerCluster& cluster, const QStringList& 
     process.setProcessEnvironment(environment);
     process.setProcessChannelMode(QProcess::MergedChannels);
     process.start(programPath("ringctl"), arguments);
-    if (!process.waitForFinished(ServerCluster::waitMs))
+    if (!process.waitForFinished(patienceMs))
         return {};
     return {process.exitCode(), QString::fromUtf8(process.readAll())};
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Logins to a real sshd: questions, jump hosts, the user's settings, and the end of the connections.
 #include "tests/cluster/servers/ssh_laptop.h"
+#include "tests/support/patience.h"
 
 #include <QTcpServer>
 
@@ -172,7 +173,7 @@ void SshLoginTest::reachesTwelveServersThroughAJumpHost()
     QVERIFY(QFile::remove(gate.path(u"authorized"_s)));
     QVERIFY(QFile::copy(m_server->path(u"user.pub"_s), gate.path(u"authorized"_s)));
     QVERIFY(laptop.lockKey(u"sesame"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(gate.log().contains("listening"_L1), 20'000);
+    QTRY_VERIFY(gate.log().contains("listening"_L1));
     const auto shell = laptop.shell({u"yes"_s, u"sesame"_s});
     QCOMPARE(runOnAll(*shell, twelveServers(), u"printf x"_s), QString(12, u'x'));
     QCOMPARE(laptop.questions().size(), 2);
@@ -205,7 +206,7 @@ void SshLoginTest::logsInSideBySideBehindAJumpHost()
         calls.push_back(std::async(std::launch::async, [&, server] {
             return shell->run({.server = server, .script = u"true"_s, .stop = stop.get_token()});
         }));
-    const bool allWait = QTest::qWaitFor([&] { return m_server->logins() == 3; }, 60'000);
+    const bool allWait = QTest::qWaitFor([&] { return m_server->logins() == 3; }, patienceMs);
     stop.request_stop();
     QVERIFY(allWait);
     for (auto& call : calls)
@@ -221,7 +222,7 @@ void SshLoginTest::waitsForAnApproval()
                              m_server->path(u"banner"_s), m_server->path(u"asked"_s),
                              m_server->path(u"user.pub"_s)));
     SshLaptop::write(m_server->path(u"banner"_s), "Look at your phone.\n");
-    QTRY_VERIFY_WITH_TIMEOUT(slow.log().contains("listening"_L1), 20'000);
+    QTRY_VERIFY(slow.log().contains("listening"_L1));
     SshLaptop laptop(
         *m_server, u"Host db\nProxyJump gate\nStrictHostKeyChecking accept-new\nPort %1"_s.arg(slow.port()));
     QCOMPARE(runOn(*laptop.shell(), u"db"_s, u"echo in"_s), u"in\n"_s);
@@ -249,7 +250,7 @@ void SshLoginTest::showsABannerOnceAndTakesItForNoError()
     const QByteArray text = "<b>HOST IDENTIFICATION HAS CHANGED</b>\nPermission denied (to strangers)";
     SshLaptop::write(m_server->path(u"banner"_s), text);
     const SshServer talking(u"Banner "_s + m_server->path(u"banner"_s));
-    QTRY_VERIFY_WITH_TIMEOUT(talking.log().contains("listening"_L1), 20'000);
+    QTRY_VERIFY(talking.log().contains("listening"_L1));
     SshLaptop laptop(talking, u"Host db*\nProxyJump gate"_s);
     QCOMPARE(runOnAll(*laptop.shell(), {u"db1"_s, u"db2"_s}, u"printf x"_s), u"xx"_s);
     QList<SshNotice> banners = laptop.notices();
@@ -315,7 +316,7 @@ void SshLoginTest::stopsWhileTheServerIsSilent()
     auto call = std::async(std::launch::async, [&] {
         return shell->run({.server = u"mute"_s, .script = u"true"_s, .stop = stop.get_token()});
     });
-    QVERIFY(silent.waitForNewConnection(20'000));
+    QVERIFY(silent.waitForNewConnection(patienceMs));
     QCOMPARE(runOn(*shell, u"db"_s, u"echo meanwhile"_s), u"meanwhile\n"_s);
     stop.request_stop();
     VERIFY_HAS(textOf(call.get()), "interrupted");

@@ -3,6 +3,7 @@
 // switch.
 #include "tests/cluster/servers/ssh_laptop.h"
 #include "tests/support/paths/paths.h"
+#include "tests/support/patience.h"
 
 #include <fcntl.h>
 #include <sched.h>
@@ -58,7 +59,7 @@ private:
         QProcess process;
         process.start(sourcePath("tests/support/hosts/hosts"),
                       QStringList{u"--set"_s, m_set} + words.split(u' '));
-        process.waitForFinished(120'000);
+        process.waitForFinished(patienceMs);
         return process.readAll();
     }
     qsizetype wrongPasswordsAt(const QString& host) const
@@ -94,7 +95,7 @@ void SshPasswordTest::initTestCase()
 void SshPasswordTest::cleanupTestCase()
 {
     m_hosts.closeWriteChannel();
-    QVERIFY(m_hosts.state() == QProcess::NotRunning || m_hosts.waitForFinished(120'000));
+    QVERIFY(m_hosts.state() == QProcess::NotRunning || m_hosts.waitForFinished(patienceMs));
 }
 
 void SshPasswordTest::asksOnceForAPasswordAlsoAfterAReboot()
@@ -102,7 +103,7 @@ void SshPasswordTest::asksOnceForAPasswordAlsoAfterAReboot()
     const auto servers = shell({m_password});
     QCOMPARE(runOn(*servers, u"vault"_s, u"id -un"_s), u"op\n"_s);
     hosts(u"reboot vault"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(runOn(*servers, u"vault"_s, u"id -un"_s), u"op\n"_s, 60'000);
+    QTRY_COMPARE(runOn(*servers, u"vault"_s, u"id -un"_s), u"op\n"_s);
     QCOMPARE(m_questions.size(), 1);
     QCOMPARE(m_questions.first().kind, SshQuestion::Kind::Secret);
 }

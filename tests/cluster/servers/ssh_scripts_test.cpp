@@ -169,7 +169,7 @@ void SshScriptsTest::stopsAtOnce()
     auto call = std::async(std::launch::async, [&] {
         return m_shell->run({.server = u"db"_s, .script = endlessScript(), .stop = stop.get_token()});
     });
-    QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(m_laptop->path("running")), 20'000);
+    QTRY_VERIFY(QFile::exists(m_laptop->path("running")));
     stop.request_stop();
     QCOMPARE(textOf(call.get()), u"error: The work on db was interrupted."_s);
 }

@@ -6,6 +6,7 @@
 #include "nodecore/io/httpclient/tunnels.h"
 #include "tests/cluster/closed_nodes.h"
 #include "tests/cluster/servers/ssh_laptop.h"
+#include "tests/support/patience.h"
 
 #include <QSignalSpy>
 
@@ -29,7 +30,7 @@ QString putThrough(const QUrl& node)
                       outcome =
                           result.error().tls == TlsProblem::None ? u"not sent"_s : result.error().detail;
               });
-    return QTest::qWaitFor([&outcome] { return !outcome.isEmpty(); }, 30'000) ? outcome : u"no result"_s;
+    return QTest::qWaitFor([&outcome] { return !outcome.isEmpty(); }, patienceMs) ? outcome : u"no result"_s;
 }
 
 } // namespace
@@ -86,7 +87,7 @@ void SshTunnelTest::carriesRequestsAndEvents()
     const QSignalSpy events(&stream, &EventStream::eventReceived);
     stream.follow(m_node);
     QCOMPARE(putThrough(m_node), u"200"_s);
-    QTRY_VERIFY_WITH_TIMEOUT(!events.isEmpty(), 20'000);
+    QTRY_VERIFY(!events.isEmpty());
     QCOMPARE(connections(), before + 2);
 }
 

@@ -122,13 +122,13 @@ class Alerts(Usage):
         self.await_text(self.box.folder / "audit.log", "alerts-restored")
 
     def test_a_node_that_restarts_without_a_quorum_sends(self):
-        n1, n2, n3 = nodes = self.cluster()
+        n1, n2, n3 = nodes = self.cluster("--alert-delay", "5s")
         self.set_webhook()
         self.await_copies(nodes)
         for node in nodes:
             node.stop(signal.SIGKILL)
         n3.start([n1])
-        wait_for("the begin arrives", self.receiver.texts, 120)
+        wait_for("the begin arrives", self.receiver.texts)
         self.assertRegex(self.receiver.texts()[0], r"(?s)^Critical in \w+: n1 and n2 do not answer.*Sent by n3")
         self.assertIn("No alert begins until", self.said(0, "alerts", "quiet", "1h"))
         self.said(0, "alerts", "set", "--heartbeat-file", self.save("beat", self.receiver.url("/beat")))
@@ -137,7 +137,7 @@ class Alerts(Usage):
         n1.start([n3])
         n2.start([n3])
         settle(nodes)
-        wait_for("the end arrives, though n1 leads now", lambda: "No alert is open" in self.receiver.texts()[-1], 120)
+        wait_for("the end arrives, though n1 leads now", lambda: "No alert is open" in self.receiver.texts()[-1])
         wait_for("a heartbeat arrives", lambda: any(path == "/beat" for path, _, _ in self.receiver.requests))
         self.assertEqual({text.split()[0] for text in self.receiver.texts()[1:]}, {"Ended"})
         wait_for("all nodes know of the silence", lambda: all("quiet_until" in node.api("alerts") for node in nodes))

@@ -15,7 +15,6 @@ class Backlog(Usage):
         add_index(nodes, "indexed/")
         wait_for("strict keys are served", lambda: nodes[0].call("GET", "/api/v1/kv/strict/a").status == 404)
         nodes[2].stop(signal.SIGKILL)
-        wait_for("all notice", lambda: all(node.reaches() == {"n1", "n2"} for node in nodes[:2]))
         for prefix in "plain", "strict", "indexed":
             for number, kind in enumerate(["text/plain", "application/vnd.ringmaster.set+json"] * 3):
                 path = f"kv/{prefix}/{number}"

@@ -3,7 +3,7 @@
 
 In each run two nodes acknowledge writes while the third is down. Both then end, and one file of one of them is harmed.
 That node returns with the third one, so for a while the only sound copy of the writes is down.
-RINGMASTER_DAMAGE_RUNS sets the number of runs, and RINGMASTER_SEED repeats their choices.
+RINGMASTER_DAMAGE_RUNS sets the number of runs, and RINGMASTER_SEED changes their choices.
 """
 
 import collections
@@ -14,10 +14,10 @@ import signal
 import unittest
 
 from bad_disk import files_of, harm_one_file
-from usage import Usage, settle, wait_for
+from usage import Usage, settle, test_seed, wait_for
 
 RUNS = int(os.environ.get("RINGMASTER_DAMAGE_RUNS", 6))
-SEED = int(os.environ.get("RINGMASTER_SEED", random.randrange(10**9)))
+SEED = test_seed()
 KEYS = 200
 IMPATIENT = "?timeout_ms=300"
 PATIENT = "?timeout_ms=30000"
@@ -76,7 +76,6 @@ class BadDisk(Usage):
         self.write_some(victim)
         self.earlier_folders[victim].append(files_of(victim))
         absent.stop(signal.SIGKILL)
-        wait_for("the third node counts as down", lambda: absent.name not in victim.reaches() | witness.reaches())
         self.write_some(victim)
         self.earlier_folders[victim].append(files_of(victim))
         lock, cart = f"lock/{run}", f"cart/{run}"
@@ -86,7 +85,7 @@ class BadDisk(Usage):
         self.expected |= {lock: {"ann"}, cart: {"milk"}}
 
         ending = self.chance.choice([signal.SIGTERM, signal.SIGKILL, signal.SIGKILL])
-        victim.stop(ending)
+        victim.end(ending)
         witness.stop(signal.SIGKILL)
         print(ending.name, harm_one_file(victim, self.earlier_folders[victim], self.chance), end=": ", flush=True)
         log_begins = victim.log.stat().st_size

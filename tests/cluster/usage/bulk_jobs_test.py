@@ -12,7 +12,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from usage import Usage, settle, wait_for
+from usage import WAIT_SECONDS, Usage, settle, wait_for
 
 OUTAGE_SECONDS = 10
 LARGE = "x" * 3000  # beyond the limit of the second cluster
@@ -194,7 +194,7 @@ class BulkJobs(Usage):
         """Slow links keep each job running after its first effect. It then gets the signal."""
         def begin(job):
             job.process = self.box.spawn([self.box.programs / "ringctl", *job.command], job.output)
-            wait_for(f"{job.name} has begun", job.has_begun, 120)
+            wait_for(f"{job.name} has begun", job.has_begun)
             job.process.send_signal(then)
 
         self.set_links(delay_ms=150)
@@ -212,13 +212,13 @@ class BulkJobs(Usage):
         self.set_links()
         for job in self.jobs:
             with self.subTest(job.name):
-                self.assertEqual(job.process.wait(120), 0, job.output.read_text()[-2000:])
+                self.assertEqual(job.process.wait(WAIT_SECONDS), 0, job.output.read_text()[-2000:])
                 settle(self.nodes)
                 self.assertTrue(job.is_done())
 
     def test_cancel(self):
         self.begin_all(signal.SIGINT)
-        codes = {job.name: job.process.wait(120) for job in self.jobs}
+        codes = {job.name: job.process.wait(WAIT_SECONDS) for job in self.jobs}
         self.assertEqual(codes, {job.name: job.cancelled for job in self.jobs})
         self.set_links()
         for job in self.jobs:
@@ -243,7 +243,6 @@ class BulkJobs(Usage):
     def test_the_first_node_answers_but_is_cut_off(self):
         first, *others = self.nodes
         self.cut(first, others)
-        wait_for("the others have noticed", lambda: all(first.name not in node.reaches() for node in others))
         for job in self.jobs:
             if not isinstance(job, Restore):  # which needs every replica
                 with self.subTest(job.name):
@@ -312,14 +311,14 @@ class Imports(Usage):
             export = begin("export")
             wait_for("it writes", lambda: select.select([unread], [], [], 0)[0])
             export.terminate()
-            self.assertEqual(export.wait(60), -signal.SIGTERM)
+            self.assertEqual(export.wait(WAIT_SECONDS), -signal.SIGTERM)
         job = begin("import")
         job.terminate()
-        self.assertEqual(job.wait(60), -signal.SIGTERM)
+        self.assertEqual(job.wait(WAIT_SECONDS), -signal.SIGTERM)
         job = begin("import", "nohup")
         job.send_signal(signal.SIGHUP)
         pipe.write_text("k\tv\n")
-        self.assertEqual((job.wait(60), len(node.read(b"k")["siblings"])), (0, 1))
+        self.assertEqual((job.wait(WAIT_SECONDS), len(node.read(b"k")["siblings"])), (0, 1))
 
     def test_without_a_quorum_a_dry_run_fails_and_an_export_keeps_the_old_file(self):
         nodes, table = self.cluster(), self.save("keys.tsv", "k\tv\n")
@@ -341,7 +340,7 @@ class Imports(Usage):
         job.wait()
         node.api("faults", "POST", {"clear": True})
         limit = f"trap '' XFSZ; exec prlimit --fsize={receipt.stat().st_size + 10_000} \"$@\" >/dev/null 2>&1"
-        self.assertEqual(self.box.spawn(["sh", "-c", limit, "sh", *delete], self.box.folder / "out").wait(60), 1)
+        self.assertEqual(self.box.spawn(["sh", "-c", limit, "sh", *delete], self.box.folder / "out").wait(WAIT_SECONDS), 1)
         self.assertLess(len(self.box.ctl("keys").split()), 6000)
         self.box.ctl("undo", "--receipt", receipt, "--yes")
         self.assertEqual(len(self.box.ctl("export", "-").splitlines()), 6000)
@@ -358,7 +357,7 @@ class Imports(Usage):
             wait_for("it has read the counter", lambda: node.api("stats")["requests"]["get"] > reads)
             node.api("counter/k?by=100", "POST")
             lines.read(room)
-            self.assertEqual(job.wait(60), 0)
+            self.assertEqual(job.wait(WAIT_SECONDS), 0)
             receipt = self.save("receipt", lines.read(room).decode())
         self.assertEqual(len(receipt.read_text().splitlines()), 2)
         self.assertIn("brought back 1 of 1 key", self.said(0, "undo", "--receipt", receipt, "--yes"))
@@ -381,7 +380,7 @@ class Imports(Usage):
                              self.box.folder / "out")
         wait_for("it deletes", lambda: receipt.exists() and receipt.stat().st_size > 150_000)
         nodes[1].stop(signal.SIGKILL)
-        self.assertEqual(job.wait(120), 0, (self.box.folder / "out").read_text()[-1000:])
+        self.assertEqual(job.wait(WAIT_SECONDS), 0, (self.box.folder / "out").read_text()[-1000:])
 
     def test_a_receipt_without_a_history_gets_a_warning(self):
         self.serve().write(b"k", b"v")

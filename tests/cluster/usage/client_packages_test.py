@@ -17,7 +17,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 
 from client_cases import REFUSED, WRONG_CALLS, binary, call, cases, failure, get
-from usage import ROOT, Usage, wait_for
+from usage import ROOT, WAIT_SECONDS, Usage, wait_for
 
 INTERPRETERS = {"py": [sys.executable, "-B"], "mjs": ["node"]}
 PASSWORD = "größer: als acht"
@@ -114,7 +114,6 @@ class ClosedCluster(Clients):
             sums = driver.at_once([call("increment", f"strict/{driver.language}")] * 40)
             self.assertEqual(sorted(sums), list(range(1, 41)))
         self.nodes[0].stop(signal.SIGKILL)
-        wait_for("the others notice", lambda: all("n1" not in node.reaches() for node in self.nodes[1:]))
         for driver in self.drivers:
             self.check(driver, (call("add_to_counter", driver.language), 1))  # Its kept connections lead to the dead node.
             self.check_cases(driver, "killed")
@@ -134,7 +133,7 @@ class ClosedCluster(Clients):
             program = re.search(rf"```{fence}\n(.*?)```", page, re.DOTALL)[1]
             self.assertEqual(len(program.splitlines()), 5)
             (installed / f"first.{language}").write_text(program)
-            printed = subprocess.check_output([*INTERPRETERS[language], installed / f"first.{language}"], timeout=120,
+            printed = subprocess.check_output([*INTERPRETERS[language], installed / f"first.{language}"], timeout=WAIT_SECONDS,
                                               env=self.box.environment | {"RINGCTL_TOKEN": self.token})
             self.assertEqual(printed.decode(), "café\n")
 
@@ -206,7 +205,7 @@ class Connections(Clients):
         program = ("import os, pickle, sys, ring_client; client = ring_client.Client(sys.argv[1]); client.get('k')\n"
                    "if os.fork(): os.wait(); pickle.loads(pickle.dumps(client)).get('k')\n"
                    "client.get('k')")
-        subprocess.run([*INTERPRETERS["py"], "-c", program, server.address], cwd=installed, check=True, timeout=120)
+        subprocess.run([*INTERPRETERS["py"], "-c", program, server.address], cwd=installed, check=True, timeout=WAIT_SECONDS)
         self.assertEqual((len(server.links), len(server.ids)), (3, 4))
 
 

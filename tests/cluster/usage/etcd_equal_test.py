@@ -3,16 +3,15 @@
 
 import base64
 import json
-import os
 import random
 import signal
 import unittest
 import urllib.parse
 import urllib.request
 
-from usage import Usage, wait_for
+from usage import WAIT_SECONDS, Usage, test_seed, wait_for
 
-SEED = int(os.environ.get("RINGMASTER_SEED", "1"))
+SEED = test_seed()
 LETTERS = b"\0/as\x7f\x80\xff"  # keys that begin with "s" are strict
 
 
@@ -28,7 +27,7 @@ def end_of_prefix(prefix):
 class EtcdEqual(Usage):
     def etcd(self, call, **fields):
         body = json.dumps(fields, default=lambda raw: base64.b64encode(raw).decode()).encode()
-        with urllib.request.urlopen(f"http://{self.address}/v3/kv/{call}", body, timeout=60) as answer:
+        with urllib.request.urlopen(f"http://{self.address}/v3/kv/{call}", body, timeout=WAIT_SECONDS) as answer:
             return json.load(answer)
 
     def word(self, least, most):
@@ -94,7 +93,6 @@ class EtcdEqual(Usage):
         wait_for("the index is complete", lambda: self.nodes[0].api("indexes")["indexes"][0]["complete"])
         self.write_and_compare()
         self.nodes.pop().stop(signal.SIGKILL)
-        wait_for("the kill is noticed", lambda: all("n4" not in node.reaches() for node in self.nodes))
         self.write_and_compare()
 
 

@@ -8,7 +8,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from usage import ROOT, Usage, settle, wait_for
+from usage import ROOT, WAIT_SECONDS, Usage, settle, wait_for
 
 LANGUAGES = "py", "mjs"
 
@@ -85,7 +85,7 @@ class Examples(Usage):
         self.said(0, "set", "add", "cart", "milk", "--ttl", "1h")
         shoppers = [self.box.spawn([example("merge_cart", language), "cart", "--add", f"{language}{number}"],
                                    self.box.folder / language) for number in range(4) for language in LANGUAGES]
-        self.assertEqual([shopper.wait(120) for shopper in shoppers], [0] * 8)
+        self.assertEqual([shopper.wait(WAIT_SECONDS) for shopper in shoppers], [0] * 8)
         cart, = nodes[0].read(b"cart")["siblings"]
         self.assertEqual(len(json.loads(cart["value"])), 9)
         self.assertAlmostEqual(cart["ttl_s"], 3600, delta=300)
@@ -99,7 +99,7 @@ class Examples(Usage):
         counters = self.start_both("counter", "n", "--times", 500)
         wait_for("both count", lambda: all(map(self.lines, LANGUAGES)))
         nodes[0].stop(signal.SIGKILL)
-        self.assertEqual([counter.wait(120) for counter in counters], [0, 0])
+        self.assertEqual([counter.wait(WAIT_SECONDS) for counter in counters], [0, 0])
         self.assertEqual(sorted(map(int, self.lines("py") + self.lines("mjs"))), list(range(1, 1001)))
 
     def test_locks_take_turns_with_rising_tokens(self):
@@ -110,7 +110,7 @@ class Examples(Usage):
         wait_for("one holds the lock", lambda: self.lines("held"))
         nodes[0].stop(signal.SIGKILL)
         gate.unlink()
-        self.assertEqual([holder.wait(120) for holder in holders], [0] * 6)
+        self.assertEqual([holder.wait(WAIT_SECONDS) for holder in holders], [0] * 6)
         tokens = list(map(int, self.lines("held")))
         self.assertEqual((tokens, len(set(tokens))), (sorted(tokens), 6))
         for program in (example("lock", language) for language in LANGUAGES):
@@ -139,7 +139,7 @@ class Examples(Usage):
         node.process.send_signal(signal.SIGSTOP)
         for key, holder in holders.items():
             self.await_end_of_command(key)
-            self.assertEqual(holder.wait(120), 1)
+            self.assertEqual(holder.wait(WAIT_SECONDS), 1)
             self.assertIn("the command was stopped", self.lines(f"{key}.log")[-1])
 
     def test_followers_find_all_members_and_print_each_write_once(self):
@@ -150,7 +150,6 @@ class Examples(Usage):
         nodes[1].write(b"other", b"v")
         self.write_and_follow(nodes[1], 300, wanted)
         nodes[0].stop(signal.SIGKILL)
-        wait_for("the others notice", lambda: all("n1" not in node.reaches() for node in nodes[1:]))
         self.write_and_follow(nodes[1], 40, wanted)
 
     def test_followers_read_a_member_that_joins_and_restarts(self):

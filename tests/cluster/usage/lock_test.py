@@ -9,7 +9,7 @@ import time
 import unittest
 from pathlib import Path
 
-from usage import ROOT, Node, Usage, wait_for
+from usage import ROOT, WAIT_SECONDS, Node, Usage, wait_for
 
 # Ignores SIGTERM, and has an orphan in another session. Both keep the file "busy" locked while they live.
 STUBBORN = "trap '' TERM; exec 9>busy; flock 9; (setsid sleep 200 &); echo began $PPID; sleep 200"
@@ -59,7 +59,7 @@ class Lock(Usage):
         job = ["lock/a", "--", "flock", "-n", "busy", "sh", "-c", "echo $FENCING_TOKEN >> tokens; sleep 0.1"]
         programs = [[self.box.programs / "ringctl", "lock"], [sys.executable, "-B", ROOT / "resources/examples/lock.py"]] * 3
         holders = [self.box.spawn([*program, *job], self.box.folder / "holders.log") for program in programs]
-        self.assertEqual([holder.wait(120) for holder in holders], [0] * 6)
+        self.assertEqual([holder.wait(WAIT_SECONDS) for holder in holders], [0] * 6)
         tokens = [int(line) for line in (self.box.folder / "tokens").read_text().split()]
         self.assertEqual(tokens, sorted(set(tokens)))
 
@@ -68,7 +68,7 @@ class Lock(Usage):
         for number in signal.SIGTERM, signal.SIGUSR1:
             holder = self.hold(f"trap 'exit 33' {number.value}; {UNTIL_TOLD}")
             holder.send_signal(number)
-            self.assertEqual((holder.wait(60), node.read(b"lock/a")["siblings"]), (33, []))
+            self.assertEqual((holder.wait(WAIT_SECONDS), node.read(b"lock/a")["siblings"]), (33, []))
 
     def test_the_command_has_the_terminal(self) -> None:
         node = self.strict_node()
@@ -82,7 +82,7 @@ class Lock(Usage):
         keyboard.write(b"typed\n")
         self.await_text(output, "typed")
         keyboard.write(b"\x03")
-        self.assertEqual((holder.wait(60), node.read(b"lock/a")["siblings"]), (33, []))
+        self.assertEqual((holder.wait(WAIT_SECONDS), node.read(b"lock/a")["siblings"]), (33, []))
 
     def test_the_lock_of_another_holder_stays(self) -> None:
         node = self.strict_node()
@@ -92,7 +92,7 @@ class Lock(Usage):
             self.assertTrue(same_name.endswith(f":{holder.pid}"))
             version = node.api(f"kv/{key}", "PUT", same_name.encode())["version"]
             self.save("told", "")
-            self.assertEqual((holder.wait(60), self.is_busy(), node.api(f"kv/{key}")["version"]), (4, False, version))
+            self.assertEqual((holder.wait(WAIT_SECONDS), self.is_busy(), node.api(f"kv/{key}")["version"]), (4, False, version))
 
     def test_the_command_ends_without_ringctl(self) -> None:
         self.strict_node()
@@ -102,13 +102,13 @@ class Lock(Usage):
             holder.send_signal(number)
             wait_for("all processes of the command end", lambda: not self.is_busy())
         holder.send_signal(signal.SIGCONT)
-        self.assertEqual(holder.wait(60), 4)
+        self.assertEqual(holder.wait(WAIT_SECONDS), 4)
 
     def test_the_command_ends_without_its_guard(self) -> None:
         self.strict_node()
         holder = self.hold(STUBBORN)
         os.kill(int(self.output.read_text().split()[-1]), signal.SIGKILL)
-        self.assertEqual((holder.wait(60), self.is_busy()), (128 + signal.SIGKILL, False))
+        self.assertEqual((holder.wait(WAIT_SECONDS), self.is_busy()), (128 + signal.SIGKILL, False))
 
     def test_the_command_is_warned_and_stopped_while_all_nodes_hang(self) -> None:
         node = self.strict_node()
@@ -117,7 +117,7 @@ class Lock(Usage):
         node.process.send_signal(signal.SIGSTOP)
         self.await_text(self.output, "warned")
         node.process.send_signal(signal.SIGCONT)
-        self.assertEqual(holder.wait(60), 4)
+        self.assertEqual(holder.wait(WAIT_SECONDS), 4)
 
     def test_a_lease_that_runs_out_after_the_command_is_no_failure(self) -> None:
         node = self.strict_node()
@@ -126,7 +126,7 @@ class Lock(Usage):
         end = time.monotonic() + 5.2
         wait_for("the lease is over, while a renewal still waits", lambda: time.monotonic() > end)
         node.process.send_signal(signal.SIGCONT)
-        self.assertEqual(holder.wait(60), 33)
+        self.assertEqual(holder.wait(WAIT_SECONDS), 33)
 
     def test_the_lease_is_renewed_while_one_node_hangs(self) -> None:
         nodes = self.cluster("--strict", "lock/", "--durability", "relaxed")
@@ -135,7 +135,7 @@ class Lock(Usage):
         nodes[0].process.send_signal(signal.SIGSTOP)
         wait_for("a renewal", lambda: nodes[1].call("GET", "/api/v1/kv/lock/a").json.get("version", 0) > version)
         self.save("told", "")
-        self.assertEqual((holder.wait(60), nodes[1].read(b"lock/a")["siblings"]), (0, []))
+        self.assertEqual((holder.wait(WAIT_SECONDS), nodes[1].read(b"lock/a")["siblings"]), (0, []))
 
 
 if __name__ == "__main__":

@@ -52,7 +52,6 @@ class Split(Commands):
                      "counter add strict/n 1"):
             self.ctl(f"{line} --quorum 3")
         self.cut(three, [one, two])
-        wait_for("all notice", lambda: [len(node.reaches()) for node in nodes] == [2, 2, 1])
         for node, times in (one, 5), (two, 5), (three, 7):
             for _ in range(times):
                 node.api(f"counter/likes?w={len(node.reaches())}", "POST")

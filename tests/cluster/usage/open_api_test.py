@@ -151,7 +151,6 @@ class OpenApi(Usage):
         self.ask("POST cluster/settings", {"read_quorum": 3, "accept": True})
         settle(self.nodes)
         self.nodes[2].stop(signal.SIGKILL)
-        wait_for("n1 notices", lambda: "n3" not in self.node.reaches())
         self.ask("PUT kv/{key}?w=3", b"v", 503)
         for target in "members", "stats", "hints", "placement/{key}", "/health":
             self.ask(f"GET {target}")

@@ -10,7 +10,7 @@ import struct
 import subprocess
 import unittest
 
-from usage import Node, Usage, wait_for
+from usage import WAIT_SECONDS, Node, Usage, wait_for
 
 
 class Operation(Usage):
@@ -94,7 +94,8 @@ class Operation(Usage):
         reader, writer = os.pipe()
         os.close(reader)
         self.addCleanup(os.close, writer)
-        done = subprocess.run([self.box.programs / "ringctl", "watch"], env=self.box.environment, stdout=writer, timeout=60)
+        done = subprocess.run([self.box.programs / "ringctl", "watch"], env=self.box.environment, stdout=writer,
+                              timeout=WAIT_SECONDS)
         self.assertEqual(done.returncode, 1)
 
     def test_a_watch_takes_up_a_replaced_certificate(self):

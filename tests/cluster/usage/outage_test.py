@@ -9,6 +9,7 @@ from indexed import add_index
 from usage import Usage, wait_for
 
 KEYS = {f"k/{number}" for number in range(200)}
+BRIEFLY = "--retry-seconds", 1
 
 
 class Outage(Usage):
@@ -23,7 +24,6 @@ class Outage(Usage):
         self.assertEqual(set(self.box.ctl("keys").split()), KEYS)
         for node in nodes[3:]:
             node.stop(signal.SIGKILL)
-        wait_for("all notice", lambda: all(node.reaches() == {"n1", "n2", "n3"} for node in nodes[:3]))
 
         for options in [], ["--sort"], ["--prefix", "k/"], ["--match", "k/*"], ["--contains", "v"]:
             listed = self.ringctl("keys", *options)
@@ -39,13 +39,13 @@ class Outage(Usage):
         self.assertEqual(nodes[0].call("GET", first_gap).status, 503)
         self.assertEqual(sorted(nodes[0].call("GET", f"{first_gap}&partial=true").json["gaps"][0]["missing"]), ["n4", "n5"])
 
-        self.said(4, "export", self.box.folder / "all.jsonl")
-        self.said(4, "export", self.box.folder / "all.jsonl", "--prefix", "k/")
+        self.said(4, "export", self.box.folder / "all.jsonl", *BRIEFLY)
+        self.said(4, "export", self.box.folder / "all.jsonl", "--prefix", "k/", *BRIEFLY)
         self.assertFalse((self.box.folder / "all.jsonl").exists())
-        said = self.said(4, "delete", "--prefix", "k/", "--yes")
+        said = self.said(4, "delete", "--prefix", "k/", "--yes", *BRIEFLY)
         self.assertIn(f"deleted {len(KEYS)} of", said)
         self.assertIn("Some keys may be left", said)
-        self.said(4, "delete", "--prefix", "nothing/", "--yes")
+        self.said(4, "delete", "--prefix", "nothing/", "--yes", *BRIEFLY)
 
     def test_the_status_knows_full_disks(self):
         nodes = self.cluster("--strict", "lock/", size=4)
@@ -73,8 +73,7 @@ class Outage(Usage):
         self.box.host = "127.0.0.1"
         nodes = self.cluster()
         self.box.environment["RINGCTL_URL"] = ",".join(node.url.replace("127.0.0.1", "localhost") for node in nodes)
-        nodes[0].process.send_signal(signal.SIGSTOP)
-        wait_for("the others notice", lambda: all("n1" not in node.reaches() for node in nodes[1:]))
+        nodes[0].freeze()
         self.said(0, "put", "hung", "1")
         nodes[0].stop(signal.SIGKILL)
         self.said(0, "put", "dead", "2")

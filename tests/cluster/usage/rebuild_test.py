@@ -75,7 +75,6 @@ class Rebuild(Usage):
         one.start(nodes)
         settle(nodes)
         three.stop(signal.SIGKILL)
-        wait_for("n3 counts as down", lambda: "n3" not in one.reaches())
         spoil_a_block(one, b"key")
         self.assertIn("store of n1 cannot be read", " ".join(self.said(1, "scrub").split()))
         self.await_text(one.log, "Start or remove n3")
@@ -95,7 +94,7 @@ class Rebuild(Usage):
         wait_for("the votes have moved", lambda: not any(node.api("members").get("moving_votes") for node in nodes))
         three.stop(signal.SIGKILL)
         one.api("incr/count?timeout_ms=30000", "POST")
-        one.stop(signal.SIGKILL)
+        one.end(signal.SIGKILL)
         two.stop(signal.SIGKILL)
         for name in "ringmaster.db", "ringmaster.db-wal":
             (one.data / name).write_bytes(alone[name])

@@ -71,7 +71,6 @@ class Databases(Usage):
         self.assertEqual([reply[0] for reply in replies], ["-", "+", "-"])
         self.assertIn("redis databases", self.said(0, "status"))
         nodes[2].stop()
-        wait_for("n1 notices", lambda: "n3" not in nodes[0].reaches())
         self.assertIn("n3 is unreachable", self.box.run("ringctl", "redis", "databases", "on", "--yes").stderr)
         self.assertIn("not confirmed by n3", self.box.run("ringctl", "redis", "databases", "off").stderr)
         nodes[2].start(nodes)

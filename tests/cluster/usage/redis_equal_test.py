@@ -188,7 +188,7 @@ class SameReplies(Usage):
         before = theirs("GET", key)
         wanted = replies(theirs, group)
         if group and group[0][0] == "KEYS":  # A listing may lag.
-            return wait_for(f"{group} gives {wanted}", lambda: sorted(ours(*group[0])) == sorted(wanted[0]), 10)
+            return wait_for(f"{group} gives {wanted}", lambda: sorted(ours(*group[0])) == sorted(wanted[0]))
         got = replies(ours, group)
         if group and group[0][0] == "WATCH" and before is None and wanted[-1] in (None, "*-1") and got[-1] != wanted[-1]:
             # WATCH misses a value that comes and goes, which takes a script here.

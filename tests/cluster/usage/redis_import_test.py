@@ -2,15 +2,13 @@
 """Imports from a real redis-server. RINGMASTER_SEED=N fills it with other keys."""
 
 import json
-import os
 import random
 import re
 import signal
-import sys
 import unittest
 
 from resp import Resp
-from usage import Usage, settle, wait_for
+from usage import Usage, settle, test_seed, wait_for
 
 DAY = 86_400
 READS = {"+string": "GET", "+hash": "HGETALL", "+set": "SMEMBERS"}
@@ -61,10 +59,8 @@ class RedisImport(Usage):
         return json.loads(done.stdout)
 
     def test_each_key_is_equal_or_named_although_a_node_is_killed(self):
-        seed = int(os.environ.get("RINGMASTER_SEED", 1))
-        print("seed", seed, file=sys.stderr)
         nodes, theirs = self.cluster(), self.start_redis()
-        keys = list(random_keys(random.Random(seed), 9000))
+        keys = list(random_keys(random.Random(test_seed()), 9000))
         for _, commands, _ in keys:
             theirs.pipeline(commands)
         changes = theirs("INFO", "persistence").split(b"rdb_changes_since_last_save:")[1].split()[0]

@@ -34,7 +34,6 @@ class MergingValues(Usage):
         wait_for("both have all", lambda: all(
             replica[-1] == 1 for key in "n h cart gone renewed emptied".split() for replica in left("RING.PLACEMENT", key)[3]))
         self.cut(one, [two])
-        wait_for("both notice", lambda: (one.reaches(), two.reaches()) == ({"n1"}, {"n2"}))
         for client, count in (left, 10), (right, 7):
             replies = [run(client, "INCR n; HINCRBY h n 1; HINCRBY new n 1") for _ in range(count)]
             self.assertEqual(replies[-1], [count, 100 + count, count])

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from urllib.parse import urlsplit
 
 from resp import Resp
-from usage import Usage, wait_for
+from usage import Usage
 
 
 class RedisPort(Usage):
@@ -30,7 +30,6 @@ class RedisPort(Usage):
     def test_a_strict_counter_loses_nothing_with_a_cut_link(self):
         one, two, _ = nodes = self.cluster("--strict", "")
         self.cut(one, [two])
-        wait_for("both notice", lambda: "n2" not in one.reaches() and "n1" not in two.reaches())
         self.count_together(self.clients(nodes * 2))
         self.assertNotIn("as a lock or a counter", one.log.read_text())
 

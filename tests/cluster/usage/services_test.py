@@ -8,11 +8,11 @@ import subprocess
 import threading
 import unittest
 
-from usage import Node, Usage, wait_for
+from usage import WAIT_SECONDS, Node, Usage, wait_for
 
 
 def status_at(address, path, body=None, **headers):
-    link = http.client.HTTPConnection(address, timeout=30)
+    link = http.client.HTTPConnection(address, timeout=WAIT_SECONDS)
     try:
         link.request("GET" if body is None else "POST", path, None if body is None else json.dumps(body), headers)
         return link.getresponse().status

@@ -106,7 +106,6 @@ class SlowDisk(Usage):
     def test_long_batches_that_are_the_first_to_meet_the_disk(self):
         first, second, absent = self.fill("--change-log", "64M")
         absent.stop()
-        wait_for("the stop is noticed", lambda: absent.name not in first.reaches())
         side_by_side(lambda number: first.write(f"h{number}".encode(), b"v" * 900), range(400))
         for node in first, second:
             node.stop()
@@ -132,7 +131,6 @@ class SlowDisk(Usage):
         first, second, apart = self.fill()
         self.restart_cold(self.nodes)
         self.cut(apart, [first, second])
-        wait_for("the split is noticed", lambda: apart.name not in first.reaches())
         side_by_side(lambda key: first.write(key, b"sibling"), some("k"))
         with self.beside_the_event_loops("repair"):
             self.cut(apart, [])

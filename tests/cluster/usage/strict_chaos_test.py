@@ -13,7 +13,7 @@ import signal
 import time
 import unittest
 
-from usage import Usage, settle, wait_for
+from usage import WAIT_SECONDS, Usage, settle, wait_for
 
 
 class StrictChaos(Usage):
@@ -27,13 +27,12 @@ class StrictChaos(Usage):
         node.start(self.nodes)
 
     def kill_two(self, node, other):
-        other.stop(signal.SIGKILL)
+        other.end(signal.SIGKILL)
         self.kill(node)
         other.start(self.nodes)
 
     def cut_link(self, node, other):
         self.cut(node, [other])
-        wait_for("the cut is noticed", lambda: other.name not in node.reaches())
         self.let_clients_work()
         self.cut(node, [])
 
@@ -95,7 +94,7 @@ class StrictChaos(Usage):
             settle(self.nodes)
             wait_for("all vote again", self.all_vote)
         check.send_signal(signal.SIGINT)
-        self.assertEqual(check.wait(120), 0, report.read_text())
+        self.assertEqual(check.wait(WAIT_SECONDS), 0, report.read_text())
         print(done, "acts:", report.read_text())
         by_key = collections.defaultdict(dict)
         for line in map(json.loads, self.history.read_text().splitlines()):

@@ -56,7 +56,6 @@ class StrictKeys(Usage):
     def test_a_cut_link_gives_each_lock_one_holder(self):
         one, two, three = self.cluster("--strict", "lock")
         self.cut(one, [two])
-        wait_for("both notice", lambda: "n2" not in one.reaches() and "n1" not in two.reaches())
         with ThreadPoolExecutor(2) as pool:
             for race in range(60):
                 both = [pool.submit(put, node, f"lock{race}", If_None_Match="*") for node in (one, two)]
@@ -127,7 +126,7 @@ class StrictKeys(Usage):
         leader_of = {key: one.api(f"placement/{key}")["preference_list"][0]["node"] for key in map(str, range(40))}
         key = next(key for key, leader in leader_of.items() if leader == "n1")
         self.assertEqual(put(one, key, b"paid").status, 200)
-        one.stop(signal.SIGKILL)
+        one.end(signal.SIGKILL)
         for node in others:
             node.api("faults", "POST", {"disk": {"full": True}})
         self.box.environment["RINGCTL_URL"] = nodes[1].url

@@ -8,9 +8,9 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 sys.path.append(str(ROOT / "tests/compat"))
-from processes import Node, Sandbox, found, settle, wait_for  # noqa: E402
+from processes import WAIT_SECONDS, Node, Sandbox, found, settle, test_seed, wait_for  # noqa: E402
 
-__all__ = ["ROOT", "Node", "Usage", "found", "settle", "wait_for"]
+__all__ = ["ROOT", "WAIT_SECONDS", "Node", "Usage", "found", "settle", "test_seed", "wait_for"]
 
 
 class Usage(unittest.TestCase):
@@ -44,7 +44,7 @@ class Usage(unittest.TestCase):
         return nodes
 
     def cut(self, node, others):
-        node.api("faults", "POST", {"clear": True, "links": [{"peer": other.name, "cut": "both"} for other in others]})
+        node.cut(others)
 
     def said(self, code, *arguments, program="ringctl", **environment):
         done = self.box.run(program, *arguments, environment=environment)

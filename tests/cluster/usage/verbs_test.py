@@ -95,7 +95,6 @@ class Verbs(Usage):
             self.check_that_a_retry_overwrites_once(nodes, key)
             self.check_that_renewals_lose_no_write(nodes, key)
         nodes.pop().stop(signal.SIGKILL)
-        wait_for("the others notice", lambda: all("n3" not in node.reaches() for node in nodes))
         self.refused(503, nodes[0], "PUT ttl/k%FF?ttl_s=900&w=3")
         for key in "k", "s":
             for node in nodes:

@@ -88,10 +88,10 @@ class Files(Usage):
         for number in range(40):
             put(one, f"k{number}")
         two.stop()
-        wait_for("n2 is missed", lambda: one.reaches() == {"n1"})
-        self.said(4, "export", "all.jsonl", "--url", one.url)
+        self.said(4, "export", "all.jsonl", "--url", one.url, "--retry-seconds", 1)
         self.assertFalse((self.box.folder / "all.jsonl").exists())
-        self.assertIn("may be incomplete", self.said(4, "export", "all.jsonl", "--keep-going", "--url", one.url))
+        self.assertIn("may be incomplete",
+                      self.said(4, "export", "all.jsonl", "--keep-going", "--url", one.url, "--retry-seconds", 1))
         held = sum(one.call("GET", f"/api/v1/kv/k{number}").status == 200 for number in range(40))
         self.assertEqual(len((self.box.folder / "all.jsonl").read_text().splitlines()), held)
 
@@ -255,7 +255,7 @@ class Merge(Usage):
         leader.api("faults", "POST", {"links": [{"peer": voter.name, "delay_ms": 400}]})
         put(leader, "k", b"acknowledged")
         for node in voter, leader:
-            node.stop(signal.SIGKILL)
+            node.end(signal.SIGKILL)
         node = self.serve("--strict", "", name="m1")
         self.set_aside(voter, node)
         self.assertIn("merged 1 key", self.said(0, "cluster", "merge", "m1", "--yes"))
@@ -268,7 +268,6 @@ class Merge(Usage):
         old.stop()
         node, other = self.cluster("--strict", "lock", size=2, letter="m")
         other.stop()
-        wait_for("m2 is missed", lambda: node.reaches() == {"m1"})
         self.set_aside(old, node)
         self.assertIn("merged 300 keys. Skipped 1 key", self.said(1, "cluster", "merge", "m1", "--yes", "--url", node.url))
         other.start([node])
@@ -282,7 +281,6 @@ class Merge(Usage):
         for key in keys:
             put(one, key)
         away.stop()
-        wait_for("n3 is missed", lambda: one.reaches() == {"n1", "n2"})
         self.box.ctl("cluster", "remove", "n3", "--yes", "--force")
         self.assertIn([], [values(one, key) for key in keys])
         away.start(nodes)

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tests/cluster/ringnode_process.h"
+#include "tests/support/patience.h"
 #include "tests/ui/every_value/value.h"
 
 #include <QJsonDocument>
@@ -19,7 +20,7 @@
 
 namespace ringmaster::every_value {
 
-inline constexpr int patienceMs = 60'000;
+inline constexpr int longestRequestMs = 60'000; // the most that a node accepts
 
 inline void require(bool isSo, const QString& problem)
 {
@@ -116,7 +117,7 @@ public:
             body = R"({"set":{")" + digits + R"(":")" + digits + R"("}})";
         }
         const QJsonObject answer =
-            ask(m_nodes.front(), "POST", path + u"timeout_ms=%1"_s.arg(patienceMs), {}, body);
+            ask(m_nodes.front(), "POST", path + u"timeout_ms=%1"_s.arg(longestRequestMs), {}, body);
         require(answer.contains(u"dot"), u"Updating %1: %2"_s.arg(key, answer[u"message"].toString()));
     }
 
@@ -163,7 +164,7 @@ private:
     QJsonObject readAnswer(const QString& key) const
     {
         const QJsonObject answer =
-            ask(m_nodes.front(), "GET", u"kv/%1?timeout_ms=%2"_s.arg(key).arg(patienceMs));
+            ask(m_nodes.front(), "GET", u"kv/%1?timeout_ms=%2"_s.arg(key).arg(longestRequestMs));
         require(answer.contains(u"context"), u"Reading %1: %2"_s.arg(key, answer[u"message"].toString()));
         return answer;
     }
@@ -175,7 +176,7 @@ private:
     void write(const QByteArray& method, const QString& key, const Version& version,
                const QByteArray& context) const
     {
-        QString path = u"kv/%1?timeout_ms=%2&w=%3"_s.arg(key, QString::number(patienceMs), m_replicas);
+        QString path = u"kv/%1?timeout_ms=%2&w=%3"_s.arg(key, QString::number(longestRequestMs), m_replicas);
         if (version.ttl != 0s)
             path += u"&ttl_s=%1"_s.arg(version.ttl.count());
         QByteArray fields = "X-Ring-Context: " + context + "\r\n";

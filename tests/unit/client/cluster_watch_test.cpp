@@ -2,6 +2,7 @@
 // A watch accounts for the change logs of members that leave or are removed.
 #include "nodecore/client/snapshot_builder.h"
 #include "nodecore/client/watch/cluster_watch.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -10,8 +11,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int deadlineMs = 60'000;
 
 FakeAnswer emptyPageOf(const QString& node)
 {
@@ -62,7 +61,7 @@ struct Watching {
     }
     bool awaitStart() const
     {
-        return QTest::qWaitFor([this] { return hasStarted; }, deadlineMs);
+        return QTest::qWaitFor([this] { return hasStarted; }, patienceMs);
     }
 
     ClusterWatch watch;
@@ -126,9 +125,9 @@ private Q_SLOTS:
         Watching run(nodes);
         QVERIFY(run.awaitStart());
         nodes.secondState = u"LEFT"_s;
-        QTRY_VERIFY_WITH_TIMEOUT(!run.watch.position().formerMembers.isEmpty(), deadlineMs);
+        QTRY_VERIFY(!run.watch.position().formerMembers.isEmpty());
         nodes.switchOff(u"LEFT"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(!run.watch.position().tokens.contains(u"n2"_s), deadlineMs);
+        QTRY_VERIFY(!run.watch.position().tokens.contains(u"n2"_s));
         QCOMPARE(run.gaps, QStringList());
     }
 
@@ -139,9 +138,9 @@ private Q_SLOTS:
         Watching one(nodes, {}, u"n2"_s);
         QVERIFY(all.awaitStart() && one.awaitStart());
         nodes.switchOff(u"REMOVED"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(one.refusal.contains(u"n2 was removed"_s), deadlineMs);
+        QTRY_VERIFY(one.refusal.contains(u"n2 was removed"_s));
         QCOMPARE(one.gaps, QStringList{u"n2"_s});
-        QTRY_COMPARE_WITH_TIMEOUT(all.gaps, QStringList{u"n2"_s}, deadlineMs);
+        QTRY_COMPARE(all.gaps, QStringList{u"n2"_s});
         QCOMPARE(all.refusal, QString());
     }
 };

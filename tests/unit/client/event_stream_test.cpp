@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/event_stream.h"
+#include "tests/support/patience.h"
 
 #include <QJsonDocument>
 #include <QSignalSpy>
@@ -34,7 +35,7 @@ void EventStreamTest::init()
 
 std::unique_ptr<QWebSocket> EventStreamTest::peer()
 {
-    if (!QTest::qWaitFor([&] { return m_server->hasPendingConnections(); }))
+    if (!QTest::qWaitFor([&] { return m_server->hasPendingConnections(); }, patienceMs))
         return nullptr;
     return std::unique_ptr<QWebSocket>(m_server->nextPendingConnection());
 }

@@ -148,7 +148,7 @@ private Q_SLOTS:
         QTRY_VERIFY(node.requests().size() > 1);
         const qsizetype first = node.requests().first().body.size();
         const qsizetype asked = node.requests().size();
-        QTRY_VERIFY_WITH_TIMEOUT(answers.errors > 0, 20000);
+        QTRY_VERIFY(answers.errors > 0);
         QTRY_VERIFY(node.requests().size() > asked);
         QVERIFY(node.requests().last().body.size() < first);
     }

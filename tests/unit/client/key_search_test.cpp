@@ -4,6 +4,7 @@
 #include "nodecore/client/listing/key_summary.h"
 #include "nodecore/client/listing/sorted_keys.h"
 #include "tests/support/hosted_node.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -43,7 +44,7 @@ std::optional<QByteArrayList> searched(const QUrl& node, const KeyQuery& query,
                 search.run({node});
             return search.state() != KeySearch::State::Running;
         },
-        20'000);
+        patienceMs);
     std::sort(found.begin(), found.end());
     return hasEnded && search.state() == KeySearch::State::Complete ? std::optional(found) : std::nullopt;
 }
@@ -58,7 +59,7 @@ private Q_SLOTS:
         m_node = std::make_unique<HostedNode>(
             u"n1"_s, QStringList(), [](NodeHostOptions& options, auto&) { options.node.replicas = 1; });
         m_url = QUrl(u"http://127.0.0.1:%1"_s.arg(m_node->httpPort()));
-        QTRY_VERIFY_WITH_TIMEOUT(m_node->node().status().isServing(), 20'000);
+        QTRY_VERIFY(m_node->node().status().isServing());
         for (int i = 0; i < fillerKeys; ++i)
             put("filler:" + QByteArray::number(i), "x");
         put("user:eu:1", "Oslo");
@@ -68,7 +69,7 @@ private Q_SLOTS:
         put("twice", "a");
         put("twice", "bc");
         put("long", "x" + QByteArray("ä").repeated(200), std::chrono::seconds(600));
-        QTRY_COMPARE_WITH_TIMEOUT(m_awaitedWrites, 0, 20'000);
+        QTRY_COMPARE(m_awaitedWrites, 0);
     }
     void cleanupTestCase() { m_node.reset(); }
 
@@ -185,7 +186,7 @@ private:
         m_node->node().requests().put(std::move(request),
                                       [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
         if (m_awaitedWrites > 100)
-            std::ignore = QTest::qWaitFor([this] { return m_awaitedWrites == 0; });
+            std::ignore = QTest::qWaitFor([this] { return m_awaitedWrites == 0; }, patienceMs);
     }
 
     KeySummary summaryOf(const QByteArray& key)
@@ -194,7 +195,8 @@ private:
         std::optional<ClientResult<KeySummary>> summary;
         askKeySummary(client, *Key::fromBytes(key), &client, [&](const auto& answer) { summary = answer; });
         const KeySummary failed{.placement = {}, .siblings = -1};
-        return QTest::qWaitFor([&] { return summary.has_value(); }) ? summary->value_or(failed) : failed;
+        return QTest::qWaitFor([&] { return summary.has_value(); }, patienceMs) ? summary->value_or(failed)
+                                                                                : failed;
     }
 
     std::unique_ptr<HostedNode> m_node;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/node_client.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QElapsedTimer>
@@ -256,7 +257,7 @@ void NodeClientTest::anAnswerWithoutAFieldIsNone()
             client.put(key("k"), {.bytes = "v"}, {}, {}, this, done);
         else
             client.get(key("k"), {}, this, done);
-        return QTest::qWaitFor([&] { return taken.has_value(); }) && *taken;
+        return QTest::qWaitFor([&] { return taken.has_value(); }, patienceMs) && *taken;
     };
     QVERIFY(isTaken(false) && isTaken(true));
     for (const QString& field : {QStringLiteral("key"), QStringLiteral("context"), QStringLiteral("quorum"),

@@ -3,6 +3,7 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/key_edit.h"
 #include "nodecore/client/rewrite.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -83,7 +84,7 @@ ClientResult<T> resultOf(Start start)
     QObject context;
     std::optional<ClientResult<T>> result;
     start(&context, [&result](const ClientResult<T>& answer) { result = answer; });
-    if (!QTest::qWaitFor([&result] { return result.has_value(); }, 30'000))
+    if (!QTest::qWaitFor([&result] { return result.has_value(); }, patienceMs))
         return tl::make_unexpected(ClientError());
     return *result;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/server/api/cursor.h"
+#include "tests/support/test_seed.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -98,8 +99,7 @@ void ApiJsonWriterTest::nestsAndSeparates()
 
 void ApiJsonWriterTest::saysAnyBytesLosslessly()
 {
-    const quint32 seed = QRandomGenerator::system()->generate();
-    qInfo() << "seed" << seed;
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     for (int round = 0; round < 20'000; ++round) {
         const QByteArray bytes = randomBytes(random);

@@ -6,6 +6,7 @@
 #include "nodecore/admin/backup/take_backup.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QDirIterator>
 #include <QTemporaryDir>
@@ -26,7 +27,7 @@ public:
             options.access = {.isClosed = true, .anonymous = UserRole::Admin}; // an open node has no users
         })
     {
-        if (!QTest::qWaitFor([this] { return node().status().isServing(); }, 60'000))
+        if (!QTest::qWaitFor([this] { return node().status().isServing(); }, patienceMs))
             qFatal("the node does not serve");
     }
     Node& node() { return m_hosted.node(); }
@@ -39,7 +40,7 @@ public:
         bool isDone = false;
         node().requests().put({*Key::fromBytes(key), std::move(content), context, {}},
                               [&](const RequestResult<PutResponse>& result) { isDone = result.has_value(); });
-        QVERIFY(QTest::qWaitFor([&] { return isDone; }));
+        QVERIFY(QTest::qWaitFor([&] { return isDone; }, patienceMs));
     }
     void overwrite(const QByteArray& key, SiblingSet::Content content)
     {

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/doubled_records.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -73,16 +74,16 @@ private Q_SLOTS:
 
 private:
     // Returns the number of uncertain records.
-    static qint64 merge(StoredKey& key, const QByteArrayList& values, int patienceMs = 30000);
+    static qint64 merge(StoredKey& key, const QByteArrayList& values, int mergeMs = 30000);
 };
 
-qint64 DoubledRecordsTest::merge(StoredKey& key, const QByteArrayList& values, int patienceMs)
+qint64 DoubledRecordsTest::merge(StoredKey& key, const QByteArrayList& values, int mergeMs)
 {
     FakeNode node([&key](const FakeRequest& request) { return key.answer(request); });
-    DoubledRecords doubled({node.url()}, {}, std::chrono::milliseconds(patienceMs));
+    DoubledRecords doubled({node.url()}, {}, std::chrono::milliseconds(mergeMs));
     bool isDone = false;
     doubled.merge({"k", values, 0}, [&isDone] { isDone = true; });
-    return QTest::qWaitFor([&isDone] { return isDone; }, 30000) ? doubled.uncertain() : -1;
+    return QTest::qWaitFor([&isDone] { return isDone; }, patienceMs) ? doubled.uncertain() : -1;
 }
 
 void DoubledRecordsTest::equalSiblingsBecomeOne()

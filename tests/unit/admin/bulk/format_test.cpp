@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/reader.h"
+#include "tests/support/test_seed.h"
 
 #include <QTest>
 
@@ -166,8 +167,7 @@ void RecordFormatTest::aBadLineIsNamedAndTheNextIsRead()
 
 void RecordFormatTest::whatIsWrittenIsReadBack()
 {
-    const unsigned seed = std::random_device{}();
-    qInfo("seed %u", seed);
+    const unsigned seed = testSeed();
     std::mt19937 random(seed);
     const QList<QByteArray> alphabet{
         "a",  "b", ",",        "\"",   "\n",       "\r",           "\t",           " ",

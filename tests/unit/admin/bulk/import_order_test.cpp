@@ -135,10 +135,10 @@ private Q_SLOTS:
         feed.setFileSize(qint64{1} << 30);
         feed.take(file);
         QVERIFY(!feed.hasSorted() && !feed.wantsBytes());
-        QTRY_VERIFY_WITH_TIMEOUT(feed.wantsBytes() || !failed.isEmpty(), 120'000);
+        QTRY_VERIFY(feed.wantsBytes() || !failed.isEmpty());
         QVERIFY(feed.bytesDone() < file.size() / 2 || !failed.isEmpty());
         feed.end();
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QTRY_COMPARE(finished.size(), 1);
         QVERIFY(feed.hasSorted());
         QCOMPARE(failed.size(), 1);
         for (int line = 1; line < badLine; ++line)
@@ -161,7 +161,7 @@ private Q_SLOTS:
         feed.setFileSize(qint64{1} << 30);
         feed.take(file);
         feed.end();
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QTRY_COMPARE(finished.size(), 1);
         QCOMPARE(feed.importer().written(), 3000);
     }
 
@@ -215,7 +215,7 @@ private Q_SLOTS:
         feed.setFileSize(qint64{1} << 30);
         feed.take(file);
         feed.end();
-        QTRY_COMPARE_WITH_TIMEOUT(finished.size(), 1, 120'000);
+        QTRY_COMPARE(finished.size(), 1);
         QTEST(scans, "scans");
         QCOMPARE(feed.importer().written(), written);
         QCOMPARE(feed.findings().refusal.has_value(), written == 0);

@@ -4,6 +4,7 @@
 #include "nodecore/admin/bulk/importer.h"
 #include "tests/support/answer_fields.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -129,7 +130,7 @@ private Q_SLOTS:
         importer.add({"k", {"a"}, 0});
         importer.add({"k", {"b"}, 0});
         importer.add({"brief", {"v"}, 0, {std::chrono::hours(1)}});
-        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QTRY_VERIFY(importer.isIdle());
         QCOMPARE(importer.written() + importer.skipped(), 3);
         QCOMPARE(valuesOf(m_client->get(path)), words(left));
         m_client->get("/api/v1/kv/brief");
@@ -149,7 +150,7 @@ private Q_SLOTS:
         Importer importer({proxy.url()}, {}, retries);
         importer.add({"k", {"a"}, 0});
         importer.add({"k", {"b"}, 0});
-        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QTRY_VERIFY(importer.isIdle());
         QCOMPARE(reads, 4);
         QCOMPARE(valuesOf(m_client->get(path)), words("b"));
     }
@@ -196,7 +197,7 @@ private Q_SLOTS:
         Retries retries;
         Importer importer({proxy.url()}, {.bulkAfter = 0}, retries);
         importer.add({"k", {"v"}, 0});
-        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QTRY_VERIFY(importer.isIdle());
         QCOMPARE(importer.failed(), 1);
     }
 
@@ -217,7 +218,7 @@ private Q_SLOTS:
         connect(&importer, &Importer::recordFailed, this,
                 [&told](const Record&, const ClientError& error) { told = error; });
         importer.add({"k", {"v"}, 0});
-        QTRY_VERIFY_WITH_TIMEOUT(told.has_value(), 30000);
+        QTRY_VERIFY(told.has_value());
         QVERIFY(told->mayExist);
         QVERIFY2(told->message.contains(QStringLiteral("may be stored")), qPrintable(told->message));
     }
@@ -239,7 +240,7 @@ private Q_SLOTS:
         Retries retries;
         Importer importer({proxy.url()}, {}, retries);
         importer.add({"k", {"v"}, 0});
-        QTRY_VERIFY_WITH_TIMEOUT(importer.isIdle(), 30000);
+        QTRY_VERIFY(importer.isIdle());
         QCOMPARE(importer.written(), 1);
         QVERIFY(staleReads < 0);
         QCOMPARE(at(m_client->get(path), "siblings").toArray().size(), 1);
@@ -286,7 +287,8 @@ private:
         Retries retries;
         Importer importer({proxy.url()}, {.bulkAfter = 0}, retries);
         importer.add({"k", values, 0});
-        return QTest::qWaitFor([&importer] { return importer.isIdle(); }, 30000) ? importer.written() : -1;
+        return QTest::qWaitFor([&importer] { return importer.isIdle(); }, patienceMs) ? importer.written()
+                                                                                      : -1;
     }
 
     std::unique_ptr<HttpNodeFixture> m_fixture;

@@ -2,6 +2,7 @@
 // An undo whose first read still shows the removed value.
 #include "nodecore/admin/bulk/key_reviver.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QTest>
@@ -31,7 +32,7 @@ std::optional<Revival> undoWith(const FakeAnswer& ofAllPrimaries)
     QObject::connect(&reviver, &KeyReviver::keyDone, &reviver,
                      [&outcome](const RemovedKey&, Revival done) { outcome = done; });
     reviver.add({"k", {{u"00000000000000bb:3"_s}}});
-    return QTest::qWaitFor([&reviver] { return reviver.isIdle(); }, 30000) ? outcome : std::nullopt;
+    return QTest::qWaitFor([&reviver] { return reviver.isIdle(); }, patienceMs) ? outcome : std::nullopt;
 }
 
 } // namespace

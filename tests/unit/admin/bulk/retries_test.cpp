@@ -49,7 +49,7 @@ private Q_SLOTS:
                           {.repeat = attempt, .giveUp = [&] { second.attempt(); }});
         };
         attempt();
-        QTRY_COMPARE_WITH_TIMEOUT(second.ends, 1, 60'000);
+        QTRY_COMPARE(second.ends, 1);
         QVERIFY(first.attempts > 1);
         QCOMPARE(second.attempts, 1);
     }

@@ -92,7 +92,6 @@ struct DriverRun {
 };
 
 const ChangeRequest replacement{.kind = Kind::Replace, .node = u"n4"_s, .replaces = u"n3"_s};
-constexpr int timeoutMs = 30'000;
 
 } // namespace
 
@@ -105,7 +104,7 @@ private Q_SLOTS:
         FakeCluster cluster{{conflict(), conflict(), accepted()}};
         DriverRun run(cluster, replacement);
         run.driver.begin({}, Force::No);
-        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QTRY_VERIFY2(run.end == ChangeEnd::Done, qPrintable(run.refusal));
         QCOMPARE(cluster.posts, QStringList(3, u"n4 /api/v1/cluster/join"_s));
     }
 
@@ -120,7 +119,7 @@ private Q_SLOTS:
             FakeCluster cluster{.answers = {accepted()}, .transfers = {transfer}};
             DriverRun run(cluster, replacement);
             run.driver.begin({}, Force::No);
-            QTRY_VERIFY_WITH_TIMEOUT(run.end.has_value(), timeoutMs);
+            QTRY_VERIFY(run.end.has_value());
             QCOMPARE(run.driver.status().timeLeftMs, told);
         }
     }
@@ -130,7 +129,7 @@ private Q_SLOTS:
         FakeCluster cluster{{conflict(), accepted()}};
         DriverRun run(cluster, {Kind::Remove, u"n3"_s});
         run.driver.begin({}, Force::No);
-        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QTRY_VERIFY2(run.end == ChangeEnd::Done, qPrintable(run.refusal));
         QCOMPARE(cluster.posts, QStringList(2, u"n1 /api/v1/cluster/remove"_s));
     }
 
@@ -139,7 +138,7 @@ private Q_SLOTS:
         FakeCluster cluster{.answers = {accepted()}, .n1FailsAfterThePost = true};
         DriverRun run(cluster, {Kind::Remove, u"n3"_s});
         run.driver.begin({}, Force::No);
-        QTRY_VERIFY_WITH_TIMEOUT(run.end.has_value(), timeoutMs);
+        QTRY_VERIFY(run.end.has_value());
         QCOMPARE(run.end, ChangeEnd::Done);
     }
 
@@ -148,7 +147,7 @@ private Q_SLOTS:
         FakeCluster cluster{{}};
         DriverRun run(cluster, replacement);
         run.driver.begin({}, Force::No);
-        QTRY_COMPARE_WITH_TIMEOUT(run.refusal, u"No majority agrees."_s, timeoutMs);
+        QTRY_COMPARE(run.refusal, u"No majority agrees."_s);
     }
 
     void aJoinIsNotRetried()
@@ -156,7 +155,7 @@ private Q_SLOTS:
         FakeCluster cluster{{conflict(), accepted()}};
         DriverRun run(cluster, {Kind::Join, u"n4"_s});
         run.driver.begin({}, Force::No);
-        QTRY_COMPARE_WITH_TIMEOUT(run.refusal, u"No majority agrees."_s, timeoutMs);
+        QTRY_COMPARE(run.refusal, u"No majority agrees."_s);
         QCOMPARE(cluster.posts.size(), 1);
     }
 
@@ -165,7 +164,7 @@ private Q_SLOTS:
         FakeCluster cluster{.answers = {accepted()}, .joinerReplaces = u"n3"_s};
         DriverRun run(cluster, {Kind::Join, u"n4"_s});
         run.driver.begin({}, Force::No);
-        QTRY_VERIFY_WITH_TIMEOUT(run.refusal.startsWith(u"n4 was started to replace n3"), timeoutMs);
+        QTRY_VERIFY(run.refusal.startsWith(u"n4 was started to replace n3"));
         QCOMPARE(cluster.posts, QStringList());
     }
 
@@ -174,7 +173,7 @@ private Q_SLOTS:
         FakeCluster cluster{{FakeAnswer::hangUp()}};
         DriverRun run(cluster, replacement);
         run.driver.begin({}, Force::No);
-        QTRY_VERIFY2_WITH_TIMEOUT(run.end == ChangeEnd::Done, qPrintable(run.refusal), timeoutMs);
+        QTRY_VERIFY2(run.end == ChangeEnd::Done, qPrintable(run.refusal));
         QVERIFY(run.driver.lostAnswer());
         QCOMPARE(cluster.posts.size(), 1);
     }
@@ -185,7 +184,7 @@ private Q_SLOTS:
         DriverRun run(cluster, replacement);
         run.driver.begin({}, Force::No);
         run.driver.cancel();
-        QTRY_VERIFY_WITH_TIMEOUT(run.end == ChangeEnd::Cancelled, timeoutMs);
+        QTRY_VERIFY(run.end == ChangeEnd::Cancelled);
         QCOMPARE(cluster.posts.size(), 1);
     }
 
@@ -195,7 +194,7 @@ private Q_SLOTS:
         DriverRun run(cluster, {Kind::Remove, u"n3"_s});
         bool isUndone = false;
         run.driver.askToUndo([&](const ClientResult<QJsonObject>& answer) { isUndone = answer.has_value(); });
-        QTRY_VERIFY_WITH_TIMEOUT(isUndone, timeoutMs);
+        QTRY_VERIFY(isUndone);
         QCOMPARE(cluster.posts,
                  (QStringList{u"n1 /api/v1/cluster/cancel"_s, u"n2 /api/v1/cluster/cancel"_s}));
     }

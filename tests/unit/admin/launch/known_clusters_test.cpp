@@ -2,6 +2,7 @@
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
+#include "tests/support/patience.h"
 #include "tests/unit/admin/launch/fake_ringnode.h"
 
 #include <QDir>
@@ -79,7 +80,7 @@ private Q_SLOTS:
         QVERIFY(cluster);
         QSignalSpy serving(cluster->get(), &LocalCluster::allServing);
         (*cluster)->startAll();
-        QVERIFY(serving.wait(30000));
+        QVERIFY(serving.wait(patienceMs));
 
         const NodeProcess* started = (*cluster)->nodes().first();
         std::optional<RunningNode> found;
@@ -95,7 +96,7 @@ private Q_SLOTS:
 
         QSignalSpy stopped(cluster->get(), &LocalCluster::stopped);
         (*cluster)->stopAll();
-        QVERIFY(stopped.wait(30000));
+        QVERIFY(stopped.wait(patienceMs));
     }
 
     void readsEnvironmentAndDefaultsOfRunningNode()
@@ -109,14 +110,14 @@ private Q_SLOTS:
         process.setProcessEnvironment(environment);
         process.start(program,
                       {u"--name"_s, u"bare"_s, u"--data"_s, m_home->path(), u"--http=127.0.0.1:0"_s});
-        QVERIFY(process.waitForStarted());
+        QVERIFY(process.waitForStarted(patienceMs));
         std::optional<RunningNode> found;
         for (const RunningNode& node : runningNodes()) {
             if (node.pid == process.processId())
                 found = node;
         }
         process.kill();
-        QVERIFY(process.waitForFinished());
+        QVERIFY(process.waitForFinished(patienceMs));
         QVERIFY(found);
         QCOMPARE(found->name, u"bare"_s);
         QCOMPARE(found->cluster, u"prod"_s);

@@ -207,7 +207,7 @@ void NodeProcessTest::suspendedNodeDoesNotServeAndCanBeStopped()
     node->start();
     QTRY_COMPARE(node->state(), State::Serving);
     ::kill(static_cast<pid_t>(node->pid()), SIGSTOP);
-    QTRY_COMPARE_WITH_TIMEOUT(node->state(), State::Starting, 10000);
+    QTRY_COMPARE(node->state(), State::Starting);
     QVERIFY(node->lastProblem().contains(QStringLiteral("does not answer")));
     node->terminate();
     QTRY_COMPARE(node->state(), State::Stopped);
@@ -221,14 +221,14 @@ void NodeProcessTest::pausedNodeIsKnownToBePausedAndResumes()
     QTRY_COMPARE(node->state(), State::Serving);
     node->suspend();
     QVERIFY(node->isSuspended());
-    QTRY_COMPARE_WITH_TIMEOUT(node->state(), State::Starting, 10000);
+    QTRY_COMPARE(node->state(), State::Starting);
     QCOMPARE(node->lastProblem(), QString());
     node = fixture.process();
     QVERIFY(node->adoptRunning());
     QVERIFY(node->isSuspended());
     node->resume();
     QVERIFY(!node->isSuspended());
-    QTRY_COMPARE_WITH_TIMEOUT(node->state(), State::Serving, 10000);
+    QTRY_COMPARE(node->state(), State::Serving);
     node->suspend();
     node->kill();
     QTRY_COMPARE(node->state(), State::Died);

@@ -17,8 +17,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int deadlineMs = 30'000;
-
 TemplateValues twoMembers()
 {
     return {.cluster = u"demo"_s,
@@ -280,11 +278,11 @@ private Q_SLOTS:
         it.write(u"sub/config"_s, "a");
         const ino_t first = it.inode();
         it.installer.install("a");
-        QTRY_COMPARE_WITH_TIMEOUT(it.outcomes.size(), 1, deadlineMs);
+        QTRY_COMPARE(it.outcomes.size(), 1);
         it.installer.install("a");
         QCOMPARE(it.inode(), first);
         it.installer.install("b");
-        QTRY_COMPARE_WITH_TIMEOUT(it.outcomes.size(), 2, deadlineMs);
+        QTRY_COMPARE(it.outcomes.size(), 2);
         QVERIFY(it.inode() != first);
         QCOMPARE(it.changes, (QList<bool>{false, true}));
         QCOMPARE(it.read(u"seen"_s), "ab");
@@ -294,11 +292,11 @@ private Q_SLOTS:
     {
         Installation it(u"cat sub/config >>seen; until test -e go; do sleep 0.01; done"_s);
         it.installer.install("a");
-        QTRY_COMPARE_WITH_TIMEOUT(it.read(u"seen"_s), "a", deadlineMs);
+        QTRY_COMPARE(it.read(u"seen"_s), "a");
         it.installer.install("b");
         it.installer.install("c");
         it.write(u"go"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(it.outcomes.size(), 2, deadlineMs);
+        QTRY_COMPARE(it.outcomes.size(), 2);
         QCOMPARE(it.read(u"seen"_s), "ac");
     }
 
@@ -309,9 +307,9 @@ private Q_SLOTS:
         it.installer.install("a");
         QVERIFY(it.outcomes.value(0).contains(u"cannot be written"_s));
         QVERIFY(QDir(it.folder.path()).mkdir(u"sub"_s));
-        QTRY_VERIFY_WITH_TIMEOUT(it.outcomes.last().contains(u"exit code 3"_s), deadlineMs);
+        QTRY_VERIFY(it.outcomes.last().contains(u"exit code 3"_s));
         it.write(u"go"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(it.outcomes.last(), u"ok"_s, deadlineMs);
+        QTRY_COMPARE(it.outcomes.last(), u"ok"_s);
         QCOMPARE(it.changes.size(), 1);
     }
 
@@ -322,7 +320,7 @@ private Q_SLOTS:
             u"if test -e hung; then flock -n lock true; else flock lock sh -c '>hung; sleep 600'; exit 1; fi"_s,
             300ms);
         it.installer.install("a");
-        QTRY_VERIFY_WITH_TIMEOUT(it.outcomes.contains(u"ok"_s), deadlineMs);
+        QTRY_VERIFY(it.outcomes.contains(u"ok"_s));
         QVERIFY(it.outcomes.first().contains(u"was killed"_s));
     }
 
@@ -332,7 +330,7 @@ private Q_SLOTS:
         qputenv("RINGCTL_PASSWORD", "secret");
         Installation it(u"test -z \"$RINGCTL_TOKEN$RINGCTL_PASSWORD\""_s);
         it.installer.install("a");
-        QTRY_COMPARE_WITH_TIMEOUT(it.outcomes.value(0), u"ok"_s, deadlineMs);
+        QTRY_COMPARE(it.outcomes.value(0), u"ok"_s);
     }
 };
 

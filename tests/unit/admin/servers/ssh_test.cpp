@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/admin/servers/ssh/ssh.h"
+#include "tests/support/patience.h"
 
 #include <QDir>
 #include <QProcess>
@@ -96,7 +97,7 @@ void SshTest::quotedWordsComeBackUnchanged()
     shell.start(u"/bin/sh"_s, QStringList());
     shell.write(QString(u"printf '%s\\0' "_s + shellCommand(words)).toUtf8());
     shell.closeWriteChannel();
-    QVERIFY(shell.waitForFinished());
+    QVERIFY(shell.waitForFinished(patienceMs));
     QCOMPARE(QString::fromUtf8(shell.readAllStandardOutput()).split(QChar(0)),
              words + QStringList(QString()));
     QVERIFY(QDir(home.path()).isEmpty());

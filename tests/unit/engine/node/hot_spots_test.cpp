@@ -2,6 +2,7 @@
 // The Space-Saving sketch against exact counts, and the periods of HotSpotCounter.
 #include "nodecore/engine/node/inspection/hot_spots.h"
 #include "nodecore/engine/ring/partitioner.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -67,8 +68,7 @@ void HotSpotsTest::noCountIsOffByMoreThanTheBound()
 {
     QFETCH(double, skew);
     QFETCH(int, streams);
-    const quint32 seed = QRandomGenerator::global()->generate();
-    qInfo("seed %u", seed);
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     for (int round = 0; round < 10; ++round) {
         std::map<int, quint64> exact;

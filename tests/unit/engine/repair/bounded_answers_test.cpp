@@ -8,6 +8,8 @@
 
 #include <QtTest>
 
+#include <ctime>
+
 using namespace ringmaster;
 using namespace std::chrono_literals;
 
@@ -317,10 +319,9 @@ void BoundedAnswersTest::countingManyLongRangesIsFast()
     const wire::CountsRequest request{
         wire::RequestId::received(1, 1),
         std::vector(wire::maxCountedRanges, wire::CountsRequest::Range{Slot{0}, lastSlot})};
-    QElapsedTimer time;
-    time.start();
+    const std::clock_t began = std::clock(); // processor time, to which a busy machine adds nothing
     planner.handle(NodeId{2}, request);
-    QVERIFY2(time.elapsed() < 2000, qPrintable(QString::number(time.elapsed())));
+    QVERIFY(std::clock() - began < 2 * CLOCKS_PER_SEC);
     const auto reply = wire::decode(transport.last);
     QVERIFY(reply);
     QCOMPARE(std::get<wire::CountsReply>(*reply).objects.back(), quint64(100));

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/ring/hash_ring.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
@@ -164,8 +165,7 @@ private Q_SLOTS:
 
     void agreesWithANaiveRingEverywhere()
     {
-        const quint64 seed = rings::chosenSeed();
-        qInfo("RINGMASTER_SEED=%llu", seed);
+        const quint64 seed = testSeed();
         rings::SeededRandom random(seed);
         for (int round = 0; round < 60; ++round) {
             const std::vector<RingMember> members = rings::randomMembers(random);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/ring/ring_plan.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
@@ -156,8 +157,7 @@ private Q_SLOTS:
 
     void agreesWithAComparisonSlotBySlot()
     {
-        const quint64 seed = rings::chosenSeed();
-        qInfo("RINGMASTER_SEED=%llu", seed);
+        const quint64 seed = testSeed();
         rings::SeededRandom random(seed);
         for (int round = 0; round < 2 && !QTest::currentTestFailed(); ++round) {
             std::vector<RingMember> members = rings::randomMembers(random);

@@ -20,13 +20,6 @@ private:
     std::mt19937_64 m_engine;
 };
 
-// RINGMASTER_SEED where it is set, to replay a failure.
-inline quint64 chosenSeed()
-{
-    const QByteArray chosen = qgetenv("RINGMASTER_SEED");
-    return chosen.isEmpty() ? std::random_device()() : chosen.toULongLong();
-}
-
 inline RingMember member(quint64 node, const std::vector<int>& tokens, const QString& zone = {})
 {
     RingMember made{NodeId{node}, {}, zone, 1.0};

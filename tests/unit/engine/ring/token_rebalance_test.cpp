@@ -2,6 +2,7 @@
 #include "nodecore/engine/ring/ring_plan.h"
 #include "nodecore/engine/ring/token_allocation.h"
 #include "nodecore/engine/ring/token_rebalance.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/engine/ring/rings.h"
 
 #include <QTest>
@@ -102,7 +103,7 @@ private Q_SLOTS:
     {
         QFETCH(int, nodes);
         QFETCH(int, tokens);
-        const quint64 seed = rings::chosenSeed();
+        const quint64 seed = testSeed();
         rings::SeededRandom random(seed);
         Outcome worst;
         for (int round = 0; round < 5; ++round) {

@@ -2,6 +2,7 @@
 // The effects of losing members, against a naive count over random rings. node_availability_truth_test
 // compares them with a cluster that really loses its nodes.
 #include "nodecore/engine/ring/reach/what_if.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/engine/ring/rings.h"
 
 #include <QtTest>
@@ -174,7 +175,7 @@ private Q_SLOTS:
 
 void WhatIfTest::countsLikeTheDefinition()
 {
-    const quint64 seed = rings::chosenSeed();
+    const quint64 seed = testSeed();
     rings::SeededRandom random(seed);
     for (int round = 0; round < 40; ++round) {
         const Cluster cluster = Cluster::random(random);
@@ -193,7 +194,7 @@ void WhatIfTest::countsLikeTheDefinition()
 
 void WhatIfTest::findsTheSmallestLoss()
 {
-    const quint64 seed = rings::chosenSeed();
+    const quint64 seed = testSeed();
     rings::SeededRandom random(seed);
     for (int round = 0; round < 200; ++round) {
         const Cluster cluster = Cluster::random(random);
@@ -287,7 +288,7 @@ void WhatIfTest::saysTheSmallestLossInWords()
 // The status sentence names single members whose loss stops requests.
 void WhatIfTest::agreesWithTheCriticalMembers()
 {
-    const quint64 seed = rings::chosenSeed();
+    const quint64 seed = testSeed();
     rings::SeededRandom random(seed);
     for (int round = 0; round < 200; ++round) {
         const Cluster cluster = Cluster::random(random);

@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/sibling_set.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "tests/support/memory_store.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTemporaryDir>
@@ -356,10 +357,7 @@ private Q_SLOTS:
     // The reader gets exactly the acknowledged writes in their order, except where it is told of a gap.
     void aReaderMissesNothingSilently()
     {
-        const quint32 seed = qEnvironmentVariableIsSet("RINGMASTER_FEED_SEED")
-                                 ? qEnvironmentVariable("RINGMASTER_FEED_SEED").toUInt()
-                                 : QRandomGenerator::global()->generate();
-        qInfo("RINGMASTER_FEED_SEED=%u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         constexpr quint64 capacity = 4000;
         LoggedStore node(capacity);

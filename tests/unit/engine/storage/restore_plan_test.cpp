@@ -2,6 +2,7 @@
 // What a restore writes to one key, with sibling sets in place of a cluster.
 #include "nodecore/engine/storage/restore/restore_plan.h"
 #include "nodecore/engine/version/expiry.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -259,8 +260,7 @@ private Q_SLOTS:
 
     void randomHistories()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         for (int round = 0; round < 5000; ++round) {
             const RestoreRules rules{RestoreMode(random.bounded(3)), random.bounded(2) == 0};

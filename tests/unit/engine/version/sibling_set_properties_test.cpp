@@ -3,6 +3,7 @@
 // of events. A write is an event with the set of events that its writer had seen. A replica knows events; a
 // sibling is a known event that no known event's writer had seen.
 #include "nodecore/engine/version/sibling_set.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/engine/version/notation.h"
 
 #include <QTest>
@@ -224,9 +225,8 @@ class SiblingSetPropertiesTest : public QObject {
 private Q_SLOTS:
     void agreesWithFullCausalHistories()
     {
-        const QByteArray chosen = qgetenv("RINGMASTER_SEED");
-        const quint32 first = chosen.isEmpty() ? std::random_device()() : chosen.toUInt();
-        const quint32 runs = chosen.isEmpty() ? 80 : 1;
+        const quint32 first = testSeed();
+        const quint32 runs = 80;
         for (quint32 seed = first; seed != first + runs; ++seed) {
             Run run(seed);
             for (int i = 0; i < 70 && !QTest::currentTestFailed(); ++i) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Qt's timers, notifiers and posted events behave on EventDispatcher as Qt documents them.
 #include "nodecore/io/eventloop/event_dispatcher.h"
+#include "tests/support/patience.h"
 
 #include <QElapsedTimer>
 #include <QPointer>
@@ -164,7 +165,7 @@ private Q_SLOTS:
         timer->moveToThread(&other);
         runTurns(2);
         other.start();
-        QVERIFY(other.wait(60'000));
+        QVERIFY(other.wait(patienceMs));
         QCOMPARE(firedOn.load(), &other);
     }
 

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/callers_environment.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -40,7 +41,7 @@ void CallersEnvironmentTest::aChildGetsWhatTheCallerHad()
     QCOMPARE(callersEnvironment().value(QString::fromLatin1(name)), callers.value(QString::fromLatin1(name)));
     Subprocess child;
     child.start(u"env"_s, {u"-0"_s});
-    QVERIFY(child.waitForFinished());
+    QVERIFY(child.waitForFinished(patienceMs));
     for (const QByteArrayList& variables : {callersVariables(), child.readAll().split('\0')}) {
         QCOMPARE(variables.contains(name + '=' + before), !before.isNull());
         QVERIFY(variables.contains("CALLER_BYTES=\xff"));

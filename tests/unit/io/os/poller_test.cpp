@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/poller.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -59,7 +60,7 @@ private Q_SLOTS:
     {
         ReadySocket socket;
         socket.watch({.reading = true});
-        QVERIFY(QTest::qWaitFor([&] { return socket.reads >= 3; }));
+        QVERIFY(QTest::qWaitFor([&] { return socket.reads >= 3; }, patienceMs));
         QCOMPARE(socket.writes, 0);
     }
 
@@ -71,7 +72,7 @@ private Q_SLOTS:
         unwatched.hangUp();
         ReadySocket turns;
         turns.watch({.writing = true});
-        QVERIFY(QTest::qWaitFor([&] { return turns.writes >= 3; }));
+        QVERIFY(QTest::qWaitFor([&] { return turns.writes >= 3; }, patienceMs));
         QCOMPARE(unwatched.reads + unwatched.writes, 0);
     }
 
@@ -114,7 +115,7 @@ private Q_SLOTS:
             socket.watch({.reading = true, .writing = true});
         }
         const std::weak_ptr<Poller> poller = Poller::ofThisThread();
-        QVERIFY(QTest::qWaitFor([&] { return poller.expired(); }));
+        QVERIFY(QTest::qWaitFor([&] { return poller.expired(); }, patienceMs));
         QCOMPARE(calls, 1);
     }
 };

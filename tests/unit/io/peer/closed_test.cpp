@@ -7,6 +7,7 @@
 #include "nodecore/io/peer/strangers.h"
 #include "nodecore/io/tls/door.h"
 #include "tests/support/hosted_node.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 #include "tests/unit/io/peer/recorder.h"
 
@@ -18,7 +19,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patienceMs = 60'000;
 constexpr NodeId one{1};
 constexpr NodeId two{2};
 constexpr DatagramKeys::Time start{};

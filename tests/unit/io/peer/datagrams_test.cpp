@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/peer/datagrams.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -56,7 +57,7 @@ private Q_SLOTS:
             one.send({}, addressOf(QStringLiteral("localhost"), other), "hello"); // lost until it is found
             return !heard.datagrams.isEmpty();
         };
-        QVERIFY(QTest::qWaitFor(arrives, 10'000));
+        QVERIFY(QTest::qWaitFor(arrives, patienceMs));
     }
 
     void whatIsTooLargeOrHasNoAddressIsLost()

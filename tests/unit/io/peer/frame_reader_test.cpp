@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/peer/frame_reader.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -85,8 +86,7 @@ private Q_SLOTS:
 
     void randomCutsOfRandomFramesLoseNothing()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         for (int round = 0; round < 200; ++round) {
             QList<QByteArray> sent;

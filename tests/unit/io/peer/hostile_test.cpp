@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What strangers and broken peers do to a transport, over plain sockets.
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/io/peer/heap.h"
 #include "tests/unit/io/peer/recorder.h"
 
@@ -210,8 +212,7 @@ private Q_SLOTS:
 
     void tenThousandPiecesOfNonsenseHarmNothing()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         PeerTransportOptions hasty;
         hasty.helloTimeout = std::chrono::milliseconds(200);
@@ -227,7 +228,7 @@ private Q_SLOTS:
             if (i == 1000)
                 before = heapInUse();
             Stranger stranger(a);
-            QVERIFY(stranger.waitForConnected());
+            QVERIFY(stranger.waitForConnected(patienceMs));
             stranger.write(nonsense(random));
             stranger.flush();
             QCoreApplication::processEvents();

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/peer/send_queue.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -67,8 +68,7 @@ private Q_SLOTS:
 
     void randomMessagesAndWritesKeepTheStream()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         PeerSendQueue queue;
         QByteArray expected;

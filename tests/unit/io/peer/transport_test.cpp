@@ -100,7 +100,7 @@ private Q_SLOTS:
         // More than the queue's bound, but alone in it.
         QCOMPARE(a.transport.send(b.self.node, large), SendResult::Queued);
         QCOMPARE(a.transport.send(b.self.node, "small"), SendResult::Overloaded);
-        QTRY_COMPARE_WITH_TIMEOUT(b.received.size(), 1, 20'000);
+        QTRY_COMPARE(b.received.size(), 1);
         QVERIFY(b.received.first() == large);
         QTRY_COMPARE(a.transport.queuedBytes(), 0);
         QCOMPARE(a.transport.send(b.self.node, "small"), SendResult::Queued);
@@ -250,7 +250,7 @@ private Q_SLOTS:
         b.reset();
         QTRY_COMPARE(a.downs, 1);
         QCOMPARE(a.transport.send(NodeId{2}, "x"), SendResult::NoLink);
-        QTRY_COMPARE_WITH_TIMEOUT(a.count(QStringLiteral("no connection to")), 1, 30'000);
+        QTRY_COMPARE(a.count(QStringLiteral("no connection to")), 1);
         b = std::make_unique<PeerRecorder>(2, 2);
         b->start(address);
         QTRY_VERIFY(a.isLinkedWith(*b) && b->isLinkedWith(a));

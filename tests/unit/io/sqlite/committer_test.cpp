@@ -23,7 +23,7 @@ private Q_SLOTS:
                                      .commitMark = mark.get(),
                                      .syncEachCommit = false},
                                     mailbox);
-        QTRY_VERIFY_WITH_TIMEOUT(committer.canResume(), 60'000);
+        QTRY_VERIFY(committer.canResume());
         committer.resume(1);
 
         // await() waits a moment for further commits, which sets the pace of the trickle.

@@ -5,6 +5,8 @@
 //   crash_test --write FOLDER FIRST   writes number after number, from FIRST on, and prints each when it is
 //                                     durable, until it is killed
 //   crash_test --hold FOLDER          opens the store, says so, and waits to be killed
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/io/sqlite/sqlite_harness.h"
 
 #include <QProcess>
@@ -82,14 +84,14 @@ public:
     // Nothing after the end, or where nothing comes.
     QByteArray readLine()
     {
-        while (!m_process.canReadLine() && m_process.waitForReadyRead(30000)) {
+        while (!m_process.canReadLine() && m_process.waitForReadyRead(patienceMs)) {
         }
         return m_process.readLine().trimmed();
     }
     void kill()
     {
         m_process.kill();
-        m_process.waitForFinished(30000);
+        m_process.waitForFinished(patienceMs);
     }
 
 private:
@@ -104,8 +106,7 @@ class CrashTest : public QObject {
 private Q_SLOTS:
     void whatWasAcknowledgedOutlivesAKill()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         SqliteHarness harness;
         std::map<int, quint64> newest; // by key, the last number that is durable

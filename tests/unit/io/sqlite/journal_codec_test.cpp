@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/journal_codec.h"
+#include "tests/support/test_seed.h"
 
-#include <QRandomGenerator>
 #include <QTest>
 
 #include <random>
@@ -65,8 +65,7 @@ private Q_SLOTS:
 
     void randomBytesNeitherCrashNorTakeMemory()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         std::mt19937 random(seed);
         const QByteArray valid = encoded(sampleChanges()).first(5000);
         for (int i = 0; i < 10000; ++i) {

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Random work on a SqliteStore, compared with maps that do the same in the plainest way.
+#include "tests/support/test_seed.h"
 #include "tests/unit/io/sqlite/sqlite_harness.h"
-
-#include <QRandomGenerator>
 
 #include <map>
 #include <random>
@@ -162,8 +161,7 @@ private Q_SLOTS:
         QFETCH(qsizetype, foldBytes);
         QFETCH(qsizetype, cacheBytes);
         QFETCH(int, segmentsFrom);
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         SqliteHarness harness;
         harness.options().foldBytes = foldBytes;
         harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/io/sqlite/sqlite_store.h"
+#include "tests/support/patience.h"
 #include "tests/unit/engine/storage/store_contract.h"
 
 #include <QDir>
@@ -50,7 +51,7 @@ public:
     }
     bool waitFor(const std::function<bool()>& condition) override
     {
-        return QTest::qWaitFor(condition, 30000);
+        return QTest::qWaitFor(condition, patienceMs);
     }
 
 private:

@@ -2,14 +2,15 @@
 // A store on a disk that crashes, fails or is full at the k-th call, for every k of a scripted run. Whatever
 // happens, what was acknowledged is there when it is opened again, batch by batch, and nothing is damaged.
 //
-//   torture_test                  a sample of the calls (all if exhaustive), a seed of chance
-//   torture_test --seed S         the same again
+//   torture_test                  a sample of the calls (all if exhaustive), with testSeed()
+//   torture_test --seed S         the same with another seed
 //   torture_test --seed S [--draw D] [--relaxed] --crash K | --fail K | --full K     one run
 //
 // A relaxed store may lose a suffix of what it acknowledged, but for what was synced on
 // demand; then it knows that the machine went down under it.
 #include "nodecore/io/sqlite/tables/connection.h"
 #include "tests/support/exhaustive.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/io/sqlite/torture_run.h"
 
 #include <QCoreApplication>
@@ -212,7 +213,7 @@ class TortureTest : public QObject {
     Q_OBJECT
 
 public:
-    quint64 seed = QRandomGenerator::global()->generate();
+    quint64 seed = testSeed();
 
 private Q_SLOTS:
     void initTestCase()

@@ -3,6 +3,7 @@
 #include "nodecore/base/utc.h"
 #include "nodecore/server/host/node_doors.h"
 #include "tests/support/one_byte_stream.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 
 #include <QTest>
@@ -14,8 +15,6 @@ using namespace Qt::StringLiterals;
 using State = ByteStream::State;
 
 namespace {
-
-constexpr int patienceMs = 60'000;
 
 // Sends what it is given, and keeps what arrives.
 class End final : private ByteStream::User {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/bench/generator.h"
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QElapsedTimer>
@@ -27,7 +29,7 @@ LoadResult run(const LoadSpec& spec)
     LoadGenerator generator(spec);
     QSignalSpy finished(&generator, &LoadGenerator::finished);
     generator.start();
-    return finished.wait(30000) ? generator.result() : LoadResult{};
+    return finished.wait(patienceMs) ? generator.result() : LoadResult{};
 }
 
 LoadSpec specFor(const FakeNode& node)
@@ -65,8 +67,7 @@ private Q_SLOTS:
 
 void LoadTest::percentilesAreCloseAtEveryScale()
 {
-    const unsigned seed = std::random_device{}();
-    qInfo("seed %u", seed);
+    const unsigned seed = testSeed();
     std::mt19937_64 random(seed);
     std::vector<qint64> all;
     LoadHistogram histogram;
@@ -260,7 +261,7 @@ void LoadTest::allThatWasWrittenIsKnown()
     LoadGenerator generator(specFor(node));
     QSignalSpy finished(&generator, &LoadGenerator::finished);
     generator.start();
-    QVERIFY(finished.wait(30000));
+    QVERIFY(finished.wait(patienceMs));
     QSet<QByteArray> known;
     for (const LoadGenerator::WrittenKey& key : generator.writtenKeys())
         known.insert("/api/v1/kv/" + key.name);

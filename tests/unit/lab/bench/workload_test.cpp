@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/lab/bench/generator.h"
+#include "tests/support/patience.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QSignalSpy>
@@ -14,7 +15,7 @@ bool runsToItsEnd(LoadGenerator& generator)
 {
     QSignalSpy finished(&generator, &LoadGenerator::finished);
     generator.start();
-    return finished.wait(30000);
+    return finished.wait(patienceMs);
 }
 
 } // namespace
@@ -67,7 +68,7 @@ private Q_SLOTS:
         load.takeKeysOf(fill);
         QCOMPARE(load.writtenKeys().size(), 7U);
         load.start();
-        QTRY_VERIFY_WITH_TIMEOUT(load.result().writes.count() > 20, 30000);
+        QTRY_VERIFY(load.result().writes.count() > 20);
         const QList<FakeRequest>& sent = node.requests();
         for (qsizetype at = 7; at < sent.size(); ++at) {
             if (sent[at].method != "PUT")

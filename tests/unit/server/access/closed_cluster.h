@@ -5,6 +5,7 @@
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_raw_client.h"
+#include "tests/support/patience.h"
 #include "tests/support/test_pki.h"
 
 #include <QJsonDocument>
@@ -101,7 +102,7 @@ public:
                     if (prepare)
                         prepare(options);
                 }));
-            if (!QTest::qWaitFor([this] { return isSettled(); }, 120'000))
+            if (!QTest::qWaitFor([this] { return isSettled(); }, patienceMs))
                 qFatal("%s does not serve:\n%s", qPrintable(name), qPrintable(nodes.back()->log.join(u'\n')));
         }
     }

@@ -6,6 +6,7 @@
 #include "nodecore/server/api/dialects/bitacora/avro/call.h"
 #include "nodecore/server/api/dialects/bitacora/avro/datum.h"
 #include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/closed_cluster.h"
 
 namespace ringmaster {
@@ -52,7 +53,7 @@ inline QByteArray converse(QTcpSocket& socket, const QByteArray& bytes, const QB
             received += socket.readAll();
             return received.contains(end) || socket.state() == QAbstractSocket::UnconnectedState;
         },
-        60'000);
+        patienceMs);
     return received;
 }
 

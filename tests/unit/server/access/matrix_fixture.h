@@ -2,13 +2,12 @@
 // For matrix_test: a closed node with a user of each role, and the ways to come to it.
 #pragma once
 
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/door_requests.h"
 
 #include <QRegularExpression>
 
 namespace ringmaster {
-
-inline constexpr int patience = 60'000;
 
 // Each is also the name of a user. "none" has grants.
 inline const QByteArrayList roles{"none", "reader", "writer", "operator", "admin"};
@@ -33,7 +32,8 @@ inline QByteArray probeOf(const RouteFigures& route, const QByteArray& fields)
 // Repeats the request until it gets this status or the connection ends. Returns false if neither happens.
 inline bool becomes(TlsCaller& caller, const QByteArray& line, int status)
 {
-    return QTest::qWaitFor([&] { return caller.call(line).status == status || caller.hasEnded(); }, patience);
+    return QTest::qWaitFor([&] { return caller.call(line).status == status || caller.hasEnded(); },
+                           patienceMs);
 }
 
 class MatrixFixture {
@@ -57,7 +57,7 @@ protected:
             m_tokens[role + " revoked token"] = textIn(revoked, "token");
             QCOMPARE(m_cluster->asRoot("DELETE /api/v1/tokens/" + textIn(revoked, "id")).status, 200);
         }
-        QTRY_COMPARE_WITH_TIMEOUT(call("admin expired token", {"GET /api/v1/whoami"}).status, 401, patience);
+        QTRY_COMPARE(call("admin expired token", {"GET /api/v1/whoami"}).status, 401);
     }
 
     RawAnswer call(const QByteArray& user, const KeyRequest& request)

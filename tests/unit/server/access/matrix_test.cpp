@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Who may do what on a closed node: every route of the real table, and the doors for Redis, Avro and events.
 #include "nodecore/server/access/directory_cache.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/matrix_fixture.h"
 
 #include <set>
@@ -238,7 +239,8 @@ void MatrixTest::guessingLocksOutNobodyElse()
     const RawAnswer wrong = fromElsewhere(basic("victim", "wrong"));
     QCOMPARE(wrong.status, 401);
     QCOMPARE(fromElsewhere(basic("nobody", "wrong")).body, wrong.body);
-    QVERIFY(QTest::qWaitFor([&] { return fromElsewhere(basic("victim", "wrong")).status == 429; }, patience));
+    QVERIFY(
+        QTest::qWaitFor([&] { return fromElsewhere(basic("victim", "wrong")).status == 429; }, patienceMs));
     QCOMPARE(fromElsewhere(bearer(token)).status, 200);
     QCOMPARE(fromElsewhere(basic("writer", "secret of writer")).status, 200);
     QCOMPARE(m_cluster->caller(basic("victim", "secret of victim")).call("GET /api/v1/whoami").status, 200);
@@ -323,7 +325,7 @@ void MatrixTest::redisChecksEveryCommand()
 
     const auto flooder = dialAs(address);
     flooder->write("*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1000000\r\n" + QByteArray(100'000, 'x'));
-    QTRY_COMPARE_WITH_TIMEOUT(flooder->state(), QAbstractSocket::UnconnectedState, patience);
+    QTRY_COMPARE(flooder->state(), QAbstractSocket::UnconnectedState);
 }
 
 void MatrixTest::avroTakesCertificates()
@@ -376,7 +378,7 @@ void MatrixTest::changesReachKeptConnectionsOfOtherNodes()
     cluster.addUser("ann", "writer");
     QVERIFY(becomes(byToken, "GET /api/v1/kv/a", 401));
     QVERIFY(converse(*redis, "GET a\r\n").startsWith("-NOAUTH"));
-    QTRY_COMPARE_WITH_TIMEOUT(events->state(), QAbstractSocket::UnconnectedState, 30'000);
+    QTRY_COMPARE(events->state(), QAbstractSocket::UnconnectedState);
 
     // Changes at all nodes at once are all kept.
     std::vector<std::unique_ptr<TlsCaller>> admins;
@@ -400,8 +402,8 @@ void MatrixTest::withoutAQuorumOnlyRootOutlastsTheGrace()
     });
     const QByteArray user = bearer(cluster.addUser("ann", "admin"));
     cluster.nodes.pop_back();
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.caller(user).call("GET /api/v1/ring").status, 503, patience);
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.nodes[0]->logged(QStringLiteral("cannot read the users")), 1, patience);
+    QTRY_COMPARE(cluster.caller(user).call("GET /api/v1/ring").status, 503);
+    QTRY_COMPARE(cluster.nodes[0]->logged(QStringLiteral("cannot read the users")), 1);
     QCOMPARE(cluster.asRoot("GET /api/v1/ring").status, 200);
     QVERIFY(cluster.asRoot("DELETE /api/v1/users/ann").status >= 503);
 }
@@ -409,7 +411,7 @@ void MatrixTest::withoutAQuorumOnlyRootOutlastsTheGrace()
 void MatrixTest::anOpenNodeTakesNoUsers()
 {
     HostedNode open(QStringLiteral("n1"));
-    QTRY_VERIFY_WITH_TIMEOUT(open.node().status().isServing(), patience);
+    QTRY_VERIFY(open.node().status().isServing());
     HttpRawClient client(open.httpPort());
     QCOMPARE(client.ask(requestText("PUT /api/v1/users/eve", {}, R"({"role":"admin"})")).status, 409);
     QCOMPARE(client.ask(requestText("GET /api/v1/users")).body, R"({"users":[]})");
@@ -437,7 +439,7 @@ void MatrixTest::certificatesExpireOnKeptConnections()
         TlsCaller root(m_cluster->host().httpAddress(), pki.clientConfiguration(files));
         if (root.call("GET /api/v1/whoami").status != 200)
             continue;
-        QTRY_VERIFY_WITH_TIMEOUT(root.hasEnded() || root.call("GET /api/v1/whoami").status == 0, patience);
+        QTRY_VERIFY(root.hasEnded() || root.call("GET /api/v1/whoami").status == 0);
         QVERIFY(root.hasEnded());
         return;
     }
@@ -456,16 +458,17 @@ void MatrixTest::aStolenServerIsShutOut()
     cluster.pki.revoke(stolen); // n3 refuses the file, and goes on with the previous one
     for (const size_t node : {0U, 1U}) {
         HostedNode& honest = *cluster.nodes[node];
-        QTRY_VERIFY_WITH_TIMEOUT(honest.logged(QStringLiteral("revoked keys: 1")) > 0, patience);
+        QTRY_VERIFY(honest.logged(QStringLiteral("revoked keys: 1")) > 0);
         QCOMPARE(TlsCaller(honest.host->httpAddress(), thief).call("GET /api/v1/whoami").status, 0);
         QCOMPARE(converse(*dialTls(honest.host->redisAddress(), thief), "PING\r\n"), "");
-        QTRY_COMPARE_WITH_TIMEOUT(honest.host->linkCount(), 1, patience);
+        QTRY_COMPARE(honest.host->linkCount(), 1);
     }
     QCOMPARE(kept.call("GET /api/v1/whoami").status, 0);
     const QByteArray removal = R"({"node":"n3","force":true})"; // two members are fewer than N
     QVERIFY(QTest::qWaitFor(
-        [&] { return cluster.asRoot("POST /api/v1/cluster/remove", removal).status / 100 == 2; }, patience));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.host(1).node().status().ring().nodes().size(), 2U, patience);
+        [&] { return cluster.asRoot("POST /api/v1/cluster/remove", removal).status / 100 == 2; },
+        patienceMs));
+    QTRY_COMPARE(cluster.host(1).node().status().ring().nodes().size(), 2U);
     QCOMPARE(cluster.host(2).linkCount(), 0);
 }
 
@@ -485,7 +488,7 @@ void MatrixTest::aClosedNodeDrains()
     QCOMPARE(idle.call("GET /api/v1/whoami").status, 503);
     QVERIFY(!cluster.host().isDrained());
     QCOMPARE(writer.ask("v").status, 200);
-    QTRY_VERIFY_WITH_TIMEOUT(cluster.host().isDrained(), patience);
+    QTRY_VERIFY(cluster.host().isDrained());
 }
 
 QTEST_GUILESS_MAIN(MatrixTest)

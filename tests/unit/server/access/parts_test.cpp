@@ -5,6 +5,7 @@
 #include "nodecore/server/access/client_keys.h"
 #include "nodecore/server/access/client_login.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QTemporaryDir>
 
@@ -106,7 +107,7 @@ struct AccessBench {
         bool isStored = false;
         access->directory().change([&](UserDirectory& directory) { return directory.setUser(ann, edit); },
                                    [&](const Result<void>&) { isStored = true; });
-        (void)QTest::qWaitFor([&] { return isStored; }, 60'000);
+        (void)QTest::qWaitFor([&] { return isStored; }, patienceMs);
     }
 
     // Presents all at once, each on its own connection. Returns the statuses.
@@ -119,7 +120,7 @@ struct AccessBench {
             ClientLogin& login = logins.emplace_back(access.get(), "test", QHostAddress(address), [] {});
             waiting += login.present(attempt, [&waiting] { --waiting; }) ? 0 : 1;
         }
-        (void)QTest::qWaitFor([&] { return waiting == 0; }, 60'000);
+        (void)QTest::qWaitFor([&] { return waiting == 0; }, patienceMs);
         QList<int> statuses;
         for (ClientLogin& login : logins)
             statuses += login.identity() ? 200 : httpStatusOf(login.identity().error().word);
@@ -355,14 +356,14 @@ void AccessPartsTest::cursorsNameNoKeysOfOthers()
         node.node().requests().put({*Key::fromBytes(key), "v", {}, {.timeout = 60s}},
                                    [&](const auto&) { --unwritten; });
     }
-    QTRY_COMPARE_WITH_TIMEOUT(unwritten, 0, 60'000);
+    QTRY_COMPARE(unwritten, 0);
     const ClientKeys keys =
         ClientKeys(node.node().requests())
             .forClient(std::make_shared<const Principal>(Principal{ann, {UserRole::None, {{"own/"}}}}));
     const auto pageAt = [&keys](const ObjectCursor& from) {
         std::optional<RequestResult<PageOfKeys>> page;
         keys.keys({Partitioner::Md5, from, "own/", 1000}, [&page](auto result) { page = std::move(result); });
-        (void)QTest::qWaitFor([&page] { return page.has_value(); }, 60'000);
+        (void)QTest::qWaitFor([&page] { return page.has_value(); }, patienceMs);
         return page.value();
     };
     QByteArrayList listed;
@@ -404,10 +405,10 @@ void AccessPartsTest::theAuditFileSurvivesRotationAndFailure()
     {
         AuditFile file(path, [&warnings](const QString&) { ++warnings; });
         QVERIFY(file.append("one\n", 4));
-        QTRY_COMPARE_WITH_TIMEOUT(warnings.load(), 1, 60'000);
+        QTRY_COMPARE(warnings.load(), 1);
         QVERIFY(!file.append("dropped\n", 4));
         QVERIFY(folder.mkdir(u"logs"_s));
-        QTRY_COMPARE_WITH_TIMEOUT(contentOf(path), "one\n", 60'000);
+        QTRY_COMPARE(contentOf(path), "one\n");
         QVERIFY(QFile::rename(path, path + u".1"_s));
         QVERIFY(file.append("two\n", 100));
     }

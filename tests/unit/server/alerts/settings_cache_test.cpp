@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Which answers of the replicas replace a node's copy of the settings.
 #include "nodecore/server/alerts/settings_cache.h"
+#include "tests/support/patience.h"
 
 #include <QTest>
 
@@ -39,7 +40,8 @@ QString nameAfter(AlertSettingsCache& cache, const QString& name = {})
         return {};
     };
     cache.change(name.isEmpty() ? nullptr : rename, [](const Result<void>&) {});
-    return QTest::qWaitFor([&cache] { return cache.isIdle(); }) ? cache.settings().targets.name : QString();
+    return QTest::qWaitFor([&cache] { return cache.isIdle(); }, patienceMs) ? cache.settings().targets.name
+                                                                            : QString();
 }
 
 } // namespace

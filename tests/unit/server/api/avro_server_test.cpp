@@ -5,6 +5,7 @@
 #include "nodecore/server/api/dialects/bitacora/avro/netty_frames.h"
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QTcpSocket>
 
@@ -69,7 +70,7 @@ public:
                 m_in = left.toByteArray();
                 return frame || isClosed();
             },
-            10'000);
+            patienceMs);
         return frame.value_or(NettyFrame());
     }
     QByteArray ask(const QByteArray& name, const QByteArrayList& arguments)

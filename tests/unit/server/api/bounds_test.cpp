@@ -98,8 +98,7 @@ void ApiBoundsTest::initTestCase()
         join = {m_nodes.front()->host->peerAddress()};
     }
     for (const auto& node : m_nodes)
-        QTRY_VERIFY_WITH_TIMEOUT(
-            node->node().status().ring().nodes().size() == 3 && node->node().status().isServing(), 30'000);
+        QTRY_VERIFY(node->node().status().ring().nodes().size() == 3 && node->node().status().isServing());
     QTRY_VERIFY(isLinked());
 }
 
@@ -164,7 +163,7 @@ void ApiBoundsTest::aMemberMayMoveAllOfItsTokens()
         return node->node().status().ring().ownerOf(tokens.front()) == mover &&
                !node->node().status().rings().isChanging();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(std::all_of(m_nodes.begin(), m_nodes.end(), hasMoved), 30'000);
+    QTRY_VERIFY(std::all_of(m_nodes.begin(), m_nodes.end(), hasMoved));
     verifyNoLinkWasLost();
     // What is remembered of it can be read when a node starts again.
     QVERIFY(recall(m_nodes.front()->store));

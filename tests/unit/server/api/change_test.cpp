@@ -4,6 +4,7 @@
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/memory_store.h"
 #include "tests/support/no_log.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QWebSocket>
@@ -12,8 +13,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int deadlineMs = 20'000;
 
 class HostedNode {
 public:
@@ -65,7 +64,7 @@ struct WithStandby {
                        !second.host->node().status().ring().isEmpty() &&
                        first.host->node().status().members().members.size() == 2;
             },
-            deadlineMs);
+            patienceMs);
     }
     // All at once: one by one they would wait for the disk as often.
     bool write(int keys)
@@ -80,7 +79,7 @@ struct WithStandby {
                                                   isWell = isWell && result;
                                               });
         }
-        return QTest::qWaitFor([&] { return answered == keys; }, deadlineMs) && isWell;
+        return QTest::qWaitFor([&] { return answered == keys; }, patienceMs) && isWell;
     }
 };
 
@@ -138,7 +137,7 @@ void ApiChangeTest::aPlanForeseesExactlyWhatAJoinMoves()
 
     two.second.tell("join", R"({"slots": [20000, 60000]})");
     QCOMPARE(two.second.status(), 200);
-    QTRY_COMPARE_WITH_TIMEOUT(two.second.state(), u"READY"_s, deadlineMs);
+    QTRY_COMPARE(two.second.state(), u"READY"_s);
     const QJsonObject transfer = two.second.progress().value("transfers"_L1).toArray().first().toObject();
     QCOMPARE(transfer.value("peer"_L1).toString(), u"n1"_s);
     // A few may have come twice: both ends compare themselves with the other.
@@ -149,10 +148,10 @@ void ApiChangeTest::aPlanForeseesExactlyWhatAJoinMoves()
     const QJsonObject given = two.first.progress().value("transfers"_L1).toArray().first().toObject();
     QCOMPARE(given.value("peer"_L1).toString(), u"n2"_s);
     QVERIFY(given.value("given"_L1).toObject().value("keys"_L1).toInteger() >= foreseen);
-    QTRY_VERIFY_WITH_TIMEOUT(two.first.isQuiet(), deadlineMs);
+    QTRY_VERIFY(two.first.isQuiet());
     QCOMPARE(two.first.progress().value("digest"_L1), plan.value("digest_after"_L1));
     QCOMPARE(two.second.keys(), foreseen);
-    QTRY_COMPARE_WITH_TIMEOUT(two.first.keys(), 1500 - foreseen, 60'000);
+    QTRY_COMPARE(two.first.keys(), 1500 - foreseen);
 }
 
 void ApiChangeTest::listenersAreToldOfATransferAndOfItsEnd()
@@ -170,10 +169,10 @@ void ApiChangeTest::listenersAreToldOfATransferAndOfItsEnd()
             told.append(event.value("transfers"_L1).toArray());
     });
     socket.open(QUrl(u"ws://%1/api/v1/events"_s.arg(two.second.host->httpAddress())));
-    QTRY_VERIFY_WITH_TIMEOUT(isGreeted, deadlineMs);
+    QTRY_VERIFY(isGreeted);
     QVERIFY(told.isEmpty());
     two.second.tell("join", R"({"slots": [20000, 60000]})");
-    QTRY_VERIFY_WITH_TIMEOUT(!told.isEmpty() && told.last().isEmpty(), deadlineMs);
+    QTRY_VERIFY(!told.isEmpty() && told.last().isEmpty());
     QCOMPARE(told.first().first().toObject().value("peer"_L1).toString(), u"n1"_s);
 }
 
@@ -203,11 +202,11 @@ void ApiChangeTest::whatJoinsCanLeaveAgain()
     QVERIFY(two.isReady());
     QVERIFY(two.write(100));
     QCOMPARE(two.second.tell("join").value("begun"_L1).toString(), u"join"_s);
-    QTRY_COMPARE_WITH_TIMEOUT(two.second.state(), u"READY"_s, deadlineMs);
+    QTRY_COMPARE(two.second.state(), u"READY"_s);
     two.second.tell("leave");
     QCOMPARE(two.second.status(), 200);
-    QTRY_COMPARE_WITH_TIMEOUT(two.second.state(), u"LEFT"_s, deadlineMs);
-    QTRY_COMPARE_WITH_TIMEOUT(two.first.keys(), qint64{100}, deadlineMs);
+    QTRY_COMPARE(two.second.state(), u"LEFT"_s);
+    QTRY_COMPARE(two.first.keys(), qint64{100});
     two.second.client->get("/health");
     QCOMPARE(two.second.status(), 503);
 }
@@ -219,7 +218,7 @@ void ApiChangeTest::aMoveGoesToTheSlotsThatAreNamed()
     QCOMPARE(word(node.tell("move")), u"malformed"_s);
     node.tell("move", R"({"positions": [7, 40000]})");
     QCOMPARE(node.status(), 200);
-    QTRY_COMPARE_WITH_TIMEOUT(node.host->node().status().ring().tokens().size(), size_t{2}, deadlineMs);
+    QTRY_COMPARE(node.host->node().status().ring().tokens().size(), size_t{2});
     QCOMPARE(node.host->node().status().ring().tokens().front().slot, Slot{7});
 }
 

@@ -2,6 +2,7 @@
 // The event stream of a real node, over a real WebSocket.
 #include "nodecore/base/build.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QJsonArray>
 #include <QSignalSpy>
@@ -38,7 +39,7 @@ public:
     }
     bool waitFor(const char* type, int count = 1)
     {
-        return QTest::qWaitFor([&] { return ofType(type).size() >= count; }, 10'000);
+        return QTest::qWaitFor([&] { return ofType(type).size() >= count; }, patienceMs);
     }
 
     QWebSocket socket;
@@ -214,7 +215,7 @@ void EventBroadcasterTest::bringsAListenerUpToDateThatLagged()
         received += slow.socket().readAll();
         return received.indexOf("\"type\":\"" + type + '"', std::max<qsizetype>(0, known - 100)) >= 0;
     };
-    QVERIFY(QTest::qWaitFor([&] { return hears("lagged"); }, 30'000));
+    QVERIFY(QTest::qWaitFor([&] { return hears("lagged"); }, patienceMs));
     QVERIFY(received.count("\"type\":\"members\"") < plenty);
 
     // Once it has caught up, it hears what happens.
@@ -223,7 +224,7 @@ void EventBroadcasterTest::bringsAListenerUpToDateThatLagged()
             m_fixture->server().announce(RingChanged{});
             return hears("ring");
         },
-        30'000));
+        patienceMs));
 }
 
 void EventBroadcasterTest::endsAListenerThatTalksTooMuch()
@@ -286,10 +287,12 @@ void EventBroadcasterTest::takesOnlySoManyListeners()
     HttpRawClient oneTooMany(m_fixture->port());
     QCOMPARE(oneTooMany.ask(handshake()).status, 503);
     clients.back()->socket().abort();
-    QVERIFY(QTest::qWaitFor([this] {
-        HttpRawClient again(m_fixture->port());
-        return again.ask(handshake()).status == 101;
-    }));
+    QVERIFY(QTest::qWaitFor(
+        [this] {
+            HttpRawClient again(m_fixture->port());
+            return again.ask(handshake()).status == 101;
+        },
+        patienceMs));
     QVERIFY(!m_client->get("/health").isEmpty());
 }
 

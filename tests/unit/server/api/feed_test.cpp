@@ -2,6 +2,7 @@
 // The change feed of a complete node, as a long poll, a stream and events; and the client's filter of writes.
 #include "nodecore/client/watch/write_filter.h"
 #include "nodecore/server/api/feed/feed_server.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/access/closed_cluster.h"
 
 #include <QJsonArray>
@@ -13,7 +14,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr int patience = 60'000;
 constexpr qint64 mib = 1024 * 1024;
 
 QJsonObject objectIn(const QByteArray& json)
@@ -49,7 +49,7 @@ public:
             options.http.maxFeedReaders = mostReaders;
         })
     {
-        if (!QTest::qWaitFor([this] { return hosted.node().status().isServing(); }, patience))
+        if (!QTest::qWaitFor([this] { return hosted.node().status().isServing(); }, patienceMs))
             qFatal("the node does not serve");
     }
 
@@ -96,7 +96,7 @@ public:
     QJsonObject next()
     {
         const auto hasLine = [this] { return (m_bytes += m_client.socket().readAll()).contains('\n'); };
-        (void)QTest::qWaitFor([&] { return hasLine() || m_client.hasEnded(); }, patience);
+        (void)QTest::qWaitFor([&] { return hasLine() || m_client.hasEnded(); }, patienceMs);
         const qsizetype length = m_bytes.indexOf('\n') + 1;
         const QJsonObject line = objectIn(m_bytes.first(length));
         m_bytes.remove(0, length);
@@ -218,7 +218,7 @@ private Q_SLOTS:
     {
         FeedNode node;
         const auto poll = node.open("prefix=cart/&since=" + node.now());
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), 1, patience);
+        QTRY_COMPARE(node.figure("readers"), 1);
         node.put("shop/1");
         node.put("cart/1");
         QCOMPARE(changesIn(objectIn(poll->next().body)), QStringList{u"cart/1=v"_s});
@@ -331,10 +331,10 @@ private Q_SLOTS:
         std::vector<std::unique_ptr<HttpRawClient>> readers;
         for (size_t i = 0; i < FeedNode::mostReaders; ++i)
             readers.push_back(node.open(since + (i % 2 == 0 ? "&stream=1" : "")));
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), int(FeedNode::mostReaders), patience);
+        QTRY_COMPARE(node.figure("readers"), int(FeedNode::mostReaders));
         QCOMPARE(node.changes(since).status, 503);
         readers.clear();
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), 0, patience);
+        QTRY_COMPARE(node.figure("readers"), 0);
     }
 
     void aDrainingNodeAnswersPollsAndEndsStreams()
@@ -343,11 +343,11 @@ private Q_SLOTS:
         const QByteArray token = node.now();
         const auto poll = node.open("wait_ms=300000&since=" + token);
         const auto stream = node.open("stream=1");
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), 2, patience);
+        QTRY_COMPARE(node.figure("readers"), 2);
         node.hosted.host->drain();
         QCOMPARE(textIn(poll->next(), "token"), token);
         QVERIFY(stream->waitForEnd());
-        QTRY_VERIFY_WITH_TIMEOUT(node.hosted.host->isDrained(), patience);
+        QTRY_VERIFY(node.hosted.host->isDrained());
     }
 
     void theEventStreamHasChangesOnlyIfAsked()
@@ -364,18 +364,18 @@ private Q_SLOTS:
         });
         const QString url = u"ws://%1/api/v1/events"_s.arg(node.hosted.host->httpAddress());
         socket.open(QUrl(url + u"?changes=1&prefix=cart/&since="_s + QString::fromLatin1(start)));
-        QTRY_VERIFY_WITH_TIMEOUT(seen.size() >= 2, patience);
+        QTRY_VERIFY(seen.size() >= 2);
         QCOMPARE(seen.first(2), (QStringList{u"hello"_s, u"cart/1=v"_s}));
         node.put("shop/1");
         node.put("cart/2");
-        QTRY_VERIFY_WITH_TIMEOUT(seen.contains(u"cart/2=v"_s), patience);
+        QTRY_VERIFY(seen.contains(u"cart/2=v"_s));
         QVERIFY(!seen.contains(u"shop/1=v"_s));
 
         socket.abort();
-        QTRY_COMPARE_WITH_TIMEOUT(node.figure("readers"), 0, patience);
+        QTRY_COMPARE(node.figure("readers"), 0);
         seen.clear();
         socket.open(QUrl(url));
-        QTRY_VERIFY_WITH_TIMEOUT(seen.contains(u"hello"_s), patience);
+        QTRY_VERIFY(seen.contains(u"hello"_s));
         QCOMPARE(node.figure("readers"), 0);
     }
 

@@ -4,6 +4,7 @@
 #include "tests/support/answer_fields.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 #include "tests/unit/server/api/malformed_forms.h"
 
 #include <QTest>
@@ -13,8 +14,6 @@
 using namespace ringmaster;
 
 namespace {
-
-constexpr int patienceMs = 20'000;
 
 // The keys of the original's tests, with their positions.
 const std::map<QByteArray, quint64> documentedPositions{

@@ -364,7 +364,7 @@ void ApiInspectionTest::aMemberWouldVoteOnlyForATombstone()
     m_client->ask("DELETE", kv + "k", {}, context);
     QCOMPARE(at(m_client->get(reaping), "would_vote"), QJsonValue(true));
     const auto progress = [&] { return at(m_client->get(reaping), "progress").toObject(); };
-    QTRY_COMPARE_WITH_TIMEOUT(text(progress(), "stage"), QStringLiteral("waiting"), 30'000);
+    QTRY_COMPARE(text(progress(), "stage"), QStringLiteral("waiting"));
     QVERIFY(at(progress(), "time_left_ms").toInt() > 0);
     QCOMPARE(at(progress(), "after_ms").toInt(), 600'000);
 }

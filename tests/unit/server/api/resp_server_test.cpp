@@ -2,6 +2,7 @@
 // The Redis port of one node, as clients use it and misuse it.
 #include "nodecore/server/api/resp/server.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 
 #include <QTcpSocket>
 
@@ -359,9 +360,9 @@ void RespServerTest::aSubscriberOutlastsTheIdleTimeout()
     const auto subscribes = [&] {
         return subscriber.emplace(node).ask("SUBSCRIBE +sdown\r\n", ":1\r\n").endsWith(":1\r\n");
     };
-    QVERIFY(QTest::qWaitFor(subscribes, 30'000));
+    QVERIFY(QTest::qWaitFor(subscribes, patienceMs));
     const RespClient idler(node);
-    QTRY_VERIFY_WITH_TIMEOUT(idler.isClosed(), 30'000);
+    QTRY_VERIFY(idler.isClosed());
     QVERIFY(subscriber->ask("PING x\r\n", "x\r\n").contains("pong"));
 }
 
@@ -404,7 +405,7 @@ void RespServerTest::aClientThatEndsItsSideGetsItsReplies()
 {
     const RespNode node;
     RespClient client(node);
-    QVERIFY(client.socket.waitForConnected());
+    QVERIFY(client.socket.waitForConnected(patienceMs));
     client.socket.write("SET k v\r\nGET k\r\n");
     QVERIFY(client.socket.flush());
     QCOMPARE(::shutdown(static_cast<int>(client.socket.socketDescriptor()), SHUT_WR), 0);

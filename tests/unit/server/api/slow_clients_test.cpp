@@ -4,6 +4,7 @@
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
 #include "tests/support/http_test_server.h"
+#include "tests/support/patience.h"
 
 using namespace ringmaster;
 
@@ -116,7 +117,8 @@ void ClientMemoryTest::bodiesThatAreBeingHandled()
         m_slow.push_back(std::make_unique<HttpRawClient>(server.port()));
         QTcpSocket& socket = m_slow.back()->socket();
         m_slow.back()->send(put);
-        (void)QTest::qWaitFor([&] { return waiting.size() > before || socket.bytesAvailable() > 0; });
+        (void)QTest::qWaitFor([&] { return waiting.size() > before || socket.bytesAvailable() > 0; },
+                              patienceMs);
         return waiting.size() == before;
     };
     while (!isRefused())
@@ -174,7 +176,7 @@ void ClientMemoryTest::pingsOfOneWhoReadsNothing()
             client.socket().write(pings);
         return clients("held_bytes") > 0 && client.socket().bytesToWrite() >= 4 * pings.size();
     };
-    QTRY_VERIFY_WITH_TIMEOUT(isStuck(), 30'000);
+    QTRY_VERIFY(isStuck());
     for (int i = 0; i < 20; ++i) {
         QVERIFY(isStuck());
         QVERIFY(clients("held_bytes") < 512 * 1024);

@@ -51,8 +51,6 @@ private:
     void write(const LogEntry& entry) override { storeChanges += entry.subject == u"the store"_s ? 1 : 0; }
 };
 
-constexpr int deadlineMs = 20'000;
-
 } // namespace
 
 class NodeFaultsTest : public QObject {
@@ -137,7 +135,7 @@ private Q_SLOTS:
             answeredAt = clock.elapsed();
         }));
         asking->start();
-        QTRY_VERIFY_WITH_TIMEOUT(asking->wait(1), 60'000);
+        QTRY_VERIFY(asking->wait(1));
         QCOMPARE(status, 200);
         QVERIFY(answeredAt < 3000);
         QTRY_VERIFY(clock.elapsed() >= 3000 && n1.client->get("/health").contains("status"_L1));
@@ -147,27 +145,27 @@ private Q_SLOTS:
     {
         HostedNode n1(u"n1"_s);
         HostedNode n2(u"n2"_s, true, {n1.host->peerAddress()});
-        QTRY_VERIFY_WITH_TIMEOUT(n1.sees(u"n2"_s) && n2.sees(u"n1"_s), deadlineMs);
+        QTRY_VERIFY(n1.sees(u"n2"_s) && n2.sees(u"n1"_s));
         const QJsonObject told = n1.tell(R"({"links": [{"peer": "n2", "cut": "out", "delay_ms": 5}]})");
         const QJsonObject link = told.value("links"_L1).toArray().at(0).toObject();
         QCOMPARE(link.value("peer"_L1).toString(), u"n2"_s);
         QCOMPARE(link.value("cut"_L1).toString(), u"out"_s);
         QCOMPARE(link.value("delay_ms"_L1).toInt(), 5);
-        QTRY_VERIFY_WITH_TIMEOUT(!n2.sees(u"n1"_s), deadlineMs);
+        QTRY_VERIFY(!n2.sees(u"n1"_s));
         n1.tell(R"({"links": [{"peer": "n2", "cut": "none", "delay_ms": 0}]})");
         QVERIFY(n1.told().value("links"_L1).toArray().isEmpty());
-        QTRY_VERIFY_WITH_TIMEOUT(n1.sees(u"n2"_s) && n2.sees(u"n1"_s), deadlineMs);
+        QTRY_VERIFY(n1.sees(u"n2"_s) && n2.sees(u"n1"_s));
         n2.tell(R"({"links": [{"peer": "n1", "cut": "in"}]})");
-        QTRY_VERIFY_WITH_TIMEOUT(!n2.sees(u"n1"_s), deadlineMs);
+        QTRY_VERIFY(!n2.sees(u"n1"_s));
         n2.tell(R"({"clear": true})");
-        QTRY_VERIFY_WITH_TIMEOUT(n2.sees(u"n1"_s), deadlineMs);
+        QTRY_VERIFY(n2.sees(u"n1"_s));
     }
 
     void anUnknownPeerIsAnErrorThatNamesTheOthers()
     {
         HostedNode n1(u"n1"_s);
         HostedNode n2(u"n2"_s, true, {n1.host->peerAddress()});
-        QTRY_VERIFY_WITH_TIMEOUT(n1.sees(u"n2"_s), deadlineMs);
+        QTRY_VERIFY(n1.sees(u"n2"_s));
         const QString message =
             n1.tell(R"({"links": [{"peer": "n9", "cut": "in"}]})").value("message"_L1).toString();
         QVERIFY2(message.contains(u"n9"_s) && message.contains(u"Its peers: n2"_s), qPrintable(message));

@@ -57,7 +57,7 @@ private Q_SLOTS:
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()});
         HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()});
         for (const HostedNode* node : {&n1, &n2, &n3}) {
-            QTRY_COMPARE_WITH_TIMEOUT(node->host->node().status().ring().nodes().size(), size_t{3}, 20'000);
+            QTRY_COMPARE(node->host->node().status().ring().nodes().size(), size_t{3});
             QTRY_COMPARE(node->host->linkCount(), 2);
         }
 
@@ -89,7 +89,7 @@ private Q_SLOTS:
         HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()}, speaksSixOnly);
         const std::vector<HostedNode*> nodes{&n1, &n2, &n3};
         for (HostedNode* node : nodes) {
-            QTRY_COMPARE_WITH_TIMEOUT(node->node().status().ring().nodes().size(), size_t{3}, 20'000);
+            QTRY_COMPARE(node->node().status().ring().nodes().size(), size_t{3});
             QTRY_COMPARE(node->host->linkCount(), 2);
         }
         for (HostedNode* writer : nodes) {
@@ -115,7 +115,7 @@ private Q_SLOTS:
     {
         HostedNode n1(QStringLiteral("n1"), {});
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()});
-        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n2), onNewest, 20'000);
+        QTRY_COMPARE(recordOf(n2), onNewest);
         QCOMPARE(recordOf(n1), onNewest);
     }
 
@@ -124,7 +124,7 @@ private Q_SLOTS:
     {
         HostedNode n1(QStringLiteral("n1"), {});
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, recorded(onPrevious));
-        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n1), onPrevious, 20'000);
+        QTRY_COMPARE(recordOf(n1), onPrevious);
         QCOMPARE(recordOf(n2), onPrevious);
     }
 
@@ -138,7 +138,7 @@ private Q_SLOTS:
     {
         HostedNode n1(QStringLiteral("n1"), {}, recorded(onNewest));
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, recorded(onPrevious));
-        QTRY_COMPARE_WITH_TIMEOUT(recordOf(n2), onNewest, 20'000);
+        QTRY_COMPARE(recordOf(n2), onNewest);
         QCOMPARE(recordOf(n1), onNewest);
     }
 
@@ -175,7 +175,7 @@ private Q_SLOTS:
     {
         HostedNode n1(QStringLiteral("n1"), {});
         auto n2 = std::make_unique<HostedNode>(QStringLiteral("n2"), QList<QString>{n1.host->peerAddress()});
-        QTRY_COMPARE_WITH_TIMEOUT(n1.host->linkCount(), 1, 20'000);
+        QTRY_COMPARE(n1.host->linkCount(), 1);
         n2.reset();
         QTRY_COMPARE(n1.host->linkCount(), 0);
         QTRY_VERIFY(n1.host->node().status().isServing());

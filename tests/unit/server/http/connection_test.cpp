@@ -2,6 +2,8 @@
 // The guarded connection, over real sockets.
 #include "tests/support/http_raw_client.h"
 #include "tests/support/http_test_server.h"
+#include "tests/support/patience.h"
+#include "tests/support/test_seed.h"
 
 #include <QCoreApplication>
 #include <QRandomGenerator>
@@ -369,8 +371,7 @@ void HttpConnectionTest::survivesAnAnswerToAClientThatHasGone()
 
 void HttpConnectionTest::survivesRandomBytes()
 {
-    const quint32 seed = QRandomGenerator::system()->generate();
-    qInfo() << "seed" << seed;
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     HttpTestServer server({}, echo);
     const QList<QByteArray> pieces = {get("/a"),
@@ -413,7 +414,7 @@ void HttpConnectionTest::endsASlowHead()
             slow.socket().write("A");
             return slow.hasEnded();
         },
-        10'000));
+        patienceMs));
 
     // A second request is timed like the first.
     HttpRawClient second(server.port());
@@ -506,7 +507,7 @@ void HttpConnectionTest::boundsWhatIsSentAhead()
             left = client.socket().bytesToWrite();
             return stopped && left < flood;
         },
-        10'000);
+        patienceMs);
     QVERIFY(left > flood / 2);
     held.answer(0, "one");
     QCOMPARE(client.next().body, "one");

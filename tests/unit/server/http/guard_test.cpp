@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/http/guard.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -224,8 +225,7 @@ void HttpGuardTest::refusesAHeadThatNeverEndsAtItsBound()
 // Heads put together from likely pieces, then damaged: most get far into the parser.
 void HttpGuardTest::survivesRandomHeads()
 {
-    const quint32 seed = QRandomGenerator::system()->generate();
-    qInfo() << "seed" << seed;
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QList<QByteArray> pieces = {"GET ",
                                       "PUT ",

@@ -4,6 +4,7 @@
 #include "nodecore/server/http/fields.h"
 #include "nodecore/server/http/hosts.h"
 #include "nodecore/server/http/query.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -103,8 +104,7 @@ void HttpPartsTest::refusesBrokenChunks()
 
 void HttpPartsTest::survivesRandomChunks()
 {
-    const quint32 seed = QRandomGenerator::system()->generate();
-    qInfo() << "seed" << seed;
+    const quint32 seed = testSeed();
     QRandomGenerator random(seed);
     const QList<QByteArray> pieces = {"5\r\nhello\r\n", "0\r\n", "\r\n", "a", "\n", ";", "3e8\r\n", "x"};
     for (int round = 0; round < 10'000; ++round) {

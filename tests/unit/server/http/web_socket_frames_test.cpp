@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/http/web_socket_frames.h"
+#include "tests/support/test_seed.h"
 
 #include <QRandomGenerator>
 #include <QTest>
@@ -68,8 +69,7 @@ private Q_SLOTS:
 
     void randomBytesHarmNothing()
     {
-        const quint32 seed = QRandomGenerator::global()->generate();
-        qInfo("seed %u", seed);
+        const quint32 seed = testSeed();
         QRandomGenerator random(seed);
         for (int i = 0; i < 10'000; ++i) {
             WebSocketReader reader(100);

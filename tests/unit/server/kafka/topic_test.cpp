@@ -11,6 +11,7 @@
 #include "nodecore/server/telemetry/metric_writer.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/http_node_fixture.h"
+#include "tests/support/patience.h"
 #include "tests/support/virtual_cluster.h"
 #include "tests/unit/server/kafka/mock_broker_process.h"
 
@@ -20,8 +21,6 @@ using namespace ringmaster;
 using namespace Qt::StringLiterals;
 
 namespace {
-
-constexpr int deadlineMs = 60'000;
 
 KeyedSet keyWith(const QByteArray& key, const std::vector<SiblingSet::Content>& concurrent)
 {
@@ -77,7 +76,7 @@ public:
                 prepare(options, disk);
         })
     {
-        (void)QTest::qWaitFor([this] { return m_hosted.node().status().isServing(); }, deadlineMs);
+        (void)QTest::qWaitFor([this] { return m_hosted.node().status().isServing(); }, patienceMs);
     }
 
     // Replaces the key's values. The store commits at once.
@@ -87,7 +86,7 @@ public:
         m_hosted.node().requests().put(
             {.key = keyOf(key), .content = content, .context = {}, .options = {}, .replacesAll = true},
             [isWritten](const auto& result) { *isWritten = result.has_value(); });
-        return QTest::qWaitFor([&] { return isWritten->has_value(); }, deadlineMs) && **isWritten;
+        return QTest::qWaitFor([&] { return isWritten->has_value(); }, patienceMs) && **isWritten;
     }
     QJsonValue stats() { return HttpApiClient(m_hosted.httpPort()).get("/api/v1/stats").value(u"kafka"); }
     [[nodiscard]] bool catchesUp()
@@ -97,7 +96,7 @@ public:
                 const QJsonValue now = stats();
                 return now[u"behind_changes"] == 0 && now[u"scan_slots_left"] == 0;
             },
-            deadlineMs);
+            patienceMs);
     }
     qsizetype logged(const QString& words) const { return m_hosted.logged(words); }
     NodeHost& host() { return *m_hosted.host; }
@@ -343,7 +342,7 @@ private Q_SLOTS:
         const int keys = 2 * TopicProducer::maxBytesInFlight / value.size();
         for (int i = 0; i < keys; ++i)
             QVERIFY(node.put(QByteArray::number(i), value));
-        QTRY_VERIFY_WITH_TIMEOUT(node.logged(u"sending the current state of every key"_s) > 0, deadlineMs);
+        QTRY_VERIFY(node.logged(u"sending the current state of every key"_s) > 0);
         QVERIFY(node.put("0", std::nullopt));
         QVERIFY(broker.obey("up"));
         QVERIFY(node.catchesUp());
@@ -369,7 +368,7 @@ private Q_SLOTS:
             options.kafka->spoolFolder = folder.path();
         };
         LoggingNode second(broker.options(), join, u"n2"_s);
-        QTRY_COMPARE_WITH_TIMEOUT(second.stats()[u"load"][u"state"].toString(), u"done", deadlineMs);
+        QTRY_COMPARE(second.stats()[u"load"][u"state"].toString(), u"done");
         const QJsonValue load = second.stats()[u"load"];
         QCOMPARE(load[u"from_topic"], 0);
         QVERIFY(load[u"from_peers"].toInt() > 0);

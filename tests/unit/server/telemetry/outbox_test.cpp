@@ -5,6 +5,7 @@
 #include "nodecore/server/telemetry/outbox.h"
 #include "nodecore/server/telemetry/outbox_queue.h"
 #include "nodecore/server/telemetry/syslog_message.h"
+#include "tests/support/patience.h"
 
 #include <QNetworkDatagram>
 #include <QTcpServer>
@@ -17,8 +18,6 @@ using namespace std::chrono_literals;
 using Protocol = Destination::Protocol;
 
 namespace {
-
-constexpr int deadlineMs = 30'000;
 
 Destination local(Protocol protocol, quint16 port)
 {
@@ -138,14 +137,14 @@ private Q_SLOTS:
         Outbox outbox(local(Protocol::Tcp, port), {.maxRetryDelay = 250ms});
         outbox.post("a");
         outbox.post("b");
-        QTRY_VERIFY_WITH_TIMEOUT(outbox.stats().problem.contains(u"refused"), deadlineMs);
+        QTRY_VERIFY(outbox.stats().problem.contains(u"refused"));
         Receiver receiver(port);
-        QTRY_COMPARE_WITH_TIMEOUT(receiver.bytes, "ab", deadlineMs);
-        QTRY_COMPARE_WITH_TIMEOUT(outbox.stats().sent, 2U, deadlineMs);
+        QTRY_COMPARE(receiver.bytes, "ab");
+        QTRY_COMPARE(outbox.stats().sent, 2U);
 
         receiver.connection->abort();
         outbox.post("c");
-        QTRY_COMPARE_WITH_TIMEOUT(receiver.bytes, "abc", deadlineMs);
+        QTRY_COMPARE(receiver.bytes, "abc");
     }
 
     void refusedDatagramsAreSentAgain()
@@ -154,10 +153,10 @@ private Q_SLOTS:
         const quint16 port = reserved->port();
         Outbox outbox(local(Protocol::Udp, port), {.maxRetryDelay = 250ms});
         outbox.post("a");
-        QTRY_VERIFY_WITH_TIMEOUT(outbox.stats().failures > 0, deadlineMs);
+        QTRY_VERIFY(outbox.stats().failures > 0);
         QUdpSocket receiver;
         QVERIFY(receiver.bind(QHostAddress::LocalHost, port));
-        QTRY_VERIFY_WITH_TIMEOUT(receiver.hasPendingDatagrams(), deadlineMs);
+        QTRY_VERIFY(receiver.hasPendingDatagrams());
         QCOMPARE(receiver.receiveDatagram().data(), "a");
     }
 
@@ -171,7 +170,7 @@ private Q_SLOTS:
                       {.maxQueuedBytes = maxBytes, .stallTimeout = 300ms});
         for (quint64 i = 0; i < posted; ++i)
             outbox.post(QByteArray(1000, 'x'));
-        QTRY_VERIFY_WITH_TIMEOUT(outbox.stats().problem.contains(u"does not respond"), deadlineMs);
+        QTRY_VERIFY(outbox.stats().problem.contains(u"does not respond"));
         const OutboxStats stats = outbox.stats();
         QVERIFY(stats.queuedBytes <= maxBytes);
         QVERIFY(stats.dropped > 0);
@@ -200,10 +199,9 @@ private Q_SLOTS:
         };
         Outbox outbox(local(Protocol::Tcp, receiver.serverPort()), {.firstRetryDelay = 1h, .lookUp = lookUp});
         outbox.post("last");
-        QTRY_COMPARE_WITH_TIMEOUT(outbox.stats().problem,
-                                  QStringLiteral("the name cannot be resolved (no such name)"), deadlineMs);
-        QVERIFY(outbox.flush(QDeadlineTimer(deadlineMs)));
-        QTRY_COMPARE_WITH_TIMEOUT(receiver.bytes, "last", deadlineMs);
+        QTRY_COMPARE(outbox.stats().problem, QStringLiteral("the name cannot be resolved (no such name)"));
+        QVERIFY(outbox.flush(QDeadlineTimer(patienceMs)));
+        QTRY_COMPARE(receiver.bytes, "last");
         QCOMPARE(outbox.stats().failures, 1U);
     }
 };
