@@ -46,8 +46,12 @@ void RequestReads::operator()(StoreReader& reader, const wire::Message& message)
             for (const auto& item : m.items)
                 (*this)(reader, item.key, item.phase == Phase::Read ? Access::Read : Access::Write);
         } else if constexpr (isAnyOf<M, ExpiryCheckRequest>) {
-            for (const auto& item : m.items)
+            const bool isFull = !peers.takesValues(peers.self());
+            for (const auto& item : m.items) {
                 ExpiryIndex::rehearseKey(reader, item.key);
+                if (isFull)
+                    replica.rehearseRead(reader, item.key);
+            }
         } else if constexpr (isAnyOf<M, KeysRequest>) {
             rehearseListKeys(reader, hints, m);
             strictKeys.rehearseListing(reader, m);

@@ -216,6 +216,7 @@ void AntiEntropy::linkLost(NodeId peer)
 void AntiEntropy::endRound(bool completed)
 {
     const std::unique_ptr<Round> round = std::move(m_round);
+    completed = completed && !round->isOwnDiskFull;
     m_bandwidthReadyAt.reset();
     m_ports.timers.cancel(m_restTimer);
     if (completed && !round->hasDamage && round->ringDigest == m_ports.peers.rings().digest()) {

@@ -2,6 +2,7 @@
 #include "nodecore/engine/repair/anti_entropy_answers.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/repair/room_filter.h"
 #include "nodecore/engine/repair/shared_slots.h"
 #include "nodecore/engine/repair/slot_listing.h"
 
@@ -133,15 +134,15 @@ void AntiEntropyAnswers::answer(NodeId from, const wire::SyncRequest& request)
     const TransferView::Moved moved = objectsIn(request.items);
     m_ports.meter.taken(from, moved, m_ports.clock.now());
     m_ports.bandwidth.spend(static_cast<qint64>(moved.bytes), m_ports.clock.now());
-    m_ports.replica.merger().mergeAll(
-        received, [this, from, to = wire::replyTo(request),
-                   offered = std::move(offered)](const Result<MergedSets>& merged) {
-            if (!merged)
-                return send(from, wire::SyncReply{to, merged.error(), 0, {}, {}});
-            whenBandwidthAllows(from, [this, from, to, offered, merged = *merged] {
-                answerMerged(from, to, offered, merged);
-            });
-        });
+    const bool allFit = leaveOutWhatNeedsRoom(received, m_ports.replica, m_ports.store).empty();
+    m_ports.replica.merger().mergeAll(received, [this, from, allFit, to = wire::replyTo(request),
+                                                 offered =
+                                                     std::move(offered)](const Result<MergedSets>& merged) {
+        if (!merged || !allFit)
+            return send(from, wire::SyncReply{to, merged ? noRoomForValues() : merged.error(), 0, {}, {}});
+        whenBandwidthAllows(
+            from, [this, from, to, offered, merged = *merged] { answerMerged(from, to, offered, merged); });
+    });
 }
 
 void AntiEntropyAnswers::answerMerged(NodeId from, const wire::ReplyTo& to,

@@ -2,6 +2,7 @@
 // AntiEntropy: the requests of this node's rounds, and the replies to them.
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/repair/anti_entropy_round.h"
+#include "nodecore/engine/repair/room_filter.h"
 #include "nodecore/engine/repair/slot_listing.h"
 
 #include <QSet>
@@ -197,7 +198,7 @@ void AntiEntropy::requestSlots()
                round.rate.itemsPerRequest,
                {}};
     for (const auto& [slot, after] : places) {
-        const bool wants = m_ports.peers.rings().holds(m_ports.peers.self(), slot) &&
+        const bool wants = !round.isOwnDiskFull && m_ports.peers.rings().holds(m_ports.peers.self(), slot) &&
                            !(m_cache && m_cache->hasSetsIn(slot)) && holdsNothingAfter({slot, after});
         request.slots.push_back({slot, wants, after});
     }
@@ -271,6 +272,8 @@ AntiEntropy::SetsToMerge AntiEntropy::sortDifferences(const std::vector<Differen
         const wire::SlotsReply::Item* theirs = each.theirs;
         if (!each.ours && !m_ports.peers.rings().holds(m_ports.peers.self(), theirs->slot))
             continue; // mergeReceived() would ignore the set
+        if (!each.ours && m_round->isOwnDiskFull)
+            continue; // if it is a tombstone, the peer's own round offers it
         if (!each.ours && !theirs->set.isEmpty()) {
             sets.received.push_back({theirs->key, theirs->set});
             continue;
@@ -314,7 +317,6 @@ void AntiEntropy::requestSync()
     Round& round = *m_round;
     wire::SyncRequest request{m_ports.ids.next(), {}};
     Exchange exchange;
-    exchange.offersSets = !round.onlyTakes;
     qsizetype bytes = 0;
     QSet<Key> seen;
     const size_t mostKeys = std::min<size_t>(round.rate.itemsPerRequest, round.keysPerRequest);
@@ -334,8 +336,10 @@ void AntiEntropy::requestSync()
         if (!held)
             return endRound(false);
         m_ports.replica.mender().renewFormat(key);
-        if (round.onlyTakes)
+        if (round.onlyTakes && (SiblingSet::hasValue(*held) || round.refused.contains(key)))
             held = QByteArray();
+        exchange.offersSets |= !held->isEmpty();
+        exchange.offersValues |= SiblingSet::hasValue(*held);
         bytes += held->size() + key.bytes().size();
         exchange.keys.push_back(key);
         request.items.push_back({key, std::move(*held)});
@@ -354,6 +358,8 @@ void AntiEntropy::handle(NodeId from, const wire::SyncReply& reply)
     const std::vector<Key>& keys = exchange->keys;
     if (reply.error && reply.error->code == ErrorCode::ReadOnly && exchange->offersSets) {
         m_round->onlyTakes = true;
+        if (!exchange->offersValues) // the peer has a value that one of the tombstones has not seen
+            m_round->refused.insert(keys.begin(), keys.end());
         m_round->keys.insert(m_round->keys.begin(), keys.begin(), keys.end());
         return sendRequests();
     }
@@ -416,25 +422,29 @@ void AntiEntropy::mergeReceived(SetsToMerge sets, MonoTime asked)
         return sendRequests();
     const wire::RequestId round = m_round->id;
     ++m_round->merging;
-    m_ports.replica.merger().mergeAll(
-        received, [this, round, asked, received, cached = sets.cached](const Result<MergedSets>& merged) {
-            const size_t taken = merged ? merged->complete - merged->skipped.size() : 0;
-            m_counters.objectsTaken += taken - std::min(taken, cached);
-            if (m_cache)
-                m_cache->countMerged(std::min(taken, cached));
-            if (!isCurrent(round))
-                return;
-            --m_round->merging;
-            m_round->isOwnDiskFull = !merged && merged.error().code == ErrorCode::ReadOnly;
-            if (!merged)
-                return endRound(false);
-            for (const size_t number : merged->skipped)
-                m_round->skipped.insert(m_ports.replica.slot(received[number].key));
-            for (size_t i = merged->complete; i < received.size(); ++i)
-                m_round->keys.push_back(received[i].key);
-            startRest(asked);
-            sendRequests();
-        });
+    std::vector<ReceivedSet> fitting = received;
+    const size_t leftOut = leaveOutWhatNeedsRoom(fitting, m_ports.replica, m_ports.store).size();
+    m_ports.replica.merger().mergeAll(fitting, [this, round, asked, received, leftOut,
+                                                cached = sets.cached](const Result<MergedSets>& merged) {
+        size_t taken = merged ? merged->complete - merged->skipped.size() : 0;
+        taken -= std::min(taken, leftOut);
+        m_counters.objectsTaken += taken - std::min(taken, cached);
+        if (m_cache)
+            m_cache->countMerged(std::min(taken, cached));
+        if (!isCurrent(round))
+            return;
+        --m_round->merging;
+        m_round->isOwnDiskFull |= merged ? leftOut > 0 : merged.error().code == ErrorCode::ReadOnly;
+        // The rounds of a peer with room exchange the tombstones. Two full nodes must offer their own.
+        if (!merged || (m_round->isOwnDiskFull && m_ports.peers.takesValues(m_round->peer)))
+            return endRound(false);
+        for (const size_t number : merged->skipped)
+            m_round->skipped.insert(m_ports.replica.slot(received[number].key));
+        for (size_t i = merged->complete; i < received.size(); ++i)
+            m_round->keys.push_back(received[i].key);
+        startRest(asked);
+        sendRequests();
+    });
     if (isCurrent(round))
         sendRequests();
 }

@@ -28,6 +28,7 @@ struct AntiEntropy::Exchange {
     wire::SlotsRequest listing = {}; // the request, if it asked for a listing
     std::vector<Key> keys = {};      // the keys, if it exchanged sets
     bool offersSets = false;
+    bool offersValues = false;
 };
 
 struct AntiEntropy::SetsToMerge {
@@ -58,9 +59,10 @@ struct AntiEntropy::Round {
     bool isLoading = false; // what the next request reads
     // One node's copy of a key was damaged and could not be compared, so the round proves nothing.
     bool hasDamage = false;
-    // The peer's store takes no writes, so the rest of the round offers nothing.
+    // The peer's store takes no values, so the rest of the round offers only tombstones.
     bool onlyTakes = false;
-    bool isOwnDiskFull = false; // it has refused what the peer gave
+    std::set<Key> refused = {}; // by the peer, so not even their tombstones are offered again
+    bool isOwnDiskFull = false; // it has refused what the peer gave, so the round proves nothing
 
     bool isDescending() const { return level < HashTree::leafLevel; }
     bool hasMore() const

@@ -120,9 +120,17 @@ size_t Expirer::collect(const ExpiryIndex::Page& page)
     return taken;
 }
 
+// A full primary can lead only for the values that it has stored. Two deletes of one value do no harm.
 bool Expirer::leads(const Key& key) const
 {
-    return !m_ports.peers.ring().isEmpty() && primariesOf(key).front() == m_ports.peers.self();
+    const PeerDirectory& peers = m_ports.peers;
+    if (peers.ring().isEmpty())
+        return false;
+    for (const NodeId primary : primariesOf(key)) {
+        if (primary == peers.self() || peers.takesValues(primary))
+            return primary == peers.self();
+    }
+    return false;
 }
 
 const std::vector<NodeId>& Expirer::primariesOf(const Key& key) const
@@ -221,9 +229,19 @@ void Expirer::ask()
 void Expirer::handle(NodeId from, const wire::ExpiryCheckRequest& request)
 {
     wire::ExpiryCheckReply reply{wire::replyTo(request), {}};
+    // A full disk will not get a value that it lacks, so it has no objection. A disk with room gets the value
+    // soon, and its clock guards the value against a wrong clock of the leader.
+    const bool isFull = m_ports.store.health().state == StoreHealth::State::ReadOnly;
+    qsizetype bytesRead = 0;
     for (const wire::ExpiryCheckRequest::Item& item : request.items) {
-        const std::vector<Dot> due = m_ports.replica.expiries().dueValuesOf(item.key);
-        reply.due.push_back(std::ranges::binary_search(due, item.dot) ? 1 : 0);
+        bool agrees = std::ranges::binary_search(m_ports.replica.expiries().dueValuesOf(item.key), item.dot);
+        if (!agrees && isFull && bytesRead < bytesReadPerStep) {
+            const Result<QByteArray> own = m_ports.replica.read(item.key);
+            bytesRead += own ? own->size() : 0;
+            agrees =
+                own && !SiblingSet::decode(item.key, *own).value_or(SiblingSet()).context().covers(item.dot);
+        }
+        reply.due.push_back(agrees ? 1 : 0);
     }
     (void)m_ports.transport.send(from, wire::encode(reply)); // if it is lost, the next pass asks again
 }

@@ -2,10 +2,13 @@
 #include "nodecore/engine/repair/hinted_handoff.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/repair/room_filter.h"
 
 #include <QSet>
 
 #include <algorithm>
+#include <limits>
+#include <numeric>
 #include <utility>
 
 namespace ringmaster {
@@ -15,6 +18,10 @@ namespace {
 // Limits of one message. Small enough that a client's request to the owner does not wait long behind it.
 constexpr size_t maxHintsPerMessage = 512;
 constexpr qsizetype maxHandoffBytes = 512 * 1024;
+
+// The rest after a full disk has refused a hint: at most 1 MB, or 2 000 hints, are sent in vain each second.
+constexpr Duration restPerRefusedByte = std::chrono::microseconds(1);
+constexpr qsizetype leastRefusedBytes = 500;
 
 } // namespace
 
@@ -39,16 +46,24 @@ void HintedHandoff::scanOwners()
     m_ports.timers.startAt(m_ports.clock.now() + scanInterval, [this] { scanOwners(); });
 }
 
+std::function<bool(HintStore::HintNumber)> HintedHandoff::leftOutFor(NodeId owner) const
+{
+    const auto pass = m_passes.find(owner);
+    return [this, upTo = pass == m_passes.end() ? 0 : pass->second.offeredUpTo](
+               HintStore::HintNumber number) { return number <= upTo || m_postponed.contains(number); };
+}
+
 // At most one hint per key; another one for the same key goes with the next message.
 Result<std::vector<HintStore::Hint>> HintedHandoff::nextHints(NodeId owner)
 {
     const MonoTime now = m_ports.clock.now();
     std::erase_if(m_postponed, [now](const auto& postponed) { return postponed.second <= now; });
     Result<std::vector<HintStore::Hint>> hints =
-        m_ports.hints.oldest(owner, maxHintsPerMessage, maxHandoffBytes,
-                             [this](HintStore::HintNumber number) { return m_postponed.contains(number); });
+        m_ports.hints.oldest(owner, maxHintsPerMessage, maxHandoffBytes, leftOutFor(owner));
     if (!hints)
         return hints;
+    if (hints->empty())
+        m_passes.erase(owner); // the next scan begins with the oldest hint again
     QSet<Key> seen;
     std::erase_if(*hints, [&seen](const HintStore::Hint& hint) {
         const bool twice = seen.contains(hint.key);
@@ -66,12 +81,13 @@ bool HintedHandoff::isAdopting(NodeId owner) const
 void HintedHandoff::deliverTo(NodeId owner)
 {
     const bool isPossible = isAdopting(owner) || m_ports.peers.isReachable(owner);
-    if (!isPossible || m_deliveries.contains(owner) || !m_loading.insert(owner).second)
+    const auto pass = m_passes.find(owner);
+    const bool isResting = pass != m_passes.end() && m_ports.clock.now() < pass->second.restsUntil;
+    if (!isPossible || isResting || m_deliveries.contains(owner) || !m_loading.insert(owner).second)
         return;
     const auto rehearse = [this, owner](StoreReader& reader) {
-        const auto isPostponed = [this](HintStore::HintNumber hint) { return m_postponed.contains(hint); };
-        for (const Key& key :
-             m_ports.hints.rehearseOldest(reader, owner, maxHintsPerMessage, maxHandoffBytes, isPostponed)) {
+        for (const Key& key : m_ports.hints.rehearseOldest(reader, owner, maxHintsPerMessage, maxHandoffBytes,
+                                                           leftOutFor(owner))) {
             if (isAdopting(owner))
                 m_ports.replica.rehearseWrite(reader, key);
             else
@@ -122,10 +138,10 @@ void HintedHandoff::adoptHints(NodeId owner)
     const TimerId timer = m_ports.timers.startAt(now + replyTimeout, [this, owner] { endDelivery(owner); });
     const wire::RequestId id = m_ports.ids.next(); // identifies this adoption; not sent to any node
     m_deliveries[owner] = {{id, 0}, std::move(*hints), timer, now, true};
-    m_ports.replica.merger().mergeAll(received, [this, owner, id](const Result<MergedSets>& merged) {
+    merge(std::move(received), [this, owner, id](wire::HandoffReply reply) {
         const auto found = m_deliveries.find(owner);
-        if (merged && found != m_deliveries.end() && found->second.awaited.id == id)
-            confirmHeld(owner, merged->complete, merged->skipped);
+        if (found != m_deliveries.end() && found->second.awaited.id == id)
+            confirmHeld(owner, std::move(reply));
     });
 }
 
@@ -148,17 +164,32 @@ void HintedHandoff::handle(NodeId from, const wire::HandoffRequest& request)
     std::vector<ReceivedSet> received;
     for (const wire::SyncRequest::Item& item : request.items)
         received.push_back({item.key, item.set});
-    m_ports.replica.merger().mergeAll(received, [this, from, to = wire::replyTo(request)](
-                                                    const Result<MergedSets>& merged) {
-        wire::HandoffReply reply{to, std::nullopt, 0, {}};
-        if (merged) {
-            reply.complete = static_cast<quint16>(merged->complete);
-            reply.skipped.assign(merged->skipped.begin(), merged->skipped.end());
-        } else {
-            reply.error = merged.error();
-        }
+    merge(std::move(received), [this, from, to = wire::replyTo(request)](wire::HandoffReply reply) {
+        reply.to = to;
         (void)m_ports.transport.send(from, wire::encode(reply)); // if it is lost, the hints are sent again
     });
+}
+
+// With the error ReadOnly, the reply still says which hints are held.
+void HintedHandoff::merge(std::vector<ReceivedSet> received, std::function<void(wire::HandoffReply)> done)
+{
+    const std::vector<size_t> leftOut = leaveOutWhatNeedsRoom(received, m_ports.replica, m_ports.store);
+    m_ports.replica.merger().mergeAll(
+        received, [leftOut, done = std::move(done)](const Result<MergedSets>& merged) {
+            wire::HandoffReply reply{{}, std::nullopt, 0, {}};
+            if (!merged) {
+                reply.error = merged.error();
+                return done(std::move(reply));
+            }
+            reply.complete = static_cast<quint16>(merged->complete);
+            for (quint16 i = 0; i < reply.complete; ++i) {
+                if (std::ranges::binary_search(leftOut, i) || std::ranges::binary_search(merged->skipped, i))
+                    reply.skipped.push_back(i);
+            }
+            if (!leftOut.empty())
+                reply.error = noRoomForValues();
+            done(std::move(reply));
+        });
 }
 
 void HintedHandoff::handle(NodeId from, const wire::HandoffReply& reply)
@@ -168,33 +199,57 @@ void HintedHandoff::handle(NodeId from, const wire::HandoffReply& reply)
         return m_ports.ids.droppedAsUnknown(reply.to.id);
     if (found->second.awaited != reply.to)
         return m_ports.ids.droppedAsMismatched();
-    if (reply.error || reply.complete == 0 || reply.complete > found->second.hints.size())
-        return; // the hints are sent again after replyTimeout
-    confirmHeld(from, reply.complete, {reply.skipped.begin(), reply.skipped.end()});
+    confirmHeld(from, reply);
 }
 
 // The owner holds the hints, or this node holds them in its own replica.
-void HintedHandoff::confirmHeld(NodeId owner, size_t complete, const std::vector<size_t>& skipped)
+void HintedHandoff::confirmHeld(NodeId owner, wire::HandoffReply reply)
 {
     Delivery& delivery = m_deliveries.at(owner);
-    const std::vector<HintStore::Hint> given = std::exchange(delivery.hints, {});
+    const bool isFull = reply.error && reply.error->code == ErrorCode::ReadOnly;
+    if (isFull && reply.complete == 0) { // it has refused them all
+        reply.complete = static_cast<quint16>(delivery.hints.size());
+        reply.skipped.resize(reply.complete);
+        std::iota(reply.skipped.begin(), reply.skipped.end(), quint16{0});
+    }
+    if ((reply.error && !isFull) || reply.complete == 0 || reply.complete > delivery.hints.size())
+        return; // the hints are sent again after replyTimeout
+    std::vector<HintStore::Hint> given = std::exchange(delivery.hints, {});
+    given.erase(given.begin() + reply.complete, given.end());
     const MonoTime now = m_ports.clock.now();
     const Duration exchange = now - delivery.sent;
     std::vector<HintStore::Hint> held;
     std::vector<HintStore::HintNumber> numbers;
-    for (size_t i = 0; i < complete; ++i) {
-        if (std::binary_search(skipped.begin(), skipped.end(), i)) {
+    qsizetype refusedBytes = 0;
+    for (quint16 i = 0; i < reply.complete; ++i) {
+        if (!std::ranges::binary_search(reply.skipped, i)) {
+            held.push_back(given[i]);
+            numbers.push_back(given[i].number);
+        } else if (isFull) {
+            refusedBytes += std::max(given[i].set.size(), leastRefusedBytes);
+        } else {
             m_postponed[given[i].number] = now + retryDelay;
-            continue;
         }
-        held.push_back(given[i]);
-        numbers.push_back(given[i].number);
     }
-    if (!delivery.isAdoption) {
+    if (isFull || m_passes.contains(owner))
+        advancePass(owner, given, refusedBytes);
+    if (!delivery.isAdoption && !held.empty()) {
         m_delivered += held.size();
         m_onDelivered(owner, held);
     }
     m_beforeDeletion(held, [this, owner, numbers, exchange] { deleteHints(owner, numbers, exchange); });
+}
+
+void HintedHandoff::advancePass(NodeId owner, const std::vector<HintStore::Hint>& offered,
+                                qsizetype refusedBytes)
+{
+    const auto owed = m_ports.hints.owed().find(owner);
+    const quint64 hints = owed == m_ports.hints.owed().end() ? 0 : owed->second.hints;
+    Pass& pass = m_passes.try_emplace(owner, Pass{.hintsLeft = hints}).first->second;
+    pass.hintsLeft -= std::min<quint64>(pass.hintsLeft, offered.size());
+    pass.offeredUpTo =
+        pass.hintsLeft > 0 ? offered.back().number : std::numeric_limits<HintStore::HintNumber>::max();
+    pass.restsUntil = m_ports.clock.now() + refusedBytes * restPerRefusedByte;
 }
 
 void HintedHandoff::deleteHints(NodeId owner, const std::vector<HintStore::HintNumber>& numbers,
@@ -202,8 +257,10 @@ void HintedHandoff::deleteHints(NodeId owner, const std::vector<HintStore::HintN
 {
     m_ports.hints.forget(numbers, [this, owner, exchange](const Result<void>&) {
         endDelivery(owner);
-        const Duration pause =
+        Duration pause =
             std::max(m_ports.pacing.restAfter(exchange), m_ports.bandwidth.wait(m_ports.clock.now()));
+        if (const auto pass = m_passes.find(owner); pass != m_passes.end())
+            pause = std::max(pause, pass->second.restsUntil - m_ports.clock.now());
         if (pause == Duration{0})
             return deliverTo(owner);
         m_ports.timers.startAt(m_ports.clock.now() + pause, [this, owner] { deliverTo(owner); });

@@ -6,6 +6,10 @@
 // lost, the same hints are sent again, which does no harm. A hint that the owner cannot merge, because the
 // key would have too many siblings, is retried later; the others continue.
 //
+// An owner with a full disk confirms the hints that need no room: tombstones, and sets that it has
+// superseded. Only the owner knows which these are, so all its hints are offered in passes, at a limited
+// rate.
+//
 // If the owner has left the ring, or is this node, this node merges the hint into its own replica. From there
 // anti-entropy copies it to the current owners, like any unowned slot. A node that is LEFT does the same with
 // the hints of a restored folder: no member accepts them, so they stay with the folder's other data.
@@ -74,14 +78,22 @@ private:
         MonoTime sent;
         bool isAdoption = false; // merged into this node's own replica instead of sent
     };
+    // Goes once over the hints of an owner that has refused one for lack of room.
+    struct Pass {
+        HintStore::HintNumber offeredUpTo = 0;
+        quint64 hintsLeft = 0; // so that the pass ends although new hints arrive
+        MonoTime restsUntil = {};
+    };
     void scanOwners();
+    std::function<bool(HintStore::HintNumber)> leftOutFor(NodeId owner) const;
     Result<std::vector<HintStore::Hint>> nextHints(NodeId owner);
     bool isAdopting(NodeId owner) const;
     void sendHints(NodeId owner);
     void adoptHints(NodeId owner);
-    // The first `complete` hints of the delivery are held durably, except the skipped ones, which could not
-    // be merged.
-    void confirmHeld(NodeId owner, size_t complete, const std::vector<size_t>& skipped);
+    // Merges hints into this node's replica. The reply has no `to`.
+    void merge(std::vector<ReceivedSet> received, std::function<void(wire::HandoffReply)> done);
+    void confirmHeld(NodeId owner, wire::HandoffReply reply);
+    void advancePass(NodeId owner, const std::vector<HintStore::Hint>& offered, qsizetype refusedBytes);
     void endDelivery(NodeId owner);
     void deleteHints(NodeId owner, const std::vector<HintStore::HintNumber>& numbers, Duration exchange);
 
@@ -92,6 +104,7 @@ private:
     std::set<NodeId> m_loading; // owners whose next hints are being preloaded
     std::map<NodeId, Delivery> m_deliveries;
     std::map<HintStore::HintNumber, MonoTime> m_postponed; // not to be retried before this time
+    std::map<NodeId, Pass> m_passes;
     quint64 m_delivered = 0;
 };
 
