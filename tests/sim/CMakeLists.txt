@@ -2,7 +2,7 @@
 ringmaster_library(ringmaster_sim FOLDER . EXCLUDE _test.cpp main.cpp ^mutant ^sqlite_disk ^swim/ HEADERS network
     USES ringmaster_virtual ringmaster_lab ringmaster_allocator
     HOT . owners
-    COLD recording+operators+scenario_text.cpp ranges merging)
+    COLD recording+operators+scenario_text.cpp ranges merging full_disk)
 
 # Parts that change a program by being linked: mutants replaces isMutant(), sqlite_disk replaces the C library's calls
 # on files, and sqlite_disks gives one node of each run the production store.
@@ -35,6 +35,7 @@ ringmaster_simulation(sim_strict_range_seeds ringsim --seeds 3000000000..3000000
 ringmaster_simulation(sim_merging_seeds ringsim --seeds 4000000000..4000000039)
 ringmaster_simulation(sim_strict_merging_seeds ringsim --seeds 5000000000..5000000014)
 ringmaster_simulation(sim_owner_seeds ringsim --seeds 6000000000..6000000099)
+ringmaster_simulation(sim_full_disk_seeds ringsim --seeds 9000000000..9000000039)
 ringmaster_simulation(sim_mutants ringsim_mutants --mutant quick)
 # The production store is slower, so it gets fewer seeds.
 ringmaster_simulation(sim_sqlite_seeds ringsim_sqlite --seeds 1..40)

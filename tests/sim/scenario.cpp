@@ -3,6 +3,7 @@
 
 #include "tests/sim/fault_schedule.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/full_disk/full_disk_run.h"
 #include "tests/sim/owners/owners_scenario.h"
 #include "tests/sim/strict/strict_clients.h"
 #include "tests/sim/strict/strict_run.h"
@@ -495,6 +496,8 @@ Scenario drawScenario(quint64 seed)
     drawTraceRate(scenario);
     drawRemovalsAtOnce(scenario);
     drawSlowReads(scenario);
+    if (seed >= firstFullDiskSeed)
+        return fullDiskScenarioFrom(scenario);
     if (seed >= firstOwnersSeed)
         return ownersScenarioFrom(scenario);
     scenario.changeLogBytes = drawChangeLogBytes(seed);

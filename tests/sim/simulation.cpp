@@ -5,6 +5,7 @@
 #include "tests/sim/convergence.h"
 #include "tests/sim/fault_injector.h"
 #include "tests/sim/feed/log_readers.h"
+#include "tests/sim/full_disk/full_disk_run.h"
 #include "tests/sim/merging/merging_workload.h"
 #include "tests/sim/operators/operator_run.h"
 #include "tests/sim/owners/owners_run.h"
@@ -417,6 +418,8 @@ quint64 Simulation::fingerprint()
 
 RunResult simulate(const Scenario& scenario, Trace& trace)
 {
+    if (scenario.seed >= firstFullDiskSeed)
+        return runBesideFullDisk(scenario, trace);
     if (scenario.seed >= firstOwnersSeed)
         return runOwners(scenario, trace);
     if (hasStrictKeys(scenario.seed))
