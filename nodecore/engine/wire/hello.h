@@ -26,7 +26,7 @@ namespace ringmaster {
 
 // The newest and the oldest version that this program supports. resources/manual/internals/formats.md
 // describes when to raise them.
-inline constexpr quint16 protocolVersion = 12;
+inline constexpr quint16 protocolVersion = 13;
 inline constexpr quint16 oldestProtocolVersion = 6;
 // Values get a TTL only in clusters that use this version or a later one.
 inline constexpr quint16 firstVersionWithTtl = 9;
