@@ -318,6 +318,8 @@ NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& v
                                     options.isNewValue ? value.contentType : crdt::asCopy(value.contentType));
     else if (!value.bytes.isEmpty())
         request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
+    if (value.ttl.count() > 0 && value.expiresMs > 0)
+        request.headers.emplaceBack("X-Ring-Expires-Ms", QByteArray::number(value.expiresMs));
     if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field
         request.headers.emplaceBack("X-Ring-Context", ringContext.toPercentEncoding());
     if (!options.idempotencyId.isEmpty())

@@ -68,7 +68,10 @@ struct ClientSibling {
     qint64 expiresMs = 0;        // by the nodes' clocks, like writtenMs; 0: the value does not expire
 
     std::optional<crdt::Type> crdtType() const { return crdt::typeOfContent(contentType); }
-    WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
+    WholeValue whole() const
+    {
+        return {.bytes = value, .contentType = contentType, .ttl = ttl, .expiresMs = expiresMs};
+    }
 };
 
 struct ClientValue {

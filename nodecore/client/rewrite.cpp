@@ -15,9 +15,12 @@ WholeValue keptValueOf(const QList<ClientSibling>& siblings)
     values.removeIf([](const ClientSibling& sibling) { return sibling.deleted; });
     std::ranges::stable_sort(values, std::ranges::greater(), &ClientSibling::writtenMs);
     const auto typed = std::ranges::find_if_not(values, &QByteArray::isEmpty, &ClientSibling::contentType);
+    const auto last = std::ranges::max_element(values, {}, &ClientSibling::expiresMs);
+    const std::chrono::seconds ttl = ttlOfMerge(values);
     return {.bytes = values.value(0).value,
             .contentType = typed == values.end() ? QByteArray() : typed->contentType,
-            .ttl = ttlOfMerge(values)};
+            .ttl = ttl,
+            .expiresMs = ttl.count() > 0 ? last->expiresMs : 0};
 }
 
 bool haveDifferentTypes(const QList<ClientSibling>& siblings)

@@ -9,14 +9,18 @@ namespace ringmaster {
 
 ValueChange ValueChange::to(const WholeValue& value)
 {
-    return {.bytes = value.bytes, .contentType = value.contentType, .ttl = value.ttl};
+    return {.bytes = value.bytes,
+            .contentType = value.contentType,
+            .ttl = value.ttl,
+            .expiresMs = value.expiresMs};
 }
 
 WholeValue ValueChange::appliedTo(const WholeValue& value) const
 {
     return {.bytes = bytes.value_or(value.bytes),
             .contentType = contentType.value_or(value.contentType),
-            .ttl = ttl.value_or(value.ttl)};
+            .ttl = ttl.value_or(value.ttl),
+            .expiresMs = ttl ? expiresMs : value.expiresMs};
 }
 
 Result<QByteArray> parseContentType(const QString& text)

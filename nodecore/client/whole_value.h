@@ -19,7 +19,13 @@ struct WholeValue {
     QByteArray bytes = {};
     QByteArray contentType = {}; // empty: none
     std::chrono::seconds ttl{0}; // counted from the write; 0: the value does not expire
-    friend bool operator==(const WholeValue&, const WholeValue&) = default;
+    // Where the TTL is the rest of an earlier one: its exact end by the nodes' clocks, because the rest is
+    // rounded up. 0: none. Values that differ only in this are equal.
+    qint64 expiresMs = 0;
+    friend bool operator==(const WholeValue& a, const WholeValue& b)
+    {
+        return a.bytes == b.bytes && a.contentType == b.contentType && a.ttl == b.ttl;
+    }
 };
 
 // The parts of a value that a user has asked to change. A part that is not set stays as it is.
@@ -27,6 +33,7 @@ struct ValueChange {
     std::optional<QByteArray> bytes = {};
     std::optional<QByteArray> contentType = {};   // empty: removes the type
     std::optional<std::chrono::seconds> ttl = {}; // 0: removes the expiry
+    qint64 expiresMs = 0;                         // belongs to `ttl`; see WholeValue
     friend bool operator==(const ValueChange&, const ValueChange&) = default;
 
     // Returns the change that replaces every part.

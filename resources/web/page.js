@@ -221,7 +221,8 @@ function ttlText(seconds) {
 function keptFacts(versions) {
   const endsAt = Math.max(...versions.map(version => version.endsAt));
   const typed = versions.filter(version => version.type).sort((a, b) => a.writtenMs - b.writtenMs);
-  return { ttl: Number.isFinite(endsAt) ? Math.max(1, Math.round((endsAt - Date.now()) / 1000)) : 0,
+  return { ttl: Number.isFinite(endsAt) ? Math.max(1, Math.ceil((endsAt - Date.now()) / 1000)) : 0,
+           expiresMs: Number.isFinite(endsAt) ? Math.max(...versions.map(version => version.expiresMs)) : 0,
            type: typed.at(-1)?.type ?? '' };
 }
 
@@ -242,8 +243,8 @@ function show(form, lines, isFailure = false) {
 function versionsIn({ response, facts }) {
   return Object.entries(response).map(([name, row]) => {
     const { value, ...counts } = row;
-    const { ttl_s: ttl = Infinity, content_type: type, written_ms: writtenMs } = facts[name] ?? {};
-    return { name, row, value, counts, isLive: name in facts, type, writtenMs, endsAt: Date.now() + 1000 * ttl };
+    const { ttl_s: ttl = Infinity, expires_ms: expiresMs, content_type: type, written_ms: writtenMs } = facts[name] ?? {};
+    return { name, row, value, counts, isLive: name in facts, type, writtenMs, expiresMs, endsAt: Date.now() + 1000 * ttl };
   });
 }
 
@@ -342,6 +343,7 @@ function factsOfWrite(clock) {
   const expiry = write.expiry.value.trim().toLowerCase();
   const type = write.content_type.value.trim();
   return { ttl: expiry === 'never' ? 0 : expiry ? parseTtl(expiry) : kept.ttl,
+           expiresMs: expiry ? 0 : kept.expiresMs,
            type: type.toLowerCase() === 'none' ? '' : type || kept.type };
 }
 
@@ -499,12 +501,12 @@ write.addEventListener('submit', async event => {
     return refuse(write.value, 'Type the value that replaces the siblings.');
 
   const typed = write.value.value;
-  const { ttl, type } = factsOfWrite(typedClock());
+  const { ttl, expiresMs, type } = factsOfWrite(typedClock());
+  const headers = { 'Content-Type': 'application/json', ...(expiresMs && { 'X-Ring-Expires-Ms': expiresMs }) };
   const request = { key, value: typed === held?.shown ? held.value : typed, facts: { ttl_s: ttl || '', content_type: type },
                     vector_clock: isSecondClient ? {} : typedClock(), write_quorum: write.write_quorum.value.trim() };
   const sentFacts = [write.expiry, write.content_type].map(field => [field, field.value]);
-  const found = await send(write, 'node/write_key',
-    { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(request) });
+  const found = await send(write, 'node/write_key', { method: 'POST', headers, body: JSON.stringify(request) });
   if (found?.isOutdated) {
     show(write, []);
     if (write.key.value === key)

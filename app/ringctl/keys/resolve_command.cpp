@@ -146,8 +146,9 @@ ValueChange finalChange(const ShownConflict& conflict, ValueChange change)
 {
     if (conflict.givenType)
         change.contentType = conflict.givenType;
-    change.ttl = ttlAfter(change.ttl.value_or(ttlOfMerge(conflict.seen.siblings)),
-                          std::chrono::milliseconds(conflict.sinceRead.elapsed()));
+    const WholeValue value = change.appliedTo(keptValueOf(conflict.seen.siblings));
+    change.ttl = ttlAfter(value.ttl, std::chrono::milliseconds(conflict.sinceRead.elapsed()));
+    change.expiresMs = value.expiresMs;
     return change;
 }
 

@@ -27,7 +27,7 @@ void writeSortedRecord(ByteWriter& to, Slot slot, const Record& record)
     to.u8(record.isStrict ? 1 : 0);
     to.varint(static_cast<quint64>(record.values.size()));
     for (qsizetype at = 0; at < record.values.size(); ++at) {
-        const auto [bytes, contentType, ttl] = record.whole(at);
+        const auto [bytes, contentType, ttl, expiresMs] = record.whole(at); // a record has no expiresMs
         to.bytes(bytes);
         to.bytes(contentType);
         to.varint(static_cast<quint64>(ttl.count()));

@@ -102,7 +102,8 @@ void KeyBatcher::remove(const Key& key, const QByteArray& ringContext, const QBy
 
 void KeyBatcher::add(std::deque<Call>& to, ClientBatchEntry entry, Done done)
 {
-    if (!knowsBatches() || bytesOf(entry) > largeEntry)
+    // A batch has no field for the exact end of a TTL.
+    if (!knowsBatches() || bytesOf(entry) > largeEntry || entry.value.expiresMs > 0)
         return sendSingly(entry, std::move(done));
     to.push_back({std::move(entry), std::move(done)});
     if (!m_endOfTurn.isActive())

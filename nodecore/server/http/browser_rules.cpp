@@ -32,7 +32,7 @@ HttpAnswer preflightAnswer()
             .moreFields =
                 "Access-Control-Allow-Methods: GET, HEAD, PUT, DELETE, POST\r\n"
                 "Access-Control-Allow-Headers: Authorization, Content-Type, X-Ring-Context, If-Match, "
-                "If-None-Match, Idempotency-Key, X-Correlation-Id, Content-Encoding\r\n"
+                "If-None-Match, Idempotency-Key, X-Correlation-Id, Content-Encoding, X-Ring-Expires-Ms\r\n"
                 "Access-Control-Max-Age: 600\r\n"};
 }
 

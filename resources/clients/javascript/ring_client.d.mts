@@ -23,6 +23,8 @@ export interface State {
     version: number | undefined;
     /** The longest time that a value has left; undefined if one of them never expires. */
     ttlSeconds: number | undefined;
+    /** The exact end of ttlSeconds, by the nodes' clocks. */
+    readonly expiresMs: number | undefined;
     /** Of the newest value that has one. */
     contentType: string | undefined;
     /** One for each of the values. */

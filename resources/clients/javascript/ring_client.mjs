@@ -60,6 +60,8 @@ function stateIn({ siblings = [], context, version }) {
         contentType: typed.at(-1)?.content_type,
         contentTypes: live.map((each) => each.content_type),
     };
+    const expiresMs = state.ttlSeconds && Math.max(...live.map((each) => each.expires_ms));
+    Object.defineProperty(state, "expiresMs", { value: expiresMs });
     return withNewest(state, state.values[times.indexOf(Math.max(...times))]);
 }
 
@@ -346,8 +348,14 @@ export class Client {
             const ttlSeconds = read.ttlSeconds && Math.max(1, Math.ceil(read.ttlSeconds - (performance.now() - began) / 1000));
             // A value that has become JSON keeps only a content type of JSON.
             const keepsType = isBinary(value) || typeof value === "string" || read.contentType?.includes("json");
+            const [body, ownType] = bodyOf(value);
+            const contentType = (keepsType && read.contentType) || ownType;
+            const headers = { "X-Ring-Context": read.context };
+            if (contentType) headers["Content-Type"] = contentType;
+            // ttlSeconds is rounded up, so each update would prolong it.
+            if (read.expiresMs) headers["X-Ring-Expires-Ms"] = String(read.expiresMs);
             try {
-                await this.put(key, value, read.context, { ttlSeconds, contentType: keepsType ? read.contentType : undefined });
+                await this.#onKey("PUT", "kv", key, { body, headers, ttl_s: ttlSeconds });
                 return value;
             } catch (error) {
                 if (error.status !== 412 || error.mayExist) throw error; // 412: a strict key has changed since the read

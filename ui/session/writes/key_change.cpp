@@ -15,7 +15,9 @@ QList<WholeValue> wholeValuesOf(const QList<ClientSibling>& siblings, std::chron
     QList<WholeValue> values;
     for (const ClientSibling& sibling : std::as_const(oldestFirst)) {
         if (!sibling.deleted)
-            values.append(ValueChange{.ttl = ttlAfter(sibling.ttl, age)}.appliedTo(sibling.whole()));
+            values.append(
+                ValueChange{.ttl = ttlAfter(sibling.ttl, age), .expiresMs = sibling.expiresMs}.appliedTo(
+                    sibling.whole()));
     }
     return values;
 }

@@ -50,6 +50,7 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
         m_type->setText(QString::fromLatin1(typeAfterEdit(kept, m_value->bytes())));
     if (!keepsTtl) {
         m_filled.ttl = kept.ttl;
+        m_filled.expiresMs = kept.expiresMs;
         m_filled.ttlSince = answer.received;
         showTtlLeft();
     }
@@ -176,6 +177,12 @@ Result<std::chrono::seconds> WriteFields::ttl() const
     if (text.isEmpty() || text == m_ttl->placeholderText())
         return std::chrono::seconds(0);
     return parseTtl(text);
+}
+
+qint64 WriteFields::keptExpiresMs() const
+{
+    const bool hasExpired = std::chrono::steady_clock::now() - m_filled.ttlSince >= m_filled.ttl;
+    return hasTypedTtl() || hasExpired ? 0 : m_filled.expiresMs;
 }
 
 Result<QByteArray> WriteFields::contentType() const

@@ -74,6 +74,7 @@ public:
     bool holdsInput() const;
     // 0: the value does not expire. A TTL that came with the clock keeps the time of the expiry.
     [[nodiscard]] Result<std::chrono::seconds> ttl() const;
+    qint64 keptExpiresMs() const; // see WholeValue::expiresMs
     // Empty: none. A type that came with the clock is returned as it is stored.
     [[nodiscard]] Result<QByteArray> contentType() const;
 
@@ -84,6 +85,7 @@ private:
         QString contentType;
         QString ttlText;
         std::chrono::seconds ttl{0};
+        qint64 expiresMs = 0;
         std::chrono::steady_clock::time_point ttlSince;
         Carried carried;
     };

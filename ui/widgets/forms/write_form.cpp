@@ -444,7 +444,10 @@ RequestForm::Send WriteForm::prepare(const Key& key, std::optional<int> quorum)
         };
     }
     WriteOrder order{.key = key,
-                     .value = {.bytes = m_value->bytes(), .contentType = *type, .ttl = *ttl},
+                     .value = {.bytes = m_value->bytes(),
+                               .contentType = *type,
+                               .ttl = *ttl,
+                               .expiresMs = m_fields->keptExpiresMs()},
                      .context = *context,
                      .quorum = quorum,
                      .ifAbsent = strictKey() && context->isEmpty()};

@@ -3,6 +3,7 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/verb_words.h"
+#include "nodecore/server/api/expiry_field.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/native/stored_type.h"
@@ -63,6 +64,10 @@ void write(const WritePorts& all, ApiRequest& request, WriteContent given, const
     write.increment = given.increment;
     write.contentType = *std::move(type);
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
+    const Result<std::optional<WallTime>> end = expiryFieldOf(request.http);
+    if (!end)
+        return reply.fail(end.error());
+    write.endsAt = *end;
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
         return reply.fail(valid.error());
 

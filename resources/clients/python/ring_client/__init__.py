@@ -52,6 +52,7 @@ class State:
     content_type: str | None = None  # of the newest value that has one
     content_types: list[str | None] = field(default_factory=list, compare=False)  # one for each of the values
     value: bytes | None = field(default=None, compare=False, repr=False)  # the newest of the values
+    expires_ms: int | None = field(default=None, compare=False, repr=False)  # the exact end of ttl_s, by the nodes' clocks
 
     @property
     def text(self) -> str | None:
@@ -79,10 +80,12 @@ def state_in(answer: dict[str, Any]) -> State:
     types = [(sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
     values = [bytes_in(sibling, "value") for sibling in live]
     times = [sibling["written_ms"] for sibling in live]
+    expires = bool(ttls) and all(ttls)
     return State(values, answer["context"], answer.get("version"),
-                 ttl_s=max(ttls) if ttls and all(ttls) else None, content_type=max(types)[1] if types else None,
+                 ttl_s=max(ttls) if expires else None, content_type=max(types)[1] if types else None,
                  content_types=[sibling.get("content_type") for sibling in live],
-                 value=values[times.index(max(times))] if live else None)
+                 value=values[times.index(max(times))] if live else None,
+                 expires_ms=max(sibling.get("expires_ms", 0) for sibling in live) if expires else None)
 
 
 def _is_success(status: int, answer: dict[str, Any]) -> bool:
@@ -435,8 +438,14 @@ class Client:
             began = time.monotonic()
             value = merge(read.values)
             ttl_s = read.ttl_s and max(1, math.ceil(read.ttl_s - (time.monotonic() - began)))
+            body, own_type = _body(value)
+            headers = {"X-Ring-Context": read.context}
+            if content_type := _type_kept(read.content_type, value) or own_type:
+                headers["Content-Type"] = content_type
+            if read.expires_ms:  # ttl_s is rounded up, so each update would prolong it
+                headers["X-Ring-Expires-Ms"] = str(read.expires_ms)
             try:
-                self.put(key, value, read.context, ttl_s=ttl_s, content_type=_type_kept(read.content_type, value))
+                self._on_key("PUT", "kv", key, body, headers, ttl_s=ttl_s)
                 return value
             except RingError as error:
                 if error.status != 412 or error.may_exist:  # 412: a strict key has changed since the read

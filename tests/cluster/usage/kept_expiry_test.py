@@ -1,0 +1,76 @@
+# SPDX-License-Identifier: GPL-3.0-or-later
+"""Tools that rewrite a value keep the exact moment of its expiry, although reads round the time left up."""
+
+import sys
+import unittest
+
+from usage import ROOT, Node, Usage
+
+CLIENTS = ROOT / "resources/clients"
+sys.path.append(str(CLIENTS / "python"))
+from ring_client import Client  # noqa: E402
+
+UPDATE_IN_JAVASCRIPT = """const { Client } = await import(process.argv[1]);
+await new Client(process.argv[2]).update(process.argv[3], () => "js");"""
+
+
+class KeptExpiry(Usage):
+    def expiries(self, node: Node, key: str) -> list[int]:
+        return sorted(each["expires_ms"] for each in node.read(key.encode(), "?r=3")["siblings"])
+
+    def make_siblings(self, node: Node, key: str) -> int:
+        for ttl in 900, 600:
+            node.write(key.encode(), b"old", query=f"?ttl_s={ttl}&w=3")
+        return self.expiries(node, key)[-1]
+
+    def test_the_clients_update_keeps_the_latest_expiry(self) -> None:
+        nodes = self.cluster("--strict", "s/", size=4)
+        for key in "k", "s/k":
+            end = self.make_siblings(nodes[0], key)
+            for node in nodes:  # one of them forwards
+                with Client(node.url) as client:
+                    client.update(key, lambda values: "py")
+                self.assertEqual(self.expiries(node, key), [end])
+                script = ["node", "--input-type=module", "-e", UPDATE_IN_JAVASCRIPT, CLIENTS / "javascript/ring_client.mjs"]
+                self.assertEqual(self.box.spawn([*script, node.url, key], self.box.folder / "js.log").wait(60), 0)
+                self.assertEqual(self.expiries(node, key), [end])
+
+    def test_an_update_keeps_a_write_that_it_has_not_seen(self) -> None:
+        node = self.cluster()[0]
+        end = self.make_siblings(node, "k")
+
+        def merge(_: list[bytes]) -> str:
+            node.write(b"k", b"unseen", query="?ttl_s=60")
+            return "merged"
+
+        with Client(node.url) as client:
+            client.update("k", merge)
+            self.assertCountEqual(client.get("k").values, [b"unseen", b"merged"])
+        self.assertEqual(self.expiries(node, "k")[-1], end)
+
+    def test_resolve_keeps_the_expiry(self) -> None:
+        node = self.cluster()[0]
+        end = self.make_siblings(node, "k")
+        self.said(0, "resolve", "k", "--value", "new")
+        self.assertEqual(self.expiries(node, "k"), [end])
+        ends = {key: self.expiries(node, key)[:1] for key in ("p/a", "p/b", "p/c") if self.make_siblings(node, key)}
+        self.said(0, "resolve", "--prefix", "p/", "--rule", "newest", "--yes")
+        self.assertEqual({key: self.expiries(node, key) for key in ends}, ends)
+
+    def test_the_route_of_the_web_page_keeps_the_expiry(self) -> None:
+        node = self.cluster()[0]
+        node.write(b"k", b"old", query="?ttl_s=900&w=3")
+        read = node.call("GET", "/node/read_key?key=k&facts=true").json
+        facts, = read["facts"].values()
+        write = {"key": "k", "value": "new", "vector_clock": read["response"], "facts": {"ttl_s": facts["ttl_s"]}}
+        self.assertEqual(node.call("POST", "/node/write_key", write, {"X-Ring-Expires-Ms": str(facts["expires_ms"])}).status, 200)
+        self.assertEqual(self.expiries(node, "k"), [facts["expires_ms"]])
+
+    def test_an_expiry_that_is_no_number_is_refused(self) -> None:
+        node = self.serve()
+        self.assertEqual(node.call("PUT", "/api/v1/kv/k?ttl_s=9", b"v", {"X-Ring-Expires-Ms": "soon"}).status, 400)
+        self.assertEqual(node.read(b"k")["siblings"], [])
+
+
+if __name__ == "__main__":
+    unittest.main()
