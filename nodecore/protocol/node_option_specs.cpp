@@ -53,7 +53,8 @@ QList<OptionSpec> foundingSpecs()
     return {
         {u"cluster"_s, u"NAME"_s,
          u"the cluster's name (default ringmaster); the node refuses nodes of other clusters"_s},
-        {u"replicas"_s, u"N"_s, u"nodes that hold each key (default: the cluster's N; 3 in a new cluster)"_s},
+        {u"replicas"_s, u"N"_s,
+         u"nodes that hold each key (default: the cluster's N; 3 in a new cluster). With auto, a new cluster begins with 1, so that one node can serve, and N grows to 3 as nodes join"_s},
         {u"read-quorum"_s, u"R"_s,
          u"replicas that must answer a read, 1 to N (default: the cluster's R; a majority in a new cluster)"_s},
         {u"write-quorum"_s, u"W"_s,

@@ -39,11 +39,6 @@ void printHints(const LocalCluster& cluster, bool detached)
     }
     const QString first = serving.first();
     const QString last = serving.last();
-    const NodeSettings settings = settingsOfArguments(cluster.nodes().first()->spec().extraArguments);
-    if (cluster.nodes().size() == 1 && !settings.contains(u"replicas"_s) &&
-        !settings.contains(u"write-quorum"_s))
-        print(u"\nWith N=3, a request needs two nodes. Add one with \"ringctl cluster join\", or start a new "
-              "cluster with --replicas 1."_s);
     print(u"\nTry these commands:\n"
           "  curl -X PUT --data-binary hello %1/api/v1/kv/greeting\n"
           "  curl %2/api/v1/kv/greeting\n"
@@ -166,11 +161,12 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
 // Fails with Conflict if the options contradict the cluster that the folder already holds.
 Result<void> checkAgainst(const Invocation& in, const LocalClusterSpec& wanted, const ClusterFile& there)
 {
-    const bool differs = (in.isSet(u"nodes"_s) && wanted.nodes != there.nodes.size()) ||
-                         (in.isSet(u"base-port"_s) && wanted.basePort != there.basePort) ||
-                         (in.isSet(u"avro"_s) && wanted.avroBasePort != there.avroBasePort) ||
-                         (in.isSet(u"zones"_s) && wanted.zones != there.zones) ||
-                         (!wanted.extraArguments.isEmpty() && wanted.extraArguments != there.arguments);
+    const bool differs =
+        (in.isSet(u"nodes"_s) && wanted.nodes != there.nodes.size()) ||
+        (in.isSet(u"base-port"_s) && wanted.basePort != there.basePort) ||
+        (in.isSet(u"avro"_s) && wanted.avroBasePort != there.avroBasePort) ||
+        (in.isSet(u"zones"_s) && wanted.zones != there.zones) ||
+        (!wanted.extraArguments.isEmpty() && wanted.extraArguments != there.chosenArguments());
     if (!differs)
         return {};
     return failure(
@@ -369,7 +365,9 @@ QList<QCommandLineOption> startOptions(const QCommandLineOption& dir)
          u"The HTTP ports are P+1, P+2, ...; each peer port is 1000 lower (default 8100; 0 picks "
          "free ports)."_s,
          u"P"_s, u"8100"_s},
-        {u"replicas"_s, u"N: nodes that hold each key (default 3)."_s, u"N"_s},
+        {u"replicas"_s,
+         u"N: nodes that hold each key (default 3; a single node begins with 1, which grows as nodes join)."_s,
+         u"N"_s},
         {u"read-quorum"_s, u"R: replicas that must answer a read (default: a majority of N)."_s, u"R"_s},
         {u"write-quorum"_s, u"W: replicas that must store a write (default: a majority of N)."_s, u"W"_s},
         {u"strict"_s, u"Make the keys with this prefix strict; '' means all keys. May be repeated."_s,

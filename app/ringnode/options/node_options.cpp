@@ -162,7 +162,8 @@ void readPlacement(ValueReader& from, NodeOptions& to)
 {
     NodeConfig& node = to.host.node;
     const QString replicas = QStringLiteral("replicas");
-    if (from.has(replicas))
+    node.growsReplicas = from.has(replicas) && from.text(replicas) == autoReplicas;
+    if (from.has(replicas) && !node.growsReplicas)
         node.replicas = static_cast<int>(from.number(replicas, 1, 1, maxReplicas));
     const bool isToldByOthers = !node.replicas && !node.join.isEmpty();
     const int most = isToldByOthers ? maxReplicas : node.replicas.value_or(Replication().replicas);

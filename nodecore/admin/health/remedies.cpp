@@ -32,6 +32,7 @@ constexpr auto remedyWays = std::to_array<RemedyWay>({
     {RemedyAction::AcceptLoss, std::nullopt, "cluster accept-loss", "Accept the loss"},
     {RemedyAction::BackUp, JobKind::BackUp, "cluster schedule --now", "Back up now"},
     {RemedyAction::Schedule, JobKind::Schedule, "cluster schedule --when 03:00", "Schedule backups"},
+    {RemedyAction::RaiseReplicas, std::nullopt, "cluster set --replicas 3", "Keep three copies"},
 });
 
 std::optional<RemedyWay> wayOf(const Remedy& remedy)

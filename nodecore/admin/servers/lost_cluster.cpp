@@ -36,8 +36,17 @@ Result<std::optional<ClusterRecord>> recordOfBackups(const QString& backupFolder
 }
 
 // The record has only the values with which the cluster was founded.
-void inheritReplication(NodeSettings& settings, const Replication& saved, const JobRequest& request)
+// Values that were the default for the lost cluster become the default for the new one, so that N can grow.
+void inheritReplication(NodeSettings& settings, const LostCluster& lost, const JobRequest& request)
 {
+    const Replication& saved = lost.manifest.replication;
+    const int usual =
+        lost.record ? defaultReplicasOf(lost.record->activeNodes().size()) : Replication().replicas;
+    if (saved == Replication() || changed({}, {usual, {}, {}}) == saved) {
+        for (const QString& name : {u"replicas"_s, u"read-quorum"_s, u"write-quorum"_s})
+            settings.remove(name);
+        return;
+    }
     const int nodes = static_cast<int>(request.servers.size()) * request.nodesPerServer;
     const int replicas = request.settings.contains(u"replicas"_s)
                              ? request.settings.value(u"replicas"_s).toInt()
@@ -72,7 +81,7 @@ JobRequest LostCluster::completed(JobRequest request) const
     // The restore adds the prefixes that the cluster had at the time of the backup.
     settings.remove(u"strict"_s);
     settings.remove(u"index"_s);
-    inheritReplication(settings, manifest.replication, request);
+    inheritReplication(settings, *this, request);
     request.settings = changedSettings(settings, request);
     request.unset.clear();
     if (!record)

@@ -166,8 +166,10 @@ void Membership::reevaluate()
     m_ownChanges.reconsiderLeave();
     m_removals.cancelExcessRemoval();
     finishChangeIfOver();
-    if (!m_events.isMovingVotes())
-        m_ownChanges.endLeavingIfEmpty();
+    if (m_events.isMovingVotes())
+        return;
+    m_ownChanges.endLeavingIfEmpty();
+    m_settingsChange.grow(m_config.replication);
 }
 
 // Other members may wait for this node's view of a change.

@@ -88,7 +88,7 @@ public:
     // removal of this node is undone by cancelRemoval() on another member.
     [[nodiscard]] Result<void> cancel();
     // Changes the cluster's N, R and W. Allowed in READY. Takes effect at once if no data has to be compared,
-    // otherwise as a change of the ring. Does nothing if the settings are the same.
+    // otherwise as a change of the ring. A wish that names N chooses it, even if it stays the same.
     [[nodiscard]] Result<void> changeSettings(const ReplicationWish& wish, Force force)
     {
         return m_settingsChange.begin(wish, force);

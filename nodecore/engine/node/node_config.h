@@ -39,6 +39,8 @@ struct NodeConfig {
     std::optional<int> writeQuorum;
     // True: N, R and W above only found a cluster; the values of an existing cluster are accepted.
     bool keepsSettings = false;
+    // Instead of `replicas`: a cluster that this node founds begins with N=1, and N grows with the ring.
+    bool growsReplicas = false;
     Partitioner partitioner = Partitioner::Md5;
     int tokens = 64;              // for a capacity of 1; see tokensFor()
     std::vector<Slot> tokenSlots; // placed by hand; if empty, the node chooses `tokens` slots

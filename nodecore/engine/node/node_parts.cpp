@@ -35,6 +35,7 @@ MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation
             .trustsCopy = config.trustsCopy,
             .replication = wishOf(config),
             .keepsSettings = config.keepsSettings,
+            .growsReplicas = config.growsReplicas,
             .tokens = config.tokens,
             .tokenSlots = config.tokenSlots,
             .standby = config.standby,

@@ -3,6 +3,8 @@
 
 #include <QStringList>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 namespace {
@@ -25,6 +27,11 @@ QString describe(const Replication& replication)
         .arg(replication.replicas)
         .arg(replication.readQuorum)
         .arg(replication.writeQuorum);
+}
+
+int defaultReplicasOf(qsizetype nodes)
+{
+    return static_cast<int>(std::min<qsizetype>(nodes, Replication().replicas));
 }
 
 bool ReplicationWish::fits(const Replication& replication) const

@@ -25,6 +25,12 @@ struct Replication {
 
 QString describe(const Replication& replication); // "N=3, R=2, W=2"
 
+// The value of --replicas with which a node founds a cluster that serves alone, and whose N then grows.
+inline constexpr QLatin1StringView autoReplicas("auto");
+
+// The N that a cluster of so many nodes has at least, unless somebody has chosen another one.
+int defaultReplicasOf(qsizetype nodes);
+
 // A request to change N, R or W. Fields without a value remain unchanged.
 struct ReplicationWish {
     std::optional<int> replicas;

@@ -20,8 +20,10 @@ void write(ByteWriter& to, const Members& m)
     writeList(to, m.records, [&to](const QByteArray& record) { to.bytes(record); });
     writeList(to, m.secrets, [&to](const QByteArray& secret) { to.bytes(secret); });
     to.bytes(m.settings);
-    if (m.redisDatabases != 0)
+    if (m.redisDatabases != 0 || m.replicaChoice != 0)
         to.u32(m.redisDatabases);
+    if (m.replicaChoice != 0)
+        to.u8(m.replicaChoice);
 }
 
 Members read(ByteReader& from, std::in_place_type_t<Members>)
@@ -33,7 +35,9 @@ Members read(ByteReader& from, std::in_place_type_t<Members>)
                     from.bytes(maxSettingsBytes)};
     if (from.remaining() > 0) {
         members.redisDatabases = from.u32();
-        if (members.redisDatabases == 0)
+        const bool hasChoice = from.remaining() > 0;
+        members.replicaChoice = hasChoice ? from.u8() : 0;
+        if (hasChoice ? members.replicaChoice == 0 : members.redisDatabases == 0)
             from.fail();
     }
     return members;

@@ -49,6 +49,8 @@ inline constexpr quint16 firstVersionWithCrdts = 11;
 inline constexpr quint16 firstVersionWithUnknownExpiry = 12;
 // An older program would not bring back the row of an expired key when it overwrites a large value.
 inline constexpr quint16 firstVersionWithoutExpiredRows = 12;
+// From this version on, a member table says whether somebody has chosen N.
+inline constexpr quint16 firstVersionWithReplicaChoice = 13;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

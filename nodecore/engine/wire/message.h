@@ -239,6 +239,7 @@ struct Members {
     std::vector<QByteArray> secrets = {};
     QByteArray settings = {};
     quint32 redisDatabases = 0; // see DatabaseSwitch; needs ProtocolOffer::knowsRedisDatabases
+    quint8 replicaChoice = 0;   // see ReplicaChoice; needs firstVersionWithReplicaChoice
     friend bool operator==(const Members&, const Members&) = default;
 };
 

@@ -52,6 +52,6 @@ QList<Finding> absenceFindings(const Evidence& evidence); // nodes and servers t
 QList<Finding> networkFindings(const Evidence& evidence);
 QList<Finding> storeFindings(const Evidence& evidence);
 QList<Finding> backupFindings(const Evidence& evidence);
-QList<Finding> upkeepFindings(const Evidence& evidence); // certificates, clocks, jobs and supervision
+QList<Finding> upkeepFindings(const Evidence& evidence); // certificates, clocks, jobs, supervision and N
 
 } // namespace ringmaster

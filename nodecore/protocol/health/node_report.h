@@ -62,6 +62,8 @@ struct NodeReport {
     QStringList fullMembers = {};        // that take no writes, perhaps the node itself
     int replicas = 0;
     int writeQuorum = 0;
+    bool growsReplicas = false;    // N rises now, or will when the ring has more nodes
+    bool isReplicasUnsure = false; // nobody is known to have chosen N, and it does not grow
     FailingSlots failing = {};
     bool isFragile = false; // the loss of one more member would make requests fail
     qint64 requests = 0;    // during the last few rounds

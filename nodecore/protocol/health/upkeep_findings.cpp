@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Certificates, clocks, addresses, jobs and supervision.
+// Certificates, clocks, addresses, jobs, supervision and the number of replicas.
+#include "nodecore/engine/ring/replication.h"
 #include "nodecore/protocol/health/evidence.h"
 #include "nodecore/protocol/words/security.h"
 
@@ -81,6 +82,39 @@ std::optional<Finding> clockFinding(const Evidence& evidence)
                                                                     ahead > 0 ? u"ahead"_s : u"behind"_s),
                    .effect = u"Values and leases expire at the wrong time."_s,
                    .remedy = {.advice = u"Set the clock, and let NTP keep it."_s}};
+}
+
+std::optional<Finding> replicasFinding(const Evidence& evidence)
+{
+    const NodeReport* view = evidence.view;
+    if (view == nullptr || view->replicas == 0 || view->replicas >= defaultReplicasOf(view->members.size()))
+        return std::nullopt;
+    const bool isSingle = view->replicas == 1;
+    Finding finding{.code = FindingCode::FewReplicas,
+                    .title = u"%1 nodes keep only %2 of each key"_s.arg(view->members.size())
+                                 .arg(isSingle ? u"one copy"_s : u"two copies"_s),
+                    .effect = isSingle ? u"One lost disk loses keys for good."_s
+                                       : u"The loss of one node can make requests fail, or lose writes."_s};
+    if (view->growsReplicas) {
+        finding.severity = FindingSeverity::Notice;
+        finding.remedy = {.action = RemedyAction::Wait,
+                          .advice = u"N rises as soon as all members have their copies."_s};
+        return finding;
+    }
+    // Until an upgrade is finalized, only the member that was told knows of a choice. No change of N can
+    // begin during another change.
+    if (view->isChanging || !std::ranges::all_of(evidence.snapshot.reports, &NodeReport::isReplicasUnsure))
+        return std::nullopt;
+    // N=2 would count as chosen, and stay when a third node joins.
+    const bool needsForce = view->members.size() < Replication().replicas;
+    finding.remedy = {
+        .action = needsForce ? RemedyAction::None : RemedyAction::RaiseReplicas,
+        .advice =
+            u"Run \"ringctl cluster set --replicas 3%1 --yes\", and remove the old N from the settings of "
+            u"nodes "
+            "that lack keep-settings. If you want N=%2, confirm it with \"ringctl cluster set --replicas %2 --yes\"."_s
+                .arg(needsForce ? u" --force"_s : QString(), QString::number(view->replicas))};
+    return finding;
 }
 
 // Nodes that a job has not brought onto the ring.
@@ -216,7 +250,8 @@ std::optional<Finding> incompletenessFinding(const Evidence& evidence)
 QList<Finding> upkeepFindings(const Evidence& evidence)
 {
     QList<Finding> findings = jobFindings(evidence) + serverUpkeepFindings(evidence);
-    for (const std::optional<Finding>& finding : {certificateFinding(evidence), clockFinding(evidence)}) {
+    for (const std::optional<Finding>& finding :
+         {certificateFinding(evidence), clockFinding(evidence), replicasFinding(evidence)}) {
         if (finding)
             findings.append(*finding);
     }

@@ -47,6 +47,7 @@ enum class FindingCode : std::uint8_t {
     RangesUnavailable,
     SlowLink,
     RequestsFail,
+    FewReplicas,
     TimerLost,
     BackupFailed,
     BackupOld,
@@ -87,6 +88,7 @@ inline constexpr auto wordsOf<FindingCode> = std::to_array<Word<FindingCode>>({
     {FindingCode::RangesUnavailable, QLatin1StringView("ranges_unavailable")},
     {FindingCode::SlowLink, QLatin1StringView("slow_link")},
     {FindingCode::RequestsFail, QLatin1StringView("requests_fail")},
+    {FindingCode::FewReplicas, QLatin1StringView("few_replicas")},
     {FindingCode::TimerLost, QLatin1StringView("timer_lost")},
     {FindingCode::BackupFailed, QLatin1StringView("backup_failed")},
     {FindingCode::BackupOld, QLatin1StringView("backup_old")},
@@ -120,6 +122,7 @@ enum class RemedyAction : std::uint8_t {
     AcceptLoss,
     BackUp,
     Schedule,
+    RaiseReplicas,
 };
 
 template <>
@@ -142,6 +145,7 @@ inline constexpr auto wordsOf<RemedyAction> = std::to_array<Word<RemedyAction>>(
     {RemedyAction::AcceptLoss, QLatin1StringView("accept_loss")},
     {RemedyAction::BackUp, QLatin1StringView("back_up")},
     {RemedyAction::Schedule, QLatin1StringView("schedule")},
+    {RemedyAction::RaiseReplicas, QLatin1StringView("raise_replicas")},
 });
 
 } // namespace ringmaster

@@ -133,6 +133,7 @@ NodeReport NodeReporter::current() const
     const bool isOffRing = node.state() == MemberState::Standby || node.state() == MemberState::Left;
     const std::optional<Error> refusal =
         node.refusalOfClients() ? node.refusalOfClients() : node.whyNotToAcknowledge();
+    const ClusterSettings& settings = node.settings();
     NodeReport report{
         .name = node.config().name,
         .cluster = node.config().cluster,
@@ -140,8 +141,11 @@ NodeReport NodeReporter::current() const
         .notServing = refusal && !isOffRing ? refusal->message : QString(),
         .isChanging = !isOffRing && (node.state() != MemberState::Ready || node.rings().isChanging() ||
                                      (!node.isServing() && stats.uptime < NodeHealth::startupBound)),
-        .replicas = node.settings().now.replicas,
-        .writeQuorum = node.settings().now.writeQuorum,
+        .replicas = settings.now.replicas,
+        .writeQuorum = settings.now.writeQuorum,
+        .growsReplicas = settings.replicaChoice == ReplicaChoice::Growing ||
+                         settings.next.value_or(settings.now).replicas > settings.now.replicas,
+        .isReplicasUnsure = settings.replicaChoice == ReplicaChoice::Unknown,
         .failing = FailingSlots::of(availability),
         .isFragile = !availability.critical.isEmpty(),
         .requests = now.requests - before.requests,

@@ -237,6 +237,19 @@ private Q_SLOTS:
         QCOMPARE(m_cluster->ready(), (QStringList{u"n1"_s, u"n3"_s, u"n4"_s}));
     }
 
+    void aSingleServerGrowsToThreeCopies()
+    {
+        VERIFY_DONE(m_cluster->run(m_cluster->creation({u"db1"_s})));
+        VERIFY_DONE(m_cluster->run({.kind = JobKind::Add, .servers = {u"db2"_s, u"db3"_s}}));
+        const auto settings = [this] {
+            const ClusterSnapshot now =
+                m_cluster->ask<ClusterSnapshot>(loginFilesIn(m_cluster->folder()), askForMembers)
+                    .value_or(ClusterSnapshot());
+            return QList{now.replicas, now.readQuorum, now.writeQuorum};
+        };
+        QTRY_COMPARE_WITH_TIMEOUT(settings(), (QList{3, 2, 2}), ServerCluster::waitMs);
+    }
+
     void aNewClusterBacksUpBesideTheBackupsOfADestroyedOne()
     {
         for (int life = 0; life < 2; ++life) {

@@ -12,7 +12,10 @@ private Q_SLOTS:
     void initTestCase()
     {
         JobRequest creation = m_cluster.creation({u"db1"_s, u"db2"_s});
-        creation.settings = {{u"cache-mb"_s, u"32"_s}, {u"read-quorum"_s, u"1"_s}, {u"index"_s, u"gone:"_s}};
+        creation.settings = {{u"cache-mb"_s, u"32"_s},
+                             {u"replicas"_s, u"2"_s},
+                             {u"read-quorum"_s, u"1"_s},
+                             {u"index"_s, u"gone:"_s}};
         VERIFY_DONE(m_cluster.run(creation));
         for (const QString& command : {u"strict add lock:"_s, u"index add order:"_s, u"index remove gone:"_s,
                                        u"redis databases on --yes"_s, u"put order:1 paid"_s,

@@ -118,10 +118,9 @@ Result<void> createCluster(const NewCluster& wanted)
     spec.nodes = wanted.nodes;
     spec.basePort = wanted.basePort;
     spec.peerBasePort = peerBasePortFor(wanted.basePort);
-    spec.extraArguments = {QStringLiteral("--replicas"),     QString::number(r.replicas),
-                           QStringLiteral("--read-quorum"),  QString::number(r.readQuorum),
-                           QStringLiteral("--write-quorum"), QString::number(r.writeQuorum),
-                           QStringLiteral("--partitioner"),  wanted.partitioner};
+    if (wanted.nodes > 1) // a single node leaves no choice, and its N is to grow
+        spec.extraArguments = optionsOf({r.replicas, r.readQuorum, r.writeQuorum}).split(u' ');
+    spec.extraArguments += {QStringLiteral("--partitioner"), wanted.partitioner};
     const JobRequest settings{.kind = JobKind::Create, .settings = wanted.settings};
     spec.extraArguments = withSettings(spec.extraArguments, settings);
     const bool holdsCluster = QFileInfo::exists(QDir(wanted.folder).filePath(QStringLiteral("cluster.json")));

@@ -99,13 +99,24 @@ ReplicationWish wishIn(const QStringList& arguments)
 
 bool ClusterFile::updateReplication(const Replication& replication)
 {
-    if (changed({}, wishIn(arguments)) == replication)
+    ReplicationWish given = wishIn(arguments);
+    if (chosenArguments() != arguments) // N grows by itself
+        given.replicas = defaultReplicasOf(replication.replicas);
+    if (changed({}, given) == replication)
         return false;
     ReplicationWish wish{replication.replicas, {}, {}};
     if (changed({}, wish) != replication)
         wish = {replication.replicas, replication.readQuorum, replication.writeQuorum};
     arguments = optionsOf(wish).split(u' ') + withoutReplication(arguments);
     return true;
+}
+
+QStringList ClusterFile::chosenArguments() const
+{
+    QStringList chosen = arguments;
+    if (const qsizetype at = chosen.indexOf("--replicas"_L1); at >= 0 && chosen.value(at + 1) == autoReplicas)
+        chosen.remove(at, 2);
+    return chosen;
 }
 
 QString ClusterFile::avroAddress(qsizetype index) const

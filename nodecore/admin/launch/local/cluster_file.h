@@ -54,6 +54,8 @@ struct ClusterFile {
 
     // Makes the arguments match the cluster's current N, R and W. Returns true if that changed them.
     bool updateReplication(const Replication& replication);
+    // The arguments without "--replicas auto", which a cluster that begins with one node gets unasked.
+    QStringList chosenArguments() const;
 
     static QString pathIn(const QString& folder);
     // Returns nullopt if there is no file. Fails with Foreign, Newer or Damaged if the file cannot be used.

@@ -54,6 +54,9 @@ Result<ClusterFile> newClusterFile(const LocalClusterSpec& spec)
             u"A local cluster can have 1 to %1 nodes, not %2."_s.arg(ClusterFile::maxNodes).arg(spec.nodes));
     ClusterFile file{spec.cluster, spec.basePort, spec.peerBasePort, spec.extraArguments,
                      {},           false,         spec.avroBasePort, spec.zones};
+    // With the default N, a request needs two nodes.
+    if (spec.nodes == 1 && file.arguments.filter(u"--replicas"_s).isEmpty())
+        file.arguments = QStringList{u"--replicas"_s, autoReplicas} + file.arguments;
     // Choose all free ports in one call, so that they are different.
     const bool anyPorts = spec.basePort == 0 || spec.peerBasePort == 0;
     const QList<int> ports = anyPorts ? freePorts(2 * spec.nodes) : QList<int>();

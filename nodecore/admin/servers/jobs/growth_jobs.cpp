@@ -94,9 +94,10 @@ Result<void> planCreation(ManagedCluster& cluster)
         record.sshConfig = request.sshConfig;
         record.serverFolder = request.serverFolder.isEmpty() ? u"ringmaster/"_s + record.name
                                                              : serverFolderOf(request.serverFolder);
-        // N is for the founder of the cluster; it keeps its own afterwards.
+        // N is for the founder of the cluster; it keeps its own afterwards. Two nodes can serve with N=3.
         const qsizetype count = request.servers.size() * request.nodesPerServer;
-        record.settings = {{u"replicas"_s, QString::number(std::min<qsizetype>(3, count))}};
+        record.settings = {
+            {u"replicas"_s, count == 1 ? QString(autoReplicas) : QString::number(Replication().replicas)}};
         record.settings.insert(request.settings);
     }
     const Result<Newcomers> newcomers = placeNodes(cluster);

@@ -60,7 +60,8 @@ void noteRisk(Job& job, const QList<Holder>& holders, const QStringList& givenUp
 
 int replicasOf(const ClusterRecord& record, const ClusterSnapshot& ring)
 {
-    return ring.replicas > 0 ? ring.replicas : record.settings.value(u"replicas"_s, u"3"_s).toInt();
+    const int known = ring.replicas > 0 ? ring.replicas : record.settings.value(u"replicas"_s).toInt();
+    return known > 0 ? known : defaultReplicasOf(record.activeNodes().size());
 }
 
 } // namespace

@@ -93,7 +93,7 @@ void noteWhatIsNotInherited(Job& job, const LostCluster& lost)
         job.addNote(u"The backup has no record of its cluster, so the nodes' options and the schedule of "
                     "backups are not restored."_s);
     const int replicas = job.request.settings.value(u"replicas"_s).toInt();
-    if (replicas < lost.manifest.replication.replicas)
+    if (replicas > 0 && replicas < lost.manifest.replication.replicas)
         job.addNote(
             u"N is %1, and was %2. Raise it with \"ringctl cluster set\" when there are enough nodes."_s
                 .arg(replicas)

@@ -17,14 +17,9 @@ Result<void> SettingsChange::begin(const ReplicationWish& wish, Force force)
     if (!wanted)
         return tl::make_unexpected(wanted.error());
     if (*wanted == known.next.value_or(known.now))
-        return {};
-    if (known.next || known.nextStrict || m_records.isChangingSettings() || m_picture.rings().isChanging())
-        return otherChangeIsUnderWay();
-    if (!m_picture.change().allAgree())
-        return failure(
-            ErrorCode::Unavailable,
-            QStringLiteral(
-                "The members do not see the same ring yet. Nothing was changed; try again in a moment."));
+        return wish.replicas ? confirmReplicas() : Result<void>();
+    if (Result<void> possible = whyNotToBegin(); !possible)
+        return possible;
     if (force == Force::No) {
         ChangeWish asChange;
         asChange.kind = ChangeWish::Kind::Settings;
@@ -34,12 +29,71 @@ Result<void> SettingsChange::begin(const ReplicationWish& wish, Force force)
         if (!refused)
             return refused;
     }
-    ClusterSettings next = known;
-    ++next.version;
-    next.next = *wanted;
-    next.changer = self.id;
-    m_records.changeSettings(next);
+    // Another N ends the growth at once. It counts as chosen only at the end, because it may be cancelled.
+    const ReplicaChoice choice = !wish.replicas                           ? known.replicaChoice
+                                 : wanted->replicas == known.now.replicas ? ReplicaChoice::Chosen
+                                                                          : ReplicaChoice::Unknown;
+    store(*wanted, choice);
     return {};
+}
+
+void SettingsChange::grow(const ReplicationWish& options)
+{
+    const ClusterSettings& known = m_records.settings();
+    const std::vector<NodeId>& nodes = m_picture.ring().nodes();
+    const int replicas = defaultReplicasOf(std::ssize(nodes));
+    if (known.replicaChoice != ReplicaChoice::Growing || replicas <= known.now.replicas ||
+        nodes.front() != m_records.id() || m_records.self().state != MemberState::Ready ||
+        !m_records.isSettled() || !reachesEveryMember() || !whyNotToBegin())
+        return;
+    const auto kept = [](std::optional<int> option, int now) {
+        return option == now ? option : std::nullopt;
+    };
+    const Result<Replication> wanted =
+        changed(known.now, {replicas, kept(options.readQuorum, known.now.readQuorum),
+                            kept(options.writeQuorum, known.now.writeQuorum)});
+    if (wanted)
+        store(*wanted, ReplicaChoice::Growing);
+}
+
+Result<void> SettingsChange::whyNotToBegin() const
+{
+    const ClusterSettings& known = m_records.settings();
+    if (known.next || known.nextStrict || m_records.isChangingSettings() || m_picture.rings().isChanging())
+        return otherChangeIsUnderWay();
+    if (!m_picture.change().allAgree())
+        return failure(
+            ErrorCode::Unavailable,
+            QStringLiteral(
+                "The members do not see the same ring yet. Nothing was changed; try again in a moment."));
+    return {};
+}
+
+Result<void> SettingsChange::confirmReplicas()
+{
+    ClusterSettings confirmed = m_records.settings();
+    if (std::exchange(confirmed.replicaChoice, ReplicaChoice::Chosen) == ReplicaChoice::Chosen)
+        return {};
+    if (m_records.isChangingSettings())
+        return otherChangeIsUnderWay();
+    m_records.changeSettings(confirmed);
+    return {};
+}
+
+void SettingsChange::store(const Replication& wanted, ReplicaChoice choice)
+{
+    ClusterSettings next = m_records.settings();
+    ++next.version;
+    next.next = wanted;
+    next.changer = m_records.id();
+    next.replicaChoice = mergedChoice(next.replicaChoice, choice);
+    m_records.changeSettings(next);
+}
+
+bool SettingsChange::reachesEveryMember() const
+{
+    return std::ranges::all_of(m_picture.rings().nodes(),
+                               [this](NodeId node) { return m_picture.isReachable(node); });
 }
 
 Result<void> SettingsChange::switchRedisDatabases(bool isOn)
@@ -71,12 +125,12 @@ void SettingsChange::finish()
         !m_picture.isSeenByMajority())
         return;
     // An unreachable member may be removed at this moment by members that still count by the old settings.
-    const std::vector<NodeId>& nodes = m_picture.rings().nodes();
-    const auto isThere = [this](NodeId node) { return m_picture.isReachable(node); };
-    if (m_picture.rings().needsEveryNode() && !std::all_of(nodes.begin(), nodes.end(), isThere))
+    if (m_picture.rings().needsEveryNode() && !reachesEveryMember())
         return;
     ClusterSettings over = m_records.settings();
     ++over.version;
+    if (over.next->replicas != over.now.replicas && over.replicaChoice != ReplicaChoice::Growing)
+        over.replicaChoice = ReplicaChoice::Chosen;
     over.now = *std::exchange(over.next, std::nullopt);
     m_records.changeSettings(over);
 }
@@ -93,6 +147,8 @@ Result<void> SettingsChange::cancel()
                        QStringLiteral("The cluster's settings are being written. Check them in a moment."));
     ClusterSettings before = m_records.settings();
     ++before.version;
+    if (before.next->replicas != before.now.replicas)
+        before.replicaChoice = mergedChoice(before.replicaChoice, ReplicaChoice::Unknown);
     before.next.reset();
     m_records.changeSettings(before);
     return {};

@@ -17,6 +17,10 @@ public:
 
     // See Membership::changeSettings().
     [[nodiscard]] Result<void> begin(const ReplicationWish& wish, Force force);
+    // Raises an N that nobody has chosen to defaultReplicasOf() the ring, if that is due and this node is
+    // responsible. The quorums that this node was started with stay.
+    void grow(const ReplicationWish& options);
+    // Cancelling a growth also ends all further growth.
     [[nodiscard]] Result<void> cancel();
     // See RingChangeService. The cluster must use firstVersionWithRedisDatabases.
     [[nodiscard]] Result<void> switchRedisDatabases(bool isOn);
@@ -24,6 +28,11 @@ public:
     void finish();
 
 private:
+    [[nodiscard]] Result<void> whyNotToBegin() const;
+    [[nodiscard]] Result<void> confirmReplicas();
+    void store(const Replication& wanted, ReplicaChoice choice);
+    bool reachesEveryMember() const;
+
     MemberRecords& m_records;
     const ClusterPicture& m_picture;
     const ChangeObjections& m_objections;

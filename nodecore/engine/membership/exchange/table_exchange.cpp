@@ -42,8 +42,10 @@ std::optional<MemberTable> tableIn(const wire::Members& members)
     }
     if (!members.settings.isEmpty()) {
         Result<ClusterSettings> settings = ClusterSettings::decode(members.settings);
-        if (!settings)
+        const std::optional<ReplicaChoice> choice = replicaChoiceOf(members.replicaChoice);
+        if (!settings || !choice)
             return std::nullopt;
+        settings->replicaChoice = *choice;
         settings->redisDatabases = {members.redisDatabases};
         table.takeSettings(*settings);
     }
@@ -57,6 +59,16 @@ SwimNews newsOf(const Member& record)
 
 // ---- sending --------------------------------------------------------------------------------------------
 
+quint64 TableExchange::digest() const
+{
+    const ClusterSettings& settings = m_records.settings();
+    const bool sendsChoice =
+        m_ports.transport.versionInUse().value_or(protocolVersion) >= firstVersionWithReplicaChoice;
+    const quint64 choice = sendsChoice ? static_cast<quint64>(settings.replicaChoice) << 32U : 0;
+    return m_records.table().digest() ^ m_secrets.durable().digest() ^ settings.redisDatabases.number ^
+           choice;
+}
+
 void TableExchange::send(NodeId to) const
 {
     const ClusterSettings& settings = m_records.settings();
@@ -65,6 +77,8 @@ void TableExchange::send(NodeId to) const
     // The link's version must not decide: two nodes with replaced stores speak an old one at first.
     if ((m_ports.transport.termsWith(to).capabilities & ProtocolOffer::knowsRedisDatabases) != 0)
         members.redisDatabases = settings.redisDatabases.number;
+    if (m_ports.transport.termsWith(to).version >= firstVersionWithReplicaChoice)
+        members.replicaChoice = static_cast<quint8>(settings.replicaChoice);
     // If the link accepts nothing now, the peer gets the table when the next card shows different digests.
     (void)m_ports.transport.send(to, wire::encode(std::move(members)));
 }

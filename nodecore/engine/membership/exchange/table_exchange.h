@@ -44,11 +44,7 @@ public:
     {}
 
     // Covers everything that is exchanged.
-    quint64 digest() const
-    {
-        return m_records.table().digest() ^ m_secrets.durable().digest() ^
-               m_records.settings().redisDatabases.number;
-    }
+    quint64 digest() const;
     void send(NodeId to) const;
     // Sends the table to all linked peers if there are few. In a large cluster this would be too much data,
     // and the peers learn of changes by gossip.

@@ -29,6 +29,10 @@ QByteArray databasesName()
 {
     return QByteArrayLiteral("redis databases");
 }
+QByteArray choiceName()
+{
+    return QByteArrayLiteral("replica choice");
+}
 QByteArray settingsName()
 {
     return QByteArrayLiteral("cluster settings");
@@ -77,13 +81,17 @@ void forgetOvertakenVerdicts(Remembered& remembered)
 Result<ClusterSettings> recallSettings(Store& store, QByteArrayView encoded)
 {
     const auto databases = store.side(SideTable::Meta, databasesName());
-    if (!databases)
-        return tl::make_unexpected(databases.error());
+    const auto choice = store.side(SideTable::Meta, choiceName());
+    if (!databases || !choice)
+        return tl::make_unexpected(databases ? choice.error() : databases.error());
     Result<ClusterSettings> settings = ClusterSettings::decode(encoded);
     if (!settings || !*databases)
         return settings;
     ByteReader from(**databases);
     settings->redisDatabases = {from.u32()};
+    if (*choice && (*choice)->size() == 1)
+        settings->replicaChoice =
+            replicaChoiceOf(static_cast<quint8>((*choice)->front())).value_or(ReplicaChoice::Unknown);
     if (!from.finished())
         return failure(ErrorCode::Damaged, QStringLiteral("The cluster's settings cannot be read."));
     return settings;
@@ -214,6 +222,8 @@ void rememberMembers(WriteBatch& batch, const MemberTable& members)
     ByteWriter databases;
     databases.u32(members.settings().redisDatabases.number);
     batch.put(SideTable::Meta, databasesName(), databases.take());
+    batch.put(SideTable::Meta, choiceName(),
+              QByteArray(1, static_cast<char>(members.settings().replicaChoice)));
 }
 
 void rememberStanding(WriteBatch& batch, const StoreStanding& standing)

@@ -2,7 +2,25 @@
 // MemberRecords: the cluster's settings.
 #include "nodecore/engine/membership/records/member_records.h"
 
+#include <algorithm>
+
 namespace ringmaster {
+
+namespace {
+
+ReplicaChoice choiceOfFounder(const MembershipConfig& config)
+{
+    if (config.growsReplicas)
+        return ReplicaChoice::Growing;
+    // The settings file of earlier packages has N=1 with keep-settings, and many servers still use that file.
+    // ringctl and the window pass keep-settings too, but they also say that the node is new.
+    const int replicas = config.replication.replicas.value_or(Replication().replicas);
+    const bool mayBeOfPackage = replicas == 1 && config.keepsSettings && !config.isFirstStart;
+    return replicas < Replication().replicas && !mayBeOfPackage ? ReplicaChoice::Chosen
+                                                                : ReplicaChoice::Unknown;
+}
+
+} // namespace
 
 // The first node of a cluster creates the settings. A member whose folder was written by a version without
 // settings assumes those that it was started with. Any other node receives them with its first member table.
@@ -15,8 +33,12 @@ void MemberRecords::foundSettings()
     ClusterSettings founded;
     const bool hasOthers = isMember && !addressesOfOthers().isEmpty();
     founded.version = hasOthers ? ClusterSettings::assumedVersion : ClusterSettings::foundedVersion;
-    founded.now = changed({}, m_config.replication).value_or(Replication());
+    ReplicationWish wish = m_config.replication;
+    if (m_config.growsReplicas && !hasOthers)
+        wish.replicas = std::max(wish.readQuorum.value_or(1), wish.writeQuorum.value_or(1));
+    founded.now = changed({}, wish).value_or(Replication());
     if (!isMember) {
+        founded.replicaChoice = choiceOfFounder(m_config);
         founded.strict = m_config.strict;
         founded.redisDatabases = DatabaseSwitch::ofNewCluster();
     }

@@ -31,6 +31,7 @@ struct MembershipConfig {
     ReplicationWish replication; // as given at startup; the first node founds the cluster with it
     // `replication` only founds a cluster; the settings of an existing one are accepted
     bool keepsSettings = false;
+    bool growsReplicas = false; // see NodeConfig
     int tokens = 64;
     std::vector<Slot> tokenSlots; // placed by hand; if empty, the node chooses `tokens` slots
     bool standby = false;         // a new node joins only on request

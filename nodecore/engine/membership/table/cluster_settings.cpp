@@ -25,6 +25,18 @@ Replication readReplication(ByteReader& from)
 
 } // namespace
 
+ReplicaChoice mergedChoice(ReplicaChoice one, ReplicaChoice other)
+{
+    return one == ReplicaChoice::Growing || other == ReplicaChoice::Chosen ? other : one;
+}
+
+std::optional<ReplicaChoice> replicaChoiceOf(quint8 number)
+{
+    if (number > static_cast<quint8>(ReplicaChoice::Chosen))
+        return std::nullopt;
+    return static_cast<ReplicaChoice>(number);
+}
+
 QByteArray ClusterSettings::encoded() const
 {
     ByteWriter to(32);

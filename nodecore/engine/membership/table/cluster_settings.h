@@ -15,6 +15,19 @@
 
 namespace ringmaster {
 
+// Whether somebody has chosen the cluster's N. The numbers are stored and sent.
+enum class ReplicaChoice : quint8 {
+    Unknown = 0, // nobody can tell, as in a cluster of an earlier release; or N is large enough anyway
+    Growing = 1, // nobody has, so N grows with the ring; see SettingsChange::grow()
+    Chosen = 2,
+};
+
+// Chosen wins, and Growing loses. So a founder on an empty disk that meets its old cluster makes nothing
+// grow, and neither does a cluster with an older program, which would not record a choice.
+ReplicaChoice mergedChoice(ReplicaChoice one, ReplicaChoice other);
+// Returns nothing for an invalid number.
+std::optional<ReplicaChoice> replicaChoiceOf(quint8 number);
+
 struct ClusterSettings {
     // Version of settings that a member assumes because an earlier version of the program wrote its folder.
     // They are stored only after another member has assumed the same ones.
@@ -28,9 +41,10 @@ struct ClusterSettings {
     NodeId changer;
     StrictPrefixes strict = {};
     std::optional<StrictPrefixes> nextStrict = {}; // while they change; see strict/prefix_change.h
-    // Merges by itself, whatever the version. It is stored and sent beside encoded(), which older programs
-    // read.
+    // These two merge by themselves, whatever the version. They are stored and sent beside encoded(), which
+    // older programs read.
     DatabaseSwitch redisDatabases = {};
+    ReplicaChoice replicaChoice = ReplicaChoice::Unknown;
 
     bool usesStrictKeys() const { return !strict.isEmpty() || nextStrict; }
     // False if the key is strict, or is about to be.

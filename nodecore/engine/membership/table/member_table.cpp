@@ -130,8 +130,10 @@ std::set<NodeId> MemberTable::changersNow() const
 bool MemberTable::takeSettings(const ClusterSettings& settings)
 {
     ClusterSettings merged = supersedes(settings, m_settings) ? settings : m_settings;
-    if (settings.isKnown() && m_settings.isKnown())
+    if (settings.isKnown() && m_settings.isKnown()) {
         merged.redisDatabases = settings.redisDatabases.mergedWith(m_settings.redisDatabases);
+        merged.replicaChoice = mergedChoice(settings.replicaChoice, m_settings.replicaChoice);
+    }
     return restoreSettings(merged);
 }
 

@@ -98,6 +98,9 @@ private Q_SLOTS:
     void twoChangesAtOneMomentBecomeOne();
     void quorumsThatMeetTheOldOnesChangeAlthoughANodeIsAway();
     void aChangeCanBeTakenBack();
+    void anUnchosenNGrowsWithoutHidingAKey();
+    void aCancelledChangeOfNIsNoChoiceAndEndsTheGrowth();
+    void choicesMergeAlikeInAnyOrder();
     void moreReplicasThanNodesNeedForce();
 };
 
@@ -310,6 +313,53 @@ void ClusterSettingsTest::aChangeCanBeTakenBack()
     QVERIFY(cluster.runUntil([&] { return cluster.node(3).status().isServing(); }));
     QCOMPARE(cluster.absent(), 0);
     QVERIFY(cluster.runUntil([&] { return misplaced(cluster, keys).isEmpty(); }));
+}
+
+void ClusterSettingsTest::anUnchosenNGrowsWithoutHidingAKey()
+{
+    Founded cluster(1, 1);
+    cluster.configOf(0).replicas.reset();
+    cluster.configOf(0).growsReplicas = true;
+    QVERIFY(cluster.begin());
+    for (int i = 0; i < 3; ++i)
+        cluster.start(cluster.addNode());
+    QVERIFY(cluster.comesTo({3, 2, 2}));
+    QVERIFY(cluster.runUntil([&] {
+        return cluster.node(0).status().rings().current().nodes().size() == 4 &&
+               misplaced(cluster, keys).isEmpty();
+    }));
+    QVERIFY(cluster.set(2, {1, {}, {}}));
+    QVERIFY(cluster.comesTo({1, 1, 1}));
+    cluster.runFor(10s);
+    QVERIFY(cluster.have({1, 1, 1}));
+    QCOMPARE(cluster.node(0).status().settings().replicaChoice, ReplicaChoice::Chosen);
+}
+
+void ClusterSettingsTest::aCancelledChangeOfNIsNoChoiceAndEndsTheGrowth()
+{
+    Founded cluster(3, 1);
+    cluster.configOf(0).replicas.reset();
+    cluster.configOf(0).growsReplicas = true;
+    QVERIFY(cluster.begin());
+    QVERIFY(cluster.comesTo({3, 2, 2}));
+    cluster.stop(2);
+    cluster.runFor(5s);
+    QVERIFY(cluster.set(0, {2, {}, {}}));
+    cluster.runFor(1s);
+    QVERIFY(cluster.node(0).ringChanges().cancel());
+    cluster.start(2);
+    QVERIFY(cluster.comesTo({3, 2, 2}));
+    QCOMPARE(cluster.node(2).status().settings().replicaChoice, ReplicaChoice::Unknown);
+}
+
+void ClusterSettingsTest::choicesMergeAlikeInAnyOrder()
+{
+    const std::array ascending{ReplicaChoice::Growing, ReplicaChoice::Unknown, ReplicaChoice::Chosen};
+    for (size_t one = 0; one < ascending.size(); ++one) {
+        for (size_t other = 0; other < ascending.size(); ++other)
+            QCOMPARE(mergedChoice(ascending.at(one), ascending.at(other)),
+                     ascending.at(std::max(one, other)));
+    }
 }
 
 void ClusterSettingsTest::moreReplicasThanNodesNeedForce()
