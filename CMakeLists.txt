@@ -7,7 +7,7 @@ if(RINGMASTER_PREFERRED_CXX AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
         set(CMAKE_CXX_COMPILER "${preferred_cxx}" CACHE FILEPATH "The C++ compiler")
     endif()
 endif()
-project(Ringmaster VERSION 0.3.0 LANGUAGES CXX DESCRIPTION "A Dynamo-style store that a person can see working")
+project(Ringmaster VERSION 0.4.0 LANGUAGES CXX DESCRIPTION "A Dynamo-style store that a person can see working")
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)

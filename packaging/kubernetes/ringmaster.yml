@@ -52,7 +52,7 @@ spec:
             matchLabels: {app: ringmaster}
       containers:
         - name: ringnode
-          image: localhost/ringmaster:0.3.0 # of "packaging/package --image"
+          image: localhost/ringmaster:0.4.0 # of "packaging/package --image"
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}
