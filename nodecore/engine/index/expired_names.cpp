@@ -112,7 +112,7 @@ std::optional<Ttl> ExpiredNames::expiredTtlOf(const Key& key, const QByteArray& 
         const std::optional<WallTime> end = expiryOf(version);
         if (!end || now < *end || !std::ranges::binary_search(due, version.dot))
             return std::nullopt;
-        longest = std::max(longest.value_or(noTtl), ttlIn(version.metadata));
+        longest = std::max(longest.value_or(noTtl), ttlOf(version));
     }
     return longest;
 }

@@ -26,15 +26,23 @@ void MessageRouter::guardAgainst(const wire::Message& message)
 }
 
 template <class Request>
-bool MessageRouter::refusedAsOverdue(NodeId from, const Request& request)
+Duration MessageRouter::noteDelay(NodeId from, Request& request)
+{
+    const MonoTime now = m_parts.ports.clock.now();
+    const Duration overdue = m_lateness.overdue(from, request.budget, now);
+    const Duration delay = overdue + std::chrono::milliseconds(request.budget.ms);
+    if (delay >= Timers::stallLimit)
+        m_parts.coordinator.noticeDelay();
+    if constexpr (std::is_same_v<Request, wire::ForwardRequest>)
+        request.sentAt = MonoTime{now.sinceStart - std::max(delay, Duration{0})};
+    return overdue;
+}
+
+template <class Request>
+bool MessageRouter::refusedAsOverdue(NodeId from, Request& request)
 {
     // Repair messages have no id and no deadline. Their budget may follow another node's clock.
-    if (request.id.isNone())
-        return false;
-    const Duration overdue = m_lateness.overdue(from, request.budget, m_parts.ports.clock.now());
-    if (overdue + std::chrono::milliseconds(request.budget.ms) >= Timers::stallLimit)
-        m_parts.coordinator.noticeDelay();
-    if (overdue <= Duration{0})
+    if (request.id.isNone() || noteDelay(from, request) <= Duration{0})
         return false;
     ++m_overdueRequests;
     // Any reply with names would claim that this node has no further hints.
@@ -65,6 +73,11 @@ bool MessageRouter::dispatch(NodeId from, wire::Message&& message)
         using M = std::decay_t<decltype(m)>;
         if constexpr (requires { m.budget; }) {
             if (refusedAsOverdue(from, m))
+                return;
+        } else if constexpr (std::is_same_v<M, wire::LeadRequest>) {
+            noteDelay(from, m.write);
+        } else if constexpr (std::is_same_v<M, wire::ForwardCheck>) {
+            if (m.step == wire::ForwardCheck::Step::Ask && m_parts.strictKeys.answerCheck(from, m.id))
                 return;
         }
         if constexpr (std::is_same_v<M, wire::Members>)

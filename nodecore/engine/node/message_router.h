@@ -24,9 +24,12 @@ public:
 private:
     // Reports each set in the message to the reaper before the message is handled.
     void guardAgainst(const wire::Message& message);
+    // Returns how long ago the request's budget ran out, and gives a forwarded write its `sentAt`.
+    template <class Request>
+    Duration noteDelay(NodeId from, Request& request);
     // Counts and refuses a request whose deadline has passed.
     template <class Request>
-    bool refusedAsOverdue(NodeId from, const Request& request);
+    bool refusedAsOverdue(NodeId from, Request& request);
 
     NodeParts& m_parts;
     Lateness m_lateness;

@@ -68,6 +68,7 @@ struct NodeParts {
     Coordinator coordinator;
     ReplicaService replicaService;
     strict::StrictKeys strictKeys{strictPorts(),
+                                  coordinator,
                                   {[this] { return peers.membersThatMayHold(); },
                                    [this] { return summariesAreSound && !dropper.isOvertaken(); }}};
     const IndexPorts indexPorts = makeIndexPorts();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/request_router.h"
 
+#include "nodecore/engine/wire/hello.h"
+
 #include <chrono>
 #include <functional>
 #include <utility>
@@ -10,6 +12,11 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
+
+bool hasKindsOfWrite(const Transport& transport)
+{
+    return transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite;
+}
 
 // Takes the wait off the write's budget. If the node has stood still past that, the sender has given up.
 void holdBackForwarded(KeyTurns& turns, const wire::ForwardRequest& write,
@@ -32,7 +39,9 @@ void RequestRouter::get(GetRequest&& request, GetCallback&& done)
 {
     if (request.options.allowsStale)
         request.options.quorum = request.options.quorum.value_or(1);
-    if (request.options.allowsStale || m_ports.peers.isOrdinary(request.key.bytes()))
+    const bool isOrdinary = m_ports.peers.isOrdinary(request.key.bytes());
+    request.needsMajority = request.needsMajority && isOrdinary && hasKindsOfWrite(m_ports.transport);
+    if (request.options.allowsStale || (isOrdinary && !request.needsMajority))
         m_ports.coordinator.get(std::move(request), std::move(done));
     else
         m_ports.strictKeys.get(std::move(request), std::move(done));
@@ -40,7 +49,13 @@ void RequestRouter::get(GetRequest&& request, GetCallback&& done)
 
 void RequestRouter::put(PutRequest&& request, PutCallback&& done)
 {
-    if (!m_ports.peers.isOrdinary(request.key.bytes()))
+    const bool isOrdinary = m_ports.peers.isOrdinary(request.key.bytes());
+    if (!isOrdinary || !hasKindsOfWrite(m_ports.transport)) {
+        request.renews.reset();
+        request.seenRenewal.reset();
+        request.needsMajority = false;
+    }
+    if (!isOrdinary || (request.needsMajority && !request.increment))
         return m_ports.strictKeys.put(std::move(request), std::move(done));
     if (!request.increment)
         return m_ports.coordinator.put(std::move(request), std::move(done));

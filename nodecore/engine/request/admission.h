@@ -18,6 +18,7 @@ struct PendingWrite {
     OperationTime time;
     PutCallback done;
     LargeRequests::Permit permit = {};
+    bool hasAwaitedDecision = false; // see Coordinator::Decisions
 
     void fail(RequestFailure failure) const { done(tl::make_unexpected(std::move(failure))); }
     qsizetype bodyBytes() const { return request.content ? request.content->size() : 0; }

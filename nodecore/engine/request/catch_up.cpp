@@ -117,6 +117,11 @@ int overlappingPrimaries(size_t primaries, const Replication& replication)
     return std::max(1, static_cast<int>(primaries) - replication.writeQuorum + 1);
 }
 
+bool hasSignsOfFailure(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
+{
+    return hasSignsOfFailure(ports, missed, write, primariesOf(ports, write.key));
+}
+
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)
 {
     const std::vector<NodeId>& primaries = primariesOf(ports, write.key);

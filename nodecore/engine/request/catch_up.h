@@ -32,6 +32,9 @@ struct CatchUp {
 };
 CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 
+// True if a node may hold a write of the key that this node has not heard of.
+bool hasSignsOfFailure(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
+
 // True if an ordinary read of the write's key may miss a write that a reachable node has.
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 // The same for a read on any node.

@@ -29,6 +29,10 @@ struct RequestOptions {
     CorrelationId correlation = {}; // recorded in the trace of the node that receives the request
     bool demandsSloppy = false;     // the client has asked for fallbacks, which a strict key refuses
     bool allowsStale = false;       // reads a strict key like an ordinary one
+    // When the request reached this node's socket, if that was earlier than the call; see late_requests.h.
+    std::optional<MonoTime> receivedAt = {};
+    // When the request's turn came, if that was earlier than the call. A write is stamped with this time.
+    std::optional<MonoTime> beganAt = {};
 };
 
 struct GetRequest {
@@ -40,6 +44,8 @@ struct GetRequest {
     // The answer decides what a write replaces, or that there is nothing to write. While a primary is
     // impaired, such a read uses the copies of all reachable nodes.
     bool decidesWrite = false;
+    // Reads an ordinary key from a majority of its primaries, with every condition that they have decided.
+    bool needsMajority = false;
 };
 
 struct GetResponse {
@@ -67,9 +73,8 @@ struct PutRequest {
     // coordinator/remembered_writes.h.
     QByteArray idempotencyId = {};
     TraceId trace = {}; // set by the node that receives the request
-    // See Edit. With a precondition: PreconditionFailed if the coordinator finds that the key does not meet
-    // it. Two coordinators do not agree on it: two conditional writes through different nodes may both
-    // succeed, and become siblings.
+    // See Edit. The write fails with PreconditionFailed if the key does not meet its precondition. Without
+    // needsMajority the coordinator decides that alone, so in a split two such writes may both succeed.
     Precondition precondition = Precondition::None;
     std::vector<Dot> replaces = {};
     // An overwrite, for clients without contexts: the write replaces every version that its coordinator
@@ -99,6 +104,13 @@ struct PutRequest {
     // Both are set by the coordinator; see catch_up.h.
     std::shared_ptr<const SiblingSet> priorRead = {};
     bool mayLackWrites = false; // too few complete primaries have answered that read
+    // The write only gives this value another TTL, and makes no version. It has the value and
+    // Precondition::Unchanged too, for the cases in which only a new version will do.
+    std::optional<Dot> renews = {};
+    // A majority of the primaries decides the precondition, and the write replaces all siblings.
+    bool needsMajority = false;
+    // Makes a renewal count as a change, for a write that keeps the expiry: the lastRenewal() of its read.
+    std::optional<Stamp> seenRenewal = {};
 };
 
 struct PutResponse {

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/coordinator_choice.h"
+#include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/running_operations.h"
+#include "nodecore/engine/request/write_terms.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <QSet>
@@ -106,6 +108,8 @@ void Coordinator::coordinateOrForward(PendingWrite&& write)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, write.request.options, "w"))
         write.fail(std::move(*refused));
+    else if (auto late = refusalIfLate(write.request, m_timers, m_ports.clock.now()))
+        write.fail(std::move(*late));
     else if (mustReadBeforeForwarding(m_ports, m_missed, write.request))
         readAndForward(std::move(write));
     else if (isCoordinatedAtOnce(m_ports, write.request))
@@ -166,29 +170,9 @@ void Coordinator::writeIfAwaited(PendingWrite&& write)
         std::move(write), [this](PendingWrite&& awaited) { beginWrite(std::move(awaited), std::nullopt); });
 }
 
-namespace {
-
-Edit editOf(const PutRequest& request)
-{
-    const QByteArray metadata = request.isExpiry ? withExpiredMark({}) : withTtl({}, request.ttl);
-    return {.content = request.content,
-            .context = request.context,
-            .replaces = request.replaces,
-            .precondition = request.precondition,
-            .metadata = withContentType(metadata, request.contentType),
-            .replacesAll = request.replacesAll,
-            .wantsOwnContext = request.wantsOwnContext,
-            .endsAt = request.endsAt,
-            .isUpdate = request.isUpdate,
-            .priorRead = request.priorRead,
-            .mayLackWrites = request.mayLackWrites};
-}
-
-} // namespace
-
 Edit Coordinator::preparedEditOf(const PutRequest& request) const
 {
-    Edit edit = editOf(request);
+    Edit edit = editOf(request, m_ports.clock.now());
     if (edit.isUpdate && m_prepareUpdate)
         m_prepareUpdate(request.key, edit);
     return edit;
@@ -198,6 +182,14 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> ea
 {
     if (!m_ports.peers.isOrdinary(write.request.key.bytes()))
         return write.fail({.error = keyChangesItsKind(), .quorum = {}, .mayExist = earlier.has_value()});
+    if (auto late = earlier ? std::nullopt : refusalIfLate(write.request, m_timers, m_ports.clock.now()))
+        return write.fail(std::move(*late));
+    if (!earlier && m_decisions.isRunning && m_decisions.isRunning(write.request.key) &&
+        !std::exchange(write.hasAwaitedDecision, true)) {
+        const auto waiting = std::make_shared<PendingWrite>(std::move(write));
+        return m_decisions.await(waiting->request.key,
+                                 [this, waiting] { writeIfAwaited(std::move(*waiting)); });
+    }
     if (!earlier && !write.permit.isLarge()) {
         if (const auto ticket = m_batchedWrites.tryBegin(write.request, write.time, write.done))
             return mintForBatch(*ticket);
@@ -219,7 +211,8 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> ea
     if (earlier)
         m_ports.replica.minter().confirm(kept.hintOwner(), request.key, std::move(*earlier), origin, minted);
     else if (const std::optional<NodeId> owner = kept.hintOwner())
-        m_ports.replica.minter().mintAsHint(*owner, request.key, editOf(request), origin, minted);
+        m_ports.replica.minter().mintAsHint(*owner, request.key, editOf(request, m_ports.clock.now()), origin,
+                                            minted);
     else
         m_ports.replica.minter().mint(request.key, preparedEditOf(request), minted);
 }

@@ -81,6 +81,20 @@ public:
         m_prepareUpdate = std::move(prepare);
     }
 
+    // What ordinary writes know of the decisions that a majority makes on their keys; see strict/README.md.
+    struct Decisions {
+        // A write waits briefly for a decision that this node leads, so that the two become no siblings.
+        std::function<bool(const Key&)> isRunning;
+        std::function<void(const Key&, std::function<void()>)> await;
+        std::function<bool(const Key&)> hasOpenVote;
+    };
+    void setDecisions(Decisions decisions) { m_decisions = std::move(decisions); }
+    // For a write of an ordinary key whose decision this node leads. Adds to `propose` what any write does:
+    // it learns of writes that only fallbacks hold, and brings the chosen version to W nodes.
+    void decide(PendingWrite&& write, const WriteStep& propose);
+    // Asks the forwarding node after a sign of delay; see late_overwrites.h.
+    LateOverwrites& lateOverwrites() { return m_lateOverwrites; }
+
     // For each key: whether a read or write coordinated by this node is still in flight. Such a request may
     // still send old versions to replicas.
     std::vector<bool> areInFlight(const std::vector<Key>& keys) const;
@@ -145,6 +159,7 @@ private:
     void coordinate(PendingWrite&& write);
     void checkAndWrite(PendingWrite&& write);
     void writeIfMet(const std::shared_ptr<PendingWrite>& write, const GetResponse& present);
+    bool mayHideFailedWrite(const PutRequest& request, const SiblingSet& read) const;
     void catchUpAndWrite(PendingWrite&& write);
     void readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need);
     void writeIfAwaited(PendingWrite&& write);
@@ -184,6 +199,7 @@ private:
     Forwarder m_forwarder;
     ForwardService m_forwardService;
     std::function<void(const Key&, Edit&)> m_prepareUpdate;
+    Decisions m_decisions;
 };
 
 } // namespace ringmaster

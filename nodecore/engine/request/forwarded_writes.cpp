@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/forwarded_writes.h"
 
 #include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -31,6 +32,11 @@ bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& m
     if (terms.version < firstVersionWithContentTypes) {
         message.contentType.clear();
         message.endsAt.reset();
+    }
+    if (terms.version < firstVersionWithKindsOfWrite) {
+        message.renews.reset();
+        message.seenRenewal.reset();
+        message.waitedMs = 0;
     }
     if ((terms.capabilities & ProtocolOffer::catchesUp) != 0)
         message.forwarder = request.forwarder;
@@ -90,10 +96,8 @@ void ForwardedWrites::answerCheck(NodeId from, wire::RequestId id) const
     const auto found = m_sent.find(id);
     wire::ForwardCheck answer{id, GivenUp};
     if (found != m_sent.end() && found->second.to == from) {
-        const auto left = std::chrono::floor<std::chrono::milliseconds>(found->second.write.time.deadline -
-                                                                        m_ports.clock.now());
-        if (left.count() > 0)
-            answer = {id, Awaited, static_cast<quint32>(left.count())};
+        const PendingWrite& write = found->second.write;
+        answer = answerForAwaited(id, write.request, write.time.deadline, m_timers, m_ports.clock.now());
     }
     // Without an answer, the other node writes nothing.
     (void)m_ports.transport.send(from, wire::encode(answer));

@@ -29,6 +29,7 @@ public:
     // The references must outlive this object.
     ForwardedWrites(const OperationPorts& ports, Timers& timers, wire::RequestIds& ids)
         : m_ports(ports)
+        , m_timers(timers)
         , m_ids(ids)
         , m_deadline(timers, [this] { expire(); })
     {}
@@ -49,6 +50,7 @@ private:
     void giveUp(const std::vector<wire::RequestId>& ids, ErrorCode code, const QString& whatHappened);
 
     const OperationPorts& m_ports;
+    const Timers& m_timers;
     wire::RequestIds& m_ids;
     std::map<wire::RequestId, Sent> m_sent;
     SharedDeadline m_deadline;

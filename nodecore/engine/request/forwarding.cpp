@@ -42,6 +42,18 @@ wire::ForwardReply replyWith(const wire::ReplyTo& to, const QuorumReport& report
     return reply;
 }
 
+quint32 waitedMsOf(const PutRequest& request, wire::Budget budget)
+{
+    using std::chrono::milliseconds;
+    constexpr milliseconds least(20);
+    constexpr milliseconds most = std::chrono::hours(1);
+    const std::optional<MonoTime> began = request.options.beganAt;
+    const milliseconds waited =
+        began ? milliseconds(budget.sentAtMs) - std::chrono::ceil<milliseconds>(began->sinceStart)
+              : milliseconds(0);
+    return waited < least ? 0 : static_cast<quint32>(std::min(waited, most).count());
+}
+
 QuorumReport reportOf(const wire::ForwardReply& reply)
 {
     QuorumReport report;
@@ -84,7 +96,11 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .wantsOwnContext = request.wantsOwnContext,
             .contentType = request.contentType,
             .endsAt = request.endsAt,
-            .isUpdate = request.isUpdate};
+            .isUpdate = request.isUpdate,
+            .renews = request.renews,
+            .seenRenewal = request.seenRenewal,
+            .needsMajority = request.needsMajority,
+            .waitedMs = waitedMsOf(request, budget)};
 }
 
 PutRequest putRequestOf(wire::ForwardRequest message)
@@ -96,6 +112,9 @@ PutRequest putRequestOf(wire::ForwardRequest message)
     options.sloppy = message.sloppy;
     options.timeout = std::chrono::milliseconds(message.budget.ms);
     options.wantsTrace = message.wantsSteps;
+    options.receivedAt = message.sentAt;
+    if (message.sentAt)
+        options.beganAt = MonoTime{message.sentAt->sinceStart - std::chrono::milliseconds(message.waitedMs)};
     return {.key = std::move(message.key),
             .content = std::move(message.content),
             .context = std::move(message.context),
@@ -112,7 +131,10 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .contentType = std::move(message.contentType),
             .endsAt = message.endsAt,
             .isUpdate = message.isUpdate,
-            .forwarder = message.forwarder};
+            .forwarder = message.forwarder,
+            .renews = message.renews,
+            .needsMajority = message.needsMajority,
+            .seenRenewal = message.seenRenewal};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

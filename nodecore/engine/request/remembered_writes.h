@@ -59,6 +59,7 @@ public:
     void mintFinished(const Name& name, const Result<MintedWrite>& minted, MonoTime now);
     void answered(const Name& name, const RequestResult<PutResponse>& result, MonoTime now);
 
+    bool knows(const Name& name) const { return m_writes.contains(name); }
     size_t size() const { return m_writes.size(); }
 
 private:

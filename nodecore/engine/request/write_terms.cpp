@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/write_terms.h"
 
 #include "nodecore/base/bytes.h"
+#include "nodecore/engine/version/metadata.h"
 
 namespace ringmaster {
 
@@ -30,6 +31,25 @@ QByteArray encodedTermsOf(const PutRequest& write)
     for (const VersionVector::Entry& entry : write.context.entries())
         add(entry.actor, entry.counter);
     return terms.take();
+}
+
+Edit editOf(const PutRequest& write, MonoTime now)
+{
+    const QByteArray metadata = write.isExpiry ? withExpiredMark({}) : withTtl({}, write.ttl);
+    return {.content = write.content,
+            .context = write.context,
+            .replaces = write.replaces,
+            .precondition = write.precondition,
+            .metadata = withContentType(metadata, write.contentType),
+            .replacesAll = write.replacesAll,
+            .wantsOwnContext = write.wantsOwnContext,
+            .endsAt = write.endsAt,
+            .isUpdate = write.isUpdate,
+            .priorRead = write.priorRead,
+            .mayLackWrites = write.mayLackWrites,
+            .renews = write.renews,
+            .seenRenewal = write.seenRenewal,
+            .began = write.options.beganAt.value_or(now)};
 }
 
 } // namespace ringmaster

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What tells a retry from another write under the same idempotency id, for ordinary and for strict keys.
+// What a write does to its key: as an edit, and as bytes that tell a retry from another write under the same
+// idempotency id.
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"
@@ -14,5 +15,8 @@ namespace ringmaster {
 //
 // Strict keys store a hash of these bytes, so they must not change.
 QByteArray encodedTermsOf(const PutRequest& write);
+
+// now: stands in if the write does not say when it began.
+Edit editOf(const PutRequest& write, MonoTime now);
 
 } // namespace ringmaster

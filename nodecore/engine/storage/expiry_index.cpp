@@ -45,7 +45,7 @@ WallTime timeIn(QByteArrayView name)
 
 WallTime dueIfStoredAt(WallTime now, const Sibling& version)
 {
-    const Ttl wait = std::min(ttlIn(version.metadata), timeLeft(version, now) + ExpiryIndex::longestDelay);
+    const Ttl wait = std::min(ttlOf(version), timeLeft(version, now) + ExpiryIndex::longestDelay);
     return {now.msSinceEpoch + wait.count()};
 }
 
@@ -60,9 +60,12 @@ ExpiryIndex::Entry ExpiryIndex::entryOf(StoreReader& reader, const Key& key)
     ByteReader from(**bytes);
     if (from.u8() != 0)
         entry.first = readSortable(from);
-    while (from.remaining() > 0 && !from.failed()) {
+    for (Dot last; from.remaining() > 0 && !from.failed();) {
         const Dot dot{ActorId{from.u64()}, from.varint()};
-        entry.due[dot] = readSortable(from);
+        if (dot.counter == 0)
+            entry.renewals[last] = dot.actor.value;
+        else
+            entry.due[last = dot] = readSortable(from);
     }
     return from.finished() ? entry : Entry();
 }
@@ -77,7 +80,13 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
             continue;
         const auto known = before.due.find(version.dot);
         const WallTime anew = dueIfStoredAt(now, version);
-        entry.due[version.dot] = known == before.due.end() ? anew : std::min(known->second, anew);
+        const auto counted = before.renewals.find(version.dot);
+        const bool isRenewed =
+            version.renewal.stamp != (counted == before.renewals.end() ? 0 : counted->second);
+        entry.due[version.dot] =
+            known == before.due.end() || isRenewed ? anew : std::min(known->second, anew);
+        if (version.renewal.stamp != 0)
+            entry.renewals[version.dot] = version.renewal.stamp;
     }
     if (set.hasStates()) { // some of them expire only together
         for (const auto& each : entry.due) {
@@ -126,6 +135,10 @@ void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& se
         to.u64(dot.actor.value);
         to.varint(dot.counter);
         writeSortable(to, due);
+        if (const auto renewal = after.renewals.find(dot); renewal != after.renewals.end()) {
+            to.u64(renewal->second);
+            to.varint(0);
+        }
     }
     batch.put(SideTable::Expiry, nameByKey(key), to.take());
 }

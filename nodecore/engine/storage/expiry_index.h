@@ -10,6 +10,8 @@
 //   'k', key          the time below, and (actor, counter, due time)... of its values with a TTL
 //   't', time, key    a zero byte. time: when a delete can first remove one of these values (planExpiry)
 //
+// A renewal begins the count anew. In the first entry, (stamp, 0) then follows the value that it has renewed.
+//
 // An entry that cannot be read counts as missing. Its values are then not due, until update() counts anew.
 #pragma once
 
@@ -67,6 +69,7 @@ private:
     struct Entry {
         std::optional<WallTime> first; // the time in the name of the key's second entry
         std::map<Dot, WallTime> due;
+        std::map<Dot, Stamp> renewals; // from which due times were counted
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 

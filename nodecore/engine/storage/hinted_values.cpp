@@ -18,7 +18,7 @@ void HintedValues::add(quint64 hint, const Key& key, const QByteArray& set)
     for (const Sibling& version : SiblingSet::decode(key, set).value_or(SiblingSet()).allSiblings()) {
         if (!version.tombstone) {
             added.values.push_back(version.dot);
-            ttls.push_back(ttlIn(version.metadata));
+            ttls.push_back(ttlOf(version));
         }
     }
     if (!ttls.empty() && std::ranges::find(ttls, noTtl) == ttls.end())

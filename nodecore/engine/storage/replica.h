@@ -33,6 +33,8 @@ public:
     RecordMender& mender() { return m_mender; }
     DotCheck& dots() { return m_dots; }
     OwnActor& actor() { return m_actor; }
+    HybridClock& stamps() { return m_records.stamps; }
+    bool keepsHistory() const { return m_records.history != nullptr; }
     SiblingWatch& siblings() { return m_records.siblings; }
     // Follows every change of this node's sets; hints are not in it.
     ExpiryIndex& expiries() { return m_records.expiries; }

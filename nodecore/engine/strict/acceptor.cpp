@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/acceptor.h"
 
+#include "nodecore/engine/strict/lineage.h"
 #include "nodecore/engine/strict/register.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <algorithm>
 #include <vector>
@@ -19,7 +21,7 @@ void Acceptor::handle(NodeId from, const wire::VoteRequest& request)
         if (m_storing.contains({from, item.round}))
             continue; // a repetition; a refusal of it could overtake the vote
         if (item.phase == Phase::Learn)
-            learn(item);
+            learn(from, item);
         else if (!m_voter.electorate.isVoter())
             refuse(from, item, Verdict::Recovering);
         else if (item.view == 0 || item.view != m_voter.electorate.view())
@@ -53,18 +55,14 @@ Store::WriteDone Acceptor::replyOnceStored(NodeId from, wire::VoteReply::Item re
 qsizetype Acceptor::report(NodeId from, const Item& item)
 {
     const Result<Proposal> latest = m_voter.votes.latest(item.key);
-    if (!latest) {
+    std::optional<wire::VoteReply::Item> found = latest ? replyWith(*latest, item) : std::nullopt;
+    if (!found) {
         refuse(from, item, Verdict::Damaged);
         return 0;
     }
     Promises& promises = m_voter.promises;
     promises.observe(latest->ballot);
-    wire::VoteReply::Item reply{.round = item.round,
-                                .key = item.key,
-                                .ballot = latest->ballot,
-                                .isChosen = latest->isChosen,
-                                .set = latest->ballot > item.ballot ? latest->set : QByteArray(),
-                                .dueVersion = dueVersionOf(item.key, latest->set)};
+    wire::VoteReply::Item reply = std::move(*found);
     if (item.phase == Phase::Read) {
         m_replies.add(from, std::move(reply));
     } else if (item.range.first <= std::max(promises.promised(item.key), latest->ballot)) {
@@ -80,6 +78,31 @@ qsizetype Acceptor::report(NodeId from, const Item& item)
     return latest->set.size();
 }
 
+// The copy and the vote stay apart: a proposal that is never chosen must not remove the versions that it
+// covers.
+std::optional<wire::VoteReply::Item> Acceptor::replyWith(const Proposal& latest, const Item& item) const
+{
+    wire::VoteReply::Item reply{.round = item.round,
+                                .key = item.key,
+                                .ballot = latest.ballot,
+                                .isChosen = latest.isChosen,
+                                .set = latest.ballot > item.ballot ? latest.set : QByteArray()};
+    if (!item.knownCopy) {
+        reply.dueVersion = dueVersionOf(item.key, latest.set);
+        return reply;
+    }
+    const bool isCopy = m_voter.votes.openVote(item.key) == nullptr && !m_ports.hints.holds(item.key);
+    const Result<QByteArray> copy =
+        isCopy ? latest.set : m_ports.replica.ownWithHints(m_ports.replica.slot(item.key), item.key);
+    if (!copy)
+        return std::nullopt;
+    if (isCopy)
+        reply.set.clear();
+    if (checksumOf(*copy) != item.knownCopy)
+        reply.copy = *copy;
+    return reply;
+}
+
 quint64 Acceptor::dueVersionOf(const Key& key, const QByteArray& set) const
 {
     if (set.isEmpty() || !SiblingSet::hasExpiry(set))
@@ -93,28 +116,30 @@ void Acceptor::accept(NodeId from, const Item& item)
 {
     if (item.range.last < m_voter.promises.promised(item.key))
         return refuse(from, item, Verdict::Outbid);
-    const Result<Register> state = Register::decode(item.key, item.set);
-    if (!state || state->version() == 0)
+    const Result<ProposalContents> contents = contentsOfProposal(item.key, item.set);
+    if (!contents)
         return refuse(from, item, Verdict::Damaged);
     m_voter.promises.promise(item.key, item.range.last);
     m_voter.votes.accept(item.key, {.ballot = item.ballot, .isChosen = false, .set = item.set},
-                         state->hasValue(), replyOnceStored(from, {item.round, item.key}));
+                         contents->hasValue, replyOnceStored(from, {item.round, item.key}));
 }
 
 // A Learn that fails leaves the vote open, for the Finisher or for anti-entropy.
-void Acceptor::learn(const Item& item)
+void Acceptor::learn(NodeId from, const Item& item)
 {
     Proposal chosen{.ballot = item.ballot, .set = item.set};
     const auto& votes = m_voter.votes.votes();
     if (const auto vote = votes.find(item.key);
         vote != votes.end() && vote->second.proposal.ballot == item.ballot)
         chosen.set = vote->second.proposal.set;
-    const Result<Register> state = Register::decode(item.key, chosen.set);
-    if (!state || state->version() == 0 || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
-        return;
-    for (const wire::Receipt& receipt : state->receipts())
+    const Store::WriteDone done =
+        item.round.isNone() ? [](const Result<void>&) {} : replyOnceStored(from, {item.round, item.key});
+    const Result<ProposalContents> contents = contentsOfProposal(item.key, chosen.set);
+    if (!contents || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
+        return done(failure(ErrorCode::Unavailable, {}));
+    for (const wire::Receipt& receipt : contents->lineage.receipts())
         m_receipts.set(receipt.name, receipt);
-    m_voter.votes.learn(item.key, chosen, [](const Result<void>&) {});
+    m_voter.votes.learn(item.key, chosen, done);
 }
 
 } // namespace ringmaster::strict

@@ -42,9 +42,11 @@ private:
 
     // Returns the size of the set that it has read.
     qsizetype report(NodeId from, const Item& item);
+    // Returns nothing if this node's copy of an ordinary key is damaged.
+    std::optional<wire::VoteReply::Item> replyWith(const Proposal& latest, const Item& item) const;
     quint64 dueVersionOf(const Key& key, const QByteArray& set) const;
     void accept(NodeId from, const Item& item);
-    void learn(const Item& item);
+    void learn(NodeId from, const Item& item);
     void refuse(NodeId from, const Item& item, wire::Verdict verdict);
     Store::WriteDone replyOnceStored(NodeId from, wire::VoteReply::Item reply);
 

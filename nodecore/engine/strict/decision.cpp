@@ -8,9 +8,16 @@ namespace ringmaster::strict {
 
 using namespace Qt::StringLiterals;
 
-std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, const Prepared& prepared,
-                                                             const Clocks& clocks)
+template <class State>
+Result<Decision::Outcome> Decision::answerCalls(State& state, const Prepared& prepared, NodeId self,
+                                                const Clocks& clocks)
 {
+    const std::optional<quint64> own =
+        isInDoubt() ? state.lineage().lastProposedBy(self, m_attempts.begin()->first) : 0;
+    if (!own)
+        return failure(ErrorCode::Unavailable, u"Too many nodes have written the key at once."_s);
+    if (const auto earlier = m_attempts.find(*own); earlier != m_attempts.end())
+        return Outcome{prepared.latest, earlier->second};
     std::vector<RequestResult<PutResponse>> answers;
     answers.reserve(calls.size());
     quint64 next = prepared.range.first;
@@ -23,7 +30,7 @@ std::vector<RequestResult<PutResponse>> Decision::applyCalls(Register& state, co
         call->mayExist = call->mayExist || answers.back().has_value();
         next = std::max(next, state.version() + 1);
     }
-    return answers;
+    return Outcome{prepared.latest, std::move(answers)};
 }
 
 void Decision::forgetAbandonedAttempts()
@@ -41,28 +48,39 @@ Result<Decision::Outcome> Decision::attempt(const Key& key, const Prepared& prep
     Result<Register> state = Register::decode(key, prepared.latest.set);
     if (!state)
         return tl::make_unexpected(state.error());
-    const std::optional<quint64> own =
-        isInDoubt() ? state->lastProposedBy(self, m_attempts.begin()->first) : 0;
-    if (!own)
-        return failure(ErrorCode::Unavailable, u"Too many nodes have written the key at once."_s);
     const quint64 found = state->version();
     const bool hasExpired = state->expire(clocks);
-    const auto earlier = m_attempts.find(*own);
-    Outcome outcome{prepared.latest,
-                    earlier != m_attempts.end() ? earlier->second : applyCalls(*state, prepared, clocks)};
+    Result<Outcome> outcome = answerCalls(*state, prepared, self, clocks);
     // Only a later ballot makes sure that an earlier attempt never takes effect.
-    if (state->version() == found && !hasExpired && prepared.latest.isChosen && !isInDoubt())
+    if (!outcome || (state->version() == found && !hasExpired && prepared.latest.isChosen && !isInDoubt()))
         return outcome;
     // A tombstone that is chosen under another ballot than its number could never be reaped.
     if (state->version() == found && !state->hasValue())
         state->renumber(prepared.range.first);
     if (state->version() != found) {
         state->proposedBy(self);
-        outcome.proposal.set = state->encoded();
-        m_attempts.emplace(state->version(), outcome.answers);
+        outcome->proposal.set = state->encoded();
+        m_attempts.emplace(state->version(), outcome->answers);
     }
-    outcome.proposal.ballot = std::max(state->version(), prepared.range.first);
-    outcome.proposal.isChosen = false;
+    outcome->proposal.ballot = std::max(state->version(), prepared.range.first);
+    outcome->proposal.isChosen = false;
+    return outcome;
+}
+
+Result<Decision::Outcome> Decision::attemptOnOrdinary(const Key& key, const Prepared& prepared,
+                                                      const Author& author, const Clocks& clocks)
+{
+    Result<OrdinaryRegister> state = OrdinaryRegister::decode(key, prepared.latest.set, author);
+    if (!state)
+        return tl::make_unexpected(state.error());
+    const quint64 found = state->version();
+    Result<Outcome> outcome = answerCalls(*state, prepared, author.id, clocks);
+    if (!outcome || (state->version() == found && prepared.latest.isChosen && !isInDoubt()))
+        return outcome;
+    if (state->version() != found)
+        m_attempts.emplace(state->version(), outcome->answers);
+    const quint64 ballot = std::max(state->version(), prepared.range.first);
+    outcome->proposal = {.ballot = ballot, .isChosen = false, .set = state->encodedFor(ballot)};
     return outcome;
 }
 

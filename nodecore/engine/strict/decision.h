@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/engine/strict/call.h"
+#include "nodecore/engine/strict/ordinary_register.h"
 #include "nodecore/engine/strict/register.h"
 #include "nodecore/engine/strict/vote_store.h"
 
@@ -37,10 +38,14 @@ public:
     // attempt.
     [[nodiscard]] Result<Outcome> attempt(const Key& key, const Prepared& prepared, NodeId self,
                                           const Clocks& clocks);
+    // The same for an ordinary key. REQUIRES: the latest proposal has been merged with the voters' copies.
+    [[nodiscard]] Result<Outcome> attemptOnOrdinary(const Key& key, const Prepared& prepared,
+                                                    const Author& author, const Clocks& clocks);
 
 private:
-    std::vector<RequestResult<PutResponse>> applyCalls(Register& state, const Prepared& prepared,
-                                                       const Clocks& clocks);
+    // Returns the answers of the earlier attempt that the state descends from, or else applies the calls.
+    template <class State>
+    Result<Outcome> answerCalls(State& state, const Prepared& prepared, NodeId self, const Clocks& clocks);
 
     std::map<quint64, std::vector<RequestResult<PutResponse>>>
         m_attempts; // by the version that they proposed

@@ -49,7 +49,7 @@ void Electorate::merge(const RingHistory& theirs)
 {
     // The node may have voted with another disk.
     if (m_history.isEmpty() && theirs.includes(m_ports.peers.self()) &&
-        !m_ports.membership.settings().strict.isEmpty())
+        (!m_ports.membership.settings().strict.isEmpty() || m_ports.decidesConditions()))
         doubt();
     m_history.merge(theirs);
     followRing();

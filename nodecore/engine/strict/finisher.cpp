@@ -24,13 +24,15 @@ constexpr Duration recentVotesWithin = 1s;
 constexpr Duration looksAtVotesEvery = 2ms;
 constexpr qsizetype maxNamedBytes = 200;
 
-CallPtr ownCall(Call::Kind kind, const Key& key, MonoTime deadline, std::function<void()> ended)
+CallPtr ownCall(const Ports& ports, Call::Kind kind, const Key& key, Duration within,
+                std::function<void()> ended)
 {
-    return std::make_shared<Call>(
-        Call{.kind = kind,
-             .request = {.key = key, .content = {}, .context = {}, .options = {}},
-             .done = [ended = std::move(ended)](const RequestResult<PutResponse>&) { ended(); },
-             .deadline = deadline});
+    const bool needsMajority = !ports.isStrict(key);
+    return std::make_shared<Call>(Call{
+        .kind = kind,
+        .request = {.key = key, .content = {}, .context = {}, .options = {}, .needsMajority = needsMajority},
+        .done = [ended = std::move(ended)](const RequestResult<PutResponse>&) { ended(); },
+        .deadline = ports.clock.now() + within});
 }
 
 } // namespace
@@ -55,7 +57,7 @@ void Finisher::attempt(const Job& job)
     } else if (const Proposal proposal = vote->proposal; proposal.isChosen) {
         m_voter.votes.learn(job.key, proposal, [this, job](const Result<void>&) { attemptLater(job); });
     } else {
-        m_hooks.routeToLeader(ownCall(Call::Kind::Read, job.key, m_ports.clock.now() + leaderAnswersWithin,
+        m_hooks.routeToLeader(ownCall(m_ports, Call::Kind::Read, job.key, leaderAnswersWithin,
                                       [this, job, ballot = proposal.ballot] {
                                           m_ports.after({}, [this, job, ballot] { settle(job, ballot); });
                                       }));
@@ -69,8 +71,8 @@ void Finisher::settle(const Job& job, quint64 ballot)
     const bool isNowFinished = vote == nullptr || vote->proposal.isChosen;
     if (isNowFinished || (vote->proposal.ballot != ballot && m_voter.votes.isWriting(job.key)))
         return attemptLater(job);
-    m_hooks.lead(ownCall(Call::Kind::Settle, job.key, m_ports.clock.now() + maxRequestTimeout,
-                         [this, job] { attemptLater(job); }));
+    m_hooks.lead(
+        ownCall(m_ports, Call::Kind::Settle, job.key, maxRequestTimeout, [this, job] { attemptLater(job); }));
 }
 
 void Finisher::attemptLater(Job job)
@@ -100,7 +102,9 @@ std::vector<Finisher::AwaitedVote> Finisher::openVotesSince(std::optional<MonoTi
 {
     std::vector<AwaitedVote> open;
     for (const auto& [key, vote] : m_voter.votes.votes()) {
-        if (vote.isOpen() && (!since || *since < vote.since) && !isMutant(Mutant::OverlookOpenVotes))
+        // The write of an ordinary key is acknowledged only when it is in the replicas.
+        if (vote.isOpen() && !vote.isOrdinary && (!since || *since < vote.since) &&
+            !isMutant(Mutant::OverlookOpenVotes))
             open.push_back({key, vote.proposal.ballot});
     }
     return open;

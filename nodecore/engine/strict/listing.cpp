@@ -33,7 +33,7 @@ wire::KeysReply listVotes(const Ports& ports, const VoteStore& votes, const wire
     const ListedUpTo start{request.slot.value, request.after};
     wire::KeysReply found;
     for (const auto& [key, vote] : votes.votes()) {
-        if (!vote.hasValue || !key.bytes().startsWith(request.prefix))
+        if (!vote.hasValue || vote.isOrdinary || !key.bytes().startsWith(request.prefix))
             continue;
         wire::KeysReply::Item item{ports.replica.slot(key), key};
         if (!start.covers(item) && item.slot <= request.last)

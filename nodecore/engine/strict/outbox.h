@@ -46,6 +46,8 @@ private:
                      next != items.end() && bytes < enoughBytes && message.items.size() < wire::maxVoteItems;
                      ++next) {
                     bytes += next->set.size();
+                    if constexpr (requires { next->copy; })
+                        bytes += next->copy.size();
                     message.items.push_back(std::move(*next));
                 }
                 m_send(to, std::move(message));

@@ -7,6 +7,7 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/membership/membership.h"
 #include "nodecore/engine/request/operation.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <functional>
 #include <utility>
@@ -28,6 +29,12 @@ struct Ports {
     wire::RequestIds& ids;
     TraceLog& traces;
 
+    // During a change of the prefixes, the key has the kind that it had before.
+    bool isStrict(const Key& key) const { return membership.settings().strict.covers(key.bytes()); }
+    bool decidesConditions() const
+    {
+        return transport.versionInUse().value_or(protocolVersion) >= firstVersionWithKindsOfWrite;
+    }
     TimerId after(Duration delay, std::function<void()> call) const
     {
         return timers.startAt(clock.now() + delay, std::move(call));

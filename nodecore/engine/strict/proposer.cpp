@@ -2,7 +2,10 @@
 #include "nodecore/engine/strict/proposer.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/trace_budget.h"
+#include "nodecore/engine/strict/ordinary_register.h"
+#include "nodecore/engine/version/checksum.h"
 
 #include <algorithm>
 #include <chrono>
@@ -26,12 +29,22 @@ constexpr Duration firstPatience = 200ms;
 constexpr int mostPauseDoublings = 7; // of 1 ms
 constexpr Duration furtherClocksWithin = 50ms;
 constexpr Duration fullDisksTriedFor = 2s;
+constexpr Duration writesWaitFor = 500ms;
+constexpr Duration looksAtMintsEvery = 1ms;
 
 // A peer's clock may show anything.
 WallTime withinBounds(WallTime time)
 {
     constexpr qint64 farthest = qint64{1} << 60;
     return {std::clamp(time.msSinceEpoch, -farthest, farthest)};
+}
+
+Author authorOf(const Ports& ports)
+{
+    return {.id = ports.peers.self(),
+            .stamps = ports.replica.stamps(),
+            .notesSeen = ports.replica.keepsHistory(),
+            .now = ports.clock.now()};
 }
 
 bool isNamed(const Call& call)
@@ -47,6 +60,15 @@ void Proposer::add(CallPtr call)
     m_waiting.push_back(std::move(call));
     if (!std::exchange(m_isRunning, true))
         begin();
+}
+
+void Proposer::afterDecision(std::function<void()> resume)
+{
+    m_ports.after(writesWaitFor, [waiting = m_afterDecision.emplace_back(
+                                      std::make_shared<std::function<void()>>(std::move(resume)))] {
+        if (*waiting)
+            std::exchange(*waiting, nullptr)();
+    });
 }
 
 bool Proposer::isSettling() const
@@ -83,7 +105,12 @@ void Proposer::begin()
     if (std::ranges::all_of(m_decision.calls, &Call::isAnswered))
         return endDecision();
     m_began = m_ports.clock.now();
+    m_isOrdinary = !m_ports.isStrict(m_key);
     const auto isRead = [](const CallPtr& call) { return call->kind == Call::Kind::Read; };
+    // Nobody may see a dot before it is durable, so a decision could not replace a version that is being
+    // stored.
+    if (m_isOrdinary && m_ports.replica.minter().isMinting(m_key))
+        return setTimer(looksAtMintsEvery, [this] { begin(); });
     query(std::ranges::all_of(m_decision.calls, isRead) && m_soleVoters.empty() ? Phase::Read
                                                                                 : Phase::Prepare);
 }
@@ -103,6 +130,11 @@ void Proposer::query(Phase phase)
                                     .phase = phase,
                                     .view = voter.electorate.view(),
                                     .ballot = m_prepared.latest.ballot};
+    if (m_isOrdinary) {
+        const bool isCopy = voter.votes.openVote(m_key) == nullptr;
+        m_copies = {isCopy ? m_prepared.latest.set : m_ports.replica.read(m_key).value_or(QByteArray())};
+        request.knownCopy = checksumOf(m_copies.front());
+    }
     if (phase == Phase::Prepare) {
         quint64 writes = 0;
         for (const CallPtr& call : m_decision.calls) {
@@ -152,6 +184,11 @@ void Proposer::askVoters(Duration patience)
             note(TraceEvent::Asked, voter.node);
         }
     }
+    repeatAfter(patience);
+}
+
+void Proposer::repeatAfter(Duration patience)
+{
     setTimer(patience, [this, patience] {
         const bool hasOldView = m_request.view != m_context.voter.electorate.view();
         if (!m_tally.refusersWith(Verdict::Outbid).empty() || (hasOldView && m_tally.hasRefusal()))
@@ -170,8 +207,12 @@ void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply, std::opti
     voter->clock = withinBounds(clock.value_or(m_ports.clock.wallNow()));
     voter->dueVersion = reply.dueVersion;
     const bool isNews = reply.verdict == Verdict::Granted && reply.ballot > m_prepared.latest.ballot;
-    const Verdict verdict =
-        isNews && SiblingSet::verify(m_key, reply.set) != Soundness::Sound ? Verdict::Damaged : reply.verdict;
+    // The chosen proposal of an ordinary key may be in the copy alone.
+    const bool needsSet = isNews && !(m_isOrdinary && reply.isChosen && reply.set.isEmpty());
+    const bool isDamaged =
+        (needsSet && SiblingSet::verify(m_key, reply.set) != Soundness::Sound) ||
+        (!reply.copy.isEmpty() && SiblingSet::verify(m_key, reply.copy) > Soundness::Unchecked);
+    const Verdict verdict = isDamaged ? Verdict::Damaged : reply.verdict;
     voter->verdict = verdict;
     voter->after = m_ports.clock.now() - m_began;
     if (verdict == Verdict::Granted) {
@@ -193,6 +234,32 @@ void Proposer::take(const wire::VoteReply::Item& reply)
     else if (reply.ballot == latest.ballot)
         latest.isChosen = latest.isChosen || reply.isChosen;
     m_prepared.recalled.insert(m_prepared.recalled.end(), reply.receipts.begin(), reply.receipts.end());
+    if (!reply.copy.isEmpty() && !m_copies.contains(reply.copy))
+        m_copies.append(reply.copy);
+}
+
+// Ordinary writes pass the votes by, so the state of an ordinary key is in the copies too. Returns false if
+// the round must begin again: a hint has shown a version that was chosen under a later ballot.
+bool Proposer::mergeCopies()
+{
+    Proposal& latest = m_prepared.latest;
+    for (const CallPtr& call : m_decision.calls) {
+        if (const auto& read = call->request.priorRead; read && !read->isEmpty())
+            m_copies.append(read->encoded());
+    }
+    for (const QByteArray& copy : m_copies) {
+        if (const quint64 chosen = ballotIn(copy); chosen >= latest.ballot)
+            latest = {.ballot = chosen, .isChosen = true, .set = copy};
+    }
+    m_copies.removeIf([&latest](const QByteArray& copy) { return copy.isEmpty() || copy == latest.set; });
+    if (!m_copies.isEmpty()) {
+        SiblingSet merged = SiblingSet::decode(m_key, latest.set).value_or(SiblingSet());
+        for (const QByteArray& copy : std::exchange(m_copies, {}))
+            merged.merge(SiblingSet::decode(m_key, copy).value_or(SiblingSet()));
+        latest.set = merged.encoded();
+    }
+    m_context.voter.promises.observe(latest.ballot);
+    return m_request.phase == Phase::Read || latest.ballot < m_prepared.range.first;
 }
 
 void Proposer::linkLost(NodeId node)
@@ -230,17 +297,19 @@ Clocks Proposer::heardClocks() const
 bool Proposer::needsFurtherClocks() const
 {
     const auto setsTtl = [](const CallPtr& call) { return call->request.ttl != noTtl; };
-    const QByteArray& set = m_prepared.latest.set;
-    return m_request.phase != Phase::Accept && m_tally.awaitsPrimary() &&
-           (std::ranges::any_of(m_decision.calls, setsTtl) ||
-            (!set.isEmpty() && SiblingSet::hasExpiry(set))) &&
+    const auto hasExpiry = [](const QByteArray& set) { return SiblingSet::hasExpiry(set); };
+    return m_request.phase < Phase::Accept && m_tally.awaitsPrimary() &&
+           (std::ranges::any_of(m_decision.calls, setsTtl) || hasExpiry(m_prepared.latest.set) ||
+            std::ranges::any_of(m_copies, hasExpiry)) &&
            heardClocks().isDisputed();
 }
 
 void Proposer::endRound()
 {
     m_request.round = {};
-    if (m_request.phase == Phase::Read)
+    if (m_isOrdinary && m_request.phase < Phase::Accept && !mergeCopies())
+        retryLater();
+    else if (m_request.phase == Phase::Read)
         answerReads();
     else if (m_request.phase == Phase::Prepare)
         propose();
@@ -252,12 +321,21 @@ void Proposer::endRound()
 void Proposer::answerReads()
 {
     const Clocks clocks = heardClocks();
-    Result<Register> state = Register::decode(m_key, m_prepared.latest.set);
-    if (!state)
-        return failAll(state.error());
-    if (m_prepared.latest.isChosen && !state->expire(clocks)) {
+    const QByteArray& set = m_prepared.latest.set;
+    bool hasExpired = false;
+    const auto show = [&](auto state) {
+        if constexpr (requires { state.expire(clocks); })
+            hasExpired = state.expire(clocks);
+        return state.shown(clocks);
+    };
+    const Result<SiblingSet> shown = m_isOrdinary
+                                         ? OrdinaryRegister::decode(m_key, set, authorOf(m_ports)).map(show)
+                                         : Register::decode(m_key, set).map(show);
+    if (!shown)
+        return failAll(shown.error());
+    if (m_prepared.latest.isChosen && !hasExpired) {
         for (const CallPtr& call : m_decision.calls)
-            answer(*call, PutResponse{{}, state->shown(clocks), {}});
+            answer(*call, PutResponse{{}, *shown, {}});
         return endDecision();
     }
     for (const CallPtr& call : m_decision.calls) {
@@ -277,7 +355,7 @@ void Proposer::answerReads()
 void Proposer::propose()
 {
     // An ordinary tombstone may cover a number from another cluster, above all promises of this one.
-    if (m_prepared.latest.ballot == 0 && !m_prepared.latest.set.isEmpty()) {
+    if (!m_isOrdinary && m_prepared.latest.ballot == 0 && !m_prepared.latest.set.isEmpty()) {
         const Result<SiblingSet> ordinary = SiblingSet::decode(m_key, m_prepared.latest.set);
         if (ordinary && ordinary->counterOf(strictActor) >= m_prepared.range.first) {
             m_context.voter.promises.observe(ordinary->counterOf(strictActor));
@@ -287,8 +365,16 @@ void Proposer::propose()
     // Only a later ballot ends the proposal that this prepare has bypassed.
     if (!std::exchange(m_soleVoters, {}).empty())
         m_prepared.latest.isChosen = false;
+    for (const CallPtr& call : m_decision.calls) {
+        auto late = refusalIfLate(call->request, m_ports.timers, m_ports.clock.now());
+        if (late && call->kind == Call::Kind::Write && !call->mayExist)
+            answer(*call, tl::make_unexpected(std::move(*late)));
+        else if (late && call->kind == Call::Kind::Write)
+            fail(*call, {ErrorCode::Unavailable, u"This node has stood still during the decision."_s});
+    }
     Result<Decision::Outcome> outcome =
-        m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), heardClocks());
+        m_isOrdinary ? m_decision.attemptOnOrdinary(m_key, m_prepared, authorOf(m_ports), heardClocks())
+                     : m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), heardClocks());
     if (!outcome)
         return failAll(outcome.error());
     m_outcome = std::move(*outcome);
@@ -303,21 +389,39 @@ void Proposer::propose()
          .set = m_outcome.proposal.set});
 }
 
+// round: none, unless the voters are to reply.
+void Proposer::tellOutcome(wire::RequestId round)
+{
+    const bool wasAccepted = m_request.phase == Phase::Accept;
+    const wire::VoteRequest::Item learn{.round = round,
+                                        .key = m_key,
+                                        .phase = Phase::Learn,
+                                        .view = m_request.view,
+                                        .ballot = m_outcome.proposal.ballot,
+                                        .set = m_outcome.proposal.set};
+    for (const Tally::Entry& voter : m_tally.entries()) {
+        wire::VoteRequest::Item item = learn;
+        if (wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted)
+            item.set.clear();
+        if (!voter.isLost)
+            m_context.outbox.add(voter.node, std::move(item));
+    }
+    if (round.isNone())
+        return;
+    m_request = learn;
+    for (Tally::Entry& voter : m_tally.entries())
+        voter.verdict.reset();
+    repeatAfter(firstPatience);
+}
+
 void Proposer::conclude()
 {
-    const std::vector<CallPtr>& calls = m_decision.calls;
     const bool wasAccepted = m_request.phase == Phase::Accept;
-    if (wasAccepted || isSettling()) {
-        for (const Tally::Entry& voter : m_tally.entries()) {
-            const bool hasSet = wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted;
-            if (!voter.isLost)
-                m_context.outbox.add(voter.node, {.round = {},
-                                                  .key = m_key,
-                                                  .phase = Phase::Learn,
-                                                  .ballot = m_outcome.proposal.ballot,
-                                                  .set = hasSet ? QByteArray() : m_outcome.proposal.set});
-        }
-    }
+    if (wasAccepted && m_isOrdinary)
+        return tellOutcome(m_ports.ids.next());
+    if (wasAccepted || (isSettling() && m_request.phase != Phase::Learn))
+        tellOutcome({});
+    const std::vector<CallPtr>& calls = m_decision.calls;
     for (size_t i = 0; i < calls.size(); ++i)
         answer(*calls[i], std::move(m_outcome.answers[i]));
     endDecision();
@@ -349,7 +453,12 @@ void Proposer::retryLater()
 
 void Proposer::endDecision()
 {
+    for (const auto& waiting : std::exchange(m_afterDecision, {})) {
+        if (*waiting)
+            m_ports.after({}, std::exchange(*waiting, nullptr));
+    }
     m_decision = {};
+    m_copies.clear();
     m_request.round = {};
     m_failures = 0;
     m_refusedSince.reset();
@@ -398,7 +507,8 @@ Error Proposer::noMajority(ErrorCode code) const
     QStringList reasons;
     for (const QuorumReport::Missing& voter : m_tally.report({}).missing)
         reasons.append(m_ports.peers.nameOf(voter.node) + u' ' + describeMissing(voter.reason, voter.detail));
-    return {code, u"This key is strict, and needs a majority of its primaries%1: %2."_s.arg(
+    return {code, u"%1 needs a majority of its primaries%2: %3."_s.arg(
+                      m_isOrdinary ? u"A condition on this key"_s : u"This key is strict, and"_s,
                       m_context.voter.electorate.history().terms().size() > 1
                           ? u" both before and after the last change of the ring"_s
                           : QString(),
@@ -414,6 +524,7 @@ void Proposer::note(TraceEvent event, NodeId node, const QString& problem) const
         if (problem.isEmpty())
             step.detail = m_request.phase == Phase::Read      ? u"read"_s
                           : m_request.phase == Phase::Prepare ? u"prepare"_s
+                          : m_request.phase == Phase::Learn   ? u"learn"_s
                                                               : u"accept"_s;
         m_ports.traces.step(call->request.trace, m_ports.clock.now(), std::move(step));
     }

@@ -3,7 +3,9 @@
 // order.
 //
 // Reads alone take one round, which promises nothing. Anything else takes a prepare and, unless nothing
-// changes, an accept. A failed round begins again after a random pause, until the calls' deadlines.
+// changes, an accept. For an ordinary key a majority must also learn the result before the answers, because
+// its ordinary reads see no votes. A failed round begins again after a random pause, until the calls'
+// deadlines.
 #pragma once
 
 #include "nodecore/engine/strict/acceptor.h"
@@ -40,6 +42,9 @@ public:
     void linkLost(NodeId node);
     // An idle proposer has no calls and no timers.
     bool isIdle() const { return !m_isRunning; }
+    // Calls resume when the running decision has ended, or has taken too long. The next decision begins after
+    // what `resume` writes. REQUIRES: !isIdle()
+    void afterDecision(std::function<void()> resume);
 
 private:
     bool isSettling() const;
@@ -48,7 +53,9 @@ private:
     void query(wire::Phase phase);
     void ask(wire::VoteRequest::Item request);
     void askVoters(Duration patience);
+    void repeatAfter(Duration patience);
     void take(const wire::VoteReply::Item& reply);
+    [[nodiscard]] bool mergeCopies();
     void evaluate();
     bool isBypassed(NodeId voter) const;
     Clocks heardClocks() const;
@@ -56,6 +63,7 @@ private:
     void endRound();
     void answerReads();
     void propose();
+    void tellOutcome(wire::RequestId round);
     void conclude();
     void retryOnFullDisks(std::vector<NodeId> refusers);
     void retryLater();
@@ -74,7 +82,9 @@ private:
     const Key m_key;
     const Slot m_slot = m_ports.replica.slot(m_key);
     std::deque<CallPtr> m_waiting;
+    std::vector<std::shared_ptr<std::function<void()>>> m_afterDecision; // each is null once called
     bool m_isRunning = false;
+    bool m_isOrdinary = false;
     TimerId m_timer;
 
     Decision m_decision;
@@ -84,6 +94,7 @@ private:
     std::vector<NodeId> m_soleVoters;       // of the next prepare; empty: all vote
     bool m_awaitsClocks = false;
     Decision::Prepared m_prepared;
+    QByteArrayList m_copies; // of an ordinary key: those that differ among the voters
     Decision::Outcome m_outcome;
     wire::VoteRequest::Item m_request{{}, m_key}; // of the running round; without an id if there is none
     Tally m_tally;

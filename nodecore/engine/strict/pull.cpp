@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/membership/table/member_stages.h"
 #include "nodecore/engine/ring/common_ranges.h"
+#include "nodecore/engine/strict/lineage.h"
 #include "nodecore/engine/strict/register.h"
 
 #include <algorithm>
@@ -112,10 +113,10 @@ void Pull::store(const wire::PullReply& page, const std::function<void(bool)>& d
         });
     };
     for (const auto& [key, ballot, isChosen, set] : page.items) {
-        if (const Result<Register> state = Register::decode(key, set); !state)
-            written(tl::make_unexpected(state.error()));
+        if (const Result<ProposalContents> contents = contentsOfProposal(key, set); !contents)
+            written(tl::make_unexpected(contents.error()));
         else
-            m_voter.votes.copy(key, {ballot, isChosen, set}, state->hasValue(), written);
+            m_voter.votes.copy(key, {ballot, isChosen, set}, contents->hasValue, written);
     }
     m_voter.promises.whenDurable(m_voter.promises.highest(), written);
 }

@@ -2,6 +2,7 @@
 #include "nodecore/engine/strict/pull_answer.h"
 
 #include "nodecore/engine/storage/preloader.h"
+#include "nodecore/engine/strict/ordinary_register.h"
 
 #include <algorithm>
 #include <utility>
@@ -61,7 +62,10 @@ public:
                 return false;
             for (const ObjectRecord& record : page->records) {
                 m_bytes += record.bytes.size();
-                add(record.key);
+                if (m_ports.isStrict(record.key) || ballotIn(record.bytes) > 0)
+                    add(record.key);
+                else
+                    --m_keysLeft; // no majority has decided the key
             }
             if (page->next) {
                 reply.next = {.hasVotes = true, .slot = slot, .after = page->next->after};
@@ -81,7 +85,7 @@ private:
     void add(const Key& key)
     {
         --m_keysLeft;
-        if (m_ports.peers.isOrdinary(key.bytes()) || !m_voter.electorate.isPrimary(m_asker, key))
+        if (!m_voter.electorate.isPrimary(m_asker, key))
             return;
         const Result<Proposal> latest = m_voter.votes.latest(key);
         m_isComplete = m_isComplete && latest;

@@ -2,13 +2,9 @@
 #include "nodecore/engine/strict/register.h"
 
 #include "nodecore/base/decimal.h"
-#include "nodecore/base/mutant.h"
 #include "nodecore/engine/request/operation.h"
-#include "nodecore/engine/request/write_terms.h"
-#include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/metadata.h"
-#include "nodecore/engine/wire/fields.h"
 
 #include <QtNumeric>
 
@@ -19,24 +15,6 @@ namespace ringmaster::strict {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-quint32 fingerprintOf(const PutRequest& write)
-{
-    if (write.increment)
-        return static_cast<quint32>(checksumOf("increment", static_cast<quint64>(*write.increment)));
-    return write.content ? static_cast<quint32>(checksumOf(*write.content)) : 0;
-}
-
-quint32 hashOfTerms(const PutRequest& write)
-{
-    return std::max(static_cast<quint32>(checksumOf(encodedTermsOf(write))), quint32{1});
-}
-
-bool isReceiptFor(const wire::Receipt& receipt, const PutRequest& write)
-{
-    return receipt.fingerprint == fingerprintOf(write) &&
-           (receipt.terms == 0 || receipt.terms == hashOfTerms(write));
-}
 
 // All that a receipt tells of the value after an update: the result of the first increment.
 crdt::Update outcomeOf(const PutRequest& write, const wire::Receipt& receipt)
@@ -64,11 +42,6 @@ quint64 versionIn(QByteArrayView set)
     return strict == dots.end() ? 0 : strict->counter;
 }
 
-quint64 receiptNameOf(const PutRequest& write)
-{
-    return checksumOf(write.idempotencyId, checksumOf(write.key.bytes()));
-}
-
 Result<Register> Register::decode(const Key& key, QByteArrayView set)
 {
     Register state(key);
@@ -91,15 +64,10 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
         state.m_contentType = contentTypeIn(sibling.metadata);
         state.m_label = crdt::labelIn(sibling.metadata);
         state.m_hasExpired = hasExpiredMark(sibling.metadata);
-        ByteReader lineage(metadataField(sibling.metadata, metadata_tag::lineage).value_or(QByteArrayView()));
-        state.m_proposers = wire::readList<Proposed>(lineage, 9, maxProposers, [](ByteReader& in) {
-            return Proposed{NodeId{in.u64()}, in.varint()};
-        });
-        state.m_receipts = wire::readReceipts(lineage, maxReceipts);
-        for (wire::Receipt& receipt : state.m_receipts)
-            receipt.terms = lineage.remaining() > 0 ? lineage.u32() : 0;
-        if (lineage.failed())
-            return failure(ErrorCode::Damaged, u"The lineage of a strict key cannot be read."_s);
+        Result<Lineage> lineage = Lineage::in(sibling.metadata);
+        if (!lineage)
+            return tl::make_unexpected(lineage.error());
+        state.m_lineage = *std::move(lineage);
     }
     return state;
 }
@@ -117,18 +85,9 @@ VersionVector Register::marked(const VersionVector& context) const
 
 QByteArray Register::encoded() const
 {
-    ByteWriter lineage;
-    wire::writeList(lineage, m_proposers, [&lineage](Proposed proposed) {
-        lineage.u64(proposed.by.value);
-        lineage.varint(proposed.version);
-    });
-    wire::writeReceipts(lineage, m_receipts);
-    for (const wire::Receipt& receipt : m_receipts)
-        lineage.u32(receipt.terms);
     SiblingSet set;
     set.write(m_key, marked(m_replaced), m_value, strictActor, m_written, m_version - 1,
-              withMetadataField(m_hasExpired ? withExpiredMark({}) : valueMetadata(), metadata_tag::lineage,
-                                lineage.result()));
+              m_lineage.addedTo(m_hasExpired ? withExpiredMark({}) : valueMetadata()));
     return set.encoded();
 }
 
@@ -287,44 +246,15 @@ RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire:
 RequestResult<PutResponse> Register::apply(const PutRequest& write, quint64 version, const Clocks& clocks,
                                            std::span<const wire::Receipt> recalled)
 {
-    wire::Receipt receipt{.version = version};
-    const bool isNamed = !write.idempotencyId.isEmpty() && !isMutant(Mutant::ApplyRetriesAgain);
-    if (isNamed) {
-        receipt.name = receiptNameOf(write);
-        receipt.fingerprint = fingerprintOf(write);
-        receipt.terms = hashOfTerms(write);
-        for (const auto known : {std::span<const wire::Receipt>(m_receipts), recalled}) {
-            if (const auto earlier = std::ranges::find(known, receipt.name, &wire::Receipt::name);
-                earlier != known.end())
-                return repeat(write, *earlier, clocks);
-        }
-    }
+    wire::Receipt receipt = receiptOf(write, version);
+    if (const wire::Receipt* earlier = m_lineage.find(receipt, recalled))
+        return repeat(write, *earlier, clocks);
     if (!meetsConditionsOf(write))
         return refusal({ErrorCode::PreconditionFailed, describeFailed(write.precondition)}, shown(clocks));
     if (const Result<void> changed = change(write, receipt, clocks); !changed)
         return refusal(changed.error());
-    if (isNamed)
-        m_receipts.push_back(receipt);
-    if (m_receipts.size() > maxReceipts)
-        m_receipts.erase(m_receipts.begin());
+    m_lineage.add(receipt);
     return response(clocks);
-}
-
-void Register::proposedBy(NodeId proposer)
-{
-    std::erase_if(m_proposers, [proposer](Proposed proposed) { return proposed.by == proposer; });
-    if (m_proposers.size() == maxProposers)
-        m_proposers.erase(m_proposers.begin());
-    m_proposers.push_back({proposer, m_version});
-}
-
-std::optional<quint64> Register::lastProposedBy(NodeId proposer, quint64 since) const
-{
-    if (const auto own = std::ranges::find(m_proposers, proposer, &Proposed::by); own != m_proposers.end())
-        return own->version >= since ? own->version : 0;
-    if (m_proposers.size() == maxProposers && m_proposers.front().version > since)
-        return std::nullopt;
-    return 0;
 }
 
 } // namespace ringmaster::strict

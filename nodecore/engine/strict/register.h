@@ -7,6 +7,7 @@
 
 #include "nodecore/engine/request/client_request.h"
 #include "nodecore/engine/strict/clocks.h"
+#include "nodecore/engine/strict/lineage.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -19,21 +20,15 @@ namespace ringmaster::strict {
 
 // Returns the number of the strict version in an encoded set, without verifying it; 0 if there is none.
 quint64 versionIn(QByteArrayView set);
-// Returns Receipt::name for a write with an idempotency id.
-quint64 receiptNameOf(const PutRequest& write);
-
 class Register {
 public:
-    static constexpr size_t maxReceipts = 64;
-    static constexpr size_t maxProposers = 16;
-
     // set: empty for a key that was never written, or was reaped.
     [[nodiscard]] static Result<Register> decode(const Key& key, QByteArrayView set);
     QByteArray encoded() const;
 
     quint64 version() const { return m_version; }
     bool hasValue() const { return m_value.has_value(); }
-    const std::vector<wire::Receipt>& receipts() const { return m_receipts; } // oldest first
+    const Lineage& lineage() const { return m_lineage; }
 
     // Removes the value if its TTL is over. If so, returns true, and the register needs a new number.
     bool expire(const Clocks& clocks);
@@ -48,17 +43,9 @@ public:
                                      std::span<const wire::Receipt> recalled);
 
     // Notes in the lineage that this node proposes the present version.
-    void proposedBy(NodeId proposer);
-    // Returns the latest of this version's ancestors, itself included, that the node has proposed; 0 if there
-    // is none from `since` on. Returns nothing if the lineage does not reach back that far.
-    std::optional<quint64> lastProposedBy(NodeId proposer, quint64 since) const;
+    void proposedBy(NodeId proposer) { m_lineage.proposedBy(proposer, m_version); }
 
 private:
-    struct Proposed {
-        NodeId by;
-        quint64 version = 0;
-    };
-
     explicit Register(Key key)
         : m_key(std::move(key))
     {}
@@ -86,9 +73,8 @@ private:
     QByteArray m_contentType;
     std::optional<crdt::Label> m_label; // if the value is a state
     bool m_hasExpired = false;
-    VersionVector m_replaced;          // tombstones from the time before the key was strict
-    std::vector<Proposed> m_proposers; // oldest first, each node once
-    std::vector<wire::Receipt> m_receipts;
+    VersionVector m_replaced; // tombstones from the time before the key was strict
+    Lineage m_lineage;
 };
 
 } // namespace ringmaster::strict

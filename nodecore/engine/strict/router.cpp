@@ -2,6 +2,7 @@
 #include "nodecore/engine/strict/router.h"
 
 #include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/trace_budget.h"
 
 #include <algorithm>
@@ -19,7 +20,9 @@ void failAtLeader(const Ports& ports, const Call& call, NodeId leader, ErrorCode
                   const QString& whatHappened)
 {
     auto failed = failureOf(
-        call, {code, u"%1 leads this strict key, and %2."_s.arg(ports.peers.nameOf(leader), whatHappened)});
+        call, {code, u"%1 leads this %2, and %3."_s.arg(
+                         ports.peers.nameOf(leader),
+                         ports.isStrict(call.request.key) ? u"strict key"_s : u"key"_s, whatHappened)});
     const size_t primaries = ports.peers.ring().preferenceList(ports.replica.slot(call.request.key)).size();
     QuorumReport& report = failed.value().quorum;
     report.n = static_cast<int>(primaries);
@@ -45,7 +48,7 @@ void Router::tryLeaders(const CallPtr& call, size_t first)
     const PeerDirectory& peers = m_ports.peers;
     const std::vector<NodeId>& primaries =
         peers.ring().preferenceList(m_ports.replica.slot(call->request.key));
-    while (first < primaries.size() && !peers.isReachable(primaries[first]))
+    while (first < primaries.size() && !mayLead(primaries[first], *call))
         ++first;
     if (first >= primaries.size())
         return m_lead(call);
@@ -64,13 +67,23 @@ void Router::tryLeaders(const CallPtr& call, size_t first)
         forward(attempt, primaries[first]);
 }
 
+// The decisions on an ordinary key meet its overwrites, which pass a full primary by.
+bool Router::mayLead(NodeId primary, const Call& call) const
+{
+    const PeerDirectory& peers = m_ports.peers;
+    const auto hasRoom = [&peers](NodeId node) { return peers.isReachable(node) && peers.takesValues(node); };
+    const Key& key = call.request.key;
+    return peers.isReachable(primary) &&
+           (hasRoom(primary) || m_ports.isStrict(key) ||
+            std::ranges::none_of(peers.ring().preferenceList(m_ports.replica.slot(key)), hasRoom));
+}
+
 bool Router::hasReachableAfter(const Call& call, size_t index) const
 {
     const std::vector<NodeId>& primaries =
         m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
-    return index < primaries.size() &&
-           std::ranges::any_of(std::span(primaries).subspan(index + 1),
-                               [this](NodeId node) { return m_ports.peers.isReachable(node); });
+    return index < primaries.size() && std::ranges::any_of(std::span(primaries).subspan(index + 1),
+                                                           [&](NodeId node) { return mayLead(node, call); });
 }
 
 void Router::forward(const CallPtr& call, NodeId leader)
@@ -84,6 +97,11 @@ void Router::forward(const CallPtr& call, NodeId leader)
                               .increment = request.increment,
                               .isExpiry = request.isExpiry,
                               .write = forwardRequestOf(request, id, budget)};
+    if (m_ports.transport.termsWith(leader).version < firstVersionWithKindsOfWrite) {
+        if (request.needsMajority)
+            return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"is not finalized yet"_s);
+        message.write.waitedMs = 0;
+    }
     const quint64 subject = wire::subjectOf(message.write);
     if (m_ports.transport.send(leader, wire::encode(std::move(message))) != SendResult::Queued)
         return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"its link takes no message"_s);
@@ -99,6 +117,17 @@ void Router::giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappe
     const Forwarded forwarded = std::move(m_forwarded.extract(id).mapped());
     m_ports.timers.cancel(forwarded.call->timer);
     failAtLeader(m_ports, *forwarded.call, forwarded.to, code, whatHappened);
+}
+
+bool Router::answerCheck(NodeId from, wire::RequestId id) const
+{
+    const auto found = m_forwarded.find(id);
+    if (found == m_forwarded.end() || found->second.to != from)
+        return false;
+    const Call& call = *found->second.call;
+    m_ports.send(from,
+                 answerForAwaited(id, call.request, call.deadline, m_ports.timers, m_ports.clock.now()));
+    return true;
 }
 
 bool Router::hasForwardedTo(NodeId node) const
@@ -150,7 +179,9 @@ void Router::handle(NodeId from, wire::LeadRequest request)
         m_ports.traces.end(trace, m_ports.clock.now(), result ? QString() : result.error().error.message);
         m_ports.send(from, std::move(reply));
     };
+    const ForwardedBy origin{from, write.id};
     PutRequest put = putRequestOf(std::move(write));
+    put.origin = origin;
     put.increment = request.increment;
     put.isExpiry = request.isExpiry;
     const MonoTime deadline = m_ports.clock.now() + std::min(put.options.timeout, maxRequestTimeout);

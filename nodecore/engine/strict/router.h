@@ -27,6 +27,8 @@ public:
     void routeToLeader(const CallPtr& call) { tryLeaders(call, 0); }
     void handle(NodeId from, wire::LeadRequest request);
     void handle(NodeId from, const wire::LeadReply& reply);
+    // Returns false unless the question is about a call that this node has forwarded, and still awaits.
+    bool answerCheck(NodeId from, wire::RequestId id) const;
     void linkLost(NodeId node);
     // True if a call that was forwarded to the node waits for its answer.
     bool hasForwardedTo(NodeId node) const;
@@ -40,6 +42,7 @@ private:
     };
 
     void tryLeaders(const CallPtr& call, size_t first);
+    bool mayLead(NodeId primary, const Call& call) const;
     bool hasReachableAfter(const Call& call, size_t index) const;
     void forward(const CallPtr& call, NodeId leader);
     void giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappened);

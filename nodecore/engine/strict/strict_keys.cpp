@@ -51,8 +51,9 @@ void StrictKeys::send(NodeId to, Message message)
         m_ports.send(to, std::move(message));
 }
 
-StrictKeys::StrictKeys(const Ports& ports, Hooks hooks)
+StrictKeys::StrictKeys(const Ports& ports, Coordinator& coordinator, Hooks hooks)
     : m_ports(ports)
+    , m_coordinator(coordinator)
     , m_voter{Electorate(m_ports, [this] { m_upkeep.wake(); }), Promises(ports.store), VoteStore(m_ports)}
     , m_upkeep(m_ports, m_voter,
                {.members = std::move(hooks.members),
@@ -67,14 +68,26 @@ StrictKeys::StrictKeys(const Ports& ports, Hooks hooks)
     , m_acceptor(m_ports, m_voter,
                  [this](NodeId to, wire::VoteReply reply) { sendReply(to, std::move(reply)); })
     , m_requests(m_ports, [this](NodeId to, wire::VoteRequest request) { send(to, std::move(request)); })
-    , m_router(m_ports, [this](CallPtr call) { lead(std::move(call)); })
+    , m_router(m_ports, [this](CallPtr call) { leadIfAwaited(std::move(call)); })
     , m_finisher(m_ports, m_voter,
                  {.routeToLeader = [this](const CallPtr& call) { m_router.routeToLeader(call); },
                   .lead = [this](CallPtr call) { lead(std::move(call)); }})
     , m_context{.ports = m_ports, .voter = m_voter, .outbox = m_requests, .idle = [this](const Key& key) {
                     dropWhenIdle(key);
                 }}
-{}
+{
+    coordinator.setDecisions(
+        {.isRunning =
+             [this](const Key& key) {
+                 const auto found = m_proposers.find(key);
+                 return found != m_proposers.end() && !found->second.isIdle();
+             },
+         .await =
+             [this](const Key& key, std::function<void()> resume) {
+                 m_proposers.at(key).afterDecision(std::move(resume));
+             },
+         .hasOpenVote = [this](const Key& key) { return m_voter.votes.openVote(key) != nullptr; }});
+}
 
 void StrictKeys::start(bool isIntact)
 {
@@ -94,6 +107,7 @@ void StrictKeys::start(bool isIntact)
             batch.remove(SideTable::Votes, name);
         m_ports.store.write(std::move(batch), [](const Result<void>&) {});
     }
+    m_upkeep.start();
     membersChanged();
 }
 
@@ -138,7 +152,8 @@ void StrictKeys::get(GetRequest request, GetCallback done)
            .content = {},
            .context = {},
            .options = request.options,
-           .trace = request.trace},
+           .trace = request.trace,
+           .needsMajority = request.needsMajority},
           [done = std::move(done)](RequestResult<PutResponse> result) {
               done(std::move(result).map([](PutResponse&& read) {
                   return GetResponse{std::move(read.siblings), std::move(read.quorum)};
@@ -158,7 +173,8 @@ void StrictKeys::route(Call::Kind kind, PutRequest request, PutCallback done)
         Call{.kind = kind, .request = std::move(request), .done = std::move(done), .deadline = deadline});
     const HashRing& ring = m_ports.peers.ring();
     if (const auto why = whyTooWeak(call->request.options,
-                                    std::min(ring.nodes().size(), static_cast<size_t>(ring.replicas()))))
+                                    std::min(ring.nodes().size(), static_cast<size_t>(ring.replicas())));
+        why && !call->request.needsMajority)
         return call->done(failureOf(*call, *why));
     m_router.route(call);
 }
@@ -167,7 +183,7 @@ std::optional<Error> StrictKeys::whyNotToLead(const Call& call) const
 {
     if (m_heldBytes > maxHeldBytes)
         return Error{ErrorCode::Unavailable,
-                     u"Too many requests for strict keys are waiting. Try again in a moment."_s};
+                     u"Too many requests are waiting for a majority. Try again in a moment."_s};
     const std::vector<NodeId>& primaries =
         m_ports.peers.ring().preferenceList(m_ports.replica.slot(call.request.key));
     const auto canStore = [this](NodeId node) {
@@ -178,16 +194,47 @@ std::optional<Error> StrictKeys::whyNotToLead(const Call& call) const
     if (call.request.content && std::ranges::any_of(primaries, isFull) &&
         std::ranges::count_if(primaries, canStore) < majorityOf(primaries.size()))
         return Error{ErrorCode::ReadOnly,
-                     u"Too many primaries of this strict key have a full disk or are down."_s};
+                     u"Too many primaries of this %1 have a full disk or are down."_s.arg(
+                         m_ports.isStrict(call.request.key) ? u"strict key" : u"key")};
     return std::nullopt;
+}
+
+void StrictKeys::leadIfAwaited(CallPtr call)
+{
+    const std::optional<ForwardedBy> origin = call->request.origin;
+    LateOverwrites& late = m_coordinator.lateOverwrites();
+    if (call->kind != Call::Kind::Write || !origin || !m_ports.decidesConditions() ||
+        !late.isInDoubt(*origin, {m_ports.clock.now(), call->deadline}))
+        return lead(std::move(call));
+    late.confirm(*origin, call->deadline, [this, call](const RequestResult<void>& confirmed) {
+        if (confirmed)
+            lead(call);
+        else
+            call->done(tl::make_unexpected(confirmed.error()));
+    });
 }
 
 void StrictKeys::lead(CallPtr call)
 {
+    if (call->kind != Call::Kind::Write || !call->request.needsMajority)
+        return propose(std::move(call));
+    m_coordinator.decide({.request = std::move(call->request),
+                          .time = {m_ports.clock.now(), call->deadline},
+                          .done = std::move(call->done)},
+                         [this, call](PendingWrite&& write) {
+                             call->request = std::move(write.request);
+                             call->done = std::move(write.done);
+                             propose(call);
+                         });
+}
+
+void StrictKeys::propose(CallPtr call)
+{
     const Key key = call->request.key;
     const ClusterSettings& settings = m_ports.membership.settings();
     if (call->kind != Call::Kind::Settle &&
-        (!settings.strict.covers(key.bytes()) || settings.changesKindOf(key.bytes())))
+        (settings.strict.covers(key.bytes()) == call->request.needsMajority ||
+         settings.changesKindOf(key.bytes())))
         return call->done(tl::make_unexpected(RequestFailure{.error = keyChangesItsKind(), .quorum = {}}));
     if (const std::optional<Error> why = whyNotToLead(*call))
         return call->done(failureOf(*call, *why));

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The strict keys of one node: owns the parts of this folder, and passes them requests, messages and events.
-// Start with README.md.
+// The strict keys of one node, and the conditions on its ordinary keys: owns the parts of this folder, and
+// passes them requests, messages and events. Start with README.md.
 //
 // Single-threaded. Each callback is called exactly once, possibly before the call returns.
 #pragma once
 
+#include "nodecore/engine/request/coordinator.h"
 #include "nodecore/engine/strict/finisher.h"
 #include "nodecore/engine/strict/listing.h"
 #include "nodecore/engine/strict/proposer.h"
@@ -26,12 +27,13 @@ public:
         std::function<bool()> areSummariesSound;
     };
 
-    StrictKeys(const Ports& ports, Hooks hooks);
+    // coordinator: must outlive this object.
+    StrictKeys(const Ports& ports, Coordinator& coordinator, Hooks hooks);
 
     // Call this before anything else writes to the store. isIntact: the store has all that it has synced.
     void start(bool isIntact);
 
-    // Only for keys that are not ordinary.
+    // Only for keys that are not ordinary, and for requests with needsMajority.
     void get(GetRequest request, GetCallback done);
     void put(PutRequest request, PutCallback done);
     void changePrefixes(const StrictPrefixes& wanted, PrefixChange::Done done)
@@ -64,6 +66,8 @@ public:
     void handle(NodeId from, const wire::PullReply& reply) { m_upkeep.handle(from, reply); }
     void handle(NodeId from, wire::VoterState state) { m_upkeep.handle(from, std::move(state)); }
 
+    bool answerCheck(NodeId from, wire::RequestId id) const { return m_router.answerCheck(from, id); }
+
     void membersChanged();
     void linkLost(NodeId node);
     // The store is older than this node's votes, or has a damaged strict key.
@@ -79,7 +83,10 @@ public:
 
 private:
     void route(Call::Kind kind, PutRequest request, PutCallback done);
+    // The steps of a call at its leader, in their order.
+    void leadIfAwaited(CallPtr call);
     void lead(CallPtr call);
+    void propose(CallPtr call);
     std::optional<Error> whyNotToLead(const Call& call) const;
     void sendReply(NodeId to, wire::VoteReply reply);
     void dropWhenIdle(const Key& key);
@@ -87,6 +94,7 @@ private:
     void send(NodeId to, Message message);
 
     const Ports m_ports;
+    Coordinator& m_coordinator;
     Voter m_voter;
     Upkeep m_upkeep;
     Acceptor m_acceptor;

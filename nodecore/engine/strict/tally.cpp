@@ -45,7 +45,7 @@ Tally::Tally(const RingHistory& history, Slot slot, wire::Phase phase)
             if (group.back() == m_entries.size())
                 m_entries.push_back({node});
         }
-        if (phase == wire::Phase::Accept || isMutant(Mutant::CountOneRing))
+        if (phase >= wire::Phase::Accept || isMutant(Mutant::CountOneRing))
             break;
     }
 }

@@ -30,7 +30,7 @@ public:
     };
 
     Tally() = default;
-    // Only the deciding ring accepts. The other phases ask all rings of the history.
+    // Only the deciding ring accepts and learns. The other phases ask all rings of the history.
     Tally(const RingHistory& history, Slot slot, wire::Phase phase);
 
     std::vector<Entry>& entries() { return m_entries; }

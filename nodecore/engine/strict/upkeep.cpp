@@ -31,8 +31,18 @@ Upkeep::Upkeep(const Ports& ports, Voter& voter, Hooks hooks)
 
 bool Upkeep::isNeeded() const
 {
-    return m_ports.membership.settings().usesStrictKeys() || !m_voter.electorate.history().isEmpty() ||
-           m_prefixChange.hasRequest() || !m_states.empty();
+    return m_ports.decidesConditions() || m_ports.membership.settings().usesStrictKeys() ||
+           !m_voter.electorate.history().isEmpty() || m_prefixChange.hasRequest() || !m_states.empty();
+}
+
+// The ticks also let Timers notice soon that the node has stood still.
+void Upkeep::start()
+{
+    m_ports.after(tickEvery, [this] {
+        if (isNeeded())
+            tick();
+        start();
+    });
 }
 
 void Upkeep::wake()
@@ -41,10 +51,7 @@ void Upkeep::wake()
         return;
     m_ports.after({}, [this] {
         m_isWoken = false;
-        if (m_ticks == 0)
-            tick();
-        else
-            proceed();
+        proceed();
     });
 }
 
@@ -53,13 +60,13 @@ void Upkeep::tick()
 {
     const bool isAwaited =
         m_voter.electorate.history().terms().size() != 1 || m_ports.membership.settings().nextStrict;
-    const bool repeatsAll = ++m_ticks % ticksPerRepetition == 0 || isAwaited;
+    const bool repeatsAll =
+        ++m_ticks % ticksPerRepetition == 0 || isAwaited || m_ports.replica.stamps().takeLeap();
     std::erase_if(m_announced, [&](const auto& entry) { return repeatsAll || !stateInView(entry.first); });
     proceed();
     sweep();
     if (m_voter.electorate.view() != 0)
         m_voter.promises.stayAhead();
-    m_ports.after(tickEvery, [this] { tick(); });
 }
 
 void Upkeep::proceed()
@@ -101,7 +108,7 @@ void Upkeep::moveVotes()
     if (m_hooks.areSummariesSound() && !m_ports.peers.isUnfilled(self))
         m_pull.proceed([this](NodeId node) { return stateInView(node) != nullptr; });
     const bool hasPulled = m_pull.isComplete();
-    if (hasPulled && m_pull.lacksMajority() &&
+    if (hasPulled && m_pull.lacksMajority() && m_ports.membership.settings().usesStrictKeys() &&
         std::exchange(m_warnedView, electorate.view()) != electorate.view())
         m_ports.log.write(
             {Severity::Error, "strict-majority-removed",
@@ -139,6 +146,8 @@ void Upkeep::announce()
         if (!m_ports.peers.isReachable(peer) || std::exchange(m_announced[peer], own) == own)
             continue;
         wire::VoterState message = own;
+        if (m_ports.transport.termsWith(peer).version >= firstVersionWithKindsOfWrite)
+            message.stamp = m_ports.replica.stamps().now();
         if (own.hasHistory && (own.view == 0 || !stateInView(peer))) {
             if (history.size() == 0)
                 electorate.history().encode(history);
@@ -150,6 +159,7 @@ void Upkeep::announce()
 
 void Upkeep::handle(NodeId from, wire::VoterState state)
 {
+    m_ports.replica.stamps().observe(state.stamp);
     const QByteArray history = std::exchange(state.history, {});
     const bool isSameView = state.view != 0 && state.view == m_voter.electorate.view();
     if (!history.isEmpty() && !isSameView && state.ring == m_ports.peers.ring().digestNumber()) {
@@ -201,8 +211,9 @@ void Upkeep::sweep()
             continue;
         const bool isOwn = electorate.isPrimary(m_ports.peers.self(), key);
         const bool hasMoved = !isOwn && electorate.history().terms().size() == 1;
-        if (hasMoved || m_ports.peers.isOrdinary(key.bytes()) ||
-            m_voter.votes.hasReached(key, vote.proposal.ballot))
+        const bool hasOtherKind =
+            vote.isOrdinary ? m_ports.isStrict(key) : m_ports.peers.isOrdinary(key.bytes());
+        if (hasMoved || hasOtherKind || m_voter.votes.hasReached(key, vote.proposal.ballot))
             m_voter.votes.drop(key);
         else if (isOwn && vote.isOpen())
             m_hooks.finish(key);

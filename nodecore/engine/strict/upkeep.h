@@ -2,7 +2,7 @@
 // The work that no client waits for: exchanges VoterStates, moves the votes to a new ring, lets a doubted
 // voter recover, and finds the votes that a proposer has left open.
 //
-// Sends nothing and starts no timer in a cluster that has never had a strict prefix.
+// Before firstVersionWithKindsOfWrite, it sends nothing in a cluster that has never had a strict prefix.
 #pragma once
 
 #include "nodecore/engine/storage/preloader.h"
@@ -26,6 +26,8 @@ public:
 
     Upkeep(const Ports& ports, Voter& voter, Hooks hooks);
 
+    // Call this once.
+    void start();
     bool isNeeded() const;
     // Looks at everything again, at the end of this turn.
     void wake();

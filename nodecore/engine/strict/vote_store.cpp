@@ -2,6 +2,7 @@
 #include "nodecore/engine/strict/vote_store.h"
 
 #include "nodecore/engine/storage/checked_bytes.h"
+#include "nodecore/engine/strict/ordinary_register.h"
 #include "nodecore/engine/strict/register.h"
 
 #include <optional>
@@ -36,8 +37,9 @@ std::optional<VoteStore::Vote> VoteStore::decode(const QByteArray& name, const Q
     if (!key || from.failed())
         return std::nullopt;
     vote.proposal.isChosen = !vote.isOpen();
-    const Result<Register> state = Register::decode(*key, vote.proposal.set);
-    vote.hasValue = state && state->hasValue();
+    const Result<ProposalContents> contents = contentsOfProposal(*key, vote.proposal.set);
+    vote.hasValue = contents && contents->hasValue;
+    vote.isOrdinary = ballotIn(vote.proposal.set) == vote.proposal.ballot;
     return vote;
 }
 
@@ -64,7 +66,7 @@ Result<Proposal> VoteStore::latest(const Key& key) const
     const Result<QByteArray> copy = m_ports.replica.read(key);
     if (!copy)
         return tl::make_unexpected(copy.error());
-    Proposal chosen{.ballot = versionIn(*copy), .set = *copy};
+    Proposal chosen{.ballot = numberIn(key, *copy), .set = *copy};
     const auto found = m_votes.find(key);
     if (found == m_votes.end() || found->second.proposal.ballot <= chosen.ballot)
         return chosen;
@@ -79,7 +81,7 @@ Result<Proposal> VoteStore::latest(const Key& key) const
 bool VoteStore::hasReached(const Key& key, quint64 number) const
 {
     const Result<QByteArray> copy = m_ports.replica.read(key);
-    return copy && versionIn(*copy) >= number;
+    return copy && numberIn(key, *copy) >= number;
 }
 
 quint64 VoteStore::ballotOf(const Key& key) const
@@ -88,10 +90,17 @@ quint64 VoteStore::ballotOf(const Key& key) const
     return found == m_votes.end() ? 0 : found->second.proposal.ballot;
 }
 
+quint64 VoteStore::numberIn(const Key& key, QByteArrayView set) const
+{
+    return m_ports.isStrict(key) ? versionIn(set) : ballotIn(set);
+}
+
 // A ballot above the version's number finishes a version that an earlier round has proposed.
 void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
 {
-    const IfFull ifFull = proposal.ballot > versionIn(proposal.set) ? IfFull::Lend : IfFull::Refuse;
+    const quint64 version =
+        SiblingSet::counterIn(proposal.set, m_ports.isStrict(key) ? strictActor : majorityActor);
+    const IfFull ifFull = proposal.ballot > version ? IfFull::Lend : IfFull::Refuse;
     vote(key, std::move(proposal), hasValue, ifFull, std::move(done));
 }
 
@@ -116,11 +125,13 @@ void VoteStore::vote(const Key& key, Proposal proposal, bool hasValue, IfFull if
 {
     std::optional<Vote> next;
     if (proposal.ballot > ballotOf(key)) {
-        const quint64 version = versionIn(proposal.set);
+        const quint64 version = numberIn(key, proposal.set);
+        const bool isOrdinary = ballotIn(proposal.set) == proposal.ballot;
         next = Vote{.proposal = std::move(proposal),
                     .version = version,
                     .since = m_ports.clock.now(),
-                    .hasValue = hasValue};
+                    .hasValue = hasValue,
+                    .isOrdinary = isOrdinary};
     } else if (const auto held = m_votes.find(key); held != m_votes.end() && !held->second.isStored) {
         next = held->second;
     }
@@ -141,7 +152,7 @@ void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Sto
     if (const auto held = m_votes.find(key);
         held != m_votes.end() && held->second.proposal.ballot == chosen.ballot)
         held->second.proposal.isChosen = true;
-    const quint64 version = versionIn(chosen.set);
+    const quint64 version = numberIn(key, chosen.set);
     const bool usesReserve =
         isStoreFull() && !hasReached(key, version) && takeReserve(key, chosen.set, ifFull, done);
     Store::WriteDone closeVote = [this, key, learning = m_learning.insert(key), ballot = chosen.ballot,
@@ -170,7 +181,7 @@ bool VoteStore::isStoreFull()
 
 bool VoteStore::takeReserve(const Key& key, const QByteArray& set, IfFull ifFull, Store::WriteDone& done)
 {
-    const quint64 version = versionIn(set);
+    const quint64 version = numberIn(key, set);
     const Vote* held = openVote(key);
     const bool isHeld =
         (held != nullptr && held->isStored && held->version == version) || hasReached(key, version);

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The latest proposal that this node holds for each strict key.
+// The latest proposal that this node holds for each key.
 //
 // An accepted proposal is a vote in SideTable::Votes, and in memory. Once it is chosen it enters the replica.
 // Its ballot is usually its version's number, so the vote can then go. If the version was chosen under a
-// later ballot, a vote without a set remembers that ballot until the key's next version.
+// later ballot, a vote without a set remembers that ballot until the key's next version. The set of an
+// ordinary key names that ballot itself.
 #pragma once
 
 #include "nodecore/engine/strict/ports.h"
@@ -16,7 +17,7 @@
 namespace ringmaster::strict {
 
 struct Proposal {
-    quint64 ballot = 0;   // 0: the key has no strict version
+    quint64 ballot = 0;   // 0: the key has no decided version
     bool isChosen = true; // false: not known to be
     QByteArray set;
 };
@@ -28,6 +29,7 @@ public:
         quint64 version = 0;
         MonoTime since = {}; // of its last write, or the end of that write
         bool hasValue = false;
+        bool isOrdinary = false;
         bool isStored = false; // its batch cannot be refused any more
         bool isOpen() const { return !proposal.set.isEmpty(); }
     };
@@ -75,6 +77,8 @@ private:
     WriteBatch hold(const Key& key, Vote vote);
     void write(const Key& key, WriteBatch batch, Store::WriteDone done);
     quint64 ballotOf(const Key& key) const;
+    // Of a strict key: its version's number. Of an ordinary key: its ballot.
+    quint64 numberIn(const Key& key, QByteArrayView set) const;
 
     const Ports& m_ports;
     std::map<Key, Vote> m_votes;

@@ -7,6 +7,27 @@
 
 namespace ringmaster {
 
+namespace {
+
+bool lastHasValue(const SiblingSet& siblings)
+{
+    if (siblings.versionCount() < 2)
+        return siblings.hasValue();
+    SiblingSet last = siblings;
+    last.hideOverwritten();
+    return last.hasValue();
+}
+
+bool hasExpiredSince(std::optional<WallTime> contextExpiry, const SiblingSet& siblings)
+{
+    if (siblings.lastRenewal() != 0)
+        return siblings.hidesValue() && contextExpiry != alreadyExpired;
+    const std::optional<WallTime> now = siblings.shownAt();
+    return contextExpiry && now && *contextExpiry <= *now;
+}
+
+} // namespace
+
 bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
            std::optional<WallTime> contextExpiry)
 {
@@ -14,15 +35,15 @@ bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionV
     case Precondition::None:
         return true;
     case Precondition::Absent:
-        return !siblings.hasValue();
+        return !lastHasValue(siblings);
     case Precondition::Present:
-        return siblings.hasValue();
+        return lastHasValue(siblings);
     case Precondition::Unchanged:
         break;
     }
     if (siblings.isEmpty())
         return context.isEmpty(); // otherwise what was read has been deleted and reaped
-    if (contextExpiry && siblings.shownAt() && *contextExpiry <= *siblings.shownAt())
+    if (hasExpiredSince(contextExpiry, siblings))
         return false;
     const std::vector<Sibling> all = siblings.allSiblings();
     return std::all_of(all.begin(), all.end(),
@@ -34,8 +55,47 @@ bool isStillMet(Precondition precondition, const SiblingSet& siblings, const Ver
     if (precondition != Precondition::Absent)
         return isMet(precondition, siblings, context);
     return std::ranges::all_of(siblings.effectiveSiblings(), [&](const Sibling& sibling) {
-        return sibling.tombstone || (expiryOf(sibling) && context.covers(sibling.dot));
+        const bool mayBeHidden = expiryOf(sibling) || stampIn(sibling.metadata) != 0;
+        return sibling.tombstone || (mayBeHidden && context.covers(sibling.dot));
     });
+}
+
+void coverTombstones(Edit& edit, const SiblingSet& siblings)
+{
+    if (!edit.content || !edit.context.isEmpty() || !edit.replaces.empty() || siblings.hasStates())
+        return;
+    const std::vector<Sibling> all = siblings.allSiblings();
+    std::optional<ActorId> blocked; // a context that covers a dot covers the actor's older values too
+    for (auto version = all.rbegin(); version != all.rend(); ++version) {
+        if (!version->tombstone)
+            blocked = version->dot.actor;
+        else if (version->dot.actor != blocked)
+            edit.context.raise(version->dot.actor, version->dot.counter, version->written);
+    }
+}
+
+Error overtakenWrite()
+{
+    return {ErrorCode::Unavailable,
+            QStringLiteral(
+                "The write was delayed, and would change a later one. Nothing was written; try again.")};
+}
+
+Result<void> stamp(Edit& edit, const SiblingSet& siblings, HybridClock& clock)
+{
+    Stamp own = 0;
+    if (hasExpiredMark(edit.metadata)) {
+        for (const Sibling& version : siblings.allSiblings())
+            own = std::max(own, edit.context.covers(version.dot) ? stampIn(version.metadata) : 0);
+    } else if (edit.replacesAll && !edit.isUpdate) {
+        const Stamp seen = siblings.lastOverwrite();
+        if (clock.isOvertaken(edit.began, seen))
+            return tl::make_unexpected(overtakenWrite());
+        own = clock.stampFor(edit.began, seen);
+    }
+    if (own != 0)
+        edit.metadata = withStamp(edit.metadata, own);
+    return {};
 }
 
 Dot apply(Edit edit, SiblingSet& siblings, const Key& key, ActorId actor, WallTime now, quint64 counterFloor)
@@ -53,8 +113,10 @@ Dot apply(Edit edit, SiblingSet& siblings, const Key& key, ActorId actor, WallTi
         for (const Sibling& sibling : before) {
             if (isReplaced(sibling) || edit.context.covers(sibling.dot) || !seen.covers(sibling.dot))
                 continue;
-            siblings.write(key, {}, sibling.tombstone ? SiblingSet::Content() : sibling.value, actor,
-                           sibling.written, counterFloor, sibling.metadata);
+            const Dot copy =
+                siblings.write(key, {}, sibling.tombstone ? SiblingSet::Content() : sibling.value, actor,
+                               sibling.written, counterFloor, sibling.metadata);
+            siblings.renew(copy, sibling.renewal);
         }
     }
     return siblings.write(key, seen, std::move(edit.content), actor, now, counterFloor,

@@ -28,14 +28,31 @@ struct Edit {
     bool isUpdate = false;               // this and the next two: see PutRequest
     std::shared_ptr<const SiblingSet> priorRead = {};
     bool mayLackWrites = false;
+    std::optional<Dot> renews = {}; // this and the next: see PutRequest
+    std::optional<Stamp> seenRenewal = {};
+    MonoTime began = {}; // when the write was asked for; it gets its stamp from that
 };
 
-// A value that the set hides because it has expired counts as absent. contextExpiry: see ClientContext.
+// A value counts as absent if the set hides it because it has expired, or if the last overwrite is a delete.
+// contextExpiry: see ClientContext.
 bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
            std::optional<WallTime> contextExpiry = {});
 // The second check, on the set of the minting replica, after a read has found the precondition met. Reads no
 // clock: if the key had to be absent, a value with a TTL that the context covers had expired for that read.
 bool isStillMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context);
+
+// True if the key was renewed after a read whose lastRenewal() is given.
+inline bool isRenewedSince(std::optional<Stamp> seenRenewal, const SiblingSet& siblings)
+{
+    return seenRenewal && siblings.lastRenewal() > *seenRenewal;
+}
+
+// Lets an edit without a context replace the set's tombstones, as far as a context can name them alone.
+void coverTombstones(Edit& edit, const SiblingSet& siblings);
+// Stamps an overwrite. An expiry tombstone takes the stamp of what it replaces, so that no earlier overwrite
+// shows through. Fails if the edit is so late that it would replace a later overwrite.
+[[nodiscard]] Result<void> stamp(Edit& edit, const SiblingSet& siblings, HybridClock& clock);
+Error overtakenWrite();
 
 // Applies the edit without checking its precondition, and returns the new version's dot. actor, now and
 // counterFloor: see SiblingSet::write().

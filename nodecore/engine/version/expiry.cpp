@@ -40,13 +40,19 @@ bool hasExpiredMark(QByteArrayView metadata)
     return metadataField(metadata, metadata_tag::expired).has_value();
 }
 
-std::optional<WallTime> expiryOf(WallTime written, QByteArrayView metadata)
+Ttl ttlOf(const Sibling& version)
 {
-    const Ttl ttl = ttlIn(metadata);
+    return version.renewal.stamp != 0 ? version.renewal.ttl : ttlIn(version.metadata);
+}
+
+std::optional<WallTime> expiryOf(WallTime written, QByteArrayView metadata, const Renewal& renewal)
+{
+    const auto [begin, ttl] =
+        renewal.stamp != 0 ? std::pair(renewal.at, renewal.ttl) : std::pair(written, ttlIn(metadata));
     if (ttl == noTtl)
         return std::nullopt;
     // The time of a version may come from anybody, so the sum must not overflow.
-    return WallTime{std::min(written.msSinceEpoch, std::numeric_limits<qint64>::max() - ttl.count()) +
+    return WallTime{std::min(begin.msSinceEpoch, std::numeric_limits<qint64>::max() - ttl.count()) +
                     ttl.count()};
 }
 
@@ -55,8 +61,8 @@ Ttl timeLeft(const Sibling& version, WallTime now)
     const std::optional<WallTime> expiry = expiryOf(version);
     if (!expiry)
         return noTtl;
-    if (now <= version.written)
-        return ttlIn(version.metadata);
+    if (now <= (version.renewal.stamp != 0 ? version.renewal.at : version.written))
+        return ttlOf(version);
     return now < *expiry ? Ttl(expiry->msSinceEpoch - now.msSinceEpoch) : Ttl(1);
 }
 
@@ -70,6 +76,8 @@ std::optional<WallTime> firstExpiry(const SiblingSet& shown, const VersionVector
     std::optional<WallTime> first;
     if (!shown.hasExpiry())
         return first;
+    if (shown.hidesValue() && shown.lastRenewal() != 0)
+        return alreadyExpired;
     for (const Sibling& sibling : shown.siblings()) {
         const std::optional<WallTime> expiry = expiryOf(sibling);
         if (expiry && context.covers(sibling.dot) && (!first || *expiry < *first))
@@ -109,7 +117,7 @@ ExpiryDelete planExpiry(const std::vector<Sibling>& siblings, const std::functio
         if (version->tombstone) {
             if (hasExpiredMark(version->metadata))
                 plan.context.raise(dot.actor, dot.counter);
-        } else if (ttlIn(version->metadata) != noTtl && isDue(dot) && isOriginDue(*version)) {
+        } else if (ttlOf(*version) != noTtl && isDue(dot) && isOriginDue(*version)) {
             plan.values.push_back(dot);
             plan.context.raise(dot.actor, dot.counter);
             if (isMutant(Mutant::OrderByWallClock))

@@ -2,7 +2,7 @@
 // Values with a time to live (TTL): how it is stored with a version, and which versions a delete can remove
 // when it is over. Pure functions. repair/expiry.md describes the whole.
 //
-// The TTL is a field of the version's metadata, so it goes wherever the version goes.
+// The TTL is a field of the version's metadata, or of its Renewal, so it goes wherever the version goes.
 #pragma once
 
 #include "nodecore/engine/version/sibling_set.h"
@@ -30,12 +30,15 @@ inline bool isAboutExpiry(QByteArrayView metadata)
     return !metadata.isEmpty() && (ttlIn(metadata) != noTtl || hasExpiredMark(metadata));
 }
 
-// Returns written + TTL, which is a time on the clock of the node that minted the version; nothing if the
+// The TTL that is in force: that of the version's renewal, or else that in its metadata.
+Ttl ttlOf(const Sibling& version);
+
+// Returns when the TTL ends, on the clock of the node that minted or renewed the version; nothing if the
 // version has no TTL.
-std::optional<WallTime> expiryOf(WallTime written, QByteArrayView metadata);
+std::optional<WallTime> expiryOf(WallTime written, QByteArrayView metadata, const Renewal& renewal = {});
 inline std::optional<WallTime> expiryOf(const Sibling& version)
 {
-    return expiryOf(version.written, version.metadata);
+    return expiryOf(version.written, version.metadata, version.renewal);
 }
 
 // Takes the time that a write was under way off its TTL, so that a value that is rewritten often still
@@ -48,7 +51,11 @@ Ttl timeLeft(const Sibling& version, WallTime now);
 // The same for a sibling that `shown` shows, at the time of SiblingSet::hideExpired().
 Ttl timeLeft(const Sibling& version, const SiblingSet& shown);
 
-// Returns when the first value expires that `shown` shows and `context` covers; nothing if none has a TTL.
+// A renewal moves the expiry that a context names. So a context says instead that a renewed value has
+// expired.
+inline constexpr WallTime alreadyExpired{1};
+// Returns when the first value expires that `shown` shows and `context` covers; nothing if none has a TTL; or
+// alreadyExpired.
 std::optional<WallTime> firstExpiry(const SiblingSet& shown, const VersionVector& context);
 
 // A delete of expired values.

@@ -20,11 +20,12 @@ namespace metadata_tag {
 inline constexpr quint64 seen = 1;          // what the version's writer had seen; see seen.h
 inline constexpr quint64 ttl = 2;           // how long the value lives; see expiry.h
 inline constexpr quint64 expired = 3;       // the tombstone replaces expired values; see expiry.h
-inline constexpr quint64 lineage = 4;       // the latest writes of a strict key; see strict/register.h
+inline constexpr quint64 lineage = 4;       // the latest decided writes; see strict/lineage.h
 inline constexpr quint64 contentType = 5;   // of the value, as its writer has named it
 inline constexpr quint64 crdtLabel = 6;     // the value is a state; see crdt/marks.h
 inline constexpr quint64 crdtRemains = 7;   // the states that a tombstone or a plain value has replaced
 inline constexpr quint64 unknownExpiry = 8; // see crdt/unknown_expiry.h
+inline constexpr quint64 stamp = 9;         // the version is an overwrite; see hybrid_clock.h
 } // namespace metadata_tag
 
 // Returns the bytes of the field, which point into the block; nothing if there is no such field.

@@ -25,7 +25,7 @@ bool isHiddenAt(WallTime now, const Version& version)
 {
     if (version.tombstone)
         return hasExpiredMark(version.metadata);
-    const std::optional<WallTime> expiry = expiryOf(version.written, version.metadata);
+    const std::optional<WallTime> expiry = expiryOf(version.written, version.metadata, version.renewal);
     return expiry && *expiry <= now;
 }
 
@@ -52,6 +52,8 @@ size_t SiblingSet::versionCount() const
 
 size_t SiblingSet::siblingCount() const
 {
+    if (const Stored* last = decisiveOverwrite())
+        return isHidden(*last) ? 0 : 1;
     size_t count = 0;
     for (const Entry& entry : m_entries) {
         for (const Stored& stored : entry.values)
@@ -64,6 +66,8 @@ size_t SiblingSet::siblingCount() const
 
 bool SiblingSet::hasValue() const
 {
+    if (const Stored* last = decisiveOverwrite())
+        return !last->tombstone && !isHidden(*last);
     return std::any_of(m_entries.begin(), m_entries.end(), [this](const Entry& entry) {
         return std::any_of(entry.values.begin(), entry.values.end(),
                            [this](const Stored& stored) { return !stored.tombstone && !isHidden(stored); });
@@ -82,8 +86,9 @@ bool SiblingSet::hidesValue() const
 bool SiblingSet::hasExpiry() const
 {
     return std::any_of(m_entries.begin(), m_entries.end(), [](const Entry& entry) {
-        return std::any_of(entry.values.begin(), entry.values.end(),
-                           [](const Stored& stored) { return isAboutExpiry(stored.metadata); });
+        return std::any_of(entry.values.begin(), entry.values.end(), [](const Stored& stored) {
+            return isAboutExpiry(stored.metadata) || stored.renewal.stamp != 0;
+        });
     });
 }
 
@@ -104,9 +109,31 @@ bool SiblingSet::isHidden(const Stored& stored) const
     return isHiddenAt(*m_shownAt, effective);
 }
 
+const SiblingSet::Stored* SiblingSet::decisiveOverwrite() const
+{
+    if ((!m_showsOnlyLast && !m_shownAt) || versionCount() < 2)
+        return nullptr;
+    const Stored* last = nullptr;
+    Stamp greatest = 1;
+    for (const Entry& entry : m_entries) {
+        for (const Stored& stored : entry.values) {
+            const Stamp stamp = stampIn(stored.metadata);
+            if (stamp == 0 && !isHidden(stored))
+                return nullptr; // its writer has asked for a merge
+            if (stamp >= greatest) {
+                greatest = stamp;
+                last = &stored;
+            }
+        }
+    }
+    return last != nullptr && (m_showsOnlyLast || isHidden(*last)) ? last : nullptr;
+}
+
 std::vector<Sibling> SiblingSet::siblings() const
 {
     std::vector<Sibling> shown = effectiveSiblings();
+    if (const Stored* last = decisiveOverwrite())
+        std::erase_if(shown, [last](const Sibling& sibling) { return sibling.checksum != last->checksum; });
     if (m_shownAt)
         std::erase_if(shown, [this](const Sibling& sibling) { return isHiddenAt(*m_shownAt, sibling); });
     if (hasStates())
@@ -122,7 +149,7 @@ std::vector<Sibling> SiblingSet::allSiblings() const
         Dot dot{entry.actor, entry.counter};
         for (const Stored& stored : entry.values) {
             all.push_back(Sibling{dot, stored.written, stored.tombstone, stored.value, stored.metadata,
-                                  stored.checksum});
+                                  stored.checksum, stored.renewal});
             --dot.counter;
         }
     }
@@ -145,6 +172,36 @@ quint64 SiblingSet::counterOf(ActorId actor) const
 {
     const Entry* entry = find(actor);
     return entry ? entry->counter : 0;
+}
+
+Stamp SiblingSet::lastOverwrite() const
+{
+    Stamp last = 0;
+    for (const Entry& entry : m_entries) {
+        for (const Stored& stored : entry.values)
+            last = std::max(last, stampIn(stored.metadata));
+    }
+    return last;
+}
+
+Stamp SiblingSet::lastRenewal() const
+{
+    Stamp last = 0;
+    for (const Entry& entry : m_entries) {
+        for (const Stored& stored : entry.values)
+            last = std::max(last, stored.renewal.stamp);
+    }
+    return last;
+}
+
+void SiblingSet::renew(Dot dot, const Renewal& renewal)
+{
+    const Entry* entry = find(dot.actor);
+    if (entry == nullptr || dot.counter > entry->counter || dot.counter <= withoutValueUpTo(*entry))
+        return;
+    Stored& stored = entryOf(dot.actor).values[entry->counter - dot.counter];
+    if (!stored.tombstone)
+        stored.renewal = std::max(stored.renewal, renewal);
 }
 
 namespace {
@@ -197,7 +254,7 @@ VersionVector SiblingSet::clockOf(const Sibling& sibling) const
 {
     VersionVector clock;
     for (const Entry& entry : m_entries) {
-        if (entry.actor == crdt::markActor)
+        if (entry.actor == crdt::markActor || entry.actor == ballotActor)
             continue;
         // Only the time of the newest dot of an entry is known.
         const WallTime minted = entry.values.empty() ? entry.minted : WallTime{};
@@ -297,13 +354,18 @@ bool SiblingSet::join(Entry& mine, const Entry& theirs, std::vector<Dot>* contra
     for (quint64 counter = seenByBoth; counter > gone; --counter) {
         Stored& ours = mine.values[mine.counter - counter];
         const Stored& other = theirs.values[theirs.counter - counter];
-        if (ours.checksum == other.checksum && ours.damaged == other.damaged)
+        const bool isSameVersion = ours.checksum == other.checksum;
+        const Renewal renewal = isSameVersion ? std::max(ours.renewal, other.renewal) : other.renewal;
+        if (isSameVersion)
+            changed |= std::exchange(ours.renewal, renewal) != renewal;
+        if (isSameVersion && ours.damaged == other.damaged)
             continue;
         const bool contradict = !ours.damaged && !other.damaged;
         if (contradict && contradictions != nullptr)
             contradictions->push_back(Dot{mine.actor, counter});
         if (contradict ? ours.precedes(other) : ours.damaged && !other.damaged) {
             ours = other;
+            ours.renewal = renewal;
             changed = true;
         }
     }

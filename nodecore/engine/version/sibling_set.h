@@ -21,14 +21,25 @@
 #include "nodecore/base/bytes.h"
 #include "nodecore/base/key.h"
 #include "nodecore/base/result.h"
+#include "nodecore/engine/version/hybrid_clock.h"
 #include "nodecore/engine/version/version_vector.h"
 
 #include <QByteArray>
 
+#include <chrono>
 #include <optional>
 #include <vector>
 
 namespace ringmaster {
+
+// Gives a version another TTL than that in its metadata. Of two renewals the greater one holds. A renewal
+// ends with its version, so it cannot bring a value back, make a sibling, or outdate a context.
+struct Renewal {
+    Stamp stamp = 0;                  // 0: the version was not renewed
+    WallTime at = {};                 // when the new TTL begins
+    std::chrono::milliseconds ttl{0}; // 0: the value no longer expires
+    friend auto operator<=>(const Renewal&, const Renewal&) = default;
+};
 
 // A surviving version of a key. A tombstone is the version that a delete writes.
 struct Sibling {
@@ -38,6 +49,7 @@ struct Sibling {
     QByteArray value;    // empty in a tombstone
     QByteArray metadata; // fields by tag, see metadata.h; may be empty
     quint64 checksum = 0;
+    Renewal renewal = {}; // not covered by the checksum
     friend bool operator==(const Sibling&, const Sibling&) = default;
 };
 
@@ -83,6 +95,11 @@ public:
     // siblings() then leave out expired values and expiry tombstones. The context still covers them. The
     // encoding is unchanged, and merging this set into another one hides nothing there.
     void hideExpired(WallTime now);
+    // Turns the set into what a reader of one value is shown: if all versions are overwrites, only the last.
+    // That may be a delete. Like hideExpired(), this changes neither the context nor the encoding.
+    //
+    // Once the last overwrite has expired, hideExpired() alone hides the earlier ones too.
+    void hideOverwritten() { m_showsOnlyLast = versionCount() > 1; }
     // The time given to hideExpired(); nothing if the set has nothing that could be hidden. A strict key
     // always has it, because its time is that of a majority, which no single node's clock can replace.
     std::optional<WallTime> shownAt() const { return m_shownAt; }
@@ -99,6 +116,11 @@ public:
 
     // Returns the largest known counter of the actor, 0 if there is none.
     quint64 counterOf(ActorId actor) const;
+    // The same for an encoded set, which it does not verify.
+    static quint64 counterIn(QByteArrayView bytes, ActorId actor);
+    // Both return the greatest stamp, or 0: of the overwrites, and of the renewals.
+    Stamp lastOverwrite() const;
+    Stamp lastRenewal() const;
     // Returns true if both sets have the same newest dot of the actor, but for different writes (time or
     // content differ). Then two stores have minted it.
     bool contradicts(const SiblingSet& other, ActorId actor) const;
@@ -125,6 +147,11 @@ public:
     // versions is removed with them.
     Dot write(const Key& key, const VersionVector& context, Content content, ActorId actor, WallTime now,
               quint64 counterFloor = 0, QByteArray metadata = {});
+
+    // Does nothing unless the set has a value with this dot, and no greater renewal of it.
+    void renew(Dot dot, const Renewal& renewal);
+    // Removes everything that the context covers, and remembers the context.
+    void discard(const VersionVector& context);
 
     // Computes the least upper bound of both sets. Commutative, associative, idempotent. Returns true if this
     // set has changed.
@@ -172,6 +199,7 @@ private:
         quint64 checksum = 0;
         QByteArray value;
         QByteArray metadata;
+        Renewal renewal = {};
         friend bool operator==(const Stored&, const Stored&) = default;
         bool precedes(const Stored& other) const; // a total order that is the same on every node
     };
@@ -185,14 +213,16 @@ private:
     struct Codec; // reads both formats; sibling_set_codec.h
 
     bool isHidden(const Stored& stored) const;
+    // Returns the version that hides all others; null if none does.
+    const Stored* decisiveOverwrite() const;
     const Entry* find(ActorId actor) const;
     Entry& entryOf(ActorId actor); // creates an entry with counter 0 if there is none
-    void discard(const VersionVector& context);
     static void renameOlder(const Key& key, Entry& entry);
     static bool join(Entry& mine, const Entry& theirs, std::vector<Dot>* contradictions);
 
     std::vector<Entry> m_entries; // ascending by actor
     bool m_isIncomplete = false;
+    bool m_showsOnlyLast = false;
     std::optional<WallTime> m_shownAt;
 };
 

@@ -9,7 +9,7 @@ namespace ringmaster {
 
 namespace codec {
 
-enum Kind : quint8 { KindValue = 0, KindTombstone = 1 };
+enum Kind : quint8 { KindValue = 0, KindTombstone = 1, KindRenewedValue = 2 };
 
 inline constexpr qsizetype leastEntryBytes = 8 + 1 + 1 + 1;
 

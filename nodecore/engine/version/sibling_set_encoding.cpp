@@ -5,13 +5,14 @@
 //   head   = FF FF 42, flags (1 byte), varint number of entries, entry...    by actor, strictly ascending
 //   entry  = actor (8 bytes), varint counter, time minted, varint number of values, value...
 //   value  = age, kind (1 byte), varint length of the metadata, if a value: varint length of it,
-//            its checksum (8 bytes)                          newest first
+//            its checksum (8 bytes), if renewed: renewal     newest first
+//   renewal = varint stamp, age of the TTL's beginning, varint milliseconds of the TTL
 //   check  = checksum of the head (8 bytes)
 //   flags  = 1 if the set is incomplete, otherwise 0
 //   body   = metadata, the value's bytes                     of each value, in the order of the head
 //   time   = zigzag varint of milliseconds since 1970
 //   age    = zigzag varint of (entry's minted - value's written): 0, one byte, in a newest value
-//   kind   = 0 for a value, 1 for a tombstone
+//   kind   = 0 for a value, 1 for a tombstone, 2 for a renewed value (from peer protocol 13 on)
 //
 // Metadata is a block of tagged fields (metadata.h), so new fields need no new format.
 //
@@ -83,6 +84,7 @@ struct ValueHead {
     qsizetype metadataBytes = 0;
     qsizetype valueBytes = 0;
     quint64 checksum = 0;
+    Renewal renewal;
 };
 
 qsizetype readLength(ByteReader& from, qsizetype most)
@@ -100,13 +102,20 @@ ValueHead readValueHead(ByteReader& from, const codec::EntryHead& entry, quint64
     value.dot = Dot{entry.actor, entry.counter - index};
     value.written = codec::earlierBy(from.varint(), entry.minted);
     const quint8 kind = from.u8();
-    if (kind > codec::KindTombstone)
+    if (kind > codec::KindRenewedValue)
         from.fail();
     value.tombstone = kind == codec::KindTombstone;
     value.metadataBytes = readLength(from, SiblingSet::maxMetadataBytes);
     if (!value.tombstone)
         value.valueBytes = readLength(from, SiblingSet::maxValueBytes);
     value.checksum = from.u64();
+    if (kind == codec::KindRenewedValue) {
+        value.renewal = {.stamp = from.varint(),
+                         .at = codec::earlierBy(from.varint(), entry.minted),
+                         .ttl = Ttl(readLength(from, Ttl(maxTtl).count()))};
+        if (value.renewal.stamp == 0)
+            from.fail();
+    }
     return value;
 }
 
@@ -224,11 +233,18 @@ void SiblingSet::Codec::encodeHead(const SiblingSet& set, ByteWriter& to)
         to.varint(entry.values.size());
         for (const Stored& stored : entry.values) {
             to.varint(codec::difference(entry.minted, stored.written));
-            to.u8(stored.tombstone ? codec::KindTombstone : codec::KindValue);
+            const Renewal& renewal = stored.renewal;
+            const codec::Kind kindOfValue = renewal.stamp != 0 ? codec::KindRenewedValue : codec::KindValue;
+            to.u8(stored.tombstone ? codec::KindTombstone : kindOfValue);
             to.varint(static_cast<quint64>(stored.metadata.size()));
             if (!stored.tombstone)
                 to.varint(static_cast<quint64>(stored.value.size()));
             to.u64(stored.checksum);
+            if (renewal.stamp == 0)
+                continue;
+            to.varint(renewal.stamp);
+            to.varint(codec::difference(entry.minted, renewal.at));
+            to.varint(static_cast<quint64>(renewal.ttl.count()));
         }
     }
 }
@@ -288,7 +304,8 @@ std::optional<SiblingSet> SiblingSet::Codec::read(const Key& key, QByteArrayView
                                                    .damaged = !body.isSound || !isMetadata(body.metadata),
                                                    .checksum = head.checksum,
                                                    .value = body.bytes.toByteArray(),
-                                                   .metadata = body.metadata.toByteArray()});
+                                                   .metadata = body.metadata.toByteArray(),
+                                                   .renewal = head.renewal});
         });
     set.m_isIncomplete = flags == FlagIncomplete;
     return set;
@@ -322,7 +339,7 @@ bool SiblingSet::hasExpiry(QByteArrayView bytes)
     walkHead(
         from, [](const codec::EntryHead&) {},
         [&](const ValueHead& value) {
-            found = found || isAboutExpiry(body.first(value.metadataBytes));
+            found = found || value.renewal.stamp != 0 || isAboutExpiry(body.first(value.metadataBytes));
             body = body.sliced(value.metadataBytes + value.valueBytes);
         });
     return found;
@@ -383,7 +400,8 @@ std::optional<SoleValue> soleValueIn(const Key& key, QByteArrayView encoded)
     if (!body.isSound || !isMetadata(body.metadata) || hasExpiredMark(body.metadata) ||
         crdt::labelIn(body.metadata))
         return std::nullopt;
-    return SoleValue{last.dot, body.bytes, parts->entries > 1, expiryOf(last.written, body.metadata)};
+    return SoleValue{last.dot, body.bytes, parts->entries > 1,
+                     expiryOf(last.written, body.metadata, last.renewal)};
 }
 
 std::optional<quint64> clockDigestOf(QByteArrayView encodedSet, ActorId coordinator)
@@ -402,6 +420,19 @@ std::optional<quint64> clockDigestOf(QByteArrayView encodedSet, ActorId coordina
     ByteReader from(parts->head);
     walkHead(from, add, [](const ValueHead&) {});
     return digest;
+}
+
+quint64 SiblingSet::counterIn(QByteArrayView bytes, ActorId actor)
+{
+    if (!bytes.startsWith(marker))
+        return 0;
+    quint64 counter = 0;
+    ByteReader from(bytes.sliced(marker.size()));
+    walkHead(
+        from,
+        [&](const codec::EntryHead& entry) { counter = entry.actor == actor ? entry.counter : counter; },
+        [](const ValueHead&) {});
+    return counter;
 }
 
 std::vector<Dot> SiblingSet::dotsIn(QByteArrayView bytes, size_t most)

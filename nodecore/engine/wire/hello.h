@@ -51,6 +51,8 @@ inline constexpr quint16 firstVersionWithUnknownExpiry = 12;
 inline constexpr quint16 firstVersionWithoutExpiredRows = 12;
 // From this version on, a member table says whether somebody has chosen N.
 inline constexpr quint16 firstVersionWithReplicaChoice = 13;
+// An older program would take a renewed value for damage, and drop the votes on an ordinary key.
+inline constexpr quint16 firstVersionWithKindsOfWrite = 13;
 
 struct ProtocolOffer {
     quint16 newest = protocolVersion;

@@ -132,10 +132,17 @@ struct ForwardRequest {
     std::optional<WallTime> endsAt = {};
     bool isUpdate = false;        // see PutRequest; needs firstVersionWithCrdts
     ForwarderView forwarder = {}; // only with isEdit(); needs ProtocolOffer::catchesUp
+    // See PutRequest. These four need firstVersionWithKindsOfWrite.
+    std::optional<Dot> renews = {};
+    std::optional<Stamp> seenRenewal = {};
+    bool needsMajority = false;
+    quint32 waitedMs = 0;                // since RequestOptions::beganAt, if that is worth telling
+    std::optional<MonoTime> sentAt = {}; // not sent: the receiver's estimate, on its own clock
+    bool namesKindOfWrite() const { return renews || seenRenewal || needsMajority || waitedMs > 0; }
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||
-               contextExpiry || wantsOwnContext || !contentType.isEmpty();
+               contextExpiry || wantsOwnContext || !contentType.isEmpty() || namesKindOfWrite();
     }
     friend bool operator==(const ForwardRequest&, const ForwardRequest&) = default;
 };

@@ -208,7 +208,7 @@ void readEdit(ByteReader& from, ForwardRequest& m)
         m.contentType = from.bytes(maxContentTypeBytes);
     if ((conditions & hasEndFlag) != 0)
         m.endsAt = WallTime{static_cast<qint64>(from.u64())};
-    if (from.u64() != checksumOf(editOf(m)) || !m.isEdit())
+    if (from.u64() != checksumOf(editOf(m)))
         from.fail();
 }
 
@@ -220,6 +220,37 @@ void writeForwarderView(ByteWriter& to, const ForwarderView& view)
     if (view.clockDigest)
         to.u64(*view.clockDigest);
     to.u8(view.needsNoState ? 1 : 0);
+}
+
+// Takes the place of the first flag of a ForwarderView, which may follow.
+constexpr quint8 kindOfWriteMark = 2;
+
+QByteArray kindOfWriteOf(const ForwardRequest& m)
+{
+    ByteWriter to;
+    to.u8(m.needsMajority ? 1 : 0);
+    to.u32(m.waitedMs);
+    to.u8(m.renews ? 1 : 0);
+    if (m.renews) {
+        to.u64(m.renews->actor.value);
+        to.varint(m.renews->counter);
+    }
+    to.u8(m.seenRenewal ? 1 : 0);
+    if (m.seenRenewal)
+        to.varint(*m.seenRenewal);
+    return to.take();
+}
+
+void readKindOfWrite(ByteReader& from, ForwardRequest& m)
+{
+    m.needsMajority = readFlag(from);
+    m.waitedMs = from.u32();
+    if (readFlag(from))
+        m.renews = Dot{ActorId{from.u64()}, from.varint()};
+    if (readFlag(from))
+        m.seenRenewal = from.varint();
+    if (from.u64() != checksumOf(kindOfWriteOf(m)) || !m.namesKindOfWrite())
+        from.fail();
 }
 
 ForwarderView readForwarderView(ByteReader& from)
@@ -256,6 +287,12 @@ void write(ByteWriter& to, const ForwardRequest& m)
     const QByteArray edit = editOf(m);
     to.raw(edit);
     to.u64(checksumOf(edit));
+    if (m.namesKindOfWrite()) {
+        const QByteArray kind = kindOfWriteOf(m);
+        to.u8(kindOfWriteMark);
+        to.raw(kind);
+        to.u64(checksumOf(kind));
+    }
     if (m.forwarder != ForwarderView())
         writeForwarderView(to, m.forwarder);
 }
@@ -277,8 +314,15 @@ ForwardRequest read(ByteReader& from, std::in_place_type_t<ForwardRequest>)
     m.idempotencyId = from.bytes(maxIdempotencyIdBytes);
     if (from.u64() != checkOf(m) || body != bodyOf(m))
         from.fail();
-    if (from.remaining() > 0)
-        readEdit(from, m);
+    if (from.remaining() == 0)
+        return m;
+    readEdit(from, m);
+    if (ByteReader ahead = from; ahead.u8() == kindOfWriteMark) {
+        from = ahead;
+        readKindOfWrite(from, m);
+    }
+    if (!m.isEdit())
+        from.fail();
     if (from.remaining() > 0)
         m.forwarder = readForwarderView(from);
     return m;

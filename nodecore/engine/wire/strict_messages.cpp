@@ -22,6 +22,11 @@ void writeFlag(ByteWriter& to, bool flag)
     to.u8(flag ? 1 : 0);
 }
 
+bool hasCopies(const VoteReply& reply)
+{
+    return std::ranges::any_of(reply.items, [](const auto& item) { return !item.copy.isEmpty(); });
+}
+
 void writeCursor(ByteWriter& to, const PullRequest::Cursor& cursor)
 {
     writeFlag(to, cursor.hasVotes);
@@ -69,11 +74,18 @@ void write(ByteWriter& to, const VoteRequest& m)
         to.bytes(item.set);
         writeList(to, item.names, [&to](quint64 name) { to.u64(name); });
     });
+    if (std::ranges::none_of(m.items, [](const auto& item) { return item.knownCopy.has_value(); }))
+        return;
+    for (const VoteRequest::Item& item : m.items) {
+        writeFlag(to, item.knownCopy.has_value());
+        if (item.knownCopy)
+            to.u64(*item.knownCopy);
+    }
 }
 
 VoteRequest read(ByteReader& from, std::in_place_type_t<VoteRequest>)
 {
-    return {readList<VoteRequest::Item>(from, 16, maxVoteItems, [](ByteReader& in) {
+    VoteRequest m{readList<VoteRequest::Item>(from, 16, maxVoteItems, [](ByteReader& in) {
         return VoteRequest::Item{.round = readRequestId(in),
                                  .key = readKey(in),
                                  .phase = readUpTo(in, Phase::Learn),
@@ -84,6 +96,15 @@ VoteRequest read(ByteReader& from, std::in_place_type_t<VoteRequest>)
                                  .names = readList<quint64>(in, 8, maxRecalledWrites,
                                                             [](ByteReader& name) { return name.u64(); })};
     })};
+    if (from.remaining() == 0)
+        return m;
+    for (VoteRequest::Item& item : m.items) {
+        if (readFlag(from))
+            item.knownCopy = from.u64();
+    }
+    if (std::ranges::none_of(m.items, [](const auto& item) { return item.knownCopy.has_value(); }))
+        from.fail();
+    return m;
 }
 
 void write(ByteWriter& to, const VoteReply& m)
@@ -106,6 +127,10 @@ void write(ByteWriter& to, const VoteReply& m)
         for (const Receipt& receipt : item.receipts)
             to.u32(receipt.terms);
     }
+    if (!hasCopies(m))
+        return;
+    for (const VoteReply::Item& item : m.items)
+        to.bytes(item.copy);
 }
 
 VoteReply read(ByteReader& from, std::in_place_type_t<VoteReply>)
@@ -128,6 +153,12 @@ VoteReply read(ByteReader& from, std::in_place_type_t<VoteReply>)
         for (Receipt& receipt : item.receipts)
             receipt.terms = from.u32();
     }
+    if (from.remaining() == 0)
+        return m;
+    for (VoteReply::Item& item : m.items)
+        item.copy = from.bytes(maxSetBytes);
+    if (!hasCopies(m))
+        from.fail();
     return m;
 }
 
@@ -195,18 +226,26 @@ void write(ByteWriter& to, const VoterState& m)
     to.u64(m.settings);
     to.u8(static_cast<quint8>(m.stage));
     to.bytes(m.history);
+    if (m.stamp != 0)
+        to.varint(m.stamp);
 }
 
 VoterState read(ByteReader& from, std::in_place_type_t<VoterState>)
 {
-    return {.ring = from.u64(),
-            .view = from.u64(),
-            .hasHistory = readFlag(from),
-            .hasPulled = readFlag(from),
-            .isVoter = readFlag(from),
-            .settings = from.u64(),
-            .stage = readUpTo(from, PrefixStage::HasKeys),
-            .history = from.bytes(maxRingHistoryBytes)};
+    VoterState m{.ring = from.u64(),
+                 .view = from.u64(),
+                 .hasHistory = readFlag(from),
+                 .hasPulled = readFlag(from),
+                 .isVoter = readFlag(from),
+                 .settings = from.u64(),
+                 .stage = readUpTo(from, PrefixStage::HasKeys),
+                 .history = from.bytes(maxRingHistoryBytes)};
+    if (from.remaining() == 0)
+        return m;
+    m.stamp = from.varint();
+    if (m.stamp == 0)
+        from.fail();
+    return m;
 }
 
 void write(ByteWriter& to, const LeadRequest& m)

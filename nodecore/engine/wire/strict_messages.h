@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages about strict keys (strict/README.md). All need firstVersionWithStrictKeys.
+// The messages by which a majority decides (strict/README.md). All need firstVersionWithStrictKeys, and those
+// about an ordinary key firstVersionWithKindsOfWrite.
 //
 // A `view` is the digest of the sender's strict::RingHistory; 0 if it has none that is durable.
 #pragma once
@@ -7,6 +8,7 @@
 #include "nodecore/base/key.h"
 #include "nodecore/base/types.h"
 #include "nodecore/engine/storage/store.h"
+#include "nodecore/engine/version/hybrid_clock.h"
 #include "nodecore/engine/wire/request_id.h"
 
 #include <optional>
@@ -40,7 +42,7 @@ enum class Phase : quint8 {
     Read,    // "What have you accepted?"
     Prepare, // the same, and "accept nothing below this range from now on"
     Accept,  // "Store this proposal."
-    Learn,   // "This proposal was chosen." Gets no reply.
+    Learn,   // "This proposal was chosen." Gets a reply only if it names a round.
 };
 
 // The rounds of any number of keys.
@@ -55,6 +57,8 @@ struct VoteRequest {
         quint64 ballot = 0;
         QByteArray set = {};             // empty in a Learn that follows its Accept
         std::vector<quint64> names = {}; // of the receipts that a Prepare asks for
+        // In Read and Prepare of an ordinary key: the proposer needs no copy with this checksum.
+        std::optional<quint64> knownCopy = {};
         friend bool operator==(const Item&, const Item&) = default;
     };
     std::vector<Item> items;
@@ -73,6 +77,7 @@ struct VoteReply {
         QByteArray set = {};
         std::vector<Receipt> receipts = {};
         quint64 dueVersion = 0; // the version whose TTL the voter has counted to its end, if any
+        QByteArray copy = {};   // of an ordinary key; `set` is then only that of an open vote
         friend bool operator==(const Item&, const Item&) = default;
     };
     quint64 highest = 0; // number that the voter has seen
@@ -131,6 +136,7 @@ struct VoterState {
     quint64 settings = 0; // digest of the settings that `stage` is about
     PrefixStage stage = PrefixStage::Busy;
     QByteArray history = {}; // empty if the receiver has the same view
+    Stamp stamp = 0;         // of the sender's HybridClock; needs firstVersionWithKindsOfWrite
     friend bool operator==(const VoterState&, const VoterState&) = default;
 };
 

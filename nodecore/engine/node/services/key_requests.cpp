@@ -7,6 +7,7 @@
 #include "nodecore/engine/node/node_parts.h"
 #include "nodecore/engine/node/request_bounds.h"
 #include "nodecore/engine/node/services/local_reads.h"
+#include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/update_request.h"
 #include "nodecore/engine/wire/hello.h"
 
@@ -80,12 +81,17 @@ void KeyRequests::put(PutRequest request, PutCallback done)
     }
     if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
+    const MonoTime now = m_parts.ports.clock.now();
+    request.options.receivedAt = request.options.receivedAt.value_or(now);
+    request.options.beganAt = std::min(request.options.beganAt.value_or(now), now);
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback measured = metered(kind, request, std::move(done));
     passGate(m_parts.gate, std::move(request), std::move(measured),
              [this](PutRequest&& write, PutCallback&& answer) {
                  if (std::optional<Error> refusal = m_parts.readiness.refusalOfRequests())
                      return answer(tl::make_unexpected(unanswered(std::move(*refusal))));
+                 if (auto late = refusalIfLate(write, m_parts.timers, m_parts.ports.clock.now()))
+                     return answer(tl::make_unexpected(std::move(*late)));
                  m_parts.router.putInTurn(std::move(write), std::move(answer));
              });
 }

@@ -92,6 +92,47 @@ Result<void> DotMinter::checkContext(const HeldSet& held, const VersionVector& c
                        "written. Read the key again and write with the context of that read."));
 }
 
+// This node may have agreed to the expiry of a value that is due here. Only a new version outlives that.
+std::optional<Dot> DotMinter::renew(const Key& key, SiblingSet& set, const Edit& edit, WallTime now) const
+{
+    if (!edit.renews || std::ranges::count(set.allSiblings(), *edit.renews, &Sibling::dot) == 0 ||
+        std::ranges::count(m_records.expiries.dueValuesOf(key), *edit.renews) > 0)
+        return std::nullopt;
+    set.renew(*edit.renews, {.stamp = m_records.stamps.stampFor(edit.began, set.lastRenewal()),
+                             .at = now,
+                             .ttl = ttlIn(edit.metadata)});
+    return edit.renews;
+}
+
+Result<Dot> DotMinter::addVersion(const Key& key, SiblingSet& set, Edit edit, WallTime& written)
+{
+    const bool hasStates = crdt::concerns(edit, set);
+    if (edit.replacesAll)
+        edit.context.merge(set.context());
+    coverTombstones(edit, set);
+    if (const Result<void> stamped = stamp(edit, set, m_records.stamps); !stamped)
+        return tl::make_unexpected(stamped.error());
+    if (m_records.history)
+        edit.metadata = withSeen(edit.metadata, seenBy(edit));
+    if (isMutant(edit.content ? Mutant::SkipContextOnWrite : Mutant::SkipContextOnDelete))
+        edit.context = {};
+    // The new version replaces damaged versions that no node has a sound copy of.
+    if (const IntegrityLog::Damaged* record = m_records.integrity.find(key); record && record->isBeyondRepair)
+        edit.context.merge(set.contextOfDamaged().value_or(VersionVector()));
+    const auto minterFor = [&, takesSpare =
+                                   edit.wantsOwnContext || edit.isUpdate](const VersionVector& context) {
+        return takesSpare ? m_actor.takeSpare(set, context, written) : m_actor.asMinter();
+    };
+    if (hasStates) {
+        return crdt::write(std::move(edit), set, key, minterFor, written).map([&](crdt::Written state) {
+            written = state.at;
+            return state.dot;
+        });
+    }
+    const auto [actor, floor] = minterFor(edit.context);
+    return apply(std::move(edit), set, key, actor, written, floor);
+}
+
 Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit)
 {
     const auto damaged = [] {
@@ -100,45 +141,31 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
             QStringLiteral("This node's copy of the key is damaged and is being repaired. Nothing was "
                            "written; try again."));
     };
-    if (!isStillMet(edit.precondition, held.set, edit.context) && !isMutant(Mutant::CheckConditionsOnce))
+    const bool isMet =
+        isStillMet(edit.precondition, held.set, edit.context) && !isRenewedSince(edit.seenRenewal, held.set);
+    if (!isMet && !isMutant(Mutant::CheckConditionsOnce))
         return failure(ErrorCode::PreconditionFailed,
                        QStringLiteral("The key has changed in the meantime. Nothing was written."));
     // Giving a version another dot computes a new checksum, which would make damage look sound.
     const IntegrityLog::Damaged* record = m_records.integrity.find(key);
     const bool isBeyondRepair = record && record->isBeyondRepair;
     const bool replacesUnread = edit.replacesAll && !isBeyondRepair && !coversDamage(edit.context, held.set);
-    const bool hasStates = crdt::concerns(edit, held.set);
-    const bool losesState = hasStates && !isBeyondRepair && held.set.hasDamagedVersion();
+    const bool losesState = !isBeyondRepair && held.set.hasDamagedVersion() && crdt::concerns(edit, held.set);
     if (replacesUnread || losesState || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
         return damaged();
-    if (edit.replacesAll)
-        edit.context.merge(held.set.context());
-    if (m_records.history)
-        edit.metadata = withSeen(edit.metadata, seenBy(edit));
     MintedWrite minted;
-    if (isMutant(edit.content ? Mutant::SkipContextOnWrite : Mutant::SkipContextOnDelete))
-        edit.context = {};
-    // The new version replaces damaged versions that no node has a sound copy of.
-    if (isBeyondRepair)
-        edit.context.merge(held.set.contextOfDamaged().value_or(VersionVector()));
     minted.written = m_records.clock.wallNow();
     if (edit.endsAt)
         edit.metadata =
             withTtl(edit.metadata, ttlEndingAt(edit.endsAt, ttlIn(edit.metadata), minted.written));
-    const auto minterFor = [&, takesSpare =
-                                   edit.wantsOwnContext || edit.isUpdate](const VersionVector& context) {
-        return takesSpare ? m_actor.takeSpare(held.set, context, minted.written) : m_actor.asMinter();
-    };
-    if (hasStates) {
-        const auto written = crdt::write(std::move(edit), held.set, key, minterFor, minted.written);
-        if (!written)
-            return tl::make_unexpected(written.error());
-        minted.dot = written->dot;
-        minted.written = written->at;
-    } else {
-        const auto [actor, floor] = minterFor(edit.context);
-        minted.dot = apply(std::move(edit), held.set, key, actor, minted.written, floor);
-    }
+    if (edit.renews &&
+        m_records.stamps.isOvertaken(edit.began, std::max(held.set.lastOverwrite(), held.set.lastRenewal())))
+        return tl::make_unexpected(overtakenWrite());
+    const std::optional<Dot> renewed = renew(key, held.set, edit, minted.written);
+    const Result<Dot> dot = renewed ? *renewed : addVersion(key, held.set, std::move(edit), minted.written);
+    if (!dot)
+        return tl::make_unexpected(dot.error());
+    minted.dot = *dot;
     if (held.set.hasDamagedVersion())
         return damaged();
     if (held.set.isIncomplete())

@@ -83,6 +83,10 @@ private:
 
     // Leaves the result's set empty; it is held.set, without the mark of an incomplete set.
     Result<MintedWrite> mintOnto(const Key& key, HeldSet& held, Edit edit);
+    // Returns the renewed dot; or nothing, and the edit must then write a version.
+    std::optional<Dot> renew(const Key& key, SiblingSet& set, const Edit& edit, WallTime now) const;
+    // Returns the new version's dot. May move `written`.
+    Result<Dot> addVersion(const Key& key, SiblingSet& set, Edit edit, WallTime& written);
     // Returns Malformed if the context contains a dot of this actor that nobody has ever seen.
     [[nodiscard]] Result<void> checkContext(const HeldSet& held, const VersionVector& context);
     // Returns Conflict if the write exceeds the limits for siblings and makes the set larger.

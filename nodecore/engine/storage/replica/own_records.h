@@ -47,6 +47,7 @@ struct OwnRecords {
     IntegrityLog integrity = {};
     ExpiryIndex expiries{store, clock};
     SiblingWatch siblings = {};
+    HybridClock stamps{clock};
 
     Slot slot(const Key& key) const { return slotOf(partitioner, key); }
     // Durable or not. A record that is damaged completely counts as empty and incomplete once the actor has

@@ -57,11 +57,18 @@ QByteArray metadataOfCopy(const Sibling& version, const SiblingSet& saved)
     return withContentType(withTtl({}, timeLeft(version, saved)), contentTypeIn(version.metadata));
 }
 
+// Copies are no overwrites, so a copy of an earlier overwrite would be in conflict with that of the last.
+Versions withoutOverwritten(SiblingSet set)
+{
+    set.hideOverwritten();
+    return set.siblings();
+}
+
 // Oldest first. The versions of one actor ascend by counter even if its clock has jumped back, because a
 // receipt covers all smaller counters.
 Versions inWritingOrder(const SiblingSet& saved)
 {
-    Versions versions = saved.siblings();
+    Versions versions = withoutOverwritten(saved);
     for (Sibling& version : versions)
         version.metadata = metadataOfCopy(version, saved);
     std::reverse(versions.begin(), versions.end());
@@ -76,11 +83,12 @@ Versions inWritingOrder(const SiblingSet& saved)
 // Returns the live siblings. As in inWritingOrder(), each TTL is the rest at the time of `saved`.
 Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const RestoredCopies& copies)
 {
-    Versions versions = live.siblings();
+    Versions versions = withoutOverwritten(live);
     for (Sibling& version : versions) {
         if (const auto copy = copies.find(version.dot); copy != copies.end()) {
             version.written = copy->second.from;
             version.metadata = copy->second.metadata;
+            version.renewal = {};
         }
         version.metadata = metadataOfCopy(version, saved);
     }
