@@ -70,6 +70,8 @@ ActorName ActorNames::nameOf(const QString& actor) const
     const quint64 id = actor.toULongLong(&isNumber, 16);
     if (id == strictActor.value)
         return {{}, u"strict"_s};
+    if (id == majorityActor.value)
+        return {{}, u"majority"_s};
     auto above = m_known.lowerBound(id);
     if (above == m_known.end())
         above = m_known.begin(); // the ids of spare actors wrap around

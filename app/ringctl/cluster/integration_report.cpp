@@ -28,8 +28,6 @@ constexpr std::array<IntegrationTrouble, 12> integrationTroubles{{
      "WARNING: parts of the store of %1 cannot be read. The log says when it is rebuilt. %2"_L1},
     {"storage"_L1, "rebuilds"_L1,
      "WARNING: the store of %1 was damaged, and was rebuilt. Check the disk. The log names the damaged store, which can be deleted."_L1},
-    {redis_word::section, redis_word::ordinaryLocks,
-     "Redis clients of %1 use locks or counters on keys that are not strict, so these can fail in a split. See \"ringctl strict add\"."_L1},
     {redis_word::section, redis_word::crossSlot,
      "WARNING: Redis clients of %1 were refused transactions with several keys. See ringnode --redis-multi."_L1},
     {redis_word::section, redis_word::selectRefused,

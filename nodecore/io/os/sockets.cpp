@@ -27,6 +27,14 @@ qint64 unacknowledgedBytes(int socket)
     return bytes;
 }
 
+std::chrono::milliseconds ageOfReceivedData(int socket)
+{
+    tcp_info info{};
+    socklen_t size = sizeof info;
+    return std::chrono::milliseconds(
+        getsockopt(socket, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 ? info.tcpi_last_data_recv : 0);
+}
+
 bool sendLocalDatagram(const QByteArray& address, const QByteArray& message)
 {
     sockaddr_un to{.sun_family = AF_UNIX, .sun_path = {}};

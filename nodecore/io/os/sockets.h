@@ -14,6 +14,9 @@ void limitUnacknowledgedTime(int socket, std::chrono::milliseconds limit);
 // The bytes of a TCP connection that the kernel has not sent, or the peer has not acknowledged. 0 if unknown.
 qint64 unacknowledgedBytes(int socket);
 
+// How long ago a TCP connection has last received data. 0 if unknown.
+std::chrono::milliseconds ageOfReceivedData(int socket);
+
 // Sends one datagram to a Unix socket, and waits while its queue is full. address: an absolute path, or '@'
 // and a name in the abstract namespace (unix(7)). Returns false if the address is neither, or nobody listens.
 bool sendLocalDatagram(const QByteArray& address, const QByteArray& message);

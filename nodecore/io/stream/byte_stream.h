@@ -9,6 +9,7 @@
 #include <QHostAddress>
 #include <QString>
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <span>
@@ -80,6 +81,8 @@ public:
     // Returns sharedSecretBytes that only the two sides of this stream know, and that differ for each label
     // (RFC 5705). Available once the first byte was read; empty if the stream is not encrypted.
     virtual QByteArray sharedSecret(QByteArrayView /*label*/) const { return {}; }
+    // How long ago the newest bytes have reached this machine, whether they were read or not. 0 if unknown.
+    virtual std::chrono::milliseconds ageOfReceived() const { return {}; }
     // Returns the cause of State::Broken, for the log.
     virtual QString problem() const = 0;
 

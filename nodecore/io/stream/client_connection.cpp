@@ -36,6 +36,9 @@ void ClientConnection::streamReadable()
 {
     if (!isHalfWay())
         progressed();
+    m_lastReadArrivedAt = m_arrival.ofNextRead(*m_stream, ClientPort::now());
+    if (m_in.isEmpty() && !isInRequest())
+        m_receivedAt = m_lastReadArrivedAt;
     std::span<char> buffer = m_port.readBuffer();
     const ByteStream::Moved got = m_stream->read(buffer);
     addMoved(got.bytes);
@@ -60,8 +63,10 @@ void ClientConnection::process(QByteArrayView received)
 {
     QByteArrayView rest = received;
     bool hasTaken = false;
-    while (m_isOpen && !isFull() && takeRequest(rest))
+    while (m_isOpen && !isFull() && takeRequest(rest)) {
         hasTaken = true;
+        m_receivedAt = m_lastReadArrivedAt;
+    }
     if (hasTaken)
         progressed();
     if (!m_isOpen)

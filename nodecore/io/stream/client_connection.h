@@ -7,6 +7,7 @@
 #pragma once
 
 #include "nodecore/base/types.h"
+#include "nodecore/io/stream/arrival_time.h"
 #include "nodecore/io/stream/byte_stream.h"
 #include "nodecore/io/stream/memory_budget.h"
 
@@ -49,6 +50,8 @@ protected:
     bool isOutputFull() const;
     bool isOpen() const { return m_isOpen; }
     const ByteStream& clientStream() const { return *m_stream; }
+    // When the request that is being taken has reached this machine, or a little earlier.
+    MonoTime receivedAt() const { return m_receivedAt; }
     // Takes requests again, from the event loop, after isBusy() has become false.
     void resume();
     // Counts a request in progress. Returns false if all clients' requests together need too much memory; the
@@ -94,6 +97,9 @@ private:
     qint64 m_moved = 0;        // bytes received and sent
     qint64 m_movedAtProgress = 0;
     MonoTime m_progressAt;
+    ArrivalTime m_arrival;
+    MonoTime m_receivedAt;
+    MonoTime m_lastReadArrivedAt;
     bool m_hasEnded = false; // the client sends nothing more
     bool m_isEnding = false; // nothing more is taken from it
     bool m_isOpen = true;

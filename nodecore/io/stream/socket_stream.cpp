@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/stream/socket_stream.h"
 
+#include "nodecore/io/os/sockets.h"
 #include "nodecore/io/stream/socket.h"
 
 #include <algorithm>
@@ -135,6 +136,11 @@ QHostAddress SocketStream::remoteAddress() const
     if (::getpeername(m_descriptor, reinterpret_cast<sockaddr*>(&remote.storage), &remote.length) != 0)
         return {};
     return QHostAddress(reinterpret_cast<const sockaddr*>(&remote.storage));
+}
+
+std::chrono::milliseconds SocketStream::ageOfReceived() const
+{
+    return ageOfReceivedData(m_descriptor);
 }
 
 QString SocketStream::problem() const

@@ -23,6 +23,7 @@ public:
     void finishWriting() override;
     void close() override;
     QHostAddress remoteAddress() const override;
+    std::chrono::milliseconds ageOfReceived() const override;
     QString problem() const override;
 
 private:

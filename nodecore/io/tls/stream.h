@@ -28,6 +28,7 @@ public:
     QHostAddress remoteAddress() const override { return m_pipe.carrier().remoteAddress(); }
     const RemoteCertificate* remoteCertificate() const override { return m_remote ? &*m_remote : nullptr; }
     QByteArray sharedSecret(QByteArrayView label) const override;
+    std::chrono::milliseconds ageOfReceived() const override { return m_pipe.carrier().ageOfReceived(); }
     QString problem() const override { return m_problem; }
 
 private:

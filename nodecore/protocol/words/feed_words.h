@@ -10,6 +10,7 @@ namespace ringmaster {
 
 namespace field {
 inline constexpr QLatin1StringView expired("expired");
+inline constexpr QLatin1StringView overwritten("overwritten");
 } // namespace field
 
 namespace parameter {

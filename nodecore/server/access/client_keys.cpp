@@ -59,10 +59,11 @@ Error reservedKeyRefusal()
                            "Nothing was read or written.")};
 }
 
-ClientKeys ClientKeys::forClient(PrincipalPtr client) const
+ClientKeys ClientKeys::forClient(Caller caller) const
 {
     ClientKeys keys(*m_service);
-    keys.m_client = std::move(client);
+    keys.m_client = std::move(caller.principal);
+    keys.m_receivedAt = caller.receivedAt;
     return keys;
 }
 
@@ -118,6 +119,8 @@ void ClientKeys::put(PutRequest request, PutCallback done) const
     }
     if (std::optional<Error> why = refusalOf(request.key.bytes(), UserRole::Writer))
         return done(refusedRequest(*std::move(why)));
+    if (!request.options.receivedAt)
+        request.options.receivedAt = m_receivedAt;
     m_service->put(std::move(request), std::move(done));
 }
 

@@ -13,6 +13,12 @@
 
 namespace ringmaster {
 
+// Who has sent a request, and when; see RequestOptions::receivedAt.
+struct Caller {
+    PrincipalPtr principal;
+    std::optional<MonoTime> receivedAt = {};
+};
+
 class ClientKeys {
 public:
     struct Listing {
@@ -28,7 +34,9 @@ public:
         : m_service(&service)
     {}
 
-    ClientKeys forClient(PrincipalPtr client) const;
+    ClientKeys forClient(PrincipalPtr client) const { return forClient(Caller{std::move(client)}); }
+    ClientKeys forClient(Caller caller) const;
+    std::optional<MonoTime> receivedAt() const { return m_receivedAt; }
 
     // Returns why the client may not use this key as a reader or as a writer; nothing if the client may.
     std::optional<Error> refusalOf(QByteArrayView key, UserRole role) const;
@@ -64,6 +72,7 @@ private:
 
     KeyService* m_service;
     PrincipalPtr m_client = strangerPrincipal();
+    std::optional<MonoTime> m_receivedAt;
 };
 
 // The error for a client that names a reserved key.

@@ -11,6 +11,7 @@
 #include "nodecore/protocol/words/store_words.h"
 #include "nodecore/protocol/words/strict_words.h"
 #include "nodecore/server/api/clock_json.h"
+#include "nodecore/server/modify/shown_value.h"
 
 namespace ringmaster {
 
@@ -129,6 +130,7 @@ void writeContentType(JsonWriter& json, const Sibling& version)
 
 void writeSiblings(JsonWriter& json, const ShownSet& shown)
 {
+    const std::optional<Dot> last = lastOverwriteIn(shown.set);
     json.name(field::siblings);
     json.beginArray();
     for (const Sibling& sibling : shown.view.siblings) {
@@ -140,6 +142,8 @@ void writeSiblings(JsonWriter& json, const ShownSet& shown)
         writeContentType(json, sibling);
         if (sibling.tombstone && hasExpiredMark(sibling.metadata)) // only the change feed shows these
             json.booleanField(field::expired, true);
+        if (last && sibling.dot != last)
+            json.booleanField(field::overwritten, true);
         json.name(field::dot);
         json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
         writeSiblingClock(json, sibling, shown.set);

@@ -165,7 +165,7 @@ void writeRedisNotices(JsonWriter& json, const RedisStats& stats, const ClusterS
 {
     json.name(redis_word::section);
     json.beginObject();
-    json.integerField(redis_word::ordinaryLocks, stats.hasOrdinaryLocks ? 1 : 0);
+    json.integerField(redis_word::ordinaryLocks, 0); // such locks need no warning
     json.integerField(redis_word::crossSlot, stats.hasCrossSlot ? 1 : 0);
     json.integerField(redis_word::selectRefused,
                       stats.hasRefusedSelect && !settings.redisDatabases.isOn() ? 1 : 0);

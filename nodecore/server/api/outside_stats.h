@@ -40,7 +40,6 @@ struct FeedStats {
 
 // What clients of the Redis port have done since the node's start; see resp/notices.h.
 struct RedisStats {
-    bool hasOrdinaryLocks = false;
     bool hasCrossSlot = false;
     bool hasRefusedSelect = false;
 };

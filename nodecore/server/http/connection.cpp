@@ -65,9 +65,14 @@ qsizetype HttpConnection::receive(QByteArray& into, qsizetype most)
     if (into.capacity() < before + most)
         into.reserve(std::max(before + most, std::min(2 * before, before + 16 * most)));
     into.resize(before + most);
+    const MonoTime arrivedAt = m_arrival.ofNextRead(*m_stream, HttpListener::now());
     const ByteStream::Moved got = m_stream->read({into.data() + before, static_cast<size_t>(most)});
     into.resize(before + got.bytes);
     m_moved += got.bytes;
+    if (got.bytes > 0)
+        m_lastReadArrivedAt = arrivedAt;
+    if (before == 0 && m_state != State::Body && m_state != State::Chunks)
+        m_receivedAt = arrivedAt;
     if (got.state == ByteStream::State::Ended) {
         m_peerIsDone = true;
         m_stream->watchReading(false);
@@ -324,6 +329,7 @@ void HttpConnection::dispatch()
         return refuse(noMemoryLeft());
     }
     request().body = std::exchange(m_body, {});
+    request().receivedAt = std::exchange(m_receivedAt, m_lastReadArrivedAt);
     setHandled(request().body.size());
     m_state = State::Handling;
     m_listener.options().handle(request(), HttpReply(*this)); // may answer at once

@@ -11,6 +11,7 @@
 
 #include "nodecore/base/types.h"
 #include "nodecore/engine/request/correlation_id.h"
+#include "nodecore/io/stream/arrival_time.h"
 #include "nodecore/io/stream/byte_stream.h"
 #include "nodecore/io/stream/memory_budget.h"
 #include "nodecore/server/http/answer.h"
@@ -140,6 +141,9 @@ private:
     qint64 m_moved = 0;          // bytes received and sent
     qsizetype m_bodyHandled = 0; // size of the body that the handler is using
     MonoTime m_deadline;
+    ArrivalTime m_arrival;
+    MonoTime m_receivedAt; // of the first bytes of the next request
+    MonoTime m_lastReadArrivedAt;
     quint64 m_serial = 1;
     ReplyStyle m_style;
     std::function<void()> m_onPartSent; // empty unless the answer is a stream that has not ended

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/base/result.h"
+#include "nodecore/base/types.h"
 #include "nodecore/protocol/words/error_word.h"
 
 #include <QByteArray>
@@ -33,7 +34,8 @@ struct HttpRequest {
     // Set by the connection once the head is complete. Null counts as a stranger.
     std::shared_ptr<const Principal> principal;
 
-    qint64 contentLength = 0; // as announced; 0 if the body is chunked
+    std::optional<MonoTime> receivedAt; // when its first bytes have reached this machine
+    qint64 contentLength = 0;           // as announced; 0 if the body is chunked
     bool isChunked = false;
     bool expectsContinue = false;
     bool keepAlive = true;

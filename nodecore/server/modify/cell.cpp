@@ -17,6 +17,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings)
     Cell cell;
     cell.key = std::move(key);
     cell.read = siblings;
+    cell.read.hideOverwritten();
     cell.nowMs = siblings.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()}).msSinceEpoch;
     const std::optional<ShownValue> shown = shownValueOf(siblings);
     if (!shown)
@@ -28,6 +29,8 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings)
             cell.value = cell.item({}).value_or("0");
     } else {
         cell.value = latest.value;
+        if (shown->valueCount == 1)
+            cell.version = latest.dot;
         cell.contentType = contentTypeIn(latest.metadata);
     }
     if (const std::optional<WallTime> end = expiryOf(latest)) {
@@ -56,10 +59,19 @@ void Cell::expire(std::optional<Expiry> at)
 void Cell::remove()
 {
     isChanged = isChanged || exists();
+    version.reset();
     value.reset();
     items.reset();
     expiry.reset();
     contentType.clear();
+}
+
+void Cell::setValue(Value bytes)
+{
+    value = std::move(bytes);
+    items.reset();
+    version.reset();
+    isChanged = true;
 }
 
 std::vector<CellItems::Item> Cell::allItems() const

@@ -20,7 +20,7 @@ struct Cell {
         bool isRelative = false; // counts from the write, not from the update
     };
 
-    // Takes the latest value of the siblings.
+    // Takes the last overwrite, or else the latest value of the siblings.
     static Cell of(QByteArray key, const SiblingSet& siblings);
 
     QByteArray key; // empty: the update has no key
@@ -34,11 +34,15 @@ struct Cell {
     size_t valueCount = 0;
     bool isChanged = false;
     bool isExpiryChanged = false;
+    std::optional<Dot> version; // of the only value, while that is as it was read
+    bool needsMajority = false; // an update depends on the value, and only one of two such updates may win
 
     bool exists() const { return value || items; }
     // A time that has passed removes the value.
     void expire(std::optional<Expiry> at);
     void remove();
+    // Makes the key a plain value. Keeps the expiry and the content type.
+    void setValue(Value bytes);
 
     Value item(const QByteArray& name) const { return items ? items->find(name) : std::nullopt; }
     std::vector<CellItems::Item> allItems() const;

@@ -60,13 +60,13 @@ RequestOptions readOptionsOf(const CellUpdate& update)
 }
 
 // True if some updates of a failed write may succeed by themselves: its reads, or all but the one that has
-// made a set too large.
-bool maySomeSucceed(const std::vector<CellUpdate>& updates, const RequestFailure& why)
+// made a set too large, or those that need no majority.
+bool maySomeSucceed(const std::vector<CellUpdate>& updates, const Cell& cell, const RequestFailure& why)
 {
     const bool isAboutContent =
         why.error.code == ErrorCode::TooLarge || why.error.code == ErrorCode::Conflict;
     return updates.size() > 1 && !why.mayExist &&
-           (isAboutContent || !std::ranges::all_of(updates, &CellUpdate::isWrite));
+           (isAboutContent || cell.needsMajority || !std::ranges::all_of(updates, &CellUpdate::isWrite));
 }
 
 void refuseUpdate(const CellUpdate& update, const Error& why)
@@ -124,6 +124,7 @@ void CellUpdates::beginDue()
 void CellUpdates::beginRound(const Key& key, std::deque<CellUpdate>& waiting, bool isQueued)
 {
     const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = isQueued});
+    round->began = MonoTime{std::chrono::steady_clock::now().time_since_epoch()};
     do {
         round->updates.push_back(std::move(waiting.front()));
         waiting.pop_front();
@@ -135,6 +136,7 @@ void CellUpdates::beginRound(const Key& key, std::deque<CellUpdate>& waiting, bo
 void CellUpdates::read(const RoundPtr& round)
 {
     const CellUpdate& leader = leaderOf(round->updates);
+    round->isReadDecided = false;
     leader.keys.get({.key = round->key.value_or(Key::placeholder()),
                      .options = readOptionsOf(leader),
                      .decidesWrite = leader.isWrite},
@@ -205,10 +207,18 @@ void CellUpdates::write(const RoundPtr& round)
     putBack(*round, round->results.size());
     const Cell& cell = round->cell;
     const ClientKeys& keys = leaderOf(round->updates).keys;
+    if (!cell.isChanged && cell.needsMajority && !round->isReadDecided && !keys.isStrict(*key))
+        return confirmRead(round);
     if (!cell.isChanged)
         return finish(round);
     PutRequest request = writeOfCell(*key, cell, keys.tokens());
     request.options = writeOptionsOf(round->updates.front());
+    request.options.beganAt = round->began;
+    for (const CellUpdate& update : round->updates) {
+        const std::optional<MonoTime> at = update.isWrite ? update.keys.receivedAt() : std::nullopt;
+        if (at)
+            request.options.receivedAt = std::min(*at, request.options.receivedAt.value_or(*at));
+    }
     request.needsNoState = std::ranges::all_of(round->updates, &CellUpdate::needsNoState);
     keys.put(std::move(request), [self = QPointer(this), round](const RequestResult<PutResponse>& written) {
         if (!self)
@@ -217,11 +227,35 @@ void CellUpdates::write(const RoundPtr& round)
             return self->finish(round, written);
         if (const std::optional<SiblingSet> present = written.error().present)
             self->repeat(round, *present);
-        else if (maySomeSucceed(round->updates, written.error()))
+        else if (maySomeSucceed(round->updates, round->cell, written.error()))
             self->separate(round);
         else
             self->fail(round, written.error());
     });
+}
+
+// A condition that fails on an ordinary read may hold on a later version, which a majority has decided.
+void CellUpdates::confirmRead(const RoundPtr& round)
+{
+    const CellUpdate& leader = leaderOf(round->updates);
+    leader.keys.get({.key = round->key.value_or(Key::placeholder()),
+                     .options = readOptionsOf(leader),
+                     .needsMajority = true},
+                    [self = QPointer(this), round](RequestResult<GetResponse> found) {
+                        if (!self)
+                            return;
+                        if (!found && maySomeSucceed(round->updates, round->cell, found.error()))
+                            return self->separate(round);
+                        if (!found)
+                            return self->fail(round, found.error());
+                        round->isReadDecided = true;
+                        SiblingSet both = round->read;
+                        if (!both.merge(found->siblings))
+                            return self->finish(round);
+                        if (const std::optional<WallTime> at = found->siblings.shownAt())
+                            both.hideExpired(*at);
+                        self->compute(round, both);
+                    });
 }
 
 void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
@@ -232,6 +266,7 @@ void CellUpdates::repeat(const RoundPtr& round, const SiblingSet& present)
             if (self)
                 self->read(round);
         });
+    round->isReadDecided = round->cell.needsMajority;
     QMetaObject::invokeMethod(
         this, [this, round, present] { compute(round, present); }, Qt::QueuedConnection);
 }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Runs functions on cells atomically: reads the key, applies the function, and writes on the condition that
 // the key is unchanged. If it has changed, the function runs again. A write whose outcome is unknown is never
-// repeated.
+// repeated. A function that needs a majority gets one for its write, or for its read if it changes nothing.
 //
 // The writes of one key stand in a line, and those that wait share the next read and write. So clients of one
 // node do not compete, and a pipeline needs few commits. Other reads of one key share their read if they
@@ -55,9 +55,11 @@ private:
         std::vector<CellUpdate> updates;
         bool isQueued = false; // the key's other writes wait for it
         bool hasTurn = false;
+        bool isReadDecided = false; // `read` includes all that a majority has decided
         SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};
+        MonoTime began = {};
     };
     using RoundPtr = std::shared_ptr<Round>;
 
@@ -70,6 +72,7 @@ private:
     void apply(Round& round) const;
     void applyOnThread(quint64 connection);
     void write(const RoundPtr& round);
+    void confirmRead(const RoundPtr& round);
     void repeat(const RoundPtr& round, const SiblingSet& present);
     void separate(const RoundPtr& round);
     // Leaves the updates after the first `kept` to the next rounds.

@@ -29,7 +29,7 @@ void requireUnchanged(PutRequest& write, const SiblingSet& read)
 crdt::Update::Scope scopeOfItems(const Cell& cell)
 {
     using enum crdt::Update::Scope;
-    if (cell.items->isNew() && (cell.read.hasValue() || cell.read.hidesValue()))
+    if (cell.items->isNew() && !std::ranges::all_of(cell.read.allSiblings(), &Sibling::tombstone))
         return Whole;
     return cell.isExpiryChanged ? ItemsAndTtl : Items;
 }
@@ -54,6 +54,12 @@ PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& toke
     requireUnchanged(write, cell.read);
     if (!tokens.namesExpiry)
         write.contextExpiry.reset();
+    write.needsMajority = cell.needsMajority;
+    if (!cell.items) {
+        write.replacesAll = true;
+        write.renews = cell.version;
+        write.seenRenewal = cell.read.lastRenewal();
+    }
     if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
         write.ttl = Ttl(expiry->atMs - cell.nowMs);
         if (!expiry->isRelative)

@@ -11,15 +11,36 @@
 
 namespace ringmaster {
 
+namespace {
+
+std::vector<Sibling> lastSiblings(const SiblingSet& siblings)
+{
+    if (siblings.versionCount() < 2)
+        return siblings.siblings();
+    SiblingSet last = siblings;
+    last.hideOverwritten();
+    return last.siblings();
+}
+
+} // namespace
+
 std::optional<Sibling> latestValue(const SiblingSet& siblings)
 {
     std::optional<Sibling> latest;
-    for (const Sibling& each : siblings.siblings()) {
+    for (const Sibling& each : lastSiblings(siblings)) {
         // Of the writes of one node, the set lists the latest first.
         if (!each.tombstone && (!latest || latest->written < each.written))
             latest = each;
     }
     return latest;
+}
+
+std::optional<Dot> lastOverwriteIn(const SiblingSet& siblings)
+{
+    if (siblings.versionCount() < 2 || siblings.lastOverwrite() == 0)
+        return std::nullopt;
+    const std::vector<Sibling> last = lastSiblings(siblings);
+    return last.size() == 1 ? std::optional(last.front().dot) : std::nullopt;
 }
 
 VersionVector contextOfAll(const SiblingSet& siblings)
@@ -41,7 +62,7 @@ std::optional<ShownValue> shownValueOf(const SiblingSet& siblings)
         .version = *latest,
         .type = siblings.hasStates() ? crdt::typeOfContent(contentTypeIn(latest->metadata)) : std::nullopt,
         .valueCount =
-            static_cast<size_t>(std::ranges::count(siblings.siblings(), false, &Sibling::tombstone))};
+            static_cast<size_t>(std::ranges::count(lastSiblings(siblings), false, &Sibling::tombstone))};
 }
 
 } // namespace ringmaster

@@ -9,10 +9,14 @@
 
 namespace ringmaster {
 
-// The value that was written last by the clocks of the nodes that took the writes; the first in the set where
-// the times are equal. nullopt: the key has no value. Deletes do not count: a value written at the same time
-// as a delete stays, as in the native API.
+// Among overwrites alone, the last. Otherwise the value that was written last by the clocks of the nodes that
+// took the writes, and the first in the set where the times are equal; deletes then do not count. nullopt:
+// the key has no value.
 std::optional<Sibling> latestValue(const SiblingSet& siblings);
+
+// Returns the version that hides its siblings from such a client; nothing unless there are several
+// overwrites.
+std::optional<Dot> lastOverwriteIn(const SiblingSet& siblings);
 
 // The context for a client that is not shown the siblings, so that their size does not matter.
 VersionVector contextOfAll(const SiblingSet& siblings);

@@ -48,7 +48,7 @@ function withNewest(state, value) {
 }
 
 function stateIn({ siblings = [], context, version }) {
-    const live = siblings.filter((each) => !each.deleted);
+    const live = siblings.filter((each) => !each.deleted && !each.overwritten);
     const ttls = live.map((each) => each.ttl_s);
     const typed = live.filter((each) => each.content_type).sort((a, b) => a.written_ms - b.written_ms);
     const times = live.map((each) => each.written_ms);

@@ -24,7 +24,7 @@ struct DialectPorts {
     // server.
     std::shared_ptr<int> listings = std::make_shared<int>(0);
 
-    DialectPorts forClient(const PrincipalPtr& client) const
+    DialectPorts forClient(const Caller& client) const
     {
         DialectPorts bound = *this;
         bound.keys = keys.forClient(client);

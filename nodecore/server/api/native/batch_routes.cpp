@@ -197,7 +197,8 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
                                .match = entry.ifMatch,
                                .noneMatch = entry.ifNoneMatch,
                                .idempotencyId = entry.idempotencyKey,
-                               .overwrites = entry.overwrites};
+                               .overwrites = entry.overwrites,
+                               .isDelete = !write.content};
         if (const Result<void> valid = applyTerms(terms, secrets, write); !valid)
             return tl::make_unexpected(batchError(requests.size(), valid.error()));
         requests.emplace_back(std::move(write));

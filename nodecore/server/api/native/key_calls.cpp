@@ -91,7 +91,15 @@ Result<void> applyTerms(const WriteTerms& terms, const ClusterSecrets& secrets, 
         if (to.precondition == Precondition::Unchanged || terms.isContextCondition)
             to.contextExpiry = context->expiry;
     }
-    to.replacesAll = terms.overwrites;
+    // A delete that names nothing means whatever the key holds.
+    to.replacesAll = terms.overwrites || (terms.isDelete && !seen && to.precondition == Precondition::None);
+    // A write with `If-Match: *` and a context keeps what it has not seen, so several such writes may
+    // succeed.
+    const bool keepsSiblings = to.precondition == Precondition::Present && !to.context.isEmpty();
+    if (to.precondition != Precondition::None && !to.options.demandsSloppy) {
+        to.needsMajority = !keepsSiblings;
+        to.options.sloppy = to.options.sloppy && !keepsSiblings;
+    }
     if (terms.overwrites &&
         (terms.noneMatch || to.precondition == Precondition::Unchanged || !to.context.isEmpty()))
         return malformed("An overwrite replaces whatever the key holds, so it takes no context, and no "
@@ -159,7 +167,7 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
               const KeyPorts& ports)
 {
     const ShownSet shown{key, response.siblings, ports.keys.tokens(), viewOfRead(response.siblings, with)};
-    const bool isAbsent = !response.siblings.hasValue();
+    const bool isAbsent = with.onlyNewest ? !latestValue(response.siblings) : !response.siblings.hasValue();
     if (isAbsent) {
         beginError(json, ErrorWord::Absent, QStringLiteral("Nothing is stored under this key."));
         writeKey(json, key);

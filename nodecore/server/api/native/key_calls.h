@@ -16,7 +16,7 @@ struct KeyPorts {
     const TraceService& traces;
     const NodeNames& names;
 
-    KeyPorts forClient(const PrincipalPtr& client) const { return {keys.forClient(client), traces, names}; }
+    KeyPorts forClient(const Caller& client) const { return {keys.forClient(client), traces, names}; }
 };
 
 // The names of the parameters for R and PR, or for W and PW.
@@ -41,6 +41,7 @@ struct WriteTerms {
     std::optional<QByteArrayView> idempotencyId;
     bool overwrites = false;
     bool isContextCondition = false; // X-Ring-Context counts as If-Match
+    bool isDelete = false;
 };
 // Gives a write its terms. Returns Malformed if they are invalid or
 // contradict each other.

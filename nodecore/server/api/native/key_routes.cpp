@@ -54,19 +54,20 @@ void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
         return reply.fail(*refused);
     const QByteArray noneMatch = request.http.field("If-None-Match").value_or(QByteArrayView()).toByteArray();
     const AnswerParts with{.onlyNewest = wantsNewest(request)};
-    ports.keys.get(
-        {request.key, optionsOf(request, ofReads)},
-        [reply, ports, key = request.key, noneMatch, with](const RequestResult<GetResponse>& result) {
-            if (!reply.isAwaited())
-                return;
-            const auto view = viewOfRead(result ? result->siblings : SiblingSet(), with);
-            if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 && view.left == 0)
-                return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
-                               ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
-            HttpAnswer answer = readAnswer(result, key, with, ports);
-            answer.status = answer.status == 200 ? 300 : answer.status;
-            reply.send(std::move(answer));
-        });
+    ports.keys.get({request.key, optionsOf(request, ofReads)}, [reply, ports, key = request.key, noneMatch,
+                                                                with](RequestResult<GetResponse> result) {
+        if (!reply.isAwaited())
+            return;
+        if (result)
+            result->siblings.hideOverwritten();
+        const auto view = viewOfRead(result ? result->siblings : SiblingSet(), with);
+        if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 && view.left == 0)
+            return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
+                           ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
+        HttpAnswer answer = readAnswer(result, key, with, ports);
+        answer.status = answer.status == 200 ? 300 : answer.status;
+        reply.send(std::move(answer));
+    });
 }
 
 void writeGaps(JsonWriter& json, const std::vector<ListingGap>& gaps, const NodeNames& names)

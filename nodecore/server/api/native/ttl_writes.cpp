@@ -66,14 +66,20 @@ std::optional<Precondition> TtlWrite::unmetCondition(const SiblingSet& found) co
 
 RequestResult<void> TtlWrite::applyTo(Cell& cell) const
 {
+    // A renewal never brings a value back, so `If-Match: *` adds nothing to it.
+    const bool namesVersion = request.precondition == Precondition::Unchanged || !request.context.isEmpty();
+    cell.needsMajority =
+        !request.options.demandsSloppy &&
+        (namesVersion || (verb == TtlVerb::Keep && request.precondition != Precondition::None));
+    if (verb == TtlVerb::SetOnNewest && cell.read.siblingCount() > 1)
+        cell.version.reset(); // only a new version removes the others
     if (const std::optional<Precondition> unmet = unmetCondition(cell.read))
         return tl::make_unexpected(
             RequestFailure{.error = {ErrorCode::PreconditionFailed, describeFailed(*unmet)},
                            .quorum = {},
                            .present = cell.read});
     if (verb == TtlVerb::Keep) {
-        cell.value = request.content;
-        cell.items.reset();
+        cell.setValue(request.content);
         cell.contentType = request.contentType;
     } else if (!cell.exists()) {
         return ttlRefusal(ErrorCode::Absent, u"The key has no value."_s);

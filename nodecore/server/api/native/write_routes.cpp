@@ -25,7 +25,7 @@ struct WritePorts {
     KeyPorts common;
     std::shared_ptr<TtlWrites> ttlWrites;
 
-    WritePorts forClient(const PrincipalPtr& client) const { return {common.forClient(client), ttlWrites}; }
+    WritePorts forClient(const Caller& client) const { return {common.forClient(client), ttlWrites}; }
 };
 
 HttpAnswer writtenAnswer(const RequestResult<PutResponse>& result, const Key& key, const VersionVector& sent,
@@ -57,6 +57,7 @@ void write(const WritePorts& all, ApiRequest& request, WriteContent given, const
     if (request.parameters.flag(verb_word::keepTtl).value_or(false))
         given.ttlVerb = TtlVerb::Keep;
     terms->isContextCondition = given.ttlVerb.has_value();
+    terms->isDelete = !given.content && !given.ttlVerb;
     Result<QByteArray> type = storedTypeOf(given.label);
     if (!type)
         return reply.fail(type.error());

@@ -151,6 +151,12 @@ RespError respErrorOf(const Error& error)
     }
 }
 
+RespError respErrorOf(const RequestFailure& failure)
+{
+    return failure.mayExist ? RespError{inDoubtWord.toByteArray(), failure.error.message}
+                            : respErrorOf(failure.error);
+}
+
 void writeError(RespWriter& to, const RespError& error)
 {
     to.error(error.word, error.message);
@@ -165,8 +171,13 @@ QByteArray errorReply(const RespCall& call, const QString& message)
 
 QByteArray errorReply(const Error& error)
 {
+    return errorReply(RequestFailure{.error = error, .quorum = {}});
+}
+
+QByteArray errorReply(const RequestFailure& failure)
+{
     RespWriter reply(RespVersion::Two);
-    writeError(reply, respErrorOf(error));
+    writeError(reply, respErrorOf(failure));
     return reply.take();
 }
 

@@ -44,6 +44,7 @@ struct RespTransaction {
     struct Watch {
         QByteArray key;
         std::optional<std::vector<Dot>> dots; // of its values then; nothing: the WATCH has failed
+        Stamp renewal = 0;                    // its lastRenewal() then
     };
     std::shared_ptr<Watch> watch;
     bool isOpen = false;    // after MULTI
@@ -160,10 +161,15 @@ struct RespError {
     QString message;
 };
 RespError respErrorOf(const Error& error);
+// Libraries take NOREPLICAS, TRYAGAIN and READONLY for "not executed", and repeat the command unasked. So a
+// write that may exist has a word of its own.
+inline constexpr QByteArrayView inDoubtWord = "INDOUBT";
+RespError respErrorOf(const RequestFailure& failure);
 void writeError(RespWriter& to, const RespError& error);
 QByteArray errorReply(const RespCall& call, const QString& message);
 
 QByteArray errorReply(const Error& error);
+QByteArray errorReply(const RequestFailure& failure);
 QByteArray okReply();
 // Says so if the command is about a type that the node does not have.
 QString whyUnknown(const QByteArray& name);

@@ -196,6 +196,7 @@ void RespConnection::handle(RespCommand received)
         return decline(spec, {.message = QStringLiteral("wrong number of arguments for '%1' command")
                                              .arg(QString::fromLatin1(spec->name))});
     Command command{spec, std::move(received.words), {}, 0, *client};
+    command.receivedAt = receivedAt();
     if (m_session.database != 0)
         prefixKeys(*spec, command.words, prefixOfDatabase(m_session.database));
     command.keys = distinct(keysOf(*spec, command.words));
@@ -280,7 +281,8 @@ void RespConnection::lock(Command& command)
 
 void RespConnection::begin(const CommandPtr& command)
 {
-    const RespPorts ports{m_server.ports().keys.forClient(command->client), m_server.ports().node};
+    const RespPorts ports{m_server.ports().keys.forClient(Caller{command->client, command->receivedAt}),
+                          m_server.ports().node};
     RespCall call{ports, m_session, std::move(command->words),
                   [self = QPointer(this), command](QByteArray reply) {
                       if (self)

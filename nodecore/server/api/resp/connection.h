@@ -36,6 +36,7 @@ private:
         size_t awaitedKeys = 0;
         bool hasLocks = false;
         bool isFinished = false;
+        MonoTime receivedAt = {};
     };
     using CommandPtr = std::shared_ptr<Command>;
 

@@ -102,6 +102,7 @@ void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Cont
     PutRequest request{*key, std::move(content), {}, {}};
     request.precondition = precondition;
     request.replacesAll = true;
+    request.needsMajority = request.content && precondition != Precondition::None; // DEL's only counts
     request.ttl = ttl;
     ports.keys.put(std::move(request), std::move(done));
 }
@@ -113,7 +114,7 @@ bool isRefused(const RequestResult<PutResponse>& result)
 
 void writeFailure(RespWriter& to, const RequestFailure& failure)
 {
-    writeError(to, respErrorOf(failure.error));
+    writeError(to, respErrorOf(failure));
 }
 
 // ---- reading --------------------------------------------------------------------------------------------
@@ -176,12 +177,14 @@ struct Writes {
     qint64 written = 0;
     qint64 failed = 0;
     RespError firstError = {};
+    bool mayHaveWritten = false;
     RespWriter reply;
     RespDone done;
     Allowance allowance;
 
     void count(const RequestResult<PutResponse>& result)
     {
+        mayHaveWritten = mayHaveWritten || result || result.error().mayExist;
         if (result)
             ++written;
         else if (!isRefused(result) && failed++ == 0)
@@ -220,7 +223,8 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
             if (writes->failed == 0)
                 succeed(*writes);
             else
-                writes->reply.error(writes->firstError.word,
+                writes->reply.error(writes->mayHaveWritten ? inDoubtWord
+                                                           : QByteArrayView(writes->firstError.word),
                                     QStringLiteral("%1 of the keys failed, %2 did not: %3")
                                         .arg(writes->failed)
                                         .arg(writes->written)
@@ -289,8 +293,6 @@ void answerSet(RespCall call)
                              : expiryIn(call.words, options->timeAt, options->timeKind, 0, reply);
     if (!fromNow)
         return call.done(reply.take());
-    if (options->precondition == Precondition::Absent && call.ports.node.settings().isOrdinary(call.words[1]))
-        call.shared->notices.noteOrdinaryLock(call.words[1]);
     writeValue(call.ports, call.words[1], call.words[options->valueAt], options->precondition,
                Ttl(fromNow->atMs),
                [reply, done = std::move(call.done)](const RequestResult<PutResponse>& result) mutable {

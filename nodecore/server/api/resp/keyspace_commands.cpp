@@ -88,8 +88,9 @@ private:
     {
         if (m_deleted == 0)
             return m_call.done(reply);
-        m_call.done(reply.trimmed() + " (keys deleted in earlier batches: " + QByteArray::number(m_deleted) +
-                    ")\r\n");
+        const QByteArray message = reply.sliced(reply.indexOf(' ')).chopped(2);
+        m_call.done('-' + inDoubtWord.toByteArray() + message +
+                    " (keys deleted in earlier batches: " + QByteArray::number(m_deleted) + ")\r\n");
     }
 
     void list(const RangePage& page)

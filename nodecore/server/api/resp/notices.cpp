@@ -5,14 +5,6 @@ namespace ringmaster {
 
 using namespace Qt::StringLiterals;
 
-void RespNotices::noteOrdinaryLock(const QByteArray& key)
-{
-    if (!std::exchange(m_seen.hasOrdinaryLocks, true) && m_warn)
-        m_warn(
-            u"a client uses \"%1\" as a lock or a counter, but the key is not strict. If the network splits, a lock can get two holders, and a counter siblings. See \"ringctl strict add\""_s
-                .arg(QString::fromUtf8(key.left(100))));
-}
-
 void RespNotices::noteCrossSlot()
 {
     if (!std::exchange(m_seen.hasCrossSlot, true) && m_warn)

@@ -18,7 +18,6 @@ public:
         : m_warn(std::move(warn))
     {}
 
-    void noteOrdinaryLock(const QByteArray& key);
     void noteCrossSlot();
     void noteRefusedSelect();
     RedisStats stats() const { return m_seen; }

@@ -65,7 +65,7 @@ void ringSet(RespCall call)
                             if (result)
                                 writeVersions(reply, result->siblings, key, ports.keys.tokens());
                             else
-                                writeError(reply, respErrorOf(result.error().error));
+                                writeError(reply, respErrorOf(result.error()));
                             done(reply.take());
                         });
 }

@@ -18,11 +18,6 @@ namespace {
 constexpr size_t mostStepsInline = 16;
 constexpr qint64 mostTransactionMs = 1000;
 
-struct StepsOutcome {
-    Result<StepReplies> replies;
-    bool needsAgreement = false; // some run has used the key as a lock or a counter
-};
-
 // Fails if a transaction exceeds a limit.
 Result<StepReplies> applySteps(RespCell& cell, const std::vector<RespStep>& steps, RespVersion version)
 {
@@ -75,7 +70,7 @@ QByteArray crossSlotReply(const QByteArray& advice)
 }
 
 void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<RespTransaction::Watch> watch,
-              std::function<void(const Result<StepReplies>&)> done)
+              std::function<void(const RequestResult<StepReplies>&)> done)
 {
     CellUpdate update{.keys = call.ports.keys,
                       .key = {},
@@ -88,7 +83,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
     for (const QByteArray& name : watch ? QSet{watch->key} : keysOf(steps)) {
         const Result<Key> key = Key::fromBytes(name);
         if (!key)
-            return done(tl::make_unexpected(key.error()));
+            return done(tl::make_unexpected(RequestFailure{.error = key.error(), .quorum = {}}));
         update.key = *key;
     }
     for (RespStep& step : steps) {
@@ -97,27 +92,28 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
         if (step.spec->isScript)
             resolveScript(step, *call.shared);
     }
-    const auto outcome = std::make_shared<StepsOutcome>();
+    const auto outcome = std::make_shared<Result<StepReplies>>();
     update.function = [outcome, steps = std::move(steps), watch = std::move(watch),
                        version = call.session.version, terms = cellTermsOf(call)](Cell& cell) {
-        outcome->needsAgreement |= watch.has_value();
-        if (watch && (cell.isChanged || watch->dots != cell.dots)) {
-            outcome->replies = StepReplies();
+        cell.needsMajority |= watch.has_value();
+        if (watch &&
+            (cell.isChanged || watch->dots != cell.dots || watch->renewal != cell.read.lastRenewal())) {
+            *outcome = StepReplies();
             return;
         }
         RespCell changed{cell, terms}; // A copy, so that steps which fail have no effect.
-        outcome->replies = applySteps(changed, steps, version);
-        outcome->needsAgreement |= changed.needsAgreement;
-        if (outcome->replies)
+        *outcome = applySteps(changed, steps, version);
+        if (*outcome)
             cell = std::move(changed);
     };
-    const bool isOrdinary = update.key && !update.keys.isStrict(*update.key);
-    update.done = [outcome, ordinaryKey = isOrdinary ? update.key : std::nullopt,
-                   &notices = call.shared->notices,
+    update.done = [outcome, isWrite = update.isWrite,
                    done = std::move(done)](const RequestResult<PutResponse>& result) {
-        if (ordinaryKey && outcome->needsAgreement)
-            notices.noteOrdinaryLock(ordinaryKey->bytes());
-        done(result ? outcome->replies : tl::make_unexpected(result.error().error));
+        if (result && *outcome)
+            return done(**outcome);
+        RequestFailure why =
+            result ? RequestFailure{.error = outcome->error(), .quorum = {}} : result.error();
+        why.mayExist = why.mayExist && isWrite; // a read may have shared its round with a write
+        done(tl::make_unexpected(std::move(why)));
     };
     call.shared->updates.run(std::move(update));
 }
@@ -127,7 +123,7 @@ void answerOnCell(RespCall call)
     std::vector<RespStep> steps{{respCommand(call.words.front()), std::move(call.words)}};
     if (keysOf(steps).size() > 1)
         return call.done(crossSlotReply());
-    runSteps(call, std::move(steps), {}, [done = call.done](const Result<StepReplies>& replies) {
+    runSteps(call, std::move(steps), {}, [done = call.done](const RequestResult<StepReplies>& replies) {
         done(replies ? replies->value_or(QByteArrayList()).join() : errorReply(replies.error()));
     });
 }

@@ -24,7 +24,7 @@ QByteArray crossSlotReply(const QByteArray& advice = {});
 using StepReplies = std::optional<QByteArrayList>;
 // The steps and the watch have at most one key. Uses only the ports, the session and `shared` of the call.
 void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<RespTransaction::Watch> watch,
-              std::function<void(const Result<StepReplies>&)> done);
+              std::function<void(const RequestResult<StepReplies>&)> done);
 
 // The handler of every command that has no faster way.
 void answerOnCell(RespCall call);

@@ -55,9 +55,10 @@ struct WatchRead {
                      if (!read->isSettled && port && !deadline.hasExpired())
                          return QTimer::singleShot(1, port.data(), *this);
                      if (!read->isSettled)
-                         return done(errorReply(
-                             {ErrorCode::DeadlinePassed, u"The replicas of this key keep differing."_s}));
+                         return done(errorReply(Error{ErrorCode::DeadlinePassed,
+                                                      u"The replicas of this key keep differing."_s}));
                      watch->dots = Cell::of({}, read->siblings).dots;
+                     watch->renewal = read->siblings.lastRenewal();
                      done(okReply());
                  });
     }
@@ -152,7 +153,8 @@ private:
     void runPart(size_t index, const std::function<void()>& finished)
     {
         Part& part = m_parts[index];
-        const auto take = [self = shared_from_this(), &part, finished](const Result<StepReplies>& replies) {
+        const auto take = [self = shared_from_this(), &part,
+                           finished](const RequestResult<StepReplies>& replies) {
             for (qsizetype i = 0; i < part.places.size(); ++i) {
                 const QByteArray reply =
                     replies ? replies->value_or(QByteArrayList()).value(i) : errorReply(replies.error());
@@ -163,8 +165,9 @@ private:
         };
         m_hasStopped = m_hasStopped || !m_call.mayHold(std::exchange(m_uncounted, 0));
         if (m_hasStopped)
-            return take(
-                failure(ErrorCode::Unavailable, u"out of memory: this command was not carried out"_s));
+            return take(tl::make_unexpected(RequestFailure{
+                .error = {ErrorCode::Unavailable, u"out of memory: this command was not carried out"_s},
+                .quorum = {}}));
         if (keysOf(part.steps).size() <= 1)
             return runSteps(m_call, std::move(part.steps), {}, take);
         RespCall call = m_call;
@@ -204,7 +207,7 @@ void answerExec(RespCall call)
     if (keys.size() > 1)
         return std::make_shared<KeyByKey>(call, std::move(transaction.steps))->run();
     runSteps(call, std::move(transaction.steps), watch,
-             [done = call.done, version = call.session.version](const Result<StepReplies>& replies) {
+             [done = call.done, version = call.session.version](const RequestResult<StepReplies>& replies) {
                  done(replies ? execReply(*replies, version) : errorReply(replies.error()));
              });
 }

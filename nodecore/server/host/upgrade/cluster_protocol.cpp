@@ -69,15 +69,15 @@ bool ClusterProtocol::isAlone() const
            m_ports.cluster.ring().nodes() == std::vector{m_ports.cluster.id()};
 }
 
-// Such a node needs no way back beyond the program that has created its folder. The version stays open, so
-// that an older program can still join.
+// Such a node needs no way back beyond the program that has created its folder. An older program could not
+// read all of its data, so none may join.
 void ClusterProtocol::followOwnData()
 {
     if (m_latest.isSettled || m_latest.keepsWayBack)
         return m_ownDataCheck.stop();
     if (isAlone() && m_ports.store.totals().objects > 0) {
         m_ownDataCheck.stop();
-        m_ports.settled(m_latest.version);
+        record({m_latest.version, true}, [](const Result<void>&) {});
     }
 }
 

@@ -3,6 +3,7 @@
 // dialect.
 #pragma once
 
+#include "nodecore/server/access/client_keys.h"
 #include "nodecore/server/http/reply.h"
 #include "nodecore/server/http/routing/api_request.h"
 
@@ -51,7 +52,9 @@ template <class Ports>
 RouteHandler handledBy(void (*handle)(const Ports&, ApiRequest&, const HttpReply&), const Ports& ports)
 {
     return [handle, ports](ApiRequest& request, const HttpReply& reply) {
-        if constexpr (requires { ports.forClient(request.principal); })
+        if constexpr (requires { ports.forClient(Caller()); })
+            handle(ports.forClient(Caller{request.principal, request.http.receivedAt}), request, reply);
+        else if constexpr (requires { ports.forClient(request.principal); })
             handle(ports.forClient(request.principal), request, reply);
         else
             handle(ports, request, reply);

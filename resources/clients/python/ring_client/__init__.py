@@ -75,7 +75,7 @@ class BatchError(RingError):
 
 
 def state_in(answer: dict[str, Any]) -> State:
-    live = [sibling for sibling in answer.get("siblings", []) if not sibling.get("deleted")]
+    live = [sibling for sibling in answer.get("siblings", []) if not sibling.get("deleted") and not sibling.get("overwritten")]
     ttls = [sibling.get("ttl_s", 0) for sibling in live]
     types = [(sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
     values = [bytes_in(sibling, "value") for sibling in live]

@@ -19,7 +19,7 @@ struct FlaskPorts {
     DialectPorts node;
     std::shared_ptr<RingChanger> ring;
 
-    FlaskPorts forClient(const PrincipalPtr& client) const { return {node.forClient(client), ring}; }
+    FlaskPorts forClient(const Caller& client) const { return {node.forClient(client), ring}; }
 };
 
 HttpAnswer plainText(QByteArray text)

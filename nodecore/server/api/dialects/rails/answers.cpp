@@ -7,6 +7,7 @@
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/read_view.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <QJsonDocument>
 
@@ -35,6 +36,7 @@ Counts raisedTo(const VersionVector& clock, Counts zeros)
     for (const VersionVector::Entry& entry : clock.entries())
         zeros[entry.actor] = entry.counter;
     zeros.erase(crdt::markActor);
+    zeros.erase(ballotActor);
     return zeros;
 }
 

@@ -27,7 +27,7 @@ std::optional<qint64> checkedSum(qint64 number, qint64 by, RespWriter& to)
 template <int Sign>
 void applyIncrement(RespCell& cell, const RespWords& words, RespWriter& to)
 {
-    cell.needsAgreement |= !cell.items;
+    cell.needsMajority |= !cell.items;
     const std::optional<qint64> by = words.size() > 2 ? integerIn(words[2], to) : 1;
     if (!by)
         return;
@@ -95,7 +95,7 @@ void applyIncrbyfloat(RespCell& cell, const RespWords& words, RespWriter& to)
 {
     if (cell.refusesType(RespType::String, to))
         return;
-    cell.needsAgreement = true;
+    cell.needsMajority = true;
     const std::optional<long double> number = floatIn(cell.value.value_or("0"));
     const std::optional<long double> by = floatIn(words[2]);
     if (!number || !by)
@@ -114,7 +114,7 @@ void applyHincrbyfloat(RespCell& cell, const RespWords& words, RespWriter& to)
         return to.error(by ? "ERR value is NaN or Infinity" : "ERR value is not a valid float");
     if (cell.refusesType(RespType::Hash, to))
         return;
-    cell.needsAgreement = true;
+    cell.needsMajority = true;
     const std::optional<long double> number = floatIn(cell.item(words[2]).value_or("0"));
     if (!number)
         return to.error("ERR hash value is not a float");

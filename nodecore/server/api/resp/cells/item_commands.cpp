@@ -42,7 +42,7 @@ void applyHmset(RespCell& cell, const RespWords& words, RespWriter& to)
 
 void applyHsetnx(RespCell& cell, const RespWords& words, RespWriter& to)
 {
-    cell.needsAgreement = true;
+    cell.needsMajority = true;
     if (!cell.refusesType(RespType::Hash, to))
         cell.item(words[2]) ? to.number(0) : applyHset(cell, words, to);
 }

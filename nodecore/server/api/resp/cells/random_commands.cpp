@@ -91,6 +91,7 @@ void applySpop(RespCell& cell, const RespWords& words, RespWriter& to)
         return to.error("ERR value is out of range, must be positive");
     if (cell.refusesType(RespType::Set, to))
         return;
+    cell.needsMajority = true;
     const std::vector<CellItems::Item> drawn = drawItems(cell, count);
     if (hasCount)
         to.set(std::ssize(drawn));

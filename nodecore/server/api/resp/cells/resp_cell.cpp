@@ -29,9 +29,7 @@ bool RespCell::assign(QByteArray bytes, RespWriter& to)
 {
     if (!fits(bytes.size(), to))
         return false;
-    value = std::move(bytes);
-    items.reset();
-    isChanged = true;
+    setValue(std::move(bytes));
     return true;
 }
 

@@ -29,12 +29,10 @@ struct RespCell : Cell {
     };
 
     Terms terms;
-    bool needsAgreement = false; // it was used as a lock or a counter
 
     const KindTraits& traits() const { return items ? traitsOf(items->type()) : plainKind; }
 
-    // Makes the key a plain string. Keeps the expiry and the content type. Writes an error, and returns
-    // false, if the value is too large.
+    // Calls setValue(); or writes an error, and returns false, if the value is too large.
     [[nodiscard]] bool assign(QByteArray bytes, RespWriter& to);
     [[nodiscard]] bool fits(qint64 bytes, RespWriter& to) const;
     // Call this before a command adds the words after its key to `items`, which then exist. Writes an error,

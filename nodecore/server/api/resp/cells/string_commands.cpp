@@ -37,7 +37,7 @@ void applySet(RespCell& cell, const RespWords& words, RespWriter& to)
         (options->returnsOld && cell.refusesType(RespType::String, to)))
         return;
     const Cell::Value old = cell.value;
-    cell.needsAgreement |= options->precondition == Precondition::Absent;
+    cell.needsMajority |= options->precondition != Precondition::None || options->returnsOld;
     if (options->precondition == (cell.exists() ? Precondition::Absent : Precondition::Present))
         return to.stringOrNull(options->returnsOld ? old : std::nullopt);
     if (!cell.assign(words[options->valueAt], to))
@@ -50,7 +50,7 @@ void applySet(RespCell& cell, const RespWords& words, RespWriter& to)
 
 void applySetnx(RespCell& cell, const RespWords& words, RespWriter& to)
 {
-    cell.needsAgreement = true;
+    cell.needsMajority = true;
     if (cell.exists())
         to.number(0);
     else if (cell.assign(words[2], to))
@@ -66,6 +66,7 @@ void applyGetdel(RespCell& cell, const RespWords&, RespWriter& to)
 {
     if (cell.refusesType(RespType::String, to))
         return;
+    cell.needsMajority = true;
     to.stringOrNull(cell.value);
     cell.remove();
 }
@@ -87,6 +88,7 @@ void applyGetex(RespCell& cell, const RespWords& words, RespWriter& to)
 
 void applyAppend(RespCell& cell, const RespWords& words, RespWriter& to)
 {
+    cell.needsMajority = true;
     if (!cell.refusesType(RespType::String, to) &&
         cell.assign(cell.value.value_or(QByteArray()) + words[2], to))
         applyStrlen(cell, words, to);
@@ -120,6 +122,7 @@ void applySetrange(RespCell& cell, const RespWords& words, RespWriter& to)
         return;
     if (part.isEmpty())
         return applyStrlen(cell, words, to);
+    cell.needsMajority = true;
     if (cell.fits(*offset, to) && cell.assign(cell.value.value_or(QByteArray())
                                                   .leftJustified(*offset + part.size(), '\0')
                                                   .replace(*offset, part.size(), part),

@@ -37,6 +37,7 @@ void applyEval(RespCell& cell, const RespWords& words, RespWriter& to)
     const std::optional<size_t> count = keyCountIn(words, to);
     if (!count)
         return;
+    cell.needsMajority = true;
     const RespWords keys(*count, cell.key.mid(cell.terms.prefixBytes));
     runScript({.source = words[1], .keys = keys, .arguments = std::span(words).subspan(3 + *count)}, cell,
               to);

@@ -101,8 +101,9 @@ QByteArray sentinelReply(const RespCall& call)
         if (!why)
             sentinel.noteClient(call.session.host);
         else if (question->takesMasterName)
-            return errorReply({ErrorCode::Unavailable, u"Ask another node. %1 is no master now: %2."_s.arg(
-                                                           call.ports.node.config().name, *why)});
+            return errorReply(Error{
+                ErrorCode::Unavailable,
+                u"Ask another node. %1 is no master now: %2."_s.arg(call.ports.node.config().name, *why)});
     }
     RespWriter reply = call.writer();
     question->write(reply, sentinel);

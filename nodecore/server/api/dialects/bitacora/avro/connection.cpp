@@ -102,7 +102,7 @@ void AvroConnection::begin(quint32 serial, const QByteArray& handshake, const Av
     const qsizetype bytes = call.key.bytes().size() + call.value.size();
     if (!beginCall(bytes))
         return answer(serial, handshake + errorAnswer(tooMuchHeld()));
-    carryOut(m_server.keys().forClient(m_principal), call,
+    carryOut(m_server.keys().forClient(Caller{m_principal, receivedAt()}), call,
              [self = QPointer(this), serial, handshake, bytes](const QByteArray& result) {
                  if (!self)
                      return;
