@@ -2,7 +2,7 @@
 ringmaster_library(ringmaster_sim FOLDER . EXCLUDE _test.cpp main.cpp ^mutant ^sqlite_disk ^swim/ HEADERS network
     USES ringmaster_virtual ringmaster_lab ringmaster_allocator
     HOT . owners
-    COLD recording+operators+scenario_text.cpp ranges merging full_disk)
+    COLD recording+operators+scenario_text.cpp ranges merging stock full_disk)
 
 # Parts that change a program by being linked: mutants replaces isMutant(), sqlite_disk replaces the C library's calls
 # on files, and sqlite_disks gives one node of each run the production store.
@@ -34,6 +34,8 @@ ringmaster_simulation(sim_range_seeds ringsim --seeds 2000000000..2000000029)
 ringmaster_simulation(sim_strict_range_seeds ringsim --seeds 3000000000..3000000019)
 ringmaster_simulation(sim_merging_seeds ringsim --seeds 4000000000..4000000039)
 ringmaster_simulation(sim_strict_merging_seeds ringsim --seeds 5000000000..5000000014)
+ringmaster_simulation(sim_login_seeds ringsim --seeds 7000000000..7000000059)
+ringmaster_simulation(sim_condition_seeds ringsim --seeds 8000000000..8000000059)
 ringmaster_simulation(sim_owner_seeds ringsim --seeds 6000000000..6000000099)
 ringmaster_simulation(sim_full_disk_seeds ringsim --seeds 9000000000..9000000039)
 ringmaster_simulation(sim_mutants ringsim_mutants --mutant quick)

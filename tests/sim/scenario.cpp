@@ -5,6 +5,7 @@
 #include "tests/sim/feed/log_readers.h"
 #include "tests/sim/full_disk/full_disk_run.h"
 #include "tests/sim/owners/owners_scenario.h"
+#include "tests/sim/stock/stock_scenario.h"
 #include "tests/sim/strict/strict_clients.h"
 #include "tests/sim/strict/strict_run.h"
 
@@ -447,6 +448,8 @@ bool Scenario::losesStore() const
 
 Scenario drawScenario(quint64 seed)
 {
+    if (hasStockClients(seed))
+        return drawStockScenario(seed);
     SeededRandom random(seed ^ 0x6d697874757265ULL);
     Scenario scenario;
     scenario.seed = seed;

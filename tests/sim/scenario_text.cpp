@@ -75,7 +75,7 @@ QString describeBounds(const Scenario& scenario)
     if (scenario.own.ttl > 0)
         parts << QStringLiteral("%1 of values with a TTL").arg(percent(scenario.own.ttl));
     for (size_t node = 0; node < scenario.clockErrors.size(); ++node)
-        parts << QStringLiteral("n%1's clock %2 h off").arg(node + 1).arg(scenario.clockErrors[node] / 1h);
+        parts << QStringLiteral("n%1's clock %2 s off").arg(node + 1).arg(scenario.clockErrors[node] / 1s);
     if (scenario.changeLogBytes > 0)
         parts << QStringLiteral("change logs of %1 bytes").arg(scenario.changeLogBytes);
     if (scenario.tracesPerSecond)

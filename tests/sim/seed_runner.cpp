@@ -68,6 +68,7 @@ private:
     quint64 m_messages = 0;
     Duration m_virtualTime{0};
     MergingTally m_merging;
+    StockTally m_stock;
     OwnersTally m_owners;
 };
 
@@ -98,6 +99,7 @@ void Runner::report(quint64 seed, const RunResult& result)
     m_messages += result.messages;
     m_virtualTime += result.virtualTime;
     m_merging.add(result.merging);
+    m_stock.add(result.stock);
     m_owners.add(result.owners);
     if (result.violations.empty())
         return;
@@ -118,6 +120,11 @@ std::vector<quint64> Runner::finish()
         m_out << "Counters, sets and maps: " << m_merging.writes << " acknowledged writes, "
               << m_merging.joins << " answers that join several states, " << m_merging.recreated
               << " re-creations after reaping" << Qt::endl;
+    if (m_stock.exact + m_stock.won > 0)
+        m_out << "Stock clients: " << m_stock.givenUp << " commands given up. Logins: " << m_stock.exact
+              << " exact, " << m_stock.doubtful << " in doubt, " << m_stock.excused
+              << " excused. Conditions: " << m_stock.won << " met, " << m_stock.lost << " not met"
+              << Qt::endl;
     if (m_owners.writes > 0)
         m_out << "Owned keys: " << m_owners.judged << " compared with their model, " << m_owners.inDoubt
               << " in doubt, " << m_owners.excused << " under a named exception" << Qt::endl;

@@ -12,6 +12,8 @@
 #include "tests/sim/ranges/index_audit.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/repair_answers.h"
+#include "tests/sim/stock/stock_run.h"
+#include "tests/sim/stock/stock_scenario.h"
 #include "tests/sim/store_checker.h"
 #include "tests/sim/strict/strict_run.h"
 #include "tests/sim/workload.h"
@@ -420,6 +422,8 @@ RunResult simulate(const Scenario& scenario, Trace& trace)
 {
     if (scenario.seed >= firstFullDiskSeed)
         return runBesideFullDisk(scenario, trace);
+    if (hasStockClients(scenario.seed))
+        return runStockClients(scenario, trace);
     if (scenario.seed >= firstOwnersSeed)
         return runOwners(scenario, trace);
     if (hasStrictKeys(scenario.seed))

@@ -7,6 +7,7 @@
 #include "tests/sim/merging/merging_tally.h"
 #include "tests/sim/owners/owners_tally.h"
 #include "tests/sim/scenario.h"
+#include "tests/sim/stock/stock_tally.h"
 #include "tests/sim/trace.h"
 #include "tests/support/virtual_disk.h"
 
@@ -21,6 +22,7 @@ struct RunResult {
     Duration healedAfter{0}; // from the end of the faults until convergence
     quint64 fingerprint = 0; // hash of all answers and their times; equal for equal runs
     MergingTally merging = {};
+    StockTally stock = {};
     OwnersTally owners = {};
 };
 
