@@ -8,13 +8,13 @@ set(outside_tests
     hosts_.* packaging_deb packaging_image packaging_lint packaging_portable packaging_train
     ui_every_value_outside ui_servers_over_ssh ui_stories_in_browser
     usage_client_packages usage_etcd_equal usage_examples usage_redis_databases usage_redis_equal usage_redis_failover
-    usage_redis_import usage_redis_libraries usage_services)
+    usage_logins usage_redis_import usage_redis_libraries usage_services)
 
 # Long runs: repeated random faults, load and timeouts. Only packaging/test --all runs them.
 set(long_tests
     cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
     cluster_ring_change_under_load cluster_servers_interrupted_jobs hosts_under_load hosts_way_back packaging_deb usage_strict_chaos
-    repair_keeping_pace usage_bulk_jobs)
+    repair_keeping_pace usage_bulk_jobs usage_logins)
 
 # Code with threads, for the thread sanitizer.
 set(threads_tests
