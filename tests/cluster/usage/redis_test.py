@@ -15,23 +15,19 @@ class RedisPort(Usage):
     def clients(self, nodes):
         return [Resp(self.box, node.redis) for node in nodes]
 
-    def count_together(self, clients):
+    def count_together(self, clients, key="n"):
         with ThreadPoolExecutor(len(clients)) as pool:
-            sums = sum(pool.map(lambda client: [client("INCR", "n") for _ in range(100)], clients), [])
+            sums = sum(pool.map(lambda client: [client("INCR", key) for _ in range(100)], clients), [])
         self.assertCountEqual(sums, range(1, len(sums) + 1))
 
     def test_an_ordinary_counter_is_exact_while_the_network_is_whole(self):
-        nodes = self.cluster(size=4)
-        self.assertNotIn("not strict", self.box.ctl("status"))
-        self.count_together(self.clients(nodes * 2))
-        self.assertIn("not strict", self.box.ctl("status"))
-        self.assertEqual(nodes[0].log.read_text().count("as a lock or a counter"), 1)
+        self.count_together(self.clients(self.cluster(size=4) * 2))
 
-    def test_a_strict_counter_loses_nothing_with_a_cut_link(self):
-        one, two, _ = nodes = self.cluster("--strict", "")
+    def test_a_counter_loses_nothing_with_a_cut_link(self):
+        one, two, _ = nodes = self.cluster("--strict", "s")
         self.cut(one, [two])
-        self.count_together(self.clients(nodes * 2))
-        self.assertNotIn("as a lock or a counter", one.log.read_text())
+        for key in "o", "s":
+            self.count_together(self.clients(nodes * 2), key)
 
     def test_expire_brings_no_deleted_value_back(self):
         one, two, three = self.clients(self.cluster())

@@ -280,7 +280,7 @@ void Logins::audit()
     if (hasShortTtls(m_sockets.scenario().seed))
         auditAfterExpiry(states);
     for (Login& login : m_logins) {
-        if (login.isRewritten && hasSecondRenewer(m_sockets.scenario().seed))
+        if (login.isRewritten)
             object(login, u"has its value in another version than its SET wrote"_s);
     }
 }

@@ -48,7 +48,7 @@ void Exchange::get(GetRequest request, const ReplyCallback& done) const
 
 void Exchange::put(PutRequest request, const ReplyCallback& done) const
 {
-    request.options.receivedAt = receivedAt;
+    request.options.receivedAt = request.options.beganAt = receivedAt;
     sockets->runIn(node, [cluster = &sockets->cluster(), node = node, request, done] {
         cluster->node(node).requests().put(request, done);
     });

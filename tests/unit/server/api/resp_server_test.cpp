@@ -236,7 +236,7 @@ void RespServerTest::commandsAnswerAsInRedis()
     const RespNode node;
     RespClient client(node);
     QCOMPARE(client.ask(commands, replies), replies);
-    QCOMPARE(node.log, node.log.filter(u"as a lock or a counter"));
+    QCOMPARE(node.log, QStringList());
 }
 
 void RespServerTest::aValueKeepsItsTtlAndExpires()
@@ -307,7 +307,7 @@ void RespServerTest::failedFlushSaysWhatItHasDeleted()
         command += ' ' + QByteArray::number(i) + " v";
     QCOMPARE(client.ask(command + "\r\n"), "+OK\r\n");
     node.keys().pagesLeft = 1;
-    QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few. (keys deleted in earlier batches: 1000)\r\n");
+    QCOMPARE(client.ask("FLUSHDB\r\n"), "-INDOUBT Too few. (keys deleted in earlier batches: 1000)\r\n");
     QCOMPARE(client.ask("FLUSHDB\r\n"), "-NOREPLICAS Too few.\r\n");
 }
 

@@ -1,0 +1,389 @@
+// SPDX-License-Identifier: GPL-3.0-or-later
+// Overwrites, renewals and conditions, each beside a failure. In virtual time.
+#include "nodecore/engine/request/update_request.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/read_view.h"
+#include "nodecore/engine/wire/hello.h"
+#include "tests/unit/engine/node/key_writes.h"
+
+#include <QtTest>
+
+#include <memory>
+#include <optional>
+#include <vector>
+#include <array>
+
+using namespace ringmaster;
+using namespace std::chrono_literals;
+
+namespace {
+
+using Answer = std::shared_ptr<std::optional<RequestResult<PutResponse>>>;
+
+PutRequest plain(SiblingSet::Content content, const VersionVector& context = {})
+{
+    return {.key = keyOf("k"), .content = std::move(content), .context = context, .options = {}};
+}
+
+PutRequest set(const QByteArray& value, Ttl ttl = noTtl)
+{
+    PutRequest write = plain(value);
+    write.replacesAll = true;
+    write.ttl = ttl;
+    return write;
+}
+
+PutRequest del()
+{
+    PutRequest write = plain({});
+    write.replacesAll = true;
+    write.precondition = Precondition::Present;
+    return write;
+}
+
+PutRequest setIfAbsent(const QByteArray& value)
+{
+    PutRequest write = set(value);
+    write.precondition = Precondition::Absent;
+    write.needsMajority = true;
+    return write;
+}
+
+PutRequest setIfUnchanged(const QByteArray& value, const SiblingSet& read)
+{
+    PutRequest write = plain(value, read.context());
+    write.precondition = Precondition::Unchanged;
+    write.contextExpiry = firstExpiry(read, write.context);
+    write.needsMajority = true;
+    return write;
+}
+
+PutRequest renewal(const SiblingSet& read, Ttl ttl)
+{
+    const Sibling version = read.siblings().at(0);
+    PutRequest write = plain(version.value, read.context());
+    write.precondition = Precondition::Unchanged;
+    write.renews = version.dot;
+    write.ttl = ttl;
+    return write;
+}
+
+bool isUnmet(const RequestResult<PutResponse>& result)
+{
+    return !result && result.error().error.code == ErrorCode::PreconditionFailed;
+}
+
+// A settled cluster. Its nodes are named by their place on the walk of the key "k".
+struct Site {
+    explicit Site(int nodes = 3, quint16 version = protocolVersion)
+        : cluster({.nodes = nodes})
+    {
+        cluster.network().useVersion(version);
+        if (!cluster.startAll())
+            qFatal("the cluster did not form");
+        walk = walkOf(cluster, "k");
+        cluster.runFor(60s);
+    }
+
+    RequestResult<PutResponse> put(size_t through, PutRequest write)
+    {
+        return putThrough(cluster, walk[through], std::move(write));
+    }
+    Answer begin(size_t through, PutRequest write)
+    {
+        auto answer = std::make_shared<Answer::element_type>();
+        cluster.node(walk[through]).requests().put(std::move(write), [answer](const auto& result) { *answer = result; });
+        cluster.touched(walk[through]);
+        return answer;
+    }
+    SiblingSet read(size_t through = 1) { return cluster.get(walk[through], "k").value().siblings; }
+    QByteArrayList last()
+    {
+        SiblingSet shown = cluster.get(walk[1], "k", {.quorum = 3}).value().siblings;
+        shown.hideOverwritten();
+        return shown.hasValue() ? valuesOf(shown) : QByteArrayList();
+    }
+    QString address(size_t node) const { return cluster.address(walk[node]); }
+    void cut(size_t one, size_t other)
+    {
+        cluster.network().cut(address(one), address(other));
+        cluster.network().cut(address(other), address(one));
+    }
+
+    // The first primary stores the write, and dies before another node has it.
+    [[nodiscard]] bool failOnFirstPrimary(PutRequest write)
+    {
+        cluster.runFor(1s);
+        for (size_t other = 1; other < walk.size(); ++other)
+            cluster.network().cut(address(0), address(other));
+        const Answer answer = begin(0, std::move(write));
+        cluster.runFor(20ms);
+        cluster.crash(walk[0]);
+        return !answer->has_value() && runUntilReaches(cluster, walk[1], cluster.size() - 1);
+    }
+    void heal()
+    {
+        cluster.network().healAll();
+        for (const int node : walk) {
+            if (!cluster.isUp(node))
+                cluster.start(node);
+        }
+        cluster.runFor(30s);
+    }
+
+    VirtualCluster cluster;
+    std::vector<int> walk;
+};
+
+} // namespace
+
+class KindsOfWriteTest : public QObject {
+    Q_OBJECT
+private Q_SLOTS:
+    void aFailedOverwriteLosesAgainstALaterOne_data()
+    {
+        QTest::addColumn<int>("aheadSeconds");
+        QTest::addRow("right clocks") << 0;
+        QTest::addRow("its clock is a day ahead") << 86'400;
+    }
+
+    void aFailedOverwriteLosesAgainstALaterOne()
+    {
+        QFETCH(const int, aheadSeconds);
+        Site site;
+        site.cluster.clock(site.walk[0]).jump(std::chrono::seconds(aheadSeconds));
+        QVERIFY(site.put(1, set("first")));
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        QVERIFY(site.put(1, set("acknowledged")));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"acknowledged"});
+        QCOMPARE(valuesOf(site.read()), (QByteArrayList{"acknowledged", "failed"}));
+    }
+
+    void aDeleteThatFindsNothingStillWins()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        QVERIFY(isUnmet(site.put(1, del())));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList());
+        QVERIFY(site.put(2, setIfAbsent("new")));
+        QCOMPARE(valuesOf(site.read()), QByteArrayList{"new"});
+    }
+
+    void aDeleteOfAnAbsentKeyWritesNothingWhileAllIsWell()
+    {
+        Site site;
+        QVERIFY(isUnmet(site.put(1, del())));
+        QVERIFY(site.read().isEmpty());
+    }
+
+    void noOverwriteShowsThroughAnExpiredOne()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        QVERIFY(site.put(1, set("short", 40s)));
+        site.heal();
+        for (int second = 0; second < 90; ++second) {
+            QVERIFY(!site.last().contains("failed"));
+            site.cluster.runFor(1s);
+        }
+        QVERIFY(!site.read().hasValue());
+    }
+
+    void aWriteWithAContextStillAsksForAMerge()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(plain("merge me")));
+        QVERIFY(site.put(1, set("overwrite")));
+        site.heal();
+        QCOMPARE(site.last(), (QByteArrayList{"merge me", "overwrite"}));
+    }
+
+    void aWriteWithoutAContextReplacesTombstones()
+    {
+        Site site;
+        QVERIFY(site.put(0, plain("one")));
+        QVERIFY(site.put(1, plain({}, site.read().context())));
+        site.cluster.runFor(10ms);
+        QVERIFY(site.put(2, plain("two")));
+        QCOMPARE(valuesOf(site.read()), QByteArrayList{"two"});
+    }
+
+    void aWriteThatWaitedInAStalledNodeIsRefused_data()
+    {
+        QTest::addColumn<int>("kind");
+        QTest::addRow("plain") << 0;
+        QTest::addRow("overwrite") << 1;
+        QTest::addRow("condition") << 2;
+    }
+
+    void aWriteThatWaitedInAStalledNodeIsRefused()
+    {
+        QFETCH(const int, kind);
+        Site site;
+        PutRequest write = std::array{plain("late"), set("late"), setIfAbsent("late")}.at(static_cast<size_t>(kind));
+        write.options.receivedAt = site.cluster.clock(site.walk[1]).now();
+        site.cluster.pause(site.walk[1]);
+        site.cluster.runFor(2s);
+        site.cluster.resume(site.walk[1]);
+        const RequestResult<PutResponse> late = site.put(1, write);
+        QVERIFY(!late && !late.error().mayExist);
+        QVERIFY(site.put(1, plain("fresh")));
+        QCOMPARE(site.last(), QByteArrayList{"fresh"});
+    }
+
+    void aRenewalOutdatesNoContextAndUndoesNoDelete()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("login", 600s)));
+        const SiblingSet before = site.read();
+        QVERIFY(site.failOnFirstPrimary(renewal(before, 900s)));
+        QVERIFY(site.put(1, renewal(before, 1200s)));
+        QVERIFY(site.put(2, plain({}, before.context())));
+        site.heal();
+        QCOMPARE(valuesOf(site.read()), QByteArrayList{"(deleted)"});
+    }
+
+    void theLastRenewalDecidesWhenAValueIsDeleted()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("login", 10s)));
+        const SiblingSet before = site.read();
+        QVERIFY(site.put(1, renewal(before, 600s)));
+        QVERIFY(site.put(2, renewal(before, 30s)));
+        site.cluster.runFor(25s);
+        QCOMPARE(site.read().context(), before.context());
+        QCOMPARE(site.last(), QByteArrayList{"login"});
+        site.cluster.runFor(10s);
+        QVERIFY(!site.read().hidesValue() && !site.read().hasValue());
+    }
+
+    void aConditionFollowsTheRenewedExpiry()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("one", 5s)));
+        SiblingSet before = site.read();
+        QVERIFY(site.put(1, renewal(before, 600s)));
+        site.cluster.runFor(10s);
+        QVERIFY(site.put(2, setIfUnchanged("two", before)));
+
+        before = site.read();
+        QVERIFY(site.put(1, renewal(before, 1s)));
+        site.cluster.crash(site.walk[2]); // so that the expired value is not deleted
+        site.cluster.runFor(10s);
+        QVERIFY(isUnmet(site.put(1, setIfUnchanged("three", before))));
+        QVERIFY(site.put(1, setIfUnchanged("four", site.read())));
+    }
+
+    void aWriteThatKeepsTheExpiryNoticesARenewal()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("1")));
+        const SiblingSet before = site.read();
+        QVERIFY(site.put(1, renewal(before, 60s)));
+        PutRequest increment = setIfUnchanged("2", before);
+        increment.seenRenewal = before.lastRenewal();
+        QVERIFY(isUnmet(site.put(2, increment)));
+    }
+
+    void aCutLinkLeavesOneWinner()
+    {
+        Site site;
+        site.cut(0, 1);
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) && runUntilReaches(site.cluster, site.walk[1], 2));
+        const Answer ann = site.begin(0, setIfAbsent("ann"));
+        const Answer bob = site.begin(1, setIfAbsent("bob"));
+        site.cluster.runFor(6s);
+        const RequestResult<PutResponse> ofAnn = ann->value_or(RequestResult<PutResponse>());
+        QVERIFY(isUnmet(ofAnn ? bob->value_or(ofAnn) : ofAnn));
+        site.heal();
+        QCOMPARE(valuesOf(site.read()), QByteArrayList{ofAnn ? "ann" : "bob"});
+    }
+
+    void onlyOverwritesGoOnWithoutAMajority()
+    {
+        Site site(5);
+        for (const size_t minority : {0U, 3U}) {
+            for (const size_t other : {1U, 2U, 4U})
+                site.cut(minority, other);
+        }
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) && runUntilReaches(site.cluster, site.walk[1], 3));
+        const RequestResult<PutResponse> refused = site.put(3, setIfAbsent("minority"));
+        QVERIFY(!refused && !refused.error().mayExist);
+        QVERIFY(site.put(4, setIfAbsent("majority")));
+        QVERIFY(site.put(3, set("overwrite")));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"overwrite"});
+    }
+
+    void overwritesAndDecisionsTakeTurns()
+    {
+        Site site;
+        for (int delay = 0; delay < 40; ++delay) {
+            QVERIFY(site.put(0, set("base")));
+            const Answer condition = site.begin(1, setIfUnchanged("condition", site.read()));
+            site.cluster.runFor(delay * 100us);
+            QVERIFY(site.put(2, set("overwrite")));
+            site.cluster.runFor(1s);
+            QVERIFY(condition->has_value());
+            QCOMPARE(valuesOf(site.read()), QByteArrayList{"overwrite"});
+        }
+    }
+
+    void aRetryOfAConditionGetsTheFirstAnswer()
+    {
+        Site site;
+        PutRequest write = setIfAbsent("ann");
+        write.idempotencyId = "one";
+        const Dot first = site.put(1, write).value().dot;
+        QVERIFY(site.put(2, set("bob")));
+        const PutResponse again = site.put(2, write).value();
+        QCOMPARE(again.dot, first);
+        QVERIFY(!contextAfterWrite(again.siblings, again.dot, {}).covers(site.read().siblings().at(0).dot));
+        QCOMPARE(site.last(), QByteArrayList{"bob"});
+    }
+
+    void aMajorityDecidesUpdatesOfASet()
+    {
+        Site site;
+        const auto change = [&site](crdt::Change::Verb verb, const QByteArray& member) {
+            PutRequest write = setIfUnchanged({}, site.read());
+            setUpdate(write, {.type = crdt::Type::Set, .changes = {{.verb = verb, .item = {.name = member}}}});
+            return write;
+        };
+        QVERIFY(site.put(0, change(crdt::Change::Verb::Put, "a")));
+        QVERIFY(site.put(1, change(crdt::Change::Verb::Put, "b")));
+        const PutRequest pop = change(crdt::Change::Verb::Remove, "a");
+        QVERIFY(site.put(1, pop));
+        QVERIFY(isUnmet(site.put(2, pop)));
+        QCOMPARE(site.last(), QByteArrayList{R"(["b"])"});
+    }
+
+    void aDecidedKeyIsReaped()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(setIfAbsent("doubtful")));
+        QVERIFY(site.put(1, setIfAbsent("ann")));
+        QVERIFY(site.put(1, del()));
+        site.heal();
+        site.cluster.runFor(20min);
+        QVERIFY(site.read().isEmpty());
+    }
+
+    // Nodes of the last release could not read a renewal, and would drop the votes.
+    void nothingNewIsStoredBeforeTheUpgradeIsFinalized()
+    {
+        Site site(3, firstVersionWithKindsOfWrite - 1);
+        QVERIFY(site.put(1, setIfAbsent("ann")));
+        QVERIFY(site.put(1, renewal(site.read(), 60s)));
+        const SiblingSet read = site.read();
+        QCOMPARE(read.counterOf(majorityActor), 0U);
+        QCOMPARE(read.lastRenewal(), 0U);
+        QVERIFY(expiryOf(read.siblings().at(0)));
+    }
+};
+
+QTEST_GUILESS_MAIN(KindsOfWriteTest)
+#include "kinds_of_write_test.moc"
+#include "nodecore/engine/version/strict_prefixes.h"
