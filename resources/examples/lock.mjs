@@ -33,7 +33,7 @@ class Lease {
     // Waits for the lock, and renews it until release().
     async acquire() {
         if ((await this.#client.get(this.key)).version === undefined)
-            throw new Error(`${this.key} is not strict, so it could get two holders. See: ringctl strict add`);
+            throw new Error(`${this.key} is not strict, so it has no fencing numbers. See: ringctl strict add`);
         // After a late answer, renew before the command starts.
         do {
             try {

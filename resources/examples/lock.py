@@ -48,7 +48,7 @@ class Lease:
 
     def _acquire(self) -> int | None:
         if self._client.get(self._key).version is None:
-            sys.exit(f"{self._key} is not strict, so it could get two holders. See: ringctl strict add")
+            sys.exit(f"{self._key} is not strict, so it has no fencing numbers. See: ringctl strict add")
         while True:
             try:
                 token = self._write(self._client)

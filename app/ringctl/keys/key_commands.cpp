@@ -437,9 +437,8 @@ QList<Command> keyCommands()
          u"KEY VALUE"_s,
          2,
          u"Write a key. If VALUE is -, read it from standard input."_s,
-         u"To overwrite a key, add --replace. Without --replace or --context, the write replaces nothing: an "
-         u"earlier "
-         "value or delete stays, as a sibling of the new value. A strict key is always replaced, and an outdated --context gives exit code 6. The new value has only the TTL and the content type that you give. Put \"--\" before KEY if VALUE begins with a dash."_s,
+         u"To overwrite a key, add --replace. Without --replace or --context, an earlier "
+         "value stays, as a sibling of the new value. A strict key is always replaced, and an outdated --context gives exit code 6. The new value has only the TTL and the content type that you give. Put \"--\" before KEY if VALUE begins with a dash."_s,
          {quorumOption(u"W"_s),
           contextOption(),
           replace,

@@ -29,7 +29,7 @@ ClientError notStrictError(const Key& key)
     error.word = ErrorWord::Conflict;
     error.status = httpStatusOf(ErrorWord::Conflict);
     error.message =
-        u"\"%1\" is not strict, so the lock could get two holders. Run: ringctl strict add '%2'"_s.arg(
+        u"\"%1\" is not strict, so the lock has no fencing numbers. Run: ringctl strict add '%2'"_s.arg(
             name, prefix.replace(u'\'', u"'\\''"_s));
     return error;
 }

@@ -164,7 +164,7 @@ void PrefixesCard::askToRemoveStrict()
 {
     if (const std::optional<QByteArray> chosen = chosenAmong(cluster().strict.all()))
         DangerPrompt::ask({tr("Make %1 ordinary?").arg(PrefixRows::keysUnder(*chosen)),
-                           tr("They keep their values, but a split can then give a lock to two holders. The "
+                           tr("They keep their values, but lose their fencing numbers and linearizable reads. The "
                               "prefix can be added again only when it has no keys."),
                            tr("Make ordinary")},
                           m_context.session.mark(), this,
