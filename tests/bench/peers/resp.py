@@ -64,12 +64,12 @@ def ask(port, command):
         return b""
 
 
-def benchmark(port, command, keys, requests):
-    """One run of redis-benchmark."""
+def benchmark(port, command, keys, requests, pipeline: int = PIPELINE):
+    """One run of redis-benchmark. command: the name of one of its tests, or the words of a command."""
     said = subprocess.run(
-        ["redis-benchmark", "-h", servers.LOOPBACK, "-p", str(port), "-t", command, "-n", str(requests),
-         "-r", str(keys), "-P", str(PIPELINE), "-c", str(load.CONNECTIONS), "-d", str(len(servers.VALUE)), "-e",
-         "--csv"], capture_output=True, text=True, check=False)
+        ["redis-benchmark", "-h", servers.LOOPBACK, "-p", str(port), "-n", str(requests),
+         "-r", str(keys), "-P", str(pipeline), "-c", str(load.CONNECTIONS), "-d", str(len(servers.VALUE)), "-e",
+         "--csv", *(command.split() if " " in command else ["-t", command])], capture_output=True, text=True, check=False)
     rows = [row for row in csv.DictReader(io.StringIO(said.stdout)) if row.get("rps")]
     if said.returncode != 0 or len(rows) != 1:
         raise servers.ServerFailed(f"redis-benchmark failed:\n{said.stdout}{said.stderr}")

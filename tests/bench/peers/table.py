@@ -3,6 +3,7 @@
 
 import argparse
 import contextlib
+import dataclasses
 from collections.abc import Callable, Iterator, Mapping
 from pathlib import Path
 
@@ -23,6 +24,7 @@ import measures
 import merging
 import page_cache
 import ranges
+import resp
 import servers
 from cold_reads import ColdNode
 from parts import NO_FIGURE, Part, Results, Row, Run, ratio_cell
@@ -136,6 +138,15 @@ def churn_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     yield ["bytes of a set of 10 after 100 000 adds and removes ÷ of a new one", f"{old / new:.2f} ×; {old} ÷ {new}"]
 
 
+def over_redis(command: str, keys: int) -> measures.Load:
+    """A round has a fixed number of commands, each after the reply to the one before."""
+    def one_round(ring: servers.Ring, _round: int, seconds: int) -> load.Sample:
+        requests = 20_000 * seconds
+        return dataclasses.replace(resp.benchmark(ring.resp_port(), command, keys, requests, pipeline=1), requests=requests)
+
+    return one_round
+
+
 def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
     if not run.options.before:
         raise servers.ServerFailed("the part before needs --before")
@@ -144,10 +155,14 @@ def before_rows(run: Run, stack: contextlib.ExitStack) -> Iterator[Row]:
         load.fill(ring.url(), ring.put(), load.FILLED, measures.KEYS)
     loads = {"GET": measures.over_http(lambda ring: str(ring.get(2)), "random"),
              "PUT": measures.over_http(servers.Ring.put, "fresh"),
-             "overwrite": measures.over_http(lambda ring: str(ring.put()).replace("?w=2", "?overwrite=true"), "random")}
+             "overwrite": measures.over_http(lambda ring: str(ring.put()).replace("?w=2", "?overwrite=true"), "random"),
+             "SET": over_redis(f"SET cache:__rand_int__ {'x' * 100}", measures.KEYS),
+             "INCR": over_redis("INCR hits:__rand_int__", measures.KEYS),
+             "SET NX": over_redis("SET lock:__rand_int__ holder NX EX 600", 1_000_000_000)}
     for name, each in loads.items():
         series = run.measure({name: dict.fromkeys(rings, each)}, rings)[name]
-        yield [f"plain {name} ÷ before", ratio_cell(series["this build"], series["before"])]
+        yield [f"{name} ÷ before", ratio_cell(series["this build"], series["before"])]
+        yield ["the same: processor µs", ratio_cell(series["this build"], series["before"], "cpu_us")]
 
 
 CLIFFS = cliffs_of_reads.PARTS | cliffs_of_collections.PARTS | cliffs_of_storage.PARTS | cliffs_of_watchers.PARTS
