@@ -320,7 +320,9 @@ void ClusterSettingsTest::anUnchosenNGrowsWithoutHidingAKey()
     Founded cluster(1, 1);
     cluster.configOf(0).replicas.reset();
     cluster.configOf(0).growsReplicas = true;
-    QVERIFY(cluster.begin());
+    QVERIFY(cluster.startAll());
+    for (int k = 0; k < keys; ++k)
+        QVERIFY(cluster.put(0, keyName(k), "v" + QByteArray::number(k)));
     for (int i = 0; i < 3; ++i)
         cluster.start(cluster.addNode());
     QVERIFY(cluster.comesTo({3, 2, 2}));
