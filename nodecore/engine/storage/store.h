@@ -154,7 +154,10 @@ struct StoreHealth {
     // The first part of the store that could not be read, for people; empty if there is none. Reads and
     // writes that need such a part fail with Damaged. A value with a wrong checksum is no such damage.
     QString damage = {};
-    bool isInjected = false; // the state is an injected fault
+    bool isInjected = false;   // the state is an injected fault
+    bool isNearlyFull = false; // it is time to drop what only people look at
+    // The rest of a full store's reserve is needed for deletes that free space, and for reaping.
+    bool isReserveLow = false;
 };
 
 // The reads of a Store. Each may wait for the disk, unless it was preloaded.

@@ -83,6 +83,52 @@ Result<SidePage> entriesOfStep(StoreReader& store, const QByteArray& after, int 
     return all;
 }
 
+bool hasRoomForHistory(const StoreHealth& health)
+{
+    return health.state == StoreHealth::State::Ok && !health.isNearlyFull;
+}
+
+// Removes the whole history when the disk is nearly full. Removing less would let the disk fill again soon.
+struct Eviction {
+    static constexpr auto lookEvery = std::chrono::milliseconds(250);
+    static constexpr int entriesAStep = 2048;
+
+    Store& store;
+    const Clock& clock;
+    Timers& timers;
+    const Preloader& preloader;
+
+    // after: where a pass goes on; nothing if none is under way.
+    void schedule(const std::optional<QByteArray>& after) const
+    {
+        timers.startAt(clock.now() + (after ? stepEvery : lookEvery), [*this, after] {
+            if (!after && hasRoomForHistory(store.health()))
+                return schedule(std::nullopt);
+            const QByteArray from = after.value_or(QByteArray());
+            preloader.load(
+                [from](StoreReader& reader) {
+                    (void)reader.sidePage(SideTable::History, from, entriesAStep);
+                },
+                [*this, from] { step(from); });
+        });
+    }
+
+    void step(const QByteArray& after) const
+    {
+        const Result<SidePage> page = entriesOfStep(store, after, entriesAStep);
+        if (!page || page->entries.empty())
+            return schedule(page ? page->next : pastUnreadable(after));
+        std::set<QByteArray> names;
+        for (const SideEntry& entry : page->entries)
+            names.insert({entry.name, HistoryIndex::nameFor(entry)});
+        WriteBatch batch;
+        for (const QByteArray& name : names)
+            batch.remove(SideTable::History, name);
+        store.write(std::move(batch), [](const Result<void>&) {}); // refused: the next pass removes them
+        schedule(page->next);
+    }
+};
+
 // A join comes after its parts, so that the limits remove it last.
 std::vector<Sibling> rememberedStates(const Key& key, std::vector<Sibling> superseded,
                                       std::vector<Sibling> before, WallTime now)
@@ -118,7 +164,7 @@ VersionHistory::VersionHistory(Store& store, const Clock& clock, Timers& timers,
 qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vector<Sibling>& before,
                                const SiblingSet& after)
 {
-    const bool hasRoom = m_store.health().state == StoreHealth::State::Ok && !batch.objects.empty() &&
+    const bool hasRoom = hasRoomForHistory(m_store.health()) && !batch.objects.empty() &&
                          batch.objects.back().bytes.value_or(QByteArray()).size() <= largestSetWithHistory;
     if (!isOn() || !hasRoom)
         return 0;
@@ -180,6 +226,9 @@ void VersionHistory::start()
     const auto first = m_store.sideScan(SideTable::History, {}, 1);
     if (isOn() || !first || !first->empty())
         removeSome({});
+    if (isOn())
+        Eviction{.store = m_store, .clock = m_clock, .timers = m_timers, .preloader = m_preloader}.schedule(
+            std::nullopt);
 }
 
 void VersionHistory::loadAndRemoveSome(const QByteArray& after)

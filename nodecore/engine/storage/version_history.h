@@ -3,8 +3,9 @@
 // came from. No read or write depends on them.
 //
 // A version is kept in the same commit as the write or merge that supersedes it. The number, the bytes and
-// the age of the versions of a key are limited; the oldest are removed first. A store without room keeps
-// none. Entries are stored in SideTable::History under the key's MD5 and a number that grows with each entry.
+// the age of the versions of a key are limited; the oldest are removed first. A store that is nearly full
+// keeps none, and drops those that it has. Entries are stored in SideTable::History under the key's MD5 and a
+// number that grows with each entry.
 //
 // On the node's thread.
 #pragma once

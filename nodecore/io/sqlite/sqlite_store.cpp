@@ -151,6 +151,16 @@ void SqliteStore::preload(Preload request)
         request.then();
 }
 
+StoreHealth SqliteStore::health() const
+{
+    return {.state = m_health.state,
+            .reason = m_health.reason,
+            .damage = m_damage,
+            .isNearlyFull = m_writer && m_writer->isNearlyFull(),
+            .isReserveLow =
+                m_health.state == StoreHealth::State::ReadOnly && m_writer && m_writer->isReserveLow()};
+}
+
 int SqliteStore::nextUsedSlot(int from) const
 {
     while (from < slotCount && m_slots[static_cast<size_t>(from)].objects == 0)

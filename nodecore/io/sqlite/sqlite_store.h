@@ -98,7 +98,7 @@ public:
     [[nodiscard]] Result<SidePage> sideRange(const SideRange& wanted) override;
     // Returns all durable entries of a side table.
     [[nodiscard]] Result<std::vector<SideEntry>> durableSide(SideTable table);
-    StoreHealth health() const override { return {m_health.state, m_health.reason, m_damage}; }
+    StoreHealth health() const override;
     bool isContinuation() const override { return m_continuation; }
     bool holdsAllAcknowledged() const override { return m_opening.doubt == OpeningReport::Doubt::None; }
     bool hasLostWrites() const override { return m_opening.hasLostWrites; }

@@ -48,6 +48,9 @@ public:
     // Lets the store migrate up to this schema. Takes effect with the next group.
     void allowSchema(quint32 schema) { m_allowedSchema = std::max<quint32>(m_allowedSchema, schema); }
     quint64 sheetsWritten() const { return m_sheetsWritten; }
+    // See StoreHealth.
+    bool isNearlyFull() const { return m_isNearlyFull; }
+    bool isReserveLow() const { return m_isReserveLow; }
     // For a writer without a thread: commits the next group, if there is one, and does some background work.
     void step() { work(std::chrono::milliseconds(0)); }
     // Waits until everything is committed, reported and folded. The connection remains open until the writer
@@ -91,6 +94,7 @@ private:
     // writer_room.cpp
     Room room() const;
     void checkReserve(qsizetype rowBytes);
+    void reviewReserve();
     bool hasRoomForValues(qint64 freeBytes, qsizetype rowBytes);
     qint64 bytesToHold(qsizetype rowBytes) const;
     Error almostFull() const;
@@ -107,6 +111,8 @@ private:
     CommitMark& m_commitMark;
     std::atomic<quint32> m_allowedSchema = firstSchemaVersion; // only the owner writes it
     std::atomic<quint64> m_sheetsWritten = 0;
+    std::atomic<bool> m_isNearlyFull = false;
+    std::atomic<bool> m_isReserveLow = false;
     std::promise<Result<void>> m_opened;
     std::promise<void> m_done;
     std::promise<void> m_mayClose;

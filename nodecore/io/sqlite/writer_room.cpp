@@ -30,6 +30,13 @@ void Writer::checkReserve(qsizetype rowBytes)
         m_state = State::Full;
         m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
     }
+    const qint64 twice = 2 * m_options.reserveBytes;
+    m_isNearlyFull = m_volume.freeBytes() < twice && !m_volume.has(twice, *m_workspace->freePages);
+}
+
+void Writer::reviewReserve()
+{
+    m_isReserveLow = !m_volume.hold(m_options.reserveBytes / 16, *m_workspace->freePages);
 }
 
 Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
@@ -37,6 +44,7 @@ Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
     checkReserve(rowBytes);
     if (m_state == State::Ok)
         return {};
+    reviewReserve();
     // A delete needs room in the journal, in the fold, and for the merge that frees the space. That merge
     // needs no more than its stripe has.
     const qint64 toMerge = std::min(m_options.reserveBytes / 32,
@@ -101,6 +109,7 @@ void Writer::tryToRecover()
         else
             m_volume.holdAgain(bytesToHold(0),
                                *m_workspace->freePages); // space taken by others may be free again
+        reviewReserve();
         return;
     }
     Result<void> done = probe();
@@ -111,6 +120,7 @@ void Writer::tryToRecover()
     if (!done)
         return fail(done.error());
     m_state = State::Ok;
+    m_isReserveLow = false;
     m_merges->review(room());
     m_workspace->freePages->recount(false);
     m_mailbox.post({WriterEvent::Kind::Recovered, {}, 0, {}});

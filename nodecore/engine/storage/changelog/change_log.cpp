@@ -72,9 +72,11 @@ void ChangeLog::write(WriteBatch batch, WriteDone done)
     // The store would refuse this batch. Refusing it here, in order, keeps it from using up numbers.
     if (storeHealth.state == StoreHealth::State::ReadOnly && batch.storesValue()) {
         const Error full{ErrorCode::ReadOnly, storeHealth.reason};
-        return under().write({}, [full, done = std::move(done)](const Result<void>& stored) {
+        return under().write({}, [this, full, done = std::move(done)](const Result<void>& stored) {
             if (done)
                 done(tl::make_unexpected(stored ? full : stored.error()));
+            if (stored)
+                continueUpkeep();
         });
     }
     Pending pending;

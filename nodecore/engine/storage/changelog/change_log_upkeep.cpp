@@ -6,14 +6,15 @@
 
 namespace ringmaster {
 
-// On a full disk, deletes live on the store's reserve. So the log keeps its size, or grows to a small one.
+// On a full disk, deletes live on the store's reserve. The log may be what has filled the disk, so it gives
+// up its older half. A small log may still grow.
 quint64 ChangeLog::limitFor(const StoreHealth& storeHealth)
 {
     constexpr quint64 leastLimit = 1024 * 1024;
-    if (storeHealth.state == StoreHealth::State::Ok)
+    if (storeHealth.state == StoreHealth::State::Ok && !storeHealth.isNearlyFull)
         m_limitWhileFull.reset();
     else if (!m_limitWhileFull)
-        m_limitWhileFull = std::min(m_capacity, std::max(m_latest.bytes(), leastLimit));
+        m_limitWhileFull = std::min(m_capacity, std::max(m_latest.bytes() / 2, leastLimit));
     return m_limitWhileFull.value_or(m_capacity);
 }
 
@@ -83,10 +84,11 @@ void ChangeLog::continueUpkeep()
     loadOldest();
     if (m_isUpkeepPending)
         return;
-    const bool mustTrim = exceeds(m_capacity);
+    const quint64 limit = limitFor(health());
+    const bool mustTrim = exceeds(limit);
     WriteBatch batch;
     if (mustTrim)
-        trim(batch, m_capacity, step);
+        trim(batch, limit, step);
     else if (m_sweptUpTo)
         sweep(batch, step);
     if (!mustTrim && batch.side.empty() && isLineageStored())

@@ -218,6 +218,19 @@ private Q_SLOTS:
         QCOMPARE(readAll(*node.log, position).size(), 2000);
     }
 
+    void aFullDiskCutsTheLogToItsNewerHalf()
+    {
+        LoggedStore node(100 * mib);
+        node.putMany(60, QByteArray(100'000, 'x'));
+        const FeedPosition position = node.log->newest();
+        node.putMany(40, QByteArray(100'000, 'x'));
+        node.store.becomeReadOnly(QStringLiteral("full"));
+        node.putMany(3); // refused
+        QCOMPARE(node.entriesOnDisk(), 49);
+        FeedPosition reader = position;
+        QCOMPARE(readAll(*node.log, reader).size(), 40);
+    }
+
     void onlyAReaderOfLostChangesMustStartAgain_data()
     {
         QTest::addColumn<bool>("isRestored");

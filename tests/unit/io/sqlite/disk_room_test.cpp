@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <array>
 #include <atomic>
+#include <random>
 
 using namespace ringmaster;
 using namespace ringmaster::contract;
@@ -160,6 +161,36 @@ private Q_SLOTS:
             QVERIFY(harness.waitFor([&] { return stateOf(harness) == StoreHealth::State::Ok; }));
             QCOMPARE(harness.store().totals().objects, quint64(0));
         }
+        harness.close();
+    }
+
+    void aStoreWarnsBeforeItIsFullAndBeforeItsReserveIsSpent()
+    {
+        const std::optional<SmallVolume> volume = SmallVolume::mount(32 * mebibyte);
+        if (!volume)
+            QSKIP("a small volume cannot be mounted here");
+        SqliteHarness harness;
+        harness.options().directory = volume->path() + QStringLiteral("/data");
+        harness.options().reserveBytes = 4 * mebibyte;
+        harness.options().foldBytes = mebibyte / 4;
+        harness.open();
+        int next = 0;
+        const auto addUntil = [&](bool StoreHealth::*warning, bool live) {
+            while (!(harness.store().health().*warning)) {
+                QByteArray noise(8192, Qt::Uninitialized); // cannot be compressed
+                std::ranges::generate(noise, [random = std::minstd_rand(1 + next)]() mutable {
+                    return static_cast<char>(random());
+                });
+                if (!write(harness, objectsFrom(std::exchange(next, next + objectsAtOnce), noise, live)))
+                    return false;
+            }
+            return true;
+        };
+        QVERIFY(addUntil(&StoreHealth::isNearlyFull, true));
+        QVERIFY(next > 1000);
+        QCOMPARE(stateOf(harness), StoreHealth::State::Ok);
+        QVERIFY(addUntil(&StoreHealth::isReserveLow, false));
+        QVERIFY(write(harness, tombstones(0)));
         harness.close();
     }
 
