@@ -2,6 +2,7 @@
 #include "nodecore/engine/repair/expirer.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/repair/shared_slots.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
@@ -120,17 +121,9 @@ size_t Expirer::collect(const ExpiryIndex::Page& page)
     return taken;
 }
 
-// A full primary can lead only for the values that it has stored. Two deletes of one value do no harm.
 bool Expirer::leads(const Key& key) const
 {
-    const PeerDirectory& peers = m_ports.peers;
-    if (peers.ring().isEmpty())
-        return false;
-    for (const NodeId primary : primariesOf(key)) {
-        if (primary == peers.self() || peers.takesValues(primary))
-            return primary == peers.self();
-    }
-    return false;
+    return leadsCleanup(m_ports.replica.slot(key), m_ports.peers);
 }
 
 const std::vector<NodeId>& Expirer::primariesOf(const Key& key) const

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Deletes values whose TTL is over. The first primary of a key leads, and so does the next one while its disk
-// is full. A leader asks the other primaries, and writes an ordinary delete of the values to which none
-// objects.
+// Deletes values whose TTL is over. The leader of a key (leadsCleanup) asks the other primaries, and writes
+// an ordinary delete of those values to which none of them objects.
 //
 // expiry.md describes the rules and what they guarantee. No timer runs while this node has no value that
 // will be due.

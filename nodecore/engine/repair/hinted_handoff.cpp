@@ -227,6 +227,7 @@ void HintedHandoff::confirmHeld(NodeId owner, wire::HandoffReply reply)
             numbers.push_back(given[i].number);
         } else if (isFull) {
             refusedBytes += std::max(given[i].set.size(), leastRefusedBytes);
+            shrinkIfDeleted(given[i]);
         } else {
             m_postponed[given[i].number] = now + retryDelay;
         }
@@ -238,6 +239,18 @@ void HintedHandoff::confirmHeld(NodeId owner, wire::HandoffReply reply)
         m_onDelivered(owner, held);
     }
     m_beforeDeletion(held, [this, owner, numbers, exchange] { deleteHints(owner, numbers, exchange); });
+}
+
+// The owner cannot confirm a deleted value if it had no room even for the tombstone.
+void HintedHandoff::shrinkIfDeleted(const HintStore::Hint& hint)
+{
+    const QByteArray own = m_ports.replica.read(hint.key).value_or(QByteArray());
+    if (own.isEmpty() || own == hint.set || SiblingSet::hasValue(own))
+        return;
+    Result<SiblingSet> tombstone = SiblingSet::decode(hint.key, own);
+    const Result<SiblingSet> hinted = SiblingSet::decode(hint.key, hint.set);
+    if (tombstone && hinted && !tombstone->merge(*hinted))
+        m_ports.hints.keep(hint.owner, hint.slot, hint.key, own, {}, [](const Result<void>&) {});
 }
 
 void HintedHandoff::advancePass(NodeId owner, const std::vector<HintStore::Hint>& offered,

@@ -93,6 +93,7 @@ private:
     // Merges hints into this node's replica. The reply has no `to`.
     void merge(std::vector<ReceivedSet> received, std::function<void(wire::HandoffReply)> done);
     void confirmHeld(NodeId owner, wire::HandoffReply reply);
+    void shrinkIfDeleted(const HintStore::Hint& hint);
     void advancePass(NodeId owner, const std::vector<HintStore::Hint>& offered, qsizetype refusedBytes);
     void endDelivery(NodeId owner);
     void deleteHints(NodeId owner, const std::vector<HintStore::HintNumber>& numbers, Duration exchange);

@@ -5,10 +5,10 @@ namespace ringmaster {
 
 namespace {
 
-bool mergeStoresValue(const ReceivedSet& received, const QByteArray& own)
+bool mergeNeedsRoom(const ReceivedSet& received, const QByteArray& own, const StoreHealth& health)
 {
     if (own.isEmpty())
-        return SiblingSet::hasValue(received.set);
+        return health.isReserveLow || SiblingSet::hasValue(received.set);
     SiblingSet merged = SiblingSet::decode(received.key, own).value_or(SiblingSet());
     const Result<SiblingSet> incoming = SiblingSet::decode(received.key, received.set);
     return incoming && merged.merge(*incoming) && merged.hasValue();
@@ -20,7 +20,8 @@ std::vector<size_t> leaveOutWhatNeedsRoom(std::vector<ReceivedSet>& sets, Replic
                                           const Store& store)
 {
     std::vector<size_t> leftOut;
-    if (store.health().state != StoreHealth::State::ReadOnly)
+    const StoreHealth health = store.health();
+    if (health.state != StoreHealth::State::ReadOnly)
         return leftOut;
     size_t next = 0;
     for (qsizetype bytes = 0; next < sets.size() && bytes < SetMerger::mostBytesMerged; ++next) {
@@ -30,7 +31,7 @@ std::vector<size_t> leaveOutWhatNeedsRoom(std::vector<ReceivedSet>& sets, Replic
         const Result<QByteArray> own = replica.read(received.key);
         bytes += own ? own->size() : 0;
         // A damaged copy may have any value, but a tombstone may be what repairs it.
-        if (own ? mergeStoresValue(received, *own) : SiblingSet::hasValue(received.set)) {
+        if (own ? mergeNeedsRoom(received, *own, health) : SiblingSet::hasValue(received.set)) {
             received.set.clear();
             leftOut.push_back(next);
         }

@@ -9,8 +9,8 @@
 
 namespace ringmaster {
 
-// Empties the sets whose merge would store a value, and returns their indices, ascending. Removes the sets at
-// the end for which one merge has no time. Does nothing while the store has room.
+// Empties the sets whose merge the store would refuse for lack of room, and returns their indices, ascending.
+// Removes the sets at the end for which one merge has no time. Does nothing while the store has room.
 std::vector<size_t> leaveOutWhatNeedsRoom(std::vector<ReceivedSet>& sets, Replica& replica,
                                           const Store& store);
 

@@ -85,6 +85,17 @@ std::vector<SlotHash> unownedSlotsOf(NodeId peer, const Store& store, const Peer
     return unowned;
 }
 
+bool leadsCleanup(Slot slot, const PeerDirectory& peers)
+{
+    if (peers.ring().isEmpty())
+        return false;
+    for (const NodeId primary : peers.ring().preferenceList(slot)) {
+        if (primary == peers.self() || peers.takesValues(primary))
+            return primary == peers.self();
+    }
+    return false;
+}
+
 QByteArray ringDigestText(const RingView& rings)
 {
     return QByteArray::number(rings.digest(), 16);

@@ -26,6 +26,10 @@ std::vector<quint64> sharedHashesBelow(int level, const std::vector<quint16>& pa
 // Slots that this node holds without being a replica, and of which peer is an owner; with their hashes.
 std::vector<SlotHash> unownedSlotsOf(NodeId peer, const Store& store, const PeerDirectory& peers);
 
+// True if this node leads expiry and reaping in the slot. The first primary does. A full disk lacks some
+// values and tombstones, so the primary after it leads too.
+bool leadsCleanup(Slot slot, const PeerDirectory& peers);
+
 // The digest of the rings in the form that nodes compare.
 QByteArray ringDigestText(const RingView& rings);
 

@@ -28,11 +28,11 @@ bool mustAskFullPrimary(const PutRequest& request)
     return !request.idempotencyId.isEmpty() && !request.isNewToFullPrimary;
 }
 
-// A full disk takes a delete. But a delete with a condition, or one that overwrites, has to meet the writes
-// of values at one node.
+// A full disk may refuse the delete of a key that it lacks, so a client's deletes go where the values go. The
+// leader of an expiry holds its key.
 bool followsValues(const PutRequest& request)
 {
-    return request.content || request.precondition != Precondition::None || request.replacesAll;
+    return !request.isExpiry;
 }
 
 // Returns why a primary does not coordinate the write even if it is reachable.

@@ -120,6 +120,23 @@ bool HintStore::holds(const Key& key) const
            std::any_of(m_damaged.begin(), m_damaged.end(), isOfKey);
 }
 
+std::optional<std::vector<HintStore::HintNumber>> HintStore::numbersIfAllAre(const Key& key, quint64 hash)
+{
+    if (!holds(key))
+        return std::vector<HintNumber>();
+    if (hasDamaged() || m_leaving.contains(key))
+        return std::nullopt;
+    const std::vector<HintNumber>& numbers = m_byKey.at(key);
+    for (const HintNumber number : numbers) {
+        if (!m_index.at(number).durable)
+            return std::nullopt;
+        const Result<Hint> hint = read(number);
+        if (!hint || recordHash(key, hint->set) != hash)
+            return std::nullopt;
+    }
+    return numbers;
+}
+
 qsizetype HintStore::bytesFor(const Key& key) const
 {
     quint64 bytes = 0;
@@ -420,7 +437,7 @@ Result<std::vector<HintStore::Hint>> HintStore::oldest(NodeId owner, size_t most
     for (const HintNumber number : ofOwner->second) {
         if (hints.size() >= most || bytes >= mostBytes)
             break;
-        if (!m_index.at(number).durable || (isLeftOut && isLeftOut(number)))
+        if ((isLeftOut && isLeftOut(number)) || !m_index.at(number).durable)
             continue;
         Result<Hint> hint = read(number);
         if (!hint && hint.error().code == ErrorCode::Damaged)
@@ -500,7 +517,8 @@ std::vector<Key> HintStore::rehearseOldest(StoreReader& reader, NodeId owner, si
         // oldest() counts only the sets, so it may take more hints than their whole sizes suggest.
         if (keys.size() >= most || std::cmp_greater_equal(bytes, 2 * mostBytes))
             break;
-        if (const Entry& entry = m_index.at(number); !isLeftOut(number)) {
+        if (!isLeftOut(number)) {
+            const Entry& entry = m_index.at(number);
             (void)reader.side(SideTable::Hints, nameOf(number));
             bytes += entry.bytes;
             keys.push_back(entry.key);

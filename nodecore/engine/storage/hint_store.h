@@ -106,6 +106,9 @@ public:
     // True if there is a hint for this key, whoever its owner is. A hint counts from keep() until its
     // deletion is durable, because a crash before that brings it back.
     bool holds(const Key& key) const;
+    // Returns the numbers of all hints that holds() counts, if each is durable and its set has this
+    // recordHash.
+    std::optional<std::vector<HintNumber>> numbersIfAllAre(const Key& key, quint64 hash);
 
     // Returns the oldest durable hints of the owner, at most `most` and about mostBytes, except those for
     // which isLeftOut returns true.

@@ -8,6 +8,7 @@
 #include "tests/sim/full_disk/disk_level.h"
 #include "tests/sim/recording/run_recorder.h"
 #include "tests/sim/store_checker.h"
+#include "tests/support/low_reserve_store.h"
 
 #include <algorithm>
 #include <chrono>
@@ -30,6 +31,16 @@ constexpr int lastingKeys = 4;
 QByteArray lastingKey(int number)
 {
     return "lasting" + QByteArray::number(number);
+}
+
+// Only its owner can tell that a hint is superseded, unless the delete reaches the hint too. An owner with a
+// low reserve has not stored that delete.
+bool deletesReachHints(const Scenario& scenario)
+{
+    const HintLimits usual;
+    const bool keepsAllHints = scenario.hints.hints == usual.hints && scenario.hints.bytes == usual.bytes;
+    const bool isCalm = scenario.faults.empty() && scenario.network.loss == 0;
+    return keepsAllHints && (!scenario.mayHaveFallbacks() || (scenario.sloppy && isCalm));
 }
 
 class FullDiskRun {
@@ -179,6 +190,8 @@ RunResult FullDiskRun::run()
     m_trace.plain(describe(m_scenario));
     m_trace.plain(u"The disk of %1 stays full."_s.arg(nodeName(m_full)));
     followCluster(m_cluster, m_trace);
+    if (m_scenario.seed % 2 == 1 && deletesReachHints(m_scenario))
+        LowReserveStore::useIn(m_cluster);
     if (buildCluster(m_cluster, m_scenario)) {
         if (RunRecorder* recorder = m_trace.recorder())
             recorder->clientsBegin();

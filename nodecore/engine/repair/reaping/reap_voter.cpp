@@ -64,19 +64,33 @@ std::optional<Error> ReapVoter::whyNoVote(const QByteArray& askersView, const st
     return std::nullopt;
 }
 
+// A full owner may never take a hint that is the tombstone itself.
+std::optional<std::vector<HintStore::HintNumber>> ReapVoter::hintsThatGoWith(const Item& item) const
+{
+    auto numbers = m_ports.hints.numbersIfAllAre(item.key, item.hash);
+    if (!numbers || numbers->empty())
+        return numbers;
+    // If only the hint records a dot of this node, the node would mint that dot again.
+    const Result<SiblingSet> hinted = m_ports.hints.durableFor(item.key);
+    const bool mayGo = hinted && !m_ports.replica.dots().lacksOwnDotsOf(item.key, *hinted);
+    return mayGo ? numbers : std::nullopt;
+}
+
 // Checks both the durable and the latest version: a crash brings the durable one back, and the latest one
 // becomes durable.
 bool ReapVoter::holdsOnlyTombstone(const Item& item) const
 {
     const Result<Replica::HeldHashes> held = m_ports.replica.heldHashes(item.key);
-    if (!held || m_ports.hints.holds(item.key))
+    if (!held || !hintsThatGoWith(item))
         return false;
     const std::optional<quint64> tombstone = item.hash;
     if ((held->durable == tombstone || isMutant(Mutant::ReapWhatIsLatest)) && held->latest == tombstone)
         return true;
     const bool isPrimary =
         m_ports.peers.ring().isPrimary(m_ports.peers.self(), m_ports.replica.slot(item.key));
-    return !isPrimary && !held->durable && !held->latest;
+    const bool isFull = m_ports.store.health().state == StoreHealth::State::ReadOnly;
+    const bool mayLackIt = !isPrimary || (isFull && m_ports.peers.isOrdinary(item.key.bytes()));
+    return mayLackIt && !held->durable && !held->latest;
 }
 
 Result<bool> ReapVoter::wouldVoteFor(const Item& item) const

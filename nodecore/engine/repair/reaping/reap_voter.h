@@ -72,6 +72,9 @@ public:
     void handle(NodeId from, const wire::Echo& echo);
     void linkLost(NodeId peer);
 
+    // Returns the key's hints if they may go with the tombstone; nothing if one of them prevents its removal.
+    std::optional<std::vector<HintStore::HintNumber>> hintsThatGoWith(const Item& item) const;
+
 private:
     struct FirstVote {
         NodeId asker;

@@ -30,6 +30,17 @@ TombstoneAges::TombstoneAges(Store& store, const Clock& clock, Duration wait)
 
 void TombstoneAges::write(WriteBatch batch, WriteDone done)
 {
+    const auto isNewTombstone = [this](const WriteBatch::ObjectChange& change) {
+        return change.bytes && !change.live && health().isReserveLow &&
+               !latestObject(change.slot, change.key).value_or(std::nullopt);
+    };
+    if (!batch.isRestoring && std::ranges::any_of(batch.objects, isNewTombstone)) {
+        return under().write({}, [full = Error{ErrorCode::ReadOnly, health().reason},
+                                  done = std::move(done)](const Result<void>& stored) {
+            if (done)
+                done(tl::make_unexpected(stored ? full : stored.error()));
+        });
+    }
     for (const WriteBatch::ObjectChange& change : batch.objects) {
         if (change.live || !change.bytes)
             continue;

@@ -6,6 +6,9 @@
 // tombstone was stored here, by the monotonic clock. The minting time only chooses the cohort, so a wrong
 // wall clock can prolong a wait and never shortens one. What the store held at the start counts as stored
 // then.
+//
+// Tombstones wait for minutes, and would use up the reserve of a full disk, which then could not even reap
+// them. So while that reserve is low, a batch with a tombstone for a key that the store lacks is refused.
 #pragma once
 
 #include "nodecore/base/env/clock.h"

@@ -307,10 +307,15 @@ void TombstoneReaper::removeLocally(const wire::ReapRequest& request)
 {
     m_ports.rounds.noteReaped(request.round);
     std::vector<Replica::Reaped> keys;
+    std::vector<HintStore::HintNumber> hints;
     for (const Item& item : request.items) {
-        if (!m_ports.hints.holds(item.key))
+        if (const auto numbers = m_voter.hintsThatGoWith(item)) {
             keys.push_back({item.key, item.hash});
+            hints.insert(hints.end(), numbers->begin(), numbers->end());
+        }
     }
+    if (!hints.empty())
+        m_ports.hints.forget(hints, [](const Result<void>&) {}); // refused: they spread the tombstone again
     m_reaped += m_ports.replica.reap(keys);
 }
 

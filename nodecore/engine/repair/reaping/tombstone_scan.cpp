@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/repair/reaping/tombstone_scan.h"
 
+#include "nodecore/engine/repair/shared_slots.h"
+
 #include <algorithm>
 #include <chrono>
 #include <utility>
@@ -121,10 +123,7 @@ bool TombstoneScan::step()
 bool TombstoneScan::isScanned(Slot slot) const
 {
     const SlotSummary held = m_ports.store.slotSummary(slot);
-    if (held.objects == held.live)
-        return false;
-    const std::vector<NodeId>& primaries = m_ports.peers.ring().preferenceList(slot);
-    return !primaries.empty() && primaries.front() == m_ports.peers.self();
+    return held.objects != held.live && leadsCleanup(slot, m_ports.peers);
 }
 
 void TombstoneScan::examine(const ObjectRecord& record)
