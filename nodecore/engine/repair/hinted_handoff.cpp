@@ -249,8 +249,14 @@ void HintedHandoff::shrinkIfDeleted(const HintStore::Hint& hint)
         return;
     Result<SiblingSet> tombstone = SiblingSet::decode(hint.key, own);
     const Result<SiblingSet> hinted = SiblingSet::decode(hint.key, hint.set);
-    if (tombstone && hinted && !tombstone->merge(*hinted))
-        m_ports.hints.keep(hint.owner, hint.slot, hint.key, own, {}, [](const Result<void>&) {});
+    if (!tombstone || !hinted || tombstone->merge(*hinted))
+        return;
+    // keep() replaces only the newest hint of the key, and a crash may have left an older one.
+    const auto forgetOld = [this, number = hint.number](const Result<void>& kept) {
+        if (kept)
+            m_ports.hints.forget({number}, [](const Result<void>&) {});
+    };
+    m_ports.hints.keep(hint.owner, hint.slot, hint.key, own, {}, forgetOld);
 }
 
 void HintedHandoff::advancePass(NodeId owner, const std::vector<HintStore::Hint>& offered,
