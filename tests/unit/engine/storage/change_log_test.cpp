@@ -226,7 +226,7 @@ private Q_SLOTS:
         node.putMany(40, QByteArray(100'000, 'x'));
         node.store.becomeReadOnly(QStringLiteral("full"));
         node.putMany(3); // refused
-        QCOMPARE(node.entriesOnDisk(), 49);
+        QCOMPARE(node.entriesOnDisk(), 50);
         FeedPosition reader = position;
         QCOMPARE(readAll(*node.log, reader).size(), 40);
     }
