@@ -39,7 +39,7 @@ endfunction()
 
 # ringmaster_check_labels(): fails if an entry names a test that was renamed or removed.
 function(ringmaster_check_labels)
-    foreach(name IN LISTS outside_tests long_tests threads_tests loading_tests lengthy_tests)
+    foreach(name IN LISTS outside_tests long_tests threads_tests loading_tests lengthy_tests middling_tests)
         if(NOT name MATCHES "[*]" AND NOT TARGET ${name}_test AND NOT ${name}_test IN_LIST left_out_tests)
             message(FATAL_ERROR "tests/labels.cmake or schedule.cmake names ${name}, which is no test.")
         endif()

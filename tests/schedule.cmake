@@ -7,8 +7,13 @@ set(loading_tests cluster_chaos cluster_kill_cycles cluster_ring_change_under_lo
 
 # These take minutes, like those with the label "long".
 set(lengthy_tests
-    cluster_servers_jobs compat_servers compat_stored_data hosts_alerts hosts_checks hosts_systemd
-    usage_alerts usage_examples usage_help_examples)
+    cluster_servers_backups cluster_servers_broken_cluster cluster_servers_jobs compat_servers compat_stored_data
+    hosts_alerts hosts_checks hosts_systemd usage_examples usage_help_examples)
+
+# These take about a minute, and are the first of the remaining tests of processes.
+set(middling_tests
+    compat_interface_node compat_interface_ringctl usage_alerts usage_rebuild usage_redis usage_redis_merging
+    usage_slow_disk usage_strict usage_whole_transfers)
 
 include(ProcessorCount)
 ProcessorCount(cores)
@@ -29,5 +34,9 @@ function(ringmaster_schedule test)
         math(EXPR turn "(${turn} + 1) % (${cores} + 1)")
         set_property(GLOBAL PROPERTY RINGMASTER_LAST_TURN ${turn})
         set_tests_properties(${test} PROPERTIES COST 1000 RESOURCE_LOCK processor${turn})
+    elseif(name IN_LIST middling_tests)
+        set_tests_properties(${test} PROPERTIES COST 900)
+    elseif(name MATCHES "^(usage|compat)_") # on average longer than the suites of tests/cluster
+        set_tests_properties(${test} PROPERTIES COST 800)
     endif()
 endfunction()
