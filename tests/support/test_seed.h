@@ -4,6 +4,7 @@
 
 #include <QByteArray>
 #include <QRandomGenerator>
+#include <QString>
 #include <QtGlobal>
 
 namespace ringmaster {
