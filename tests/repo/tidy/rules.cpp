@@ -162,7 +162,9 @@ Findings checkLinuxCalls(const SourceFile& file)
 
 Findings checkWaits(const SourceFile& file)
 {
-    if (!file.isCpp() || file.path == QLatin1String("tests/bench/slow_pread/slow_pread.cpp")) {
+    // patience.h pauses between two evaluations of the condition of a QTRY_ macro.
+    if (!file.isCpp() || file.path == QLatin1String("tests/bench/slow_pread/slow_pread.cpp") ||
+        file.path == QLatin1String("tests/support/patience.h")) {
         return {};
     }
     static const QList<Forbidden> waits{
