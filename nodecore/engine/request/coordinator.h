@@ -31,6 +31,7 @@
 #include "nodecore/engine/request/write_operation.h"
 
 #include <memory>
+#include <span>
 #include <unordered_map>
 
 namespace ringmaster {
@@ -92,6 +93,12 @@ public:
     // For a write of an ordinary key whose decision this node leads. Adds to `propose` what any write does:
     // it learns of writes that only fallbacks hold, and brings the chosen version to W nodes.
     void decide(PendingWrite&& write, const WriteStep& propose);
+    // Sorts other replicas of the key as a read would choose them.
+    void sortBySpeed(const Key& key, std::span<NodeId> replicas)
+    {
+        m_ranking.sort(replicas, m_ports.clock.now());
+        m_probes.probeOthers(key);
+    }
     // Asks the forwarding node after a sign of delay; see late_overwrites.h.
     LateOverwrites& lateOverwrites() { return m_lateOverwrites; }
 

@@ -29,6 +29,8 @@ constexpr Duration firstPatience = 200ms;
 constexpr int mostPauseDoublings = 7; // of 1 ms
 constexpr Duration furtherClocksWithin = 50ms;
 constexpr Duration fullDisksTriedFor = 2s;
+constexpr Duration sparedAskedAfter = 50ms;
+constexpr Duration sparesNobodyFor = 1s;
 constexpr Duration writesWaitFor = 500ms;
 constexpr Duration looksAtMintsEvery = 1ms;
 
@@ -163,10 +165,33 @@ void Proposer::ask(wire::VoteRequest::Item request)
             note(TraceEvent::Missing, voter.node, describeMissing(MissingReason::Unreachable));
         voter.isLost = voter.isLost || isBypassed(voter.node);
     }
+    if (m_request.phase != Phase::Accept)
+        spareSlowVoters();
     if (m_tally.maySucceed())
         askVoters(firstPatience);
     else
         evaluate();
+}
+
+// While all is well, only this node and the fastest primaries vote on an ordinary key. The others just learn.
+void Proposer::spareSlowVoters()
+{
+    m_spared.clear();
+    const std::vector<Tally::Entry>& voters = m_tally.entries();
+    const NodeId self = m_ports.peers.self();
+    const auto isFit = [this](const Tally::Entry& voter) {
+        return !voter.isLost && m_ports.peers.takesValues(voter.node);
+    };
+    if (!m_isOrdinary || m_failures > 0 || m_began < m_context.asksAllUntil ||
+        m_tally.find(self) == nullptr || m_context.voter.electorate.history().terms().size() > 1 ||
+        !std::ranges::all_of(voters, isFit))
+        return;
+    for (const Tally::Entry& voter : voters) {
+        if (voter.node != self)
+            m_spared.append(voter.node);
+    }
+    m_context.sortBySpeed(m_key, m_spared);
+    m_spared.remove(0, majorityOf(voters.size()) - 1);
 }
 
 bool Proposer::isBypassed(NodeId voter) const
@@ -179,12 +204,26 @@ bool Proposer::isBypassed(NodeId voter) const
 void Proposer::askVoters(Duration patience)
 {
     for (const Tally::Entry& voter : m_tally.entries()) {
-        if (voter.mayStillGrant()) {
+        if (voter.mayStillGrant() && !m_spared.contains(voter.node)) {
             m_context.outbox.add(voter.node, m_request);
             note(TraceEvent::Asked, voter.node);
         }
     }
-    repeatAfter(patience);
+    if (m_spared.isEmpty())
+        return repeatAfter(patience);
+    setTimer(sparedAskedAfter, [this] {
+        m_context.asksAllUntil = m_ports.clock.now() + sparesNobodyFor;
+        askSpared();
+    });
+}
+
+void Proposer::askSpared()
+{
+    for (const NodeId voter : std::exchange(m_spared, {})) {
+        m_context.outbox.add(voter, m_request);
+        note(TraceEvent::Asked, voter);
+    }
+    repeatAfter(firstPatience);
 }
 
 void Proposer::repeatAfter(Duration patience)
@@ -280,9 +319,14 @@ void Proposer::evaluate()
         std::vector<NodeId> full = m_tally.refusersWith(Verdict::NotStored);
         return full.empty() ? retryLater() : retryOnFullDisks(std::move(full));
     }
-    if (!m_tally.hasSucceeded())
+    const bool hasSucceeded = m_tally.hasSucceeded();
+    const bool needsClocks = hasSucceeded && needsFurtherClocks();
+    if (!m_spared.isEmpty() && (needsClocks || m_tally.hasRefusal() ||
+                                std::ranges::any_of(m_tally.entries(), &Tally::Entry::isLost)))
+        askSpared();
+    if (!hasSucceeded)
         return;
-    if (!needsFurtherClocks())
+    if (!needsClocks)
         endRound();
     else if (!std::exchange(m_awaitsClocks, true))
         setTimer(furtherClocksWithin, [this] { endRound(); });
@@ -401,7 +445,8 @@ void Proposer::tellOutcome(wire::RequestId round)
                                         .set = m_outcome.proposal.set};
     for (const Tally::Entry& voter : m_tally.entries()) {
         wire::VoteRequest::Item item = learn;
-        if (wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted)
+        if (wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted &&
+            !m_spared.contains(voter.node))
             item.set.clear();
         if (!voter.isLost)
             m_context.outbox.add(voter.node, std::move(item));
@@ -409,6 +454,7 @@ void Proposer::tellOutcome(wire::RequestId round)
     if (round.isNone())
         return;
     m_request = learn;
+    m_spared.clear();
     for (Tally::Entry& voter : m_tally.entries())
         voter.verdict.reset();
     repeatAfter(firstPatience);

@@ -12,9 +12,12 @@
 #include "nodecore/engine/strict/decision.h"
 #include "nodecore/engine/strict/tally.h"
 
+#include <QVarLengthArray>
+
 #include <deque>
 #include <functional>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -27,6 +30,8 @@ public:
         Voter& voter;
         Outbox<wire::VoteRequest>& outbox;
         std::function<void(const Key&)> idle; // must not destroy the proposer before it returns
+        std::function<void(const Key&, std::span<NodeId>)> sortBySpeed;
+        mutable MonoTime asksAllUntil = {}; // after a voter was slow
     };
 
     Proposer(const Context& context, Key key)
@@ -52,7 +57,9 @@ private:
     void takeWaiting();
     void query(wire::Phase phase);
     void ask(wire::VoteRequest::Item request);
+    void spareSlowVoters();
     void askVoters(Duration patience);
+    void askSpared();
     void repeatAfter(Duration patience);
     void take(const wire::VoteReply::Item& reply);
     [[nodiscard]] bool mergeCopies();
@@ -92,6 +99,7 @@ private:
     int m_failures = 0;
     std::optional<MonoTime> m_refusedSince; // by full disks
     std::vector<NodeId> m_soleVoters;       // of the next prepare; empty: all vote
+    QVarLengthArray<NodeId, 4> m_spared;    // are asked only if the others do not grant soon
     bool m_awaitsClocks = false;
     Decision::Prepared m_prepared;
     QByteArrayList m_copies; // of an ordinary key: those that differ among the voters

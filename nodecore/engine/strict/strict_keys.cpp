@@ -72,9 +72,11 @@ StrictKeys::StrictKeys(const Ports& ports, Coordinator& coordinator, Hooks hooks
     , m_finisher(m_ports, m_voter,
                  {.routeToLeader = [this](const CallPtr& call) { m_router.routeToLeader(call); },
                   .lead = [this](CallPtr call) { lead(std::move(call)); }})
-    , m_context{.ports = m_ports, .voter = m_voter, .outbox = m_requests, .idle = [this](const Key& key) {
-                    dropWhenIdle(key);
-                }}
+    , m_context{.ports = m_ports,
+                .voter = m_voter,
+                .outbox = m_requests,
+                .idle = [this](const Key& key) { dropWhenIdle(key); },
+                .sortBySpeed = std::bind_front(&Coordinator::sortBySpeed, &coordinator)}
 {
     coordinator.setDecisions(
         {.isRunning =

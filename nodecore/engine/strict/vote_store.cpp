@@ -146,29 +146,35 @@ void VoteStore::vote(const Key& key, Proposal proposal, bool hasValue, IfFull if
     write(key, std::move(batch), std::move(done));
 }
 
-// The vote stays until the merge has succeeded: a full disk may refuse only the merge.
+// The vote stays until the merge has succeeded, because a full disk may refuse the merge.
 void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Store::WriteDone done)
 {
-    if (const auto held = m_votes.find(key);
-        held != m_votes.end() && held->second.proposal.ballot == chosen.ballot)
+    const auto held = m_votes.find(key);
+    const bool isHeld = held != m_votes.end() && held->second.proposal.ballot == chosen.ballot;
+    if (isHeld)
         held->second.proposal.isChosen = true;
     const quint64 version = numberIn(key, chosen.set);
-    const bool usesReserve =
+    WriteBatch batch;
+    batch.isRestoring =
         isStoreFull() && !hasReached(key, version) && takeReserve(key, chosen.set, ifFull, done);
+    // In the usual case one batch moves the version from the votes into the replica.
+    const bool removesVote = isHeld && chosen.ballot == version && !m_writing.contains(key);
+    if (removesVote)
+        batch.remove(SideTable::Votes, key.bytes());
     Store::WriteDone closeVote = [this, key, learning = m_learning.insert(key), ballot = chosen.ballot,
-                                  version, done = std::move(done)](const Result<void>& merged) {
+                                  version, removesVote, done = std::move(done)](const Result<void>& merged) {
         m_learning.erase(learning);
         if (!merged || ballotOf(key) > ballot)
             return done(merged);
         if (ballot > version)
             return write(key, hold(key, {{.ballot = ballot, .set = {}}, version, m_ports.clock.now()}), done);
-        drop(key);
+        if (removesVote)
+            m_votes.erase(key);
+        else
+            drop(key);
         done({});
     };
-    if (usesReserve)
-        m_ports.replica.merger().mergeHeld(key, chosen.set, std::move(closeVote));
-    else
-        m_ports.replica.merger().merge(key, chosen.set, std::move(closeVote));
+    m_ports.replica.merger().mergeIn(std::move(batch), key, chosen.set, std::move(closeVote));
 }
 
 bool VoteStore::isStoreFull()

@@ -56,11 +56,9 @@ void SetMerger::merge(const Key& key, const DecodedSet& received, Store::WriteDo
     mergeIn({}, key, received, std::move(done));
 }
 
-void SetMerger::mergeHeld(const Key& key, const QByteArray& encoded, Store::WriteDone done)
+void SetMerger::mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done)
 {
-    RecordBatch batch;
-    batch.isRestoring = true;
-    mergeIn(std::move(batch), key, decodeReceived(key, encoded), std::move(done));
+    mergeIn(RecordBatch{std::move(batch), {}}, key, decodeReceived(key, encoded), std::move(done));
 }
 
 void SetMerger::mergeIn(RecordBatch batch, const Key& key, const Result<DecodedSet>& received,

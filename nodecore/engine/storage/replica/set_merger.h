@@ -55,8 +55,9 @@ public:
     // exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, Store::WriteDone done);
     void merge(const Key& key, const DecodedSet& received, Store::WriteDone done);
-    // The same for a set that the store holds already in another table, so that a full disk takes it.
-    void mergeHeld(const Key& key, const QByteArray& encoded, Store::WriteDone done);
+    // The same, as a part of this batch. With isRestoring, a full disk takes it.
+    void mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done);
+
     // Merges as many sets, from the first on, as fit into a batch of about mostBytes, at least one. Returns
     // Malformed if a key occurs twice. After an error nothing was merged.
     void mergeAll(const std::vector<ReceivedSet>& received, std::function<void(Result<MergedSets>)> done,
