@@ -247,7 +247,7 @@ private Q_SLOTS:
                     .value_or(ClusterSnapshot());
             return QList{now.replicas, now.readQuorum, now.writeQuorum};
         };
-        QTRY_COMPARE_WITH_TIMEOUT(settings(), (QList{3, 2, 2}), ServerCluster::waitMs);
+        QTRY_COMPARE_WITH_TIMEOUT(settings(), (QList{3, 2, 2}), patienceMs);
     }
 
     void aNewClusterBacksUpBesideTheBackupsOfADestroyedOne()
