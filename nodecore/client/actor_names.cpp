@@ -70,7 +70,7 @@ ActorName ActorNames::nameOf(const QString& actor) const
     const quint64 id = actor.toULongLong(&isNumber, 16);
     if (id == strictActor.value)
         return {{}, u"strict"_s};
-    if (id == majorityActor.value)
+    if (isMajorityActor(ActorId{id}))
         return {{}, u"majority"_s};
     auto above = m_known.lowerBound(id);
     if (above == m_known.end())

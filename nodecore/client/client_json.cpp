@@ -5,6 +5,7 @@
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/json_reader.h"
 #include "nodecore/protocol/words/crdt_words.h"
+#include "nodecore/protocol/words/feed_words.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QJsonDocument>
@@ -25,6 +26,7 @@ ClientSibling siblingFrom(JsonReader& from, bool placed)
 {
     ClientSibling sibling;
     sibling.deleted = from.flagOr(field::deleted, false);
+    sibling.overwritten = from.flagOr(field::overwritten, false);
     sibling.dot = from.requiredText(field::dot, 64);
     sibling.writtenMs = from.integerOr(field::writtenMs, 0);
     sibling.ttl = std::chrono::seconds(std::clamp<qint64>(from.integerOr(field::ttlS, 0), 0, maxTtl.count()));

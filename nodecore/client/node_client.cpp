@@ -320,7 +320,9 @@ NodeRequest writeRequest(const char* method, const Key& key, const WholeValue& v
         request.headers.emplaceBack("Content-Type", typeOfPlainBytes.toByteArray());
     if (value.ttl.count() > 0 && value.expiresMs > 0)
         request.headers.emplaceBack("X-Ring-Expires-Ms", QByteArray::number(value.expiresMs));
-    if (!ringContext.isEmpty()) // encoded, or an invalid token could begin another header field
+    // An empty context covers nothing, whereas a delete without one would remove everything.
+    if (!ringContext.isEmpty() || (request.method == "DELETE" && !options.overwrites))
+        // encoded, or an invalid token could begin another header field
         request.headers.emplaceBack("X-Ring-Context", ringContext.toPercentEncoding());
     if (!options.idempotencyId.isEmpty())
         request.headers.emplaceBack("Idempotency-Key", options.idempotencyId.toPercentEncoding());

@@ -66,6 +66,7 @@ struct ClientSibling {
     std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
     QByteArray contentType = {}; // empty: none, or see ClientValue::hidesContentTypes
     qint64 expiresMs = 0;        // by the nodes' clocks, like writtenMs; 0: the value does not expire
+    bool overwritten = false;    // all siblings are overwrites, and another one is the last
 
     std::optional<crdt::Type> crdtType() const { return crdt::typeOfContent(contentType); }
     WholeValue whole() const

@@ -277,6 +277,8 @@ QJsonObject siblingJson(const ClientSibling& sibling)
         object.insert(u"deleted"_s, true);
     else
         setBytesField(object, u"value"_s, sibling.value);
+    if (sibling.overwritten)
+        object.insert(u"overwritten"_s, true);
     setContentTypeField(object, sibling.contentType);
     if (sibling.ttl.count() > 0)
         object.insert(u"ttl_s"_s, static_cast<qint64>(sibling.ttl.count()));

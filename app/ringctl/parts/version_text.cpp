@@ -132,7 +132,8 @@ QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
     for (const ClientSibling& sibling : siblings) {
         const QString number = QString::number(rows.size() + 1);
         const QString clock = names.clockText(sibling.clock);
-        const QString written = timeText(sibling.writtenMs);
+        const QString written =
+            timeText(sibling.writtenMs) + (sibling.overwritten ? u" (overwritten)"_s : QString());
         const QString bytes = sibling.deleted ? u"-"_s : QString::number(sibling.value.size());
         const QString value = sibling.deleted ? u"(deleted)"_s : preview(sibling.value, maxInTable);
         rows.append(in.isBrief() ? QStringList{number, clock, written, value}

@@ -126,6 +126,11 @@ Resolution resolutionTaking(const ClientSibling& sibling)
 Result<Resolution> applyMergeRule(const MergeRule& rule, const QList<ClientSibling>& siblings,
                                   const QList<ClientVersion>& history, const ActorNames& actors)
 {
+    if (rule.kind != MergeRule::Kind::Node && std::ranges::any_of(siblings, &ClientSibling::overwritten)) {
+        if (const auto last = std::ranges::find(siblings, false, &ClientSibling::overwritten);
+            last != siblings.end())
+            return resolutionTaking(*last);
+    }
     if (rule.kind == MergeRule::Kind::Union)
         return jsonUnionOf(siblings, history);
     QList<ClientSibling> candidates = siblings;

@@ -25,8 +25,14 @@ MonoTime Timers::lastStall(MonoTime now) const
     return !m_queue.empty() && now - m_queue.begin()->first.due >= stallLimit ? now : m_lastStall;
 }
 
+MonoTime Timers::lastHang(MonoTime now) const
+{
+    return !m_queue.empty() && now - m_queue.begin()->first.due >= hangLimit ? now : m_lastHang;
+}
+
 void Timers::runDue(MonoTime now)
 {
+    m_lastHang = lastHang(now);
     m_lastStall = lastStall(now);
     const quint64 lastBefore = m_lastId;
     auto next = m_queue.begin();

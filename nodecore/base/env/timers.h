@@ -31,6 +31,9 @@ public:
     // process was suspended or busy.
     MonoTime lastStall(MonoTime now) const;
     static constexpr Duration stallLimit = std::chrono::milliseconds(500);
+    // The same for hangLimit: a stall that may have outlasted the patience of a client.
+    MonoTime lastHang(MonoTime now) const;
+    static constexpr Duration hangLimit = std::chrono::milliseconds(750);
 
 private:
     struct Order {
@@ -42,6 +45,7 @@ private:
     std::unordered_map<quint64, MonoTime> m_dueById;
     quint64 m_lastId = 0;
     MonoTime m_lastStall;
+    MonoTime m_lastHang;
 };
 
 } // namespace ringmaster

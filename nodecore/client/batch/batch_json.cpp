@@ -27,7 +27,7 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
             json.integerField(field::ttlS, entry.value.ttl.count());
         if (entry.ifUnchanged)
             json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
-        else if (!entry.ringContext.isEmpty())
+        else if (!entry.ringContext.isEmpty() || entry.op == RequestTrace::Kind::Delete) // even an empty one
             json.textField(field::context, QByteArrayView(entry.ringContext));
         if (!entry.idempotencyId.isEmpty())
             json.textField(field::idempotencyKey, QByteArrayView(entry.idempotencyId));

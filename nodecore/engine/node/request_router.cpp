@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/request_router.h"
 
+#include "nodecore/engine/version/strict_prefixes.h"
 #include "nodecore/engine/wire/hello.h"
 
 #include <chrono>
@@ -55,6 +56,9 @@ void RequestRouter::put(PutRequest&& request, PutCallback&& done)
         request.seenRenewal.reset();
         request.needsMajority = false;
     }
+    // The majority that hands a lock on must know of its lease, so fallbacks cannot renew that.
+    if (request.renews && isMajorityActor(request.renews->actor) && !request.options.demandsSloppy)
+        request.options.sloppy = false;
     if (!isOrdinary || (request.needsMajority && !request.increment))
         return m_ports.strictKeys.put(std::move(request), std::move(done));
     if (!request.increment)

@@ -58,7 +58,8 @@ std::optional<RequestFailure> whyQuorumFails(const OperationPorts& ports, const 
 {
     if (std::optional<RequestFailure> invalid = validateQuorums(ports.peers, write.options, "w"))
         return invalid;
-    if (!asksForMoreThanMajority(ports, write))
+    // The tally of coordinators lacks the owners that only the next ring has.
+    if (ports.peers.rings().isChanging() || !asksForMoreThanMajority(ports, write))
         return std::nullopt;
     const QuorumTally tally = possibleCoordinators(ports, write, {});
     if (tally.verdict() != QuorumTally::Verdict::Impossible)

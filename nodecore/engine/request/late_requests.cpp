@@ -7,9 +7,8 @@ namespace ringmaster {
 
 std::optional<RequestFailure> refusalIfLate(const PutRequest& write, const Timers& timers, MonoTime now)
 {
-    constexpr Duration shortestPatience = std::chrono::seconds(1); // of a client
     const std::optional<MonoTime> receivedAt = write.options.receivedAt;
-    if (!receivedAt || now - *receivedAt < shortestPatience || timers.lastStall(now) <= *receivedAt)
+    if (!receivedAt || timers.lastHang(now) <= *receivedAt)
         return std::nullopt;
     return RequestFailure{
         .error = {ErrorCode::Unavailable,

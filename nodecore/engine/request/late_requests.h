@@ -15,7 +15,7 @@
 
 namespace ringmaster {
 
-// Returns the refusal of a write that has waited for a second, if the node has stood still meanwhile.
+// Returns the refusal of a write that has arrived before the end of a hang.
 [[nodiscard]] std::optional<RequestFailure> refusalIfLate(const PutRequest& write, const Timers& timers,
                                                           MonoTime now);
 

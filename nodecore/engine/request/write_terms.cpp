@@ -49,7 +49,9 @@ Edit editOf(const PutRequest& write, MonoTime now)
             .mayLackWrites = write.mayLackWrites,
             .renews = write.renews,
             .seenRenewal = write.seenRenewal,
-            .began = write.options.beganAt.value_or(now)};
+            .began = write.options.beganAt.value_or(now),
+            .keepsExpiry =
+                write.endsAt && write.endsAt == write.contextExpiry && !write.replacesAll && !write.isUpdate};
 }
 
 } // namespace ringmaster

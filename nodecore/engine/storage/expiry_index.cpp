@@ -51,6 +51,13 @@ WallTime dueIfStoredAt(WallTime now, const Sibling& version)
 
 } // namespace
 
+bool ExpiryIndex::Entry::counts(const Sibling& version) const
+{
+    const auto renewal = renewals.find(version.dot);
+    return due.contains(version.dot) &&
+           version.renewal.stamp == (renewal == renewals.end() ? 0 : renewal->second);
+}
+
 ExpiryIndex::Entry ExpiryIndex::entryOf(StoreReader& reader, const Key& key)
 {
     const Result<std::optional<QByteArray>> bytes = reader.side(SideTable::Expiry, nameByKey(key));
@@ -78,13 +85,8 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
     for (const Sibling& version : siblings) {
         if (version.tombstone || !expiryOf(version))
             continue;
-        const auto known = before.due.find(version.dot);
         const WallTime anew = dueIfStoredAt(now, version);
-        const auto counted = before.renewals.find(version.dot);
-        const bool isRenewed =
-            version.renewal.stamp != (counted == before.renewals.end() ? 0 : counted->second);
-        entry.due[version.dot] =
-            known == before.due.end() || isRenewed ? anew : std::min(known->second, anew);
+        entry.due[version.dot] = before.counts(version) ? std::min(before.due.at(version.dot), anew) : anew;
         if (version.renewal.stamp != 0)
             entry.renewals[version.dot] = version.renewal.stamp;
     }
@@ -152,6 +154,12 @@ std::vector<Dot> ExpiryIndex::dueValuesOf(const Key& key) const
             dots.push_back(dot);
     }
     return dots;
+}
+
+bool ExpiryIndex::isDue(const Key& key, const Sibling& version) const
+{
+    const Entry entry = entryOf(m_store, key);
+    return entry.counts(version) && entry.due.at(version.dot) < m_clock.wallNow();
 }
 
 void ExpiryIndex::noteEmptyUpTo(const QByteArray& name)

@@ -47,6 +47,9 @@ public:
     // Returns the dots of the key's values whose TTL is over, ascending.
     std::vector<Dot> dueValuesOf(const Key& key) const;
 
+    // False also if the version has a renewal that this node has not stored.
+    bool isDue(const Key& key, const Sibling& version) const;
+
     struct Page {
         std::vector<Key> keys;          // that have a due value which a delete can remove; longest due first
         std::vector<QByteArray> places; // for each key: the `after` that continues behind it
@@ -70,6 +73,7 @@ private:
         std::optional<WallTime> first; // the time in the name of the key's second entry
         std::map<Dot, WallTime> due;
         std::map<Dot, Stamp> renewals; // from which due times were counted
+        bool counts(const Sibling& version) const;
         friend bool operator==(const Entry&, const Entry&) = default;
     };
 

@@ -33,7 +33,9 @@ using CallPtr = std::shared_ptr<Call>;
 // Adds to the error what has become of a write.
 inline tl::unexpected<RequestFailure> failureOf(const Call& call, Error why)
 {
-    if (call.mayExist)
+    if (call.mayExist && call.request.idempotencyId.isEmpty())
+        why.message += QStringLiteral(" The write may still take effect. A read does not end the doubt.");
+    else if (call.mayExist)
         why.message += QStringLiteral(" The write may still take effect: repeat it with the same idempotency "
                                       "id. A read does not end the doubt.");
     else if (call.kind == Call::Kind::Write)

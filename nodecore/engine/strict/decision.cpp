@@ -15,7 +15,8 @@ Result<Decision::Outcome> Decision::answerCalls(State& state, const Prepared& pr
     const std::optional<quint64> own =
         isInDoubt() ? state.lineage().lastProposedBy(self, m_attempts.begin()->first) : 0;
     if (!own)
-        return failure(ErrorCode::Unavailable, u"Too many nodes have written the key at once."_s);
+        return failure(ErrorCode::Unavailable,
+                       u"Other writes of the key hide what has become of this one."_s);
     if (const auto earlier = m_attempts.find(*own); earlier != m_attempts.end())
         return Outcome{prepared.latest, earlier->second};
     std::vector<RequestResult<PutResponse>> answers;

@@ -133,12 +133,12 @@ Result<ProposalContents> contentsOfProposal(const Key& key, QByteArrayView set)
     if (!siblings)
         return tl::make_unexpected(siblings.error());
     for (const Sibling& version : siblings->allSiblings()) {
-        if (version.dot.actor == strictActor || version.dot.actor == majorityActor)
+        if (version.dot.actor == strictActor || isMajorityActor(version.dot.actor))
             return Lineage::in(version.metadata).map([&siblings](Lineage lineage) {
                 return ProposalContents{.hasValue = siblings->hasValue(), .lineage = std::move(lineage)};
             });
     }
-    if (siblings->counterOf(majorityActor) == 0 && siblings->counterOf(ballotActor) == 0)
+    if (SiblingSet::counterIn(set, ballotActor, lastMajorityActor) == 0)
         return failure(ErrorCode::Damaged, QStringLiteral("The proposal has no number."));
     return ProposalContents{.hasValue = siblings->hasValue(), .lineage = {}};
 }

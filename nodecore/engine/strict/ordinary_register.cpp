@@ -17,7 +17,7 @@ namespace ringmaster::strict {
 
 quint64 ballotIn(QByteArrayView set)
 {
-    return std::max(SiblingSet::counterIn(set, majorityActor), SiblingSet::counterIn(set, ballotActor));
+    return SiblingSet::counterIn(set, ballotActor, lastMajorityActor);
 }
 
 Result<OrdinaryRegister> OrdinaryRegister::decode(const Key& key, QByteArrayView set, const Author& author)
@@ -30,7 +30,7 @@ Result<OrdinaryRegister> OrdinaryRegister::decode(const Key& key, QByteArrayView
         return tl::make_unexpected(siblings.error());
     state.m_set = *std::move(siblings);
     const std::vector<Sibling> all = state.m_set.allSiblings();
-    const auto decided = std::ranges::find(all, Dot{majorityActor, state.version()}, &Sibling::dot);
+    const auto decided = std::ranges::find(all, Dot{author.actor, state.version()}, &Sibling::dot);
     Result<Lineage> lineage =
         decided == all.end() ? Lineage::lostUpTo(state.version()) : Lineage::in(decided->metadata);
     if (!lineage)
@@ -48,7 +48,7 @@ QByteArray OrdinaryRegister::encodedFor(quint64 ballot) const
     VersionVector mark;
     mark.raise(ballotActor, ballot);
     if (set.versionCount() == 0) // only a tombstone is reaped
-        set.write(m_key, mark, std::nullopt, majorityActor, {}, ballot - 1,
+        set.write(m_key, mark, std::nullopt, m_author->actor, {}, ballot - 1,
                   m_lineage.addedTo(withExpiredMark({})));
     else
         set.discard(mark);
@@ -57,7 +57,7 @@ QByteArray OrdinaryRegister::encodedFor(quint64 ballot) const
 
 quint64 OrdinaryRegister::version() const
 {
-    return m_set.counterOf(majorityActor);
+    return m_set.counterOf(m_author->actor);
 }
 
 SiblingSet OrdinaryRegister::shown(const Clocks& clocks) const
@@ -95,19 +95,20 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
     Edit edit = editOf(write, m_author->now);
     if (write.precondition != Precondition::Present) // it has waited for the very state that it replaces
         edit.began = m_author->now;
+    followRenewal(edit, m_set, clocks.reached());
+    const Ttl ttl = ttlIn(edit.metadata);
     edit.replacesAll = true;
     edit.context = m_set.context();
     if (const Result<void> stamped = stamp(edit, m_set, m_author->stamps); !stamped)
         return tl::make_unexpected(stamped.error());
     // As for a strict key, a minority of wrong clocks cannot shorten the TTL.
-    crdt::Written written{.dot = {}, .at = write.ttl == noTtl ? clocks.own() : clocks.notPassed()};
-    edit.metadata = lineage.addedTo(
-        withTtl(edit.metadata,
-                ttlEndingAt(write.endsAt, write.ttl, clocks.disagree() ? clocks.reached() : written.at)));
+    crdt::Written written{.dot = {}, .at = ttl == noTtl ? clocks.own() : clocks.notPassed()};
+    edit.metadata = lineage.addedTo(withTtl(
+        edit.metadata, ttlEndingAt(edit.endsAt, ttl, clocks.disagree() ? clocks.reached() : written.at)));
     if (m_author->notesSeen)
         edit.metadata = withSeen(edit.metadata, seenBy(edit));
     SiblingSet next = m_set;
-    const SpareActors::Minter minter{majorityActor, receipt.version - 1};
+    const SpareActors::Minter minter{m_author->actor, receipt.version - 1};
     if (crdt::concerns(edit, next)) {
         edit.priorRead = std::make_shared<const SiblingSet>(shown(clocks));
         const Result<crdt::Written> state = crdt::write(
@@ -117,7 +118,7 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
         written = *state;
     } else {
         written.dot =
-            ringmaster::apply(std::move(edit), next, m_key, majorityActor, written.at, receipt.version - 1);
+            ringmaster::apply(std::move(edit), next, m_key, m_author->actor, written.at, receipt.version - 1);
     }
     // An older decided version has stayed: a plain value beside the counter, set or map that was updated.
     if (written.dot.counter != receipt.version)
@@ -136,11 +137,11 @@ RequestResult<PutResponse> OrdinaryRegister::repeat(const PutRequest& write, con
 {
     if (!isReceiptFor(receipt, write))
         return tl::make_unexpected(idempotencyIdReused());
-    PutResponse response{.dot = {majorityActor, receipt.version}, .siblings = shown(clocks), .quorum = {}};
+    PutResponse response{.dot = {m_author->actor, receipt.version}, .siblings = shown(clocks), .quorum = {}};
     if (write.isUpdate || std::ranges::count(m_set.allSiblings(), response.dot, &Sibling::dot) > 0)
         return response;
     response.siblings = {};
-    response.siblings.write(m_key, write.context, write.content, majorityActor, clocks.own(),
+    response.siblings.write(m_key, write.context, write.content, m_author->actor, clocks.own(),
                             receipt.version - 1, editOf(write, {}).metadata);
     return response;
 }

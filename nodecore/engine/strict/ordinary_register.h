@@ -3,7 +3,8 @@
 // for the stamps.
 //
 // The state is a whole sibling set: the latest proposal, merged with the copies of a majority. A write
-// replaces all of it by one version of majorityActor. That version is an overwrite, and has the lineage.
+// replaces all of it by one version of the cluster's majority actor. That version is an overwrite, and has
+// the lineage.
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"
@@ -21,6 +22,7 @@ quint64 ballotIn(QByteArrayView set);
 // The node that proposes.
 struct Author {
     NodeId id;
+    ActorId actor; // see majorityActorOf()
     HybridClock& stamps;
     bool notesSeen = false; // see version/seen.h
     MonoTime now;

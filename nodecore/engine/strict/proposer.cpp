@@ -43,7 +43,9 @@ WallTime withinBounds(WallTime time)
 
 Author authorOf(const Ports& ports)
 {
+    const std::vector<quint64>& clusterIds = ports.membership.secrets().clusterIds();
     return {.id = ports.peers.self(),
+            .actor = majorityActorOf(clusterIds.empty() ? 0 : clusterIds.front()),
             .stamps = ports.replica.stamps(),
             .notesSeen = ports.replica.keepsHistory(),
             .now = ports.clock.now()};

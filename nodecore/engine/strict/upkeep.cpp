@@ -35,13 +35,19 @@ bool Upkeep::isNeeded() const
            !m_voter.electorate.history().isEmpty() || m_prefixChange.hasRequest() || !m_states.empty();
 }
 
-// The ticks also let Timers notice soon that the node has stood still.
 void Upkeep::start()
+{
+    m_lead.load();
+    tickLater();
+}
+
+// The ticks also let Timers notice soon that the node has stood still.
+void Upkeep::tickLater()
 {
     m_ports.after(tickEvery, [this] {
         if (isNeeded())
             tick();
-        start();
+        tickLater();
     });
 }
 
@@ -65,6 +71,7 @@ void Upkeep::tick()
     std::erase_if(m_announced, [&](const auto& entry) { return repeatsAll || !stateInView(entry.first); });
     proceed();
     sweep();
+    m_lead.storeIfChanged();
     if (m_voter.electorate.view() != 0)
         m_voter.promises.stayAhead();
 }

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/engine/storage/preloader.h"
+#include "nodecore/engine/storage/stamp_lead.h"
 #include "nodecore/engine/strict/prefix_change.h"
 #include "nodecore/engine/strict/pull.h"
 
@@ -41,6 +42,7 @@ public:
     bool isVoter(NodeId member) const;
 
 private:
+    void tickLater();
     void tick();
     void proceed();
     void beginHistory();
@@ -57,6 +59,7 @@ private:
     Pull m_pull;
     Preloader m_preloader{m_ports.store};
     PrefixChange m_prefixChange;
+    StampLead m_lead{m_ports.store, m_ports.clock, m_ports.replica.stamps()};
     bool m_isWoken = false;
     quint64 m_ticks = 0;
     quint64 m_warnedView = 0;

@@ -98,8 +98,9 @@ quint64 VoteStore::numberIn(const Key& key, QByteArrayView set) const
 // A ballot above the version's number finishes a version that an earlier round has proposed.
 void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
 {
-    const quint64 version =
-        SiblingSet::counterIn(proposal.set, m_ports.isStrict(key) ? strictActor : majorityActor);
+    const quint64 version = m_ports.isStrict(key)
+                                ? versionIn(proposal.set)
+                                : SiblingSet::counterIn(proposal.set, firstMajorityActor, lastMajorityActor);
     const IfFull ifFull = proposal.ballot > version ? IfFull::Lend : IfFull::Refuse;
     vote(key, std::move(proposal), hasValue, ifFull, std::move(done));
 }

@@ -2,6 +2,7 @@
 #include "nodecore/engine/version/edit.h"
 
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 
@@ -60,14 +61,36 @@ bool isStillMet(Precondition precondition, const SiblingSet& siblings, const Ver
     });
 }
 
+void followRenewal(Edit& edit, const SiblingSet& siblings, WallTime now)
+{
+    if (!edit.keepsExpiry || siblings.lastRenewal() == 0)
+        return;
+    for (const Sibling& version : siblings.allSiblings()) {
+        if (version.renewal.stamp != 0 && edit.context.covers(version.dot) &&
+            expiryOf(version) != edit.endsAt) {
+            edit.metadata =
+                withContentType(withTtl({}, timeLeft(version, now)), contentTypeIn(edit.metadata));
+            edit.endsAt = expiryOf(version);
+            return;
+        }
+    }
+}
+
 void coverTombstones(Edit& edit, const SiblingSet& siblings)
 {
     if (!edit.content || !edit.context.isEmpty() || !edit.replaces.empty() || siblings.hasStates())
         return;
     const std::vector<Sibling> all = siblings.allSiblings();
+    // A delete that has won over an earlier overwrite goes on hiding that value.
+    const auto hidesValue = [&all](const Sibling& tombstone) {
+        return std::ranges::any_of(all, [last = stampIn(tombstone.metadata)](const Sibling& other) {
+            const Stamp stamp = stampIn(other.metadata);
+            return !other.tombstone && stamp != 0 && stamp <= last;
+        });
+    };
     std::optional<ActorId> blocked; // a context that covers a dot covers the actor's older values too
     for (auto version = all.rbegin(); version != all.rend(); ++version) {
-        if (!version->tombstone)
+        if (!version->tombstone || hidesValue(*version))
             blocked = version->dot.actor;
         else if (version->dot.actor != blocked)
             edit.context.raise(version->dot.actor, version->dot.counter, version->written);

@@ -30,7 +30,8 @@ struct Edit {
     bool mayLackWrites = false;
     std::optional<Dot> renews = {}; // this and the next: see PutRequest
     std::optional<Stamp> seenRenewal = {};
-    MonoTime began = {}; // when the write was asked for; it gets its stamp from that
+    MonoTime began = {};      // when the write was asked for; it gets its stamp from that
+    bool keepsExpiry = false; // endsAt is the expiry that the writer has read
 };
 
 // A value counts as absent if the set hides it because it has expired, or if the last overwrite is a delete.
@@ -47,6 +48,8 @@ inline bool isRenewedSince(std::optional<Stamp> seenRenewal, const SiblingSet& s
     return seenRenewal && siblings.lastRenewal() > *seenRenewal;
 }
 
+// Gives an edit that keeps the expiry the TTL of a renewal that came after its read.
+void followRenewal(Edit& edit, const SiblingSet& siblings, WallTime now);
 // Lets an edit without a context replace the set's tombstones, as far as a context can name them alone.
 void coverTombstones(Edit& edit, const SiblingSet& siblings);
 // Stamps an overwrite. An expiry tombstone takes the stamp of what it replaces, so that no earlier overwrite

@@ -116,8 +116,8 @@ public:
 
     // Returns the largest known counter of the actor, 0 if there is none.
     quint64 counterOf(ActorId actor) const;
-    // The same for an encoded set, which it does not verify.
-    static quint64 counterIn(QByteArrayView bytes, ActorId actor);
+    // The same for all actors from first to last, in an encoded set, which it does not verify.
+    static quint64 counterIn(QByteArrayView bytes, ActorId first, ActorId last);
     // Both return the greatest stamp, or 0: of the overwrites, and of the renewals.
     Stamp lastOverwrite() const;
     Stamp lastRenewal() const;

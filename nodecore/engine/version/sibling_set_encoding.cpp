@@ -422,16 +422,17 @@ std::optional<quint64> clockDigestOf(QByteArrayView encodedSet, ActorId coordina
     return digest;
 }
 
-quint64 SiblingSet::counterIn(QByteArrayView bytes, ActorId actor)
+quint64 SiblingSet::counterIn(QByteArrayView bytes, ActorId first, ActorId last)
 {
     if (!bytes.startsWith(marker))
         return 0;
     quint64 counter = 0;
+    const auto count = [&](const codec::EntryHead& entry) {
+        if (first <= entry.actor && entry.actor <= last)
+            counter = std::max(counter, entry.counter);
+    };
     ByteReader from(bytes.sliced(marker.size()));
-    walkHead(
-        from,
-        [&](const codec::EntryHead& entry) { counter = entry.actor == actor ? entry.counter : counter; },
-        [](const ValueHead&) {});
+    walkHead(from, count, [](const ValueHead&) {});
     return counter;
 }
 

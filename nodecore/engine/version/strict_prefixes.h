@@ -12,10 +12,20 @@ namespace ringmaster {
 
 // Mints every version of every strict key. The dot's counter is the version's number.
 inline constexpr ActorId strictActor{0x5354'5249'4354'0000};
-// Mints the versions of ordinary keys that a majority has decided. The dot's counter is the ballot.
-inline constexpr ActorId majorityActor{0x4d41'4a4f'5249'0000};
 // Mints nothing. Its counter is a ballot under which an ordinary key was chosen without a new version.
-inline constexpr ActorId ballotActor{majorityActor.value + 1};
+inline constexpr ActorId ballotActor{0x4d41'4a4f'0000'0000};
+// Mints the versions of ordinary keys that a majority has decided. The dot's counter is the ballot. Each
+// cluster has its own actor, because its ballots say nothing about versions that come from another one.
+constexpr ActorId majorityActorOf(quint64 clusterId)
+{
+    return ActorId{ballotActor.value | static_cast<quint32>(clusterId) | 1U};
+}
+inline constexpr ActorId firstMajorityActor = majorityActorOf(0);
+inline constexpr ActorId lastMajorityActor = majorityActorOf(~quint64{0});
+constexpr bool isMajorityActor(ActorId actor)
+{
+    return firstMajorityActor <= actor && actor <= lastMajorityActor;
+}
 // The number in the context of a read that has found no value. Real versions have larger numbers.
 inline constexpr quint64 absentVersion = 1;
 // Numbers stay exact in JSON.

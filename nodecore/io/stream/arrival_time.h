@@ -17,13 +17,26 @@ public:
     MonoTime ofNextRead(const ByteStream& stream, MonoTime now)
     {
         constexpr Duration pause = std::chrono::milliseconds(500);
-        return now - std::exchange(m_lastRead, now) < pause
-                   ? now
-                   : MonoTime{now.sinceStart - stream.ageOfReceived()};
+        constexpr Duration backlogLasts = std::chrono::seconds(2); // so that a busy client gets through again
+        if (now - std::exchange(m_lastRead, now) >= pause) {
+            m_backlogArrivedAt = MonoTime{now.sinceStart - stream.ageOfReceived()};
+            m_backlogEndsAt = m_backlogArrivedAt < now ? now + backlogLasts : now;
+        }
+        return now < m_backlogEndsAt ? m_backlogArrivedAt : now;
+    }
+
+    // Call this after a read that has ended between two requests. The kernel dates only the newest bytes, and
+    // a client that has given up may have left more than one read takes.
+    void afterWholeRequests(const ByteStream& stream)
+    {
+        if (m_lastRead < m_backlogEndsAt && !stream.hasUnread())
+            m_backlogEndsAt = m_lastRead;
     }
 
 private:
     MonoTime m_lastRead;
+    MonoTime m_backlogArrivedAt;
+    MonoTime m_backlogEndsAt;
 };
 
 } // namespace ringmaster

@@ -83,6 +83,8 @@ public:
     virtual QByteArray sharedSecret(QByteArrayView /*label*/) const { return {}; }
     // How long ago the newest bytes have reached this machine, whether they were read or not. 0 if unknown.
     virtual std::chrono::milliseconds ageOfReceived() const { return {}; }
+    // True if bytes have reached this machine that read() has not returned. False if unknown.
+    virtual bool hasUnread() const { return false; }
     // Returns the cause of State::Broken, for the log.
     virtual QString problem() const = 0;
 

@@ -55,6 +55,8 @@ void ClientConnection::streamReadable()
         m_in += received;
         process(m_in);
     }
+    if (m_isOpen && !isInRequest() && (m_in.isEmpty() || m_isPaused))
+        m_arrival.afterWholeRequests(*m_stream);
     m_port.memory().enforce(); // thousands may send something in one turn of the event loop
 }
 

@@ -143,6 +143,12 @@ std::chrono::milliseconds SocketStream::ageOfReceived() const
     return ageOfReceivedData(m_descriptor);
 }
 
+bool SocketStream::hasUnread() const
+{
+    char next = 0;
+    return recv(m_descriptor, &next, 1, MSG_PEEK) > 0;
+}
+
 QString SocketStream::problem() const
 {
     return m_error == 0 ? QString() : socketError(m_error);

@@ -24,6 +24,7 @@ public:
     void close() override;
     QHostAddress remoteAddress() const override;
     std::chrono::milliseconds ageOfReceived() const override;
+    bool hasUnread() const override;
     QString problem() const override;
 
 private:

@@ -29,6 +29,7 @@ public:
     const RemoteCertificate* remoteCertificate() const override { return m_remote ? &*m_remote : nullptr; }
     QByteArray sharedSecret(QByteArrayView label) const override;
     std::chrono::milliseconds ageOfReceived() const override { return m_pipe.carrier().ageOfReceived(); }
+    bool hasUnread() const override { return m_hasBuffered || m_pipe.carrier().hasUnread(); }
     QString problem() const override { return m_problem; }
 
 private:

@@ -71,6 +71,7 @@ qsizetype HttpConnection::receive(QByteArray& into, qsizetype most)
     m_moved += got.bytes;
     if (got.bytes > 0)
         m_lastReadArrivedAt = arrivedAt;
+    m_arrival.afterWholeRequests(*m_stream); // a request has the time of its first bytes
     if (before == 0 && m_state != State::Body && m_state != State::Chunks)
         m_receivedAt = arrivedAt;
     if (got.state == ByteStream::State::Ended) {

@@ -4,14 +4,15 @@
 //   set header = (piece, varint number of a value)..., piece       one pair for each value of the record
 //   piece      = varint length, bytes of the encoded set
 //
-// Value 0 is the record's value; the values of the headers ringmaster-sibling follow. The JSON of a
-// counter, a set or a map is no part of the encoded set, so the header of such a key is one piece.
+// Value 0 is the record's value, if it has one; the values of the headers ringmaster-sibling follow. The JSON
+// of a counter, a set or a map is no part of the encoded set, so the header of such a key is one piece.
 #include "nodecore/server/kafka/topic_record.h"
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <algorithm>
 #include <limits>
@@ -30,17 +31,20 @@ void appendDot(QByteArray& list, Dot dot)
 }
 
 // Returns the siblings that have a value: first the one that lives longest, and among equals the one written
-// last. All replicas agree on this order, and an expired value never stands for a key that has another.
-std::vector<const Sibling*> valuesAmong(const std::vector<Sibling>& siblings)
+// last. All replicas agree on this order, and an expired value never stands for a key that has another. Only
+// the last of several overwrites comes before all that.
+std::vector<const Sibling*> valuesAmong(const std::vector<Sibling>& siblings,
+                                        std::optional<Dot> lastOverwrite)
 {
     std::vector<const Sibling*> values;
     for (const Sibling& sibling : siblings) {
         if (!sibling.tombstone)
             values.push_back(&sibling);
     }
-    std::ranges::sort(values, std::greater(), [](const Sibling* value) {
+    std::ranges::sort(values, std::greater(), [lastOverwrite](const Sibling* value) {
         constexpr WallTime never{std::numeric_limits<qint64>::max()};
-        return std::tuple(expiryOf(*value).value_or(never), value->written, value->dot);
+        return std::tuple(value->dot == lastOverwrite, expiryOf(*value).value_or(never), value->written,
+                          value->dot);
     });
     return values;
 }
@@ -133,7 +137,9 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
     if (!set)
         return tl::make_unexpected(set.error());
     const std::vector<Sibling> siblings = set->siblings();
-    const std::vector<const Sibling*> values = valuesAmong(siblings);
+    const std::optional<Dot> last = lastOverwriteIn(*set);
+    const std::vector<const Sibling*> values = valuesAmong(siblings, last);
+    const bool isDeleted = values.empty() || (last && values.front()->dot != last);
     QByteArray context, dots, tombstones;
     const VersionVector seen = crdt::withMark(set->context(), crdt::Mark::None);
     for (const VersionVector::Entry& entry : seen.entries())
@@ -145,7 +151,7 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
             appendDot(tombstones, sibling.dot);
     }
 
-    TopicRecord record{change.key.bytes(), values.empty() ? std::nullopt : std::optional(values[0]->value)};
+    TopicRecord record{change.key.bytes(), isDeleted ? std::nullopt : std::optional(values[0]->value)};
     const auto add = [&record](QByteArrayView name, const QByteArray& value) {
         record.headers.push_back({name.toByteArray(), value});
     };
@@ -158,7 +164,7 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
         add(record_header::tombstones, tombstones);
     addExpiryHeaders(record, siblings);
     addContentTypeHeaders(record, values);
-    for (size_t i = 1; i < values.size(); ++i)
+    for (size_t i = isDeleted ? 0 : 1; i < values.size(); ++i)
         add(record_header::sibling, values[i]->value);
     const QByteArray encoded = SiblingSet::hasChecksums(change.set) ? change.set : set->encoded();
     add(record_header::set,

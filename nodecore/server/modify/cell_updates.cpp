@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/modify/cell_updates.h"
 
+#include "nodecore/io/stream/client_port.h"
 #include "nodecore/server/modify/cell_write.h"
 
 #include <QElapsedTimer>
@@ -124,7 +125,7 @@ void CellUpdates::beginDue()
 void CellUpdates::beginRound(const Key& key, std::deque<CellUpdate>& waiting, bool isQueued)
 {
     const auto round = std::make_shared<Round>(Round{.key = key, .updates = {}, .isQueued = isQueued});
-    round->began = MonoTime{std::chrono::steady_clock::now().time_since_epoch()};
+    round->began = ClientPort::now();
     do {
         round->updates.push_back(std::move(waiting.front()));
         waiting.pop_front();
@@ -211,6 +212,9 @@ void CellUpdates::write(const RoundPtr& round)
         return confirmRead(round);
     if (!cell.isChanged)
         return finish(round);
+    // A decision makes a version, which a renewal that only shares its round with a condition must not.
+    if (cell.version && cell.needsMajority && round->updates.size() > 1)
+        return separate(round);
     PutRequest request = writeOfCell(*key, cell, keys.tokens());
     request.options = writeOptionsOf(round->updates.front());
     request.options.beganAt = round->began;

@@ -17,9 +17,10 @@ void requireUnchanged(PutRequest& write, const SiblingSet& read)
 {
     write.precondition = read.hasValue() ? Precondition::Unchanged : Precondition::Absent;
     // The general way gives the same, but builds the JSON of a set or a map twice.
-    if (crdt::soleTypeOf(read) && read.context().entries().size() < mostContextEntries) {
+    const std::optional<ShownValue> merging = crdt::soleTypeOf(read) ? shownValueOf(read) : std::nullopt;
+    if (merging && read.context().entries().size() < mostContextEntries) {
         write.context = read.context();
-        write.contextExpiry = expiryOf(shownValueOf(read)->version);
+        write.contextExpiry = expiryOf(merging->version);
     } else {
         write.context = contextOfAll(read);
         write.contextExpiry = firstExpiry(read, write.context);

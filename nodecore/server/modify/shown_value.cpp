@@ -52,7 +52,11 @@ std::optional<ShownValue> shownValueOf(const SiblingSet& siblings)
 {
     if (const std::optional<crdt::Type> type = crdt::soleTypeOf(siblings)) {
         std::vector<Sibling> versions = siblings.effectiveSiblings();
-        std::erase_if(versions, [](const Sibling& version) { return version.tombstone; });
+        const bool hasDelete =
+            std::erase_if(versions, [](const Sibling& version) { return version.tombstone; }) > 0;
+        // A concurrent change of the TTL does not keep alive what the delete has emptied.
+        if (hasDelete && crdt::joinedState(siblings).itemCount(*type) == 0)
+            return std::nullopt;
         return ShownValue{*std::ranges::min_element(versions, crdt::outlives), type};
     }
     const std::optional<Sibling> latest = latestValue(siblings);

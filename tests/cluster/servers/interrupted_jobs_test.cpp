@@ -217,7 +217,7 @@ private Q_SLOTS:
                 loginFilesIn(m_cluster.folder()), [&](NodeClient& client, QObject* context, auto done) {
                     client.batch(reads, {}, context, done);
                 });
-            QVERIFY2(values, qPrintable(values.error().message));
+            QVERIFY2(values, values ? "" : qPrintable(values.error().message));
             for (qsizetype i = 0; i < reads.size(); ++i)
                 QCOMPARE(values->at(i).value_or(ClientValue()).siblings.value(0).value,
                          m_acknowledged.at(first + i));

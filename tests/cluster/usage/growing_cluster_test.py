@@ -5,6 +5,7 @@ import json
 import re
 import shutil
 import unittest
+from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 from usage import ROOT, Node, Usage, found, settle, wait_for
@@ -64,6 +65,16 @@ class GrowingCluster(Usage):
         nodes[0].start(nodes)
         wait_for("all keys are there", lambda: nodes[1].call("GET", "/health").status == 200 and all(
             nodes[1].call("GET", f"/api/v1/raw/{key.decode()}").body == b"paid" for key in keys))
+
+    def test_conditions_are_decided_while_n_grows(self) -> None:
+        nodes = self.begin(1, *PACKAGED)
+        nodes[0].write(b"lock", b"ada")
+        with ThreadPoolExecutor(1) as pool:
+            grown = pool.submit(lambda: (self.add(nodes), self.await_settings(2, 2, 2)))
+            while not grown.done():
+                answer = nodes[0].call("PUT", "/api/v1/kv/lock", b"ada", {"If-Match": "*"})
+                self.assertEqual(answer.status, 200, answer.body)
+            grown.result()
 
     def test_a_quorum_that_the_nodes_were_given_stays(self) -> None:
         nodes = self.begin(3, *PACKAGED, "--read-quorum", 1)

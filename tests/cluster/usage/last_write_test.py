@@ -6,11 +6,13 @@ import socket
 import time
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from itertools import count, islice
 
 from resp import Resp
 from usage import WAIT_SECONDS, Usage, settle, wait_for
 
 CLIENT_TIMEOUT = 2
+MORE_THAN_ONE_READ = 200  # commands of 400 bytes
 
 
 def values(node, key, query=""):
@@ -27,13 +29,13 @@ class LastWrite(Usage):
         host, port = one.http.split(":")
         web = self.enterContext(socket.create_connection((host, int(port)), WAIT_SECONDS))
         kept.send(["SET", "a", "late"], ["INCR", "counter"], ["HSET", "hash", "field", "late"])
-        fresh.send(["DEL", "b"])
+        fresh.send(*[["SET", "b", "late" * 100]] * MORE_THAN_ONE_READ, ["DEL", "b"])
         web.sendall(f"PUT /api/v1/kv/c?overwrite=true HTTP/1.1\r\nHost: {one.http}\r\nContent-Length: 4\r\n\r\nlate".encode())
         given_up = time.monotonic() + CLIENT_TIMEOUT
         wait_for("the clients give up", lambda: time.monotonic() > given_up)
         self.assertEqual(other("MSET", "a", "last", "b", "last", "c", "last"), "+OK")
         one.process.send_signal(signal.SIGCONT)
-        for client in kept, kept, kept, fresh:
+        for client in [kept] * 3 + [fresh] * (MORE_THAN_ONE_READ + 1):
             self.assertRegex(client.reply(), "^-(TRYAGAIN|NOREPLICAS) ")
         self.assertIn(b" 503 ", web.recv(100))
         settle(nodes)
@@ -52,6 +54,12 @@ class LastWrite(Usage):
             node.write(key, b"new")
             self.assertEqual(values(node, key), ["new"])
 
+    def test_a_delete_with_the_context_of_an_absent_key_spares_a_later_write(self):
+        node = self.serve()
+        node.write(b"late", b"unseen")
+        node.api("batch", "POST", {"entries": [{"op": "delete", "key": "late", "context": ""}]})
+        self.assertEqual(values(node, b"late"), ["(deleted)", "unseen"])
+
     def test_a_renewal_outdates_no_context(self):
         one, two, _ = self.cluster()
         one.write(b"login", b"ada", query="?ttl_s=600")
@@ -63,6 +71,19 @@ class LastWrite(Usage):
         self.assertGreater(after["ttl_s"], 7000)
         one.write(b"login", None, before["context"])
         self.assertEqual(values(two, b"login"), [])
+
+    def test_a_rewrite_that_keeps_the_expiry_keeps_a_later_renewal(self):
+        one, two, _ = self.cluster()
+        redis = Resp(self.box, two.redis)
+        for header in "X-Ring-Context", "If-Match":
+            for renewal, left in (["EXPIRE", "login", 7000], range(6000, 7001)), (["PERSIST", "login"], [-1]):
+                redis("SET", "login", "ada", "EX", 600)
+                read = one.read(b"login")
+                self.assertEqual(redis(*renewal), 1)
+                fields = {header: read["context"], "X-Ring-Expires-Ms": str(read["siblings"][0]["expires_ms"])}
+                self.assertEqual(one.call("PUT", "/api/v1/kv/login?ttl_s=600", b"eve", fields).status, 200)
+                self.assertEqual(redis("GET", "login"), b"eve")
+                self.assertIn(redis("TTL", "login"), left)
 
     def test_watch_notices_a_renewal(self):
         one, two, _ = (Resp(self.box, node.redis) for node in self.cluster())
@@ -95,6 +116,24 @@ class LastWrite(Usage):
         self.assertEqual(nodes[1].call("GET", "/api/v1/raw/k?r=3").status, 404)
         wait_for("Redis reads the delete", lambda: most("GET", "k") is None)
         self.assertEqual(most("HSET", "k", "field", "value"), 1)
+
+    def test_a_minority_neither_prolongs_a_lock_nor_keeps_a_deleted_hash(self):
+        nodes = self.cluster(size=5)
+        few, most = Resp(self.box, nodes[0].redis), Resp(self.box, nodes[1].redis)
+        wanted = {node.name for node in nodes[:3]}
+        lock, login = islice((key for key in map(str, count())
+                              if {each["node"] for each in nodes[0].api(f"placement/{key}")["preference_list"]} == wanted), 2)
+        few.pipeline([["SET", lock, "ada", "NX", "EX", 600], ["HSET", login, "user", "ada"], ["EXPIRE", login, 600]])
+        settle(nodes)
+        minority = [nodes[0], nodes[3]]
+        for node in minority:
+            self.cut(node, [nodes[1], nodes[2], nodes[4]])
+        self.assertRegex(few("EXPIRE", lock, 7000), "^-(NOREPLICAS|INDOUBT) ")
+        self.assertEqual([few("EXPIRE", login, 7000), most("DEL", login)], [1, 1])
+        for node in minority:
+            self.cut(node, [])
+        settle(nodes)
+        self.assertEqual(most.pipeline([["EXISTS", login], ["HSET", login, "user", "eve"], ["TTL", login]]), [0, 1, -1])
 
     def test_a_cut_link_gives_each_member_of_a_set_to_one_client(self):
         one, two, _ = self.cluster()

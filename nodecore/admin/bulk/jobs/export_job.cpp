@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// Without deleted siblings, and the latest first, as an import takes them. No values: the key is absent.
+// Without deleted and overwritten siblings, and the latest first, as an import takes them. No values: the key
+// is absent.
 Record recordOf(const QByteArray& key, const ClientValue& value)
 {
     Record record{.key = key, .values = {}, .isStrict = value.isStrict()};
@@ -18,7 +19,7 @@ Record recordOf(const QByteArray& key, const ClientValue& value)
     if (siblings.size() > 1)
         std::ranges::stable_sort(siblings, std::greater(), &ClientSibling::writtenMs);
     for (const ClientSibling& sibling : std::as_const(siblings)) {
-        if (!sibling.deleted)
+        if (!sibling.deleted && !sibling.overwritten)
             record.append(sibling.whole());
     }
     return record;

@@ -95,8 +95,11 @@ Result<void> DotMinter::checkContext(const HeldSet& held, const VersionVector& c
 // This node may have agreed to the expiry of a value that is due here. Only a new version outlives that.
 std::optional<Dot> DotMinter::renew(const Key& key, SiblingSet& set, const Edit& edit, WallTime now) const
 {
-    if (!edit.renews || std::ranges::count(set.allSiblings(), *edit.renews, &Sibling::dot) == 0 ||
-        std::ranges::count(m_records.expiries.dueValuesOf(key), *edit.renews) > 0)
+    if (!edit.renews)
+        return std::nullopt;
+    const std::vector<Sibling> versions = set.allSiblings();
+    const auto version = std::ranges::find(versions, *edit.renews, &Sibling::dot);
+    if (version == versions.end() || m_records.expiries.isDue(key, *version))
         return std::nullopt;
     set.renew(*edit.renews, {.stamp = m_records.stamps.stampFor(edit.began, set.lastRenewal()),
                              .at = now,
@@ -155,6 +158,7 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
         return damaged();
     MintedWrite minted;
     minted.written = m_records.clock.wallNow();
+    followRenewal(edit, held.set, minted.written);
     if (edit.endsAt)
         edit.metadata =
             withTtl(edit.metadata, ttlEndingAt(edit.endsAt, ttlIn(edit.metadata), minted.written));

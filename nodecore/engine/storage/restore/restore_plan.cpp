@@ -58,17 +58,22 @@ QByteArray metadataOfCopy(const Sibling& version, const SiblingSet& saved)
 }
 
 // Copies are no overwrites, so a copy of an earlier overwrite would be in conflict with that of the last.
-Versions withoutOverwritten(SiblingSet set)
+SiblingSet withoutOverwritten(SiblingSet set)
 {
     set.hideOverwritten();
-    return set.siblings();
+    return set;
+}
+
+bool showsValue(const SiblingSet& set)
+{
+    return withoutOverwritten(set).hasValue();
 }
 
 // Oldest first. The versions of one actor ascend by counter even if its clock has jumped back, because a
 // receipt covers all smaller counters.
 Versions inWritingOrder(const SiblingSet& saved)
 {
-    Versions versions = withoutOverwritten(saved);
+    Versions versions = withoutOverwritten(saved).siblings();
     for (Sibling& version : versions)
         version.metadata = metadataOfCopy(version, saved);
     std::reverse(versions.begin(), versions.end());
@@ -83,7 +88,7 @@ Versions inWritingOrder(const SiblingSet& saved)
 // Returns the live siblings. As in inWritingOrder(), each TTL is the rest at the time of `saved`.
 Versions presentIn(const SiblingSet& live, const SiblingSet& saved, const RestoredCopies& copies)
 {
-    Versions versions = withoutOverwritten(live);
+    Versions versions = withoutOverwritten(live).siblings();
     for (Sibling& version : versions) {
         if (const auto copy = copies.find(version.dot); copy != copies.end()) {
             version.written = copy->second.from;
@@ -160,7 +165,7 @@ std::optional<Edit> planUndeletion(const Versions& saved, const Versions& presen
     // An interrupted run must resume even if a wrong clock has shifted the expiry of its copies.
     const Versions missing = unmatched(saved, present, maxTtl);
     const bool isResumed = left > 0 && missing.size() == left;
-    if (!isResumed && live.hasValue())
+    if (!isResumed && showsValue(live))
         return std::nullopt;
     Edit edit = isResumed ? copyOf(missing.front(), live) : replacementBy(saved.front(), live);
     if (saved.size() > 1)
@@ -189,12 +194,12 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
                         const RestoredCopies& copies)
 {
     // All saved values have expired. Only one clock says so, and a clock must not delete a later value.
-    if (!saved.hasValue())
-        return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Unchanged;
+    if (!showsValue(saved))
+        return showsValue(live) ? RestoreOutcome::Newer : RestoreOutcome::Unchanged;
     Versions versions = inWritingOrder(saved);
     if (live.hasStates()) // each write to such a key replaces its tombstones
         std::erase_if(versions, [](const Sibling& version) { return version.tombstone; });
-    if (!live.hasValue() && std::ranges::all_of(versions, isEmptied))
+    if (!showsValue(live) && std::ranges::all_of(versions, isEmptied))
         return RestoreOutcome::Unchanged;
     const Versions present = presentIn(live, saved, copies);
     if (rules.mode == RestoreMode::Replace)
@@ -212,7 +217,7 @@ RestoreStep planRestore(const SiblingSet& saved, const SiblingSet& live, Restore
     });
     if (unseen != missing.end() && (rules.isForeign || wasNotReaped(saved, live)))
         return copyOf(*unseen, live);
-    return live.hasValue() ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
+    return showsValue(live) ? RestoreOutcome::Newer : RestoreOutcome::Deleted;
 }
 
 std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& saved, const SiblingSet& live)
@@ -239,18 +244,18 @@ std::optional<Error> refusalOfRestore(const Edit& edit, const SiblingSet& saved,
 
 bool fitsStrictKey(const SiblingSet& saved)
 {
-    return std::ranges::count(saved.siblings(), false, &Sibling::tombstone) <= 1;
+    return std::ranges::count(withoutOverwritten(saved).siblings(), false, &Sibling::tombstone) <= 1;
 }
 
 RestoreStep planStrictRestore(const SiblingSet& saved, const SiblingSet& live, RestoreRules rules)
 {
-    if (!saved.hasValue())
+    if (!showsValue(saved))
         return planRestore(saved, live, rules);
     Versions missing = unmatched(inWritingOrder(saved), presentIn(live, saved, {}));
     std::erase_if(missing, [](const Sibling& version) { return version.tombstone; });
     if (missing.empty())
         return RestoreOutcome::Unchanged;
-    if (live.hasValue() && rules.mode != RestoreMode::Replace)
+    if (showsValue(live) && rules.mode != RestoreMode::Replace)
         return RestoreOutcome::Newer;
     if (rules.mode == RestoreMode::Merge && !rules.isForeign)
         return RestoreOutcome::Deleted;

@@ -88,7 +88,7 @@ Result<void> applyTerms(const WriteTerms& terms, const ClusterSecrets& secrets, 
         if (!context)
             return tl::make_unexpected(context.error());
         to.context = std::move(context->seen);
-        if (to.precondition == Precondition::Unchanged || terms.isContextCondition)
+        if (to.precondition == Precondition::Unchanged || terms.isContextCondition || to.endsAt)
             to.contextExpiry = context->expiry;
     }
     // A delete that names nothing means whatever the key holds.

@@ -200,7 +200,8 @@ void writeSummary(JsonWriter& json, const PlacementView& view, const NodeNames& 
     json.name(field::behind);
     json.beginArray();
     for (const PlacementReplica& replica : view.preferenceList) {
-        if (replica.siblings && !replica.set.context().descends(merged.context()))
+        if (replica.siblings && (!replica.set.context().descends(merged.context()) ||
+                                 replica.set.lastRenewal() < merged.lastRenewal()))
             json.text(names.nameOf(replica.node));
     }
     json.endArray();

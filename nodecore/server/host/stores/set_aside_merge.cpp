@@ -6,7 +6,6 @@
 #include "nodecore/engine/strict/register.h"
 #include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/version/crdt/folding.h"
-#include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/version/crdt/overlap.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/server/api/side_by_side.h"
@@ -94,8 +93,8 @@ void SetAsideMerge::mergeNext()
         std::ranges::partition(m_sets, [this](const ReceivedSet& one) { return !needsDecision(one); });
     std::ranges::move(decided, std::back_inserter(m_strictSets));
     m_sets.erase(decided.begin(), decided.end());
-    if (m_protocol.inUse() < crdt::firstVersionWithSeals)
-        skipStates();
+    if (m_protocol.inUse() < firstVersionWithKindsOfWrite)
+        skipTooNew();
     if (!m_sets.empty())
         return mergeOrdinary();
     if (!m_strictSets.empty())
@@ -161,14 +160,16 @@ void SetAsideMerge::mergeOrdinary()
     });
 }
 
-void SetAsideMerge::skipStates()
+void SetAsideMerge::skipTooNew()
 {
     std::erase_if(m_sets, [this](const ReceivedSet& saved) {
         const SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
-        const bool isTooNew =
-            m_protocol.inUse() < firstVersionWithCrdts ? set.hasStates() : crdt::hasSeal(set);
+        const quint16 inUse = m_protocol.inUse();
+        const bool isTooNew = set.lastRenewal() != 0 || (inUse < firstVersionWithCrdts && set.hasStates()) ||
+                              (inUse < crdt::firstVersionWithSeals && crdt::hasSeal(set));
         if (isTooNew)
-            count(saved.key, KeyMerge{crdt::notFinalized().message});
+            count(saved.key, KeyMerge{QStringLiteral("The key needs a finalized cluster. Upgrade all nodes, "
+                                                     "then run \"ringctl cluster finalize\".")});
         return isTooNew;
     });
 }

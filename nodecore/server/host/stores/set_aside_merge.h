@@ -59,7 +59,7 @@ private:
     bool needsDecision(const ReceivedSet& saved) const;
     void checkPage(std::vector<ReceivedSet> sets);
     void mergeOrdinary();
-    void skipStates();
+    void skipTooNew();
     void mergeStrict();
     bool mustSkipVersionsFor(const ReceivedSet& saved);
     void count(const Key& key, const Result<KeyMerge>& merge);

@@ -47,7 +47,8 @@ Result<void> SetAsideReader::loadVotes(Page& page)
         const auto vote = strict::VoteStore::decode(entry.name, entry.bytes);
         if (!key || !vote)
             ++page.unreadable;
-        else if (vote->isOpen())
+        else if (vote->isOpen() &&
+                 !vote->isOrdinary) // its write was not acknowledged before it was an object
             m_votes.emplace(*key, vote->proposal.set);
         m_lastVote = entry.name;
     }

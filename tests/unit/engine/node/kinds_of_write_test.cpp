@@ -8,10 +8,10 @@
 
 #include <QtTest>
 
+#include <array>
 #include <memory>
 #include <optional>
 #include <vector>
-#include <array>
 
 using namespace ringmaster;
 using namespace std::chrono_literals;
@@ -92,7 +92,9 @@ struct Site {
     Answer begin(size_t through, PutRequest write)
     {
         auto answer = std::make_shared<Answer::element_type>();
-        cluster.node(walk[through]).requests().put(std::move(write), [answer](const auto& result) { *answer = result; });
+        cluster.node(walk[through]).requests().put(std::move(write), [answer](const auto& result) {
+            *answer = result;
+        });
         cluster.touched(walk[through]);
         return answer;
     }
@@ -160,6 +162,24 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(site.read()), (QByteArrayList{"acknowledged", "failed"}));
     }
 
+    void aRestartKeepsTheLeadThatAWrongClockHasLeft()
+    {
+        Site site;
+        for (const auto jump : {120s, -120s}) {
+            site.cluster.clock(site.walk[1]).jump(jump);
+            site.cluster.runFor(3s);
+        }
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        for (const size_t node : {1U, 2U})
+            site.cluster.crash(site.walk[node]);
+        for (const size_t node : {1U, 2U})
+            site.cluster.start(site.walk[node]);
+        site.cluster.runFor(10s);
+        QVERIFY(site.put(1, set("acknowledged")));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"acknowledged"});
+    }
+
     void aDeleteThatFindsNothingStillWins()
     {
         Site site;
@@ -210,6 +230,30 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(site.read()), QByteArrayList{"two"});
     }
 
+    void aDeleteGoesOnHidingWhatItHasOverwritten()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        QVERIFY(isUnmet(site.put(1, del())));
+        site.heal();
+        PutRequest brief = plain("brief");
+        brief.ttl = 2s;
+        QVERIFY(site.put(1, brief));
+        site.cluster.runFor(10s);
+        QCOMPARE(site.last(), QByteArrayList());
+    }
+
+    void theDecisionsOfTwoClustersAreConcurrent()
+    {
+        SiblingSet both;
+        for (const quint64 seed : {1U, 2U}) {
+            VirtualCluster cluster({.seed = seed});
+            QVERIFY(cluster.startAll());
+            both.merge(putThrough(cluster, 0, setIfAbsent(QByteArray::number(seed))).value().siblings);
+        }
+        QCOMPARE(valuesOf(both), (QByteArrayList{"1", "2"}));
+    }
+
     void aWriteThatWaitedInAStalledNodeIsRefused_data()
     {
         QTest::addColumn<int>("kind");
@@ -222,7 +266,8 @@ private Q_SLOTS:
     {
         QFETCH(const int, kind);
         Site site;
-        PutRequest write = std::array{plain("late"), set("late"), setIfAbsent("late")}.at(static_cast<size_t>(kind));
+        PutRequest write =
+            std::array{plain("late"), set("late"), setIfAbsent("late")}.at(static_cast<size_t>(kind));
         write.options.receivedAt = site.cluster.clock(site.walk[1]).now();
         site.cluster.pause(site.walk[1]);
         site.cluster.runFor(2s);
@@ -291,7 +336,8 @@ private Q_SLOTS:
     {
         Site site;
         site.cut(0, 1);
-        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) && runUntilReaches(site.cluster, site.walk[1], 2));
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) &&
+                runUntilReaches(site.cluster, site.walk[1], 2));
         const Answer ann = site.begin(0, setIfAbsent("ann"));
         const Answer bob = site.begin(1, setIfAbsent("bob"));
         site.cluster.runFor(6s);
@@ -308,7 +354,8 @@ private Q_SLOTS:
             for (const size_t other : {1U, 2U, 4U})
                 site.cut(minority, other);
         }
-        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) && runUntilReaches(site.cluster, site.walk[1], 3));
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) &&
+                runUntilReaches(site.cluster, site.walk[1], 3));
         const RequestResult<PutResponse> refused = site.put(3, setIfAbsent("minority"));
         QVERIFY(!refused && !refused.error().mayExist);
         QVERIFY(site.put(4, setIfAbsent("majority")));
@@ -349,7 +396,8 @@ private Q_SLOTS:
         Site site;
         const auto change = [&site](crdt::Change::Verb verb, const QByteArray& member) {
             PutRequest write = setIfUnchanged({}, site.read());
-            setUpdate(write, {.type = crdt::Type::Set, .changes = {{.verb = verb, .item = {.name = member}}}});
+            setUpdate(write,
+                      {.type = crdt::Type::Set, .changes = {{.verb = verb, .item = {.name = member}}}});
             return write;
         };
         QVERIFY(site.put(0, change(crdt::Change::Verb::Put, "a")));
@@ -378,7 +426,7 @@ private Q_SLOTS:
         QVERIFY(site.put(1, setIfAbsent("ann")));
         QVERIFY(site.put(1, renewal(site.read(), 60s)));
         const SiblingSet read = site.read();
-        QCOMPARE(read.counterOf(majorityActor), 0U);
+        QVERIFY(!isMajorityActor(read.siblings().at(0).dot.actor));
         QCOMPARE(read.lastRenewal(), 0U);
         QVERIFY(expiryOf(read.siblings().at(0)));
     }

@@ -3,6 +3,7 @@
 #include "app/ringnode/options/node_options.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/version/crdt/writing.h"
+#include "nodecore/engine/version/hybrid_clock.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/server/kafka/delivery.h"
 #include "nodecore/server/kafka/set_spool.h"
@@ -151,6 +152,20 @@ private Q_SLOTS:
                  "0000000000000001:1,0000000000000002:1,0000000000000003:1");
         QVERIFY(!record.header(record_header::set)->contains("old"));
         QVERIFY(!record.header(record_header::set)->contains("new"));
+    }
+
+    void theLastOverwriteIsTheValueOfARecord()
+    {
+        for (const SiblingSet::Content& last : {SiblingSet::Content("last"), SiblingSet::Content()}) {
+            const Key key = keyOf("k");
+            SiblingSet set;
+            set.write(key, {}, last, ActorId{1}, WallTime{1000}, 0, withStamp({}, 9));
+            set.write(key, {}, "lost", ActorId{2}, WallTime{2000}, 0, withStamp({}, 8));
+            const TopicRecord record = recordFor({key, set.encoded()});
+            QCOMPARE(record.value, last);
+            QCOMPARE(record.header(record_header::sibling), "lost");
+            QCOMPARE(setIn(record).value().set, set.encoded());
+        }
     }
 
     void aRecordTellsWhatExpires()
