@@ -132,7 +132,9 @@ void StrictKeys::votesMayBeLost()
 bool StrictKeys::isMovingVotes() const
 {
     const Electorate& electorate = m_voter.electorate;
+    // Nobody asks a removed member for its votes, or tells it that they have moved.
     return m_upkeep.isNeeded() && !m_ports.peers.ring().isEmpty() &&
+           m_ports.membership.own().state != MemberState::Removed &&
            (electorate.view() == 0 || electorate.history().terms().size() > 1);
 }
 

@@ -211,6 +211,8 @@ const QList<Agreement>& agreements()
         QList<Agreement>{
             {QStringLiteral("nodecore/engine/ring"), QStringLiteral("nodecore/base/env"),
              QStringLiteral("tokens are chosen with a Random that is handed in")},
+            {QStringLiteral("nodecore/engine/version"), QStringLiteral("nodecore/base/env"),
+             QStringLiteral("stamps come from a Clock that is handed in")},
             {QStringLiteral("nodecore/engine/wire"), QStringLiteral("nodecore/engine/storage"),
              QStringLiteral("messages carry what a Store holds")},
             {QStringLiteral("nodecore/engine/ring"), QStringLiteral("nodecore/engine/version"),
@@ -243,6 +245,10 @@ const QList<Agreement>& agreements()
              QStringLiteral("every request has a principal")},
             {QStringLiteral("nodecore/server/modify"), QStringLiteral("nodecore/server/access"),
              QStringLiteral("an update has the rights of its client")},
+            {QStringLiteral("nodecore/server/modify"), QStringLiteral("nodecore/io/stream"),
+             QStringLiteral("an update begins by the clock of the ports")},
+            {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/server/modify"),
+             QStringLiteral("a record has the value that a reader of one value gets")},
             {QStringLiteral("nodecore/server/telemetry"), QStringLiteral("nodecore/io/stream"),
              QStringLiteral("receivers of metrics and of the log have addresses")},
             {QStringLiteral("nodecore/server/kafka"), QStringLiteral("nodecore/io/stream"),
@@ -276,8 +282,8 @@ static QList<Room> roomsOfCore()
 {
     return {
         {QStringLiteral("nodecore/base"), 0},
-        {QStringLiteral("nodecore/engine/version"), 1},
         {QStringLiteral("nodecore/base/env"), 1},
+        {QStringLiteral("nodecore/engine/version"), 1},
         {QStringLiteral("nodecore/engine/ring"), 1},
         {QStringLiteral("nodecore/lab/check/history"), 1},
         {QStringLiteral("nodecore/lab/staleness"), 1},

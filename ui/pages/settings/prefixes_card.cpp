@@ -163,12 +163,13 @@ void PrefixesCard::askToAddStrict()
 void PrefixesCard::askToRemoveStrict()
 {
     if (const std::optional<QByteArray> chosen = chosenAmong(cluster().strict.all()))
-        DangerPrompt::ask({tr("Make %1 ordinary?").arg(PrefixRows::keysUnder(*chosen)),
-                           tr("They keep their values, but lose their fencing numbers and linearizable reads. The "
-                              "prefix can be added again only when it has no keys."),
-                           tr("Make ordinary")},
-                          m_context.session.mark(), this,
-                          [this, prefix = *chosen] { changeStrict(prefix, Change::Remove); });
+        DangerPrompt::ask(
+            {tr("Make %1 ordinary?").arg(PrefixRows::keysUnder(*chosen)),
+             tr("They keep their values, but lose their fencing numbers and linearizable reads. The "
+                "prefix can be added again only when it has no keys."),
+             tr("Make ordinary")},
+            m_context.session.mark(), this,
+            [this, prefix = *chosen] { changeStrict(prefix, Change::Remove); });
 }
 
 void PrefixesCard::askToAddIndex()

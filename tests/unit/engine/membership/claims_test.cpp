@@ -167,6 +167,7 @@ void ClaimsTest::whoIsCrowdedOutAndGoneCanBeRemoved()
     for (quint64 seed = 1; seed <= 100 && removed == 0; ++seed) {
         VirtualCluster cluster({.nodes = 3, .seed = seed});
         QVERIFY(cluster.startAll());
+        cluster.runFor(5s); // until the votes have moved
         SeededRandom delays(seed);
         for (int i = 0; i < 3; ++i)
             cluster.setCommitDelay(i, std::chrono::microseconds(delays.below(2000)));

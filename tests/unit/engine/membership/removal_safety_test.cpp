@@ -388,6 +388,7 @@ void RemovalSafetyTest::aRemovedMemberTellsWhoHasLeft()
     QVERIFY(cluster.node(5).ringChanges().leave());
     cluster.touched(5);
     QVERIFY(cluster.runUntil([&] { return cluster.node(5).status().ring().nodes().size() == 5; }));
+    QVERIFY(cluster.runUntil([&] { return !cluster.node(5).status().members().isMovingVotes; }));
     cutApart(cluster, {4, 5}, others);
     QVERIFY(cluster.runUntil([&] { return seenAs(cluster, {4}, {5}, MemberState::Left); }));
     cluster.crash(5);

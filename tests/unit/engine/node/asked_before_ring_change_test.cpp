@@ -44,6 +44,7 @@ public:
     {
         if (!cluster.startAll() || !cluster.put(owner, key, "v"))
             return false;
+        cluster.runFor(5s); // until the votes of the last join have moved
         cluster.network().clog(cluster.address(reader), cluster.address(owner));
         return true;
     }

@@ -11,6 +11,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 using namespace ringmaster;
@@ -112,16 +113,29 @@ struct Site {
         cluster.network().cut(address(other), address(one));
     }
 
-    // The first primary stores the write, and dies before another node has it.
+    // The first primary stores the write. All nodes die before another one has, and only the others return.
     [[nodiscard]] bool failOnFirstPrimary(PutRequest write)
     {
+        const auto others = std::span(walk).subspan(1);
+        const auto copy = [this] {
+            return cluster.node(walk[0]).ownCopies().ownCopy(keyOf("k")).value().encoded();
+        };
         cluster.runFor(1s);
-        for (size_t other = 1; other < walk.size(); ++other)
-            cluster.network().cut(address(0), address(other));
+        for (const int node : others)
+            cluster.setCommitDelay(node, 1h);
+        const QByteArray before = copy();
+        const bool isVote = write.needsMajority;
         const Answer answer = begin(0, std::move(write));
-        cluster.runFor(20ms);
-        cluster.crash(walk[0]);
-        return !answer->has_value() && runUntilReaches(cluster, walk[1], cluster.size() - 1);
+        cluster.runFor(100ms);
+        const bool isInDoubt = !answer->has_value() && (isVote || copy() != before);
+        for (const int node : walk)
+            cluster.crash(node);
+        for (const int node : others) {
+            cluster.setCommitDelay(node, VirtualClusterConfig().commitDelay);
+            cluster.start(node);
+        }
+        cluster.runFor(10s);
+        return isInDoubt;
     }
     void heal()
     {
@@ -159,7 +173,8 @@ private Q_SLOTS:
         QVERIFY(site.put(1, set("acknowledged")));
         site.heal();
         QCOMPARE(site.last(), QByteArrayList{"acknowledged"});
-        QCOMPARE(valuesOf(site.read()), (QByteArrayList{"acknowledged", "failed"}));
+        QCOMPARE(valuesOf(site.cluster.get(site.walk[1], "k", {.quorum = 3})->siblings),
+                 (QByteArrayList{"acknowledged", "failed"}));
     }
 
     void aRestartKeepsTheLeadThatAWrongClockHasLeft()
@@ -170,11 +185,6 @@ private Q_SLOTS:
             site.cluster.runFor(3s);
         }
         QVERIFY(site.failOnFirstPrimary(set("failed")));
-        for (const size_t node : {1U, 2U})
-            site.cluster.crash(site.walk[node]);
-        for (const size_t node : {1U, 2U})
-            site.cluster.start(site.walk[node]);
-        site.cluster.runFor(10s);
         QVERIFY(site.put(1, set("acknowledged")));
         site.heal();
         QCOMPARE(site.last(), QByteArrayList{"acknowledged"});
@@ -274,7 +284,9 @@ private Q_SLOTS:
         site.cluster.resume(site.walk[1]);
         const RequestResult<PutResponse> late = site.put(1, write);
         QVERIFY(!late && !late.error().mayExist);
+        site.cluster.runFor(1ms);
         QVERIFY(site.put(1, plain("fresh")));
+
         QCOMPARE(site.last(), QByteArrayList{"fresh"});
     }
 
@@ -355,6 +367,7 @@ private Q_SLOTS:
                 site.cut(minority, other);
         }
         QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2) &&
+                runUntilReaches(site.cluster, site.walk[3], 2) &&
                 runUntilReaches(site.cluster, site.walk[1], 3));
         const RequestResult<PutResponse> refused = site.put(3, setIfAbsent("minority"));
         QVERIFY(!refused && !refused.error().mayExist);

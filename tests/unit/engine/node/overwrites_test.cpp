@@ -64,6 +64,7 @@ void bringBack(VirtualCluster& cluster, int node)
         cluster.start(node);
     else if (cluster.isPaused(node))
         cluster.resume(node);
+    cluster.runFor(1ms); // a node refuses what reaches it before it has noticed its pause
 }
 
 QByteArrayList valuesOnAll(VirtualCluster& cluster, int through, int replicas = 3)

@@ -250,8 +250,9 @@ void TombstoneReaperTest::keepsTombstoneBesideValue()
 {
     VirtualCluster cluster(reapingCluster(3));
     QVERIFY(cluster.startAll());
-    QVERIFY(writeAndDelete(cluster, 0, "k"));
-    QVERIFY(cluster.put(1, "k", "beside it"));
+    const auto first = cluster.put(0, "k", "v");
+    QVERIFY(first && cluster.put(0, "k", std::nullopt, first->siblings.context()));
+    QVERIFY(cluster.put(1, "k", "beside it", first->siblings.context()));
     cluster.runFor(40s);
     QCOMPARE(objectsEverywhere(cluster), 3u);
     QCOMPARE(valuesOf(cluster.get(2, "k")->siblings).size(), 2);

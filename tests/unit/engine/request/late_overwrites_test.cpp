@@ -61,7 +61,7 @@ struct Scene {
     {
         cluster.pause(coordinator);
         beginPut(value, timeout);
-        cluster.runFor(900ms);
+        cluster.runFor(700ms); // a stall, but no hang
         cluster.resume(coordinator);
     }
 

@@ -27,7 +27,7 @@ private Q_SLOTS:
     void storesAndReadsAValue();
     void keepsSiblingsUntilAContextJoinsThem();
     void deletesWhatItsContextHasSeen();
-    void deletesNothingWithoutAContext();
+    void deletesNothingWithAnEmptyContext();
     void takesKeysOfAnyBytes_data();
     void takesKeysOfAnyBytes();
     void carriesValuesOfAnyBytes_data();
@@ -125,10 +125,10 @@ void ApiRoutesTest::deletesWhatItsContextHasSeen()
     QVERIFY(!contextOf(deleted).isEmpty());
 }
 
-void ApiRoutesTest::deletesNothingWithoutAContext()
+void ApiRoutesTest::deletesNothingWithAnEmptyContext()
 {
     m_client->ask("PUT", kv + "kept", "x");
-    const QJsonObject deleted = m_client->ask("DELETE", kv + "kept");
+    const QJsonObject deleted = m_client->ask("DELETE", kv + "kept", {}, {}, "X-Ring-Context:\r\n");
     QCOMPARE(m_client->last.status, 200);
     QCOMPARE(at(deleted, "sibling_count").toInt(), 2);
     const QJsonObject read = m_client->get(kv + "kept");
