@@ -147,7 +147,7 @@ void RingctlCommandsTest::aDeleteReadsFirst()
         store.run({QStringLiteral("delete"), QStringLiteral("k"), QStringLiteral("--context"), QString()})
             .exitCode,
         0);
-    QVERIFY(!store.node.requests().last().headers.contains("x-ring-context"));
+    QCOMPARE(store.node.requests().last().headers.value("x-ring-context", "not sent"), QByteArray());
 }
 
 void RingctlCommandsTest::jsonIsJsonAlsoWhereItFails()

@@ -12,6 +12,9 @@ from tours import RUNS, take
 CORRECTED = {
     # status asked the members of a cluster with TLS in plain HTTP, and so had no answer from members that were up.
     "status: .members[].security null",
+    # A write after a delete kept the tombstone as a sibling.
+    *(f"RESP3 {command}: map of array of map of null"
+      for command in ("RING.GET siblings", "RING.SET siblings 1", "RING.SET siblings 2")),
 }
 
 

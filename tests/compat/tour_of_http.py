@@ -16,7 +16,7 @@ def keys(ask: Probe) -> None:
         first = ask(f"PUT {write}", value, {"Idempotency-Key": "1", "X-Correlation-Id": "tour"}, key=key).json
         ask(f"PUT {write}", value, {"X-Ring-Context": first["context"]}, key=key)
         ask(f"PUT {write}&ttl_s=3600", value, key=key)
-        ask(f"DELETE {write}", key=key)
+        ask(f"DELETE {write}", None, {"X-Ring-Context": ""}, key=key)
         ask(f"PUT {write}", value, {"If-None-Match": "*"}, key=key)
         ask(f"GET /api/v1/kv/{{key}}?r=3&pr=3&{QUORUMS}&trace=true", key=key)
         for route in ("placement", "history", "reaping"):

@@ -279,10 +279,9 @@ void BulkTest::ringctlUndoesADeleteAndResolvesByARule()
     QCOMPARE(ringctl({u"put"_s, u"cart:b"_s, u"last"_s}), 0);
     QCOMPARE(ringctl({u"resolve"_s, u"--rule=newest"_s, u"--prefix=cart:"_s, u"-y"_s}), 0);
     QCOMPARE(valuesOf("cart:b"), QByteArrayList{"last"});
-    const QString writer = m_window->session()
-                               .facts()
-                               .actors.nameOf(read("user:1").siblings.value(0).dot.section(u':', 0, 0))
-                               .node;
+    QString writer; // the undo has written one sibling under a condition, so no node is named for that
+    for (const ClientSibling& sibling : read("user:1").siblings)
+        writer += m_window->session().facts().actors.nameOf(sibling.dot.section(u':', 0, 0)).node;
     QCOMPARE(ringctl({u"resolve"_s, u"--rule=node:"_s + writer, u"user:1"_s, u"-y"_s}), 0);
     QCOMPARE(valuesOf("user:1").size(), 1);
 }

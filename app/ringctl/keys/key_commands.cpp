@@ -223,14 +223,10 @@ QString siblingsAdvice(const Invocation& in, const Key& key, const ClientValue& 
         return u"%1 now has %2 siblings, because this command replaced only the versions that had been read.\n%3"_s
             .arg(name, count, resolve);
     const auto deletes = std::ranges::count_if(written.siblings, &ClientSibling::deleted);
-    const bool wasDeleted = deletes == written.siblingCount - 1;
-    if (in.isSet(u"if-absent"_s))
+    if (in.isSet(u"if-absent"_s) || deletes == written.siblingCount - 1)
         return u"%1 now has %2 siblings, because this write had not seen the others.\n%3"_s.arg(name, count,
                                                                                                 resolve);
     const QString repeat = u"To keep only your value, repeat the command with --replace."_s;
-    if (wasDeleted)
-        return u"%1 was deleted earlier. A put without --replace keeps that delete as a sibling of your value.\n%2"_s
-            .arg(name, repeat);
     return u"%1 already had a value. A put without --replace keeps it, so the key now has %2 siblings.\n%3\n%4"_s
         .arg(name, count, repeat, resolve);
 }

@@ -105,7 +105,9 @@ bool Coordinator::mayHideFailedWrite(const PutRequest& request, const SiblingSet
 {
     if (request.content || !request.replacesAll || request.precondition != Precondition::Present)
         return false;
+    const auto isReachable = [this](NodeId node) { return m_ports.peers.isReachable(node); };
     return read.versionCount() > 1 || hasSignsOfFailure(m_ports, m_missed, request) ||
+           !std::ranges::all_of(m_ports.peers.ring().nodes(), isReachable) || // any node may be a fallback
            (m_decisions.hasOpenVote && m_decisions.hasOpenVote(request.key));
 }
 

@@ -142,7 +142,8 @@ def over_redis(command: str, keys: int) -> measures.Load:
     """A round has a fixed number of commands, each after the reply to the one before."""
     def one_round(ring: servers.Ring, _round: int, seconds: int) -> load.Sample:
         requests = 20_000 * seconds
-        return dataclasses.replace(resp.benchmark(ring.resp_port(), command, keys, requests, pipeline=1), requests=requests)
+        sample: load.Sample = resp.benchmark(ring.resp_port(), command, keys, requests, pipeline=1)
+        return dataclasses.replace(sample, requests=requests)
 
     return one_round
 

@@ -164,8 +164,9 @@ class OneNode(Commands):
         self.assertEqual(values(self.node, "n"), [2 + len(sums)])
 
     def test_newest_chooses_among_siblings(self) -> None:
-        for value in b"old", b"new", None:
+        for value in b"old", b"new":
             self.node.write(b"\xff?", value)
+        self.assertEqual(self.node.call("DELETE", "/api/v1/kv/%FF%3F", None, {"X-Ring-Context": ""}).status, 200)
         self.assertEqual(self.ctl("get /z8= --key-base64 --newest --raw --quorum 1"), "new")
         self.ctl("get none --newest", 3)
 

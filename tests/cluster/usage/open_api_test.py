@@ -69,7 +69,7 @@ class OpenApi(Usage):
         self.ask("GET traces/{id}", id=written["quorum"]["trace"])
         self.ask("GET raw/{key}", None, 304, {"If-None-Match": self.ask("GET raw/{key}").headers["ETag"]})
         self.ask("PUT kv/{key}", b"sibling")
-        self.ask("DELETE kv/{key}?w=3")
+        self.ask("DELETE kv/{key}?w=3", headers={"X-Ring-Context": ""})
         self.assertEqual(len(self.ask("GET raw/{key}", status=300)["siblings"]), 3)
         self.ask("POST upload/{key}", b"--a\r\n\r\nv\r\n--a--", 200, {"Content-Type": "multipart/form-data; boundary=a"}, key="f")
         self.ask("GET kv/{key}?newest=true")

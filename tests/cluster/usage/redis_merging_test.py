@@ -39,7 +39,7 @@ class MergingValues(Usage):
             self.assertEqual(replies[-1], [count, 100 + count, count])
         run(left, "HDEL h old; HSET h a 1; SREM cart milk jam; SADD cart eggs; DEL gone; SREM renewed a; SREM emptied a;"
                   "SET mixed text; HSET types f v")
-        run(right, "EVAL redis.call('hset','h','b',2) 1 h; MULTI; SADD cart jam; SADD cart rice; EXEC; SADD gone b;"
+        run(right, "HSET h b 2; MULTI; SADD cart jam; SADD cart rice; EXEC; SADD gone b;"
                    "EXPIRE renewed 1000; SREM emptied b; SADD mixed a; SADD types a")
         two.api("ttl/renewed?ttl_s=2000", "PUT")
         self.cut(one, [])

@@ -64,14 +64,10 @@ class Terminal(Usage):
             left = first.read(b"k", "?r=1")["siblings"]
             self.assertEqual([each["value"] for each in left if "value" in each], [] if "delete" in advised else ["c"])
 
-    def test_put_delete_put_is_explained_with_the_flag_that_mends_it(self):
+    def test_put_delete_put_is_no_conflict(self):
         self.serve()
         shown = self.shown("ringctl put k a && ringctl delete k && ringctl put k b && ringctl get k")
-        self.assertIn("k was deleted earlier.", shown)
-        self.assertIn("repeat the command with --replace", shown)
-        self.assertNotIn("concurrent", shown)
-        self.assertIn("The key has 2 siblings from concurrent writes:\n   DOT ", self.box.ctl("get", "k"))
-        self.assertEqual(self.shown("ringctl put k b --replace > /dev/null && ringctl get k"), "b\n")
+        self.assertEqual(shown.splitlines()[2:], ["wrote k (confirmed by n1)", "b"])
 
     def test_an_advice_names_the_key_and_the_cluster(self):
         url = self.serve().url

@@ -168,8 +168,9 @@ void SetAsideMerge::skipTooNew()
         const bool isTooNew = set.lastRenewal() != 0 || (inUse < firstVersionWithCrdts && set.hasStates()) ||
                               (inUse < crdt::firstVersionWithSeals && crdt::hasSeal(set));
         if (isTooNew)
-            count(saved.key, KeyMerge{QStringLiteral("The key needs a finalized cluster. Upgrade all nodes, "
-                                                     "then run \"ringctl cluster finalize\".")});
+            count(saved.key,
+                  KeyMerge{QStringLiteral("Counters, sets, maps and renewed values need a finalized cluster. "
+                                          "Upgrade all nodes, then run \"ringctl cluster finalize\".")});
         return isTooNew;
     });
 }

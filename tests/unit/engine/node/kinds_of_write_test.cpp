@@ -359,6 +359,21 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(site.read()), QByteArrayList{ofAnn ? "ann" : "bob"});
     }
 
+    void aDeleteWinsOverWhatOnlyFallbacksHold()
+    {
+        Site site(5);
+        for (const size_t fallback : {3U, 4U}) {
+            for (const size_t primary : {0U, 1U, 2U})
+                site.cut(fallback, primary);
+        }
+        site.cluster.runFor(10s);
+        QVERIFY(site.put(3, set("login")));
+        site.cluster.runFor(2s);
+        QVERIFY(isUnmet(site.put(0, del())));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList());
+    }
+
     void onlyOverwritesGoOnWithoutAMajority()
     {
         Site site(5);
