@@ -129,7 +129,7 @@ def absent_member(ask: Probe, nodes: list[Node]) -> None:
     ask.events("", nodes[2].stop, "members")
     settle(nodes[:2])
     for method, query in (("PUT", "w=3&pw=3"), ("DELETE", "w=3&pw=3"), ("GET", "r=3&pr=3")):
-        ask(f"{method} /api/v1/kv/{{key}}?{query}&trace=true", key="a")
+        ask(f"{method} /api/v1/kv/{{key}}?{query}&trace=true", None, {"X-Ring-Context": ""}, key="a")
     ask("POST /api/v1/batch?r=3&pr=3", {"entries": [{"op": "get", "key": "a"}]})
     for number in range(12):
         ask("PUT /api/v1/kv/{key}?trace=true", b"text", key=f"hinted {number}")
