@@ -172,6 +172,12 @@ std::vector<MutantCase> mutantsOfData()
          "a value is deleted when it is due on all primaries", false, hasTtlsAndJumps},
         {Mutant::HideLogGaps, "HideLogGaps", "a reader that the change log has left behind is told so", true,
          hasChangeLog},
+    };
+}
+
+std::vector<MutantCase> mutantsOfOperators()
+{
+    return {
         {Mutant::SetAsideLatestCopy, "SetAsideLatestCopy", "a folder that was only moved keeps its data",
          true, operatorDoes<OperatorAct::MoveFolders>},
         {Mutant::BelieveWipedFounder, "BelieveWipedFounder", "a founder with an empty disk proves no absence",
@@ -316,6 +322,7 @@ const std::vector<MutantCase>& mutantCases()
 {
     static const std::vector<MutantCase> cases = [] {
         std::vector<MutantCase> all = mutantsOfData();
+        std::ranges::copy(mutantsOfOperators(), std::back_inserter(all));
         std::ranges::copy(mutantsOfStore(), std::back_inserter(all));
         std::ranges::copy(mutantsOfMembership(), std::back_inserter(all));
         std::ranges::copy(mutantsOfBatches(), std::back_inserter(all));
