@@ -183,21 +183,10 @@ private:
         PutRequest request{*Key::fromBytes(key), std::move(value), {}, {}};
         request.ttl = ttl;
         ++m_awaitedWrites;
-        send(request);
+        m_node->node().requests().put(std::move(request),
+                                      [this](const auto& written) { m_awaitedWrites -= written ? 1 : 0; });
         if (m_awaitedWrites > 100)
             std::ignore = QTest::qWaitFor([this] { return m_awaitedWrites == 0; }, patienceMs);
-    }
-
-    // On a busy machine the node may stand still for so long that it refuses what has waited.
-    void send(const PutRequest& request)
-    {
-        m_node->node().requests().put(PutRequest(request), [this, request](const auto& written) {
-            if (written)
-                --m_awaitedWrites;
-            else
-                QMetaObject::invokeMethod(
-                    this, [this, request] { send(request); }, Qt::QueuedConnection);
-        });
     }
 
     KeySummary summaryOf(const QByteArray& key)

@@ -82,7 +82,6 @@ void KeyRequests::put(PutRequest request, PutCallback done)
     if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
     const MonoTime now = m_parts.ports.clock.now();
-    request.options.receivedAt = request.options.receivedAt.value_or(now);
     request.options.beganAt = std::min(request.options.beganAt.value_or(now), now);
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
     PutCallback measured = metered(kind, request, std::move(done));
