@@ -33,8 +33,11 @@ Duration MessageRouter::noteDelay(NodeId from, Request& request)
     const Duration delay = overdue + std::chrono::milliseconds(request.budget.ms);
     if (delay >= Timers::stallLimit)
         m_parts.coordinator.noticeDelay();
-    if constexpr (std::is_same_v<Request, wire::ForwardRequest>)
+    if constexpr (std::is_same_v<Request, wire::ForwardRequest>) {
         request.sentAt = MonoTime{now.sinceStart - std::max(delay, Duration{0})};
+        request.beganAt =
+            request.began != 0 ? m_parts.replica.stamps().timeOf(request.began) : request.sentAt;
+    }
     return overdue;
 }
 

@@ -24,7 +24,7 @@ public:
 private:
     // Reports each set in the message to the reaper before the message is handled.
     void guardAgainst(const wire::Message& message);
-    // Returns how long ago the request's budget ran out, and gives a forwarded write its `sentAt`.
+    // Returns how long ago the request's budget ran out, and gives a forwarded write its times.
     template <class Request>
     Duration noteDelay(NodeId from, Request& request);
     // Counts and refuses a request whose deadline has passed.

@@ -36,7 +36,7 @@ bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& m
     if (terms.version < firstVersionWithKindsOfWrite) {
         message.renews.reset();
         message.seenRenewal.reset();
-        message.waitedMs = 0;
+        message.began = 0;
     }
     if ((terms.capabilities & ProtocolOffer::catchesUp) != 0)
         message.forwarder = request.forwarder;
@@ -50,8 +50,8 @@ tl::expected<void, MissingReason> ForwardedWrites::send(NodeId to, PendingWrite&
 {
     const wire::RequestId id = m_ids.next();
     const MonoTime now = m_ports.clock.now();
-    wire::ForwardRequest message =
-        forwardRequestOf(write.request, id, OperationTime::budgetUntil(write.time.deadline, now));
+    wire::ForwardRequest message = forwardRequestOf(
+        write.request, id, OperationTime::budgetUntil(write.time.deadline, now), m_ports.replica.stamps());
     if (!adaptTo(m_ports.transport.termsWith(to), write.request, message))
         return tl::make_unexpected(MissingReason::Refused);
     const quint64 subject = wire::subjectOf(message);

@@ -42,18 +42,6 @@ wire::ForwardReply replyWith(const wire::ReplyTo& to, const QuorumReport& report
     return reply;
 }
 
-quint32 waitedMsOf(const PutRequest& request, wire::Budget budget)
-{
-    using std::chrono::milliseconds;
-    constexpr milliseconds least(20);
-    constexpr milliseconds most = std::chrono::hours(1);
-    const std::optional<MonoTime> began = request.options.beganAt;
-    const milliseconds waited =
-        began ? milliseconds(budget.sentAtMs) - std::chrono::ceil<milliseconds>(began->sinceStart)
-              : milliseconds(0);
-    return waited < least ? 0 : static_cast<quint32>(std::min(waited, most).count());
-}
-
 QuorumReport reportOf(const wire::ForwardReply& reply)
 {
     QuorumReport report;
@@ -75,8 +63,11 @@ QuorumReport reportOf(const wire::ForwardReply& reply)
 
 } // namespace
 
-wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget)
+wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget,
+                                      HybridClock& stamps)
 {
+    const std::optional<MonoTime> began =
+        request.replacesAll || request.renews ? request.options.beganAt : std::nullopt;
     return {.id = id,
             .budget = budget,
             .key = request.key,
@@ -100,7 +91,7 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .renews = request.renews,
             .seenRenewal = request.seenRenewal,
             .needsMajority = request.needsMajority,
-            .waitedMs = waitedMsOf(request, budget)};
+            .began = began ? stamps.at(*began) : 0};
 }
 
 PutRequest putRequestOf(wire::ForwardRequest message)
@@ -113,8 +104,7 @@ PutRequest putRequestOf(wire::ForwardRequest message)
     options.timeout = std::chrono::milliseconds(message.budget.ms);
     options.wantsTrace = message.wantsSteps;
     options.receivedAt = message.sentAt;
-    if (message.sentAt)
-        options.beganAt = MonoTime{message.sentAt->sinceStart - std::chrono::milliseconds(message.waitedMs)};
+    options.beganAt = message.beganAt;
     return {.key = std::move(message.key),
             .content = std::move(message.content),
             .context = std::move(message.context),

@@ -14,7 +14,8 @@ inline bool isForFirstPrimary(const PutRequest& request)
            request.replacesAll;
 }
 
-wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget);
+wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId id, wire::Budget budget,
+                                      HybridClock& stamps);
 PutRequest putRequestOf(wire::ForwardRequest message);
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result);
 RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply& reply);

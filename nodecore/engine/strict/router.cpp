@@ -96,11 +96,11 @@ void Router::forward(const CallPtr& call, NodeId leader)
     wire::LeadRequest message{.isRead = call->kind == Call::Kind::Read,
                               .increment = request.increment,
                               .isExpiry = request.isExpiry,
-                              .write = forwardRequestOf(request, id, budget)};
+                              .write = forwardRequestOf(request, id, budget, m_ports.replica.stamps())};
     if (m_ports.transport.termsWith(leader).version < firstVersionWithKindsOfWrite) {
         if (request.needsMajority)
             return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"is not finalized yet"_s);
-        message.write.waitedMs = 0;
+        message.write.began = 0;
     }
     const quint64 subject = wire::subjectOf(message.write);
     if (m_ports.transport.send(leader, wire::encode(std::move(message))) != SendResult::Queued)

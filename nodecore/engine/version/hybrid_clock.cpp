@@ -49,6 +49,15 @@ Stamp HybridClock::at(MonoTime time)
     return static_cast<Stamp>(std::max<qint64>(m_offset + microsecondsOf(time), 0));
 }
 
+MonoTime HybridClock::timeOf(Stamp stamp)
+{
+    constexpr std::chrono::microseconds oldest = std::chrono::hours(1);
+    observe(stamp);
+    const MonoTime present = m_clock.now();
+    const Stamp age = std::max(at(present), stamp) - stamp;
+    return {present.sinceStart - std::chrono::microseconds(std::min<Stamp>(age, oldest.count()))};
+}
+
 Stamp HybridClock::stampFor(MonoTime began, Stamp seen)
 {
     observe(seen);

@@ -31,8 +31,10 @@ public:
     {}
 
     Stamp now() { return at(m_clock.now()); }
-    // The stamp may come from anybody.
+    Stamp at(MonoTime time);
+    // For both, the stamp may come from anybody. The second observes it too, and is the inverse of at().
     void observe(Stamp stamp);
+    MonoTime timeOf(Stamp stamp);
     // Returns the stamp of a write that was asked for at `began`, and follows what has the stamp `seen`.
     Stamp stampFor(MonoTime began, Stamp seen);
     // True if the write with the stamp `seen` was asked for so long after `began` that it may be the same
@@ -42,8 +44,6 @@ public:
     bool takeLeap();
 
 private:
-    Stamp at(MonoTime time);
-
     const Clock& m_clock;
     qint64 m_offset = std::numeric_limits<qint64>::min(); // from the monotonic clock; only rises
     qint64 m_offsetAtLeap = 0;

@@ -136,9 +136,11 @@ struct ForwardRequest {
     std::optional<Dot> renews = {};
     std::optional<Stamp> seenRenewal = {};
     bool needsMajority = false;
-    quint32 waitedMs = 0;                // since RequestOptions::beganAt, if that is worth telling
-    std::optional<MonoTime> sentAt = {}; // not sent: the receiver's estimate, on its own clock
-    bool namesKindOfWrite() const { return renews || seenRenewal || needsMajority || waitedMs > 0; }
+    Stamp began = 0; // of an overwrite or a renewal; see RequestOptions::beganAt
+    // Not sent: the receiver's estimates, on its own clock.
+    std::optional<MonoTime> sentAt = {};
+    std::optional<MonoTime> beganAt = {};
+    bool namesKindOfWrite() const { return renews || seenRenewal || needsMajority || began != 0; }
     bool isEdit() const
     {
         return precondition != Precondition::None || !replaces.empty() || replacesAll || ttl != noTtl ||

@@ -229,7 +229,7 @@ QByteArray kindOfWriteOf(const ForwardRequest& m)
 {
     ByteWriter to;
     to.u8(m.needsMajority ? 1 : 0);
-    to.u32(m.waitedMs);
+    to.u64(m.began);
     to.u8(m.renews ? 1 : 0);
     if (m.renews) {
         to.u64(m.renews->actor.value);
@@ -244,7 +244,7 @@ QByteArray kindOfWriteOf(const ForwardRequest& m)
 void readKindOfWrite(ByteReader& from, ForwardRequest& m)
 {
     m.needsMajority = readFlag(from);
-    m.waitedMs = from.u32();
+    m.began = from.u64();
     if (readFlag(from))
         m.renews = Dot{ActorId{from.u64()}, from.varint()};
     if (readFlag(from))
