@@ -2,6 +2,7 @@
 #include "nodecore/engine/request/local_listing.h"
 
 #include "nodecore/engine/request/found_keys.h"
+#include "nodecore/engine/version/edit.h"
 
 #include <algorithm>
 
@@ -17,12 +18,13 @@ constexpr size_t maxHintsLookedAt = 1000;
 // A damaged record counts as having a value, as its label says.
 bool showsValue(const ObjectRecord& record, WallTime now)
 {
-    if (!record.live || !SiblingSet::hasExpiry(record.bytes))
+    if (!record.live ||
+        (!SiblingSet::hasExpiry(record.bytes) && SiblingSet::dotsIn(record.bytes, 2).size() < 2))
         return record.live;
     Result<SiblingSet> set = SiblingSet::decode(record.key, record.bytes);
     if (set)
         set->hideExpired(now);
-    return !set || set->hasValue();
+    return !set || isPresent(*set);
 }
 
 // Returns a page that includes the objects with the request's prefix, and may include others.
@@ -102,7 +104,7 @@ wire::KeysReply listHints(HintStore& hints, const wire::KeysRequest& request, Wa
             return reply;
         }
         kept->hideExpired(now);
-        if (!kept->hasValue())
+        if (!isPresent(*kept))
             continue;
         reply.items.push_back({place.slot, place.key});
         keyBytes += place.key.bytes().size();

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/edit.h"
 
+#include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 
@@ -9,15 +10,6 @@
 namespace ringmaster {
 
 namespace {
-
-bool lastHasValue(const SiblingSet& siblings)
-{
-    if (siblings.versionCount() < 2)
-        return siblings.hasValue();
-    SiblingSet last = siblings;
-    last.hideOverwritten();
-    return last.hasValue();
-}
 
 bool hasExpiredSince(std::optional<WallTime> contextExpiry, const SiblingSet& siblings)
 {
@@ -29,6 +21,18 @@ bool hasExpiredSince(std::optional<WallTime> contextExpiry, const SiblingSet& si
 
 } // namespace
 
+bool isPresent(const SiblingSet& siblings)
+{
+    if (siblings.versionCount() < 2)
+        return siblings.hasValue();
+    if (const std::optional<crdt::Type> type = crdt::soleTypeOf(siblings))
+        return std::ranges::none_of(siblings.allSiblings(), &Sibling::tombstone) ||
+               crdt::joinedState(siblings).itemCount(*type) > 0;
+    SiblingSet last = siblings;
+    last.hideOverwritten();
+    return last.hasValue();
+}
+
 bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
            std::optional<WallTime> contextExpiry)
 {
@@ -36,9 +40,9 @@ bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionV
     case Precondition::None:
         return true;
     case Precondition::Absent:
-        return !lastHasValue(siblings);
+        return !isPresent(siblings);
     case Precondition::Present:
-        return lastHasValue(siblings);
+        return isPresent(siblings);
     case Precondition::Unchanged:
         break;
     }
@@ -56,7 +60,7 @@ bool isStillMet(Precondition precondition, const SiblingSet& siblings, const Ver
     if (precondition != Precondition::Absent)
         return isMet(precondition, siblings, context);
     return std::ranges::all_of(siblings.effectiveSiblings(), [&](const Sibling& sibling) {
-        const bool mayBeHidden = expiryOf(sibling) || stampIn(sibling.metadata) != 0;
+        const bool mayBeHidden = expiryOf(sibling) || stampIn(sibling.metadata) != 0 || !isPresent(siblings);
         return sibling.tombstone || (mayBeHidden && context.covers(sibling.dot));
     });
 }
@@ -65,7 +69,9 @@ void followRenewal(Edit& edit, const SiblingSet& siblings, WallTime now)
 {
     if (!edit.keepsExpiry || siblings.lastRenewal() == 0)
         return;
-    for (const Sibling& version : siblings.allSiblings()) {
+    SiblingSet last = siblings;
+    last.hideOverwritten();
+    for (const Sibling& version : last.siblings()) {
         if (version.renewal.stamp != 0 && edit.context.covers(version.dot) &&
             expiryOf(version) != edit.endsAt) {
             edit.metadata =

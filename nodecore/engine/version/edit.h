@@ -31,10 +31,12 @@ struct Edit {
     std::optional<Dot> renews = {}; // this and the next: see PutRequest
     std::optional<Stamp> seenRenewal = {};
     MonoTime began = {};      // when the write was asked for; it gets its stamp from that
-    bool keepsExpiry = false; // endsAt is the expiry that the writer has read
+    bool keepsExpiry = false; // endsAt is the expiry that the writer has read, or it has read none
 };
 
-// A value counts as absent if the set hides it because it has expired, or if the last overwrite is a delete.
+// False if the set hides its values because they have expired, if the last overwrite is a delete, or if a
+// delete has emptied a set or a map whose TTL was changed concurrently.
+bool isPresent(const SiblingSet& siblings);
 // contextExpiry: see ClientContext.
 bool isMet(Precondition precondition, const SiblingSet& siblings, const VersionVector& context,
            std::optional<WallTime> contextExpiry = {});

@@ -2,6 +2,7 @@
 #include "nodecore/server/modify/shown_value.h"
 
 #include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/read_view.h"
 
@@ -51,12 +52,10 @@ VersionVector contextOfAll(const SiblingSet& siblings)
 std::optional<ShownValue> shownValueOf(const SiblingSet& siblings)
 {
     if (const std::optional<crdt::Type> type = crdt::soleTypeOf(siblings)) {
-        std::vector<Sibling> versions = siblings.effectiveSiblings();
-        const bool hasDelete =
-            std::erase_if(versions, [](const Sibling& version) { return version.tombstone; }) > 0;
-        // A concurrent change of the TTL does not keep alive what the delete has emptied.
-        if (hasDelete && crdt::joinedState(siblings).itemCount(*type) == 0)
+        if (!isPresent(siblings))
             return std::nullopt;
+        std::vector<Sibling> versions = siblings.effectiveSiblings();
+        std::erase_if(versions, [](const Sibling& version) { return version.tombstone; });
         return ShownValue{*std::ranges::min_element(versions, crdt::outlives), type};
     }
     const std::optional<Sibling> latest = latestValue(siblings);
