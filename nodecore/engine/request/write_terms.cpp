@@ -6,6 +6,18 @@
 
 namespace ringmaster {
 
+namespace {
+
+// Only the context of a decided condition is sure to name an expiry, if its value has one.
+bool keepsExpiry(const PutRequest& write)
+{
+    const bool isDecided = write.needsMajority && write.precondition == Precondition::Unchanged;
+    return write.content && !write.isUpdate && write.endsAt == write.contextExpiry &&
+           (write.endsAt ? isDecided || !write.replacesAll : isDecided && write.ttl == noTtl);
+}
+
+} // namespace
+
 QByteArray encodedTermsOf(const PutRequest& write)
 {
     ByteWriter terms;
@@ -50,8 +62,7 @@ Edit editOf(const PutRequest& write, MonoTime now)
             .renews = write.renews,
             .seenRenewal = write.seenRenewal,
             .began = write.options.beganAt.value_or(now),
-            .keepsExpiry =
-                write.endsAt && write.endsAt == write.contextExpiry && !write.replacesAll && !write.isUpdate};
+            .keepsExpiry = keepsExpiry(write)};
 }
 
 } // namespace ringmaster

@@ -26,7 +26,7 @@ void Acceptor::handle(NodeId from, const wire::VoteRequest& request)
             refuse(from, item, Verdict::Recovering);
         else if (item.view == 0 || item.view != m_voter.electorate.view())
             refuse(from, item, Verdict::OtherView);
-        else if (item.phase == Phase::Accept)
+        else if (item.phase >= Phase::Accept)
             accept(from, item);
         else if (bytesRead > mostBytesRead)
             refuse(from, item, Verdict::Busy);
@@ -120,8 +120,23 @@ void Acceptor::accept(NodeId from, const Item& item)
     if (!contents)
         return refuse(from, item, Verdict::Damaged);
     m_voter.promises.promise(item.key, item.range.last);
-    m_voter.votes.accept(item.key, {.ballot = item.ballot, .isChosen = false, .set = item.set},
-                         contents->hasValue, replyOnceStored(from, {item.round, item.key}));
+    Proposal proposal{.ballot = item.ballot, .isChosen = false, .set = item.set};
+    Store::WriteDone done = replyOnceStored(from, {item.round, item.key});
+    if (item.phase == Phase::Accept)
+        return m_voter.votes.accept(item.key, std::move(proposal), contents->hasValue, std::move(done));
+    m_voter.votes.complete(
+        item.key, proposal, contents->hasValue,
+        [this, receipts = contents->lineage.receipts(), done = std::move(done)](const Result<void>& chosen) {
+            if (chosen)
+                remember(receipts);
+            done(chosen);
+        });
+}
+
+void Acceptor::remember(const std::vector<wire::Receipt>& receipts)
+{
+    for (const wire::Receipt& receipt : receipts)
+        m_receipts.set(receipt.name, receipt);
 }
 
 // A Learn that fails leaves the vote open, for the Finisher or for anti-entropy.
@@ -137,8 +152,7 @@ void Acceptor::learn(NodeId from, const Item& item)
     const Result<ProposalContents> contents = contentsOfProposal(item.key, chosen.set);
     if (!contents || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
         return done(failure(ErrorCode::Unavailable, {}));
-    for (const wire::Receipt& receipt : contents->lineage.receipts())
-        m_receipts.set(receipt.name, receipt);
+    remember(contents->lineage.receipts());
     m_voter.votes.learn(item.key, chosen, done);
 }
 

@@ -46,6 +46,7 @@ private:
     std::optional<wire::VoteReply::Item> replyWith(const Proposal& latest, const Item& item) const;
     quint64 dueVersionOf(const Key& key, const QByteArray& set) const;
     void accept(NodeId from, const Item& item);
+    void remember(const std::vector<wire::Receipt>& receipts);
     void learn(NodeId from, const Item& item);
     void refuse(NodeId from, const Item& item, wire::Verdict verdict);
     Store::WriteDone replyOnceStored(NodeId from, wire::VoteReply::Item reply);

@@ -6,14 +6,30 @@
 #include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/heir.h"
 #include "nodecore/engine/version/seen.h"
 #include "nodecore/engine/version/spare_actors.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
+#include <chrono>
 #include <memory>
 
 namespace ringmaster::strict {
+
+namespace {
+
+// An overwrite that another node is still storing comes after a decision that has not seen it, although it
+// has begun earlier. So a decision is stamped early, but not before a write that has failed with its node.
+constexpr Duration stampedEarlyBy = std::chrono::milliseconds(500);
+
+Stamp stampOfDecision(const Author& author, const SiblingSet& seen)
+{
+    const MonoTime early{author.now.sinceStart - stampedEarlyBy};
+    return author.stamps.stampFor(std::max(early, author.lastLoss), seen.lastOverwrite());
+}
+
+} // namespace
 
 quint64 ballotIn(QByteArrayView set)
 {
@@ -93,14 +109,18 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
     lineage.add(receipt);
     lineage.proposedBy(m_author->id, receipt.version);
     Edit edit = editOf(write, m_author->now);
-    if (write.precondition != Precondition::Present) // it has waited for the very state that it replaces
-        edit.began = m_author->now;
+    // The other conditions have waited for the very state that they replace.
+    if (write.precondition == Precondition::Present && !edit.isUpdate &&
+        m_author->stamps.isOvertaken(edit.began, m_set.lastOverwrite()))
+        return tl::make_unexpected(overtakenWrite());
     followRenewal(edit, m_set, clocks.reached());
+    if (edit.keepsExpiry)
+        edit.metadata = asHeirOf(edit.metadata, shown(clocks), receipt.version);
     const Ttl ttl = ttlIn(edit.metadata);
     edit.replacesAll = true;
     edit.context = m_set.context();
-    if (const Result<void> stamped = stamp(edit, m_set, m_author->stamps); !stamped)
-        return tl::make_unexpected(stamped.error());
+    if (!edit.isUpdate)
+        edit.metadata = withStamp(edit.metadata, stampOfDecision(*m_author, m_set));
     // As for a strict key, a minority of wrong clocks cannot shorten the TTL.
     crdt::Written written{.dot = {}, .at = ttl == noTtl ? clocks.own() : clocks.notPassed()};
     edit.metadata = lineage.addedTo(withTtl(

@@ -26,6 +26,7 @@ struct Author {
     HybridClock& stamps;
     bool notesSeen = false; // see version/seen.h
     MonoTime now;
+    MonoTime lastLoss; // of a link, or the start of the node
 };
 
 class OrdinaryRegister {

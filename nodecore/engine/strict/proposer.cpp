@@ -41,14 +41,16 @@ WallTime withinBounds(WallTime time)
     return {std::clamp(time.msSinceEpoch, -farthest, farthest)};
 }
 
-Author authorOf(const Ports& ports)
+Author authorOf(const Proposer::Context& context)
 {
+    const Ports& ports = context.ports;
     const std::vector<quint64>& clusterIds = ports.membership.secrets().clusterIds();
     return {.id = ports.peers.self(),
             .actor = majorityActorOf(clusterIds.empty() ? 0 : clusterIds.front()),
             .stamps = ports.replica.stamps(),
             .notesSeen = ports.replica.keepsHistory(),
-            .now = ports.clock.now()};
+            .now = ports.clock.now(),
+            .lastLoss = context.lastLoss};
 }
 
 bool isNamed(const Call& call)
@@ -167,33 +169,29 @@ void Proposer::ask(wire::VoteRequest::Item request)
             note(TraceEvent::Missing, voter.node, describeMissing(MissingReason::Unreachable));
         voter.isLost = voter.isLost || isBypassed(voter.node);
     }
-    if (m_request.phase != Phase::Accept)
-        spareSlowVoters();
+    spareVoters();
     if (m_tally.maySucceed())
         askVoters(firstPatience);
     else
         evaluate();
 }
 
-// While all is well, only this node and the fastest primaries vote on an ordinary key. The others just learn.
-void Proposer::spareSlowVoters()
+void Proposer::spareVoters()
 {
-    m_spared.clear();
-    const std::vector<Tally::Entry>& voters = m_tally.entries();
     const NodeId self = m_ports.peers.self();
+    if (m_request.phase == Phase::Accept)
+        return m_spared.letLeaderVoteFirst(m_tally, self);
+    m_spared = {};
     const auto isFit = [this](const Tally::Entry& voter) {
         return !voter.isLost && m_ports.peers.takesValues(voter.node);
     };
-    if (!m_isOrdinary || m_failures > 0 || m_began < m_context.asksAllUntil ||
-        m_tally.find(self) == nullptr || m_context.voter.electorate.history().terms().size() > 1 ||
-        !std::ranges::all_of(voters, isFit))
-        return;
-    for (const Tally::Entry& voter : voters) {
-        if (voter.node != self)
-            m_spared.append(voter.node);
-    }
-    m_context.sortBySpeed(m_key, m_spared);
-    m_spared.remove(0, majorityOf(voters.size()) - 1);
+    if (m_request.phase == Phase::Complete)
+        m_tally.find(self)->verdict = Verdict::Granted;
+    else if (m_isOrdinary && m_failures == 0 && m_began >= m_context.asksAllUntil &&
+             m_tally.find(self) != nullptr && m_context.voter.electorate.history().terms().size() == 1 &&
+             std::ranges::all_of(m_tally.entries(), isFit))
+        m_spared.spareSlowest(m_tally, self,
+                              std::bind_front(std::cref(m_context.sortBySpeed), std::cref(m_key)));
 }
 
 bool Proposer::isBypassed(NodeId voter) const
@@ -221,7 +219,7 @@ void Proposer::askVoters(Duration patience)
 
 void Proposer::askSpared()
 {
-    for (const NodeId voter : std::exchange(m_spared, {})) {
+    for (const NodeId voter : m_spared.take()) {
         m_context.outbox.add(voter, m_request);
         note(TraceEvent::Asked, voter);
     }
@@ -321,6 +319,10 @@ void Proposer::evaluate()
         std::vector<NodeId> full = m_tally.refusersWith(Verdict::NotStored);
         return full.empty() ? retryLater() : retryOnFullDisks(std::move(full));
     }
+    if (m_request.phase == Phase::Accept && m_spared.wouldEachComplete(m_tally, m_ports.peers.self())) {
+        m_request.phase = Phase::Complete;
+        return ask(m_request);
+    }
     const bool hasSucceeded = m_tally.hasSucceeded();
     const bool needsClocks = hasSucceeded && needsFurtherClocks();
     if (!m_spared.isEmpty() && (needsClocks || m_tally.hasRefusal() ||
@@ -352,13 +354,15 @@ bool Proposer::needsFurtherClocks() const
 
 void Proposer::endRound()
 {
-    m_request.round = {};
+    const wire::RequestId round = std::exchange(m_request.round, {});
     if (m_isOrdinary && m_request.phase < Phase::Accept && !mergeCopies())
         retryLater();
     else if (m_request.phase == Phase::Read)
         answerReads();
     else if (m_request.phase == Phase::Prepare)
         propose();
+    else if (m_request.phase == Phase::Complete)
+        tellOutcome(round); // the votes that are still to come count as having learned
     else
         conclude();
 }
@@ -375,7 +379,7 @@ void Proposer::answerReads()
         return state.shown(clocks);
     };
     const Result<SiblingSet> shown = m_isOrdinary
-                                         ? OrdinaryRegister::decode(m_key, set, authorOf(m_ports)).map(show)
+                                         ? OrdinaryRegister::decode(m_key, set, authorOf(m_context)).map(show)
                                          : Register::decode(m_key, set).map(show);
     if (!shown)
         return failAll(shown.error());
@@ -419,7 +423,7 @@ void Proposer::propose()
             fail(*call, {ErrorCode::Unavailable, u"This node has stood still during the decision."_s});
     }
     Result<Decision::Outcome> outcome =
-        m_isOrdinary ? m_decision.attemptOnOrdinary(m_key, m_prepared, authorOf(m_ports), heardClocks())
+        m_isOrdinary ? m_decision.attemptOnOrdinary(m_key, m_prepared, authorOf(m_context), heardClocks())
                      : m_decision.attempt(m_key, m_prepared, m_ports.peers.self(), heardClocks());
     if (!outcome)
         return failAll(outcome.error());
@@ -438,27 +442,30 @@ void Proposer::propose()
 // round: none, unless the voters are to reply.
 void Proposer::tellOutcome(wire::RequestId round)
 {
-    const bool wasAccepted = m_request.phase == Phase::Accept;
+    const Phase last = m_request.phase;
     const wire::VoteRequest::Item learn{.round = round,
                                         .key = m_key,
                                         .phase = Phase::Learn,
                                         .view = m_request.view,
                                         .ballot = m_outcome.proposal.ballot,
                                         .set = m_outcome.proposal.set};
-    for (const Tally::Entry& voter : m_tally.entries()) {
+    for (Tally::Entry& voter : m_tally.entries()) {
+        const bool hasSet = last >= Phase::Accept && !m_spared.contains(voter.node) &&
+                            voter.verdict.value_or(Verdict::Granted) == Verdict::Granted;
+        if (hasSet && last == Phase::Complete && voter.node != m_ports.peers.self())
+            continue;
         wire::VoteRequest::Item item = learn;
-        if (wasAccepted && voter.verdict.value_or(Verdict::Granted) == Verdict::Granted &&
-            !m_spared.contains(voter.node))
+        if (hasSet)
             item.set.clear();
         if (!voter.isLost)
             m_context.outbox.add(voter.node, std::move(item));
+        if (!round.isNone())
+            voter.verdict.reset();
     }
     if (round.isNone())
         return;
     m_request = learn;
-    m_spared.clear();
-    for (Tally::Entry& voter : m_tally.entries())
-        voter.verdict.reset();
+    m_spared = {};
     repeatAfter(firstPatience);
 }
 

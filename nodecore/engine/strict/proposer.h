@@ -10,9 +10,8 @@
 
 #include "nodecore/engine/strict/acceptor.h"
 #include "nodecore/engine/strict/decision.h"
+#include "nodecore/engine/strict/spared_voters.h"
 #include "nodecore/engine/strict/tally.h"
-
-#include <QVarLengthArray>
 
 #include <deque>
 #include <functional>
@@ -31,6 +30,7 @@ public:
         Outbox<wire::VoteRequest>& outbox;
         std::function<void(const Key&)> idle; // must not destroy the proposer before it returns
         std::function<void(const Key&, std::span<NodeId>)> sortBySpeed;
+        MonoTime lastLoss;                  // see Author
         mutable MonoTime asksAllUntil = {}; // after a voter was slow
     };
 
@@ -57,7 +57,7 @@ private:
     void takeWaiting();
     void query(wire::Phase phase);
     void ask(wire::VoteRequest::Item request);
-    void spareSlowVoters();
+    void spareVoters();
     void askVoters(Duration patience);
     void askSpared();
     void repeatAfter(Duration patience);
@@ -99,7 +99,7 @@ private:
     int m_failures = 0;
     std::optional<MonoTime> m_refusedSince; // by full disks
     std::vector<NodeId> m_soleVoters;       // of the next prepare; empty: all vote
-    QVarLengthArray<NodeId, 4> m_spared;    // are asked only if the others do not grant soon
+    SparedVoters m_spared;
     bool m_awaitsClocks = false;
     Decision::Prepared m_prepared;
     QByteArrayList m_copies; // of an ordinary key: those that differ among the voters

@@ -2,11 +2,10 @@
 // A map from hashes that keeps the `Kept` entries that were added last.
 #pragma once
 
-#include <QtGlobal>
+#include <QHash>
 
 #include <deque>
 #include <optional>
-#include <unordered_map>
 
 namespace ringmaster::strict {
 
@@ -16,23 +15,25 @@ public:
     const Value* find(quint64 hash) const
     {
         const auto found = m_entries.find(hash);
-        return found == m_entries.end() ? nullptr : &found->second;
+        return found == m_entries.end() ? nullptr : &*found;
     }
 
     // Returns the value that had to go, if any.
     std::optional<Value> set(quint64 hash, const Value& value)
     {
-        if (m_entries.insert_or_assign(hash, value).second)
+        const qsizetype before = m_entries.size();
+        m_entries.insert(hash, value);
+        if (m_entries.size() > before)
             m_order.push_back(hash);
         if (m_order.size() <= Kept)
             return std::nullopt;
-        const Value oldest = m_entries.extract(m_order.front()).mapped();
+        const Value oldest = m_entries.take(m_order.front());
         m_order.pop_front();
         return oldest;
     }
 
 private:
-    std::unordered_map<quint64, Value> m_entries;
+    QHash<quint64, Value> m_entries;
     std::deque<quint64> m_order;
 };
 

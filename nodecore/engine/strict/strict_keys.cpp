@@ -76,7 +76,8 @@ StrictKeys::StrictKeys(const Ports& ports, Coordinator& coordinator, Hooks hooks
                 .voter = m_voter,
                 .outbox = m_requests,
                 .idle = [this](const Key& key) { dropWhenIdle(key); },
-                .sortBySpeed = std::bind_front(&Coordinator::sortBySpeed, &coordinator)}
+                .sortBySpeed = std::bind_front(&Coordinator::sortBySpeed, &coordinator),
+                .lastLoss = ports.clock.now()}
 {
     coordinator.setDecisions(
         {.isRunning =
@@ -285,6 +286,7 @@ void StrictKeys::handle(NodeId from, const wire::VoteReply& reply)
 
 void StrictKeys::linkLost(NodeId node)
 {
+    m_context.lastLoss = m_ports.clock.now();
     m_upkeep.linkLost(node);
     m_router.linkLost(node);
     for (auto& [key, proposer] : m_proposers)

@@ -75,6 +75,12 @@ public:
 
     // True if this node may still send a set of the key, so its tombstone must stay.
     bool objectsToReaping(const Key& key);
+    // True if this node is a primary of the key, and no decided version is on its way into the replica.
+    bool hasSettledCopy(const Key& key) const
+    {
+        return m_voter.electorate.isPrimary(m_ports.peers.self(), key) &&
+               !m_voter.votes.votes().contains(key);
+    }
     // True while an earlier ring than the current one may hold votes.
     bool isMovingVotes() const;
     bool hasForwardedTo(NodeId node) const { return m_router.hasForwardedTo(node); }
@@ -101,7 +107,7 @@ private:
     Outbox<wire::VoteRequest> m_requests;
     Router m_router;
     Finisher m_finisher;
-    const Proposer::Context m_context;
+    Proposer::Context m_context;
     std::map<Key, Proposer> m_proposers;
     std::vector<Key> m_idle;
     qsizetype m_heldBytes = 0; // by the calls that this node leads

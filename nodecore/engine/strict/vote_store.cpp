@@ -112,6 +112,30 @@ void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone d
     merge(key, chosen, open != nullptr && open->isStored ? IfFull::Lend : IfFull::Refuse, std::move(done));
 }
 
+// In the usual case the synced version in the replica is the vote. Until then, the vote is only in memory.
+void VoteStore::complete(const Key& key, const Proposal& proposal, bool hasValue, Store::WriteDone done)
+{
+    if (m_votes.contains(key) || isStoreFull())
+        return accept(key, proposal, hasValue, [this, key, proposal, done](const Result<void>& stored) {
+            stored ? learn(key, proposal, done) : done(stored);
+        });
+    m_votes.emplace(key, Vote{.proposal = proposal,
+                              .version = proposal.ballot,
+                              .since = m_ports.clock.now(),
+                              .hasValue = hasValue,
+                              .isOrdinary = true});
+    WriteBatch batch;
+    batch.isSynced = true;
+    m_ports.replica.merger().mergeIn(std::move(batch), key, proposal.set,
+                                     [this, key, learning = m_learning.insert(key), ballot = proposal.ballot,
+                                      done = std::move(done)](const Result<void>& merged) {
+                                         m_learning.erase(learning);
+                                         if (ballotOf(key) == ballot && !m_writing.contains(key))
+                                             m_votes.erase(key);
+                                         done(merged);
+                                     });
+}
+
 void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
 {
     if (proposal.isChosen)

@@ -54,6 +54,8 @@ public:
     // others within its Reserve.
     void accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
     void learn(const Key& key, const Proposal& chosen, Store::WriteDone done);
+    // Accepts and learns a proposal of an ordinary key, which lacks only this vote.
+    void complete(const Key& key, const Proposal& proposal, bool hasValue, Store::WriteDone done);
     // For a proposal, chosen or not, that another voter holds.
     void copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
     bool isLearning() const { return !m_learning.empty(); }

@@ -26,6 +26,7 @@ inline constexpr quint64 crdtLabel = 6;     // the value is a state; see crdt/ma
 inline constexpr quint64 crdtRemains = 7;   // the states that a tombstone or a plain value has replaced
 inline constexpr quint64 unknownExpiry = 8; // see crdt/unknown_expiry.h
 inline constexpr quint64 stamp = 9;         // the version is an overwrite; see hybrid_clock.h
+inline constexpr quint64 heir = 10;         // the version has kept the expiry of earlier ones; see heir.h
 } // namespace metadata_tag
 
 // Returns the bytes of the field, which point into the block; nothing if there is no such field.

@@ -4,10 +4,12 @@
 #include "nodecore/engine/version/crdt/reading.h"
 #include "nodecore/engine/version/crdt/unknown_expiry.h"
 #include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/heir.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace ringmaster {
 
@@ -40,6 +42,11 @@ bool SiblingSet::Stored::precedes(const Stored& other) const
 bool SiblingSet::hasStates() const
 {
     return m_entries.size() > 1 && find(crdt::markActor) != nullptr;
+}
+
+bool SiblingSet::hasDecision() const
+{
+    return std::ranges::any_of(m_entries, isMajorityActor, &Entry::actor);
 }
 
 size_t SiblingSet::versionCount() const
@@ -404,6 +411,11 @@ bool SiblingSet::merge(const SiblingSet& other, std::vector<Dot>* contradictions
     if (this == &other)
         return false;
     bool changed = false;
+    std::vector<Sibling> renewed;
+    for (const SiblingSet* side : {&std::as_const(*this), &other}) {
+        if (side->lastRenewal() != 0 && (hasDecision() || other.hasDecision()))
+            std::ranges::move(side->allSiblings(), std::back_inserter(renewed));
+    }
     std::vector<Entry> merged;
     merged.reserve(std::max(m_entries.size(), other.m_entries.size()));
     auto mine = m_entries.begin();
@@ -420,6 +432,11 @@ bool SiblingSet::merge(const SiblingSet& other, std::vector<Dot>* contradictions
     }
     std::move(mine, m_entries.end(), std::back_inserter(merged));
     m_entries = std::move(merged);
+    for (const Sibling& version : renewed.empty() ? renewed : allSiblings()) {
+        const Renewal renewal = inheritedRenewal(version, renewed);
+        changed |= renewal != version.renewal;
+        renew(version.dot, renewal);
+    }
     return changed;
 }
 

@@ -154,7 +154,7 @@ public:
     void discard(const VersionVector& context);
 
     // Computes the least upper bound of both sets. Commutative, associative, idempotent. Returns true if this
-    // set has changed.
+    // set has changed. An heir takes over the renewals that it meets here; see heir.h.
     //
     // A dot names exactly one version. If the two sets have different contents for a dot, a sound copy wins
     // over a damaged one. If both checksums are correct, a dot was minted twice. It is added to
@@ -213,6 +213,7 @@ private:
     struct Codec; // reads both formats; sibling_set_codec.h
 
     bool isHidden(const Stored& stored) const;
+    bool hasDecision() const;
     // Returns the version that hides all others; null if none does.
     const Stored* decisiveOverwrite() const;
     const Entry* find(ActorId actor) const;

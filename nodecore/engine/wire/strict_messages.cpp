@@ -88,7 +88,7 @@ VoteRequest read(ByteReader& from, std::in_place_type_t<VoteRequest>)
     VoteRequest m{readList<VoteRequest::Item>(from, 16, maxVoteItems, [](ByteReader& in) {
         return VoteRequest::Item{.round = readRequestId(in),
                                  .key = readKey(in),
-                                 .phase = readUpTo(in, Phase::Learn),
+                                 .phase = readUpTo(in, Phase::Complete),
                                  .view = in.u64(),
                                  .range = {readBallot(in), readBallot(in)},
                                  .ballot = readBallot(in),

@@ -39,10 +39,11 @@ struct BallotRange {
 };
 
 enum class Phase : quint8 {
-    Read,    // "What have you accepted?"
-    Prepare, // the same, and "accept nothing below this range from now on"
-    Accept,  // "Store this proposal."
-    Learn,   // "This proposal was chosen." Gets a reply only if it names a round.
+    Read,     // "What have you accepted?"
+    Prepare,  // the same, and "accept nothing below this range from now on"
+    Accept,   // "Store this proposal."
+    Learn,    // "This proposal was chosen." Gets a reply only if it names a round.
+    Complete, // "I have stored this proposal, so your vote chooses it. Accept and learn it."
 };
 
 // The rounds of any number of keys.

@@ -106,6 +106,15 @@ struct Site {
         shown.hideOverwritten();
         return shown.hasValue() ? valuesOf(shown) : QByteArrayList();
     }
+    bool isListed()
+    {
+        std::optional<bool> found;
+        cluster.node(walk[1]).requests().keys({.limit = 10}, [&](const RequestResult<PageOfKeys>& page) {
+            found = !page.value().keys.empty();
+        });
+        cluster.touched(walk[1]);
+        return cluster.runUntil([&] { return found.has_value(); }) && found == true;
+    }
     QString address(size_t node) const { return cluster.address(walk[node]); }
     void cut(size_t one, size_t other)
     {
@@ -197,8 +206,10 @@ private Q_SLOTS:
         QVERIFY(isUnmet(site.put(1, del())));
         site.heal();
         QCOMPARE(site.last(), QByteArrayList());
+        QVERIFY(!site.isListed());
         QVERIFY(site.put(2, setIfAbsent("new")));
         QCOMPARE(valuesOf(site.read()), QByteArrayList{"new"});
+        QVERIFY(site.isListed());
     }
 
     void aDeleteOfAnAbsentKeyWritesNothingWhileAllIsWell()
@@ -344,6 +355,18 @@ private Q_SLOTS:
         QVERIFY(isUnmet(site.put(2, increment)));
     }
 
+    void aConditionKeepsATtlThatWasSetAfterItsRead()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("1")));
+        const SiblingSet before = site.read();
+        QVERIFY(site.put(1, renewal(before, 60s)));
+        QVERIFY(site.put(2, setIfUnchanged("2", before)));
+        QVERIFY(expiryOf(site.read().siblings().at(0)));
+        QVERIFY(site.put(2, setIfUnchanged("3", site.read()))); // has read the TTL, and names none
+        QVERIFY(!expiryOf(site.read().siblings().at(0)));
+    }
+
     void aCutLinkLeavesOneWinner()
     {
         Site site;
@@ -404,6 +427,53 @@ private Q_SLOTS:
             QVERIFY(condition->has_value());
             QCOMPARE(valuesOf(site.read()), QByteArrayList{"overwrite"});
         }
+    }
+
+    void aDecisionHidesNoWriteBehindACutLink_data()
+    {
+        QTest::addColumn<bool>("renews");
+        QTest::addRow("overwrite") << false;
+        QTest::addRow("renewal") << true;
+    }
+
+    void aDecisionHidesNoWriteBehindACutLink()
+    {
+        QFETCH(const bool, renews);
+        Site site;
+        site.cut(0, 1);
+        for (int delay = 0; delay < 40; ++delay) {
+            site.cluster.runFor(10s);
+            QVERIFY(site.put(2, set("10")));
+            site.cluster.runFor(1s);
+            const SiblingSet before = site.read(2);
+            const Answer other = site.begin(1, renews ? renewal(before, 600s) : set("100"));
+            site.cluster.runFor(delay * 100us);
+            const bool isDecided = site.put(0, setIfUnchanged("11", before)).has_value();
+            site.cluster.runFor(1s);
+            QVERIFY(other->has_value());
+            SiblingSet after = site.read(2);
+            after.hideOverwritten();
+            QCOMPARE(valuesOf(after), QByteArrayList{!renews ? "100" : isDecided ? "11" : "10"});
+            QCOMPARE(expiryOf(after.siblings().at(0)).has_value(), renews && other->value());
+        }
+    }
+
+    void aDecisionWinsOverAWriteThatHasJustFailed()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("first")));
+        site.cluster.runFor(1s);
+        const SiblingSet before = site.read();
+        site.cluster.network().cut(site.address(0), site.address(1));
+        site.cluster.network().cut(site.address(0), site.address(2));
+        site.begin(0, set("failed"));
+        site.cluster.runFor(20ms);
+        site.cluster.crash(site.walk[0]);
+        site.cluster.network().healAll();
+        QVERIFY(runUntilReaches(site.cluster, site.walk[1], 2));
+        QVERIFY(site.put(1, setIfUnchanged("decided", before)));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"decided"});
     }
 
     void aRetryOfAConditionGetsTheFirstAnswer()

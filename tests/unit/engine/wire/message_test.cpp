@@ -75,6 +75,8 @@ std::vector<std::pair<const char*, Message>> strictMessages()
     return {
         {"VoteRequest",
          VoteRequest{{{id(1), key("k"), Phase::Accept, 9, {300, 302}, 301, someSet(), {1, 2}}}}},
+        {"VoteRequest that completes a majority",
+         VoteRequest{{{id(1), key("k"), Phase::Complete, 9, {300, 302}, 301, someSet()}}}},
         {"VoteReply",
          VoteReply{302, {{id(1), key("k"), Verdict::Outbid, 301, true, someSet(), {{1, 2, 3, -4}}}}}},
         {"PullRequest", PullRequest{id(2), 9, cursor, lastSlot, {{Slot{8}, 5}}}},
