@@ -42,6 +42,11 @@ void RequestRouter::get(GetRequest&& request, GetCallback&& done)
         request.options.quorum = request.options.quorum.value_or(1);
     const bool isOrdinary = m_ports.peers.isOrdinary(request.key.bytes());
     request.needsMajority = request.needsMajority && isOrdinary && hasKindsOfWrite(m_ports.transport);
+    if (request.mayGuess && isOrdinary && hasKindsOfWrite(m_ports.transport) &&
+        m_ports.strictKeys.hasSettledCopy(request.key)) {
+        request.options.quorum = 1;
+        request.decidesWrite = false;
+    }
     if (request.options.allowsStale || (isOrdinary && !request.needsMajority))
         m_ports.coordinator.get(std::move(request), std::move(done));
     else

@@ -46,6 +46,8 @@ struct GetRequest {
     bool decidesWrite = false;
     // Reads an ordinary key from a majority of its primaries, with every condition that they have decided.
     bool needsMajority = false;
+    // A majority will check the answer, so the own copy will do if it is likely to be current.
+    bool mayGuess = false;
 };
 
 struct GetResponse {

@@ -131,17 +131,19 @@ void CellUpdates::beginRound(const Key& key, std::deque<CellUpdate>& waiting, bo
         waiting.pop_front();
     } while (!waiting.empty() && round->updates.size() < updatesPerRound &&
              sharesRound(round->updates.front()) && sharesRound(waiting.front()));
-    read(round);
+    read(round, std::ranges::all_of(round->updates, &CellUpdate::isCondition));
 }
 
-void CellUpdates::read(const RoundPtr& round)
+void CellUpdates::read(const RoundPtr& round, bool mayGuess)
 {
     const CellUpdate& leader = leaderOf(round->updates);
     round->isReadDecided = false;
     leader.keys.get({.key = round->key.value_or(Key::placeholder()),
                      .options = readOptionsOf(leader),
-                     .decidesWrite = leader.isWrite},
-                    [self = QPointer(this), round](const RequestResult<GetResponse>& found) {
+                     .decidesWrite = leader.isWrite,
+                     .mayGuess = mayGuess},
+                    [self = QPointer(this), round, mayGuess](const RequestResult<GetResponse>& found) {
+                        round->isGuess = mayGuess && found && found->quorum.needed == 1;
                         if (self && found)
                             self->compute(round, found->siblings);
                         else if (self)
@@ -208,6 +210,8 @@ void CellUpdates::write(const RoundPtr& round)
     putBack(*round, round->results.size());
     const Cell& cell = round->cell;
     const ClientKeys& keys = leaderOf(round->updates).keys;
+    if (round->isGuess && !cell.needsMajority)
+        return read(round);
     if (!cell.isChanged && cell.needsMajority && !round->isReadDecided && !keys.isStrict(*key))
         return confirmRead(round);
     if (!cell.isChanged)

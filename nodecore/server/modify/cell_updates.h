@@ -31,6 +31,7 @@ struct CellUpdate {
     bool isWrite = false;
     bool isInLine = false; // also a read takes effect after the key's earlier writes, and before later ones
     bool needsNoState = false; // see PutRequest
+    bool isCondition = false;  // the function is short, and will most likely need a majority
     quint64 connection = 0;
     bool isLong = false;                 // must not hold the engine's thread
     std::function<void(Cell&)> function; // only its last run counts
@@ -56,6 +57,7 @@ private:
         bool isQueued = false; // the key's other writes wait for it
         bool hasTurn = false;
         bool isReadDecided = false; // `read` includes all that a majority has decided
+        bool isGuess = false;       // `read` is only this node's copy
         SiblingSet read = {};
         Cell cell = {};
         std::vector<Result<void>> results = {};
@@ -67,7 +69,7 @@ private:
     void beginDue();
     // Takes the first of the updates, and the next ones that may share its round.
     void beginRound(const Key& key, std::deque<CellUpdate>& waiting, bool isQueued);
-    void read(const RoundPtr& round);
+    void read(const RoundPtr& round, bool mayGuess = false);
     void compute(const RoundPtr& round, const SiblingSet& siblings);
     void apply(Round& round) const;
     void applyOnThread(quint64 connection);

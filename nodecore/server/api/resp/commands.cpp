@@ -25,6 +25,13 @@ RespCommandSpec RespCommandSpec::withManyKeys(void (*handler)(RespCall), int ste
     return spec;
 }
 
+RespCommandSpec RespCommandSpec::asCondition() const
+{
+    RespCommandSpec spec = *this;
+    spec.isCondition = true;
+    return spec;
+}
+
 RespCommandSpec RespCommandSpec::despiteSiblings() const
 {
     RespCommandSpec spec = *this;

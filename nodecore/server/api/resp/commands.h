@@ -107,14 +107,16 @@ struct RespCommandSpec {
     Permission permission = Permission::Read; // of a command without keys
     CellFunction apply = nullptr; // what it does in a transaction or a script; null: it is refused there
     bool ignoresSiblings = false;
-    bool isScript = false;  // its third word counts the keys that follow
-    bool runsAlone = false; // between the commands of its connection
+    bool isCondition = false; // see CellUpdate
+    bool isScript = false;    // its third word counts the keys that follow
+    bool runsAlone = false;   // between the commands of its connection
     // In lower case. With this second word the command affects all clients, so a grant is not enough.
     QByteArrayView nodeWideVerb = {};
 
     RespCommandSpec answeredBy(void (*handler)(RespCall)) const;
     RespCommandSpec withManyKeys(void (*handler)(RespCall), int step = 1) const;
     RespCommandSpec despiteSiblings() const;
+    RespCommandSpec asCondition() const;
     RespCommandSpec alone() const;
 
     Permission neededPermission(const RespWords& words) const;

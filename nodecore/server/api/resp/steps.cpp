@@ -76,6 +76,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
                       .key = {},
                       .isInLine = call.isInLine,
                       .needsNoState = true,
+                      .isCondition = steps.size() == 1 && steps.front().spec->isCondition,
                       .connection = call.session.id,
                       .isLong = steps.size() > mostStepsInline,
                       .function = {},

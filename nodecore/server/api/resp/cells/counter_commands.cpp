@@ -131,9 +131,12 @@ void applyHincrbyfloat(RespCell& cell, const RespWords& words, RespWriter& to)
 std::vector<RespCommandSpec> respCounterCommands()
 {
     return {
-        cellWriter("incr", 2, applyIncrement<1>),         cellWriter("incrby", 3, applyIncrement<1>),
-        cellWriter("decr", 2, applyIncrement<-1>),        cellWriter("decrby", 3, applyIncrement<-1>),
-        cellWriter("incrbyfloat", 3, applyIncrbyfloat),   cellWriter("hincrby", 4, applyHincrby),
+        cellWriter("incr", 2, applyIncrement<1>).asCondition(),
+        cellWriter("incrby", 3, applyIncrement<1>).asCondition(),
+        cellWriter("decr", 2, applyIncrement<-1>).asCondition(),
+        cellWriter("decrby", 3, applyIncrement<-1>).asCondition(),
+        cellWriter("incrbyfloat", 3, applyIncrbyfloat),
+        cellWriter("hincrby", 4, applyHincrby),
         cellWriter("hincrbyfloat", 4, applyHincrbyfloat),
     };
 }
