@@ -110,9 +110,9 @@ ExpiryIndex::Entry ExpiryIndex::entryFor(const SiblingSet& set, const Entry& bef
     return entry;
 }
 
-void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& set)
+void ExpiryIndex::update(WriteBatch& batch, const Key& key, const SiblingSet& set, bool mayBeIndexed)
 {
-    const Entry before = entryOf(m_store, key);
+    const Entry before = mayBeIndexed ? entryOf(m_store, key) : Entry();
     const Entry after = entryFor(set, before);
     if (before.first && before.first != after.first)
         batch.remove(SideTable::Expiry, nameByTime(*before.first, key));

@@ -41,8 +41,8 @@ public:
 
     // Adds to the batch what makes the key's entries fit its new set; nothing if they fit already. At most
     // once per key and batch. A value that is in the index keeps its due time, unless counting anew gives an
-    // earlier one because the clock was set back.
-    void update(WriteBatch& batch, const Key& key, const SiblingSet& set);
+    // earlier one because the clock was set back. mayBeIndexed: false saves a read.
+    void update(WriteBatch& batch, const Key& key, const SiblingSet& set, bool mayBeIndexed = true);
 
     // Returns the dots of the key's values whose TTL is over, ascending.
     std::vector<Dot> dueValuesOf(const Key& key) const;

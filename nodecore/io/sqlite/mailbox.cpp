@@ -16,8 +16,10 @@ constexpr qsizetype worthwhileGroupBytes = qsizetype{64} << 10;
 
 bool Mailbox::enqueue(PendingBatch batch)
 {
-    const auto objects = std::ranges::count_if(
-        batch.changes, [](const PendingChange& each) { return isSlot(each.change.area); });
+    const auto objects = std::ranges::count_if(batch.changes, [](const PendingChange& each) {
+        const bool isVote = each.change.area == areaOf(SideTable::Votes) && each.change.next.present;
+        return isSlot(each.change.area) || isVote; // a client waits for either
+    });
     const std::scoped_lock lock(m_mutex);
     const bool hadGroup = hasAwaitedGroup();
     if (m_queue.empty() || m_queue.back().bytes + batch.bytes > maxGroupBytes)

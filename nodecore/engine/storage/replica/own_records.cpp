@@ -70,7 +70,7 @@ void OwnRecords::put(RecordBatch& batch, Slot at, const Key& key, const HeldSet&
     batch.objects.back().replacesDamaged = held.isDamaged;
     // A damaged TTL might be too short, so a damaged set keeps the due times that it had.
     if ((held.mayBeIndexed || held.set.hasExpiry()) && !held.set.hasDamagedVersion())
-        expiries.update(batch, key, held.set);
+        expiries.update(batch, key, held.set, held.mayBeIndexed);
     if (held.wasUnsound && held.set.isSound())
         batch.healed.push_back(key);
 }
