@@ -113,6 +113,7 @@ struct PutRequest {
     bool needsMajority = false;
     // Makes a renewal count as a change, for a write that keeps the expiry: the lastRenewal() of its read.
     std::optional<Stamp> seenRenewal = {};
+    bool keepsExpiry = false; // of an overwrite: it has the TTL that it has read, or has read none
 };
 
 struct PutResponse {

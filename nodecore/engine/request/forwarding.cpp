@@ -91,6 +91,7 @@ wire::ForwardRequest forwardRequestOf(const PutRequest& request, wire::RequestId
             .renews = request.renews,
             .seenRenewal = request.seenRenewal,
             .needsMajority = request.needsMajority,
+            .keepsExpiry = request.needsMajority && request.keepsExpiry,
             .began = began ? stamps.at(*began) : 0};
 }
 
@@ -124,7 +125,8 @@ PutRequest putRequestOf(wire::ForwardRequest message)
             .forwarder = message.forwarder,
             .renews = message.renews,
             .needsMajority = message.needsMajority,
-            .seenRenewal = message.seenRenewal};
+            .seenRenewal = message.seenRenewal,
+            .keepsExpiry = message.keepsExpiry};
 }
 
 wire::ForwardReply forwardReply(const wire::ReplyTo& to, const RequestResult<PutResponse>& result)

@@ -11,9 +11,10 @@ namespace {
 // Only the context of a decided condition is sure to name an expiry, if its value has one.
 bool keepsExpiry(const PutRequest& write)
 {
+    if (write.replacesAll || write.isUpdate || !write.content)
+        return write.keepsExpiry;
     const bool isDecided = write.needsMajority && write.precondition == Precondition::Unchanged;
-    return write.content && !write.isUpdate && write.endsAt == write.contextExpiry &&
-           (write.endsAt ? isDecided || !write.replacesAll : isDecided && write.ttl == noTtl);
+    return write.endsAt == write.contextExpiry && (write.endsAt || (isDecided && write.ttl == noTtl));
 }
 
 } // namespace

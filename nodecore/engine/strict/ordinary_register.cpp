@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/request/operation.h"
 #include "nodecore/engine/request/write_terms.h"
+#include "nodecore/engine/version/crdt/marks.h"
 #include "nodecore/engine/version/crdt/writing.h"
 #include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/expiry.h"
@@ -27,6 +28,19 @@ Stamp stampOfDecision(const Author& author, const SiblingSet& seen)
 {
     const MonoTime early{author.now.sinceStart - stampedEarlyBy};
     return author.stamps.stampFor(std::max(early, author.lastLoss), seen.lastOverwrite());
+}
+
+// The writer may have read an ordinary write that has not reached this majority yet.
+VersionVector replacedBy(const PutRequest& write, const SiblingSet& state)
+{
+    VersionVector replaced = state.context();
+    if (write.isUpdate || state.hasStates() || crdt::markOf(write.context) != crdt::Mark::None)
+        return replaced;
+    for (const VersionVector::Entry& seen : write.context.entries()) {
+        if (!isMajorityActor(seen.actor) && seen.actor != ballotActor)
+            replaced.raise(seen.actor, seen.counter, seen.minted);
+    }
+    return replaced;
 }
 
 } // namespace
@@ -118,7 +132,7 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
         edit.metadata = asHeirOf(edit.metadata, shown(clocks), receipt.version);
     const Ttl ttl = ttlIn(edit.metadata);
     edit.replacesAll = true;
-    edit.context = m_set.context();
+    edit.context = replacedBy(write, m_set);
     if (!edit.isUpdate)
         edit.metadata = withStamp(edit.metadata, stampOfDecision(*m_author, m_set));
     // As for a strict key, a minority of wrong clocks cannot shorten the TTL.

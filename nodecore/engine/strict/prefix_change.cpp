@@ -172,7 +172,8 @@ void PrefixChange::scanned(const PrefixScan& step, const Result<ObjectPage>& pag
     const ClusterSettings& settings = m_ports.membership.settings();
     const auto isInTheWay = [&settings](const ObjectRecord& record) {
         return record.live && settings.changesKindOf(record.key.bytes()) &&
-               !settings.strict.covers(record.key.bytes());
+               !settings.strict.covers(record.key.bytes()) &&
+               SiblingSet::decode(record.key, record.bytes).map(isPresent).value_or(true);
     };
     if (!page || std::ranges::any_of(page->records, isInTheWay))
         return reach(PrefixStage::HasKeys);

@@ -243,6 +243,9 @@ void Proposer::handle(NodeId from, const wire::VoteReply::Item& reply, std::opti
         !reply.round.isNone() && reply.round == m_request.round ? m_tally.find(from) : nullptr;
     if (voter == nullptr || !voter->mayStillGrant())
         return;
+    if (m_request.phase == Phase::Learn && reply.verdict != Verdict::Granted &&
+        reply.verdict <= Verdict::Recovering)
+        return m_context.outbox.add(from, m_request); // it has refused to complete the majority
     voter->clock = withinBounds(clock.value_or(m_ports.clock.wallNow()));
     voter->dueVersion = reply.dueVersion;
     const bool isNews = reply.verdict == Verdict::Granted && reply.ballot > m_prepared.latest.ballot;
@@ -466,7 +469,8 @@ void Proposer::tellOutcome(wire::RequestId round)
         return;
     m_request = learn;
     m_spared = {};
-    repeatAfter(firstPatience);
+    if (last != Phase::Complete) // the timer of that round runs on
+        repeatAfter(firstPatience);
 }
 
 void Proposer::conclude()

@@ -53,7 +53,7 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
     state.m_replaced = siblings->context();
     for (const Sibling& sibling : siblings->allSiblings()) {
         if (sibling.dot.actor != strictActor) {
-            if (!sibling.tombstone) // the key is ordinary again
+            if (!sibling.tombstone && isPresent(*siblings)) // the key is ordinary again
                 state.m_replaced = {};
             continue;
         }

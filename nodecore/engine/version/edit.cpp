@@ -59,8 +59,9 @@ bool isStillMet(Precondition precondition, const SiblingSet& siblings, const Ver
 {
     if (precondition != Precondition::Absent)
         return isMet(precondition, siblings, context);
+    const bool isAbsent = !isPresent(siblings);
     return std::ranges::all_of(siblings.effectiveSiblings(), [&](const Sibling& sibling) {
-        const bool mayBeHidden = expiryOf(sibling) || stampIn(sibling.metadata) != 0 || !isPresent(siblings);
+        const bool mayBeHidden = expiryOf(sibling) || stampIn(sibling.metadata) != 0 || isAbsent;
         return sibling.tombstone || (mayBeHidden && context.covers(sibling.dot));
     });
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/version/heir.h"
 
+#include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
@@ -53,7 +54,9 @@ Renewal inheritedRenewal(const Sibling& version, const std::vector<Sibling>& oth
         const bool isAncestor = other.dot == ancestry->origin || (other.dot.actor == version.dot.actor &&
                                                                   other.dot.counter >= ancestry->firstHeir &&
                                                                   other.dot.counter < version.dot.counter);
-        if (isAncestor && other.renewal.stamp > ancestry->seen)
+        // After the end of that TTL, the write would have begun a new value.
+        const std::optional<WallTime> end = expiryOf(other);
+        if (isAncestor && other.renewal.stamp > ancestry->seen && (!end || version.written < *end))
             greatest = std::max(greatest, other.renewal);
     }
     return greatest;

@@ -154,7 +154,8 @@ public:
     void discard(const VersionVector& context);
 
     // Computes the least upper bound of both sets. Commutative, associative, idempotent. Returns true if this
-    // set has changed. An heir takes over the renewals that it meets here; see heir.h.
+    // set has changed. An heir takes over the renewals that it meets here (heir.h). Only that depends on the
+    // order of merges, and replicas still converge.
     //
     // A dot names exactly one version. If the two sets have different contents for a dot, a sound copy wins
     // over a damaged one. If both checksums are correct, a dot was minted twice. It is added to

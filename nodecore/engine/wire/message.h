@@ -132,11 +132,12 @@ struct ForwardRequest {
     std::optional<WallTime> endsAt = {};
     bool isUpdate = false;        // see PutRequest; needs firstVersionWithCrdts
     ForwarderView forwarder = {}; // only with isEdit(); needs ProtocolOffer::catchesUp
-    // See PutRequest. These four need firstVersionWithKindsOfWrite.
+    // See PutRequest. These five need firstVersionWithKindsOfWrite.
     std::optional<Dot> renews = {};
     std::optional<Stamp> seenRenewal = {};
     bool needsMajority = false;
-    Stamp began = 0; // of an overwrite or a renewal; see RequestOptions::beganAt
+    bool keepsExpiry = false; // only with needsMajority
+    Stamp began = 0;          // of an overwrite or a renewal; see RequestOptions::beganAt
     // Not sent: the receiver's estimates, on its own clock.
     std::optional<MonoTime> sentAt = {};
     std::optional<MonoTime> beganAt = {};

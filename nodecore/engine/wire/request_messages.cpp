@@ -229,6 +229,7 @@ QByteArray kindOfWriteOf(const ForwardRequest& m)
 {
     ByteWriter to;
     to.u8(m.needsMajority ? 1 : 0);
+    to.u8(m.keepsExpiry ? 1 : 0);
     to.u64(m.began);
     to.u8(m.renews ? 1 : 0);
     if (m.renews) {
@@ -244,6 +245,7 @@ QByteArray kindOfWriteOf(const ForwardRequest& m)
 void readKindOfWrite(ByteReader& from, ForwardRequest& m)
 {
     m.needsMajority = readFlag(from);
+    m.keepsExpiry = readFlag(from);
     m.began = from.u64();
     if (readFlag(from))
         m.renews = Dot{ActorId{from.u64()}, from.varint()};

@@ -37,6 +37,7 @@ Cell Cell::of(QByteArray key, const SiblingSet& siblings)
         cell.expiry = {end->msSinceEpoch};
         cell.nowMs = end->msSinceEpoch - timeLeft(latest, siblings).count();
     }
+    cell.keepsExpiry = true;
     cell.valueCount = shown->valueCount;
     const std::vector<Sibling> versions = siblings.effectiveSiblings();
     for (const Sibling& version : versions) {
@@ -54,6 +55,7 @@ void Cell::expire(std::optional<Expiry> at)
     if (at || expiry)
         isChanged = isExpiryChanged = true;
     expiry = at;
+    keepsExpiry = false;
 }
 
 void Cell::remove()
@@ -63,6 +65,7 @@ void Cell::remove()
     value.reset();
     items.reset();
     expiry.reset();
+    keepsExpiry = false;
     contentType.clear();
 }
 

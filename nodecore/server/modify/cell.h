@@ -34,6 +34,7 @@ struct Cell {
     size_t valueCount = 0;
     bool isChanged = false;
     bool isExpiryChanged = false;
+    bool keepsExpiry = false;   // of the value that was read; no update has named another one, or none
     std::optional<Dot> version; // of the only value, while that is as it was read
     bool needsMajority = false; // an update depends on the value, and only one of two such updates may win
 

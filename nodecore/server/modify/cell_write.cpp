@@ -60,6 +60,7 @@ PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& toke
         write.replacesAll = true;
         write.renews = cell.version;
         write.seenRenewal = cell.read.lastRenewal();
+        write.keepsExpiry = cell.keepsExpiry;
     }
     if (const std::optional<Cell::Expiry> expiry = cell.expiry) {
         write.ttl = Ttl(expiry->atMs - cell.nowMs);

@@ -85,6 +85,16 @@ class LastWrite(Usage):
                 self.assertEqual(redis("GET", "login"), b"eve")
                 self.assertIn(redis("TTL", "login"), left)
 
+    def test_an_increment_keeps_only_the_expiry_of_a_living_value(self):
+        one, two, three = self.cluster()
+        redis = Resp(self.box, one.redis)
+        self.assertEqual(redis.pipeline([["INCR", "hits"], ["EXPIRE", "hits", 600], ["INCR", "hits"]]), [1, 1, 2])
+        self.assertGreater(redis("TTL", "hits"), 0)
+        self.cut(three, [one, two])  # so that the expired value is not deleted
+        self.assertEqual(redis("PEXPIRE", "hits", 100), 1)
+        wait_for("the counter has expired", lambda: redis("GET", "hits") is None)
+        self.assertEqual([redis("INCR", "hits"), redis("TTL", "hits")], [1, -1])
+
     def test_watch_notices_a_renewal(self):
         one, two, _ = (Resp(self.box, node.redis) for node in self.cluster())
         one.pipeline([["SET", "k", 1], ["WATCH", "k"]])
@@ -133,6 +143,7 @@ class LastWrite(Usage):
         for node in minority:
             self.cut(node, [])
         settle(nodes)
+        self.assertEqual(most("KEYS", login), [])
         self.assertEqual(most.pipeline([["EXISTS", login], ["HSET", login, "user", "eve"], ["TTL", login]]), [0, 1, -1])
 
     def test_a_cut_link_gives_each_member_of_a_set_to_one_client(self):

@@ -212,6 +212,23 @@ private Q_SLOTS:
         QVERIFY(site.isListed());
     }
 
+    void aDeletedKeyMayBecomeStrictBesideItsOverwrittenValue()
+    {
+        Site site;
+        QVERIFY(site.failOnFirstPrimary(set("failed")));
+        QVERIFY(isUnmet(site.put(1, del())));
+        site.heal();
+        site.cluster.node(0).strictKeys().changeStrictPrefixes(
+            StrictPrefixes::from({"k"}).value(), [](const Result<void>& changed) { QVERIFY(changed); });
+        site.cluster.touched(0);
+        site.cluster.runFor(30s);
+        QVERIFY(!site.read().hasValue());
+        QCOMPARE(site.put(1, setIfAbsent("strict")).value().dot.actor, strictActor);
+        site.cluster.runFor(1s);
+        QCOMPARE(valuesOf(site.cluster.node(site.walk[0]).ownCopies().ownCopy(keyOf("k")).value()),
+                 QByteArrayList{"strict"});
+    }
+
     void aDeleteOfAnAbsentKeyWritesNothingWhileAllIsWell()
     {
         Site site;
@@ -456,6 +473,46 @@ private Q_SLOTS:
             QCOMPARE(valuesOf(after), QByteArrayList{!renews ? "100" : isDecided ? "11" : "10"});
             QCOMPARE(expiryOf(after.siblings().at(0)).has_value(), renews && other->value());
         }
+    }
+
+    void aDecisionReplacesTheWriteThatItsClientHasRead()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("10")));
+        site.cut(0, 1);
+        site.cluster.runFor(10s);
+        site.cluster.setCommitDelay(site.walk[2], 100ms);
+        site.begin(1, set("100"));
+        site.cluster.runFor(50ms);
+        const SiblingSet ahead = site.cluster.node(site.walk[1]).ownCopies().ownCopy(keyOf("k")).value();
+        QCOMPARE(valuesOf(ahead), QByteArrayList{"100"});
+        QVERIFY(site.put(0, setIfUnchanged("101", ahead)));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"101"});
+    }
+
+    void aFailedRenewalEndsNoValueThatItCannotHaveMeant_data()
+    {
+        QTest::addColumn<int>("ttlSeconds");
+        QTest::addColumn<bool>("keepsExpiry");
+        QTest::addRow("it has run out before the increment") << 5 << true;
+        QTest::addRow("the write names no TTL") << 600 << false;
+    }
+
+    void aFailedRenewalEndsNoValueThatItCannotHaveMeant()
+    {
+        QFETCH(const int, ttlSeconds);
+        QFETCH(const bool, keepsExpiry);
+        Site site;
+        QVERIFY(site.put(0, set("1")));
+        QVERIFY(site.failOnFirstPrimary(renewal(site.read(), std::chrono::seconds(ttlSeconds))));
+        PutRequest write = setIfUnchanged("2", site.read());
+        write.replacesAll = true;
+        write.keepsExpiry = keepsExpiry;
+        QVERIFY(site.put(1, write));
+        site.heal();
+        QCOMPARE(site.last(), QByteArrayList{"2"});
+        QVERIFY(!expiryOf(site.read().siblings().at(0)));
     }
 
     void aDecisionWinsOverAWriteThatHasJustFailed()
