@@ -25,7 +25,7 @@ put() {
 
 # mark NAME TEXT: keeps a short text as a symbolic link, which needs no free block on a full disk.
 mark() { ln -sfn -- "$2" "$1" || exit; }
-marked() { readlink "$1" 2>/dev/null || true; }
+marked() { [ ! -L "$1" ] || readlink "$1" 2>/dev/null || true; }
 
 # Prints the start time of the process, in hundredths of a second since the boot. Prints nothing if it has ended.
 started_at() {
