@@ -1,4 +1,4 @@
-# Which tests ctest starts first, and which may run together. packaging/test gives each core three places, because a
+# Which tests ctest starts first, and which may run together. packaging/test gives each core four places, because a
 # test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
 # The entries are as in labels.cmake.
 
@@ -29,14 +29,14 @@ function(ringmaster_schedule test)
         set_tests_properties(${test} PROPERTIES COST 3000)
     elseif("sim" IN_LIST ARGN)
         set_tests_properties(${test} PROPERTIES COST 2000 RESOURCE_LOCK load)
-    elseif("unit" IN_LIST ARGN OR name MATCHES "^ui_")
+    elseif("unit" IN_LIST ARGN OR (name MATCHES "^ui_" AND NOT name MATCHES "_on_nodes$"))
         get_property(turn GLOBAL PROPERTY RINGMASTER_LAST_TURN)
         math(EXPR turn "(${turn} + 1) % (${cores} + 1)")
         set_property(GLOBAL PROPERTY RINGMASTER_LAST_TURN ${turn})
         set_tests_properties(${test} PROPERTIES COST 1000 RESOURCE_LOCK processor${turn})
     elseif(name IN_LIST middling_tests)
         set_tests_properties(${test} PROPERTIES COST 900)
-    elseif(name MATCHES "^(usage|compat)_") # on average longer than the suites of tests/cluster
+    elseif(name MATCHES "^(usage|compat|ui)_") # on average longer than the suites of tests/cluster
         set_tests_properties(${test} PROPERTIES COST 800)
     endif()
 endfunction()
