@@ -184,6 +184,8 @@ void Coordinator::beginWrite(PendingWrite&& write, std::optional<MintedWrite> ea
         return write.fail({.error = keyChangesItsKind(), .quorum = {}, .mayExist = earlier.has_value()});
     if (auto late = earlier ? std::nullopt : refusalIfLate(write.request, m_timers, m_ports.clock.now()))
         return write.fail(std::move(*late));
+    if (!earlier && write.request.content && m_lateOverwrites.isOvertakenByDelete(write.request))
+        return write.fail({.error = overtakenWrite(), .quorum = {}});
     if (!earlier && m_decisions.isRunning && m_decisions.isRunning(write.request.key) &&
         !std::exchange(write.hasAwaitedDecision, true)) {
         const auto waiting = std::make_shared<PendingWrite>(std::move(write));

@@ -119,6 +119,8 @@ void Coordinator::writeIfMet(const std::shared_ptr<PendingWrite>& write, const G
     if (!isMet(request.precondition, present.siblings, request.context, request.contextExpiry) ||
         isRenewedSince(request.seenRenewal, present.siblings))
         unmet = preconditionFailed(request.precondition, present);
+    if (unmet && !request.content && request.replacesAll)
+        m_lateOverwrites.noteNeedlessDelete(request);
     if (unmet && !mayHideFailedWrite(request, present.siblings))
         return write->fail(std::move(*unmet));
     PutRequest attempt = request;

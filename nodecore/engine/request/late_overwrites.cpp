@@ -76,6 +76,19 @@ void LateOverwrites::linkLost(NodeId node)
         end(open->first, refusal(ErrorCode::Unavailable));
 }
 
+void LateOverwrites::noteNeedlessDelete(const PutRequest& write)
+{
+    const Stamp stamp = m_ports.replica.stamps().at(write.options.beganAt.value_or(m_ports.clock.now()));
+    m_needlessDeletes.insert(qHash(write.key), new Stamp(stamp));
+}
+
+bool LateOverwrites::isOvertakenByDelete(const PutRequest& write) const
+{
+    const std::optional<MonoTime> began = write.options.beganAt;
+    const Stamp* deleted = began && write.replacesAll ? m_needlessDeletes.object(qHash(write.key)) : nullptr;
+    return deleted != nullptr && m_ports.replica.stamps().isOvertaken(*began, *deleted);
+}
+
 void LateOverwrites::end(ForwardedBy origin, RequestResult<void> result)
 {
     const Question question = std::move(m_questions.extract(origin).mapped());

@@ -12,6 +12,8 @@
 #include "nodecore/base/env/timers.h"
 #include "nodecore/engine/request/operation.h"
 
+#include <QCache>
+
 #include <functional>
 #include <map>
 
@@ -36,6 +38,10 @@ public:
     void answered(NodeId from, const wire::ForwardCheck& answer);
     void linkLost(NodeId node);
 
+    // A delete that finds no value leaves no tombstone, whose stamp would refuse a late overwrite.
+    void noteNeedlessDelete(const PutRequest& write);
+    bool isOvertakenByDelete(const PutRequest& write) const;
+
 private:
     struct Question {
         Verdict verdict;
@@ -51,6 +57,7 @@ private:
     Timers& m_timers;
     MonoTime m_delayedAt;
     std::map<ForwardedBy, Question> m_questions;
+    QCache<size_t, Stamp> m_needlessDeletes{65'536}; // by the hash of the key
 };
 
 } // namespace ringmaster
