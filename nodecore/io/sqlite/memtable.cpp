@@ -125,6 +125,8 @@ void Memtable::markFolded(quint64 seq)
 {
     while (m_unfolded.first != nullptr && m_unfolded.first->m_durableSeq <= seq) {
         Entry& entry = *m_unfolded.first;
+        if (entry.m_area == areaOf(SideTable::Votes) && entry.m_durable.present && m_onVoteFolded)
+            m_onVoteFolded(entry.name());
         // Every scan would have to pass the entry of a removal.
         const bool isUseless = !entry.m_durable.present || isReadOnlyInRanges(entry.m_area) ||
                                (entry.m_isSeldomRead && !entry.m_used);

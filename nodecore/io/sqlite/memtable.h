@@ -18,6 +18,8 @@
 
 #include <QVarLengthArray>
 
+#include <functional>
+
 namespace ringmaster {
 
 class Memtable {
@@ -97,6 +99,8 @@ public:
     // The journal is folded up to row seq, so its entries become clean. The size of the journal bounds their
     // number.
     void markFolded(quint64 seq);
+    // Sets a callback for each vote that a fold has put on the disk.
+    void onVoteFolded(std::function<void(QByteArrayView name)> tell) { m_onVoteFolded = std::move(tell); }
 
     // Removes clean entries until the rest fits the cache. This invalidates pointers to clean entries.
     // One call spares at most mostSecondChances used entries, or more in proportion to a large excess.
@@ -130,6 +134,7 @@ private:
     qsizetype m_cleanBytes = 0;
     qsizetype m_unfoldedBytes = 0;
     qsizetype m_cacheBytes;
+    std::function<void(QByteArrayView)> m_onVoteFolded;
 };
 
 } // namespace ringmaster

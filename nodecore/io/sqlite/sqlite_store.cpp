@@ -41,7 +41,13 @@ SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     , m_paths(options.directory)
     , m_hasThread(options.hasThread)
     , m_mailbox([this] { deliverSoon(); })
-{}
+{
+    // Nearly all votes go before their fold. In the filter, each would cost its key's next vote a read.
+    m_memtable.onVoteFolded([this](QByteArrayView name) {
+        if (m_reader)
+            m_reader->noteWritten(areaOf(SideTable::Votes), name);
+    });
+}
 
 SqliteStore::~SqliteStore()
 {
@@ -293,7 +299,7 @@ void SqliteStore::stage(PendingChange& change)
     change.previousHash = change.entry->hashOf(change.previous.bytes);
     if (change.isSeldomRead)
         change.entry->markSeldomRead();
-    if (change.change.next.present)
+    if (change.change.next.present && change.change.area != areaOf(SideTable::Votes))
         m_reader->noteWritten(change.change.area, change.change.name);
     m_memtable.stage(*change.entry, change.change.next);
 }

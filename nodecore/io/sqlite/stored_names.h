@@ -39,7 +39,7 @@ public:
     // True if restart() is due. objects: how many the store has now.
     bool isOutdated(quint64 objects) const;
 
-    // Call this for each record that is written.
+    // Call this for each record that is written, at the latest before it leaves the memtable.
     void add(Area area, QByteArrayView name);
     // False if there certainly is no such record.
     bool mayContain(Area area, QByteArrayView name) const

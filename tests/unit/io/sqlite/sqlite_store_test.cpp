@@ -101,6 +101,23 @@ private Q_SLOTS:
         QCOMPARE(harness.store().counters().diskReads, quint64{101});
     }
 
+    void onlyAVoteThatHasReachedTheDiskIsSoughtThere()
+    {
+        SqliteHarness harness;
+        harness.options().cacheBytes = 0;
+        WriteBatch votes;
+        votes.put(SideTable::Votes, "open", "vote");
+        votes.put(SideTable::Votes, "closed", "vote");
+        votes.remove(SideTable::Votes, "closed");
+        harness.write(std::move(votes));
+        QVERIFY(harness.writeAndSettle(many("k", 2000, QByteArray(100, 'v'))));
+        QTRY_VERIFY(comesFromDisk(harness.store(), 49, "k1999"));
+        const quint64 before = harness.store().counters().diskReads;
+        QCOMPARE(harness.store().side(SideTable::Votes, "open").value(), Bytes("vote"));
+        QCOMPARE(harness.store().side(SideTable::Votes, "closed").value(), Bytes());
+        QCOMPARE(harness.store().counters().diskReads, before + 1);
+    }
+
     void aFoldedRecordLeavesTheMemoryWithoutFurtherWrites()
     {
         SqliteHarness harness;
