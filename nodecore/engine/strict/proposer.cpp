@@ -161,7 +161,10 @@ void Proposer::ask(wire::VoteRequest::Item request)
         return retryLater();
     m_request = std::move(request);
     m_request.round = m_ports.ids.next();
-    m_tally = Tally(electorate.history(), m_slot, m_request.phase);
+    if (m_request.phase < Phase::Accept)
+        m_tally = Tally(electorate.history(), m_slot);
+    else
+        m_tally.beginInDecidingRing();
     m_awaitsClocks = false;
     for (Tally::Entry& voter : m_tally.entries()) {
         voter.isLost = !m_ports.peers.isReachable(voter.node);
@@ -211,6 +214,8 @@ void Proposer::askVoters(Duration patience)
     }
     if (m_spared.isEmpty())
         return repeatAfter(patience);
+    if (m_request.phase == Phase::Accept) // the timer of the prepare runs on
+        return;
     setTimer(sparedAskedAfter, [this] {
         m_context.asksAllUntil = m_ports.clock.now() + sparesNobodyFor;
         askSpared();

@@ -13,8 +13,8 @@
 #include "nodecore/engine/strict/spared_voters.h"
 #include "nodecore/engine/strict/tally.h"
 
-#include <deque>
 #include <functional>
+#include <list>
 #include <optional>
 #include <span>
 #include <utility>
@@ -88,7 +88,7 @@ private:
     const Ports& m_ports = m_context.ports;
     const Key m_key;
     const Slot m_slot = m_ports.replica.slot(m_key);
-    std::deque<CallPtr> m_waiting;
+    std::list<CallPtr> m_waiting;
     std::vector<std::shared_ptr<std::function<void()>>> m_afterDecision; // each is null once called
     bool m_isRunning = false;
     bool m_isOrdinary = false;

@@ -32,12 +32,11 @@ QString describe(Verdict refusal)
     }
 }
 
-Tally::Tally(const RingHistory& history, Slot slot, wire::Phase phase)
+Tally::Tally(const RingHistory& history, Slot slot)
 {
     for (auto term = history.terms().rbegin(); term != history.terms().rend(); ++term) {
         const std::vector<NodeId>& primaries = term->second.ring.preferenceList(slot);
         Group& group = m_groups.emplace_back();
-        group.reserve(primaries.size());
         m_entries.reserve(primaries.size());
         for (const NodeId node : primaries) {
             group.push_back(
@@ -45,9 +44,17 @@ Tally::Tally(const RingHistory& history, Slot slot, wire::Phase phase)
             if (group.back() == m_entries.size())
                 m_entries.push_back({node});
         }
-        if (phase >= wire::Phase::Accept || isMutant(Mutant::CountOneRing))
+        if (isMutant(Mutant::CountOneRing))
             break;
     }
+}
+
+void Tally::beginInDecidingRing()
+{
+    m_groups.resize(1);
+    m_entries.resize(primaries().size());
+    for (Entry& entry : m_entries)
+        entry = {.node = entry.node};
 }
 
 Tally::Entry* Tally::find(NodeId node)
@@ -58,14 +65,14 @@ Tally::Entry* Tally::find(NodeId node)
 
 std::span<const Tally::Entry> Tally::primaries() const
 {
-    return {m_entries.data(), m_groups.empty() ? 0 : m_groups.front().size()};
+    return {m_entries.data(), m_groups.empty() ? 0 : static_cast<size_t>(m_groups.front().size())};
 }
 
 template <class Counts>
 bool Tally::isMajority(const Group& group, Counts counts) const
 {
     return std::ranges::count_if(group, [&](size_t index) { return counts(m_entries[index]); }) >=
-           majorityOf(group.size());
+           majorityOf(static_cast<size_t>(group.size()));
 }
 
 bool Tally::hasSucceeded() const
@@ -132,10 +139,11 @@ QuorumReport Tally::report(NodeId proposer) const
 {
     QuorumReport report;
     report.coordinator = proposer;
+    report.answered.reserve(m_entries.size());
     if (m_groups.empty())
         return report;
     report.n = static_cast<int>(m_groups.front().size());
-    report.needed = majorityOf(m_groups.front().size());
+    report.needed = majorityOf(primaries().size());
     for (const Entry& entry : m_entries) {
         if (entry.verdict == Verdict::Granted)
             report.answered.push_back({.node = entry.node, .after = entry.after});

@@ -7,6 +7,8 @@
 #include "nodecore/engine/strict/ring_history.h"
 #include "nodecore/engine/wire/strict_messages.h"
 
+#include <QVarLengthArray>
+
 #include <optional>
 #include <span>
 #include <vector>
@@ -30,8 +32,10 @@ public:
     };
 
     Tally() = default;
-    // Only the deciding ring accepts and learns. The other phases ask all rings of the history.
-    Tally(const RingHistory& history, Slot slot, wire::Phase phase);
+    // A read or a prepare asks all rings of the history.
+    Tally(const RingHistory& history, Slot slot);
+    // Only the deciding ring accepts and learns.
+    void beginInDecidingRing();
 
     std::vector<Entry>& entries() { return m_entries; }
     // Returns null unless the round asks this node.
@@ -52,13 +56,13 @@ public:
     QuorumReport report(NodeId proposer) const;
 
 private:
-    using Group = std::vector<size_t>; // indices of entries
+    using Group = QVarLengthArray<size_t, 5>; // indices of entries
     std::span<const Entry> primaries() const;
     template <class Counts>
     bool isMajority(const Group& group, Counts counts) const;
 
     std::vector<Entry> m_entries;
-    std::vector<Group> m_groups; // the deciding ring first
+    QVarLengthArray<Group, 2> m_groups; // the deciding ring first
 };
 
 } // namespace ringmaster::strict

@@ -10,6 +10,16 @@
 
 namespace ringmaster::strict {
 
+namespace {
+
+void countDown(QHash<Key, int>& counts, const Key& key)
+{
+    if (const auto count = counts.find(key); --*count == 0)
+        counts.erase(count);
+}
+
+} // namespace
+
 Result<QByteArrayList> VoteStore::load()
 {
     constexpr int pageSize = 64;
@@ -126,14 +136,15 @@ void VoteStore::complete(const Key& key, const Proposal& proposal, bool hasValue
                               .isOrdinary = true});
     WriteBatch batch;
     batch.isSynced = true;
-    m_ports.replica.merger().mergeIn(std::move(batch), key, proposal.set,
-                                     [this, key, learning = m_learning.insert(key), ballot = proposal.ballot,
-                                      done = std::move(done)](const Result<void>& merged) {
-                                         m_learning.erase(learning);
-                                         if (ballotOf(key) == ballot && !m_writing.contains(key))
-                                             m_votes.erase(key);
-                                         done(merged);
-                                     });
+    ++m_learning[key];
+    m_ports.replica.merger().mergeIn(
+        std::move(batch), key, proposal.set,
+        [this, key, ballot = proposal.ballot, done = std::move(done)](const Result<void>& merged) {
+            countDown(m_learning, key);
+            if (ballotOf(key) == ballot && !m_writing.contains(key))
+                m_votes.erase(key);
+            done(merged);
+        });
 }
 
 void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
@@ -186,9 +197,9 @@ void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Sto
     const bool removesVote = isHeld && chosen.ballot == version && !m_writing.contains(key);
     if (removesVote)
         batch.remove(SideTable::Votes, key.bytes());
-    Store::WriteDone closeVote = [this, key, learning = m_learning.insert(key), ballot = chosen.ballot,
-                                  version, removesVote, done = std::move(done)](const Result<void>& merged) {
-        m_learning.erase(learning);
+    Store::WriteDone closeVote = [this, key, ballot = chosen.ballot, version, removesVote,
+                                  done = std::move(done)](const Result<void>& merged) {
+        countDown(m_learning, key);
         if (!merged || ballotOf(key) > ballot)
             return done(merged);
         if (ballot > version)
@@ -199,6 +210,7 @@ void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Sto
             drop(key);
         done({});
     };
+    ++m_learning[key];
     m_ports.replica.merger().mergeIn(std::move(batch), key, chosen.set, std::move(closeVote));
 }
 
@@ -250,9 +262,9 @@ WriteBatch VoteStore::hold(const Key& key, Vote vote)
 // After a refused batch the memory returns to what the store has.
 void VoteStore::write(const Key& key, WriteBatch batch, Store::WriteDone done)
 {
-    m_ports.store.write(std::move(batch), [this, key, writing = m_writing.insert(key),
-                                           done = std::move(done)](const Result<void>& stored) {
-        m_writing.erase(writing);
+    ++m_writing[key];
+    m_ports.store.write(std::move(batch), [this, key, done = std::move(done)](const Result<void>& stored) {
+        countDown(m_writing, key);
         if (!stored) {
             if (const auto entry = m_ports.store.side(SideTable::Votes, key.bytes()); entry && *entry)
                 take(key.bytes(), **entry);

@@ -10,9 +10,10 @@
 #include "nodecore/engine/strict/ports.h"
 #include "nodecore/engine/strict/reserve.h"
 
+#include <QHash>
+
 #include <map>
 #include <optional>
-#include <set>
 
 namespace ringmaster::strict {
 
@@ -84,8 +85,8 @@ private:
 
     const Ports& m_ports;
     std::map<Key, Vote> m_votes;
-    std::multiset<Key> m_writing;  // once for each running write of a vote
-    std::multiset<Key> m_learning; // the same for merges into the replica
+    QHash<Key, int> m_writing;  // the number of running writes of the key's vote
+    QHash<Key, int> m_learning; // the same for merges into the replica
     Reserve m_reserve;
 };
 
