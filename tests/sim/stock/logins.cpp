@@ -192,8 +192,10 @@ void Logins::renew(const Exchange& exchange, Login& login, size_t index, int rea
                            .context = read->siblings.context(),
                            .options = {},
                            .precondition = Precondition::Unchanged,
+                           .replacesAll = true,
                            .ttl = login.commands[index].ttl};
         request.renews = version.dot;
+        request.seenRenewal = read->siblings.lastRenewal();
         exchange.put(std::move(request), written);
     };
     exchange.get({.key = login.key, .options = {}, .decidesWrite = true}, found);

@@ -156,6 +156,12 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
     const bool losesState = !isBeyondRepair && held.set.hasDamagedVersion() && crdt::concerns(edit, held.set);
     if (replacesUnread || losesState || (!edit.replaces.empty() && held.set.hasDamagedVersion()))
         return damaged();
+    // A new version in its place could undo a concurrent delete.
+    if (edit.renews && edit.renews->counter > held.set.counterOf(edit.renews->actor))
+        return failure(
+            ErrorCode::Unavailable,
+            QStringLiteral(
+                "The value has not reached the node that renews it. Nothing was written; try again."));
     MintedWrite minted;
     minted.written = m_records.clock.wallNow();
     followRenewal(edit, held.set, minted.written);

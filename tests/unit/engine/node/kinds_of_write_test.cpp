@@ -203,6 +203,18 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(site.read()), QByteArrayList{"(deleted)"});
     }
 
+    void aRenewalOfAValueThatItsCoordinatorLacksMakesNoVersion()
+    {
+        Site site;
+        QVERIFY(site.put(0, set("first")));
+        QVERIFY(site.failOnFirstPrimary(set("unknown")));
+        SiblingSet elsewhere = site.read();
+        elsewhere.write(keyOf("k"), elsewhere.context(), "unknown", elsewhere.siblings().at(0).dot.actor, {});
+        const RequestResult<PutResponse> refused = site.put(1, renewal(elsewhere, 600s));
+        QVERIFY(!refused && !refused.error().mayExist);
+        QCOMPARE(valuesOf(site.read()), QByteArrayList{"first"});
+    }
+
     void theLastRenewalDecidesWhenAValueIsDeleted()
     {
         Site site;
