@@ -97,6 +97,10 @@ void DiskReader::countPreloaded(const Value& value, DiskGauge::Wait waited)
 
 void DiskReader::noteWritten(Area area, QByteArrayView name)
 {
+    // Nearly all votes go before their fold, and each name would cost its key's next vote a read. The others
+    // are added with their fold.
+    if (area == areaOf(SideTable::Votes))
+        return;
     if (isSlot(area) ? m_filtersObjects : m_filtersCompanions || !isCompanion(area))
         m_names.add(area, name);
 }

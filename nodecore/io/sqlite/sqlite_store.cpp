@@ -42,10 +42,9 @@ SqliteStore::SqliteStore(const SqliteStoreOptions& options)
     , m_hasThread(options.hasThread)
     , m_mailbox([this] { deliverSoon(); })
 {
-    // Nearly all votes go before their fold. In the filter, each would cost its key's next vote a read.
     m_memtable.onVoteFolded([this](QByteArrayView name) {
         if (m_reader)
-            m_reader->noteWritten(areaOf(SideTable::Votes), name);
+            m_reader->storedNames().add(areaOf(SideTable::Votes), name);
     });
 }
 
@@ -299,7 +298,7 @@ void SqliteStore::stage(PendingChange& change)
     change.previousHash = change.entry->hashOf(change.previous.bytes);
     if (change.isSeldomRead)
         change.entry->markSeldomRead();
-    if (change.change.next.present && change.change.area != areaOf(SideTable::Votes))
+    if (change.change.next.present)
         m_reader->noteWritten(change.change.area, change.change.name);
     m_memtable.stage(*change.entry, change.change.next);
 }
