@@ -1,4 +1,4 @@
-# Which tests ctest starts first, and which may run together. packaging/test gives each core four places, because a
+# Which tests ctest starts first, and which may run together. packaging/test gives each core three places, because a
 # test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
 # The entries are as in labels.cmake.
 
