@@ -6,18 +6,18 @@ namespace ringmaster {
 TimerId Timers::startAt(MonoTime due, std::function<void()> callback)
 {
     const TimerId id{++m_lastId};
-    m_queue.emplace(Order{due, id}, std::move(callback));
-    m_dueById.emplace(id.value, due);
+    m_byId.insert(id, m_queue.emplace(Order{due, id}, std::move(callback)).first);
     return id;
 }
 
 void Timers::cancel(TimerId id)
 {
-    const auto found = m_dueById.find(id.value);
-    if (found == m_dueById.end())
+    const auto found = m_byId.constFind(id);
+    if (found == m_byId.cend())
         return;
-    m_queue.erase(Order{found->second, id});
-    m_dueById.erase(found);
+    const Queue::iterator timer = *found;
+    m_byId.erase(found);
+    m_queue.erase(timer);
 }
 
 MonoTime Timers::lastStall(MonoTime now) const
@@ -42,7 +42,7 @@ void Timers::runDue(MonoTime now)
             continue;
         }
         const std::function<void()> callback = std::move(next->second);
-        m_dueById.erase(next->first.id.value);
+        m_byId.remove(next->first.id);
         m_queue.erase(next);
         callback();
         next = m_queue.begin();

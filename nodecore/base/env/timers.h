@@ -8,10 +8,11 @@
 
 #include "nodecore/base/types.h"
 
+#include <QHash>
+
 #include <functional>
 #include <map>
 #include <optional>
-#include <unordered_map>
 
 namespace ringmaster {
 
@@ -19,6 +20,10 @@ using TimerId = StrongId<struct TimerIdTag>; // 0: no timer
 
 class Timers {
 public:
+    Timers() = default;
+    Q_DISABLE_COPY_MOVE(Timers)
+    ~Timers() = default;
+
     TimerId startAt(MonoTime due, std::function<void()> callback);
     // Ignores unknown timers and those that have already run.
     void cancel(TimerId id);
@@ -41,8 +46,9 @@ private:
         TimerId id;
         friend auto operator<=>(const Order&, const Order&) = default;
     };
-    std::map<Order, std::function<void()>> m_queue;
-    std::unordered_map<quint64, MonoTime> m_dueById;
+    using Queue = std::map<Order, std::function<void()>>;
+    Queue m_queue;
+    QHash<TimerId, Queue::iterator> m_byId;
     quint64 m_lastId = 0;
     MonoTime m_lastStall;
     MonoTime m_lastHang;

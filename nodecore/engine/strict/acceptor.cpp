@@ -120,17 +120,17 @@ void Acceptor::accept(NodeId from, const Item& item)
     if (!contents)
         return refuse(from, item, Verdict::Damaged);
     m_voter.promises.promise(item.key, item.range.last);
-    Proposal proposal{.ballot = item.ballot, .isChosen = false, .set = item.set};
     Store::WriteDone done = replyOnceStored(from, {item.round, item.key});
     if (item.phase == Phase::Accept)
-        return m_voter.votes.accept(item.key, std::move(proposal), contents->hasValue, std::move(done));
-    m_voter.votes.complete(
-        item.key, proposal, contents->hasValue,
-        [this, receipts = contents->lineage.receipts(), done = std::move(done)](const Result<void>& chosen) {
+        return m_voter.votes.accept(item.key, {.ballot = item.ballot, .isChosen = false, .set = item.set},
+                                    contents->decoded.set.hasValue(), std::move(done));
+    if (const std::vector<wire::Receipt>& receipts = contents->lineage.receipts(); !receipts.empty())
+        done = [this, receipts, reply = std::move(done)](const Result<void>& chosen) {
             if (chosen)
                 remember(receipts);
-            done(chosen);
-        });
+            reply(chosen);
+        };
+    m_voter.votes.complete(item.key, item.ballot, contents->decoded, std::move(done));
 }
 
 void Acceptor::remember(const std::vector<wire::Receipt>& receipts)
@@ -142,18 +142,17 @@ void Acceptor::remember(const std::vector<wire::Receipt>& receipts)
 // A Learn that fails leaves the vote open, for the Finisher or for anti-entropy.
 void Acceptor::learn(NodeId from, const Item& item)
 {
-    Proposal chosen{.ballot = item.ballot, .set = item.set};
     const auto& votes = m_voter.votes.votes();
-    if (const auto vote = votes.find(item.key);
-        vote != votes.end() && vote->second.proposal.ballot == item.ballot)
-        chosen.set = vote->second.proposal.set;
-    const Store::WriteDone done =
+    const auto vote = votes.find(item.key);
+    const bool isHeld = vote != votes.end() && vote->second.proposal.ballot == item.ballot;
+    Store::WriteDone done =
         item.round.isNone() ? [](const Result<void>&) {} : replyOnceStored(from, {item.round, item.key});
-    const Result<ProposalContents> contents = contentsOfProposal(item.key, chosen.set);
+    const Result<ProposalContents> contents =
+        contentsOfProposal(item.key, isHeld ? vote->second.proposal.set : item.set);
     if (!contents || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
         return done(failure(ErrorCode::Unavailable, {}));
     remember(contents->lineage.receipts());
-    m_voter.votes.learn(item.key, chosen, done);
+    m_voter.votes.learn(item.key, item.ballot, contents->decoded, std::move(done));
 }
 
 } // namespace ringmaster::strict

@@ -2,6 +2,7 @@
 #include "nodecore/engine/strict/finisher.h"
 
 #include "nodecore/base/mutant.h"
+#include "nodecore/engine/strict/lineage.h"
 
 #include <algorithm>
 #include <chrono>
@@ -55,7 +56,11 @@ void Finisher::attempt(const Job& job)
     } else if (m_voter.votes.isWriting(job.key)) {
         attemptLater(job);
     } else if (const Proposal proposal = vote->proposal; proposal.isChosen) {
-        m_voter.votes.learn(job.key, proposal, [this, job](const Result<void>&) { attemptLater(job); });
+        if (const Result<ProposalContents> contents = contentsOfProposal(job.key, proposal.set))
+            m_voter.votes.learn(job.key, proposal.ballot, contents->decoded,
+                                [this, job](const Result<void>&) { attemptLater(job); });
+        else
+            attemptLater(job);
     } else {
         m_hooks.routeToLeader(ownCall(m_ports, Call::Kind::Read, job.key, leaderAnswersWithin,
                                       [this, job, ballot = proposal.ballot] {

@@ -127,20 +127,21 @@ std::optional<quint64> Lineage::lastProposedBy(NodeId proposer, quint64 since) c
     return isLost ? std::nullopt : std::optional<quint64>(0);
 }
 
-Result<ProposalContents> contentsOfProposal(const Key& key, QByteArrayView set)
+Result<ProposalContents> contentsOfProposal(const Key& key, const QByteArray& set)
 {
-    const Result<SiblingSet> siblings = SiblingSet::decode(key, set);
+    Result<SiblingSet> siblings = SiblingSet::decode(key, set);
     if (!siblings)
         return tl::make_unexpected(siblings.error());
+    const auto with = [&](Lineage lineage) {
+        return ProposalContents{.decoded = {set, *std::move(siblings)}, .lineage = std::move(lineage)};
+    };
     for (const Sibling& version : siblings->allSiblings()) {
         if (version.dot.actor == strictActor || isMajorityActor(version.dot.actor))
-            return Lineage::in(version.metadata).map([&siblings](Lineage lineage) {
-                return ProposalContents{.hasValue = siblings->hasValue(), .lineage = std::move(lineage)};
-            });
+            return Lineage::in(version.metadata).map(with);
     }
     if (SiblingSet::counterIn(set, ballotActor, lastMajorityActor) == 0)
         return failure(ErrorCode::Damaged, QStringLiteral("The proposal has no number."));
-    return ProposalContents{.hasValue = siblings->hasValue(), .lineage = {}};
+    return with({});
 }
 
 } // namespace ringmaster::strict

@@ -5,6 +5,7 @@
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/storage/replica/set_merger.h"
 #include "nodecore/engine/wire/strict_messages.h"
 
 #include <optional>
@@ -54,10 +55,10 @@ private:
 
 // What a voter must know of a proposal, for any kind of key.
 struct ProposalContents {
-    bool hasValue = false;
+    DecodedSet decoded;
     Lineage lineage;
 };
 // Returns Damaged unless the bytes are a sound set that a majority may have decided.
-[[nodiscard]] Result<ProposalContents> contentsOfProposal(const Key& key, QByteArrayView set);
+[[nodiscard]] Result<ProposalContents> contentsOfProposal(const Key& key, const QByteArray& set);
 
 } // namespace ringmaster::strict

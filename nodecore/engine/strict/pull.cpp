@@ -116,7 +116,7 @@ void Pull::store(const wire::PullReply& page, const std::function<void(bool)>& d
         if (const Result<ProposalContents> contents = contentsOfProposal(key, set); !contents)
             written(tl::make_unexpected(contents.error()));
         else
-            m_voter.votes.copy(key, {ballot, isChosen, set}, contents->hasValue, written);
+            m_voter.votes.copy(key, {ballot, isChosen, set}, contents->decoded, written);
     }
     m_voter.promises.whenDurable(m_voter.promises.highest(), written);
 }

@@ -48,7 +48,7 @@ std::optional<VoteStore::Vote> VoteStore::decode(const QByteArray& name, const Q
         return std::nullopt;
     vote.proposal.isChosen = !vote.isOpen();
     const Result<ProposalContents> contents = contentsOfProposal(*key, vote.proposal.set);
-    vote.hasValue = contents && contents->hasValue;
+    vote.hasValue = contents && contents->decoded.set.hasValue();
     vote.isOrdinary = ballotIn(vote.proposal.set) == vote.proposal.ballot;
     return vote;
 }
@@ -116,41 +116,45 @@ void VoteStore::accept(const Key& key, Proposal proposal, bool hasValue, Store::
 }
 
 // Only the chosen version closes an open vote for an earlier one.
-void VoteStore::learn(const Key& key, const Proposal& chosen, Store::WriteDone done)
+void VoteStore::learn(const Key& key, quint64 ballot, const DecodedSet& chosen, Store::WriteDone done)
 {
     const Vote* open = openVote(key);
-    merge(key, chosen, open != nullptr && open->isStored ? IfFull::Lend : IfFull::Refuse, std::move(done));
+    merge(key, ballot, chosen, open != nullptr && open->isStored ? IfFull::Lend : IfFull::Refuse,
+          std::move(done));
 }
 
 // In the usual case the synced version in the replica is the vote. Until then, the vote is only in memory.
-void VoteStore::complete(const Key& key, const Proposal& proposal, bool hasValue, Store::WriteDone done)
+void VoteStore::complete(const Key& key, quint64 ballot, const DecodedSet& proposed, Store::WriteDone done)
 {
+    const Proposal proposal{.ballot = ballot, .isChosen = false, .set = proposed.bytes};
+    const bool hasValue = proposed.set.hasValue();
     if (m_votes.contains(key) || isStoreFull())
-        return accept(key, proposal, hasValue, [this, key, proposal, done](const Result<void>& stored) {
-            stored ? learn(key, proposal, done) : done(stored);
-        });
+        return accept(key, proposal, hasValue,
+                      [this, key, ballot, proposed, done](const Result<void>& stored) {
+                          stored ? learn(key, ballot, proposed, done) : done(stored);
+                      });
     m_votes.emplace(key, Vote{.proposal = proposal,
-                              .version = proposal.ballot,
+                              .version = ballot,
                               .since = m_ports.clock.now(),
                               .hasValue = hasValue,
                               .isOrdinary = true});
     WriteBatch batch;
     batch.isSynced = true;
     ++m_learning[key];
-    m_ports.replica.merger().mergeIn(
-        std::move(batch), key, proposal.set,
-        [this, key, ballot = proposal.ballot, done = std::move(done)](const Result<void>& merged) {
-            countDown(m_learning, key);
-            if (ballotOf(key) == ballot && !m_writing.contains(key))
-                m_votes.erase(key);
-            done(merged);
-        });
+    m_ports.replica.merger().mergeIn(std::move(batch), key, proposed,
+                                     [this, key, ballot, done = std::move(done)](const Result<void>& merged) {
+                                         countDown(m_learning, key);
+                                         if (ballotOf(key) == ballot && !m_writing.contains(key))
+                                             m_votes.erase(key);
+                                         done(merged);
+                                     });
 }
 
-void VoteStore::copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done)
+void VoteStore::copy(const Key& key, Proposal proposal, const DecodedSet& decoded, Store::WriteDone done)
 {
+    const bool hasValue = decoded.set.hasValue();
     if (proposal.isChosen)
-        merge(key, proposal, hasValue ? IfFull::Lend : IfFull::Refuse, std::move(done));
+        merge(key, proposal.ballot, decoded, hasValue ? IfFull::Lend : IfFull::Refuse, std::move(done));
     else
         vote(key, std::move(proposal), hasValue, IfFull::Lend, std::move(done));
 }
@@ -183,21 +187,22 @@ void VoteStore::vote(const Key& key, Proposal proposal, bool hasValue, IfFull if
 }
 
 // The vote stays until the merge has succeeded, because a full disk may refuse the merge.
-void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Store::WriteDone done)
+void VoteStore::merge(const Key& key, quint64 ballot, const DecodedSet& chosen, IfFull ifFull,
+                      Store::WriteDone done)
 {
     const auto held = m_votes.find(key);
-    const bool isHeld = held != m_votes.end() && held->second.proposal.ballot == chosen.ballot;
+    const bool isHeld = held != m_votes.end() && held->second.proposal.ballot == ballot;
     if (isHeld)
         held->second.proposal.isChosen = true;
-    const quint64 version = numberIn(key, chosen.set);
+    const quint64 version = numberIn(key, chosen.bytes);
     WriteBatch batch;
     batch.isRestoring =
-        isStoreFull() && !hasReached(key, version) && takeReserve(key, chosen.set, ifFull, done);
+        isStoreFull() && !hasReached(key, version) && takeReserve(key, chosen.bytes, ifFull, done);
     // In the usual case one batch moves the version from the votes into the replica.
-    const bool removesVote = isHeld && chosen.ballot == version && !m_writing.contains(key);
+    const bool removesVote = isHeld && ballot == version && !m_writing.contains(key);
     if (removesVote)
         batch.remove(SideTable::Votes, key.bytes());
-    Store::WriteDone closeVote = [this, key, ballot = chosen.ballot, version, removesVote,
+    Store::WriteDone closeVote = [this, key, ballot, version, removesVote,
                                   done = std::move(done)](const Result<void>& merged) {
         countDown(m_learning, key);
         if (!merged || ballotOf(key) > ballot)
@@ -211,7 +216,7 @@ void VoteStore::merge(const Key& key, const Proposal& chosen, IfFull ifFull, Sto
         done({});
     };
     ++m_learning[key];
-    m_ports.replica.merger().mergeIn(std::move(batch), key, chosen.set, std::move(closeVote));
+    m_ports.replica.merger().mergeIn(std::move(batch), key, chosen, std::move(closeVote));
 }
 
 bool VoteStore::isStoreFull()

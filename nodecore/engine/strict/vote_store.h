@@ -54,11 +54,11 @@ public:
     // later one is stored; a vote is also synced. A full disk refuses new versions with a value, and finishes
     // others within its Reserve.
     void accept(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
-    void learn(const Key& key, const Proposal& chosen, Store::WriteDone done);
+    void learn(const Key& key, quint64 ballot, const DecodedSet& chosen, Store::WriteDone done);
     // Accepts and learns a proposal of an ordinary key, which lacks only this vote.
-    void complete(const Key& key, const Proposal& proposal, bool hasValue, Store::WriteDone done);
+    void complete(const Key& key, quint64 ballot, const DecodedSet& proposed, Store::WriteDone done);
     // For a proposal, chosen or not, that another voter holds.
-    void copy(const Key& key, Proposal proposal, bool hasValue, Store::WriteDone done);
+    void copy(const Key& key, Proposal proposal, const DecodedSet& decoded, Store::WriteDone done);
     bool isLearning() const { return !m_learning.empty(); }
     // True while the disk works on the key's vote or on its chosen version.
     bool isWriting(const Key& key) const { return m_writing.contains(key) || m_learning.contains(key); }
@@ -72,7 +72,8 @@ private:
     enum class IfFull : quint8 { Refuse, Lend };
 
     void vote(const Key& key, Proposal proposal, bool hasValue, IfFull ifFull, Store::WriteDone done);
-    void merge(const Key& key, const Proposal& chosen, IfFull ifFull, Store::WriteDone done);
+    void merge(const Key& key, quint64 ballot, const DecodedSet& chosen, IfFull ifFull,
+               Store::WriteDone done);
     bool isStoreFull();
     // If the set may use the reserve, returns true and makes `done` give it back.
     bool takeReserve(const Key& key, const QByteArray& set, IfFull ifFull, Store::WriteDone& done);

@@ -48,7 +48,10 @@ Result<DecodedSet> SetMerger::receive(const Key& key, const QByteArray& setOrDel
 
 void SetMerger::merge(const Key& key, const QByteArray& encoded, Store::WriteDone done)
 {
-    mergeIn({}, key, decodeReceived(key, encoded), std::move(done));
+    if (const Result<DecodedSet> received = decodeReceived(key, encoded))
+        merge(key, *received, std::move(done));
+    else
+        done(tl::make_unexpected(received.error()));
 }
 
 void SetMerger::merge(const Key& key, const DecodedSet& received, Store::WriteDone done)
@@ -56,14 +59,9 @@ void SetMerger::merge(const Key& key, const DecodedSet& received, Store::WriteDo
     mergeIn({}, key, received, std::move(done));
 }
 
-void SetMerger::mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done)
+void SetMerger::mergeIn(WriteBatch changes, const Key& key, const DecodedSet& received, Store::WriteDone done)
 {
-    mergeIn(RecordBatch{std::move(batch), {}}, key, decodeReceived(key, encoded), std::move(done));
-}
-
-void SetMerger::mergeIn(RecordBatch batch, const Key& key, const Result<DecodedSet>& received,
-                        Store::WriteDone done)
-{
+    RecordBatch batch{std::move(changes), {}};
     const Result<qsizetype> added = addMerge(batch, key, received);
     if (!added)
         return done(tl::make_unexpected(added.error()));
@@ -90,9 +88,11 @@ void SetMerger::mergeAll(const std::vector<ReceivedSet>& received,
         if (seen.contains(one.key))
             return done(failure(ErrorCode::Malformed, QStringLiteral("A key occurs twice in one message.")));
         seen.insert(one.key);
-        const Result<qsizetype> added = one.set.isEmpty()
-                                            ? Result<qsizetype>(0)
-                                            : addMerge(batch, one.key, decodeReceived(one.key, one.set));
+        const Result<qsizetype> added =
+            one.set.isEmpty() ? Result<qsizetype>(0)
+                              : decodeReceived(one.key, one.set).and_then([&](const DecodedSet& set) {
+                                    return addMerge(batch, one.key, set);
+                                });
         if (added) {
             bytes += *added;
         } else if (added.error().code == ErrorCode::TooLarge || added.error().code == ErrorCode::Damaged) {
@@ -113,15 +113,13 @@ void SetMerger::mergeAll(const std::vector<ReceivedSet>& received,
     m_records.commit(std::move(batch), stored);
 }
 
-Result<qsizetype> SetMerger::addMerge(RecordBatch& batch, const Key& key, const Result<DecodedSet>& received)
+Result<qsizetype> SetMerger::addMerge(RecordBatch& batch, const Key& key, const DecodedSet& received)
 {
-    if (!received)
-        return tl::make_unexpected(received.error());
     const Slot at = m_records.slot(key);
     Result<HeldSet> held = m_records.latest(at, key);
     if (!held)
         return tl::make_unexpected(held.error());
-    return addMerge(batch, at, key, *received, *held);
+    return addMerge(batch, at, key, received, *held);
 }
 
 Result<qsizetype> SetMerger::addMerge(RecordBatch& batch, Slot at, const Key& key, const DecodedSet& incoming,

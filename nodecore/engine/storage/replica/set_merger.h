@@ -55,8 +55,8 @@ public:
     // exceed maxSetBytes.
     void merge(const Key& key, const QByteArray& encoded, Store::WriteDone done);
     void merge(const Key& key, const DecodedSet& received, Store::WriteDone done);
-    // The same, as a part of this batch. With isRestoring, a full disk takes it.
-    void mergeIn(WriteBatch batch, const Key& key, const QByteArray& encoded, Store::WriteDone done);
+    // The same, as a part of these changes. With isRestoring, a full disk takes it.
+    void mergeIn(WriteBatch changes, const Key& key, const DecodedSet& received, Store::WriteDone done);
 
     // Merges as many sets, from the first on, as fit into a batch of about mostBytes, at least one. Returns
     // Malformed if a key occurs twice. After an error nothing was merged.
@@ -68,11 +68,8 @@ private:
 
     Result<DecodedSet> decodeReceived(const Key& key, const QByteArray& encoded);
     static Result<DecodedSet> rebuild(const Key& key, const QByteArray& delta, const HeldSet& held);
-    void mergeIn(RecordBatch batch, const Key& key, const Result<DecodedSet>& received,
-                 Store::WriteDone done);
     // Returns the size of the resulting set in bytes.
-    [[nodiscard]] Result<qsizetype> addMerge(RecordBatch& batch, const Key& key,
-                                             const Result<DecodedSet>& received);
+    [[nodiscard]] Result<qsizetype> addMerge(RecordBatch& batch, const Key& key, const DecodedSet& received);
     [[nodiscard]] Result<qsizetype> addMerge(RecordBatch& batch, Slot at, const Key& key,
                                              const DecodedSet& incoming, HeldSet& held);
 
