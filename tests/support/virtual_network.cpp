@@ -238,7 +238,7 @@ void VirtualNetwork::carry(int from, int to, const Parcel& parcel)
         direction.stuck.push_back([this, from, to, parcel] { carry(from, to, parcel); });
         return;
     }
-    const Duration delay = m_random.between(m_faults.leastDelay, m_faults.mostDelay);
+    const Duration delay = direction.lag + m_random.between(m_faults.leastDelay, m_faults.mostDelay);
     direction.lastArrival = std::max(direction.lastArrival, m_queue.now() + delay);
     m_queue.at(direction.lastArrival, [this, from, to, parcel] { arrive(from, to, parcel); });
 }
@@ -296,12 +296,19 @@ void VirtualNetwork::reset(const QString& a, const QString& b)
     breakLink(indexOf(a), indexOf(b));
 }
 
+void VirtualNetwork::slowDown(const QString& from, const QString& to, Duration by)
+{
+    const int sender = indexOf(from);
+    way(sender, indexOf(to)).lag = by;
+}
+
 void VirtualNetwork::healAll()
 {
     m_datagrams.healAll();
     for (const auto& end : m_endpoints) {
         for (size_t i = 0; i < end->ways.size(); ++i) {
             end->ways[i].cut = false;
+            end->ways[i].lag = {};
             unclogWay(end->ways[i]);
         }
     }

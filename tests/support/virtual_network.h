@@ -55,9 +55,11 @@ public:
     // Holds messages in this direction back, in order, until unclog().
     void clog(const QString& from, const QString& to);
     void unclog(const QString& from, const QString& to);
+    // Each message in this direction takes this much longer.
+    void slowDown(const QString& from, const QString& to, Duration by);
     // Breaks the link; it is dialled again.
     void reset(const QString& a, const QString& b);
-    void healAll(); // cuts and clogs
+    void healAll(); // cuts, clogs and slow directions
     // Lets the cluster speak an older peer protocol, as before an upgrade is finalized. Call this first.
     void useVersion(quint16 version) { m_versionInUse = version; }
     // Links that come up from now on lack these capabilities, as with an older program.
@@ -81,6 +83,7 @@ private:
         bool linked = false; // both directions share this state and the epoch
         bool cut = false;
         bool clogged = false;
+        Duration lag{0};
         NodeId peer; // at the far end
         LinkTerms terms;
         quint64 epoch = 0;

@@ -161,6 +161,7 @@ public:
     const ClusterSecrets& secrets() const { return m_secrets.durable(); }
 
     bool isReachable(NodeId node) const { return m_picture.isReachable(node); }
+    bool isLagging(NodeId node) const { return m_watch.isLagging(node); }
     bool isStopping(NodeId node) const { return m_watch.isStopping(node); }
     // SWIM's state of the member on this node; other observers may see another one.
     SwimState observed(NodeId node) const { return m_watch.stateOf(node); }
@@ -195,6 +196,8 @@ public:
     void resendTable(NodeId peer) { m_tables.sendSoon(peer); }
     // Any message arrived from the peer.
     void heard(NodeId peer);
+    // A message shows that the peer also hears this node.
+    void answered(NodeId peer);
     // The peer is about to stop, and becomes unreachable. Requests that wait for it are still answered, so
     // Events::unreachable follows only when its link breaks or falls silent.
     void peerStops(NodeId peer);

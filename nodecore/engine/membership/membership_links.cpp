@@ -134,7 +134,12 @@ void Membership::tableCameFrom(NodeId peer)
 void Membership::heard(NodeId peer)
 {
     m_absences.watch().heard(peer, m_ports.clock.now());
-    if (!m_watch.heard(peer))
+    m_watch.heard(peer);
+}
+
+void Membership::answered(NodeId peer)
+{
+    if (!m_watch.answered(peer))
         return;
     m_ports.log.write({Severity::Info,
                        "peer-heard-again",
@@ -210,6 +215,7 @@ PeerWatch::Events Membership::watchEvents()
         m_events.membersChanged();
     };
     events.unresponsive = [this](NodeId peer) { becameUnresponsive(peer); };
+    events.answered = [this](NodeId peer) { answered(peer); };
     events.ownCard = [this] { return m_tables.ownCard(); };
     events.card = [this](NodeId from, const QByteArray& card) { m_tables.takeCard(from, card); };
     // The peer that sent the news has the record. The ping shows it a different digest, so it sends its

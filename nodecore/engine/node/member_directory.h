@@ -25,6 +25,7 @@ public:
     NodeId self() const override { return m_membership.self(); }
     const RingView& rings() const override { return m_membership.rings(); }
     bool isReachable(NodeId node) const override { return m_membership.isReachable(node); }
+    bool isLagging(NodeId node) const override { return m_membership.isLagging(node); }
     bool isStopping(NodeId node) const override { return m_membership.isStopping(node); }
     QString nameOf(NodeId node) const override { return m_membership.nameOf(node); }
     ActorId actorOf(NodeId node) const override;

@@ -61,6 +61,8 @@ bool MessageRouter::dispatch(NodeId from, wire::Message&& message)
     if (!m_parts.membership.isAccepted(from))
         return false;
     m_parts.membership.heard(from);
+    if (!mayComeFromDeafPeer(message))
+        m_parts.membership.answered(from);
     const Member* sender = m_parts.membership.table().find(from);
     if (sender && sender->state == MemberState::Removed && !isAcceptedFrom(*sender, message)) {
         m_parts.membership.resendTable(from);

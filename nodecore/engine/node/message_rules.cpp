@@ -41,6 +41,14 @@ bool bringsOutdatedSets(const Member& own, const Member* sender, const wire::Mes
 
 // A member that was written off may hold values that were deleted and reaped since, so nothing is accepted
 // from it.
+bool mayComeFromDeafPeer(const wire::Message& message)
+{
+    if (const auto* state = std::get_if<wire::RingState>(&message))
+        return state->answers == 0;
+    return std::holds_alternative<wire::Probe>(message) || std::holds_alternative<wire::Members>(message) ||
+           std::holds_alternative<wire::IndexState>(message);
+}
+
 bool isAcceptedFrom(const Member& removed, const wire::Message& message)
 {
     return std::visit(

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides which messages a node ignores because of the sender's state or its own. Pure functions.
+// Decides what a message says about its sender, and which ones a node ignores. Pure functions.
 #pragma once
 
 #include "nodecore/engine/membership/table/member.h"
@@ -32,6 +32,9 @@ constexpr bool bringsNone =
 // Returns true if the message carries sets that must not be used, because they may have been deleted and
 // reaped since or because this node has left the ring. sender is null if its record is unknown.
 bool bringsOutdatedSets(const Member& own, const Member* sender, const wire::Message& message);
+
+// True for the messages that a node also sends to peers from which it hears nothing, as behind a one-way cut.
+bool mayComeFromDeafPeer(const wire::Message& message);
 
 // Returns true if a message from a removed member is accepted: only the messages that giving back data needs.
 bool isAcceptedFrom(const Member& removed, const wire::Message& message);

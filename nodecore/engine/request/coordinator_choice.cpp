@@ -35,6 +35,13 @@ bool followsValues(const PutRequest& request)
     return !request.isExpiry;
 }
 
+// Stamps order the overwrites of different coordinators. Other writes have no order without their first
+// primary.
+bool isTooSlowFor(const OperationPorts& ports, NodeId primary, const PutRequest& request)
+{
+    return request.replacesAll && lagsBehindOthers(ports.peers, primary, primariesOf(ports, request.key));
+}
+
 // Returns why a primary does not coordinate the write even if it is reachable.
 std::optional<QString> whyPassedOver(const OperationPorts& ports, NodeId primary, const PutRequest& request)
 {
@@ -43,6 +50,8 @@ std::optional<QString> whyPassedOver(const OperationPorts& ports, NodeId primary
     if (followsValues(request) && !mustAskFullPrimary(request) && !ports.peers.takesValues(primary) &&
         hasPrimaryWithRoom(primariesOf(ports, request.key), ports.peers))
         return QStringLiteral("its disk is full");
+    if (isTooSlowFor(ports, primary, request))
+        return QStringLiteral("it answers too slowly");
     return std::nullopt;
 }
 
@@ -71,6 +80,14 @@ NodeId preferredAmong(const std::vector<NodeId>& primaries, const OperationPorts
 
 } // namespace
 
+bool lagsBehindOthers(const PeerDirectory& peers, NodeId primary, const std::vector<NodeId>& primaries)
+{
+    const auto isPrompt = [&peers](NodeId node) {
+        return peers.isReachable(node) && !peers.isLagging(node) && peers.takesValues(node);
+    };
+    return peers.isLagging(primary) && 2 * std::ranges::count_if(primaries, isPrompt) > std::ssize(primaries);
+}
+
 bool isCoordinatedAtOnce(const OperationPorts& ports, const PutRequest& request)
 {
     const NodeId self = ports.peers.self();
@@ -87,8 +104,9 @@ std::optional<NodeId> usualCoordinatorOf(const OperationPorts& ports, const Repl
         return std::nullopt;
     const NodeId chosen =
         isForFirstPrimary(request) ? primaries.front() : preferredAmong(primaries, ports, ranking);
-    const bool isAble = chosen == ports.peers.self() ? ports.replica.minter().canMint(request.key)
-                                                     : ports.peers.isReachable(chosen);
+    const bool isAble = chosen == ports.peers.self()
+                            ? ports.replica.minter().canMint(request.key)
+                            : ports.peers.isReachable(chosen) && !isTooSlowFor(ports, chosen, request);
     return isAble && ports.peers.takesValues(chosen) ? std::optional(chosen) : std::nullopt;
 }
 

@@ -14,6 +14,9 @@
 
 namespace ringmaster {
 
+// True if the primary lags, while a majority of the primaries answers in time. Otherwise the delay is this
+// node's own, or everybody's, and writes that met at no common node would only disturb each other.
+bool lagsBehindOthers(const PeerDirectory& peers, NodeId primary, const std::vector<NodeId>& primaries);
 // True if any primary will do, and this node is an able one.
 bool isCoordinatedAtOnce(const OperationPorts& ports, const PutRequest& request);
 // Returns nothing if the ring changes, or if the best primary cannot take the write.

@@ -18,6 +18,8 @@ public:
     const HashRing& ring() const { return rings().current(); }
     // As observed by this node; always true for the node itself.
     virtual bool isReachable(NodeId node) const = 0;
+    // True if the node answers so slowly that a write which it coordinates may miss its deadline.
+    virtual bool isLagging(NodeId /*node*/) const { return false; }
     // True if the node is unreachable because it has announced its stop, and may still acknowledge writes.
     virtual bool isStopping(NodeId /*node*/) const { return false; }
     // Returns the id as text if the name is unknown.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/router.h"
 
+#include "nodecore/engine/request/coordinator_choice.h"
 #include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/trace_budget.h"
@@ -16,8 +17,8 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void failAtLeader(const Ports& ports, const Call& call, NodeId leader, ErrorCode code,
-                  const QString& whatHappened)
+RequestResult<PutResponse> failureAtLeader(const Ports& ports, const Call& call, NodeId leader,
+                                           ErrorCode code, const QString& whatHappened)
 {
     auto failed = failureOf(
         call, {code, u"%1 leads this %2, and %3."_s.arg(
@@ -29,7 +30,7 @@ void failAtLeader(const Ports& ports, const Call& call, NodeId leader, ErrorCode
     report.needed = majorityOf(primaries);
     report.coordinator = leader;
     report.missing.push_back({.node = leader, .detail = {}});
-    call.done(std::move(failed));
+    return failed;
 }
 
 } // namespace
@@ -52,19 +53,21 @@ void Router::tryLeaders(const CallPtr& call, size_t first)
         ++first;
     if (first >= primaries.size())
         return m_lead(call);
-    const auto attempt = std::make_shared<Call>(
-        Call{.kind = call->kind, .request = call->request, .done = {}, .deadline = call->deadline});
-    attempt->done = [this, call, first](RequestResult<PutResponse> result) {
-        const bool hasNoMajority = !result && result.error().error.code == ErrorCode::QuorumNotMet;
-        if (hasNoMajority && !result.error().mayExist && hasReachableAfter(*call, first))
-            tryLeaders(call, first + 1);
-        else
-            call->done(std::move(result));
-    };
-    if (primaries[first] == peers.self())
-        m_lead(attempt);
+    if (primaries[first] != peers.self())
+        return forward(call, primaries[first], first);
+    m_lead(std::make_shared<Call>(Call{.kind = call->kind,
+                                       .request = call->request,
+                                       .done = std::bind_front(&Router::endAttempt, this, call, first),
+                                       .deadline = call->deadline}));
+}
+
+void Router::endAttempt(const CallPtr& call, size_t rank, RequestResult<PutResponse> result)
+{
+    const bool hasNoMajority = !result && result.error().error.code == ErrorCode::QuorumNotMet;
+    if (hasNoMajority && !result.error().mayExist && hasReachableAfter(*call, rank))
+        tryLeaders(call, rank + 1);
     else
-        forward(attempt, primaries[first]);
+        call->done(std::move(result));
 }
 
 // The decisions on an ordinary key meet its overwrites, which pass a full primary by.
@@ -73,9 +76,9 @@ bool Router::mayLead(NodeId primary, const Call& call) const
     const PeerDirectory& peers = m_ports.peers;
     const auto hasRoom = [&peers](NodeId node) { return peers.isReachable(node) && peers.takesValues(node); };
     const Key& key = call.request.key;
-    return peers.isReachable(primary) &&
-           (hasRoom(primary) || m_ports.isStrict(key) ||
-            std::ranges::none_of(peers.ring().preferenceList(m_ports.replica.slot(key)), hasRoom));
+    const std::vector<NodeId>& primaries = peers.ring().preferenceList(m_ports.replica.slot(key));
+    return peers.isReachable(primary) && !lagsBehindOthers(peers, primary, primaries) &&
+           (hasRoom(primary) || m_ports.isStrict(key) || std::ranges::none_of(primaries, hasRoom));
 }
 
 bool Router::hasReachableAfter(const Call& call, size_t index) const
@@ -86,8 +89,11 @@ bool Router::hasReachableAfter(const Call& call, size_t index) const
                                                            [&](NodeId node) { return mayLead(node, call); });
 }
 
-void Router::forward(const CallPtr& call, NodeId leader)
+void Router::forward(const CallPtr& call, NodeId leader, size_t rank)
 {
+    const auto refuse = [&](const QString& why) {
+        endAttempt(call, rank, failureAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, why));
+    };
     const MonoTime now = m_ports.clock.now();
     const PutRequest& request = call->request;
     const wire::RequestId id = m_ports.ids.next();
@@ -99,24 +105,28 @@ void Router::forward(const CallPtr& call, NodeId leader)
                               .write = forwardRequestOf(request, id, budget, m_ports.replica.stamps())};
     if (m_ports.transport.termsWith(leader).version < firstVersionWithKindsOfWrite) {
         if (request.needsMajority)
-            return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"is not finalized yet"_s);
+            return refuse(u"is not finalized yet"_s);
         message.write.began = 0;
     }
     const quint64 subject = wire::subjectOf(message.write);
     if (m_ports.transport.send(leader, wire::encode(std::move(message))) != SendResult::Queued)
-        return failAtLeader(m_ports, *call, leader, ErrorCode::QuorumNotMet, u"its link takes no message"_s);
+        return refuse(u"its link takes no message"_s);
     m_ports.traces.step(request.trace, now, {TraceEvent::Forwarded, leader});
-    call->mayExist = call->kind == Call::Kind::Write;
     call->timer = m_ports.timers.startAt(
         call->deadline, [this, id] { giveUp(id, ErrorCode::DeadlinePassed, u"has not answered in time"_s); });
-    m_forwarded.emplace(id, Forwarded{.call = call, .to = leader, .subject = subject, .sent = now});
+    m_forwarded.emplace_hint(
+        m_forwarded.end(), id,
+        Forwarded{.call = call, .to = leader, .rank = rank, .subject = subject, .sent = now});
 }
 
 void Router::giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappened)
 {
     const Forwarded forwarded = std::move(m_forwarded.extract(id).mapped());
-    m_ports.timers.cancel(forwarded.call->timer);
-    failAtLeader(m_ports, *forwarded.call, forwarded.to, code, whatHappened);
+    Call& call = *forwarded.call;
+    m_ports.timers.cancel(call.timer);
+    call.mayExist = call.kind == Call::Kind::Write;
+    endAttempt(forwarded.call, forwarded.rank,
+               failureAtLeader(m_ports, call, forwarded.to, code, whatHappened));
 }
 
 bool Router::answerCheck(NodeId from, wire::RequestId id) const
@@ -158,7 +168,7 @@ void Router::handle(NodeId from, const wire::LeadReply& reply)
     m_ports.timers.cancel(call.timer);
     m_ports.traces.setNeeded(call.request.trace, reply.result.needed);
     m_ports.traces.append(call.request.trace, forwarded.sent, reply.result.steps);
-    call.done(putResultOf(call.request.key, reply.result));
+    endAttempt(forwarded.call, forwarded.rank, putResultOf(call.request.key, reply.result));
 }
 
 void Router::handle(NodeId from, wire::LeadRequest request)

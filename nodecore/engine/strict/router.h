@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Takes each call to the key's leader: the first primary that this node reaches and that reaches a majority.
-// Any node could decide, but two that do so at once outbid each other.
+// Takes each call to the key's leader: the first primary that answers this node in time, and reaches a
+// majority. Any node could decide, but two that do so at once outbid each other.
 //
 // A write goes to the next primary only if the previous one has said that it wrote nothing.
 #pragma once
@@ -37,6 +37,7 @@ private:
     struct Forwarded {
         CallPtr call;
         NodeId to;
+        size_t rank = 0; // of that node among the primaries
         quint64 subject = 0;
         MonoTime sent;
     };
@@ -44,7 +45,9 @@ private:
     void tryLeaders(const CallPtr& call, size_t first);
     bool mayLead(NodeId primary, const Call& call) const;
     bool hasReachableAfter(const Call& call, size_t index) const;
-    void forward(const CallPtr& call, NodeId leader);
+    void forward(const CallPtr& call, NodeId leader, size_t rank);
+    // Answers the call, or takes it to the next primary.
+    void endAttempt(const CallPtr& call, size_t rank, RequestResult<PutResponse> result);
     void giveUp(wire::RequestId id, ErrorCode code, const QString& whatHappened);
 
     const Ports& m_ports;

@@ -25,15 +25,18 @@ void LinkRecord::asked(quint32 question, MonoTime now)
         m_underWay = Question{question, now};
 }
 
-void LinkRecord::answered(quint32 question, MonoTime now)
+std::optional<Duration> LinkRecord::answered(quint32 question, MonoTime now)
 {
     if (!m_underWay || isEarlier(question, m_underWay->number))
-        return;
+        return std::nullopt;
     if (!m_roundTrip)
         m_problem.reset(); // the peer had not started yet
-    if (question == m_underWay->number)
-        m_roundTrip = RoundTrip{now - m_underWay->askedAt, now, m_roundTrip ? m_roundTrip->number + 1 : 1};
+    const Question measured = *m_underWay;
     m_underWay.reset();
+    if (question != measured.number)
+        return std::nullopt;
+    m_roundTrip = RoundTrip{now - measured.askedAt, now, m_roundTrip ? m_roundTrip->number + 1 : 1};
+    return m_roundTrip->took;
 }
 
 bool LinkRecord::isWorthAsking(MonoTime now) const

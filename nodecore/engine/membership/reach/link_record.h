@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Measures this node's link with one peer: the last round trip time and the last problem. It is shown to
-// people; no decision depends on it. The caller passes the time in.
+// Measures this node's link with one peer: the last round trip time and the last problem. The caller passes
+// the time in.
 #pragma once
 
 #include "nodecore/base/types.h"
@@ -26,8 +26,9 @@ public:
     // A question was sent over the link. Only one question is measured at a time.
     void asked(quint32 question, MonoTime now);
     // The answer to a question arrived. Links keep the order of messages, so the answer to a later question
-    // shows that the measured one was lost.
-    void answered(quint32 question, MonoTime now);
+    // shows that the measured one was lost. Returns the round trip time, if the question was the measured
+    // one.
+    std::optional<Duration> answered(quint32 question, MonoTime now);
     void failed(const QString& why, MonoTime now) { m_problem = {why, now}; }
 
     // Returns true if another question would give new information. Limits the questions to a peer to 50 per

@@ -7,8 +7,10 @@ namespace ringmaster {
 
 bool PeerReach::linkUp(NodeId peer, MonoTime now)
 {
-    m_peers[peer].isLinked = true;
-    return heard(peer, now);
+    Peer& known = m_peers[peer];
+    known.isLinked = true;
+    known.lastTimed = now;
+    return heard(peer);
 }
 
 bool PeerReach::linkDown(NodeId peer, MonoTime now)
@@ -17,6 +19,7 @@ bool PeerReach::linkDown(NodeId peer, MonoTime now)
     const bool wasReachable = known.isReachable();
     known.isLinked = known.answers = known.hasAnnouncedStop = false;
     known.waitsSince.reset();
+    known.roundTrips = {};
     if (wasReachable)
         known.unreachableSince = now;
     return wasReachable;
@@ -33,12 +36,11 @@ bool PeerReach::stops(NodeId peer, MonoTime now)
     return wasReachable;
 }
 
-bool PeerReach::heard(NodeId peer, MonoTime now)
+bool PeerReach::heard(NodeId peer)
 {
     const auto found = m_peers.find(peer);
     if (found == m_peers.end() || !found->second.isLinked)
         return false;
-    found->second.lastHeard = now;
     found->second.waitsSince.reset();
     return !std::exchange(found->second.answers, true) && found->second.isReachable();
 }
@@ -48,6 +50,14 @@ void PeerReach::sent(NodeId peer, MonoTime now)
     const auto found = m_peers.find(peer);
     if (found != m_peers.end() && found->second.isLinked && !found->second.waitsSince)
         found->second.waitsSince = now;
+}
+
+void PeerReach::timed(NodeId peer, Duration roundTrip, MonoTime now)
+{
+    if (const auto found = m_peers.find(peer); found != m_peers.end()) {
+        found->second.roundTrips = {roundTrip, found->second.roundTrips.front()};
+        found->second.lastTimed = now;
+    }
 }
 
 void PeerReach::setSuspect(NodeId peer, bool isSuspect)
@@ -87,8 +97,8 @@ std::vector<NodeId> PeerReach::findUnresponsive(MonoTime now)
 
 std::vector<NodeId> PeerReach::peersToAsk(MonoTime now, size_t most)
 {
-    m_isIdleTurn = !m_isIdleTurn;
-    bool isIdleAsked = !m_isIdleTurn;
+    m_isTimingTurn = !m_isTimingTurn;
+    bool isOneTimed = !m_isTimingTurn;
     std::vector<NodeId> asked;
     auto next = m_peers.upper_bound(m_lastAsked);
     for (size_t i = 0; i < m_peers.size() && asked.size() < most; ++i, ++next) {
@@ -98,13 +108,14 @@ std::vector<NodeId> PeerReach::peersToAsk(MonoTime now, size_t most)
         if (!peer.isLinked)
             continue;
         const bool isLate = peer.waitsSince && now - *peer.waitsSince >= askAfter;
-        const bool isInDoubt = peer.isSuspect || !peer.isReachable() || isLate;
-        const bool isItsTurn = !isIdleAsked && !peer.waitsSince && now - peer.lastHeard >= askAfter;
+        const bool isInDoubt =
+            peer.isSuspect || !peer.isReachable() || isLate || peer.roundTrips.front() >= lagLimit;
+        const bool isItsTurn = !isOneTimed && now - peer.lastTimed >= askAfter;
         if (!isInDoubt && !isItsTurn)
             continue;
         asked.push_back(id);
         if (isItsTurn && !isInDoubt) {
-            isIdleAsked = true;
+            isOneTimed = true;
             m_lastAsked = id;
         }
     }
@@ -121,6 +132,12 @@ bool PeerReach::isReachable(NodeId peer) const
 {
     const auto found = m_peers.find(peer);
     return found != m_peers.end() && found->second.isReachable();
+}
+
+bool PeerReach::isLagging(NodeId peer) const
+{
+    const auto found = m_peers.find(peer);
+    return found != m_peers.end() && found->second.isLagging();
 }
 
 bool PeerReach::isStopping(NodeId peer) const

@@ -2,13 +2,15 @@
 // Tracks which peers can answer requests now: those that are linked and do not leave a request unanswered for
 // too long. The ring does not change because of this. The caller passes the time in.
 //
-// Links in use need no extra messages, because most requests are answered. A peer that does not answer gets a
-// question that any running process answers at once; so does a peer that gossip reports as suspect. Idle
-// links are checked one after another, so the cost does not grow with their number.
+// A peer that does not answer gets a question that any running process answers at once; so does a peer that
+// lags, or that gossip reports as suspect. The other links are timed one after another, so the cost does not
+// grow with their number.
 #pragma once
 
 #include "nodecore/base/types.h"
 
+#include <algorithm>
+#include <array>
 #include <map>
 #include <optional>
 #include <vector>
@@ -28,6 +30,9 @@ public:
     // The same limit for a peer that is suspect or down.
     static constexpr Duration suspectLimit = std::chrono::seconds(1);
 
+    // A peer lags after two round trips in a row of this length. A write may need five before its deadline.
+    static constexpr Duration lagLimit = std::chrono::milliseconds(500);
+
     // since: the time from which peers that were never linked count as unreachable.
     explicit PeerReach(MonoTime since)
         : m_since(since)
@@ -36,11 +41,13 @@ public:
     // Each function returns true if the peer's reachability changed.
     bool linkUp(NodeId peer, MonoTime now);
     bool linkDown(NodeId peer, MonoTime now);
-    bool heard(NodeId peer, MonoTime now);
+    // A message has shown that the peer hears this node.
+    bool heard(NodeId peer);
     // The peer is about to stop. It stays unreachable until its link has broken and a new one is up.
     bool stops(NodeId peer, MonoTime now);
     // A message that should be answered was sent over the link.
     void sent(NodeId peer, MonoTime now);
+    void timed(NodeId peer, Duration roundTrip, MonoTime now);
     void setSuspect(NodeId peer, bool isSuspect);
     // This node was suspended for this long, so answers may be waiting unread.
     void wasSuspended(Duration by);
@@ -52,6 +59,7 @@ public:
 
     bool isLinked(NodeId peer) const;
     bool isReachable(NodeId peer) const;
+    bool isLagging(NodeId peer) const;
     // True from stops() on, while the peer still answers.
     bool isStopping(NodeId peer) const;
     // Zero if the peer is reachable.
@@ -65,17 +73,19 @@ private:
         bool isSuspect = false;
         bool hasAnnouncedStop = false;
         std::optional<MonoTime> waitsSince; // for any answer
-        MonoTime lastHeard;
+        MonoTime lastTimed;
+        std::array<Duration, 2> roundTrips = {}; // the latest first
         MonoTime unreachableSince;
 
         bool isReachable() const { return answers && !hasAnnouncedStop; }
+        bool isLagging() const { return std::ranges::min(roundTrips) >= lagLimit; }
     };
     static bool isOverdue(const Peer& peer, MonoTime now);
 
     MonoTime m_since;
     std::map<NodeId, Peer> m_peers;
     NodeId m_lastAsked;
-    bool m_isIdleTurn = false; // true at every second beat
+    bool m_isTimingTurn = false; // true at every second beat
 };
 
 } // namespace ringmaster

@@ -38,7 +38,10 @@ SwimDetector::Events PeerWatch::swimEvents()
         sendOverLink(to, datagram, wantsAnswer);
     };
     events.answeredOverLink = [this](NodeId from, quint32 ping) {
-        m_records[from].answered(ping, m_ports.clock.now());
+        const MonoTime now = m_ports.clock.now();
+        if (const std::optional<Duration> took = m_records[from].answered(ping, now))
+            m_reach.timed(from, *took, now);
+        m_events.answered(from);
     };
     return events;
 }
@@ -115,12 +118,6 @@ bool PeerWatch::linkUp(NodeId peer)
 bool PeerWatch::linkDown(NodeId peer)
 {
     return m_reach.linkDown(peer, m_ports.clock.now());
-}
-
-bool PeerWatch::heard(NodeId peer)
-{
-    m_swim.heard(peer);
-    return m_reach.heard(peer, m_ports.clock.now());
 }
 
 } // namespace ringmaster

@@ -29,6 +29,7 @@ public:
         std::function<void(NodeId, SwimState)> observed; // stateOf() has changed
         // The peer became unreachable although its link is open.
         std::function<void(NodeId)> unresponsive;
+        std::function<void(NodeId)> answered; // a ping over the link
         std::function<QByteArray()> ownCard;
         std::function<void(NodeId from, const QByteArray& card)> card;
         std::function<void(const SwimNews&, NodeId toldBy)> news;
@@ -56,8 +57,9 @@ public:
     // Each function returns true if the peer's reachability changed.
     bool linkUp(NodeId peer);
     bool linkDown(NodeId peer);
-    bool heard(NodeId peer);
+    bool answered(NodeId peer) { return m_reach.heard(peer); }
     bool stops(NodeId peer) { return m_reach.stops(peer, m_ports.clock.now()); }
+    void heard(NodeId peer) { m_swim.heard(peer); }
     // A request was sent to the peer over its link.
     void sent(NodeId peer) { m_reach.sent(peer, m_ports.clock.now()); }
     void handle(NodeId from, const wire::Probe& probe) { m_swim.receiveOverLink(from, probe.datagram); }
@@ -74,6 +76,7 @@ public:
     }
     bool isLinked(NodeId peer) const { return m_reach.isLinked(peer); }
     bool isReachable(NodeId peer) const { return m_reach.isReachable(peer); }
+    bool isLagging(NodeId peer) const { return m_reach.isLagging(peer); }
     bool isStopping(NodeId peer) const { return m_reach.isStopping(peer); }
     Duration unreachableFor(NodeId peer) const { return m_reach.unreachableFor(peer, m_ports.clock.now()); }
     std::vector<NodeId> linked() const { return m_reach.linked(); }

@@ -28,10 +28,10 @@ private Q_SLOTS:
         PeerReach reach(MonoTime{0s});
         QVERIFY(!reach.isReachable(peer));
         QCOMPARE(reach.unreachableFor(peer, MonoTime{4s}), Duration(4s));
-        QVERIFY(!reach.heard(peer, MonoTime{1s})); // without a link
+        QVERIFY(!reach.heard(peer)); // without a link
         QVERIFY(reach.linkUp(peer, MonoTime{1s}));
         QVERIFY(reach.isReachable(peer));
-        QVERIFY(!reach.heard(peer, MonoTime{2s}));
+        QVERIFY(!reach.heard(peer));
         QVERIFY(reach.linkDown(peer, MonoTime{3s}));
         QVERIFY(!reach.linkDown(peer, MonoTime{3s}));
         QVERIFY(!reach.isReachable(peer));
@@ -54,7 +54,7 @@ private Q_SLOTS:
         QVERIFY(reach.findUnresponsive(MonoTime{10s}).empty());
         QVERIFY(reach.isLinked(peer));
         QCOMPARE(reach.unreachableFor(peer, MonoTime{11s}), Duration(10s));
-        QVERIFY(reach.heard(peer, MonoTime{12s}));
+        QVERIFY(reach.heard(peer));
         QVERIFY(reach.isReachable(peer));
     }
 
@@ -72,7 +72,7 @@ private Q_SLOTS:
         reach.setSuspect(peer, true);
         for (int second = 1; second < 60; ++second) {
             reach.sent(peer, MonoTime{second * 1s});
-            QVERIFY(!reach.heard(peer, MonoTime{second * 1s + 1ms}));
+            QVERIFY(!reach.heard(peer));
             QVERIFY(reach.findUnresponsive(MonoTime{second * 1s + 900ms}).empty());
         }
     }
@@ -89,14 +89,26 @@ private Q_SLOTS:
     {
         PeerReach reach = linkedReach();
         reach.linkUp(NodeId{2}, MonoTime{0s});
-        reach.heard(NodeId{2}, MonoTime{10s});
-        reach.heard(peer, MonoTime{10s});
+        reach.timed(NodeId{2}, 1ms, MonoTime{10s});
+        reach.timed(peer, 1ms, MonoTime{10s});
         reach.sent(peer, MonoTime{10s});
         const MonoTime soon{10s + PeerReach::askAfter - 1ms};
         QVERIFY(reach.peersToAsk(soon, 10).empty());
         QVERIFY(reach.peersToAsk(soon, 10).empty());
         const MonoTime later{10s + PeerReach::askAfter};
         QCOMPARE(reach.peersToAsk(later, 1), std::vector<NodeId>{peer});
+    }
+
+    void aPeerLagsFromItsSecondSlowAnswerToItsFirstQuickOne()
+    {
+        PeerReach reach = linkedReach();
+        reach.timed(peer, 1min, MonoTime{1min});
+        QVERIFY(!reach.isLagging(peer));
+        reach.timed(peer, PeerReach::lagLimit, MonoTime{2min});
+        QVERIFY(reach.isLagging(peer));
+        QCOMPARE(reach.peersToAsk(MonoTime{2min}, 1), std::vector<NodeId>{peer});
+        reach.timed(peer, PeerReach::lagLimit - 1ms, MonoTime{3min});
+        QVERIFY(!reach.isLagging(peer));
     }
 
     void restingLinksAreAskedOneAfterAnother()
