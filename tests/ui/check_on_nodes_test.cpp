@@ -55,7 +55,7 @@ private:
     bool tabTo(const QString& name);
     bool restartSecondNode();
     void startCheck();
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
 
     QTemporaryDir m_folder;
     std::unique_ptr<LocalSource> m_source;
@@ -118,19 +118,6 @@ void CheckOnNodesTest::startCheck()
     QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("toggleCheck")->isEnabled(), patienceMs);
     part<QPushButton>("toggleCheck")->click();
     QTRY_VERIFY_WITH_TIMEOUT(text("promiseCount") != u"0"_s, patienceMs);
-}
-
-void CheckOnNodesTest::shoot(const QString& name)
-{
-    if (!qEnvironmentVariableIsSet("RINGMASTER_SCREENSHOTS"))
-        return;
-    m_window->resize(920, 600);
-    keepScreenshot(*m_window, name + u"-small"_s);
-    m_window->resize(1440, 900);
-    keepScreenshot(*m_window, name + u"-light"_s);
-    m_theme->setMode(ThemeMode::Dark);
-    keepScreenshot(*m_window, name + u"-dark"_s);
-    m_theme->setMode(ThemeMode::Light);
 }
 
 void CheckOnNodesTest::barsKeepTheOrderOfTheSteps()

@@ -26,7 +26,7 @@ protected:
     void type(const char* name, const QString& text, QWidget* in = nullptr) const;
     ClusterCard* card() const; // of the new cluster
     QString cardWords() const { return card() != nullptr ? card()->accessibleDescription() : QString(); }
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
 
     QTemporaryDir m_home;
     QString m_folder;
@@ -68,17 +68,6 @@ inline ClusterCard* ClustersWindowFixture::card() const
             return card;
     }
     return nullptr;
-}
-
-inline void ClustersWindowFixture::shoot(const QString& name)
-{
-    keepScreenshot(*m_window, name + QStringLiteral("-light"));
-    m_window->resize(1440, 900);
-    keepScreenshot(*m_window, name + QStringLiteral("-large"));
-    m_window->resize(m_window->minimumSize());
-    m_theme->setMode(ThemeMode::Dark);
-    keepScreenshot(*m_window, name + QStringLiteral("-dark"));
-    m_theme->setMode(ThemeMode::Light);
 }
 
 } // namespace ringmaster

@@ -57,7 +57,7 @@ private:
     int broken() const { return part<QListView>("brokenList")->model()->rowCount(); }
     // As another program would; returns when the node has answered.
     bool fillDiskBehindTheWindow(const QString& node);
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LocalSource> m_source;
@@ -94,19 +94,6 @@ void FaultsOnNodesTest::cleanupTestCase()
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Stopped, patienceMs);
     m_window.reset();
     m_source.reset();
-}
-
-void FaultsOnNodesTest::shoot(const QString& name)
-{
-    for (const auto& [width, height] : {std::pair{1440, 900}, std::pair{920, 600}}) {
-        m_window->resize(width, height);
-        const QString size = u"%1-%2"_s.arg(name).arg(width);
-        keepScreenshot(*m_window, size + u"-light"_s);
-        m_theme->setMode(ThemeMode::Dark);
-        keepScreenshot(*m_window, size + u"-dark"_s);
-        m_theme->setMode(ThemeMode::Light);
-    }
-    m_window->resize(1440, 900);
 }
 
 void FaultsOnNodesTest::choose(const char* menu, const QString& node)

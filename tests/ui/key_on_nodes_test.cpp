@@ -44,7 +44,7 @@ private:
     bool send(const WriteOrder& order);
     QString stateOf(const QString& node) const;
     QStringList wholeValues() const;
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_panel, m_theme, name); }
 
     QTemporaryDir m_folder;
     Theme m_theme{ThemeMode::Light};
@@ -129,14 +129,6 @@ QStringList KeyOnNodesTest::wholeValues() const
             values.append(box->toPlainText());
     }
     return values;
-}
-
-void KeyOnNodesTest::shoot(const QString& name)
-{
-    keepScreenshot(*m_panel, name + u"-light"_s);
-    m_theme.setMode(ThemeMode::Dark);
-    keepScreenshot(*m_panel, name + u"-dark"_s);
-    m_theme.setMode(ThemeMode::Light);
 }
 
 void KeyOnNodesTest::aKeyWrittenOnBothSidesLeadsToItsMerge_data()

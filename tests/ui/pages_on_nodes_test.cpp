@@ -67,7 +67,7 @@ private:
     QString label(const char* name) const { return part<QLabel>(name)->text(); }
     std::optional<ClientValue> get(const QByteArray& key, int quorum);
     int rows(const char* table) const { return part<QTableView>(table)->model()->rowCount(); }
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LocalSource> m_source;
@@ -133,19 +133,6 @@ std::optional<ClientValue> PagesOnNodesTest::get(const QByteArray& key, int quor
     if (!QTest::qWaitFor([&] { return read.has_value(); }, patienceMs) || !*read)
         return std::nullopt;
     return **read;
-}
-
-void PagesOnNodesTest::shoot(const QString& name)
-{
-    for (const auto& [width, height] : {std::pair{1440, 900}, std::pair{920, 600}}) {
-        m_window->resize(width, height);
-        const QString size = QStringLiteral("%1-%2").arg(name).arg(width);
-        keepScreenshot(*m_window, size + QStringLiteral("-light"));
-        m_theme->setMode(ThemeMode::Dark);
-        keepScreenshot(*m_window, size + QStringLiteral("-dark"));
-        m_theme->setMode(ThemeMode::Light);
-    }
-    m_window->resize(1440, 900);
 }
 
 void PagesOnNodesTest::keysAreFoundByTheirBeginning()

@@ -101,7 +101,7 @@ private:
     // Returns the share of all keys for which the request succeeds.
     double shareServed(RequestTrace::Kind request, bool isSloppy);
     [[nodiscard]] bool writeTombstones();
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, m_theme, u"plan-"_s + name); }
 
     QTemporaryDir m_folder;
     Theme m_theme{ThemeMode::Light};
@@ -233,18 +233,6 @@ bool PlanOnNodesTest::writeTombstones()
     m_source->client().batch(entries, {}, &waiter,
                              [&](const auto& results) { isWritten = results.has_value(); });
     return QTest::qWaitFor([&] { return isWritten.has_value(); }, patienceMs) && *isWritten;
-}
-
-void PlanOnNodesTest::shoot(const QString& name)
-{
-    if (qEnvironmentVariableIsEmpty("RINGMASTER_SCREENSHOTS"))
-        return;
-    m_window->resize(m_window->minimumSize());
-    m_theme.setMode(ThemeMode::Dark);
-    keepScreenshot(*m_window, u"plan-%1-smallest-dark"_s.arg(name));
-    m_window->resize(1440, 900);
-    m_theme.setMode(ThemeMode::Light);
-    keepScreenshot(*m_window, u"plan-"_s + name);
 }
 
 void PlanOnNodesTest::aDraftIsEditedAndThrownAway()

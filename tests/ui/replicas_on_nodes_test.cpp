@@ -79,7 +79,7 @@ private:
     void tabTo(const char* name, Qt::Key key = Qt::Key_Tab);
     void openUndo(const QByteArray& key, const QString& restored);
     void awaitUndoClosed();
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, m_theme, name); }
 
     QTemporaryDir m_folder;
     Theme m_theme{ThemeMode::Light};
@@ -187,19 +187,6 @@ void ReplicasOnNodesTest::awaitUndoClosed()
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->findChild<UndoPrompt*>(), patienceMs);
     m_window->activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
-}
-
-void ReplicasOnNodesTest::shoot(const QString& name)
-{
-    m_window->resize(920, 600);
-    keepScreenshot(*m_window, name + u"-small"_s);
-    m_window->resize(1440, 900);
-    keepScreenshot(*m_window, name + u"-light"_s);
-    if (!qEnvironmentVariableIsSet("RINGMASTER_SCREENSHOTS"))
-        return;
-    m_theme.setMode(ThemeMode::Dark);
-    keepScreenshot(*m_window, name + u"-dark"_s);
-    m_theme.setMode(ThemeMode::Light);
 }
 
 void ReplicasOnNodesTest::hotAndLargeKeysAreRanked()

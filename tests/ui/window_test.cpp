@@ -73,7 +73,7 @@ private:
     QStringList jsonShown(const char* list) const;
     QString nodeWords(const char* name) const;
     bool misses(const char* observer, const char* member);
-    void shoot(const QString& name);
+    void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<LocalSource> m_source;
@@ -156,14 +156,6 @@ bool WindowTest::misses(const char* observer, const char* member)
         return false;
     const MemberSnapshot* found = findMember(view->members, QString::fromLatin1(member));
     return found != nullptr && !found->reachable;
-}
-
-void WindowTest::shoot(const QString& name)
-{
-    keepScreenshot(*m_window, name + QStringLiteral("-light"));
-    m_theme->setMode(ThemeMode::Dark);
-    keepScreenshot(*m_window, name + QStringLiteral("-dark"));
-    m_theme->setMode(ThemeMode::Light);
 }
 
 void WindowTest::threeNodesComeUpAndEveryKeyCanBeReadAndWritten()
