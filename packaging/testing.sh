@@ -99,12 +99,13 @@ prepare_tests() {
     build "$preset" "${targets[@]}"
 }
 
-# Runs three tests for each core, because most wait for processes, timers or the disk: see tests/schedule.cmake.
+# Runs several tests for each core, because most wait for processes, timers or the disk: see tests/schedule.cmake.
 run_tests() {
-    local code=0
+    local code=0 places=5
     [ "$build_only" = no ] || return 0
+    [ -z "$(chosen_with_label long)" ] || places=3 # these keep clusters under load
     ctest --test-dir "$ringmaster_source/build/$preset" --output-on-failure --no-tests=error \
-        --parallel "$((3 * $(nproc)))" "${ctest_arguments[@]}" || code=$?
+        --parallel "$((places * $(nproc)))" "${ctest_arguments[@]}" || code=$?
     if [ ${#left_out[@]} != 0 ]; then
         say "Left out: outside services, the browser, packaging and the long runs. --all adds these ${#left_out[@]}:"
         echo "${left_out[*]}" | fold -s -w 100 | sed 's/^/    /' >&2

@@ -1,5 +1,5 @@
-# Which tests ctest starts first, and which may run together. packaging/test gives each core three places, because a
-# test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
+# Which tests ctest starts first, and which may run together. packaging/test gives each core several places, because
+# a test of real processes mostly waits. The tests that compute take turns, so that they never fill all places.
 # The entries are as in labels.cmake.
 
 # A cluster under load keeps two cores busy by itself.
