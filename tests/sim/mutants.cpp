@@ -127,7 +127,7 @@ std::vector<MutantCase> mutantsOfData()
          .name = "IgnorePrimaryQuorum",
          .breaks = "PR and PW count primaries only",
          .isQuick = true,
-         .firstSeed = 97},
+         .firstSeed = 141},
         {Mutant::SkipContextOnWrite, "SkipContextOnWrite", "a write supersedes what its context covers",
          true},
         {Mutant::AckMergeBeforeCommit, "AckMergeBeforeCommit",
@@ -195,9 +195,12 @@ std::vector<MutantCase> mutantsOfStore()
     return {
         {Mutant::FilterForgetsKeys, "FilterForgetsKeys",
          "the filter of the store knows every key that is on the disk", false, nullptr, true},
-        {Mutant::LateReadHidesWrite, "LateReadHidesWrite",
-         "a late read of the disk never hides a newer write", false,
-         [](const Scenario& scenario) { return hasSlowReads(scenario.seed); }, true},
+        {.mutant = Mutant::LateReadHidesWrite,
+         .name = "LateReadHidesWrite",
+         .breaks = "a late read of the disk never hides a newer write",
+         .needs = [](const Scenario& scenario) { return hasSlowReads(scenario.seed); },
+         .isOfDisk = true,
+         .firstSeed = 229},
     };
 }
 
@@ -239,7 +242,7 @@ std::vector<MutantCase> mutantsOfStrictKeys()
          .breaks = "until the votes have moved, a round needs a majority of each ring",
          .isQuick = true,
          .needs = changesTheRing,
-         .firstSeed = 741},
+         .firstSeed = 1441},
         {Mutant::IgnoreAcceptedValues, "IgnoreAcceptedValues",
          "a proposer builds on the latest accepted value", true},
         {Mutant::ReapForgetsBallot, "ReapForgetsBallot",
