@@ -240,7 +240,10 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
 {
     const bool isEqual = m_options.skipsEqual &&
                          readsLike(found, job->record, std::chrono::milliseconds(job->clock.elapsed()));
-    if (isEqual || (m_options.onConflict == OnConflict::Skip && !found.siblings.isEmpty())) {
+    const bool isPresent = std::ranges::any_of(found.siblings, [](const ClientSibling& sibling) {
+        return !sibling.deleted && !sibling.overwritten;
+    });
+    if (isEqual || (m_options.onConflict == OnConflict::Skip && isPresent)) {
         ++m_skipped;
         return finish(job);
     }

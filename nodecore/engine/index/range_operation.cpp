@@ -3,6 +3,7 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/request/admission.h"
+#include "nodecore/engine/version/edit.h"
 
 #include <algorithm>
 #include <utility>
@@ -139,7 +140,7 @@ void RangeOperation::addRead(size_t place, RequestResult<GetResponse> result)
     }
     const qsizetype bytes = key.size() + bytesOfItem(result->siblings);
     m_largestRead = std::max(m_largestRead, bytes);
-    read.exists = result->siblings.hasValue();
+    read.exists = isPresent(result->siblings);
     if (!read.exists || m_request.detail != RangeRequest::Detail::Values)
         return;
     read.found = std::move(result->siblings);

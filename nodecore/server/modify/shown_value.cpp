@@ -25,8 +25,15 @@ std::vector<Sibling> lastSiblings(const SiblingSet& siblings)
 
 } // namespace
 
+bool showsAnyValue(const SiblingSet& siblings)
+{
+    return crdt::soleTypeOf(siblings) ? isPresent(siblings) : siblings.hasValue();
+}
+
 std::optional<Sibling> latestValue(const SiblingSet& siblings)
 {
+    if (!showsAnyValue(siblings))
+        return std::nullopt;
     std::optional<Sibling> latest;
     for (const Sibling& each : lastSiblings(siblings)) {
         // Of the writes of one node, the set lists the latest first.

@@ -9,6 +9,10 @@
 
 namespace ringmaster {
 
+// For a client that is shown all siblings, also overwritten ones. A set or a map that a delete has emptied is
+// absent for every client.
+bool showsAnyValue(const SiblingSet& siblings);
+
 // Among overwrites alone, the last. Otherwise the value that was written last by the clocks of the nodes that
 // took the writes, and the first in the set where the times are equal; deletes then do not count. nullopt:
 // the key has no value.

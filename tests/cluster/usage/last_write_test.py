@@ -103,6 +103,7 @@ class LastWrite(Usage):
 
     def test_each_side_of_a_split_overwrites_and_only_one_decides(self):
         nodes = self.cluster(size=5)
+        self.box.ctl("index", "add", "k")
         order = [each["node"] for each in nodes[0].api("placement/k")["preference_list"]]
         nodes.sort(key=lambda node: order.index(node.name) if node.name in order else len(order))
         minority, majority = [nodes[0], nodes[3]], [nodes[1], nodes[2], nodes[4]]
@@ -125,6 +126,7 @@ class LastWrite(Usage):
         self.assertEqual(values(nodes[1], b"k", "?r=3&newest=true"), [])
         self.assertEqual(nodes[1].call("GET", "/api/v1/raw/k?r=3").status, 404)
         wait_for("Redis reads the delete", lambda: most("GET", "k") is None)
+        self.assertEqual([most("KEYS", "k*"), most("KEYS", "*")], [[], []])  # with the index, and without it
         self.assertEqual(most("HSET", "k", "field", "value"), 1)
 
     def test_a_minority_neither_prolongs_a_lock_nor_keeps_a_deleted_hash(self):
@@ -144,7 +146,22 @@ class LastWrite(Usage):
             self.cut(node, [])
         settle(nodes)
         self.assertEqual(most("KEYS", login), [])
+        for path in f"kv/{login}?r=3", f"kv/{login}?r=3&newest=true", f"raw/{login}?r=3":
+            self.assertEqual(nodes[1].call("GET", f"/api/v1/{path}").status, 404, path)
         self.assertEqual(most.pipeline([["EXISTS", login], ["HSET", login, "user", "eve"], ["TTL", login]]), [0, 1, -1])
+
+    def test_an_import_skips_no_key_whose_last_write_is_a_delete(self):
+        one, two, three = nodes = self.cluster()
+        self.cut(three, [one, two])
+        for node, value, quorum in (three, b"overwritten", 1), (one, None, 2):
+            for key in b"first", b"last":
+                node.write(key, value, query=f"?overwrite=true&w={quorum}")
+        self.cut(three, [])
+        settle(nodes)
+        self.assertEqual(values(one, b"first", "?r=3"), ["(deleted)", "overwritten"])
+        keys = ["first", *range(2000), "last"]  # an import sends its later records in bulk
+        self.said(0, "import", self.save("in.tsv", "".join(f"{key}\tnew\n" for key in keys)), "--on-conflict", "skip")
+        self.assertEqual([values(one, key, "?r=3") for key in (b"first", b"last")], [["new"], ["new"]])
 
     def test_a_cut_link_gives_each_member_of_a_set_to_one_client(self):
         one, two, _ = self.cluster()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The routes of an import: the contexts of many keys, and then their values. See protocol/bulk_format.h.
+#include "nodecore/engine/version/edit.h"
 #include "nodecore/engine/version/read_view.h"
 #include "nodecore/protocol/bulk_format.h"
 #include "nodecore/protocol/route.h"
@@ -94,7 +95,7 @@ private:
 
     BulkResult resultOf(const Key& key, const SiblingSet& set) const
     {
-        return {set.hasValue() ? BulkOutcome::Present : BulkOutcome::Absent,
+        return {isPresent(set) ? BulkOutcome::Present : BulkOutcome::Absent,
                 set.isEmpty() ? QByteArray() : m_keys.tokens().tokenOf(readView(set).context, set, key)};
     }
 

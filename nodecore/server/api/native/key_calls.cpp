@@ -167,7 +167,8 @@ int beginRead(JsonWriter& json, const GetResponse& response, const Key& key, Ans
               const KeyPorts& ports)
 {
     const ShownSet shown{key, response.siblings, ports.keys.tokens(), viewOfRead(response.siblings, with)};
-    const bool isAbsent = with.onlyNewest ? !latestValue(response.siblings) : !response.siblings.hasValue();
+    const bool isAbsent =
+        with.onlyNewest ? !latestValue(response.siblings) : !showsAnyValue(response.siblings);
     if (isAbsent) {
         beginError(json, ErrorWord::Absent, QStringLiteral("Nothing is stored under this key."));
         writeKey(json, key);

@@ -15,6 +15,7 @@
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/node_json.h"
 #include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <algorithm>
 
@@ -61,7 +62,8 @@ void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
         if (result)
             result->siblings.hideOverwritten();
         const auto view = viewOfRead(result ? result->siblings : SiblingSet(), with);
-        if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 && view.left == 0)
+        if (std::ranges::count(view.siblings, false, &Sibling::tombstone) == 1 && view.left == 0 &&
+            showsAnyValue(result->siblings))
             return sendRaw(reply, *std::ranges::find(view.siblings, false, &Sibling::tombstone),
                            ports.keys.tokens().tokenOf(view.context, result->siblings, key), noneMatch);
         HttpAnswer answer = readAnswer(result, key, with, ports);

@@ -51,7 +51,7 @@ QString TtlWrite::contradiction() const
 
 std::optional<Precondition> TtlWrite::unmetCondition(const SiblingSet& found) const
 {
-    if (request.precondition == Precondition::Present && !found.hasValue())
+    if (request.precondition == Precondition::Present && !isPresent(found))
         return Precondition::Present;
     if (request.precondition != Precondition::Unchanged && request.context.isEmpty())
         return std::nullopt;

@@ -4,6 +4,7 @@
 #include "nodecore/engine/version/read_view.h"
 #include "nodecore/server/api/resp/commands.h"
 #include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/modify/shown_value.h"
 
 namespace ringmaster {
 
@@ -37,7 +38,7 @@ void ringGet(RespCall call)
                             const std::optional<Error> refused = refusedWithoutSecret(ports.keys.secrets());
                             if (!result || refused)
                                 writeError(reply, respErrorOf(refused ? *refused : result.error().error));
-                            else if (!result->siblings.hasValue())
+                            else if (!showsAnyValue(result->siblings))
                                 reply.null();
                             else
                                 writeVersions(reply, result->siblings, key, ports.keys.tokens());

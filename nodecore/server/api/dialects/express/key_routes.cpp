@@ -7,6 +7,7 @@
 #include "nodecore/server/api/dialects/express/clock.h"
 #include "nodecore/server/api/dialects/express/route_groups.h"
 #include "nodecore/server/api/secret_refusal.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <algorithm>
 #include <limits>
@@ -53,7 +54,7 @@ HttpAnswer absentAnswer()
 
 void answerRead(const DialectPorts& ports, const Key& key, const SiblingSet& siblings, const HttpReply& reply)
 {
-    if (!siblings.hasValue())
+    if (!showsAnyValue(siblings))
         return reply.send(absentAnswer());
     const ReadView view = readView(siblings);
     JsonWriter json(1024);
@@ -135,7 +136,7 @@ void refuseClock(const DialectPorts& ports, const ApiRequest& request, QByteArra
                    [reply, invalid](const RequestResult<GetResponse>& seen) {
                        if (!seen)
                            return refuse(reply, seen.error().error);
-                       if (seen->siblings.hasValue())
+                       if (showsAnyValue(seen->siblings))
                            return reply.fail(invalid);
                        reply.fail(HttpRefusal{ErrorWord::Conflict, nothingToUpdate});
                    });
@@ -171,7 +172,7 @@ void deleteKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& 
                    [reply, ports, options, key = request.key](const RequestResult<GetResponse>& seen) {
                        if (!seen)
                            return refuse(reply, seen.error().error);
-                       if (!seen->siblings.hasValue())
+                       if (!showsAnyValue(seen->siblings))
                            return reply.send(absentAnswer());
                        ports.keys.put({.key = key,
                                        .content = std::nullopt,

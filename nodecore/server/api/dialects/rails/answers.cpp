@@ -8,6 +8,7 @@
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/read_view.h"
 #include "nodecore/engine/version/strict_prefixes.h"
+#include "nodecore/server/modify/shown_value.h"
 
 #include <QJsonDocument>
 
@@ -77,8 +78,10 @@ Result<QJsonObject> siblingsOf(const SiblingSet& set, const std::vector<ActorId>
     const Counts zeros = zeroCounts(set, replicas);
     QJsonObject entries;
     // Sent back, the clock of a deleted key replaces what the delete wrote.
-    if (!set.hasValue())
+    if (!showsAnyValue(set)) {
         addEntry(entries, raisedTo(set.context(), zeros), {});
+        return entries;
+    }
     for (const Sibling& sibling : readView(set).siblings) {
         if (sibling.tombstone)
             continue;
