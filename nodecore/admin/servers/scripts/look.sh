@@ -71,7 +71,8 @@ examine() {
     for tool in tar gzip sha256sum flock setsid sed; do command -v $tool >/dev/null || tell lacks $tool; done
     program=$(command -v "$1") && case $program in /*) ;; *) program=$PWD/$program ;; esac
     [ -z "$program" ] || { tell installed "$program" && "$program" --version 2>&1 | tell_lines says; }
-    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | grep ' 0A ' | tell_lines socket
+    # The listeners come first. The rest of these tables takes long to read.
+    for table in /proc/net/tcp /proc/net/tcp6; do sed -n '1d; / 0A /!q; p' $table 2>/dev/null; done | tell_lines socket
     cat /proc/net/udp /proc/net/udp6 2>/dev/null | grep ' 07 ' | tell_lines socket
     (look none)
     tell folder "$folder"
