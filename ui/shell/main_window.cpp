@@ -83,7 +83,8 @@ void MainWindow::deleteParts()
     qDeleteAll(findChildren<QDialog*>(Qt::FindDirectChildrenOnly));
     delete m_closing;
     delete m_commands;
-    delete takeCentralWidget();
+    m_frame->hide();
+    delete m_frame; // takeCentralWidget() would first restyle every widget
     delete m_acts;
 }
 
