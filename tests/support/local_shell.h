@@ -82,6 +82,7 @@ public:
         for (const QString& name : {u"PATH"_s, u"ASAN_OPTIONS"_s, u"LSAN_OPTIONS"_s, u"TSAN_OPTIONS"_s})
             environment.insert(name, qEnvironmentVariable(qPrintable(name)));
         environment.insert(u"HOME"_s, homeOf(call.server));
+        environment.insert(u"XDG_RUNTIME_DIR"_s, homeOf(call.server));
         environment.insert(u"SSH_CONNECTION"_s, u"- - %1 22"_s.arg(addressOf(call.server)));
         shell.setProcessEnvironment(environment);
         shell.setWorkingDirectory(homeOf(call.server));

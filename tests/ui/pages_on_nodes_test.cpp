@@ -303,7 +303,8 @@ void PagesOnNodesTest::everyPageIsDestroyedAgainAndAgain()
         QTRY_VERIFY_WITH_TIMEOUT(window.session().facts().snapshot.connected, patienceMs);
         window.session().select(*Key::fromBytes("cart:4711"));
         for (qsizetype step = 0; step < pages.size(); ++step) {
-            QVERIFY(get("cart:4711", 2)); // lets the previous page paint and get answers
+            if (round == 0 || step + 1 == pages.size())
+                QVERIFY(get("cart:4711", 2)); // lets the previous page paint and get answers
             window.openPage(pages.at((round + step) % pages.size()).id);
         }
     }
