@@ -1,48 +1,60 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/os/lock_holder.h"
 
-#include <QDir>
 #include <QFile>
 
-#include <sys/stat.h>
+#include <filesystem>
+#include <vector>
 
 namespace ringmaster {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-// Compares open files, because the device number in /proc/locks differs from that of stat() on some file
-// systems.
-bool hasOpen(qint64 pid, const struct stat& wanted)
+namespace fs = std::filesystem;
+
+// A process may end, or refuse to show its files, at any step.
+std::vector<fs::path> entriesOf(const fs::path& folder)
 {
-    const QDir open(u"/proc/%1/fd"_s.arg(pid));
-    for (const QString& number : open.entryList(QDir::Files | QDir::System)) {
-        struct stat one = {};
-        if (::stat(QFile::encodeName(open.filePath(number)).constData(), &one) == 0 &&
-            one.st_dev == wanted.st_dev && one.st_ino == wanted.st_ino)
-            return true;
+    std::vector<fs::path> entries;
+    std::error_code error;
+    for (fs::directory_iterator entry(folder, error); !error && entry != fs::directory_iterator();
+         entry.increment(error))
+        entries.push_back(entry->path());
+    return entries;
+}
+
+// Returns 0 unless the descriptor has a line such as "lock: 1: FLOCK ADVISORY WRITE 7233 00:1a:69483 0 EOF".
+qint64 lockerIn(const fs::path& descriptorInfo)
+{
+    QFile info(descriptorInfo);
+    if (!info.open(QIODevice::ReadOnly))
+        return 0;
+    for (const QByteArray& line : info.readAll().split('\n')) {
+        const QList<QByteArray> words = line.simplified().split(' ');
+        if (words.value(0) == "lock:" && words.value(2) == "FLOCK" && words.value(4) == "WRITE")
+            return words.value(5).toLongLong();
     }
-    return false;
+    return 0;
 }
 
 } // namespace
 
+// /proc/locks would be shorter, but skips lines when other locks end while it is read.
 std::optional<ProcessIdentity> lockHolderOf(const QString& file)
 {
-    struct stat wanted = {};
-    QFile locks(u"/proc/locks"_s);
-    if (::stat(QFile::encodeName(file).constData(), &wanted) != 0 || !locks.open(QIODevice::ReadOnly))
+    const fs::path wanted = QFile::encodeName(file).toStdString();
+    std::error_code error;
+    if (!fs::exists(wanted, error))
         return std::nullopt;
-    // "3: FLOCK  ADVISORY  WRITE 7233 00:1a:69483 0 EOF". Waiting processes have "->" in the second column.
-    for (const QByteArray& line : locks.readAll().split('\n')) {
-        const QList<QByteArray> words = line.simplified().split(' ');
-        if (words.value(1) != "FLOCK" || words.value(3) != "WRITE" ||
-            words.value(5).split(':').last().toULongLong() != wanted.st_ino)
-            continue;
-        const qint64 pid = words.value(4).toLongLong();
-        if (pid > 0 && hasOpen(pid, wanted))
-            return identityOf(pid);
+    for (const fs::path& process : entriesOf("/proc")) {
+        for (const fs::path& descriptor : entriesOf(process / "fd")) {
+            // The name comes first, because a look at a file of another process may wait for its disk.
+            if (fs::read_symlink(descriptor, error).filename() != wanted.filename() ||
+                !fs::equivalent(descriptor, wanted, error))
+                continue;
+            if (const qint64 pid = lockerIn(process / "fdinfo" / descriptor.filename()); pid > 0)
+                return identityOf(pid);
+        }
     }
     return std::nullopt;
 }

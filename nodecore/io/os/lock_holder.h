@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Finds out which process has locked a file, by reading /proc/locks. It does not try to lock the file,
+// Finds out which process has locked a file, by reading /proc. It does not try to lock the file,
 // because that could prevent a node from starting.
 #pragma once
 
