@@ -142,17 +142,23 @@ void Acceptor::remember(const std::vector<wire::Receipt>& receipts)
 // A Learn that fails leaves the vote open, for the Finisher or for anti-entropy.
 void Acceptor::learn(NodeId from, const Item& item)
 {
+    const auto decline = [&](Verdict verdict) {
+        if (!item.round.isNone())
+            refuse(from, item, verdict);
+    };
     const auto& votes = m_voter.votes.votes();
     const auto vote = votes.find(item.key);
     const bool isHeld = vote != votes.end() && vote->second.proposal.ballot == item.ballot;
-    Store::WriteDone done =
-        item.round.isNone() ? [](const Result<void>&) {} : replyOnceStored(from, {item.round, item.key});
+    if (!isHeld && item.set.isEmpty())
+        return decline(Verdict::Outbid); // another round has ended the vote; the proposer then sends the set
     const Result<ProposalContents> contents =
         contentsOfProposal(item.key, isHeld ? vote->second.proposal.set : item.set);
     if (!contents || !m_voter.electorate.isPrimary(m_ports.peers.self(), item.key))
-        return done(failure(ErrorCode::Unavailable, {}));
+        return decline(contents ? Verdict::Busy : Verdict::Damaged);
     remember(contents->lineage.receipts());
-    m_voter.votes.learn(item.key, item.ballot, contents->decoded, std::move(done));
+    m_voter.votes.learn(item.key, item.ballot, contents->decoded,
+                        item.round.isNone() ? [](const Result<void>&) {}
+                                            : replyOnceStored(from, {item.round, item.key}));
 }
 
 } // namespace ringmaster::strict

@@ -149,6 +149,9 @@ void Proposer::query(Phase phase)
                 request.names.push_back(receiptNameOf(call->request));
         }
         voter.promises.observe(request.ballot);
+        // A busy rival has drawn further numbers by the time this prepare arrives, and would always win.
+        if (m_failures > 1)
+            voter.promises.draw(maxCallsPerDecision);
         request.range = m_prepared.range = voter.promises.draw(std::max<quint64>(writes, 1));
     }
     ask(std::move(request));

@@ -5,6 +5,8 @@
 
 #include <QtTest>
 
+#include <array>
+
 using namespace ringmaster;
 using namespace ringmaster::kinds_of_write;
 using namespace std::chrono_literals;
@@ -81,6 +83,40 @@ private Q_SLOTS:
         QCOMPARE(site.last(), QByteArrayList{"last"});
         QCOMPARE(site.put(through, set("healed")).value().quorum.coordinator,
                  site.cluster.node(site.walk[0]).id());
+    }
+
+    void twoLeadersBothGetTheirTurns_data()
+    {
+        QTest::addColumn<int>("syncMs");
+        QTest::addRow("quick disks") << 1;
+        QTest::addRow("slow disks") << 10;
+    }
+
+    // Each end of the cut link leads the key, and they meet at the third primary.
+    void twoLeadersBothGetTheirTurns()
+    {
+        QFETCH(const int, syncMs);
+        Site site;
+        site.cut(0, 1);
+        site.cluster.network().faults().mostDelay = 10ms;
+        site.cluster.runFor(6s);
+        for (const int node : site.walk)
+            site.cluster.setCommitDelay(node, syncMs * 1ms);
+        PutRequest write = set("decided");
+        write.needsMajority = true;
+        write.options.timeout = 1s;
+        std::array<Answer, 6> clients;
+        for (int answered = 0; answered < 1000; site.cluster.runFor(200us)) {
+            for (size_t client = 0; client < clients.size(); ++client) {
+                const Answer last = clients[client];
+                if (last && !last->has_value())
+                    continue;
+                if (last && !**last)
+                    QFAIL(qPrintable((*last)->error().error.message));
+                answered += last ? 1 : 0;
+                clients[client] = site.begin(client % 3, write);
+            }
+        }
     }
 
     void theFirstPrimaryStaysIfAllLag()
