@@ -35,16 +35,40 @@ std::chrono::milliseconds ageOfReceivedData(int socket)
         getsockopt(socket, IPPROTO_TCP, TCP_INFO, &info, &size) == 0 ? info.tcpi_last_data_recv : 0);
 }
 
-bool sendLocalDatagram(const QByteArray& address, const QByteArray& message)
+namespace {
+
+// Returns the length of `to`, or 0 if the address is not valid.
+socklen_t setLocalAddress(sockaddr_un& to, const QByteArray& address)
 {
-    sockaddr_un to{.sun_family = AF_UNIX, .sun_path = {}};
     const bool isAbstract = address.startsWith('@');
     if ((!isAbstract && !address.startsWith('/')) || address.size() > std::ssize(to.sun_path))
-        return false;
+        return 0;
+    to.sun_family = AF_UNIX;
     std::ranges::copy(address, to.sun_path);
     if (isAbstract)
         to.sun_path[0] = '\0';
-    const auto length = static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address.size());
+    return static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address.size());
+}
+
+} // namespace
+
+bool claimName(const QByteArray& name)
+{
+    sockaddr_un address{};
+    const socklen_t length = setLocalAddress(address, '@' + name);
+    const int descriptor = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (::bind(descriptor, reinterpret_cast<const sockaddr*>(&address), length) == 0)
+        return true;
+    ::close(descriptor);
+    return false;
+}
+
+bool sendLocalDatagram(const QByteArray& address, const QByteArray& message)
+{
+    sockaddr_un to{};
+    const socklen_t length = setLocalAddress(to, address);
+    if (length == 0)
+        return false;
     const int descriptor = ::socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0);
     if (descriptor < 0)
         return false;

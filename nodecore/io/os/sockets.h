@@ -17,6 +17,10 @@ qint64 unacknowledgedBytes(int socket);
 // How long ago a TCP connection has last received data. 0 if unknown.
 std::chrono::milliseconds ageOfReceivedData(int socket);
 
+// Holds a name of the abstract namespace until this process ends. Returns false if a process holds it
+// already.
+bool claimName(const QByteArray& name);
+
 // Sends one datagram to a Unix socket, and waits while its queue is full. address: an absolute path, or '@'
 // and a name in the abstract namespace (unix(7)). Returns false if the address is neither, or nobody listens.
 bool sendLocalDatagram(const QByteArray& address, const QByteArray& message);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/launch/local/ports.h"
 
+#include "nodecore/io/os/sockets.h"
+
 #include <QRandomGenerator>
 #include <QTcpServer>
 #include <QUrl>
@@ -20,12 +22,12 @@ bool isFree(int port)
 QList<int> freePorts(int count)
 {
     constexpr int choice = lastChosenPort - firstChosenPort + 1;
-    // Start at a random port, so that programs that choose at the same time find different ones.
+    // A random start seldom meets the ports of a stopped cluster.
     const int begin = QRandomGenerator::global()->bounded(choice);
     QList<int> ports;
     for (int i = 0; i < choice && ports.size() < count; ++i) {
         const int port = firstChosenPort + (begin + i) % choice;
-        if (isFree(port))
+        if (isFree(port) && claimName("ringmaster-port-" + QByteArray::number(port)))
             ports.append(port);
     }
     return ports;

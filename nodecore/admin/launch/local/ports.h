@@ -15,7 +15,7 @@ inline constexpr int firstChosenPort = 10000;
 inline constexpr int lastChosenPort = 32767;
 
 // `count` different ports of 127.0.0.1 that are free now, within the range above. Fewer if there are not
-// enough.
+// enough. While this process runs, no other call on the machine returns them, also before a node listens.
 QList<int> freePorts(int count);
 // The first free port from `port` on that is not in `except`; 0 if there is none.
 int freePortFrom(int port, const QList<int>& except);

@@ -46,11 +46,22 @@ struct Clash {
 class ObstaclesTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
+    void noPortIsChosenTwice();
     void theLastLineTellsWhyANodeEnded_data();
     void theLastLineTellsWhyANodeEnded();
     void onlyThePortInUseChanges();
     void clustersOfOneNameAreKeptApart();
 };
+
+void ObstaclesTest::noPortIsChosenTwice()
+{
+    QSet<int> chosen;
+    for (int call = 0; call < 100; ++call) {
+        for (const int port : freePorts(6))
+            chosen << port;
+    }
+    QCOMPARE(chosen.size(), 600);
+}
 
 void ObstaclesTest::theLastLineTellsWhyANodeEnded_data()
 {
