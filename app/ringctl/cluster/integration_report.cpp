@@ -31,7 +31,7 @@ constexpr std::array<IntegrationTrouble, 12> integrationTroubles{{
     {redis_word::section, redis_word::crossSlot,
      "WARNING: Redis clients of %1 were refused transactions with several keys. See ringnode --redis-multi."_L1},
     {redis_word::section, redis_word::selectRefused,
-     "WARNING: Redis clients of %1 were refused their database, and may use database 0 instead. See \"ringctl redis databases --help\"."_L1},
+     "WARNING: Redis clients of %1 were refused their database. See \"ringctl redis databases --help\"."_L1},
     {kafka_word::section, kafka_word::problem, "WARNING: %1 cannot deliver to Kafka: %2"_L1},
     {kafka_word::section, kafka_word::scanSlotsLeft,
      "Kafka also lacks older keys of %1. They are sent when no change waits."_L1},

@@ -52,14 +52,16 @@ class Databases(Usage):
         self.assertIn("version", node.read(b"redis-db/2/lock:a"))
         self.assertEqual(link.pipeline([["INCR", "b"], ["SELECT", 0], ["INCR", "b"]]), [3, "+OK", 1])
 
-    def test_no_flush_follows_a_refused_select(self):
+    def test_no_command_on_keys_follows_a_refused_select(self):
         node = self.single()
         link = self.client(node, 0)
         link("SET", "k", "v")
         for refused in "SELECT 99", "SELECT -1", "SELECT one", "SELECT", "MULTI;SELECT 1;EXEC":
-            replies = link.pipeline([each.split() for each in f"{refused};FLUSHDB;FLUSHALL;SELECT 0;GET k".split(";")])
-            self.assertEqual(replies[-1], b"v", replies)
-        self.assertIn("Nothing was deleted", self.cli(node, "-n", 99, "FLUSHDB"))
+            link.pipeline([each.split() for each in refused.split(";")])
+            for command in "GET k;SET k w;DEL k;MGET k;EVAL return 0;KEYS *;SCAN 0;DBSIZE;FLUSHDB;FLUSHALL".split(";"):
+                self.assertIn("has no database", link(*command.split()), command)
+            self.assertEqual(link.pipeline([["PING"], ["SELECT", 0], ["GET", "k"]]), ["+PONG", "+OK", b"v"])
+        self.assertIn("has no database", self.cli(node, "-n", 99, "FLUSHDB"))
         self.assertEqual((link("FLUSHDB"), link("GET", "k")), ("+OK", None))
 
     def test_the_switch_reaches_all_nodes_and_moves_no_key(self):
@@ -67,8 +69,9 @@ class Databases(Usage):
         self.client(nodes[2], 1)("SET", "k", "own")
         self.said(0, "redis", "databases", "off", "--yes")
         fallen_back = Resp(self.box, nodes[1].redis)
-        replies = fallen_back.pipeline([["SELECT", 1], ["SET", "k", "shared"], ["FLUSHDB"]])
-        self.assertEqual([reply[0] for reply in replies], ["-", "+", "-"])
+        replies = fallen_back.pipeline([["SELECT", 1], ["SET", "k", "stray"], ["FLUSHDB"]])
+        self.assertEqual([reply[0] for reply in replies], ["-", "-", "-"])
+        self.client(nodes[1], 0)("SET", "k", "shared")
         self.assertIn("redis databases", self.said(0, "status"))
         nodes[2].stop()
         self.assertIn("n3 is unreachable", self.box.run("ringctl", "redis", "databases", "on", "--yes").stderr)

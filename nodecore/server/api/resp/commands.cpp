@@ -39,6 +39,13 @@ RespCommandSpec RespCommandSpec::despiteSiblings() const
     return spec;
 }
 
+RespCommandSpec RespCommandSpec::onDatabase() const
+{
+    RespCommandSpec spec = alone();
+    spec.coversDatabase = true;
+    return spec;
+}
+
 RespCommandSpec RespCommandSpec::alone() const
 {
     RespCommandSpec spec = *this;

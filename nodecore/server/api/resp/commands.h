@@ -61,7 +61,8 @@ struct RespSession {
     RespVersion version = RespVersion::Two;
     RespSiblings siblings = RespSiblings::Refuse;
     int database = 0;
-    // The last SELECT asked for another database and was refused. Libraries go on regardless.
+    // The last SELECT asked for another database and was refused. Libraries go on regardless, so the
+    // connection takes no command on keys.
     bool isInWrongDatabase = false;
     // Whether the cluster had databases when the client asked for one of 1 to 15.
     std::optional<bool> hadDatabases;
@@ -107,9 +108,10 @@ struct RespCommandSpec {
     Permission permission = Permission::Read; // of a command without keys
     CellFunction apply = nullptr; // what it does in a transaction or a script; null: it is refused there
     bool ignoresSiblings = false;
-    bool isCondition = false; // see CellUpdate
-    bool isScript = false;    // its third word counts the keys that follow
-    bool runsAlone = false;   // between the commands of its connection
+    bool isCondition = false;    // see CellUpdate
+    bool isScript = false;       // its third word counts the keys that follow
+    bool runsAlone = false;      // between the commands of its connection
+    bool coversDatabase = false; // it names no key, and reads or changes all of them
     // In lower case. With this second word the command affects all clients, so a grant is not enough.
     QByteArrayView nodeWideVerb = {};
 
@@ -118,7 +120,9 @@ struct RespCommandSpec {
     RespCommandSpec despiteSiblings() const;
     RespCommandSpec asCondition() const;
     RespCommandSpec alone() const;
+    RespCommandSpec onDatabase() const; // also alone
 
+    bool needsDatabase() const { return firstKey != 0 || isScript || coversDatabase; }
     Permission neededPermission(const RespWords& words) const;
     bool takes(size_t words) const
     {

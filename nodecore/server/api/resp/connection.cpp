@@ -139,7 +139,7 @@ bool RespConnection::answerLocalGets(QByteArrayView& from)
         return false;
     }
     if (!m_replies.empty() || m_reader.isInCommand() || m_session.transaction.isOpen ||
-        m_session.isOnlySubscriber())
+        m_session.isOnlySubscriber() || m_session.isInWrongDatabase)
         return false;
     const LeadingGets gets =
         leadingGetsIn(from.first(std::min(from.size(), m_server.options().maxCommandBytes)),
@@ -195,6 +195,9 @@ void RespConnection::handle(RespCommand received)
     if (!spec->takes(received.words.size()))
         return decline(spec, {.message = QStringLiteral("wrong number of arguments for '%1' command")
                                              .arg(QString::fromLatin1(spec->name))});
+    if (m_session.isInWrongDatabase && spec->needsDatabase())
+        return decline(spec, {.message = QStringLiteral("the last SELECT was refused, so this connection has "
+                                                        "no database. Nothing was done.")});
     Command command{spec, std::move(received.words), {}, 0, *client};
     command.receivedAt = receivedAt();
     if (m_session.database != 0)

@@ -189,10 +189,6 @@ void answerFlush(RespCall call)
     const QByteArray mode = call.words.size() > 1 ? call.words[1].toUpper() : "SYNC";
     if (call.words.size() > 2 || (mode != "SYNC" && mode != "ASYNC"))
         return call.done(errorReply(call, u"syntax error"_s));
-    if (call.session.isInWrongDatabase)
-        return call.done(errorReply(
-            call,
-            u"the last SELECT was refused, so this would flush another database. Nothing was deleted"_s));
     const RespKeyspace keyspace = call.words[0].toLower() == "flushall" ? RespKeyspace() : call.keyspace();
     std::make_shared<Sweep>(call, keyspace, "*", Sweep::Purpose::Delete)->readIndexOrRing();
 }
@@ -201,10 +197,10 @@ void answerFlush(RespCall call)
 
 std::vector<RespCommandSpec> respKeyspaceCommands()
 {
-    return {plainCommand("scan", -2, answerScan, Permission::ReadKeys).alone(),
-            plainCommand("keys", 2, answerKeys, Permission::ReadKeys).alone(),
-            plainCommand("flushdb", -1, answerFlush, Permission::Administer).alone(),
-            plainCommand("flushall", -1, answerFlush, Permission::Administer).alone()};
+    return {plainCommand("scan", -2, answerScan, Permission::ReadKeys).onDatabase(),
+            plainCommand("keys", 2, answerKeys, Permission::ReadKeys).onDatabase(),
+            plainCommand("flushdb", -1, answerFlush, Permission::Administer).onDatabase(),
+            plainCommand("flushall", -1, answerFlush, Permission::Administer).onDatabase()};
 }
 
 } // namespace ringmaster

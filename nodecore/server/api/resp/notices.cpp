@@ -12,11 +12,4 @@ void RespNotices::noteCrossSlot()
             u"a transaction with several keys was refused. Some libraries hide that error. --redis-multi key-by-key runs such transactions, but not atomically"_s);
 }
 
-void RespNotices::noteRefusedSelect()
-{
-    if (!std::exchange(m_seen.hasRefusedSelect, true) && m_warn)
-        m_warn(
-            u"a SELECT was refused, because this cluster has only database 0. Some libraries then use that one. See \"ringctl redis databases --help\""_s);
-}
-
 } // namespace ringmaster

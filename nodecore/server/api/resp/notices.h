@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Uses of the Redis port whose consequences a library may hide from its user. The node logs each kind once,
-// and `ringctl status` shows it.
+// Uses of the Redis port whose consequences a library may hide from its user. `ringctl status` shows them.
 #pragma once
 
 #include "nodecore/server/api/outside_stats.h"
@@ -19,7 +18,7 @@ public:
     {}
 
     void noteCrossSlot();
-    void noteRefusedSelect();
+    void noteRefusedSelect() { m_seen.hasRefusedSelect = true; }
     RedisStats stats() const { return m_seen; }
 
 private:

@@ -304,7 +304,7 @@ std::vector<RespCommandSpec> respServerCommands()
         plainCommand("client", -2, answerClient),
         plainCommand("config", -2, answerConfig),
         plainCommand("command", -1, answerCommand),
-        plainCommand("dbsize", 1, answerDbsize, Permission::Read).alone(),
+        plainCommand("dbsize", 1, answerDbsize, Permission::Read).onDatabase(),
         plainCommand("info", -1, answerInfo, Permission::Read).alone(),
 
     };
