@@ -35,7 +35,6 @@ struct ReplyStyle {
     MonoTime began = {};
     bool isStatusOnly = false;                     // the body of the answer is left out
     std::function<void(int status)> answered = {}; // may be empty
-    QStringList warnings = {};                     // about the request
 };
 
 class HttpConnection : public QObject, private MemoryBudget::Holder, private ByteStream::User {

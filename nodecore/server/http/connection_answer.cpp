@@ -3,25 +3,12 @@
 #include "nodecore/server/http/connection.h"
 #include "nodecore/server/http/listener.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-
 namespace ringmaster {
 
 namespace {
 
 constexpr Duration lingerTime = std::chrono::seconds(2);
 constexpr qsizetype largeAnswer = 64 * 1024;
-
-// Adds the field "warnings" to an answer that is a JSON object.
-HttpAnswer withWarnings(HttpAnswer answer, const QStringList& warnings)
-{
-    if (answer.contentType.startsWith("application/json") && answer.body.startsWith("{\"")) {
-        const QJsonDocument list(QJsonArray::fromStringList(warnings));
-        answer.body.insert(1, QByteArray("\"warnings\":" + list.toJson(QJsonDocument::Compact) + ','));
-    }
-    return answer;
-}
 
 } // namespace
 
@@ -31,8 +18,6 @@ void HttpConnection::answer(quint64 serial, const HttpAnswer& answer)
         return;
     if (m_style.isStatusOnly)
         return write({.status = answer.status, .contentType = {}}, false, m_keepAlive);
-    if (!m_style.warnings.isEmpty())
-        return this->answer(serial, withWarnings(answer, std::exchange(m_style.warnings, {})));
     const bool isLarge = answer.body.size() >= largeAnswer;
     if (isLarge && !m_listener.budget().makeRoomFor(answer.body.size())) {
         if (m_isWriteRequest)
@@ -54,10 +39,6 @@ bool HttpConnection::beginStream(quint64 serial, HttpAnswer first, std::function
     if (!m_isHeadRequest)
         m_onPartSent = std::move(onSent);
     first.isOpenEnded = true;
-    QByteArray fields = first.moreFields.toByteArray();
-    for (const QString& warning : std::as_const(m_style.warnings))
-        fields += "X-Ring-Warning: " + warning.toLatin1() + "\r\n";
-    first.moreFields = fields;
     write(first, !m_isHeadRequest, false);
     return isStreaming();
 }

@@ -62,10 +62,10 @@ Result<Key> keyFromPath(QByteArrayView encoded)
     return Key::fromBytes(*std::move(bytes));
 }
 
-QueryReader::QueryReader(QByteArrayView query, Plus plus)
+QueryReader::QueryReader(QByteArrayView query)
 {
     QByteArray withSpaces;
-    if (plus == Plus::Space) {
+    if (query.contains('+')) {
         withSpaces = query.toByteArray().replace('+', ' ');
         query = withSpaces;
     }
@@ -86,8 +86,7 @@ QueryReader::QueryReader(QByteArrayView query, Plus plus)
             fail(QStringLiteral("The request has more than %1 parameters.").arg(maxParameters));
             return;
         } else {
-            m_parameters.push_back(
-                {.name = *std::move(name), .value = *std::move(value), .hasBarePlus = item.contains('+')});
+            m_parameters.push_back({.name = *std::move(name), .value = *std::move(value)});
         }
     }
 }
@@ -160,12 +159,6 @@ bool QueryReader::word(QByteArrayView name, QByteArrayView onlyValue)
                  .arg(shown(name), shown(*text), shown(onlyValue)));
     }
     return true;
-}
-
-bool QueryReader::hasBarePlus(QByteArrayView name) const
-{
-    return std::ranges::any_of(
-        m_parameters, [name](const Parameter& each) { return each.hasBarePlus && each.name == name; });
 }
 
 Result<void> QueryReader::finish()

@@ -27,10 +27,8 @@ class QueryReader {
 public:
     static constexpr size_t maxParameters = 16;
 
-    enum class Plus : quint8 { Literal, Space };
-
-    // query: the part after the '?'.
-    explicit QueryReader(QByteArrayView query, Plus plus = Plus::Literal);
+    // query: the part after the '?', or the body of a form. A '+' is a space.
+    explicit QueryReader(QByteArrayView query);
 
     // Each function returns nothing if the parameter is missing or invalid.
     std::optional<int> integer(QByteArrayView name, int least, int most);
@@ -39,8 +37,6 @@ public:
     // Returns true if the parameter is given. Any other value than onlyValue is an error.
     bool word(QByteArrayView name, QByteArrayView onlyValue);
 
-    // True if the value has a '+' that was not percent-encoded, and was read as a plus.
-    bool hasBarePlus(QByteArrayView name) const;
     bool hasUnread() const { return !std::ranges::all_of(m_parameters, &Parameter::isUsed); }
     // Returns Malformed if a parameter was invalid, repeated, or not read by any of the functions above.
     [[nodiscard]] Result<void> finish();
@@ -49,7 +45,6 @@ private:
     struct Parameter {
         QByteArray name;
         QByteArray value;
-        bool hasBarePlus = false;
         bool isUsed = false;
     };
 

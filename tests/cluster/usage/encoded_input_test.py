@@ -3,7 +3,6 @@
 
 import json
 import unittest
-import urllib.request
 from urllib.parse import urlencode
 
 from indexed import add_index
@@ -13,26 +12,19 @@ MARKED = "\ufeffmilk"
 
 
 class EncodedInput(Usage):
-    def test_a_plus_is_a_space_on_request_and_otherwise_gets_a_warning(self):
+    def test_a_plus_in_a_query_is_a_space(self):
         node = self.serve("--change-log", "8M")
         add_index([node], "a")
         for key in b"a 1", b"a 3", b"a+1":
             node.write(key, b"v")
         for path, field in ("range?", "items"), ("keys?", "keys"), ("changes?since=oldest&", "changes"):
-            for query, key, warnings in ("a+1", "a+1", 1), ("a%2B1", "a+1", 0), ("a+1&plus=space", "a 1", 0):
-                page = node.api(f"{path}prefix={query}")
-                self.assertEqual(([each["key"] for each in page[field]], len(page.get("warnings", []))), ([key], warnings))
-        bounds = urlencode({"start": "a 2", "end": "a+2"})
-        self.assertEqual(node.api(f"range?plus=space&{bounds}")["count"], 2)
-        self.assertEqual(len(node.api("range?start=a+0&end=a+2")["warnings"]), 2)
+            for query, key in ("a+1", "a 1"), ("a%2B1", "a+1"), ("a+1&plus=space", "a 1"):
+                self.assertEqual([each["key"] for each in node.api(f"{path}prefix={query}")[field]], [key])
+        self.assertEqual(node.api("range?" + urlencode({"start": "a 2", "end": "a+2"}))["count"], 2)
+        self.assertEqual(node.api("kv/a+1")["key"], "a+1")
         for path in "strict", "indexes":
-            self.assertEqual(node.call("PUT", f"/api/v1/{path}?prefix=b+&plus=yes").status, 400)
-            node.api(f"{path}?prefix=b+&plus=space", "PUT")
-            self.assertIn("plus=space", node.call("DELETE", f"/api/v1/{path}?prefix=b+").json["warnings"][0])
-            node.api(f"{path}?prefix=b%20", "DELETE")
-        direct = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with direct.open(f"{node.url}/api/v1/changes?stream=true&prefix=a+") as stream:
-            self.assertIn("plus=space", stream.headers["X-Ring-Warning"])
+            self.assertIn('"b "', json.dumps(node.api(f"{path}?prefix=b+", "PUT")))
+            self.assertNotIn('"b "', json.dumps(node.api(f"{path}?prefix=b%20", "DELETE")))
 
     def test_a_form_needs_a_file_which_may_be_empty(self):
         node = self.serve("--strict", "photo")

@@ -45,7 +45,7 @@ Result<QueryReader> formFields(const HttpRequest& request)
                            QStringLiteral("The body has to be a form: application/x-www-form-urlencoded."));
         fields += '&' + request.body;
     }
-    return QueryReader(fields.replace('+', ' '));
+    return QueryReader(fields);
 }
 
 Result<Key> formKey(const HttpRequest& request)

@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Reads keys and values that clients send as form fields, in the query or in the body.
 //
-// A '+' is a space, as browsers and HTTP libraries write it; the native API leaves a '+' as it is. A route
-// must declare the fields as parameters, or the router refuses them in the query.
+// A route must declare the fields as parameters, or the router refuses them in the query.
 #pragma once
 
 #include "nodecore/server/http/query.h"

@@ -32,7 +32,7 @@ constexpr quint64 workOfSending = 8;
 std::vector<ParameterRule> feedParameters(std::vector<ParameterRule> own)
 {
     own.push_back(bytesParameter(parameter::since));
-    own.push_back(keyParameter(parameter::prefix));
+    own.push_back(bytesParameter(parameter::prefix));
     own.push_back(plusParameter());
     own.push_back(numberParameter(parameter::limit, 1, mostChangesInPage));
     return own;

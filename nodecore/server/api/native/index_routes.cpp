@@ -77,7 +77,7 @@ void changeIndex(const IndexRoutePorts& ports, ApiRequest& request, const HttpRe
 Routes indexRoutes(IndexService& indexes, const NodeNames& names)
 {
     const IndexRoutePorts ports{indexes, names};
-    const std::vector<ParameterRule> prefix{keyParameter(parameter::prefix), plusParameter()};
+    const std::vector<ParameterRule> prefix{bytesParameter(parameter::prefix), plusParameter()};
     const char* const path = route::indexes.data();
     return {
         {HttpMethod::Get, path, Permission::Read, handledBy(listIndexes, ports)},

@@ -267,7 +267,7 @@ Routes keyRoutes(KeyService& keys, const TraceService& traces, const NodeNames& 
          route::keys.data(),
          Permission::ReadKeys,
          handledBy(listKeys, ports),
-         {keyParameter(parameter::prefix), plusParameter(), bytesParameter(parameter::cursor),
+         {bytesParameter(parameter::prefix), plusParameter(), bytesParameter(parameter::cursor),
           numberParameter(parameter::limit, 1, maxKeysPage),
           numberParameter(parameter::first, 0, lastSlot.value),
           numberParameter(parameter::last, 0, lastSlot.value), flagParameter(reach_word::partial)}},

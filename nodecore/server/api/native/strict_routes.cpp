@@ -110,7 +110,7 @@ Result<QByteArray> prefixIn(const ApiRequest& request)
 Routes strictRoutes(StrictService& service, const ClusterSight& cluster, KeyService& keys)
 {
     const StrictPorts ports{service, cluster, keys};
-    const std::vector<ParameterRule> prefix{keyParameter(parameter::prefix), plusParameter()};
+    const std::vector<ParameterRule> prefix{bytesParameter(parameter::prefix), plusParameter()};
     const char* const path = route::strict.data();
     return {{HttpMethod::Get, path, Permission::Read, handledBy(listPrefixes, ports)},
             {HttpMethod::Post,

@@ -23,11 +23,6 @@ ParameterRule bytesParameter(QLatin1StringView name)
     return {.name = name, .kind = ParameterRule::Kind::Bytes};
 }
 
-ParameterRule keyParameter(QLatin1StringView name)
-{
-    return {.name = name, .kind = ParameterRule::Kind::Key};
-}
-
 ParameterRule plusParameter()
 {
     return wordParameter(QLatin1StringView("plus"), QLatin1StringView("space"));
@@ -62,13 +57,6 @@ QByteArray namedParametersIn(QByteArrayView query, std::span<const ParameterRule
     return items.join('&');
 }
 
-QueryReader::Plus meaningOfPlusIn(QByteArrayView query)
-{
-    static const ParameterRule rule = plusParameter();
-    const bool isSpace = query.contains('+') && QueryReader(query).word(rule.name, rule.onlyWord);
-    return isSpace ? QueryReader::Plus::Space : QueryReader::Plus::Literal;
-}
-
 } // namespace
 
 Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const ParameterRule> rules)
@@ -77,8 +65,7 @@ Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const Param
     if (query.isEmpty())
         return parameters;
     const bool ignoresOthers = !rules.empty() && rules.back().kind == ParameterRule::Kind::Others;
-    QueryReader reader(ignoresOthers ? QByteArrayView(namedParametersIn(query, rules)) : query,
-                       meaningOfPlusIn(query));
+    QueryReader reader(ignoresOthers ? QByteArrayView(namedParametersIn(query, rules)) : query);
     for (auto rule = rules.begin(); rule != rules.end() && reader.hasUnread(); ++rule)
         parameters.take(reader, *rule);
     if (const Result<void> read = reader.finish(); !read)
@@ -99,12 +86,6 @@ void Parameters::take(QueryReader& query, const ParameterRule& rule)
         if (const auto flag = query.flag(rule.name))
             m_given.push_back({rule.name, *flag ? 1 : 0});
         return;
-    case ParameterRule::Kind::Key:
-        if (query.hasBarePlus(rule.name))
-            m_warnings.append(QStringLiteral("The + in the parameter \"") + rule.name +
-                              QStringLiteral("\" was read as a plus. If it means a space, add plus=space. "
-                                             "Otherwise write it as %2B."));
-        [[fallthrough]];
     case ParameterRule::Kind::Bytes:
         if (auto bytes = query.bytes(rule.name))
             m_given.push_back({rule.name, 0, *std::move(bytes)});

@@ -6,7 +6,6 @@
 #include "nodecore/server/http/query.h"
 
 #include <QLatin1StringView>
-#include <QStringList>
 #include <QVarLengthArray>
 
 #include <functional>
@@ -16,7 +15,7 @@ namespace ringmaster {
 
 // A parameter that a route accepts. Created by the functions below.
 struct ParameterRule {
-    enum class Kind : quint8 { Number, Flag, Bytes, Key, Word, Deadline, Others };
+    enum class Kind : quint8 { Number, Flag, Bytes, Word, Deadline, Others };
     QLatin1StringView name; // a string literal
     Kind kind = Kind::Bytes;
     int least = 0;
@@ -28,9 +27,7 @@ ParameterRule numberParameter(QLatin1StringView name, int least, std::function<i
 ParameterRule numberParameter(QLatin1StringView name, int least, int most);
 ParameterRule flagParameter(QLatin1StringView name); // true, 1, false or 0
 ParameterRule bytesParameter(QLatin1StringView name);
-// Bytes that are a key, a bound or a prefix. The route also needs plusParameter().
-ParameterRule keyParameter(QLatin1StringView name);
-// plus=space reads each '+' of the query as a space, which is how most libraries encode one.
+// plus=space changes nothing. The manual of 0.3.0 asks for it beside a prefix or a bound.
 ParameterRule plusParameter();
 ParameterRule wordParameter(QLatin1StringView name, QLatin1StringView onlyWord);
 // Milliseconds from 1 to `most`, after which the client no longer wants an answer; see ApiRequest::timeout.
@@ -49,8 +46,6 @@ public:
     QByteArray bytes(QLatin1StringView name) const; // empty if it is not given
     bool has(QLatin1StringView name) const { return find(name) != nullptr; }
     std::optional<Duration> deadline() const { return m_deadline; }
-    // A sentence for each key parameter that may have been misread.
-    const QStringList& warnings() const { return m_warnings; }
 
 private:
     struct Given {
@@ -64,7 +59,6 @@ private:
 
     QVarLengthArray<Given, 4> m_given;
     std::optional<Duration> m_deadline;
-    QStringList m_warnings;
 };
 
 } // namespace ringmaster

@@ -203,10 +203,6 @@ void Router::handle(HttpRequest& http, const HttpReply& reply)
         return answerWithMethods(*path, http.method, reply, style.errors);
     if (const Result<void> resolved = resolve(*route, request); !resolved)
         return reply.fail(resolved.error());
-    if (!request.parameters.warnings().isEmpty()) {
-        style.warnings = request.parameters.warnings();
-        reply.setStyle(style);
-    }
     if (isAudited(*route, *request.principal)) {
         style.answered = auditRequest(*route, request);
         reply.setStyle(style);

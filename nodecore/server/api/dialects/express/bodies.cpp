@@ -18,8 +18,7 @@ tl::unexpected<Error> refused(const QString& message)
 
 Result<WriteBody> formIn(const HttpRequest& request)
 {
-    QByteArray query = request.body;
-    QueryReader form(query.replace('+', "%20"));
+    QueryReader form(request.body);
     WriteBody body;
     body.value = form.bytes("value");
     body.clock = form.bytes("clock").value_or(QByteArray());
