@@ -272,8 +272,11 @@ void FlaskTest::onlyAMeantGetChangesTheRing()
     QVERIFY(QTest::qWaitFor([&] { return node.hosted.node().status().isServing(); }, patienceMs));
     const QByteArray target = "/remove_node/" + node.address();
     HttpApiClient page(node.dialectPort());
-    page.ask("GET", target, {}, {}, "Sec-Fetch-Site: cross-site\r\n");
-    QCOMPARE(page.last.status, 403);
+    for (const char* head : {"Sec-Fetch-Site: cross-site\r\n", "User-Agent: Mozilla/5.0\r\n",
+                             "Referer: http://shop.example/\r\n"}) {
+        page.ask("GET", target, {}, {}, head);
+        QCOMPARE(page.last.status, 403);
+    }
     HttpRawClient raw(node.dialectPort());
     raw.send("HEAD " + target + " HTTP/1.1\r\nHost: localhost\r\n\r\n");
     QCOMPARE(raw.next(true).status, 405);

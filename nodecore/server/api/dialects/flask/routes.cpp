@@ -128,15 +128,20 @@ void setHashRing(const FlaskPorts& ports, ApiRequest& request, const HttpReply& 
 
 // These paths change the cluster by GET. A HEAD must not, and neither must a page of another site that a
 // person's browser shows. Browsers tell the latter by Sec-Fetch-Site, but only to localhost and over HTTPS.
+// Elsewhere each request of a browser may be a page's. A page can hide its Referer, but not the User-Agent.
 std::optional<HttpRefusal> refusedAsUnmeant(const HttpRequest& request)
 {
     if (request.isHead())
         return HttpRefusal{ErrorWord::MethodNotAllowed,
                            QStringLiteral("This path changes the cluster. It takes GET only.")};
-    const QByteArrayView site = request.field("Sec-Fetch-Site").value_or("none");
+    const bool isBrowser =
+        request.field("Referer") || request.field("User-Agent").value_or("").startsWith("Mozilla/");
+    const QByteArrayView site = request.field("Sec-Fetch-Site").value_or(isBrowser ? "unknown" : "none");
     if (site != "none" && site != "same-origin")
-        return HttpRefusal{ErrorWord::Forbidden,
-                           QStringLiteral("A web page of another site must not change the cluster.")};
+        return HttpRefusal{
+            ErrorWord::Forbidden,
+            QStringLiteral("This request may come from a web page, which must not change the cluster. Send "
+                           "it with a program such as curl.")};
     return std::nullopt;
 }
 
