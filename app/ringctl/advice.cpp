@@ -40,19 +40,14 @@ QString optionsFor(const Command& advised, const QString& rest, const Invocation
     const bool isNamed = in.isSet(u"url"_s) || in.isSet(u"dir"_s);
     if (advised.asksNodes || advised.name == u"health")
         return isNamed ? in.clusterOptions() : QString();
-    const bool hasArgument = argument.match(rest).hasMatch();
-    const bool makesCluster =
-        advised.name == u"cluster adopt" || (advised.name == u"cluster start" && !hasArgument);
-    if (!advised.name.startsWith(u"cluster "))
+    if (!advised.name.startsWith(u"cluster ") || !isNamed)
         return {};
-    if (in.isSet(u"dir"_s) || (isNamed && !makesCluster))
+    const bool makesCluster = advised.name == u"cluster adopt" ||
+                              (advised.name == u"cluster start" && !argument.match(rest).hasMatch());
+    if (in.isSet(u"dir"_s) || !makesCluster)
         return in.clusterOptions();
-    // Without an argument, a command on processes ignores RINGCTL_URL; see chooseCluster().
-    if (!in.nodesGiven || hasArgument)
-        return {};
-    if (const QString folder = folderWith(in.nodes); !folder.isEmpty())
-        return folder == defaultClusterFolder() ? QString() : u" --dir "_s + shellQuoted(folder);
-    return makesCluster ? QString() : u" --url "_s + shellQuoted(in.nodes.first().toString());
+    const QString folder = folderWith(in.nodes);
+    return folder.isEmpty() ? QString() : u" --dir "_s + shellQuoted(folder);
 }
 
 // Returns the advice for a stopped node of a local cluster whose other nodes run; otherwise adviceToStart().

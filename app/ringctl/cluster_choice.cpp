@@ -8,11 +8,9 @@
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/launch/local/known_clusters.h"
 #include "nodecore/admin/servers/borrowed_login.h"
-#include "nodecore/admin/servers/ssh/shell_words.h"
 #include "nodecore/client/member_calls.h"
 
 #include <QFile>
-#include <QHostAddress>
 
 namespace ringmaster::ctl {
 
@@ -38,7 +36,7 @@ Result<QList<QUrl>> urlsIn(const QString& folder)
         });
 }
 
-Result<void> chooseFolderByUrl(const Command& command, Invocation& in)
+Result<void> chooseFolderByUrl(Invocation& in)
 {
     in.folder = folderWith(in.nodes);
     if (!in.folder.isEmpty())
@@ -51,13 +49,7 @@ Result<void> chooseFolderByUrl(const Command& command, Invocation& in)
     for (const MemberSnapshot& member : cluster.value_or(ClusterSnapshot()).members)
         members.append(member.url());
     in.folder = folderWith(members);
-    // A variable that is left over from a local cluster must not keep the default one from being used.
-    const QString host = in.nodes.first().host();
-    const bool isOwnMachine = host == u"localhost" || QHostAddress(host).isLoopback();
-    const bool isSilent = !cluster && exitCodeFor(cluster.error()) == ExitCode::NoAnswer;
-    // It is also left over from a cluster that was just destroyed, and all local ones have the same name.
-    const bool mayBeLeftOver = !in.isSet(u"url"_s) && command.name != u"cluster destroy";
-    if (!in.folder.isEmpty() || (isSilent && isOwnMachine && mayBeLeftOver))
+    if (!in.folder.isEmpty())
         return {};
     return failure(
         ErrorCode::Conflict,
@@ -81,19 +73,6 @@ Result<void> chooseNodesByFolder(Invocation& in)
             in.nodes = keepsUrl ? in.nodes : routes.urls;
         });
     });
-}
-
-void warnIfAddressIsIgnored(const Invocation& in)
-{
-    if (!in.nodesGiven || !QFile::exists(ClusterFile::pathIn(defaultClusterFolder())))
-        return;
-    const QString named = folderWith(in.nodes);
-    if (named == defaultClusterFolder())
-        return;
-    const QString way =
-        named.isEmpty() ? QString() : u" For that one, add --dir %1."_s.arg(shellQuoted(named));
-    note(u"ringctl: warning: This command means the cluster in %1, and not the one at %2.%3"_s.arg(
-        defaultClusterFolder(), in.nodes.first().toString(), way));
 }
 
 bool hasOwnOption(const Command& command, const QString& name)
@@ -144,12 +123,11 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
         command.name == u"cluster adopt" || (command.name == u"cluster start" && in.arguments.isEmpty());
     const bool usesFolder = !asksNodes(command, in) && hasOwnOption(command, u"dir"_s) &&
                             command.name.startsWith("cluster "_L1) && !makesCluster;
-    // RINGCTL_URL counts where the command names a node, because each cluster has an n1.
-    const bool namesCluster = in.isSet(u"url"_s) || (in.nodesGiven && !in.arguments.isEmpty());
-    if (usesFolder && namesCluster)
-        return chooseFolderByUrl(command, in);
-    if (usesFolder || (command.name == u"cluster start" && !in.isSet(u"on"_s)))
-        warnIfAddressIsIgnored(in);
+    if (usesFolder && in.nodesGiven)
+        return chooseFolderByUrl(in);
+    // An address of no known cluster leaves the default folder, where a start destroys nothing.
+    if (command.name == u"cluster start" && in.nodesGiven && !in.isSet(u"on"_s))
+        in.folder = folderWith(in.nodes);
     return {};
 }
 

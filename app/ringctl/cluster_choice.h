@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides which cluster a command means, from --dir and --url.
+// Decides which cluster a command means, from --dir, --url and RINGCTL_URL.
 #pragma once
 
 #include "app/ringctl/parts/command.h"
@@ -14,7 +14,7 @@ bool asksNodes(const Command& command, const Invocation& in);
 
 // Sets in.folder. For a command that asks nodes, --dir replaces in.nodes unless --url is given, and opens the
 // way to them; Unavailable says that there is none. A command that acts on processes gets the folder of the
-// cluster at --url, and fails with Conflict if this machine has none.
+// cluster at --url or RINGCTL_URL, and fails with Conflict if this machine has none.
 [[nodiscard]] Result<void> chooseCluster(const Command& command, Invocation& in);
 
 } // namespace ringmaster::ctl

@@ -272,15 +272,12 @@ ExitCode run(const Command& command, const QStringList& arguments)
     if (!nodes)
         return fail(nodes.error(), json);
     invocation.nodes = *nodes;
-    invocation.nodesGiven = parser.isSet(u"url"_s) || qEnvironmentVariableIsSet("RINGCTL_URL");
+    invocation.nodesGiven = parser.isSet(u"url"_s) || !qEnvironmentVariableIsEmpty("RINGCTL_URL");
     if (const Result<void> chosen = chooseCluster(command, invocation); !chosen)
         return chosen.error().code == ErrorCode::Unavailable
                    ? fail(ExitCode::NoAnswer, u"unavailable"_s, chosen.error().message, json)
                    : fail(chosen.error(), json);
-    // Where RINGCTL_URL has not chosen the command's cluster, it must not choose that of an advice.
-    Invocation typed = invocation;
-    typed.nodesGiven = invocation.nodesGiven && asksNodes(command, invocation);
-    rewriteNotes([&typed](const QString& line) { return withClusterOptions(line, typed); });
+    rewriteNotes([typed = invocation](const QString& line) { return withClusterOptions(line, typed); });
     const auto endRewriting = qScopeGuard([] { rewriteNotes(nullptr); });
     if (asksNodes(command, invocation)) {
         if (const auto used = useCredentials(invocation, PasswordPrompt::Allowed); !used)

@@ -217,6 +217,7 @@ class HelpExamples(Usage):
         threading.Thread(target=webhook.serve_forever).start()
         self.addCleanup(webhook.shutdown)
         self.save("webhook.txt", f"http://{self.box.host}:{webhook.server_port}/\n")
+        del self.box.environment["RINGCTL_URL"]
         self.addCleanup(self.box.run, "ringctl", "cluster", "stop")
         self.run_steps([FIRST_START])
         self.box.environment["RINGCTL_URL"] = json.loads(self.box.ctl("cluster", "status", "--json"))["nodes"][0]["url"]

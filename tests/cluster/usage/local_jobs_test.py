@@ -26,19 +26,28 @@ class LocalJobs(Usage):
         default = self.start(self.box.folder / ".local/share/ringmaster/local", "--nodes", 2)
         other = self.start("other", "--nodes", 2)
         by_hand = self.cluster(size=2)[0].url
-        for command in (["kill", "n2"], ["pause", "n2"], ["stop"], ["configure", "--set", "history=1", "--yes"]):
-            self.assertIn("does not manage", self.said(6, "cluster", *command, "--url", by_hand))
-        self.assertIn("does not manage", self.said(6, "cluster", "kill", "n2", RINGCTL_URL=by_hand))
+        before = self.command_lines(default)
+        for command in (["kill", "n2"], ["pause", "n2"], ["resume", "n2"], ["stop", "n2"], ["start", "n2"], ["stop"], ["status"],
+                        ["configure", "--set", "history=1", "--yes"], ["destroy", "local", "--yes"]):
+            for address in by_hand, f"http://{self.box.free_address()}":
+                self.assertIn("does not manage", self.said(6, "cluster", *command, "--url", address))
+                self.assertIn("does not manage", self.said(6, "cluster", *command, RINGCTL_URL=address))
+        self.assertEqual(self.command_lines(default), before)
         self.said(0, "cluster", "kill", "n2", "--url", self.nodes(other)["n1"]["url"])
         self.assertEqual([self.nodes(folder)["n2"]["state"] for folder in (default, other)], ["serving", "died"])
 
-    def test_the_variable_never_leads_to_the_default_cluster_unannounced(self):
+    def test_the_variable_never_leads_to_the_default_cluster(self):
         default = self.start(self.box.folder / ".local/share/ringmaster/local", "--nodes", 1)
         other = self.start(self.box.folder / "other", "--nodes", 1)
         variable = {"RINGCTL_URL": self.nodes(other)["n1"]["url"]}
-        self.assertIn(f"For that one, add --dir {other}.", self.said(0, "cluster", "status", **variable))
-        self.said(0, "cluster", "stop", "--dir", other)
-        self.assertIn(f"ringctl cluster start --dir {other}", self.said(5, "get", "k", **variable))
+        self.assertIn(variable["RINGCTL_URL"], self.said(0, "cluster", "status", **variable))
+        self.said(0, "cluster", "configure", "--set", "history=1", "--yes", **variable)
+        self.assertEqual(["history" in self.command_lines(folder)[0] for folder in (default, other)], [False, True])
+        self.said(0, "cluster", "stop", **variable)
+        self.assertIn('"ringctl cluster start"', self.said(5, "get", "k", **variable))
+        self.said(0, "cluster", "start", "--detach", **variable)
+        self.said(3, "get", "k", **variable)
+        self.said(0, "cluster", "stop", **variable)
         self.said(0, "cluster", "destroy", "local", "--yes", **variable)
         self.assertIn("Nothing was changed", self.said(6, "cluster", "destroy", "local", "--yes", **variable))
         self.assertEqual(self.nodes(default)["n1"]["state"], "serving")

@@ -78,6 +78,7 @@ class RedisPort(Usage):
         self.assertRegex(client.pipeline(commands)[-1], "^-CROSSSLOT")
         self.assertEqual(client("EXISTS", "a", "b"), 0)
         self.assertIn("--redis-multi", self.box.run("ringctl", "status").stdout)
+        del self.box.environment["RINGCTL_URL"]
         self.box.callback(self.box.ctl, "cluster", "stop")
         started = self.box.ctl("cluster", "start", "--redis", "--redis-multi", "key-by-key",
                                "--base-port", 0, "--detach", "--json")
