@@ -70,6 +70,8 @@ ExitCode recordCluster(const Invocation& in)
     const Result<int> events = in.intValue(u"max-events"_s, leastRecordedEvents, recording::maxEvents);
     if (!seconds || !events)
         return fail(seconds ? events.error() : seconds.error(), in.json);
+    if (const Result<void> allowed = mayWriteTo(in.arguments.first(), in); !allowed)
+        return fail(allowed.error(), in.json);
     if (const auto members = membersOf(in); !members)
         return fail(members.error(), in.json);
     const std::unique_ptr<ExportTarget> target = exportTargetAt(in.arguments.first());
@@ -97,12 +99,13 @@ QList<Command> recordCommands()
              u"Record the requests and events of all nodes, for ringmaster --replay."_s,
              u"The recording has each request with its messages, the nodes' states, the ring and "
              "injected faults. It never has values. Nodes may die and return meanwhile. It ends after "
-             "--seconds, at --max-events, or with Ctrl-C; then FILE is replaced. With - as FILE it goes "
+             "--seconds, at --max-events, or with Ctrl-C; then FILE is written. With - as FILE it goes "
              "to the standard output."_s,
              {{u"seconds"_s, u"How long to record (default 60)."_s, u"S"_s, u"60"_s},
               {u"max-events"_s, u"End after so many events (default 100000); a request has about eight."_s,
                u"N"_s, u"100000"_s},
-              {u"keys"_s, u"Record the names of keys. Without this they are called key-1, key-2, ..."_s}},
+              {u"keys"_s, u"Record the names of keys. Without this they are called key-1, key-2, ..."_s},
+              overwriteOption()},
              recordCluster}};
 }
 

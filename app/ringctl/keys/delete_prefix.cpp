@@ -197,7 +197,7 @@ ExitCode deletePrefix(const Invocation& in)
         return *declined;
     QFile receipt(in.value(u"receipt"_s));
     if (in.isSet(u"receipt"_s) && !options->isDryRun &&
-        !receipt.open(QIODevice::Append | QIODevice::Unbuffered))
+        !receipt.open(QIODevice::Append | QIODevice::Unbuffered, QFile::ReadOwner | QFile::WriteOwner))
         return fail(ExitCode::Failed, u"failed"_s,
                     u"The receipt cannot be written: %1. Nothing was deleted."_s.arg(receipt.errorString()),
                     in.json);

@@ -118,6 +118,8 @@ ExitCode exportFile(const Invocation& in)
     const Result<BulkOptions> options = bulkOptionsOf(in);
     if (!options)
         return fail(options.error(), in.json);
+    if (const Result<void> allowed = mayWriteTo(path, in); !allowed)
+        return fail(allowed.error(), in.json);
     const ExitCode code = runExport(in, *form, *options);
     const QString endings = QFileInfo(path).completeSuffix().toLower();
     if (code == ExitCode::Ok && !format && !endings.isEmpty() && !endings.contains(nameOf(form->format)) &&

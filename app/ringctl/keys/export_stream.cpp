@@ -101,4 +101,19 @@ std::unique_ptr<ExportTarget> exportTargetAt(const QString& path)
     return std::make_unique<ExportFile>(path);
 }
 
+QCommandLineOption overwriteOption()
+{
+    return {u"overwrite"_s, u"Replace FILE if it exists."_s};
+}
+
+Result<void> mayWriteTo(const QString& path, const Invocation& in)
+{
+    const QFileInfo there(path);
+    if (in.isSet(u"overwrite"_s) || path == "-"_L1 || descriptorAt(path) || !there.isFile() ||
+        there.size() == 0)
+        return {};
+    return failure(ErrorCode::Conflict,
+                   u"%1 exists. Nothing was written. Choose another name, or add --overwrite."_s.arg(path));
+}
+
 } // namespace ringmaster::ctl

@@ -3,6 +3,7 @@
 // directly.
 #pragma once
 
+#include "app/ringctl/parts/command.h"
 #include "nodecore/admin/bulk/jobs/export_target.h"
 
 #include <memory>
@@ -12,5 +13,9 @@ namespace ringmaster::ctl {
 // True for "-", and for other names of the standard output.
 bool namesStandardOutput(const QString& path);
 std::unique_ptr<ExportTarget> exportTargetAt(const QString& path);
+
+QCommandLineOption overwriteOption();
+// Fails with Conflict if the path names a file that has content, and --overwrite is not set.
+[[nodiscard]] Result<void> mayWriteTo(const QString& path, const Invocation& in);
 
 } // namespace ringmaster::ctl

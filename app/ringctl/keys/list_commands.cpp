@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // keys, range, import, export: commands on many keys.
 #include "app/ringctl/keys/export_command.h"
+#include "app/ringctl/keys/export_stream.h"
 #include "app/ringctl/keys/import_command.h"
 #include "app/ringctl/keys/import_options.h"
 #include "app/ringctl/keys/range_command.h"
@@ -131,8 +132,13 @@ QList<Command> listCommands()
          u"Export all keys and values to a file (- for standard output)."_s,
          u"A name with .gz is compressed. For a spreadsheet use .xlsx, where every cell stays text. In "
          u"jsonl, a key with siblings has \"values\" instead of \"value\"; csv, tsv and xlsx cannot store "
-         "siblings. An existing file is replaced only when the export is complete."_s,
-         {format, prefix, keepGoing, {u"dry-run"_s, u"Read the keys, and write no file."_s}, retryOption()},
+         "siblings. Only its owner may read a new file. With --overwrite, a file is replaced once the export is complete."_s,
+         {format,
+          prefix,
+          keepGoing,
+          overwriteOption(),
+          {u"dry-run"_s, u"Read the keys, and write no file."_s},
+          retryOption()},
          exportFile}};
 }
 

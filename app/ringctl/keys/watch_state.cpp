@@ -72,7 +72,8 @@ Result<void> writeWatchState(const QString& path, const WatchState& state)
                        {field::tokens, objectOf(state.position.tokens)},
                        {formerMembersField, objectOf(state.position.formerMembers)}};
     setBytesField(stored, field::prefix, state.prefix);
-    return writeDurably(QFileInfo(path).absoluteFilePath(), QJsonDocument(stored).toJson());
+    return writeDurably(QFileInfo(path).absoluteFilePath(), QJsonDocument(stored).toJson(),
+                        Readers::OwnerOnly);
 }
 
 } // namespace ringmaster::ctl

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/common/interrupt.h"
 #include "app/ringctl/access/account_calls.h"
+#include "app/ringctl/keys/export_stream.h"
 #include "app/ringctl/lab/followed_cluster.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/parts/progress.h"
@@ -166,7 +167,9 @@ ExitCode runCheck(const Invocation& in)
     if (in.isSet(u"history"_s)) {
         if (!wantsStrict)
             return fail(ExitCode::Usage, u"usage"_s, u"--history needs --strict."_s, in.json);
-        if (!history.open(QIODevice::WriteOnly))
+        if (const Result<void> allowed = mayWriteTo(history.fileName(), in); !allowed)
+            return fail(allowed.error(), in.json);
+        if (!history.open(QIODevice::WriteOnly, QFile::ReadOwner | QFile::WriteOwner))
             return historyFailed();
         checker.strictWorkload()->writeHistoryTo([&](const QJsonObject& line) {
             isHistoryWhole = isHistoryWhole &&
@@ -209,6 +212,7 @@ QList<Command> checkCommands()
            u"Check strict keys instead: the clients contend for locks and counters below the first strict prefix, whose histories must be linearizable."_s},
           {u"history"_s, u"With --strict: write each call and each return to this file, as JSON lines."_s,
            u"FILE"_s},
+          overwriteOption(),
           {u"rate"_s, u"Operations per second, at most (default %1)."_s.arg(LiveChecker::defaultRate), u"R"_s,
            QString::number(LiveChecker::defaultRate)}},
          runCheck}};

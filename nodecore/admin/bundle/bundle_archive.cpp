@@ -168,7 +168,7 @@ Result<void> writeTar(const QList<BundleFile>& files, const ArchiveSink& sink, c
 Result<void> writeBundleArchive(const QString& path, const QList<BundleFile>& files, Compression compression,
                                 const std::stop_token& stop)
 {
-    FileReplacement file(path);
+    FileReplacement file(path, Readers::AsUmaskAllows);
     GzipPieceWriter gzip(file, compression == Compression::SmallGzip ? 10 : 6);
     const bool isPlain = compression == Compression::None;
     bool isWritable = file.open();

@@ -110,16 +110,17 @@ Result<void> renameDurably(const QString& from, const QString& to)
     return syncFolder(QFileInfo(to).absolutePath());
 }
 
-Result<void> writeDurably(const QString& path, const QByteArray& bytes)
+Result<void> writeDurably(const QString& path, const QByteArray& bytes, Readers readers)
 {
-    FileReplacement file(path);
+    FileReplacement file(path, readers);
     if (!file.open() || !file.write(bytes) || !file.commit())
         return fileError(path, file.error());
     return syncFolder(QFileInfo(behindLinks(path)).absolutePath());
 }
 
-FileReplacement::FileReplacement(const QString& path)
+FileReplacement::FileReplacement(const QString& path, Readers readers)
     : m_path(behindLinks(path))
+    , m_readers(readers)
 {}
 
 FileReplacement::~FileReplacement()
@@ -139,7 +140,7 @@ bool FileReplacement::open()
     if (isThere && ::access(path.constData(), W_OK) != 0)
         return failed();
     // Whoever opens the new file keeps it open, so it must never have more permissions than the old one.
-    const mode_t mode = isThere ? old.st_mode & 0777 : 0666;
+    const mode_t mode = isThere ? old.st_mode & 0777 : m_readers == Readers::OwnerOnly ? 0600 : 0666;
     // Never overwrite an existing file: it may belong to somebody.
     for (int number = 1; m_file < 0; ++number) {
         m_unfinished = QStringLiteral("%1.new%2").arg(m_path, QString::number(number));

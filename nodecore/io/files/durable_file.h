@@ -20,9 +20,13 @@ namespace ringmaster {
 // synced.
 [[nodiscard]] Result<void> renameDurably(const QString& from, const QString& to);
 
+// Who may read a file that is new. A file that is replaced keeps its mode.
+enum class Readers : quint8 { AsUmaskAllows, OwnerOnly };
+
 // Replaces the file by one with these bytes. At any moment either the old or the new file exists. Errors name
 // the file and the reason.
-[[nodiscard]] Result<void> writeDurably(const QString& path, const QByteArray& bytes);
+[[nodiscard]] Result<void> writeDurably(const QString& path, const QByteArray& bytes,
+                                        Readers readers = Readers::AsUmaskAllows);
 
 // Replaces a file piece by piece. The old content remains until commit(), and permanently if any call fails.
 // QSaveFile, in contrast, leaves a truncated file on a full disk.
@@ -32,7 +36,7 @@ namespace ringmaster {
 class FileReplacement {
 public:
     // Follows a symbolic link and replaces its target.
-    explicit FileReplacement(const QString& path);
+    FileReplacement(const QString& path, Readers readers);
     // Discards the new content unless commit() was called.
     ~FileReplacement();
     FileReplacement(const FileReplacement&) = delete;
@@ -50,6 +54,7 @@ private:
     bool failed();
 
     const QString m_path;
+    const Readers m_readers;
     QString m_unfinished; // name of the new file until commit(); empty if there is none
     int m_file = -1;
     int m_error = 0;

@@ -53,10 +53,7 @@ private:
 
 Result<void> writeSecret(const QString& path, const QByteArray& bytes)
 {
-    const mode_t before = ::umask(0077);
-    const Result<void> written = writeDurably(path, bytes);
-    ::umask(before);
-    return written;
+    return writeDurably(path, bytes, Readers::OwnerOnly);
 }
 
 QStringList PkiFolder::hostsOfNode(const QString& name, QStringList hosts)

@@ -392,7 +392,7 @@ void RequestsPage::exportTo(const QString& path)
     const QByteArray bytes = path.endsWith(QLatin1String(".json"), Qt::CaseInsensitive)
                                  ? QJsonDocument(timelineJson(*m_timeline)).toJson()
                                  : shivizLog(*m_timeline);
-    const Result<void> written = writeDurably(path, bytes);
+    const Result<void> written = writeDurably(path, bytes, Readers::OwnerOnly);
     m_context.say(written ? tr("Saved to %1.").arg(path) : written.error().message);
 }
 

@@ -146,7 +146,7 @@ void ValueView::show()
 
 QString ValueView::saveTo(const QString& path, const QByteArray& value)
 {
-    FileReplacement file(path);
+    FileReplacement file(path, Readers::OwnerOnly);
     return file.open() && file.write(value) && file.commit() ? QString() : file.errorString();
 }
 

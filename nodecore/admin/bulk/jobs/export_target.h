@@ -24,7 +24,7 @@ class ExportFile : public ExportTarget {
 public:
     explicit ExportFile(const QString& path)
         : m_path(path)
-        , m_file(path)
+        , m_file(path, Readers::OwnerOnly)
     {}
 
     Result<void> open() override { return checked(m_file.open()); }
