@@ -21,6 +21,7 @@
 #include <csignal>
 #include <cstdio>
 #include <sys/resource.h>
+#include <sys/stat.h>
 
 using namespace ringmaster;
 
@@ -45,6 +46,7 @@ void prepareProcess()
     // itself and keep the memory of a burst. A lower threshold would cost a quarter more processor time with
     // values of 1 MiB.
     setAllocatorThresholds({.mappedBlockBytes = 8 * 1024 * 1024, .keptFreeBytes = 64 * 1024 * 1024});
+    ::umask(0077);
     std::signal(SIGPIPE, SIG_IGN);
     // "systemctl reload" must not end a node that has nothing to reload.
     if (cli::isRunBySystemd())

@@ -110,6 +110,13 @@ Result<void> renameDurably(const QString& from, const QString& to)
     return syncFolder(QFileInfo(to).absolutePath());
 }
 
+void keepFromOthers(const QString& path)
+{
+    const QByteArray name = QFile::encodeName(path);
+    if (struct stat old = {}; ::stat(name.constData(), &old) == 0 && (old.st_mode & 0077) != 0)
+        (void)!::chmod(name.constData(), old.st_mode & 07700);
+}
+
 Result<void> writeDurably(const QString& path, const QByteArray& bytes, Readers readers)
 {
     FileReplacement file(path, readers);

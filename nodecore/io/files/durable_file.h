@@ -20,6 +20,9 @@ namespace ringmaster {
 // synced.
 [[nodiscard]] Result<void> renameDurably(const QString& from, const QString& to);
 
+// Takes all permissions from the group and from others. Does nothing if this user does not own the file.
+void keepFromOthers(const QString& path);
+
 // Who may read a file that is new. A file that is replaced keeps its mode.
 enum class Readers : quint8 { AsUmaskAllows, OwnerOnly };
 

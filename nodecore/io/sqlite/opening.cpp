@@ -11,21 +11,34 @@ namespace ringmaster {
 
 namespace {
 
+// The store has values, the cluster's secrets and the hashes of passwords. A folder with other files may be
+// shared on purpose, so there only the store's own files become private.
+void makePrivate(const QString& directory)
+{
+    const QDir folder(directory);
+    const auto all = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
+    const QStringList own = folder.entryList(
+        QStringLiteral("ringmaster.* store.* set-aside-* rebuilding alerts.json health-history").split(u' '),
+        all);
+    if (own.size() == folder.entryList(all).size())
+        keepFromOthers(directory);
+    for (const QString& name : own)
+        keepFromOthers(folder.filePath(name));
+}
+
 Result<void> makeFolder(const QString& directory)
 {
     // All folders that will contain a new name.
     QStringList parents;
     for (QString folder = directory; !QFileInfo::exists(folder); folder = parents.last())
         parents.append(QFileInfo(folder).path());
-    // The folder will hold values, the cluster's secrets and the hashes of passwords.
-    const auto ownerOnly = QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner;
-    const bool isNew = !parents.isEmpty();
-    if (!QDir().mkpath(directory) || (isNew && !QFile::setPermissions(directory, ownerOnly))) {
+    if (!QDir().mkpath(directory)) {
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The data folder \"%1\" cannot be created. Check that the path is a "
                                       "folder and that this user may write there, or choose another one.")
                            .arg(directory));
     }
+    makePrivate(directory);
     // An existing folder may have been created by a process that was killed before it could sync the parent.
     // If the parent is not readable, somebody else has created the folder.
     const QString parent = QFileInfo(directory).path();

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Requests mean what standard encoders and browsers mean by them, or the answer says that they may not."""
+"""Requests mean what standard encoders and browsers mean by them."""
 
 import json
 import unittest

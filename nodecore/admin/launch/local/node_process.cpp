@@ -8,6 +8,7 @@
 #include "nodecore/admin/launch/local/node_problems.h"
 #include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/os/callers_environment.h"
 #include "nodecore/io/os/lock_holder.h"
 #include "nodecore/io/os/process_watch.h"
@@ -186,6 +187,7 @@ void NodeProcess::Impl::start(const QStringList& onceArguments)
         return;
     if (const auto made = makeFolder(dataFolderIn(spec.folder)); !made)
         return fail(made.error().message);
+    keepFromOthers(spec.folder); // the log names keys
     // Held only during the start, so that two programs do not start the same node. It is a StoreLock and not
     // a QLockFile because it needs no disk space: a node must be able to start on a full disk.
     const auto lock = StoreLock::take(file(u"start.lock"_s));

@@ -32,7 +32,7 @@ private Q_SLOTS:
     void theOldFileStaysUntilTheNewOneIsWhole()
     {
         {
-            FileReplacement file(m_path);
+            FileReplacement file(m_path, Readers::AsUmaskAllows);
             QVERIFY(file.open() && file.write("new"));
             QCOMPARE(contentOf(m_path), QByteArray("old"));
         }
@@ -96,7 +96,7 @@ private Q_SLOTS:
     {
         for (const QFile::Permissions others : {QFile::Permissions(), QFile::ReadOther | QFile::WriteOther}) {
             QVERIFY(QFile::setPermissions(m_path, QFile::ReadOwner | QFile::WriteOwner | others));
-            FileReplacement file(m_path);
+            FileReplacement file(m_path, Readers::AsUmaskAllows);
             QVERIFY(file.open());
             QCOMPARE(QFile::permissions(m_path + u".new1"_s), QFile::permissions(m_path));
         }
