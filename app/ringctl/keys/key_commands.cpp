@@ -39,6 +39,11 @@ QJsonObject valueJson(const Key& key, const ClientValue& value, const std::optio
 
 constexpr qsizetype maxOnTerminal = 4096;
 
+bool printsBytes(const Invocation& in)
+{
+    return in.isSet(u"raw"_s) || !in.isOnTerminal;
+}
+
 void noteTypeAndExpiry(const ClientSibling& value)
 {
     if (const auto type = value.crdtType())
@@ -49,40 +54,32 @@ void noteTypeAndExpiry(const ClientSibling& value)
         note(u"(expires in %1)"_s.arg(ttlText(value.ttl)));
 }
 
-void printSiblings(const Invocation& in, const Key& key, const ClientValue& value)
+// A pipe must not take the list for the value.
+ExitCode printSiblings(const Invocation& in, const Key& key, const ClientValue& value)
 {
-    print(in.isOnTerminal ? siblingsTitle(key, value)
-                          : u"The key has %1 siblings from concurrent writes:"_s.arg(value.siblings.size() +
-                                                                                     value.siblingsLeft));
-    print(siblingsText(in, value.siblings));
+    QStringList lines{siblingsTitle(key, value), siblingsText(in, value.siblings)};
     if (value.siblingsLeft > 0)
-        print(siblingsLeftText(value.siblingsLeft));
-    if (in.isBrief())
-        print(u"To choose one or to merge them: %1\nTo overwrite them: %2"_s.arg(
-            nextCommandOnKey(in, u"resolve"_s), nextCommandOnKey(in, u"put"_s, u"VALUE --replace"_s)));
-    else
-        print(u"Merge them with \"%1\", or with: %2 --context %3"_s.arg(in.nextCommand(u"resolve KEY"_s),
-                                                                        in.nextCommand(u"put KEY VALUE"_s),
-                                                                        QString::fromLatin1(value.context)));
+        lines << siblingsLeftText(value.siblingsLeft);
+    lines << (in.isBrief() ? u"To choose one or to merge them: %1\nTo overwrite them: %2"_s.arg(
+                                 nextCommandOnKey(in, u"resolve"_s),
+                                 nextCommandOnKey(in, u"put"_s, u"VALUE --replace"_s))
+                           : u"Merge them with \"%1\", or with: %2 --context %3"_s.arg(
+                                 in.nextCommand(u"resolve KEY"_s), in.nextCommand(u"put KEY VALUE"_s),
+                                 QString::fromLatin1(value.context)));
+    if (printsBytes(in))
+        return fail(ExitCode::Conflict, u"conflict"_s, lines.join(u'\n'), in.json);
+    print(lines.join(u'\n'));
+    return ExitCode::Ok;
 }
 
 ExitCode printValue(const Invocation& in, const Key& key, const ClientValue& value)
 {
-    const qsizetype all = value.siblings.size() + value.siblingsLeft;
-    if (all > 1) {
-        if (in.isSet(u"raw"_s))
-            return fail(
-                ExitCode::Conflict, u"conflict"_s,
-                u"The key has %1 siblings, so --raw cannot print a single value. List them without --raw, or "
-                "merge them with \"ringctl resolve\"."_s.arg(all),
-                in.json);
-        printSiblings(in, key, value);
-        return ExitCode::Ok;
-    }
+    if (value.siblings.size() + value.siblingsLeft > 1)
+        return printSiblings(in, key, value);
     const QByteArray& bytes = value.siblings.first().value;
-    if (in.isSet(u"raw"_s))
+    if (printsBytes(in))
         printRaw(bytes);
-    else if (in.isOnTerminal && bytes.size() > maxOnTerminal)
+    else if (bytes.size() > maxOnTerminal)
         print(u"%1\n(%2 bytes; --raw prints all of them)"_s.arg(preview(bytes, maxOnTerminal))
                   .arg(bytes.size()));
     else
@@ -112,12 +109,12 @@ std::optional<Timeline> timelineFor(const Invocation& in, const ClientQuorum& qu
 }
 
 // Prints the trace after the answer; to stderr if the answer may go to a pipe.
-void printTimeline(const Invocation& in, const std::optional<Timeline>& timeline)
+void printTimeline(const Invocation& in, const std::optional<Timeline>& timeline, bool isAnswerBare = false)
 {
     if (!timeline)
         return;
     const QString text = u'\n' + withNamedDots(in, timelineText(*timeline));
-    if (in.isSet(u"raw"_s) || in.isSet(u"context-only"_s))
+    if (isAnswerBare)
         note(text);
     else
         print(text);
@@ -167,7 +164,7 @@ ExitCode get(const Invocation& in)
         return value->siblings.isEmpty() ? ExitCode::Absent : ExitCode::Ok;
     }
     const ExitCode code = printRead(in, call->key, *value);
-    printTimeline(in, timeline);
+    printTimeline(in, timeline, printsBytes(in) || in.isSet(u"context-only"_s));
     return code;
 }
 
