@@ -303,13 +303,17 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
     for (int sound = 0; outdated > 0 && sound < *keep;)
         sound += readManifest(manifestName(kept[--outdated])) ? 1 : 0;
     QList<int> doomed = kept.first(outdated);
-    // Backups of a cluster that was emptied by mistake must not push out the last one with keys.
-    const auto lastWithKeys = std::find_if(kept.rbegin(), kept.rend(), [this](int number) {
+    // Backups of a cluster that has lost most of its keys must not push out the last one from before.
+    QList<qint64> keys;
+    for (const int number : doomed.isEmpty() ? QList<int>() : kept) {
         const Result<Manifest> manifest = readManifest(manifestName(number));
-        return manifest && manifest->counts().keys > 0;
-    });
-    if (lastWithKeys != kept.rend())
-        doomed.removeOne(*lastWithKeys);
+        keys.append(manifest ? manifest->counts().keys : 0);
+    }
+    const qint64 most = keys.isEmpty() ? 0 : std::ranges::max(keys);
+    const auto lastFull =
+        std::find_if(keys.rbegin(), keys.rend(), [most](qint64 each) { return 2 * each > most; });
+    if (lastFull != keys.rend())
+        doomed.removeOne(kept[keys.rend() - lastFull - 1]);
     for (const int number : doomed) {
         kept.removeOne(number);
         if (const QString name = manifestName(number); !m_folder.remove(name))

@@ -53,9 +53,9 @@ public:
     [[nodiscard]] Result<void> noteUnfinished(const Manifest& soFar);
     // Makes the backup a complete one.
     [[nodiscard]] Result<void> commit(const Manifest& manifest);
-    // Removes all backups but the newest `keep`, if given, and the newest with keys; then the data files that
-    // no backup needs. Removes no data file while a manifest cannot be read. Returns the number of removed
-    // backups.
+    // Removes all backups but the newest `keep`, if given, and the newest that has more than half the keys of
+    // the largest; then the data files that no backup needs. Removes no data file while a manifest cannot be
+    // read. Returns the number of removed backups.
     [[nodiscard]] Result<int> prune(std::optional<int> keep);
 
 private:

@@ -48,9 +48,6 @@ public:
         m_manifest.ended = QDateTime::currentDateTimeUtc();
         if (const Result<void> committed = m_folder.commit(m_manifest); !committed)
             return tl::make_unexpected(committed.error());
-        if (m_options.keep && m_manifest.number > 1 && m_manifest.counts().keys == 0)
-            m_report.warnings.append(
-                u"This backup has no keys, so the last one with keys is kept, if there is one."_s);
         if (const Result<int> removed = m_folder.prune(m_options.keep))
             m_report.removedBackups = *removed;
         else
