@@ -4,6 +4,7 @@
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/bulk_run.h"
 #include "app/ringctl/parts/key_call.h"
+#include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "app/ringctl/ring/ring_change.h"
 #include "nodecore/admin/bulk/jobs/delete_job.h"
@@ -57,17 +58,27 @@ bool holdsOtherLines(const QString& path)
            !removedKeyFrom(file.readLine(longestLine));
 }
 
-void warnUnlessUndoable(const Invocation& in, const QByteArray& prefix)
+// A receipt holds no values, so an undo needs a history on some replica of each key.
+Result<void> checkIsUndoable(const Invocation& in)
 {
-    NodeClient client(in.nodes);
-    const Result<Key> key = Key::fromBytes(prefix);
-    const auto ask = [&](QObject* context, auto done) { client.history(*key, context, done); };
-    if (!key)
-        return;
-    if (const auto history = await<ClientKeyHistory>(ask); history && history->keeps == 0)
-        printWarnings(
-            {u"%1 keeps no history, so \"ringctl undo\" may bring back nothing. A receipt holds no values. Export the keys first, or run the nodes with --history."_s
-                 .arg(history->node)});
+    const ClientResult<ClusterSnapshot> cluster = snapshotOf(in);
+    const ClientResult<Members> members = membersToAsk(in);
+    if (!cluster || !members)
+        return failure(ErrorCode::Unavailable, (cluster ? members.error() : cluster.error()).message);
+    const auto ask = [key = *Key::fromBytes("k")](NodeClient& client, QObject* context, auto done) {
+        client.history(key, context, done);
+    };
+    QStringList lacking;
+    for (const auto& each : askMembers<ClientKeyHistory>(*members, ask)) {
+        if (!each.answer || each.answer->keeps == 0)
+            lacking.append(each.member);
+    }
+    if (lacking.size() < std::min<qsizetype>(cluster->settings.replicas, members->size()))
+        return {};
+    return failure(
+        ErrorCode::Conflict,
+        u"The receipt could not be undone, because no history is known to be kept on %1. That needs --history, and 32 MiB of free space. Nothing was deleted."_s
+            .arg(lacking.join(u", "_s)));
 }
 
 // Lists the keys again, so they need not fit into memory. Deleting keys does not invalidate the listing's
@@ -191,8 +202,9 @@ ExitCode deletePrefix(const Invocation& in)
                                                counted(outcome.counted, u"key"_s), shown(*prefix)));
     if (outcome.counted == 0)
         return in.json ? report(in, *prefix, outcome) : ExitCode::Ok;
-    if (in.isSet(u"receipt"_s))
-        warnUnlessUndoable(in, *prefix);
+    if (const Result<void> undoable = in.isSet(u"receipt"_s) ? checkIsUndoable(in) : Result<void>();
+        !undoable)
+        return fail(undoable.error(), in.json);
     if (const auto declined = options->isDryRun ? std::nullopt : confirm(in))
         return *declined;
     QFile receipt(in.value(u"receipt"_s));

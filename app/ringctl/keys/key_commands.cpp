@@ -413,8 +413,10 @@ QList<Command> keyCommands()
          u"KEY"_s,
          1,
          u"Read a key."_s,
-         u"Control characters are escaped, and values that are not UTF-8 are shown in base64. On a terminal, "
-         "a value over 4 KiB is shortened. Use --raw for the exact bytes. A content type and a TTL go to "
+         u"A pipe or a file gets the exact bytes, or exit code 6 if the key has siblings. On a terminal, "
+         u"control characters are escaped, "
+         "a value that is not UTF-8 is shown in base64, and one over 4 KiB is shortened. A content type and "
+         "a TTL go to "
          "standard error. A counter, a set or a map is printed as JSON. Exit code 3 if the key does not exist."_s,
          {quorumOption(u"R"_s),
           timeoutOption(),
@@ -423,7 +425,7 @@ QList<Command> keyCommands()
           {u"stale"_s, u"Ask only one replica, also for a strict key. The value may be outdated."_s},
           {u"newest"_s,
            u"Of siblings, show only the value with the latest timestamp. The context covers all."_s},
-          {u"raw"_s, u"Print only the bytes of the value."_s},
+          {u"raw"_s, u"Print only the bytes of the value, also on a terminal."_s},
           {u"context-only"_s, u"Print only the context, for a later put or delete."_s}},
          get},
         {u"put"_s,

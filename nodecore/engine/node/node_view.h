@@ -157,6 +157,7 @@ struct PageOfConflicts {
 struct KeyHistory {
     std::vector<Sibling> siblings;
     std::vector<PastVersion> superseded; // the latest first
+    bool hasRoom = true; // false: the disk is nearly full, so the node keeps no history for now
 };
 
 struct OwnObject {

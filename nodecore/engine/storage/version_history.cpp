@@ -221,6 +221,11 @@ void VersionHistory::rehearseKey(StoreReader& reader, const Key& key)
     }
 }
 
+bool VersionHistory::hasRoom() const
+{
+    return hasRoomForHistory(m_store.health());
+}
+
 void VersionHistory::start()
 {
     const auto first = m_store.sideScan(SideTable::History, {}, 1);

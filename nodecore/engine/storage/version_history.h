@@ -37,6 +37,7 @@ public:
     VersionHistory(Store& store, const Clock& clock, Timers& timers, HistoryLimits limits);
 
     bool isOn() const { return m_limits.versions > 0; }
+    bool hasRoom() const; // false: the disk is nearly full, so nothing is kept for now
     const HistoryLimits& limits() const { return m_limits; }
 
     // Removes versions that are too old, now and once an hour; all versions where the history is off.

@@ -382,9 +382,15 @@ class Imports(Usage):
         nodes[1].stop(signal.SIGKILL)
         self.assertEqual(job.wait(WAIT_SECONDS), 0, (self.box.folder / "out").read_text()[-1000:])
 
-    def test_a_receipt_without_a_history_gets_a_warning(self):
-        self.serve().write(b"k", b"v")
-        self.assertIn("keeps no history", self.said(0, "delete", "--prefix", "k", "--receipt", "receipt", "--dry-run"))
+    def test_a_receipt_that_could_not_be_undone_is_refused(self):
+        for name, options in ("plain", []), ("full", ["--history", 4, "--enable-fault-injection"]):
+            node = self.serve(*options, name=name)
+            node.write(b"k", b"v")
+            if options:
+                node.api("faults", "POST", {"disk": {"full": True}})
+                self.assertEqual(node.call("PUT", "/api/v1/kv/other", b"v").status, 507)
+            self.assertIn("could not be undone", self.said(6, "delete", "--prefix", "k", "--receipt", "receipt", "--yes"))
+            self.assertEqual(self.box.ctl("get", "k"), "v")
 
     def test_the_latest_sibling_stays_the_latest(self):
         nodes = self.cluster()

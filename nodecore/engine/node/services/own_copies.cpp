@@ -76,7 +76,7 @@ Result<KeyHistory> OwnCopies::history(const Key& key) const
     std::vector<Sibling> shown = readView(*present).siblings;
     for (Sibling& sibling : shown)
         sibling = crdt::withWholePast(std::move(sibling), stored);
-    return KeyHistory{std::move(shown), std::move(*past)};
+    return KeyHistory{std::move(shown), std::move(*past), m_parts.history.hasRoom()};
 }
 
 std::vector<quint64> OwnCopies::density(int parts) const

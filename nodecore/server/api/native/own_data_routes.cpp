@@ -85,7 +85,7 @@ void sendHistory(const OwnDataPorts& ports, const Key& key, const HttpReply& rep
     json.beginObject();
     json.textField(field::node, ports.cluster.config().name);
     writeKey(json, key);
-    json.integerField(field::keeps, ports.cluster.config().history.versions);
+    json.integerField(field::keeps, history->hasRoom ? ports.cluster.config().history.versions : 0);
     json.booleanField(field::showsContentTypes, true);
     json.name(field::siblings);
     json.beginArray();
