@@ -160,7 +160,9 @@ void KeyReviver::read(const JobPtr& job)
             return retryOrFail(job, present.error());
         if (!present->siblings.isEmpty())
             return takePresent(job, *present);
-        job->context = present->context;
+        // A history may show the job's own failed write as a later one.
+        if (std::exchange(job->context, present->context) == present->context && job->mayBeStored)
+            return writeNext(job);
         m_histories.find(
             job->key, dotsOf(job->removed),
             [this, job](const ClientResult<ClientKeyHistory>& history) {
