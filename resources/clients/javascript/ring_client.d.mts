@@ -11,11 +11,11 @@ export type Fields<Item> = Record<string, Item> | Iterable<readonly [Key, Item]>
 export interface State {
     /** None if the key is absent, several if it has siblings. */
     values: Buffer[];
-    /** The newest of the values. */
+    /** Throws a RingError with the status 409 if the values differ. So do text and json. */
     readonly value: Buffer | undefined;
-    /** The newest value as text. Throws if the value is not UTF-8. */
+    /** The value as text. Throws if the value is not UTF-8. */
     readonly text: string | undefined;
-    /** The newest value, parsed. Throws if the value is not JSON. */
+    /** The value, parsed. Throws if the value is not JSON. */
     readonly json: any;
     /** A write with it replaces what this answer has seen. */
     context: string;

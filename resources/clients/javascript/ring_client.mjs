@@ -39,11 +39,16 @@ export function bytesIn(answer, name) {
 const utf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
 // value, text and json are not enumerable, so that printing or copying a state decodes nothing.
-function withNewest(state, value) {
+function withValue(state) {
+    // The context would replace the values that are not shown.
+    const value = () => {
+        if (state.values.every((each) => each.equals(state.values[0]))) return state.values[0];
+        throw new RingError(409, { error: "conflict", message: "The key has siblings. Merge its values, as update does." }, false);
+    };
     return Object.defineProperties(state, {
-        value: { value, writable: true },
-        text: { get: () => value && utf8.decode(value) },
-        json: { get: () => value && JSON.parse(state.text) },
+        value: { get: value },
+        text: { get: () => state.value && utf8.decode(state.value) },
+        json: { get: () => state.value && JSON.parse(state.text) },
     });
 }
 
@@ -51,7 +56,6 @@ function stateIn({ siblings = [], context, version }) {
     const live = siblings.filter((each) => !each.deleted && !each.overwritten);
     const ttls = live.map((each) => each.ttl_s);
     const typed = live.filter((each) => each.content_type).sort((a, b) => a.written_ms - b.written_ms);
-    const times = live.map((each) => each.written_ms);
     const state = {
         values: live.map((each) => bytesIn(each, "value")),
         context,
@@ -62,7 +66,7 @@ function stateIn({ siblings = [], context, version }) {
     };
     const expiresMs = state.ttlSeconds && Math.max(...live.map((each) => each.expires_ms));
     Object.defineProperty(state, "expiresMs", { value: expiresMs });
-    return withNewest(state, state.values[times.indexOf(Math.max(...times))]);
+    return withValue(state);
 }
 
 const isSuccess = (status, answer) => status === 200 || (status === 404 && "context" in answer); // An absent key has one too.
@@ -349,7 +353,8 @@ export class Client {
             // A value that has become JSON keeps only a content type of JSON.
             const keepsType = isBinary(value) || typeof value === "string" || read.contentType?.includes("json");
             const [body, ownType] = bodyOf(value);
-            const contentType = (keepsType && read.contentType) || ownType;
+            const oldType = isBinary(value) ? read.contentType : read.contentType?.split("; content-encoding=")[0]; // text is not compressed
+            const contentType = (keepsType && oldType) || ownType;
             const headers = { "X-Ring-Context": read.context };
             if (contentType) headers["Content-Type"] = contentType;
             // ttlSeconds is rounded up, so each update would prolong it.
@@ -441,7 +446,8 @@ export class Client {
         if (kindOf(options) !== "Object") throw refusal("options", "an object", options);
         const body = isGiven(options.body) ? bodyOf(options.body)[0] : undefined;
         const writes = method !== "GET";
-        const headers = { ...options.headers, ...(writes && { "Idempotency-Key": randomUUID() }) };
+        const hasId = Object.keys(options.headers ?? {}).some((name) => name.toLowerCase() === "idempotency-key");
+        const headers = { ...options.headers, ...(writes && !hasId && { "Idempotency-Key": randomUUID() }) };
         let failure;
         for await (const node of this.#attempts()) {
             const [status, answer] = await this.#ask(node, method, path, { ...options, body, headers });

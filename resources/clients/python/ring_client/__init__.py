@@ -51,17 +51,23 @@ class State:
     ttl_s: int | None = None  # the longest time that a value has left; None if one of them never expires
     content_type: str | None = None  # of the newest value that has one
     content_types: list[str | None] = field(default_factory=list, compare=False)  # one for each of the values
-    value: bytes | None = field(default=None, compare=False, repr=False)  # the newest of the values
     expires_ms: int | None = field(default=None, compare=False, repr=False)  # the exact end of ttl_s, by the nodes' clocks
 
     @property
+    def value(self) -> bytes | None:
+        """Raises a RingError with the status 409 if the values differ: the context would replace those not shown."""
+        if len(set(self.values)) > 1:
+            raise RingError(409, {"error": "conflict", "message": "The key has siblings. Merge its values, as update does."}, False)
+        return self.values[0] if self.values else None
+
+    @property
     def text(self) -> str | None:
-        """The newest value as text. Raises a ValueError if the value is not UTF-8."""
+        """Raises a ValueError if the value is not UTF-8."""
         return None if self.value is None else self.value.decode()
 
     @property
     def json(self) -> Any:
-        """The newest value, parsed. Raises a ValueError if the value is not JSON."""
+        """The value, parsed. Raises a ValueError if the value is not JSON."""
         return None if self.value is None else json.loads(self.value)
 
 
@@ -79,12 +85,10 @@ def state_in(answer: dict[str, Any]) -> State:
     ttls = [sibling.get("ttl_s", 0) for sibling in live]
     types = [(sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
     values = [bytes_in(sibling, "value") for sibling in live]
-    times = [sibling["written_ms"] for sibling in live]
     expires = bool(ttls) and all(ttls)
     return State(values, answer["context"], answer.get("version"),
                  ttl_s=max(ttls) if expires else None, content_type=max(types)[1] if types else None,
                  content_types=[sibling.get("content_type") for sibling in live],
-                 value=values[times.index(max(times))] if live else None,
                  expires_ms=max(sibling.get("expires_ms", 0) for sibling in live) if expires else None)
 
 
@@ -167,8 +171,10 @@ def _body(value: object) -> tuple[bytes, str | None]:
 
 
 def _type_kept(old_type: str | None, value: object) -> str | None:
-    """A value that has become JSON keeps only a content type of JSON."""
-    return old_type if isinstance(value, (str, *_BINARY)) or "json" in (old_type or "") else None
+    """Text and JSON are not compressed, and a value that has become JSON keeps only a content type of JSON."""
+    if old_type is None or isinstance(value, _BINARY):
+        return old_type
+    return old_type.partition("; content-encoding=")[0] if isinstance(value, str) or "json" in old_type else None
 
 
 _ENTRY_FIELDS: dict[str, Callable[[str, object], object]] = {
@@ -521,7 +527,9 @@ class Client:
         method, path = _header("method", method), _header("path", path)
         body = None if body is None else _body(body)[0]
         given = {name: _parameter(name, value) for name, value in parameters.items() if value is not None}
-        headers = (headers or {}) | ({} if method == "GET" else {"Idempotency-Key": uuid.uuid4().hex})
+        headers = headers or {}
+        if method != "GET" and "idempotency-key" not in map(str.lower, headers):
+            headers = headers | {"Idempotency-Key": uuid.uuid4().hex}
         failure = None
         for node in self._attempts():
             status, answer = self._ask(node, method, path, given, body, headers)
