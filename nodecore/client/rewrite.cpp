@@ -3,6 +3,7 @@
 
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/engine/version/kinds.h"
+#include "nodecore/protocol/content_type.h"
 
 #include <algorithm>
 #include <utility>
@@ -14,7 +15,11 @@ WholeValue keptValueOf(const QList<ClientSibling>& siblings)
     QList<ClientSibling> values = siblings;
     values.removeIf([](const ClientSibling& sibling) { return sibling.deleted; });
     std::ranges::stable_sort(values, std::ranges::greater(), &ClientSibling::writtenMs);
-    const auto typed = std::ranges::find_if_not(values, &QByteArray::isEmpty, &ClientSibling::contentType);
+    auto typed = std::ranges::find_if(values, [](const ClientSibling& each) {
+        return !each.contentType.isEmpty() && each.contentType != typeOfForms;
+    });
+    if (typed == values.end())
+        typed = std::ranges::find_if_not(values, &QByteArray::isEmpty, &ClientSibling::contentType);
     const auto last = std::ranges::max_element(values, {}, &ClientSibling::expiresMs);
     const std::chrono::seconds ttl = ttlOfMerge(values);
     return {.bytes = values.value(0).value,

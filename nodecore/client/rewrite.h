@@ -7,8 +7,8 @@
 namespace ringmaster {
 
 // Returns what a write in place of these siblings keeps: the bytes of the latest value, the content type of
-// the latest value that has one, and ttlOfMerge(). For a single value, that is the value. Tombstones do not
-// count.
+// the latest value that has one, if possible not curl's default, and ttlOfMerge(). For a single value, that
+// is the value. Tombstones do not count.
 WholeValue keptValueOf(const QList<ClientSibling>& siblings);
 
 // Returns true if the siblings have two different content types, so that keptValueOf() drops one.

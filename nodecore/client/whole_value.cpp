@@ -17,8 +17,12 @@ ValueChange ValueChange::to(const WholeValue& value)
 
 WholeValue ValueChange::appliedTo(const WholeValue& value) const
 {
+    QByteArray keptType = value.contentType;
+    if (const qsizetype coding = keptType.lastIndexOf(codingParameter);
+        coding >= 0 && bytes && bytes != value.bytes && bytes->isValidUtf8())
+        keptType.truncate(coding); // text is not compressed
     return {.bytes = bytes.value_or(value.bytes),
-            .contentType = contentType.value_or(value.contentType),
+            .contentType = contentType.value_or(keptType),
             .ttl = ttl.value_or(value.ttl),
             .expiresMs = ttl ? expiresMs : value.expiresMs};
 }

@@ -13,6 +13,10 @@ namespace ringmaster {
 
 // What HTTP calls a value without a type.
 inline constexpr QByteArrayView typeOfPlainBytes = "application/octet-stream";
+// What curl sends unless it is told otherwise.
+inline constexpr QByteArrayView typeOfForms = "application/x-www-form-urlencoded";
+// Ends a stored type whose value has a Content-Encoding.
+inline constexpr QByteArrayView codingParameter = "; content-encoding=";
 
 // Returns the type that a node stores for this text, which is empty for plain bytes. Returns nothing if a
 // node cannot store the text.

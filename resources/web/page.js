@@ -220,7 +220,8 @@ function ttlText(seconds) {
 // and the newest type.
 function keptFacts(versions) {
   const endsAt = Math.max(...versions.map(version => version.endsAt));
-  const typed = versions.filter(version => version.type).sort((a, b) => a.writtenMs - b.writtenMs);
+  const isChosen = version => version.type !== 'application/x-www-form-urlencoded'; // curl's default
+  const typed = versions.filter(version => version.type).sort((a, b) => isChosen(a) - isChosen(b) || a.writtenMs - b.writtenMs);
   return { ttl: Number.isFinite(endsAt) ? Math.max(1, Math.ceil((endsAt - Date.now()) / 1000)) : 0,
            expiresMs: Number.isFinite(endsAt) ? Math.max(...versions.map(version => version.expiresMs)) : 0,
            type: typed.at(-1)?.type ?? '' };

@@ -8,8 +8,6 @@ namespace ringmaster {
 
 namespace {
 
-constexpr QByteArrayView codingParameter = "; content-encoding=";
-
 QByteArray typeOrDefault(const QByteArray& type)
 {
     return type.isEmpty() ? typeOfPlainBytes.toByteArray() : type;
@@ -19,8 +17,12 @@ QByteArray typeOrDefault(const QByteArray& type)
 
 Result<QByteArray> storedTypeOf(const ContentLabel& label)
 {
+    if (const auto type = storedContentType(label.type); type && label.coding.isEmpty())
+        return *type;
     if (label.coding.isEmpty())
-        return storedContentType(label.type).value_or(QByteArray());
+        return failure(ErrorCode::Malformed,
+                       QStringLiteral("A content type has at most %1 ASCII characters. Nothing was written.")
+                           .arg(maxContentTypeBytes));
     QByteArray stored = typeOrDefault(label.type);
     stored.append(codingParameter);
     stored.append(label.coding.contains(',') ? QByteArray('"' + label.coding + '"') : label.coding);

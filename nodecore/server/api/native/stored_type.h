@@ -16,8 +16,7 @@ struct ContentLabel {
     QByteArray coding = {}; // empty: none
 };
 
-// Returns the empty type for the default one, and for a type that a value cannot have. Returns Malformed if a
-// coding would be lost in that way.
+// Returns the empty type for the default one, and Malformed for a type that a value cannot have.
 [[nodiscard]] Result<QByteArray> storedTypeOf(const ContentLabel& label);
 // The label's type is never empty.
 ContentLabel labelOf(const QByteArray& storedType);
