@@ -36,13 +36,13 @@ class Databases(Usage):
                 self.assertEqual(self.cli(node, "-n", number, flush), "OK")
                 self.assertEqual([link("DBSIZE") for link in links.values()], left)
 
-    def test_large_databases_are_estimated(self):
+    def test_large_databases_are_counted_exactly(self):
         node = self.single("--durability", "relaxed")
         sizes = {0: 6000, 1: 14000, 2: 3}
         for number, size in sizes.items():
             self.client(node, number)("MSET", *(word for key in range(size) for word in (key, "v")))
         for number, size in sizes.items():
-            self.assertAlmostEqual(self.client(node, number)("DBSIZE"), size, delta=size / 20)
+            self.assertEqual(self.client(node, number)("DBSIZE"), size)
 
     def test_scripts_and_transactions_use_the_names_of_the_client(self):
         node = self.single("--redis-multi", "key-by-key", "--strict", "redis-db/2/lock:")

@@ -18,16 +18,20 @@ namespace ringmaster {
 namespace {
 
 constexpr qint64 mostKeysCounted = 10'000;
-constexpr std::chrono::seconds longestCensus{2};
+constexpr std::chrono::seconds longestEstimate{2};
+constexpr std::chrono::seconds longestCount{30};
 
 class KeyCensus : public std::enable_shared_from_this<KeyCensus> {
 public:
-    KeyCensus(const RespCall& call, QByteArray prefix,
+    // database: the one to count exactly; none for an estimate of all.
+    KeyCensus(const RespCall& call, std::optional<int> database,
               std::function<void(const Result<KeysByDatabase>&)> done)
         : m_ports(call.ports)
         , m_context(&call.shared->updates)
-        , m_prefix(std::move(prefix))
+        , m_prefix(prefixOfDatabase(database.value_or(0)))
+        , m_isExact(database.has_value())
         , m_done(std::move(done))
+        , m_deadline(database ? longestCount : longestEstimate)
     {}
 
     void readFrom(const ObjectCursor& cursor)
@@ -42,19 +46,24 @@ public:
 private:
     void take(const RequestResult<PageOfKeys>& page)
     {
-        if (!page && m_prefix.isEmpty())
+        if (!page && !m_isExact)
             return divide(estimatedKeyCount(m_ports.node));
         if (!page)
             return m_done(tl::make_unexpected(page.error().error));
+        const bool hasDatabases = hasRespDatabases(m_ports.node);
         for (const Key& key : page->keys)
-            ++m_counts.at(static_cast<size_t>(databaseOf(key.bytes())));
+            ++m_counts.at(hasDatabases ? static_cast<size_t>(databaseOf(key.bytes())) : 0);
         m_seen += std::ssize(page->keys);
         const std::optional<ObjectCursor>& next = page->next;
         if (!next)
             return m_done(m_counts);
-        if (m_seen > mostKeysCounted || m_deadline.hasExpired() || !m_context)
-            return divide(m_prefix.isEmpty() ? estimatedKeyCount(m_ports.node)
-                                             : m_seen * slotCount / (next->slot.value + 1));
+        const bool mustEnd = m_deadline.hasExpired() || !m_context;
+        if (m_isExact && mustEnd)
+            return m_done(
+                failure(ErrorCode::TooLarge,
+                        QStringLiteral("there are too many keys to count. INFO keyspace has an estimate")));
+        if (!m_isExact && (mustEnd || m_seen > mostKeysCounted))
+            return divide(estimatedKeyCount(m_ports.node));
         // A node that holds the keys itself answers at once, so other work gets a turn between two pages.
         QMetaObject::invokeMethod(
             m_context.data(), [self = shared_from_this(), cursor = *next] { self->readFrom(cursor); },
@@ -74,8 +83,9 @@ private:
     RespPorts m_ports;
     QPointer<QObject> m_context;
     QByteArray m_prefix;
+    bool m_isExact;
     std::function<void(const Result<KeysByDatabase>&)> m_done;
-    QDeadlineTimer m_deadline{longestCensus};
+    QDeadlineTimer m_deadline;
     KeysByDatabase m_counts{};
     qint64 m_seen = 0;
 };
@@ -92,12 +102,16 @@ qint64 estimatedKeyCount(const NodeHealth& node)
     return static_cast<qint64>(estimate.keys());
 }
 
-void countKeys(const RespCall& call, const QByteArray& prefix,
-               std::function<void(const Result<KeysByDatabase>&)> done)
+void countKeys(const RespCall& call, int database, std::function<void(const Result<KeysByDatabase>&)> done)
 {
-    if (prefix.isEmpty() && !hasRespDatabases(call.ports.node))
+    std::make_shared<KeyCensus>(call, database, std::move(done))->readFrom({});
+}
+
+void estimateKeys(const RespCall& call, std::function<void(const Result<KeysByDatabase>&)> done)
+{
+    if (!hasRespDatabases(call.ports.node))
         return done(KeysByDatabase{estimatedKeyCount(call.ports.node)});
-    std::make_shared<KeyCensus>(call, prefix, std::move(done))->readFrom({});
+    std::make_shared<KeyCensus>(call, std::nullopt, std::move(done))->readFrom({});
 }
 
 } // namespace ringmaster

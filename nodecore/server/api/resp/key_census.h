@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Counts the keys of databases for DBSIZE and INFO. Nodes keep no count by prefix, so this lists keys, for a
-// bounded time. Keys are spread evenly over the slots, which makes an unfinished listing a fair sample.
+// bounded time. Keys are spread evenly over the slots, so for INFO an unfinished listing is a fair sample.
 #pragma once
 
 #include "nodecore/server/api/resp/commands.h"
@@ -15,9 +15,10 @@ using KeysByDatabase = std::array<qint64, respDatabaseCount>;
 // Of all databases together, from what the reachable members report. Asks nobody.
 qint64 estimatedKeyCount(const NodeHealth& node);
 
-// With a prefix, counts only the keys of that database, and fails if they cannot be listed. Without one,
-// never fails. Uses only the ports and `shared` of the call.
-void countKeys(const RespCall& call, const QByteArray& prefix,
-               std::function<void(const Result<KeysByDatabase>&)> done);
+// Both use only the ports and `shared` of the call.
+// Counts the keys of one database exactly, or fails.
+void countKeys(const RespCall& call, int database, std::function<void(const Result<KeysByDatabase>&)> done);
+// Never fails.
+void estimateKeys(const RespCall& call, std::function<void(const Result<KeysByDatabase>&)> done);
 
 } // namespace ringmaster

@@ -227,7 +227,7 @@ void answerCommand(RespCall call)
 
 void answerDbsize(RespCall call)
 {
-    countKeys(call, prefixOfDatabase(call.session.database),
+    countKeys(call, call.session.database,
               [database = call.session.database, reply = call.writer(),
                done = call.done](const Result<KeysByDatabase>& counts) mutable {
                   if (!counts)
@@ -283,7 +283,7 @@ void answerInfo(RespCall call)
         done(reply.take());
     };
     if (std::ranges::any_of(call.words, [](const QByteArray& word) { return word.toLower() == "keyspace"; }))
-        countKeys(call, {}, std::move(answer));
+        estimateKeys(call, std::move(answer));
     else
         answer(KeysByDatabase{estimatedKeyCount(call.ports.node)});
 }
