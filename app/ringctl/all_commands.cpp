@@ -197,6 +197,7 @@ QList<QCommandLineOption> commonOptions()
          u"The folder of a cluster that ringctl or the window has started, or the name of such a cluster on servers. It has the addresses and the credentials."_s,
          u"DIR"_s},
         {u"json"_s, u"Print results and errors as JSON."_s},
+        {u"literal"_s, u"Take a prefix as it is typed, also with a * or a comma."_s},
         {u"verbose"_s,
          u"Also show the details that a terminal otherwise lacks, such as dots, contexts and timings. A pipe always gets them."_s},
         {{u"h"_s, u"help"_s}, u"Show this help."_s}};

@@ -2,6 +2,7 @@
 #include "app/ringctl/command_line.h"
 
 #include "app/common/nearest_word.h"
+#include "app/common/prefix_options.h"
 #include "app/common/terminal.h"
 #include "app/common/text/help_text.h"
 #include "app/common/written_path.h"
@@ -241,6 +242,21 @@ QStringList withNumbersAsArguments(const Command& command, const QStringList& wo
     return isValue ? options : options + arguments; // the parser reports the missing value
 }
 
+// Returns why the prefix is probably not what its user means; empty if it is.
+QString slipInPrefix(const Command& command, const Invocation& in)
+{
+    const qsizetype position =
+        command.arguments.split(u' ').indexOf(QRegularExpression(uR"(\[?PREFIX\]?)"_s));
+    const QString prefix = in.isSet(u"prefix"_s) ? in.value(u"prefix"_s) : in.arguments.value(position);
+    const bool looksLikeList =
+        prefix.contains(u',') ||
+        (command.name.endsWith(u" add") && (prefix.contains(u' ') || cli::hasListPunctuation(prefix)));
+    if (in.isSet(u"literal"_s) || (!prefix.contains(u'*') && !looksLikeList))
+        return {};
+    return u"A prefix has no wildcards, and is no list. Nothing was done. If keys begin with exactly \"%1\", add --literal."_s
+        .arg(prefix);
+}
+
 ExitCode run(const Command& command, const QStringList& arguments)
 {
     QCommandLineParser parser;
@@ -262,8 +278,8 @@ ExitCode run(const Command& command, const QStringList& arguments)
         return usage(repeated + seeHelp, json);
     if (const QString mistaken = mistakenSubcommand(command, invocation.arguments); !mistaken.isEmpty())
         return usage(mistaken, json);
-    if (invocation.isSet(u"prefix"_s))
-        warnOfWildcard(invocation.value(u"prefix"_s));
+    if (const QString slip = slipInPrefix(command, invocation); !slip.isEmpty())
+        return usage(slip, json);
     if (command.arguments == u"FILE" && invocation.arguments == QStringList{QString()})
         return usage(u"The name of the file is empty."_s, json);
     if (const QString wrong = wrongArguments(command, invocation.arguments.size()); !wrong.isEmpty())

@@ -19,7 +19,6 @@ ExitCode sendGrant(const Invocation& in, std::optional<UserRole> role)
 ExitCode addGrant(const Invocation& in)
 {
     const Result<UserRole> role = roleOption(in, UserRole::Reader, UserRole::Writer);
-    warnOfWildcard(in.arguments.at(1));
     return role ? sendGrant(in, *role) : fail(role.error(), in.json);
 }
 

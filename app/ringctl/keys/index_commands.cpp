@@ -144,8 +144,6 @@ ExitCode runIndexAdd(const Invocation& in)
         return fail(ExitCode::Usage, u"usage"_s, invalid->message, in.json);
     if (const auto present = indexesOfCluster(in); !present)
         return fail(present.error(), in.json);
-    warnOfWildcard(in.arguments.first());
-    warnOfPrefixList(in.arguments.first());
     QDeadlineTimer nextLine;
     const auto showProgress = [&](const ClientIndex& index) {
         if (in.json || !nextLine.hasExpired())

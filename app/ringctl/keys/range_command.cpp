@@ -147,8 +147,6 @@ void RangeRun::printEnd() const
         print(QString::number(m_count));
     if (!m_range.cursor.isEmpty())
         note(u"More keys may follow. Continue with --cursor %1"_s.arg(m_range.cursor));
-    else if (m_count == 0)
-        warnOfWildcard(m_in.arguments.value(0));
 }
 
 ExitCode RangeRun::reportFailure(ClientError error) const

@@ -43,9 +43,6 @@ ExitCode listStrict(const Invocation& in)
 ExitCode setStrict(const Invocation& in, bool isStrict)
 {
     const QByteArray prefix = in.arguments.first().toUtf8();
-    warnOfWildcard(in.arguments.first());
-    if (isStrict)
-        warnOfPrefixList(in.arguments.first());
     NodeClient client(in.nodes);
     const auto changed = await<QJsonObject>(
         [&](QObject* context, auto done) { client.setStrict(prefix, isStrict, context, done); });

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/output.h"
 
-#include "app/common/prefix_options.h"
 #include "app/common/terminal.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/base/utf8.h"
@@ -171,23 +170,6 @@ QString table(const QStringList& head, const QList<QStringList>& rows, const QLi
         lines.append(line);
     }
     return lines.join(u'\n');
-}
-
-void warnOfWildcard(const QString& prefix)
-{
-    if (prefix.contains(u'*'))
-        note(
-            u"ringctl: warning: A prefix has no wildcards: \"%1\" matches only keys that contain the * itself."_s
-                .arg(prefix));
-}
-
-void warnOfPrefixList(const QString& prefix)
-{
-    if (prefix.contains(u',') || prefix.contains(u' '))
-        note(u"This is one prefix with a %1 in it. Add several prefixes one by one."_s.arg(
-            prefix.contains(u',') ? u"comma"_s : u"space"_s));
-    else if (cli::hasListPunctuation(prefix))
-        note(u"This is one prefix, and its punctuation is a part of it."_s);
 }
 
 QString counted(qint64 count, const QString& noun)

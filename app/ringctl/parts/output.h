@@ -34,11 +34,6 @@ QString preview(const QByteArray& bytes, qsizetype maxBytes);
 // blanks.
 QString table(const QStringList& head, const QList<QStringList>& rows, const QList<int>& rightAligned = {});
 
-// Says on stderr that a * in a prefix is no wildcard, if it has one.
-void warnOfWildcard(const QString& prefix);
-// Says on stderr that a comma or a space in a prefix separates nothing, if it has one.
-void warnOfPrefixList(const QString& prefix);
-
 // "1 key", "2 keys".
 QString counted(qint64 count, const QString& noun);
 

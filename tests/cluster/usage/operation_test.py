@@ -67,7 +67,8 @@ class Operation(Usage):
         self.assertIn("1 key", self.box.ctl("backup", "saved"))
         wait_for("the value expires", lambda: not node.read(b"pass")["siblings"])
         self.assertIn("1 key: expired", self.said(0, "restore", "saved"))
-        self.assertRegex(self.said(0, "restore", "saved", "--prefix", "p*"), "(?s)no wildcards.*No key of the backup")
+        self.assertIn("no wildcards", self.said(2, "restore", "saved", "--prefix", "p*"))
+        self.assertIn("No key of the backup", self.said(0, "restore", "saved", "--prefix", "p*", "--literal"))
 
     def test_empty_backups_leave_the_last_one_with_keys(self):
         self.serve().write(b"k", b"v")
