@@ -100,6 +100,8 @@ QList<OptionSpec> accessSpecs()
         {u"insecure"_s,
          {},
          u"listen on other addresses than loopback without TLS: whoever reaches the node can read, change and delete all data"_s},
+        {u"accounts"_s, u"all|own"_s,
+         u"who may connect: everybody (default), or only processes on this machine of the node's user and of root (default in a local cluster)"_s},
         {u"anonymous"_s, u"reader|writer"_s,
          u"with TLS: the role of clients without credentials (default: they are refused); on other addresses than loopback it needs --insecure"_s},
         {u"access-grace"_s, u"DURATION"_s,

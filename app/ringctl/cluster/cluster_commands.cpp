@@ -47,7 +47,7 @@ void printHints(const LocalCluster& cluster, bool detached)
         print(u"The nodes keep running. To stop them: ringctl cluster stop --dir \"%1\""_s.arg(
             cluster.spec().folder));
     else
-        print(u"Press Ctrl-C to stop the nodes."_s);
+        print(u"Press Ctrl-C to stop the nodes that this command has started."_s);
 }
 
 Result<QStringList> prefixArguments(const Invocation& in)
@@ -258,19 +258,20 @@ ExitCode startLocally(const Invocation& in)
         return fail(cluster.error(), in.json);
     LocalCluster& local = **cluster;
     rememberClusterFolder(local.spec().folder);
-    for (NodeProcess* node : local.nodes())
-        node->adoptRunning();
+    // Nodes that ran before this command keep running: others may use them.
+    QList<NodeProcess*> own = local.nodes();
+    own.removeIf([](NodeProcess* node) { return node->adoptRunning(); });
     const bool wasRunning = local.anyRunning();
+    const auto stopOwn = [&] { wasRunning ? stopAndWait(own) : stopAndWait(local); };
     cli::Interrupt interrupt;
     QString problem;
     const StartOutcome outcome = startAndWait(local, interrupt, !in.json, &problem);
     if (outcome == StartOutcome::Interrupted || servingNodes(local) == 0) {
         if (outcome == StartOutcome::Interrupted)
             problem = u"Interrupted before all nodes served."_s;
-        // Nodes that ran before this command keep running: others may use them.
         problem += wasRunning ? u"\nThe other nodes keep running."_s : u"\nAll nodes were stopped."_s;
         if (!wasRunning)
-            stopAndWait(local);
+            stopOwn();
         return fail(ExitCode::Failed, u"failed"_s, problem, in.json);
     }
     const ExitCode code = outcome == StartOutcome::Serving ? ExitCode::Ok : ExitCode::Failed;
@@ -296,8 +297,8 @@ ExitCode startLocally(const Invocation& in)
     if (detach)
         return code;
     watchUntilInterrupted(local, interrupt);
-    note(u"stopping the nodes"_s);
-    stopAndWait(local);
+    note(wasRunning ? u"The nodes that ran before this command keep running."_s : u"stopping the nodes"_s);
+    stopOwn();
     return code;
 }
 

@@ -163,6 +163,17 @@ void stopAndWait(LocalCluster& cluster)
     loop.exec();
 }
 
+void stopAndWait(const QList<NodeProcess*>& nodes)
+{
+    QEventLoop loop;
+    for (NodeProcess* node : nodes) {
+        QObject::connect(node, &NodeProcess::stateChanged, &loop, &QEventLoop::quit, Qt::QueuedConnection);
+        node->terminate();
+    }
+    while (std::ranges::any_of(nodes, &NodeProcess::pid))
+        loop.exec();
+}
+
 qsizetype servingNodes(const LocalCluster& cluster)
 {
     return std::count_if(cluster.nodes().begin(), cluster.nodes().end(), [](const NodeProcess* node) {

@@ -13,6 +13,7 @@ QJsonObject clusterJson(const LocalCluster& cluster);
 void printCluster(const LocalCluster& cluster);
 qsizetype servingNodes(const LocalCluster& cluster);
 void stopAndWait(LocalCluster& cluster);
+void stopAndWait(const QList<NodeProcess*>& nodes);
 
 ExitCode stopLocalCluster(const Invocation& in);
 ExitCode showLocalCluster(const Invocation& in);

@@ -136,6 +136,8 @@ void readTls(ValueReader& from, NodeOptions& to)
 {
     const QStringList names{QStringLiteral("tls-cert"), QStringLiteral("tls-key"), QStringLiteral("tls-ca")};
     to.host.insecure = from.flag(QStringLiteral("insecure"));
+    to.host.servesOwnerOnly =
+        from.choice(QStringLiteral("accounts"), {QStringLiteral("all"), QStringLiteral("own")}, 0) == 1;
     if (std::none_of(names.begin(), names.end(), [&from](const QString& name) { return from.has(name); }))
         return;
     for (const QString& name : names)

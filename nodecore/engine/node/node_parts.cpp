@@ -161,13 +161,13 @@ void NodeParts::connectReplica(ActorId actor)
         const Result<Replica::HeldHashes> held = replica.heldHashes(key);
         skipped.skip(key, held ? held->durable.value_or(0) : 0, why.message, ports.clock.now());
     });
-    replica.siblings().onMany = [this](const Key& key, size_t siblings) {
-        ports.log.write(
-            {Severity::Warning,
-             "many-siblings",
-             QStringLiteral("the key \"{key}\" has {siblings} siblings, probably because it is written "
-                            "without being read first. Resolve them with ringctl resolve"),
-             {{"key", shown(key)}, {"siblings", siblings}}});
+    replica.siblings().onMany = [this](const Key&, size_t siblings) {
+        // The name of a key may be a secret, such as that of a login.
+        ports.log.write({Severity::Warning,
+                         "many-siblings",
+                         QStringLiteral("a key has {siblings} siblings, probably because it is written "
+                                        "without being read first. ringctl conflicts lists it"),
+                         {{"siblings", siblings}}});
     };
 }
 

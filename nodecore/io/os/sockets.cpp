@@ -4,6 +4,10 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstddef>
+#include <cstring>
+#include <linux/inet_diag.h>
+#include <linux/netlink.h>
+#include <linux/sock_diag.h>
 #include <linux/sockios.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -50,7 +54,57 @@ socklen_t setLocalAddress(sockaddr_un& to, const QByteArray& address)
     return static_cast<socklen_t>(offsetof(sockaddr_un, sun_path) + address.size());
 }
 
+// Describes one end of a connection as sock_diag(7) wants it, and returns its family.
+sa_family_t describeEnd(int socket, decltype(::getsockname) nameOf, __be16& port, void* host)
+{
+    sockaddr_storage end{};
+    socklen_t length = sizeof(end);
+    nameOf(socket, reinterpret_cast<sockaddr*>(&end), &length);
+    const auto& four = reinterpret_cast<const sockaddr_in&>(end);
+    const auto& six = reinterpret_cast<const sockaddr_in6&>(end);
+    const bool isSix = end.ss_family == AF_INET6;
+    port = isSix ? six.sin6_port : four.sin_port;
+    isSix ? std::memcpy(host, &six.sin6_addr, sizeof(in6_addr))
+          : std::memcpy(host, &four.sin_addr, sizeof(in_addr));
+    return end.ss_family;
+}
+
 } // namespace
+
+std::optional<uid_t> userAtOtherEnd(int socket)
+{
+    struct {
+        nlmsghdr header;
+        inet_diag_req_v2 wanted;
+    } question{};
+    question.header.nlmsg_len = sizeof(question);
+    question.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
+    question.header.nlmsg_flags = NLM_F_REQUEST;
+    question.wanted.sdiag_protocol = IPPROTO_TCP;
+    inet_diag_sockid& id = question.wanted.id;
+    std::ranges::fill(id.idiag_cookie, INET_DIAG_NOCOOKIE);
+    question.wanted.sdiag_family =
+        static_cast<__u8>(describeEnd(socket, ::getpeername, id.idiag_sport, id.idiag_src));
+    describeEnd(socket, ::getsockname, id.idiag_dport, id.idiag_dst);
+    struct {
+        nlmsghdr header;
+        inet_diag_msg found;
+    } answer{};
+    const int kernel = ::socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+    const bool isFound = ::send(kernel, &question, sizeof(question), 0) > 0 &&
+                         ::recv(kernel, &answer, sizeof(answer), MSG_DONTWAIT) == sizeof(answer) &&
+                         answer.header.nlmsg_type == SOCK_DIAG_BY_FAMILY;
+    ::close(kernel);
+    // A closed socket has no inode, and shows the user 0. Without a connection, the kernel names a listener.
+    const bool isHeld = isFound && answer.found.idiag_inode != 0 && answer.found.idiag_state != TCP_LISTEN;
+    return isHeld ? std::optional(answer.found.idiag_uid) : std::nullopt;
+}
+
+void resetConnection(int socket)
+{
+    const sockaddr none{.sa_family = AF_UNSPEC, .sa_data = {}};
+    (void)::connect(socket, &none, sizeof(none));
+}
 
 bool claimName(const QByteArray& name)
 {

@@ -5,6 +5,8 @@
 #include <QByteArray>
 
 #include <chrono>
+#include <optional>
+#include <sys/types.h>
 
 namespace ringmaster {
 
@@ -16,6 +18,13 @@ qint64 unacknowledgedBytes(int socket);
 
 // How long ago a TCP connection has last received data. 0 if unknown.
 std::chrono::milliseconds ageOfReceivedData(int socket);
+
+// The user whose process holds the other end of a TCP connection. Nothing if that end is on another machine,
+// or closed.
+std::optional<uid_t> userAtOtherEnd(int socket);
+
+// Drops a TCP connection with all that it has received. The descriptor stays open, and reports an error.
+void resetConnection(int socket);
 
 // Holds a name of the abstract namespace until this process ends. Returns false if a process holds it
 // already.

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/node_doors.h"
 
+#include "nodecore/io/os/sockets.h"
 #include "nodecore/io/stream/address.h"
+
+#include <unistd.h>
 
 namespace ringmaster {
 
@@ -71,8 +74,9 @@ std::vector<LogEntry> securityWarnings(const NodeSecurity& security, const QDate
     return warnings;
 }
 
-NodeDoors::NodeDoors(bool isInsecure, Log& log)
-    : m_isInsecure(isInsecure)
+NodeDoors::NodeDoors(const NodeHostOptions& options, Log& log)
+    : m_isInsecure(options.insecure)
+    , m_servesOwnerOnly(options.servesOwnerOnly)
     , m_log(log)
 {
     QObject::connect(&m_warningTimer, &QTimer::timeout, &m_warningTimer, [this] { warn(); });
@@ -80,7 +84,7 @@ NodeDoors::NodeDoors(bool isInsecure, Log& log)
 
 Result<std::unique_ptr<NodeDoors>> NodeDoors::open(const NodeHostOptions& options, Log& log)
 {
-    std::unique_ptr<NodeDoors> doors(new NodeDoors(options.insecure, log));
+    std::unique_ptr<NodeDoors> doors(new NodeDoors(options, log));
     if (options.tls) {
         auto identity = TlsIdentity::load(*options.tls, options.node.name, log);
         if (!identity)
@@ -96,7 +100,28 @@ Result<std::unique_ptr<NodeDoors>> NodeDoors::open(const NodeHostOptions& option
 
 StreamMaker NodeDoors::door(TlsDoorRules rules)
 {
-    return m_identity ? m_identity->openDoor(std::move(rules)) : rules.makeCarrier;
+    StreamMaker maker = m_identity ? m_identity->openDoor(std::move(rules)) : rules.makeCarrier;
+    if (!m_servesOwnerOnly)
+        return maker;
+    return [this, maker = std::move(maker)](int descriptor, StreamSide side) {
+        if (side == StreamSide::Accepted)
+            dropUnlessOwn(descriptor);
+        return maker(descriptor, side);
+    };
+}
+
+void NodeDoors::dropUnlessOwn(int descriptor)
+{
+    const std::optional<uid_t> user = userAtOtherEnd(descriptor);
+    if (user == ::geteuid() || user == uid_t{0})
+        return;
+    resetConnection(descriptor);
+    if (user)
+        m_log.write(
+            {Severity::Warning,
+             "other-account",
+             u"refused a connection of the user {user}. The setting accounts=all lets other users in"_s,
+             {{"user", qint64{*user}}}});
 }
 
 PeerTransportOptions NodeDoors::forPeers(PeerTransportOptions options)

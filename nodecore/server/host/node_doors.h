@@ -38,11 +38,13 @@ public:
     void reload();
 
 private:
-    NodeDoors(bool isInsecure, Log& log);
+    NodeDoors(const NodeHostOptions& options, Log& log);
     StreamMaker door(TlsDoorRules rules);
+    void dropUnlessOwn(int descriptor);
     void warn();
 
     const bool m_isInsecure;
+    const bool m_servesOwnerOnly;
     Log& m_log;
     std::unique_ptr<TlsIdentity> m_identity; // null: no TLS
     DatagramKeys m_datagramKeys;

@@ -41,6 +41,7 @@ struct NodeHostOptions {
     // is set.
     std::optional<TlsFiles> tls;
     bool insecure = false;
+    bool servesOwnerOnly = false; // all ports take connections only from this user and root, on this machine
     AccessOptions access;
     // With a registry, a new node founds a cluster only if it finds none there.
     std::optional<DiscoveryOptions> discovery;

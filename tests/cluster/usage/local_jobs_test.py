@@ -2,11 +2,16 @@
 """The jobs and the acts on nodes for a cluster on this machine, and which cluster a command means."""
 
 import json
+import os
+import signal
+import subprocess
 import socket
 import unittest
 from pathlib import Path
 
-from usage import Usage, wait_for
+from usage import WAIT_SECONDS, Usage, wait_for
+
+NOBODY = 65534
 
 
 class LocalJobs(Usage):
@@ -51,6 +56,28 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "destroy", "local", "--yes", **variable)
         self.assertIn("Nothing was changed", self.said(6, "cluster", "destroy", "local", "--yes", **variable))
         self.assertEqual(self.nodes(default)["n1"]["state"], "serving")
+
+    def test_ctrl_c_stops_only_the_nodes_that_the_command_has_started(self):
+        folder, out = self.start("shop"), self.box.folder / "out"
+        self.box.ctl("cluster", "stop", "n2", "--dir", folder)
+        start = self.box.spawn([self.box.programs / "ringctl", "cluster", "start", "--dir", folder], out)
+        self.await_text(out, "Press Ctrl-C")
+        start.send_signal(signal.SIGINT)
+        start.wait(WAIT_SECONDS)
+        self.assertEqual([name for name, node in self.nodes(folder).items() if node["state"] != "serving"], ["n2"])
+
+    @unittest.skipUnless(os.geteuid() == 0, "only root can be another user")
+    def test_another_account_is_served_only_on_request(self):
+        folder = self.start("shop", "--nodes", 1, "--redis")
+        node = self.nodes(folder)["n1"]
+
+        def answers(user, address, request):
+            script = 'exec 3<>"/dev/tcp/${0%:*}/${0#*:}" && printf "$1" >&3 && head -c 1 <&3'
+            return subprocess.run(["bash", "-c", script, address, request], user=user, cwd="/", capture_output=True).stdout != b""
+        ports = [(node["url"].removeprefix("http://"), r"GET /health HTTP/1.0\r\n\r\n"), (node["redis"], r"PING\r\n")]
+        self.assertEqual([answers(user, *port) for user in (0, NOBODY) for port in ports], [True, True, False, False])
+        self.box.ctl("cluster", "configure", "--set", "accounts=all", "--yes", "--force", "--dir", folder)
+        self.assertEqual([answers(NOBODY, *port) for port in ports], [True, True])
 
     def test_the_advice_for_one_stopped_node_starts_only_that_node(self):
         folder = self.start(self.box.folder / "shop")

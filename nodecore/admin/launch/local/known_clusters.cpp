@@ -16,6 +16,7 @@
 #include <QLockFile>
 
 #include <algorithm>
+#include <unistd.h>
 
 namespace ringmaster {
 
@@ -169,7 +170,7 @@ QStringList knownClusterFolders(const QList<RunningNode>& running)
             folders.append(entry.filePath());
     }
     for (const RunningNode& node : running) {
-        if (const auto folder = node.clusterFolder())
+        if (const auto folder = node.clusterFolder(); folder && QFileInfo(*folder).ownerId() == ::geteuid())
             folders.append(*folder);
     }
     std::transform(folders.begin(), folders.end(), folders.begin(), absolute);

@@ -33,7 +33,7 @@ void rememberClusterFolder(const QString& folder);
 QStringList rememberedClusterFolders();
 
 // Absolute paths of all folders that contain a cluster.json: the default folder, the recent ones, and those
-// of the given nodes.
+// of the given nodes that belong to this user.
 QStringList knownClusterFolders(const QList<RunningNode>& running);
 
 } // namespace ringmaster
