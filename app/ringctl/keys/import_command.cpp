@@ -57,7 +57,7 @@ public:
         if (m_job.feed().findings().refusal)
             return ExitCode::Usage;
         endIfCancelled(report);
-        if (report.problem)
+        if (report.problem || (report.failed == 0 && m_job.feed().findings().isIncomplete))
             return ExitCode::Failed;
         return report.failed > 0 ? m_codeOfFailures : ExitCode::Ok;
     }

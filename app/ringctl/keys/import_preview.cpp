@@ -128,10 +128,7 @@ QString refusalText(const FileFindings& findings)
 
 QStringList warningsOn(const FileFindings& findings)
 {
-    QStringList warnings = findings.refusal ? QStringList() : findings.warnings();
-    for (const FileDoubt& doubt : findings.refusal ? QList<FileDoubt>() : findings.doubts)
-        warnings.append(u"%1 %2, give %3."_s.arg(doubt.reading, doubt.condition, doubt.option));
-    return warnings;
+    return findings.refusal ? QStringList() : findings.warnings();
 }
 
 void addFindings(QJsonObject& to, const FileFindings& findings, const RepeatedKeys& repeats)
@@ -156,7 +153,7 @@ ExitCode previewImport(const Invocation& in, const FileImport& file, BulkOptions
     if (job.feed().findings().refusal)
         return ExitCode::Usage;
     endIfCancelled(job.report());
-    return job.report().isComplete() ? ExitCode::Ok : ExitCode::Failed;
+    return job.report().isComplete() && !job.feed().findings().isIncomplete ? ExitCode::Ok : ExitCode::Failed;
 }
 
 } // namespace ringmaster::ctl

@@ -9,6 +9,7 @@
 #include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/words/field.h"
 
+#include <QDateTime>
 #include <QJsonDocument>
 
 #include <algorithm>
@@ -40,6 +41,8 @@ void setValueFields(QJsonObject& object, const Record& record, qsizetype value)
     setBytesField(object, u"value"_s, record.values.at(value));
     if (const qint64 seconds = record.ttlOf(value).count(); seconds > 0)
         object.insert(u"ttl_s"_s, seconds);
+    if (const qint64 end = record.ends.value(value); end > 0)
+        object.insert(u"expires_ms"_s, end);
     if (const QByteArray type = record.contentTypes.value(value); !type.isEmpty())
         object.insert(field::contentType, QString::fromLatin1(type));
 }
@@ -110,6 +113,7 @@ void Record::append(const WholeValue& value)
 {
     values.append(value.bytes);
     setFactOfLast(ttls, values.size(), value.ttl);
+    setFactOfLast(ends, values.size(), value.expiresMs);
     setFactOfLast(contentTypes, values.size(), value.contentType);
 }
 
@@ -207,10 +211,17 @@ Result<Record> recordFromJson(const QByteArray& line)
                 hasSiblings
                     ? u"each of \"values\" must be {\"value\": string} or {\"value_base64\": string}"_s
                     : u"\"value\" or \"value_base64\" must be a string"_s);
-        const auto ttl = ttlFieldOf(each);
+        auto ttl = ttlFieldOf(each);
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
+        if (const qint64 end = each.value("expires_ms"_L1).toInteger(); end > 0) {
+            ttl = std::min(
+                std::chrono::ceil<std::chrono::seconds>(Ttl(end - QDateTime::currentMSecsSinceEpoch())),
+                maxTtl);
+            if (ttl->count() <= 0)
+                continue;
+        }
         record.append(
             {.bytes = *value, .contentType = typeFieldOf(each).value_or(QByteArray()), .ttl = *ttl});
     }

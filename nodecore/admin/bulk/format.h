@@ -3,9 +3,9 @@
 //
 //   jsonl  {"key": "k", "value": "v"}
 //          key_base64 and value_base64 for bytes that are not UTF-8; a key with siblings has
-//          "values": [{"value": ...}, ...] instead of "value"; "ttl_s" beside a value: it expires that
-//          many seconds after it is imported; "content_type" beside a value; "strict": true if the key was
-//          strict when it was exported
+//          "values": [{"value": ...}, ...] instead of "value"; "expires_ms" beside a value: it expires at
+//          that Unix time, or else "ttl_s" seconds after it is imported; "content_type" beside a value;
+//          "strict": true if the key was strict when it was exported
 //   csv    k,v
 //          RFC 4180: quoted if necessary, "" is a quote, quoted fields may contain line ends
 //   tsv    k<TAB>v
@@ -45,6 +45,7 @@ struct Record {
     QList<std::chrono::seconds> ttls = {}; // of each value, 0 for none; empty if no value has one
     QList<QByteArray> contentTypes = {};   // likewise
     bool isStrict = false;                 // the key was strict where the record comes from
+    QList<qint64> ends = {}; // for an export: each value's WholeValue::expiresMs; empty if no value has one
 
     WholeValue whole(qsizetype value) const;
     std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }

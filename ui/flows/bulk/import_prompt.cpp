@@ -134,9 +134,7 @@ void ImportPrompt::showPreview()
     if (preview.refused > 0)
         words.append(tr("%1 will be refused").arg(grouped(preview.refused)));
     const FileFindings& findings = m_scan->findings();
-    QStringList doubts = findings.warnings();
-    for (const FileDoubt& doubt : findings.doubts)
-        doubts.append(tr("%1 %2, choose above.").arg(doubt.reading, doubt.condition));
+    const QStringList doubts = findings.warnings();
     m_doubts->setText(visibleText(doubts.join(u' ')));
     m_doubts->setVisible(!doubts.isEmpty() && !findings.refusal);
     const QString form =

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/binary_guess.h"
 
-#include "nodecore/admin/bulk/files/encoding_guess.h"
 #include "nodecore/admin/bulk/files/row_splitter.h"
+
+#include <QStringConverter>
 
 #include <algorithm>
 #include <map>
@@ -11,14 +12,21 @@ namespace ringmaster {
 
 namespace {
 
+// True for control codes, except those of text: tabs, line ends, the escape of colour codes, and the end mark
+// of DOS.
+bool isBinaryCode(uchar code)
+{
+    return code < ' ' && !QByteArrayView("\t\n\r\x1b\x1a").contains(static_cast<char>(code));
+}
+
 // A tenth of random bytes are control codes. Text that is damaged later on still has a clean beginning.
 bool beginsBinary(QByteArrayView sample)
 {
     constexpr qsizetype beginningBytes = 512;
     constexpr qsizetype mostBytesPerCode = 50;
     const QByteArrayView beginning = sample.first(std::min(sample.size(), beginningBytes));
-    const auto codes = std::ranges::count_if(beginning, [](uchar byte) { return isBinaryCode(byte); });
-    return codes * mostBytesPerCode > beginning.size() && wideEncodingOf(sample).isEmpty();
+    const auto codes = std::ranges::count_if(beginning, isBinaryCode);
+    return codes * mostBytesPerCode > beginning.size() && !QStringConverter::encodingForData(sample);
 }
 
 // True if two thirds of the rows have as many cells as the first, or nine tenths as many as each other. A row

@@ -151,13 +151,7 @@ CsvDialect guessDialect(const TextSample& sample, char expected, const ReadOptio
             continue;
         const Trial other = trialWith(separator, sample, options);
         const std::optional<bool> wins = isBetter(other, best, sample);
-        if (!wins && best.dialect.separator == expected && best.isAllPairs())
-            findings.doubt({u"The columns are taken as separated by %1."_s.arg(separatorName(expected)),
-                            u"If %1 separate them"_s.arg(separator == '|' ? u"vertical bars"_s
-                                                                          : separatorName(separator)),
-                            separator == '\t' ? u"--separator tab"_s
-                                              : u"--separator '%1'"_s.arg(QLatin1Char(separator))});
-        else if (!wins)
+        if (!wins)
             findings.refuse(u"Both %1 and %2 could separate the columns."_s.arg(
                                 separatorName(best.dialect.separator), separatorName(separator)),
                             u"--separator"_s);
@@ -199,8 +193,8 @@ bool guessTsvQuotes(const TextSample& sample, CsvDialect dialect, FileFindings& 
         isTableOnlyIfQuoted ||
         (!isImpossible && (isNeeded || quotesAllText || (followsCommas && sample.bytes.contains('\r'))));
     if (!hasQuotes && !isImpossible && (followsCommas || hasQuotedKeys))
-        findings.doubt({u"The quotes around cells are kept as a part of them."_s,
-                        u"If a spreadsheet has added them"_s, u"--quotes remove"_s});
+        findings.refuse(u"The quotes around cells may be a part of them, or a spreadsheet's."_s,
+                        u"--quotes remove or --quotes keep"_s);
     else
         findings.note(hasQuotes ? u"A spreadsheet's quotes around cells are removed."_s
                                 : u"The quotes in cells are kept as a part of them."_s);

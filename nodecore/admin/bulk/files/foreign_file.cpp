@@ -175,8 +175,8 @@ void refuseByGuess(const PendingBytes& unpacked, const FileBeginning& file, File
     if (guess == RedisCommandGuess::Commands)
         findings.refuse(redisCommandsProblem(file));
     else if (guess == RedisCommandGuess::CommandsOrTable && !recordFormatOfFile(file.fileName))
-        findings.warn(
-            u"The lines are read as a table, but they also look like commands of Redis, which an import does not run."_s);
+        findings.refuse(u"The lines may be a table, or commands of Redis, which an import does not run."_s,
+                        u"--format csv or tsv if they are a table"_s);
     else if (isBinaryWithoutRows(file.bytes, unpacked.isSampleWhole()))
         findings.refuse(u"The file is binary, and has no regular rows. It may be no table at all."_s,
                         u"--format csv or tsv if it is one"_s);

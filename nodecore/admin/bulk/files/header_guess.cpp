@@ -151,24 +151,23 @@ bool mayBeginWithTitle(Rows rows)
            (rows[1].line > rows[0].line + 1 || oddsOfFirst(rows.subspan(1)) >= HeaderOdds::Even);
 }
 
-void doubtRow(const TableRow& row, const QString& condition, const QString& option, FileFindings& findings)
+void doubtRow(const TableRow& row, const QString& what, const QString& option, FileFindings& findings)
 {
-    findings.doubt(
-        {u"Line %1 (%2) is taken as a record."_s.arg(QString::number(row.line), nameList(row.cells)),
-         condition, option});
+    findings.refuse(
+        u"Line %1 (%2) may be %3, or a record."_s.arg(QString::number(row.line), nameList(row.cells), what),
+        option + u", or else --no-header"_s);
 }
 
 // For a table without a clear header.
 void doubtFirstRows(Rows rows, FileFindings& findings)
 {
     if (mayBeginWithTitle(rows))
-        doubtRow(rows[0], u"If it is a title"_s,
-                 u"--skip-lines %1, and --header if a header follows"_s.arg(rows[0].line), findings);
+        doubtRow(rows[0], u"a title"_s,
+                 u"--skip-lines %1 with --header if a header follows"_s.arg(rows[0].line), findings);
     else if (rows.size() > 2 && namesKeyAndValue(rows[1]))
-        doubtRow(rows[1], u"If it is the header"_s, u"--skip-lines %1 --header"_s.arg(rows[0].line),
-                 findings);
+        doubtRow(rows[1], u"the header"_s, u"--skip-lines %1 --header"_s.arg(rows[0].line), findings);
     else if (oddsOfFirst(rows) != HeaderOdds::None)
-        doubtRow(rows[0], u"If it is a header"_s, u"--header"_s, findings);
+        doubtRow(rows[0], u"the header"_s, u"--header"_s, findings);
 }
 
 } // namespace
@@ -199,7 +198,7 @@ qsizetype findHeader(const QList<TableRow>& table, const ReadOptions& options, F
         const bool mayBeRecords = followsPairs || rows.size() == 1;
         if (!mayBeRecords || mustHaveOne || namesKeyAndValue(rows[at]))
             return static_cast<qsizetype>(at);
-        doubtRow(rows[at], u"If it is the header"_s, u"--header"_s, findings);
+        doubtRow(rows[at], u"the header"_s, u"--header"_s, findings);
         return -1;
     }
     if (mustHaveOne)

@@ -119,7 +119,9 @@ void JsonLayout::place(const QByteArrayList& names, bool isItem)
                       std::ranges::any_of(names, namesTypeOrKind);
     const bool isReadable = !m_key.contains(-1) && (m_value >= 0 || m_isWholeObject);
     for (qsizetype at = 0; at < names.size() && isReadable; ++at) {
-        if (at == m_ttl && names[at] != "ttl_s")
+        if (m_ttl >= 0 && names.contains("ttl_s") && (names[at] == "ttl_s" || names[at] == "expires_ms"))
+            continue;
+        if (at == m_ttl)
             m_findings.note(u"The values expire as the field %1 says."_s.arg(nameList({names[at]})));
         else if (at != m_ttl && at != m_value && !m_key.contains(at) && !m_isWholeObject &&
                  !(m_hasTypeOrKind && namesTypeOrKind(names[at])))
@@ -134,6 +136,8 @@ void JsonLayout::placeExpiry()
     m_ttl = m_options.ttl == u"none"
                 ? -1
                 : columnNamed(m_names, {m_options.ttl.isEmpty() ? u"ttl_s"_s : m_options.ttl});
+    if (m_options.ttl.isEmpty() && m_ttl >= 0 && m_names.contains("expires_ms")) // as in an export
+        m_ttl = m_names.indexOf("expires_ms");
     // Where the user has chosen the value, a field "expires" may well be about something else.
     const bool isDetected = m_options.ttl.isEmpty() && !m_options.rowAsJson && m_options.value.isEmpty();
     for (qsizetype at = 0; at < m_names.size() && isDetected && m_ttl < 0; ++at) {
@@ -166,10 +170,10 @@ void JsonLayout::adoptPair()
     if (lacksKey) {
         m_pairKey = m_names[key];
         m_findings.note(u"The keys are in the field %1."_s.arg(nameList({m_pairKey})));
-        if (identifier >= 0 && identifier != key)
-            m_findings.doubt({u"The keys are taken from the field %1."_s.arg(nameList({m_pairKey})),
-                              u"If they are in the field %1"_s.arg(nameList({m_names[identifier]})),
-                              u"--key-column %1"_s.arg(nameList({m_names[identifier]}))});
+        if ((identifier >= 0 && identifier != key) || meaningOf(m_pairKey).kind == ColumnKind::Content)
+            m_findings.refuse(
+                u"The names of the fields (%1) do not say which has the keys."_s.arg(nameList(m_names)),
+                u"--key-column"_s);
     }
     if (lacksValue) {
         m_pairValue = m_names[fields.first()];
@@ -199,25 +203,20 @@ JsonLayout::Origin JsonLayout::originOf(const QByteArrayList& names)
 void JsonLayout::doubtBase64(const jsontext::Members& members)
 {
     const bool isEtcd = m_origin == Origin::Etcd;
-    if (m_origin == Origin::Unknown || m_options.base64 || m_isWholeObject || !m_findings.doubts.isEmpty())
+    if (m_origin == Origin::Unknown || m_options.base64 || m_isWholeObject)
         return;
     const auto decoded = bytesOfField("base64", members.values.value(isEtcd ? m_key.first() : m_value));
     if (decoded && !decoded->isEmpty())
-        m_findings.doubt(
-            {isEtcd ? u"The keys and values look like the base64 of an export of etcd, and are not decoded."_s
-                    : u"The values look like the base64 of an export of Consul, and are not decoded."_s,
-             u"To decode them"_s, isEtcd ? u"--base64 both"_s : u"--base64 values"_s});
+        m_findings.refuse(
+            u"The file looks like an export of %1, which has base64."_s.arg(isEtcd ? u"etcd"_s : u"Consul"_s),
+            u"--base64 %1 to decode it, or --base64 none"_s.arg(isEtcd ? u"both"_s : u"values"_s));
 }
 
 // An export names the lease of a key, but not the time that it has left.
-void JsonLayout::warnOfLease(const jsontext::Members& members)
+bool JsonLayout::hasLease(const jsontext::Members& members) const
 {
     const qsizetype lease = m_origin == Origin::Etcd ? m_names.indexOf("lease") : -1;
-    if (lease < 0 || m_ttl >= 0 || members.values[lease] == "0")
-        return;
-    const QByteArrayView key = members.values[m_names.indexOf("key")];
-    m_findings.warnOfKey(u"Keys with a lease of etcd are imported without it, and never expire"_s,
-                         bytesOfField("base64", key).value_or(key.toByteArray()));
+    return lease >= 0 && m_ttl < 0 && m_options.ttl != u"none" && members.values[lease] != "0";
 }
 
 Result<QByteArray> JsonLayout::valueOf(QByteArrayView object, const jsontext::Members& members) const
@@ -230,8 +229,8 @@ Result<QByteArray> JsonLayout::valueOf(QByteArrayView object, const jsontext::Me
     return bytesOfField(m_names[m_value], members.values[m_value]);
 }
 
-Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext::Members& members,
-                                          bool isItem)
+std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
+                                                         const jsontext::Members& members, bool isItem)
 {
     if (members.names != m_names)
         place(members.names, isItem);
@@ -262,7 +261,12 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
         key.append(*part);
     }
     doubtBase64(members);
-    warnOfLease(members);
+    if (hasLease(members)) {
+        const QByteArrayView name = members.values[m_names.indexOf("key")];
+        return m_findings.leaveOut(
+            u"Keys with a lease of etcd are left out; --ttl-column none stores them for ever"_s,
+            bytesOfField("base64", name).value_or(name.toByteArray()));
+    }
     if (m_origin == Origin::Etcd && m_value < 0)
         m_findings.note(
             u"Keys without a value get an empty one. An export with --keys-only has no values at all."_s);
@@ -281,7 +285,7 @@ Result<Record> JsonLayout::recordOfObject(QByteArrayView object, const jsontext:
     return record;
 }
 
-Result<Record> JsonLayout::recordOf(QByteArrayView json)
+std::optional<Result<Record>> JsonLayout::recordOf(QByteArrayView json)
 {
     if (const auto valid = jsontext::validate(json); !valid)
         return tl::make_unexpected(valid.error());

@@ -22,8 +22,8 @@ public:
 
     // True if an object with these members is one record, not a map of keys to values.
     bool isRecord(const jsontext::Members& members) const;
-    // json: an object, an item of DynamoDB, or a pair [key, value].
-    [[nodiscard]] Result<Record> recordOf(QByteArrayView json);
+    // json: an object, an item of DynamoDB, or a pair [key, value]. Returns nothing if it is left out.
+    [[nodiscard]] std::optional<Result<Record>> recordOf(QByteArrayView json);
     // member: "key": value
     [[nodiscard]] Result<Record> recordOfMember(QByteArrayView member) const;
 
@@ -33,9 +33,10 @@ private:
     void adoptPair();
     void noteFirstRecord();
     void doubtBase64(const jsontext::Members& members);
-    void warnOfLease(const jsontext::Members& members);
+    bool hasLease(const jsontext::Members& members) const;
     Result<QByteArray> valueOf(QByteArrayView object, const jsontext::Members& members) const;
-    Result<Record> recordOfObject(QByteArrayView object, const jsontext::Members& members, bool isItem);
+    std::optional<Result<Record>> recordOfObject(QByteArrayView object, const jsontext::Members& members,
+                                                 bool isItem);
 
     const ReadOptions& m_options;
     FileFindings& m_findings;

@@ -106,11 +106,13 @@ JsonRecords::Shape JsonRecords::chooseShape(QByteArrayView sample)
                             "the RDB file instead, and it says how to keep both."_s;
     const Form form = RedisDump::formOf(sample);
     if (m_options.format != RecordFormat::RedisJson) {
-        if (form == Form::Map || form == Form::Entries)
-            m_findings.doubt({u"The file looks like a dump of Redis, and is read as plain JSON."_s,
-                              u"To keep its types and TTLs"_s, u"--format redis-json"_s});
-        else if (form == Form::Untyped && m_options.key.isEmpty())
-            m_findings.warn(untyped);
+        const bool isDecided = m_options.format || !m_options.key.isEmpty();
+        if (!isDecided && form == Form::Untyped)
+            m_findings.refuse(untyped, u"--format json to read this file as plain JSON"_s);
+        else if (!isDecided && form != Form::None)
+            m_findings.refuse(u"The file looks like a dump of Redis."_s,
+                              u"--format redis-json to keep its types and TTLs, or --format %1"_s.arg(
+                                  form == Form::Map ? u"json-map"_s : u"json"_s));
         return shapeOf(sample);
     }
     if (form == Form::Untyped)
@@ -129,9 +131,11 @@ JsonRecords::Shape JsonRecords::chooseShape(QByteArrayView sample)
 std::optional<Result<Record>> JsonRecords::recordOf(QByteArrayView item, Shape shape)
 {
     if (shape == Shape::Wrapper) {
-        if (m_isEtcdExport && compactJson(item) == R"("more":true)")
+        if (m_isEtcdExport && compactJson(item) == R"("more":true)") {
             m_findings.warn(
                 u"The export of etcd was cut, and lacks keys (\"more\": true). Export again without --limit."_s);
+            m_findings.isIncomplete = true;
+        }
         return std::nullopt;
     }
     if (m_options.format == RecordFormat::RedisJson)

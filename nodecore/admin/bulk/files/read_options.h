@@ -45,14 +45,6 @@ struct FileRefusal {
     friend bool operator==(const FileRefusal&, const FileRefusal&) = default;
 };
 
-// A reading that loses nothing, but may not be the one that the user means.
-struct FileDoubt {
-    QString reading;   // a sentence
-    QString condition; // "If it is a header"
-    QString option;    // of ringctl that applies then
-    friend bool operator==(const FileDoubt&, const FileDoubt&) = default;
-};
-
 struct FileFindings {
     std::optional<RecordFormat> format;
     bool isGzip = false;
@@ -65,7 +57,7 @@ struct FileFindings {
     qsizetype valueColumn = -1;  // none if the value is the whole row
     QStringList notes;           // sentences about all that is converted or left out
     qint64 expired = 0;          // records that are left out, because their time has passed
-    QList<FileDoubt> doubts;
+    bool isIncomplete = false;   // keys are left out that the cluster cannot hold, or that the file lacks
     std::optional<FileRefusal> refusal;
     QStringList fileWarnings;
     QMap<QString, KeyTally> keyWarnings; // by the beginning of their sentence
@@ -95,10 +87,11 @@ struct FileFindings {
         if (notes.size() < mostNotes && !notes.contains(sentence))
             notes.append(sentence);
     }
-    void doubt(const FileDoubt& found)
+    std::nullopt_t leaveOut(const QString& beginning, const QByteArray& key)
     {
-        if (!doubts.contains(found))
-            doubts.append(found);
+        warnOfKey(beginning, key);
+        isIncomplete = true;
+        return std::nullopt;
     }
     // Keeps the first refusal.
     std::nullopt_t refuse(const QString& cause, const QString& option = {})

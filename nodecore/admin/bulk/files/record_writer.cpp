@@ -78,12 +78,12 @@ Result<void> RecordWriter::encode(const Record& record)
     const Result<QByteArray> line = formatRecord(isArray ? RecordFormat::JsonLines : m_form.format, record);
     if (!line)
         return tl::make_unexpected(line.error());
+    if (!isArray && m_form.format != RecordFormat::JsonLines &&
+        (looksLikeFormula(record.key) || looksLikeFormula(record.values.first())))
+        return failure(ErrorCode::Malformed, u"a spreadsheet would run it as a formula; use xlsx or jsonl"_s);
     ++m_records;
     if (isArray)
         return put((m_records == 1 ? "[\n" : ",\n") + line->chopped(1));
-    if (m_form.format != RecordFormat::JsonLines &&
-        (looksLikeFormula(record.key) || looksLikeFormula(record.values.first())))
-        ++m_formulas;
     if (!m_checker)
         return put(*line);
     m_unchecked.emplace_back(record, *line);
@@ -163,10 +163,6 @@ QStringList RecordWriter::warnings() const
     if (!m_droppedStrictness.isEmpty())
         sentences.append(u"The format %1 cannot mark keys as strict: %2. Export as jsonl to keep that."_s.arg(
             nameOf(m_form.format), m_droppedStrictness.text()));
-    if (m_formulas > 0)
-        sentences.append(
-            u"A spreadsheet would run a cell as a formula in %1 of the rows. Export to a name with .xlsx, where every cell stays text."_s
-                .arg(m_formulas));
     return sentences;
 }
 

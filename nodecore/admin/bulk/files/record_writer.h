@@ -51,7 +51,6 @@ private:
     std::unique_ptr<RecordReader> m_checker; // null once the mark is written
     std::deque<std::pair<Record, QByteArray>> m_unchecked;
     qint64 m_records = 0;
-    qint64 m_formulas = 0;
     KeyTally m_droppedTypes;
     KeyTally m_madePlain;
     KeyTally m_withTwoTypes;

@@ -166,10 +166,14 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
     const std::optional<QByteArray> type = redisTypeOf(entry);
     if (!type)
         return failure(ErrorCode::Malformed, u"the key %1 has no \"type\""_s.arg(nameList({name})));
-    if (const QString warning = leftOutTypeWarning(*type); !warning.isEmpty()) {
-        m_findings.warnOfKey(warning, name);
-        return std::nullopt;
-    }
+    if (const QString warning = leftOutTypeWarning(*type); !warning.isEmpty())
+        return m_findings.leaveOut(warning, name);
+    const auto expires = [](QByteArrayView moment) { return moment != "0"; };
+    if (const QByteArrayView ofFields = entryField(entry, {"expire"});
+        m_options.ttl != u"none" && ofFields.startsWith('{') &&
+        std::ranges::any_of(jsontext::membersOf(ofFields).values, expires))
+        return m_findings.leaveOut(
+            u"Hashes whose fields expire are left out; --ttl-column none stores them for ever"_s, name);
     const auto ofKey = [&name](const Error& error) {
         return failure(error.code, u"%1: %2"_s.arg(nameList({name}), error.message));
     };
@@ -191,10 +195,6 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
         m_findings.warnOfKey(
             u"The dump has U+FFFD, which its tool may have written for bytes that are no text, in"
             " these keys"_s,
-            name);
-    if (entryField(entry, {"expire"}).startsWith('{'))
-        m_findings.warnOfKey(
-            u"Fields do not expire by themselves in Ringmaster, so the fields of these hashes stay, expired ones too"_s,
             name);
     value->ttl = *ttl;
     record->append(*value);

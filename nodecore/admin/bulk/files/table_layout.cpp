@@ -63,11 +63,11 @@ qsizetype TableLayout::guessKey(const QList<TableRow>& rows, const QList<qsizety
 {
     const qsizetype likely = likelyKeyAmong(m_names, candidates);
     const qsizetype identifier = identifierAmong(m_names, candidates);
-    if (identifier < 0 || identifier == likely || hasRepeats(rows, identifier))
-        return likely;
-    findings.doubt({u"The keys are taken from the column %1."_s.arg(nameList({nameOf(likely)})),
-                    u"If they are in the column %1"_s.arg(nameList({nameOf(identifier)})),
-                    u"--key-column %1"_s.arg(identifier + 1)});
+    const bool hasRival = identifier >= 0 && identifier != likely && !hasRepeats(rows, identifier);
+    if (hasRival || meaningOf(m_names.value(likely)).kind == ColumnKind::Content)
+        findings.refuse(
+            u"The names of the columns (%1) do not say which has the keys."_s.arg(nameList(m_names)),
+            u"--key-column"_s);
     return likely;
 }
 
@@ -98,11 +98,11 @@ void TableLayout::chooseKeyAndValue(const QList<TableRow>& rows, const QList<qsi
     const qsizetype second = isPair ? filled[1] : 1;
     if (m_key.isEmpty()) {
         QList<qsizetype> candidates{isPair && m_value == first ? second : first};
-        for (const qsizetype column : options.isPlain ? QList<qsizetype>() : filled) {
+        for (const qsizetype column : filled) {
             if (column != m_value && column != candidates.first())
                 candidates.append(column);
         }
-        m_key = {guessKey(rows, candidates, findings)};
+        m_key = {options.isPlain ? candidates.first() : guessKey(rows, candidates, findings)};
     }
     if (m_value < 0 && !options.rowAsJson)
         m_value = isPair && m_key.contains(second) ? first : second;

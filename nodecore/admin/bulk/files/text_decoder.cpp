@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/files/text_decoder.h"
 
-#include "nodecore/admin/bulk/files/encoding_guess.h"
 #include "nodecore/admin/bulk/files/foreign_file.h"
 #include "nodecore/base/utf8.h"
+
+#include <QStringConverter>
 
 #include <array>
 #include <cerrno>
@@ -29,7 +30,7 @@ bool TextDecoder::step(PendingBytes& from, PendingBytes& to)
     switch (m_state) {
     case State::AtStart:
         return start(from);
-    case State::Undecided:
+    case State::Validating:
         return passUtf8(from, to);
     case State::Converting:
         return convert(from, to);
@@ -54,12 +55,13 @@ bool TextDecoder::start(PendingBytes& from)
         m_findings.encoding = m_options.encoding;
     else if (!m_options.encoding.isEmpty())
         convertFrom(m_options.encoding);
-    else if (isMarked || sample->startsWith(utf8ByteOrderMark))
+    else if (isMarked)
         return true;
-    else if (const QString wide = wideEncodingOf(*sample); !wide.isEmpty())
-        convertFrom(wide);
+    else if (const auto named = QStringConverter::encodingForData(*sample);
+             named && named != QStringConverter::Utf8)
+        convertFrom(QLatin1StringView(QStringConverter::nameForEncoding(*named)));
     else
-        m_state = State::Undecided;
+        m_state = State::Validating;
     return true;
 }
 
@@ -77,57 +79,29 @@ bool TextDecoder::passUtf8(PendingBytes& from, PendingBytes& to)
         } else if (!from.hasEnded() || line.isEmpty()) {
             return hasPassed;
         }
-        if (m_converter && !isAsciiOnly(line))
-            return hasPassed || convertGuessedLine(from, line, to);
         if (line == plainMark) {
             m_state = State::Passing;
             return true;
         }
-        if (!line.isValidUtf8())
-            return hasPassed || decide(from);
-        m_hasSeenUtf8 = m_hasSeenUtf8 || !isAsciiOnly(line);
+        if (!line.isValidUtf8() || line.contains('\0')) // UTF-16 without a mark has zeros
+            return hasPassed || refuseUnlessMarked(from);
         m_line += line.endsWith('\n') ? 1 : 0;
         to.append(line);
         from.drop(line.size());
     }
 }
 
-bool TextDecoder::convertGuessedLine(PendingBytes& from, QByteArrayView line, PendingBytes& to)
-{
-    if (line.isValidUtf8() || line.contains('\0'))
-        m_findings.refuse(u"Line %1 is in another encoding than the lines before it."_s.arg(m_line),
-                          u"--encoding"_s);
-    PendingBytes one;
-    one.append(line);
-    from.drop(line.size());
-    while (convert(one, to)) {
-    }
-    return true;
-}
-
-bool TextDecoder::decide(const PendingBytes& from)
+bool TextDecoder::refuseUnlessMarked(const PendingBytes& from)
 {
     const auto sample = from.sample();
     if (!sample)
         return false;
-    switch (sample->contains(plainMark) ? NonUtf8::Bytes : kindOfNonUtf8(*sample, m_hasSeenUtf8)) {
-    case NonUtf8::Bytes:
+    if (sample->contains(plainMark))
         m_state = State::Passing;
-        m_findings.encoding = u"bytes"_s;
-        m_findings.note(
-            u"Line %1 has bytes that are no text in UTF-8. They are not converted."_s.arg(m_line));
-        break;
-    case NonUtf8::Windows1252:
-        convertFrom(u"Windows-1252"_s);
-        m_state = State::Undecided; // a later line may refute the guess
-        m_findings.note(
-            u"The encoding is not UTF-8; the text is converted from Windows-1252. If letters look wrong, choose another encoding."_s);
-        break;
-    case NonUtf8::OtherText:
+    else
         m_findings.refuse(
-            u"Line %1 is not UTF-8, and the file's encoding is unclear or mixed."_s.arg(m_line),
-            u"--encoding, such as windows-1252, windows-1251 or windows-31j; \"bytes\" converts nothing"_s);
-    }
+            u"Line %1 is no text in UTF-8."_s.arg(m_line),
+            u"--encoding, such as windows-1252, windows-1250 or utf-16le; \"bytes\" converts nothing"_s);
     return true;
 }
 

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Converts a file to UTF-8, and lets bytes that are no text pass unchanged. ASCII says nothing of the
-// encoding, so the decision waits for the first line that is not UTF-8.
+// Converts a file to UTF-8. A file is UTF-8 unless its byte order mark or the options say otherwise, and is
+// refused at the first line that is not. After a plainMark, all bytes pass.
 #pragma once
 
 #include "nodecore/admin/bulk/files/pending_bytes.h"
@@ -23,12 +23,11 @@ public:
     bool step(PendingBytes& from, PendingBytes& to);
 
 private:
-    enum class State { AtStart, Undecided, Passing, Converting };
+    enum class State { AtStart, Validating, Passing, Converting };
 
     bool start(PendingBytes& from);
     bool passUtf8(PendingBytes& from, PendingBytes& to);
-    bool convertGuessedLine(PendingBytes& from, QByteArrayView line, PendingBytes& to);
-    bool decide(const PendingBytes& from);
+    bool refuseUnlessMarked(const PendingBytes& from);
     void convertFrom(const QString& encoding);
     bool convert(PendingBytes& from, PendingBytes& to);
     bool flushConverter(PendingBytes& to);
@@ -36,7 +35,6 @@ private:
     const ReadOptions& m_options;
     FileFindings& m_findings;
     State m_state = State::AtStart;
-    bool m_hasSeenUtf8 = false;
     qint64 m_line = 1;
     std::unique_ptr<void, int (*)(iconv_t)> m_converter{nullptr, iconv_close};
 };

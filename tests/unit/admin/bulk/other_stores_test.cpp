@@ -156,7 +156,11 @@ private Q_SLOTS:
     {
         QFETCH(QByteArray, file);
         QFETCH(QByteArray, wanted);
-        QCOMPARE(readingOf(file, {.fileName = u"-"_s}).records, wanted);
+        QCOMPARE(readingOf(file, {.fileName = file.contains('\t') ? u"a.tsv"_s : u"a.csv"_s,
+                                  .encoding = u"bytes"_s,
+                                  .hasHeader = false})
+                     .records,
+                 wanted);
     }
 
     void aNamedFormatOverrulesTheRecognition()
@@ -164,10 +168,10 @@ private Q_SLOTS:
         QCOMPARE(readingOf("SET a 1,2\nDEL b\n", {.format = RecordFormat::Csv}).records, "SET a 1=2|?");
     }
 
-    void rowsThatMayBeCommandsGetAWarningUnlessTheNameDecides()
+    void rowsThatMayBeCommandsAreRefusedUnlessTheNameDecides()
     {
-        QCOMPARE(readingOf("SET a 1,2\n", {.fileName = u"a.txt"_s}).findings.warnings().size(), 1);
-        QCOMPARE(readingOf("SET a 1,2\n", {.fileName = u"a.csv"_s}).findings.warnings().size(), 0);
+        QVERIFY(readingOf("SET a 1,2\n", {.fileName = u"a.txt"_s}).refusal().contains(u"commands"));
+        QCOMPARE(readingOf("SET a 1,2\n", {.fileName = u"a.csv"_s}).records, "SET a 1=2|");
     }
 
     void aDumpOfRedisKeepsTypesAndTtls_data()
@@ -214,7 +218,7 @@ private Q_SLOTS:
         const Reading reading = readingOf(file, redisJson);
         QCOMPARE(reading.refusal(), QString());
         QCOMPARE(reading.records, wanted);
-        QCOMPARE(readingOf(file, {}).findings.doubts.value(0).option, u"--format redis-json"_s);
+        QCOMPARE(readingOf(file, {}).refusal(), u"The file looks like a dump of Redis."_s);
     }
 
     void aMomentInADumpBecomesTheTimeLeft()
@@ -240,31 +244,33 @@ private Q_SLOTS:
         QVERIFY(warnings.value(2).contains(u"U+FFFD"));
         const QByteArray fieldTtls =
             R"([{"key":"h","type":"hash","hash":{"otp":"1"},"expire":{"otp":1700000000000}}])";
-        QVERIFY(readingOf(fieldTtls, redisJson)
-                    .findings.warnings()
-                    .value(0)
-                    .endsWith(uR"(expired ones too: "h".)"));
+        QVERIFY(reading.findings.isIncomplete && readingOf(fieldTtls, redisJson).findings.isIncomplete);
+        QCOMPARE(readingOf(fieldTtls, redisJson).records, "");
+        QCOMPARE(readingOf(fieldTtls, {.format = RecordFormat::RedisJson, .ttl = u"none"_s}).records,
+                 R"(h:map={"otp":"1"}|)");
     }
 
     void aDumpWithoutTypesPointsToItsRdbFile()
     {
         for (const char* file : {"[{\r\n\"a\":\"x\",\r\n\"s\":[\"m\"]}]", "[{\n    \"a\":\"x\"\n}]\n"}) {
             QVERIFY(readingOf(file, redisJson).refusal().contains(u"RDB"));
-            QVERIFY(readingOf(file, {}).findings.warnings().value(0).contains(u"RDB"));
+            QVERIFY(readingOf(file, {}).refusal().contains(u"RDB"));
         }
     }
 
     void aDumpOfRedisCannotBeExported() { QVERIFY(!ExportForm::of(u"a.json"_s, RecordFormat::RedisJson)); }
 
-    void leasesAndACutExportOfEtcdGetWarnings()
+    void leasesAndACutExportOfEtcdMakeTheImportIncomplete()
     {
-        const auto warningsOf = [](const QByteArray& lease, const QByteArray& more) {
+        const auto warningsOf = [](const QByteArray& lease, const QByteArray& more) -> QString {
             const QByteArray file = R"({"kvs": [{"key": "YQ==", "mod_revision": 2, "lease": )" + lease +
                                     R"(}], "more" : )" + more + R"(, "count": 3})";
-            return readingOf(file, {.base64 = Base64Parts::Both}).findings.warnings().join(u'\n');
+            const Reading reading = readingOf(file, {.base64 = Base64Parts::Both});
+            return reading.records +
+                   (reading.findings.isIncomplete ? reading.findings.warnings().join(u'\n') : QString());
         };
-        QCOMPARE(warningsOf("0", "false"), QString());
-        QVERIFY(warningsOf("7587900040391417862", "false").endsWith(uR"(never expire: "a".)"));
+        QCOMPARE(warningsOf("0", "false"), u"a=|"_s);
+        QVERIFY(warningsOf("7587900040391417862", "false").startsWith(u"Keys with a lease"));
         QVERIFY(warningsOf("0", "true").contains(u"was cut"));
     }
 

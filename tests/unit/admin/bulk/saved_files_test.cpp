@@ -2,6 +2,7 @@
 // Files as people and spreadsheets save them, and exports of any bytes.
 #include "nodecore/admin/bulk/files/record_writer.h"
 
+#include <QDateTime>
 #include <QStringEncoder>
 #include <QTest>
 
@@ -18,8 +19,7 @@ QByteArray shownRecord(const Record& record)
     return record.key + '=' + record.values.join('&') + ttl + '|';
 }
 
-// Returns "key=value|...", with "?" for a bad line, and at the end the option that a refusal names after
-// "!", or that a doubt names after "~".
+// Returns "key=value|...", with "?" for a bad line, and at the end the option that a refusal names after "!".
 QByteArray imported(const QByteArray& file, const ReadOptions& options, qsizetype piece = 7)
 {
     RecordReader reader(options);
@@ -32,8 +32,6 @@ QByteArray imported(const QByteArray& file, const ReadOptions& options, qsizetyp
     const auto firstWord = [](const QString& text) { return text.section(u' ', 0, 0).remove(u',').toUtf8(); };
     if (const auto& refusal = reader.findings().refusal)
         return all + '!' + firstWord(refusal->option);
-    for (const FileDoubt& doubt : reader.findings().doubts)
-        all += '~' + firstWord(doubt.option);
     return all;
 }
 
@@ -72,8 +70,15 @@ private Q_SLOTS:
                              {QStringConverter::Flag::Default, QStringConverter::Flag::WriteBom}) {
                             QStringEncoder encode(encoding, mark);
                             const QByteArray file = encode(text);
-                            QCOMPARE(imported(file, {.fileName = u"a.txt"_s}) + file,
+                            const bool isKnown =
+                                encoding == Utf8 ||
+                                (encoding != Latin1 && mark == QStringConverter::Flag::WriteBom);
+                            const QString name = QLatin1StringView(encode.name());
+                            QCOMPARE(imported(file, {.fileName = u"a.txt"_s,
+                                                     .encoding = isKnown ? QString() : name}) +
+                                         file,
                                      "P-1=Säge|P-2=3/4\", brass|" + file);
+                            QCOMPARE(imported(file, {.fileName = u"a.txt"_s}).contains('!'), !isKnown);
                         }
                     }
                 }
@@ -88,20 +93,21 @@ private Q_SLOTS:
             {".csv", "Prices, March\nP-1;4,20\nP-2;5,10\n", "?P-1=4,20|P-2=5,10|"},
             {".tsv", "a\t x\nb\t y\n\x1a", "a= x|b= y|"},
             {".csv", "a,x;y\nb,z;w\n", "a=x;y|b=z;w|"},
-            {".csv", "a;x,y\nb;z,w\n", "a;x=y|b;z=w|~--separator"},
-            {".csv", "tenant|1,20\ntenant|2,35\n", "tenant|1=20|tenant|2=35|~--separator"},
+            {".csv", "a;x,y\nb;z,w\n", "!--separator"},
+            {".csv", "tenant|1,20\ntenant|2,35\n", "!--separator"},
             {".csv", "t;1,\"4,20\"\n", "t;1=4,20|"},
             {".csv", "sku|price\nP-1|4,20\nP-2|5,10\n", "P-1=4,20|P-2=5,10|"},
             {".csv", "a;x,y,z\nb;z,w,v\n", "!--separator"},
             {".csv", "k1,value\nk2,a\rb\n", "k1=value|k2=a\rb|"},
             {".csv", "value,ttl,key\nv,60,k\n", "k=v@60|"},
             {".csv", "a,1,x\nb,2,y\n", "!--key-column"},
-            {".csv", "k,\xff\x01\xe4\n", "k=\xff\x01\xe4|"},
-            {".csv", "k,5 \x80\n", "k=5 €|"},
+            {".csv", "k,\xff\x01\xe4\n", "!--encoding"},
+            {".csv", "k,\xff\x01\xe4\n", "k=\xff\x01\xe4|", {.encoding = u"bytes"_s}},
+            {".csv", "k,5 \x80\n", "!--encoding"},
             {".csv", "k,\xcc\xee\xf1\xea\xe2\xe0\n", "!--encoding"},
             {".csv", "BZh91AY&SY,x\n", "!"},
-            {".tsv", "a\t\"x\"\nb\t{\"c\":1}\n", "a=\"x\"|b={\"c\":1}|~--header"},
-            {".tsv", "a\t\"x, y\"\n", "a=\"x, y\"|~--quotes"},
+            {".tsv", "a\t\"x\"\nb\t{\"c\":1}\n", "!--header"},
+            {".tsv", "a\t\"x, y\"\n", "!--quotes"},
             {".tsv", "a\t\"x\ny\nz\t\"\"w\"\" v\nu\"\"t\ts\"\nb\tc\n", "a=x\ny\nz\t\"w\" v\nu\"t\ts|b=c|"},
             {".json", R"([{"Key": 1, "value": {"b": 12345678901234567890, "a": " "}}])",
              R"(1={"b":12345678901234567890,"a":" "}|)"},
@@ -118,18 +124,16 @@ private Q_SLOTS:
     void aFirstRowIsAHeaderOnlyOnClearEvidence()
     {
         checkAll({
-            {".csv", "title,Title\nsave,Save\n\nname,Product\n",
-             "title=Title|save=Save|name=Product|~--header"},
+            {".csv", "title,Title\nsave,Save\n\nname,Product\n", "!--header"},
             {".csv", "proxy,\nsuffix,\nlabel,Name\ncolor,red\n", "proxy=|suffix=|label=Name|color=red|"},
-            {".csv", "proxy,\ntheme,dark\nport,80\nretries,3\n",
-             "proxy=|theme=dark|port=80|retries=3|~--skip-lines"},
-            {".csv", "id,name\n", "id=name|~--header"},
-            {".csv", "name,Ann\nage,30\n", "name=Ann|age=30|~--header"},
-            {".csv", "town,people\nOslo,7\nRome,28\n", "town=people|Oslo=7|Rome=28|~--header"},
+            {".csv", "proxy,\ntheme,dark\nport,80\nretries,3\n", "!--skip-lines"},
+            {".csv", "id,name\n", "!--header"},
+            {".csv", "name,Ann\nage,30\n", "!--header"},
+            {".csv", "town,people\nOslo,7\nRome,28\n", "!--header"},
             {".csv", "town,people\nOslo,7\nRome,28\n", "Oslo=7|Rome=28|", {.hasHeader = true}},
-            {".csv", "status,ok\nuser:1,1\nuser:2,2\n", "status=ok|user:1=1|user:2=2|~--header"},
-            {".csv", "price,prix\nline1,Ligne 1\n", "price=prix|line1=Ligne 1|~--header"},
-            {".csv", "name,data\nprice,4\ncount,2\n", "name=data|price=4|count=2|~--header"},
+            {".csv", "status,ok\nuser:1,1\nuser:2,2\n", "!--header"},
+            {".csv", "price,prix\nline1,Ligne 1\n", "!--header"},
+            {".csv", "name,data\nprice,4\ncount,2\n", "!--header"},
             {".csv", "sku,price\nP-1,4\n", "P-1=4|"},
             {".csv", "sku,price\n,EUR\nP-1,4\nP-2,\n", "?P-1=4|P-2=|"},
             {".csv", "id,score\n1,10\n2,20\n", "1=10|2=20|"},
@@ -146,9 +150,10 @@ private Q_SLOTS:
             {".csv", "price,sku\n4.20,P-1\n", "4.20=P-1|", {.hasHeader = true, .isPlain = true}},
             {".csv", "Preis;Artikel\n4,20;Tee\n", "Tee=4,20|"},
             {".csv", "price,sku,name\n4,P-1,tea\n", "P-1=tea|", {.value = u"name"_s}},
-            {".csv", "email,id\na@b,1\n", "a@b=1|~--key-column"},
-            {".csv", "city,user_id\nOslo,1\nOslo,2\n", "Oslo=1|Oslo=2|~--key-column"},
-            {".json", R"([{"email": "a@b", "user_id": 7}])", "a@b=7|~--key-column"},
+            {".tsv", "description\tcode\ngreen tea\tA-17\n", "!--key-column"},
+            {".csv", "email,id\na@b,1\n", "!--key-column"},
+            {".csv", "city,user_id\nOslo,1\nOslo,2\n", "!--key-column"},
+            {".json", R"([{"email": "a@b", "user_id": 7}])", "!--key-column"},
             {".json", R"([{"price": 4, "sku": "a"}, {"sku": "b", "price": 7}, {"sku": "c", "prize": 1}])",
              "a=4|b=7|?"},
             {".json", R"([{"host": "a", "port": 80, "ttl": 5}])", "a=80@5|"},
@@ -192,12 +197,12 @@ private Q_SLOTS:
             R"({"header": {}, "kvs": [{"key": "YQ==", "mod_revision": 2, "value": "/w=="},
             {"key": "Yg==", "mod_revision": 3}], "count": 2})";
         checkAll({
-            {".json", consul, "a=NTQzMg==|~--base64"},
+            {".json", consul, "!--base64"},
             {".json", consul, "a=NTQzMg==|", {.base64 = None}},
             {".json", consul, "a=5432|", {.base64 = Values}},
             {".json", R"([{"Key": "a/", "Flags": 0, "Value": null}])", "a/=|", {.base64 = Values}},
             {".json", etcd, "!--base64"},
-            {".json", etcd, "YQ===/w==|Yg===|~--base64", {.format = RecordFormat::Json}},
+            {".json", etcd, "!--base64", {.format = RecordFormat::Json}},
             {".json", etcd, "a=\xff|b=|", {.base64 = Both}},
             {".csv", "YQ==,1\n?,2\n", "a=1|?", {.base64 = Keys}},
         });
@@ -210,10 +215,36 @@ private Q_SLOTS:
         QCOMPARE(imported(file, {.fileName = u"a.csv"_s}), "a=" + cell + "|b=c|");
     }
 
-    void aLateLineRefutesAGuessedEncoding()
+    void aLateLineThatIsNotUtf8IsRefused()
     {
-        QVERIFY(imported("k0,caf\xe9\n" + QByteArray("k1,v\n").repeated(20'000) + "k2,café\n", {}, 4096)
+        QVERIFY(imported("k0,café\n" + QByteArray("k1,v\n").repeated(20'000) + "k2,caf\xe9\n", {}, 4096)
                     .endsWith("!--encoding"));
+    }
+
+    void anExportedValueKeepsItsMomentOfExpiry()
+    {
+        const qint64 now = QDateTime::currentMSecsSinceEpoch();
+        const auto reimported = [](std::initializer_list<qint64> ends) {
+            Record record{.key = "k", .values = {}};
+            for (const qint64 end : ends)
+                record.append({.bytes = "v", .ttl = std::chrono::seconds(5), .expiresMs = end});
+            return imported(formatRecord(RecordFormat::JsonLines, record).value(), {});
+        };
+        QCOMPARE(reimported({now - 1}), "");
+        QCOMPARE(reimported({now - 1, now - 2}), "");
+        QVERIFY(reimported({now + 9'999'000}).startsWith("k=v@9"));
+        QVERIFY(reimported({now - 1, now + 9'999'000}).startsWith("k=v@9"));
+    }
+
+    void noCellOfAnExportIsAFormula()
+    {
+        for (const QString& name : {u"a.csv"_s, u"a.tsv"_s}) {
+            RecordWriter writer(*ExportForm::of(name, {}), [](const QByteArray&) { return Result<void>(); });
+            for (const char* cell : {"=1+1", "+A1", "-2+3", "@SUM(A1)", " =1"})
+                QVERIFY2(!writer.write({"k1", {cell}}) && !writer.write({cell, {"v"}}), cell);
+            for (const char* cell : {"-2", "+1.5", "a=b"})
+                QVERIFY2(writer.write({"k1", {cell}}), cell);
+        }
     }
 
     void columnsAndFieldsAreChosenByName()
@@ -259,12 +290,11 @@ private Q_SLOTS:
                 if (writer.write(record))
                     wanted += shownRecord(record);
                 else
-                    QVERIFY(name.contains(u"tsv") || name.contains(u"xlsx"));
+                    QVERIFY(!name.contains(u"json"));
             }
             QVERIFY(writer.finish());
             const QByteArray read = imported(file, {.fileName = name}, 4096);
-            QVERIFY2(read == wanted || read.startsWith(wanted + "~--"),
-                     name.toUtf8() + ' ' + wanted.right(80).toPercentEncoding());
+            QVERIFY2(read == wanted, name.toUtf8() + ' ' + wanted.right(80).toPercentEncoding());
         }
     }
 };
