@@ -110,7 +110,9 @@ void RingctlCommandsTest::valuesAreShownSafely()
 {
     FakeStore store;
     store.values.insert("k", "red\x1b[31m\nline\tend \xc3\xa4");
-    QCOMPARE(store.run(words("get k")).output, QByteArray("red\\x1b[31m\\nline\\tend \xc3\xa4\n"));
+    QCOMPARE(store.runInShell(QStringLiteral("script -qec '$RINGCTL get k' /dev/null </dev/null")).output,
+             QByteArray("red\\x1b[31m\\nline\\tend \xc3\xa4\r\n"));
+    QCOMPARE(store.run(words("get k")).output, store.values.value("k"));
 }
 
 void RingctlCommandsTest::rawPrintsTheBytes()

@@ -232,7 +232,7 @@ void RingctlStreamsTest::aBinaryValueIsWholeInAFile()
     store.values.insert("k", value);
     const RingctlResult result = store.run({u"get"_s, u"k"_s});
     QCOMPARE(result.exitCode, 0);
-    QVERIFY2(result.output.contains(value.toBase64()), result.output.constData());
+    QCOMPARE(result.output, value);
 }
 
 void RingctlStreamsTest::anExportIntoAFolderIsRefused()

@@ -199,10 +199,7 @@ void RingctlWordsTest::aLargeValueIsShownByItsBeginning()
     store.values.insert("binary", QByteArray(300000, '\xfe'));
     store.values.insert("text", "first line\n" + QByteArray(300000, 'x'));
     QCOMPARE(store.run({u"get"_s, u"binary"_s, u"--raw"_s}).output, store.values.value("binary"));
-    // A pipe gets the complete value.
-    QVERIFY(
-        store.run({u"get"_s, u"binary"_s}).output.startsWith(store.values.value("binary").toBase64() + ' '));
-    QCOMPARE(store.run({u"get"_s, u"text"_s}).output.size(), 10 + 2 + 300000 + 1);
+    QCOMPARE(store.run({u"get"_s, u"text"_s}).output, store.values.value("text"));
     const QString onTerminal = u"script -qec '$RINGCTL get %1' /dev/null </dev/null"_s;
     const RingctlResult text = store.runInShell(onTerminal.arg(u"text"_s));
     if (text.exitCode == 127)

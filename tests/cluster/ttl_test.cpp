@@ -79,7 +79,7 @@ private Q_SLOTS:
     {
         QVERIFY(run(u"put long v --ttl 7d"_s).output.contains("expires in 7d"));
         const RingctlResult get = run(u"get long"_s);
-        QCOMPARE(get.output, "v\n");
+        QCOMPARE(get.output, "v");
         QCOMPARE(get.errors, "(expires in 7d)\n");
         const QJsonObject sibling = siblingsOf("long").first().toObject();
         QCOMPARE(sibling["expires_ms"_L1].toInteger() - sibling["written_ms"_L1].toInteger(), 604'800'000);

@@ -73,7 +73,7 @@ Result<void> checkIsUndoable(const Invocation& in)
         if (!each.answer || each.answer->keeps == 0)
             lacking.append(each.member);
     }
-    if (lacking.size() < std::min<qsizetype>(cluster->settings.replicas, members->size()))
+    if (lacking.size() < std::min<qsizetype>(cluster->replicas, members->size()))
         return {};
     return failure(
         ErrorCode::Conflict,

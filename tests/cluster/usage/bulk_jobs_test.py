@@ -361,7 +361,7 @@ class Imports(Usage):
             receipt = self.save("receipt", lines.read(room).decode())
         self.assertEqual(len(receipt.read_text().splitlines()), 2)
         self.assertIn("brought back 1 of 1 key", self.said(0, "undo", "--receipt", receipt, "--yes"))
-        self.assertEqual(self.box.ctl("get", "k"), "105\n")
+        self.assertEqual(self.box.ctl("get", "k"), "105")
 
     def test_a_second_undo_merges_the_copies_of_the_first(self):
         node = self.serve("--history", 4)

@@ -74,6 +74,7 @@ def cases(p):
         "siblings and their merge": [
             (call("put", f"{p}e", ["é"]), None), (call("put", f"{p}e", ["é"]), None),
             (get(f"{p}e", "content_types"), [JSON, JSON]), (get(f"{p}e", "json"), ["é"]),
+            (call("put", f"{p}e", ["jam"]), None), *((get(f"{p}e", field), failure(409)) for field in ("value", "text", "json")),
             (call("update", f"{p}e", returning(["milk", "tea"])), ["milk", "tea"]),
             (get(f"{p}e", "values"), [binary(b'["milk","tea"]')]),
             (call("put", f"{p}e", "café", CONTEXT), None), (get(f"{p}e", "values"), [binary("café".encode())]),

@@ -38,7 +38,7 @@ class ContentTypes(Usage):
                      self.batch({"op": "get", "key": key}).json["results"][0]["siblings"], changes[0]["siblings"],
                      self.answer("get", key)["siblings"], self.answer("history", key)["versions"]]
             self.assertEqual([each[0].get("content_type") for each in shown], [CSS] * len(shown))
-            self.assertEqual(self.box.ctl("get", key), "\n")
+            self.assertEqual(self.box.ctl("get", key), "")
             self.assertIn(CSS, self.said(0, "get", key))
             self.assertIn(CSS, self.box.ctl("history", key))
         self.put("plain", "v")
@@ -56,6 +56,7 @@ class ContentTypes(Usage):
             refused = self.batch({"op": "put", "key": "k", "value": "v", "content_type": bad})
             self.assertEqual(refused.status, 400)
             self.assertIn("content_type", refused.json["message"])
+        self.assertEqual(self.node.call("PUT", "/api/v1/kv/k", b"v", {"Content-Type": "a/" + "b" * 127}).status, 400)
         self.said(3, "get", "k")
 
     def test_an_undo_brings_back_the_type_and_the_ttl(self):
@@ -94,6 +95,22 @@ class ContentTypes(Usage):
                 said = self.said(0, "resolve", key, *(dot if each == "DOT" else each for each in options))
                 self.assertEqual(self.held(key), [expected])
                 self.assertIn(warning or expected[1], said)
+
+    def test_a_merge_gets_a_type_that_fits_its_bytes(self):
+        self.put("page", "one", "text/plain")
+        self.node.call("PUT", "/api/v1/kv/page", b"\x1f\x8b", {"Content-Type": "text/plain", "Content-Encoding": "gzip"})
+        self.said(0, "resolve", "page", "--value", "two")
+        self.put("list", "[1]", "application/json")
+        self.put("list", "[2]", "application/x-www-form-urlencoded")
+        self.said(0, "resolve", "list", "--rule", "union", "--yes")
+        self.assertEqual(self.held("page") + self.held("list"), [("two", "text/plain", 0), ("[1,2]", "application/json", 0)])
+
+    def test_a_retry_of_a_map_is_the_same_write_by_either_path(self):
+        kind = "application/vnd.ringmaster.map+json"
+        entry = {"op": "put", "key": "m", "value": '{"a":"b"}', "content_type": kind, "idempotency_key": "one"}
+        self.assertEqual(self.batch(entry).json["results"][0]["status"], 200)
+        again = self.node.call("PUT", "/api/v1/kv/m", b'{"a":"b"}', {"Content-Type": f"{kind}; copy=true", "Idempotency-Key": "one"})
+        self.assertEqual(again.status, 200, again.body)
 
     def test_a_counter_keeps_its_type_and_expiry(self):
         self.put("s/n", "1", "text/plain", "2h")

@@ -63,7 +63,7 @@ book.save('a.xlsx')""")
         self.assertEqual(self.previewed("a.xlsx", "--value-column", "net"), ["4", "4", "7"])
         self.assertEqual(self.previewed("a.xlsx", "--value-column", "gross"), ["5", "6", "7"])
 
-    def test_a_table_of_keys_and_values_is_imported_whole_and_exported_without_a_mark(self):
+    def test_a_table_of_keys_and_values_is_imported_whole_or_not_at_all(self):
         seed = 67
         print("seed", seed)
         draw = random.Random(seed)
@@ -73,10 +73,16 @@ book.save('a.xlsx')""")
             rows = [[key, draw.choice(values)] for key in draw.sample(keys, draw.randint(1, 5))]
             text = io.StringIO()
             csv.writer(text, lineterminator="\n").writerows(rows)
-            self.assertEqual(self.previewed(self.save("a.csv", text.getvalue())), [value for _, value in rows], rows)
+            file = self.save("a.csv", text.getvalue())
+            is_doubted = self.box.run("ringctl", "import", "--dry-run", file).returncode == 2
+            options = ["--no-header", "--separator", ","] if is_doubted else []
+            self.assertEqual(self.previewed(file, *options), [value for _, value in rows], rows)
         self.serve()
-        self.assertIn("give --header", self.said(0, "import", self.save("a.csv", "status,ok\nuser:1,1\nuser:2,2\n")))
-        self.assertEqual(sorted(self.box.ctl("export", "-", "--format", "csv").split()), ["status,ok", "user:1,1", "user:2,2"])
+        file = self.save("a.csv", "status,ok\nuser:1,1\nuser:2,2\n")
+        self.assertIn("--header", self.said(2, "import", file))
+        self.assertEqual(self.box.ctl("keys"), "")
+        self.said(0, "import", file, "--no-header")
+        self.assertEqual(len(self.box.ctl("keys").split()), 3)
 
     def test_a_dry_run_refuses_what_the_import_refuses(self):
         large = self.save("large.csv", "k1," + "v" * 2_000_000)
@@ -94,8 +100,10 @@ book.save('a.xlsx')""")
 
     def test_an_export_follows_its_name_and_keeps_formulas_text(self):
         self.serve().write(b"sum", b"=1+1")
-        self.assertIn(".xlsx", self.said(0, "export", "a.csv.gz"))
-        self.assertEqual(gzip.decompress((self.box.folder / "a.csv.gz").read_bytes()), b"sum,=1+1\n")
+        self.assertIn("use xlsx", self.said(2, "export", "a.csv.gz"))
+        self.assertFalse((self.box.folder / "a.csv.gz").exists())
+        self.said(0, "export", "a.jsonl.gz")
+        self.assertIn(b"=1+1", gzip.decompress((self.box.folder / "a.jsonl.gz").read_bytes()))
         self.said(0, "export", "a.xlsx")
         self.assertEqual(self.openpyxl("c = openpyxl.open('a.xlsx').active['B2']; print(c.data_type, c.value)"), "s =1+1\n")
         self.said(2, "export", "a.csv.zst")

@@ -184,7 +184,7 @@ class Backups(Usage):
         self.serve("--offer-protocol", 10, name="m1")
         for option in "--dry-run", "--yes":
             self.assertRegex(self.said(0, "restore", "saved", option), "restored without it.*cluster finalize")
-        self.assertEqual(self.box.ctl("get", "a/1"), "v\n")
+        self.assertEqual(self.box.ctl("get", "a/1"), "v")
 
     def test_a_removed_index_returns_only_with_deleted_keys(self) -> None:
         self.said(0, "index", "remove", "a/")

@@ -99,7 +99,7 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "stop", "n1", "--dir", folder)
         self.assertIn("stopped exit_code=0", self.said(0, "cluster", "logs", "n1", "--lines", 1, "--dir", folder))
         self.said(6, "cluster", "pause", "n1", "--dir", folder)
-        self.assertEqual(self.box.ctl("--dir", folder, "get", "greeting"), "hello\n")
+        self.assertEqual(self.box.ctl("--dir", folder, "get", "greeting"), "hello")
         self.said(0, "cluster", "start", "n1", "--dir", folder)
         self.said(0, "cluster", "status", "--dir", folder)
 
@@ -119,7 +119,7 @@ class LocalJobs(Usage):
         finding = json.loads(self.box.run("ringctl", "health", "--json", "--dir", folder).stdout)["findings"][0]
         self.assertEqual(finding["code"], "store_damaged")
         self.said(0, *finding["remedy"]["command"], "--yes")
-        self.assertEqual(self.box.ctl("--url", self.nodes(folder)["n1"]["url"], "get", "order"), "paid\n")
+        self.assertEqual(self.box.ctl("--url", self.nodes(folder)["n1"]["url"], "get", "order"), "paid")
         self.assertIn("nothing was set aside", self.said(0, "cluster", "start", "n2", "--rejoin", "--yes", "--dir", folder))
         self.said(0, "cluster", "status", "--dir", folder)
 
@@ -176,7 +176,7 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "start", "--detach", "--dir", folder)
         self.assertEqual([self.nodes(folder)["n1"][field] for field in ("pid", "state")], [0, "removed"])
         self.said(0, "cluster", "status", "--dir", folder)
-        self.assertEqual(self.box.ctl("get", "greeting", "--quorum", 3, "--dir", folder), "hello\n")
+        self.assertEqual(self.box.ctl("get", "greeting", "--quorum", 3, "--dir", folder), "hello")
         self.assertIn("Add a node first", self.said(6, "cluster", "retire", "n2", "--yes", "--dir", folder))
         pids = [node["pid"] for node in self.nodes(folder).values() if node["pid"]]
         notes = self.save("shop/notes", "mine")

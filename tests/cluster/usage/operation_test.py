@@ -70,9 +70,11 @@ class Operation(Usage):
         self.assertIn("no wildcards", self.said(2, "restore", "saved", "--prefix", "p*"))
         self.assertIn("No key of the backup", self.said(0, "restore", "saved", "--prefix", "p*", "--literal"))
 
-    def test_empty_backups_leave_the_last_one_with_keys(self):
-        self.serve().write(b"k", b"v")
-        for command in ("backup saved", "delete k", "backup saved --keep 1", "backup saved --keep 1"):
+    def test_the_last_backup_before_a_large_drop_stays(self):
+        node = self.serve()
+        for key in b"k1", b"k2", b"k3":
+            node.write(key, b"v")
+        for command in ("backup saved", "delete --prefix k --yes", "put new v", "backup saved --keep 1", "backup saved --keep 1"):
             self.box.ctl(*command.split())
         listed = json.loads(self.box.ctl("backup", "list", "saved", "--json"))["backups"]
         self.assertEqual([backup["number"] for backup in listed], [1, 3])

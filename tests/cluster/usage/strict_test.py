@@ -30,7 +30,7 @@ class StrictKeys(Usage):
         self.said(0, "put", "lock/a", "two")
         self.said(3, "strict", "remove", "lock")
         self.said(0, "strict", "remove", "lock/")
-        self.assertEqual(self.box.ctl("get", "lock/a"), "two\n")
+        self.assertEqual(self.box.ctl("get", "lock/a"), "two")
 
     def test_a_stray_comma_does_not_make_all_keys_strict(self):
         self.assertIn("--strict", self.said(2, "--name", "n", "--data", "n", "--strict", "a,", program="ringnode"))
@@ -67,7 +67,7 @@ class StrictKeys(Usage):
         refused = put(one, "lock")
         self.assertEqual((refused.status, refused.json["may_exist"]), (503, False))
         self.said(4, "get", "lock", "--url", one.url)
-        self.assertEqual(self.box.ctl("get", "lock", "--stale", "--url", one.url), "v\n")
+        self.assertEqual(self.box.ctl("get", "lock", "--stale", "--url", one.url), "v")
         self.assertIn("no strict key is served", self.box.run("ringctl", "status").stdout)
 
     def test_an_increment_counts_once(self):
@@ -84,7 +84,7 @@ class StrictKeys(Usage):
         self.assertEqual(self.box.ctl("incr", "n", "--id", "190"), "186\n")
         self.assertIn("different write", self.said(6, "incr", "n", "--id", "190", "--by", 2))
         self.assertIn("overflow", self.said(6, "incr", "n", "--by", 2**63 - 1))
-        self.assertEqual(self.box.ctl("get", "n"), "195\n")
+        self.assertEqual(self.box.ctl("get", "n"), "195")
 
     def test_a_restore_is_a_later_version_in_any_cluster(self):
         node = self.cluster("--strict", "")[0]
@@ -94,14 +94,14 @@ class StrictKeys(Usage):
         put(node, "k", b"later")
         unsaved = max(put(node, "unsaved").json["version"] for _ in range(100))
         self.box.ctl("restore", "saved", "--yes")
-        self.assertEqual(self.box.ctl("get", "k"), "later\n")
+        self.assertEqual(self.box.ctl("get", "k"), "later")
         self.box.ctl("restore", "saved", "--replace", "--yes")
-        self.assertEqual(self.box.ctl("get", "k"), "saved\n")
+        self.assertEqual(self.box.ctl("get", "k"), "saved")
         other = self.cluster("--strict", "", letter="m")[0]
         put(other, "lock", b"kept")
         self.box.ctl("restore", "saved", "--yes")
         self.assertGreater(other.read(b"k")["version"], saved)
-        self.assertEqual(self.box.ctl("get", "lock"), "kept\n")
+        self.assertEqual(self.box.ctl("get", "lock"), "kept")
         self.assertGreater(put(other, "lock").json["version"], held)
         self.assertGreater(put(other, "unsaved").json["version"], unsaved)
 
@@ -134,7 +134,7 @@ class StrictKeys(Usage):
         self.assertEqual(self.box.ctl("export", "-", "--format", "tsv"), f"{key}\tpaid\n")
         self.serve("--strict", "", name="m1")
         self.box.ctl("restore", "saved", "--yes")
-        self.assertEqual(self.box.ctl("get", key), "paid\n")
+        self.assertEqual(self.box.ctl("get", key), "paid")
 
     def test_a_new_single_node_promises_no_way_back_once_it_has_a_prefix(self):
         self.serve()
@@ -200,7 +200,7 @@ class StrictKeys(Usage):
         self.said(0, "put", "lock", "alice")
         self.assertIn("--context", self.said(2, "delete", "lock", "--context", ""))
         self.said(2, "put", "lock", "bob", "--context", "")
-        self.assertEqual(self.box.ctl("get", "lock"), "alice\n")
+        self.assertEqual(self.box.ctl("get", "lock"), "alice")
 
     def test_files_go_in_and_out(self):
         self.cluster("--strict", "")

@@ -43,7 +43,9 @@ class Terminal(Usage):
         node = self.serve()
         for value in (b"v1", b"v2", b"v3"):  # over HTTP, the later ones get spare actors
             node.write(b"greeting", value)
-        self.assertIn("n1*", self.box.ctl("get", "greeting"))
+        piped = self.box.run("ringctl", "get", "greeting")
+        self.assertEqual((piped.returncode, piped.stdout), (6, ""))
+        self.assertIn("n1*", piped.stderr)
         rows = re.findall(r"^\d  v\d +((?:n\d'*:\d+ )+) +\d{4}-", self.shown("ringctl get greeting"), re.MULTILINE)
         self.assertEqual(len(set(rows)), 3, rows)
 

@@ -166,7 +166,7 @@ void doubtFirstRows(Rows rows, FileFindings& findings)
                  u"--skip-lines %1 with --header if a header follows"_s.arg(rows[0].line), findings);
     else if (rows.size() > 2 && namesKeyAndValue(rows[1]))
         doubtRow(rows[1], u"the header"_s, u"--skip-lines %1 --header"_s.arg(rows[0].line), findings);
-    else if (oddsOfFirst(rows) != HeaderOdds::None)
+    else if (oddsOfFirst(rows) > (rows.size() > 1 ? HeaderOdds::None : HeaderOdds::Slight))
         doubtRow(rows[0], u"the header"_s, u"--header"_s, findings);
 }
 
