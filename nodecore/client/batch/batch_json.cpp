@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/batch/batch_json.h"
 
+#include "nodecore/engine/version/crdt/limits.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/request_words.h"
@@ -21,8 +22,8 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
         json.bytesField(field::key, entry.key.bytes());
         if (entry.op == RequestTrace::Kind::Put)
             json.bytesField(field::value, entry.value.bytes);
-        if (!entry.value.contentType.isEmpty())
-            json.textField(field::contentType, QString::fromLatin1(entry.value.contentType));
+        if (!entry.value.contentType.isEmpty()) // as in a single write, which may be this entry's retry
+            json.textField(field::contentType, QString::fromLatin1(crdt::asCopy(entry.value.contentType)));
         if (entry.value.ttl.count() > 0)
             json.integerField(field::ttlS, entry.value.ttl.count());
         if (entry.ifUnchanged)

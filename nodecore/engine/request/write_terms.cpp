@@ -2,7 +2,6 @@
 #include "nodecore/engine/request/write_terms.h"
 
 #include "nodecore/base/bytes.h"
-#include "nodecore/engine/version/crdt/value.h"
 #include "nodecore/engine/version/metadata.h"
 
 namespace ringmaster {
@@ -32,9 +31,7 @@ QByteArray encodedTermsOf(const PutRequest& write)
     terms.u8((write.content ? 1 : 0) + (write.isUpdate ? 1 : 0));
     terms.u8(write.replacesAll ? 1 : 0);
     terms.varint(static_cast<quint64>(write.ttl.count()));
-    // A set is the same write whether or not it is sent as a copy.
-    terms.bytes(crdt::typeOfContent(write.contentType).has_value() ? write.contentType.split(';').first()
-                                                                   : write.contentType);
+    terms.bytes(write.contentType);
     terms.varint(write.replaces.size());
     for (const Dot& dot : write.replaces)
         add(dot.actor, dot.counter);

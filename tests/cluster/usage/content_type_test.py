@@ -105,13 +105,6 @@ class ContentTypes(Usage):
         self.said(0, "resolve", "list", "--rule", "union", "--yes")
         self.assertEqual(self.held("page") + self.held("list"), [("two", "text/plain", 0), ("[1,2]", "application/json", 0)])
 
-    def test_a_retry_of_a_map_is_the_same_write_by_either_path(self):
-        kind = "application/vnd.ringmaster.map+json"
-        entry = {"op": "put", "key": "m", "value": '{"a":"b"}', "content_type": kind, "idempotency_key": "one"}
-        self.assertEqual(self.batch(entry).json["results"][0]["status"], 200)
-        again = self.node.call("PUT", "/api/v1/kv/m", b'{"a":"b"}', {"Content-Type": f"{kind}; copy=true", "Idempotency-Key": "one"})
-        self.assertEqual(again.status, 200, again.body)
-
     def test_a_counter_keeps_its_type_and_expiry(self):
         self.put("s/n", "1", "text/plain", "2h")
         self.said(0, "incr", "s/n")

@@ -266,7 +266,7 @@ private Q_SLOTS:
             const QByteArray file = R"({"kvs": [{"key": "YQ==", "mod_revision": 2, "lease": )" + lease +
                                     R"(}], "more" : )" + more + R"(, "count": 3})";
             const Reading reading = readingOf(file, {.base64 = Base64Parts::Both});
-            return reading.records +
+            return QString::fromUtf8(reading.records) +
                    (reading.findings.isIncomplete ? reading.findings.warnings().join(u'\n') : QString());
         };
         QCOMPARE(warningsOf("0", "false"), u"a=|"_s);
