@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.23)
+cmake_minimum_required(VERSION 4.4)
 
 # The presets prefer clang, which compiles this tree faster than GCC. CXX or CMAKE_CXX_COMPILER chooses another compiler.
 if(RINGMASTER_PREFERRED_CXX AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
@@ -6,12 +6,19 @@ if(RINGMASTER_PREFERRED_CXX AND NOT CMAKE_CXX_COMPILER AND NOT DEFINED ENV{CXX})
     if(preferred_cxx)
         set(CMAKE_CXX_COMPILER "${preferred_cxx}" CACHE FILEPATH "The C++ compiler")
     endif()
+    # By itself, clang would take the system's standard library, which may be older than that of g++.
+    if(preferred_cxx MATCHES "clang" AND NOT CMAKE_TOOLCHAIN_FILE)
+        execute_process(COMMAND g++ -print-libgcc-file-name OUTPUT_VARIABLE libgcc COMMAND_ERROR_IS_FATAL ANY)
+        cmake_path(GET libgcc PARENT_PATH gcc_folder)
+        set(CMAKE_CXX_FLAGS_INIT "--gcc-install-dir=${gcc_folder}")
+    endif()
 endif()
 project(Ringmaster VERSION 0.4.0 LANGUAGES CXX DESCRIPTION "A Dynamo-style store that a person can see working")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${CMAKE_BINARY_DIR}/bin")
 
 set(RINGMASTER_SANITIZE "" CACHE STRING "Sanitizers for our code: address,undefined or thread")

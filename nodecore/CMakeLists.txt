@@ -9,7 +9,7 @@ function(ringmaster_group name)
     set_property(GLOBAL APPEND PROPERTY RINGMASTER_GROUPS ${name})
 endfunction()
 
-ringmaster_group(base HEADERS engine USES Qt6::Core tl::expected HOT .)
+ringmaster_group(base HEADERS engine USES Qt6::Core HOT .)
 add_custom_target(ringmaster_build_name BYPRODUCTS build.cpp VERBATIM
     COMMAND "${CMAKE_COMMAND}" "-DSOURCE=${CMAKE_SOURCE_DIR}" "-DVERSION=${PROJECT_VERSION}"
         "-DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/build.cpp" -P "${CMAKE_SOURCE_DIR}/packaging/cmake/name_build.cmake")

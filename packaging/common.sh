@@ -40,9 +40,9 @@ missing_packages() {
 other_packages_advice() {
     local list="$ringmaster_source/packaging/other-packages.txt" column install
     if command -v dnf >/dev/null; then
-        column=2 install="dnf install"
+        column=2 install="dnf install gcc-c++ cmake"
     elif command -v pacman >/dev/null; then
-        column=3 install="pacman -S --needed"
+        column=3 install="pacman -S --needed gcc cmake"
     else
         return 0
     fi
@@ -63,14 +63,22 @@ refuse_old_qt() {
     fi
 }
 
-# need_tools: on a system without apt, names the missing build tools. CMake then names the missing libraries.
+# is_at_least VERSION COMMAND...: true if the command prints that version or a later one.
+is_at_least() {
+    local found
+    found=$("${@:2}" 2>/dev/null | grep -o -m1 -E '[0-9]+(\.[0-9]+)*' | sed -n 1p) || return
+    printf '%s\n' "$1" "$found" | sort -C -V
+}
+
+# need_tools GROUP...: names the missing tools that apt does not bring. CMake names the missing libraries.
 need_tools() {
     local -a missing=()
-    command -v "${CXX:-c++}" >/dev/null || missing+=("a C++20 compiler (c++)")
-    command -v cmake >/dev/null || missing+=("CMake 3.23 or later (cmake)")
-    command -v ninja >/dev/null || missing+=("Ninja (ninja)")
+    [ -n "${CXX:-}" ] || is_at_least 16 g++ -dumpversion || missing+=("GCC 16 or later (g++)")
+    is_at_least 4.4 cmake --version || missing+=("CMake 4.4 or later (cmake)")
+    [[ " $* " != *@(" outside "|" lint ")* ]] || is_at_least 26 node --version || missing+=("Node.js 26 or later, with npm")
+    command -v apt-get >/dev/null || command -v ninja >/dev/null || missing+=("Ninja (ninja)")
     if [ ${#missing[@]} != 0 ]; then
-        fail "This system has no apt, so nothing was installed. Install these, then run this script again:" \
+        fail "Nothing was installed. Put these on the PATH, then run this script again:" \
             "${missing[@]/#/    }" \
             "packaging/debian-packages.txt lists every tool and library with its purpose." "$(other_packages_advice)"
     fi
@@ -110,8 +118,8 @@ install_without_services() (
 
 # need_packages GROUP...: installs the missing packages of the groups.
 need_packages() {
+    need_tools "$@"
     if ! command -v apt-get >/dev/null || ! command -v dpkg-query >/dev/null; then
-        need_tools
         return
     fi
     local -a missing

@@ -15,7 +15,7 @@ namespace {
 
 constexpr qsizetype longestShown = 200;
 
-tl::unexpected<Error> malformed(const QString& message)
+std::unexpected<Error> malformed(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }

@@ -48,7 +48,7 @@ inline Result<QByteArrayList> indexedPrefixesIn(const QString& text)
 {
     Result<QByteArrayList> prefixes = prefixesInOption(text, u"indexed");
     if (const auto why = prefixes ? IndexCatalog::whyNotToFound(*prefixes) : std::nullopt)
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     return prefixes;
 }
 

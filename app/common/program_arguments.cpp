@@ -30,7 +30,7 @@ Result<QStringList> programArguments(int argc, char** argv)
     // Only a bundle has its programs there, and it needs the files beside them.
     if (const QString program = startedProgramPath(); program.contains("/libexec/"_L1)) {
         if (const Result<void> named = checkFoldersAreUtf8(program); !named)
-            return tl::make_unexpected(named.error());
+            return std::unexpected(named.error());
     }
     QStringList arguments;
     for (int i = 1; i < argc; ++i) {

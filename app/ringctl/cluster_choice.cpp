@@ -21,7 +21,7 @@ namespace {
 Result<QList<QUrl>> urlsIn(const QString& folder)
 {
     if (ClusterRecord::isIn(folder))
-        return ClusterRecord::read(folder).map(&ClusterRecord::urls);
+        return ClusterRecord::read(folder).transform(&ClusterRecord::urls);
     return ClusterFile::read(folder).and_then(
         [&](const std::optional<ClusterFile>& file) -> Result<QList<QUrl>> {
             if (!file)
@@ -64,10 +64,10 @@ Result<void> chooseNodesByFolder(Invocation& in)
     in.nodesGiven = true;
     if (!ClusterRecord::isIn(in.folder))
         return keepsUrl ? Result<void>()
-                        : urlsIn(in.folder).map([&](const QList<QUrl>& urls) { in.nodes = urls; });
+                        : urlsIn(in.folder).transform([&](const QList<QUrl>& urls) { in.nodes = urls; });
     return ClusterRecord::read(in.folder).and_then([&](const ClusterRecord& record) {
         in.shell = terminalShell(record.sshConfig);
-        return openRoutesWithLogin(*in.shell, in.folder, record).map([&](const OpenRoutes& routes) {
+        return openRoutesWithLogin(*in.shell, in.folder, record).transform([&](const OpenRoutes& routes) {
             for (const QString& problem : routes.problems)
                 note(u"ringctl: warning: "_s + problem);
             in.nodes = keepsUrl ? in.nodes : routes.urls;

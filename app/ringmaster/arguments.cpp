@@ -20,7 +20,7 @@ namespace {
 constexpr int mostNodes = 32;
 constexpr int nodesOfFirstCluster = 5; // enough for fallbacks, and for a quorum on both sides of a split
 
-tl::unexpected<Error> wrong(const QString& message)
+std::unexpected<Error> wrong(const QString& message)
 {
     return failure(ErrorCode::Malformed, message + QStringLiteral("\nTry: ringmaster --help"));
 }
@@ -210,7 +210,7 @@ Result<std::optional<scenario::Script>> storyFrom(const QCommandLineParser& pars
         return wrong(QStringLiteral("The pictures of a story have one size. An SVG or a PDF can be scaled."));
     const Result<scenario::Script> script = scriptNamed(parser.value(QStringLiteral("present")));
     if (!script)
-        return tl::make_unexpected(script.error());
+        return std::unexpected(script.error());
     const int step = parser.value(QStringLiteral("select")).toInt();
     if (parser.isSet(QStringLiteral("select")) && (step < 1 || step > script->steps.size()))
         return wrong(
@@ -237,7 +237,7 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
         return wrong(named.error().message);
     Result<std::optional<QUrl>> attach = attachUrl(parser);
     if (!attach)
-        return tl::make_unexpected(attach.error());
+        return std::unexpected(attach.error());
     parsed.attach = *attach;
     if (parsed.attach && (isSet("dir") || isSet("nodes") || isSet("base-port")))
         return wrong(QStringLiteral("--attach shows a running cluster. It cannot be combined with --dir, "
@@ -291,7 +291,7 @@ Result<Arguments> parseArguments(const QStringList& arguments)
                                      : wrong(QStringLiteral("--add-to-menu stands alone."));
     Result<std::optional<Screenshot>> screenshot = screenshotFrom(parser);
     if (!screenshot)
-        return tl::make_unexpected(screenshot.error());
+        return std::unexpected(screenshot.error());
     parsed.screenshot = *screenshot;
     if (!parsed.screenshot && !parser.positionalArguments().isEmpty())
         return wrong(QStringLiteral("Unexpected argument \"%1\".").arg(parser.positionalArguments().first()));
@@ -310,11 +310,11 @@ Result<Arguments> parseArguments(const QStringList& arguments)
         parsed.theme = theme;
     const Result<std::optional<ReplaySubject>> replay = replayFrom(parser);
     if (!replay)
-        return tl::make_unexpected(replay.error());
+        return std::unexpected(replay.error());
     parsed.replay = *replay;
     const Result<std::optional<scenario::Script>> story = storyFrom(parser);
     if (!story)
-        return tl::make_unexpected(story.error());
+        return std::unexpected(story.error());
     parsed.story = *story;
     if (parsed.replay || parsed.story)
         return parsed;

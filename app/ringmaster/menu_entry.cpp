@@ -66,7 +66,7 @@ Result<QString> addMenuEntry()
     return writeWithFolder(data.filePath(u"icons/hicolor/256x256/apps/ringmaster.png"_s),
                            bytesOfResource(u"icon.png"_s))
         .and_then([&] { return writeWithFolder(entry, text.toUtf8()); })
-        .map([&entry] { return QString(entry); });
+        .transform([&entry] { return QString(entry); });
 }
 
 } // namespace ringmaster

@@ -25,7 +25,7 @@ Result<void> saveSteps(const SlideDeck& deck, Theme& theme, const Screenshot& wa
     const auto saveAs = [&](const QString& file) -> Result<void> {
         if (!wanted.select.isEmpty())
             return savePictures(pagesOf(deck.stepEnds().mid(wanted.select.toInt() - 1, 1), theme), file);
-        return saveStoryFile(deck, theme, file).map([](const QString& note) {
+        return saveStoryFile(deck, theme, file).transform([](const QString& note) {
             if (!note.isEmpty())
                 std::fprintf(stderr, "ringmaster: %s\n", qPrintable(note));
         });

@@ -22,7 +22,7 @@ Result<QString> NodeProgram::replaceStore(WriteBatch batch)
         return folder;
     auto store = SqliteStore::open(m_options.store);
     if (!store)
-        return tl::make_unexpected(store.error());
+        return std::unexpected(store.error());
     m_store = std::move(*store);
     m_store->write(std::move(batch),
                    [](const Result<void>&) {}); // committed before anything that serve() writes

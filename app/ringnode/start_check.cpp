@@ -30,7 +30,7 @@ Result<QString> readConfigFile(const QString& path)
 {
     const auto bytes = cli::bytesOfFile(path, maxConfigBytes);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     if (!bytes->isValidUtf8())
         return failure(ErrorCode::Malformed, QStringLiteral("%1 is not UTF-8.").arg(path));
     return QString::fromUtf8(*bytes); // without a byte order mark
@@ -106,7 +106,7 @@ Result<void> checkAddresses(const NodeHostOptions& options, const std::function<
             continue; // that port is off
         const auto host = address->resolved();
         if (!host)
-            return tl::make_unexpected(host.error());
+            return std::unexpected(host.error());
         if (address->port != 0 && all.count(text) > 1)
             return failure(ErrorCode::Unavailable,
                            u"Cannot listen on %1 twice. Give each option a port of its own."_s.arg(text));
@@ -124,7 +124,7 @@ Result<cli::NodeCommand> readNodeCommand(const QStringList& arguments)
 {
     return cli::parseNodeCommand(arguments, environment(), readConfigFile)
         .and_then([](const cli::NodeCommand& command) {
-            return checkOptionalLibraries(command.options.host).map([&] { return command; });
+            return checkOptionalLibraries(command.options.host).transform([&] { return command; });
         });
 }
 

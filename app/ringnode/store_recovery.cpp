@@ -23,7 +23,7 @@ constexpr std::chrono::minutes longestRebuildPause{24 * 60};
 
 Result<bool> isReplicatedStore(Store& store)
 {
-    return recall(store).map(
+    return recall(store).transform(
         [](const Remembered& remembered) { return hasOtherReplicas(remembered.members); });
 }
 
@@ -37,7 +37,7 @@ bool mayComeFromDamage(ErrorCode code)
 Result<StoreRecovery::Opened> asOpened(Result<std::unique_ptr<SqliteStore>> store, bool hasUsedRejoin = false)
 {
     if (!store)
-        return tl::make_unexpected(store.error());
+        return std::unexpected(store.error());
     return StoreRecovery::Opened{.store = std::move(*store), .hasUsedRejoin = hasUsedRejoin};
 }
 
@@ -88,15 +88,15 @@ Result<StoreRecovery::Opened> StoreRecovery::openDespite(Error refusal)
             return asOpened(SqliteStore::open(m_options.store));
     }
     if (!mayComeFromDamage(refusal.code))
-        return tl::make_unexpected(refusal);
+        return std::unexpected(refusal);
     if (!m_options.rejoin) {
         if (refusal.code != ErrorCode::Damaged)
             refusal.message += u" If the file is this node's own and is damaged instead: "_s + advice();
-        return tl::make_unexpected(refusal);
+        return std::unexpected(refusal);
     }
     const Result<QString> folder = setStoreAside(directory);
     if (!folder)
-        return tl::make_unexpected(folder.error());
+        return std::unexpected(folder.error());
     m_log.write({Severity::Warning,
                  "copy-set-aside",
                  u"this node has set its damaged store aside, and gets the cluster's data from the members. "
@@ -123,7 +123,7 @@ Result<void> StoreRecovery::rebuild(Consent consent)
                      "store-not-rebuilt",
                      u"the store was not rebuilt: {why}"_s,
                      {{"why", rebuilt.error().message}}});
-        return tl::make_unexpected(rebuilt.error());
+        return std::unexpected(rebuilt.error());
     }
     ++m_rebuilds;
     m_log.write(

@@ -39,7 +39,7 @@ Result<QString> packNode(const BundleContent& node, const QDir& folder)
         .and_then([&](const QList<BundleFile>& files) {
             return writeBundleArchive(path, files, Compression::SmallGzip);
         })
-        .map([&path] { return QString(path); });
+        .transform([&path] { return QString(path); });
 }
 
 Result<QString> packPortable(const BundleContent& node, const QDir& folder, const QCommandLineParser& options)
@@ -53,14 +53,14 @@ Result<QString> packPortable(const BundleContent& node, const QDir& folder, cons
                 file.name.prepend(name + u'/');
             return writeBundleArchive(path, files, Compression::SmallGzip);
         })
-        .map([&path] { return QString(path); });
+        .transform([&path] { return QString(path); });
 }
 
 Result<QString> packImage(const BundleContent& node, const QDir& folder)
 {
     const QString path = folder.filePath(
         u"ringmaster-image-%1-linux-%2.tar"_s.arg(node.mark().version, node.firstProgram().architecture));
-    return pack::writeContainerImage(path, node).map([&path] { return QString(path); });
+    return pack::writeContainerImage(path, node).transform([&path] { return QString(path); });
 }
 
 // Returns the path of the file that it has made.
@@ -77,8 +77,9 @@ Result<QString> packAsAsked(const QCommandLineParser& options)
                 return packPortable(node, folder, options);
             return kind == "node"_L1 ? packNode(node, folder) : packImage(node, folder);
         })
-        .and_then(
-            [](const QString& path) { return writeChecksum(path).map([&path] { return QString(path); }); });
+        .and_then([](const QString& path) {
+            return writeChecksum(path).transform([&path] { return QString(path); });
+        });
 }
 
 } // namespace

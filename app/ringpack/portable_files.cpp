@@ -99,7 +99,7 @@ Result<QList<BundleFile>> portableFiles(const BundleContent& node, const QString
     content.addProgram(u"ringmaster"_s, window, windowVariables());
     addWindowPlugins(content);
     addFontsAndKeyboards(content);
-    return content.files().map([&](const QList<BundleFile>& all) {
+    return content.files().transform([&](const QList<BundleFile>& all) {
         const QList<BundleFile> added = withoutNamesOf(all, *forServers);
         const QList<BundleFile> licences =
             licencesOfBundle(u"window-libraries.txt"_s, added, content.root(), {});

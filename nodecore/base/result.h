@@ -4,7 +4,7 @@
 
 #include <QString>
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster {
 
@@ -35,11 +35,11 @@ struct Error {
 };
 
 template <class T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
-inline tl::unexpected<Error> failure(ErrorCode code, QString message)
+inline std::unexpected<Error> failure(ErrorCode code, QString message)
 {
-    return tl::make_unexpected(Error{code, std::move(message)});
+    return std::unexpected(Error{code, std::move(message)});
 }
 
 } // namespace ringmaster

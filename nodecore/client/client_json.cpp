@@ -93,9 +93,9 @@ Parsed<QJsonObject> objectFrom(const QByteArray& body)
     QJsonParseError error;
     const QJsonDocument document = documentFrom(body, &error);
     if (error.error != QJsonParseError::NoError)
-        return tl::make_unexpected(u"the answer is not JSON: %1"_s.arg(error.errorString()));
+        return std::unexpected(u"the answer is not JSON: %1"_s.arg(error.errorString()));
     if (!document.isObject())
-        return tl::make_unexpected(u"the answer is not a JSON object"_s);
+        return std::unexpected(u"the answer is not a JSON object"_s);
     return document.object();
 }
 
@@ -139,11 +139,11 @@ Parsed<ClientValue> valueFrom(const QJsonObject& object)
     if (auto quorum = quorumFrom(reader.child(field::quorum)))
         value.quorum = std::move(*quorum);
     else
-        return tl::make_unexpected(quorum.error());
+        return std::unexpected(quorum.error());
     if (reader.has(field::trace)) {
         auto trace = traceFrom(reader.child(field::trace));
         if (!trace)
-            return tl::make_unexpected(trace.error());
+            return std::unexpected(trace.error());
         value.trace = std::move(*trace);
     }
     return finished(reader, std::move(value));
@@ -161,7 +161,7 @@ Parsed<ClientValue> readFrom(const QJsonObject& object)
     JsonReader reader(object, JsonSource::Answer);
     reader.require(field::siblings);
     if (reader.failed())
-        return tl::make_unexpected(*reader.problem());
+        return std::unexpected(*reader.problem());
     return valueFrom(object);
 }
 
@@ -170,7 +170,7 @@ Parsed<ClientValue> writtenFrom(const QJsonObject& object)
     JsonReader reader(object, JsonSource::Answer);
     reader.require(field::siblingCount);
     if (reader.failed())
-        return tl::make_unexpected(*reader.problem());
+        return std::unexpected(*reader.problem());
     return valueFrom(object);
 }
 

@@ -16,7 +16,7 @@ class JsonReader;
 
 // The error describes what is wrong with the answer.
 template <class T>
-using Parsed = tl::expected<T, QString>;
+using Parsed = std::expected<T, QString>;
 
 struct ClientRing {
     QString digest;
@@ -80,7 +80,7 @@ template <class T>
 ClientResult<T> parsedAnswer(const ClientResult<QJsonObject>& answer, Parsed<T> (*parse)(const QJsonObject&))
 {
     return answer.and_then([parse](const QJsonObject& object) {
-        return parse(object).map_error([](const QString& problem) { return badAnswer({}, problem); });
+        return parse(object).transform_error([](const QString& problem) { return badAnswer({}, problem); });
     });
 }
 

@@ -104,7 +104,7 @@ Parsed<ClusterSnapshot> membersFrom(const QJsonObject& object)
     std::sort(snapshot.members.begin(), snapshot.members.end(),
               [](const MemberSnapshot& a, const MemberSnapshot& b) { return a.name < b.name; });
     if (reader.failed())
-        return tl::make_unexpected(*reader.problem());
+        return std::unexpected(*reader.problem());
     return snapshot;
 }
 
@@ -123,7 +123,7 @@ Parsed<ClientRing> ringFrom(const QJsonObject& object)
     std::sort(ring.tokens.begin(), ring.tokens.end(),
               [](const auto& a, const auto& b) { return a.first < b.first; });
     if (reader.failed())
-        return tl::make_unexpected(*reader.problem());
+        return std::unexpected(*reader.problem());
     return ring;
 }
 

@@ -189,7 +189,7 @@ Parsed<ClientStats> statsFrom(const QJsonObject& object)
         stats.keysWithManySiblings = one.integerOr(field::keysAbove, 0);
     });
     if (!to.problem.isEmpty())
-        return tl::make_unexpected(to.problem);
+        return std::unexpected(to.problem);
     return finished(from, std::move(stats));
 }
 

@@ -37,7 +37,7 @@ private:
             else if (refused != nullptr && result.error().word == ErrorWord::PreconditionFailed)
                 std::invoke(refused, *self);
             else
-                self->m_done(tl::unexpected(result.error()));
+                self->m_done(std::unexpected(result.error()));
         };
     }
 
@@ -108,7 +108,7 @@ private:
         error.message =
             QStringLiteral("The key is strict, but the new name has no strict prefix, so the value would "
                            "no longer be strict. If you want that, duplicate the key and delete it.");
-        m_done(tl::unexpected(error));
+        m_done(std::unexpected(error));
     }
 
     void readChange() { readKey(&EditSaver::reportChange); }

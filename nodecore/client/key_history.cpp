@@ -109,7 +109,7 @@ Parsed<ClientKeyHistory> keyHistoryFrom(const QJsonObject& object)
         from.each(list, maxVersions,
                   [&](JsonReader& one) { history.versions.append(versionFrom(one, showsTypes)); });
     if (from.failed())
-        return tl::make_unexpected(*from.problem());
+        return std::unexpected(*from.problem());
     return history;
 }
 
@@ -121,7 +121,7 @@ Parsed<QList<qint64>> densityFrom(const QJsonObject& object)
     if (counts.size() > mostDensityParts)
         from.reject(field::keys);
     if (from.failed())
-        return tl::make_unexpected(*from.problem());
+        return std::unexpected(*from.problem());
     QList<qint64> keys;
     for (const QJsonValue& count : counts)
         keys.append(count.toInteger());

@@ -49,7 +49,7 @@ void askForMembers(NodeClient& cluster, QObject* context, ClientCallback<Cluster
 {
     const auto take = [node = cluster.nodes().value(0),
                        done = std::move(done)](const ClientResult<QJsonObject>& answer) {
-        done(parsedAnswer(answer, membersFrom).map([&](const ClusterSnapshot& seen) {
+        done(parsedAnswer(answer, membersFrom).transform([&](const ClusterSnapshot& seen) {
             return withSchemeOf(node, seen);
         }));
     };

@@ -82,7 +82,7 @@ void askEachMember(const MemberList& members, QObject* context, Ask ask,
     };
     for (qsizetype i = 0; i < members.size(); ++i) {
         const MemberSnapshot& member = members.at(i);
-        round->answers.append({member.name, tl::make_unexpected(noAnswerError(member))});
+        round->answers.append({member.name, std::unexpected(noAnswerError(member))});
         ask(member, end, [round, endSoon, i, isReachable = member.reachable](ClientResult<T> answer) {
             round->answers[i].answer = std::move(answer);
             --round->awaited;

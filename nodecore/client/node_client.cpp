@@ -100,7 +100,7 @@ struct NodeCall {
     bool write = false;
     std::chrono::milliseconds timeout{};
     QPointer<QObject> context;
-    std::function<void(tl::expected<NodeAnswer, ClientError>, QString node)> done;
+    std::function<void(std::expected<NodeAnswer, ClientError>, QString node)> done;
     QList<QUrl> remaining;
     QStringList tried;
     TlsProblem tls = TlsProblem::None; // of the last node that had one
@@ -108,7 +108,7 @@ struct NodeCall {
     bool isOver = false;
 
     bool isAwaited() const { return context && !isOver; }
-    void finish(tl::expected<NodeAnswer, ClientError> answer, const QString& node = {})
+    void finish(std::expected<NodeAnswer, ClientError> answer, const QString& node = {})
     {
         isOver = true;
         done(std::move(answer), node);
@@ -122,7 +122,7 @@ public:
     {}
 
     void call(NodeRequest request, bool write, std::chrono::milliseconds timeout, QObject* context,
-              std::function<void(tl::expected<NodeAnswer, ClientError>, QString)> done);
+              std::function<void(std::expected<NodeAnswer, ClientError>, QString)> done);
     // Makes a call and converts the JSON object of its answer with `parse`.
     template <class T, class Parse>
     void callFor(NodeRequest request, std::chrono::milliseconds timeout, QObject* context,
@@ -140,7 +140,7 @@ private:
 
 void NodeClient::Impl::call(NodeRequest request, bool write, std::chrono::milliseconds timeout,
                             QObject* context,
-                            std::function<void(tl::expected<NodeAnswer, ClientError>, QString)> done)
+                            std::function<void(std::expected<NodeAnswer, ClientError>, QString)> done)
 {
     auto call = std::make_shared<NodeCall>();
     call->write = write;
@@ -164,9 +164,9 @@ void NodeClient::Impl::next(const std::shared_ptr<NodeCall>& call)
         return;
     if (call->remaining.isEmpty()) {
         if (call->outstanding == 0)
-            call->finish(tl::make_unexpected(call->tls == TlsProblem::None
-                                                 ? noAnswer(call->write, call->tried, false)
-                                                 : untrusted(call->tried, call->tls)));
+            call->finish(std::unexpected(call->tls == TlsProblem::None
+                                             ? noAnswer(call->write, call->tried, false)
+                                             : untrusted(call->tried, call->tls)));
         return;
     }
     const QUrl node = call->remaining.takeFirst();
@@ -207,10 +207,10 @@ void NodeClient::Impl::failed(const std::shared_ptr<NodeCall>& call, const QUrl&
         preferred = call->remaining.value(0);
     const bool isLast = call->remaining.isEmpty() && call->outstanding == 0;
     if (failure.kind == NodeFailure::Kind::BadAnswer && (call->write || isLast))
-        return call->finish(tl::make_unexpected(badAnswerTo(call->write, node.authority(), failure.detail)));
+        return call->finish(std::unexpected(badAnswerTo(call->write, node.authority(), failure.detail)));
     // Never repeat a write that was sent: it may have been carried out.
     if (call->write && failure.kind != NodeFailure::Kind::NotConnected)
-        call->finish(tl::make_unexpected(noAnswer(true, call->tried.mid(call->tried.size() - 1), true)));
+        call->finish(std::unexpected(noAnswer(true, call->tried.mid(call->tried.size() - 1), true)));
     else
         next(call);
 }
@@ -223,15 +223,15 @@ void NodeClient::Impl::callFor(NodeRequest request, std::chrono::milliseconds ti
     QElapsedTimer clock;
     clock.start();
     call(std::move(request), write, timeout, context,
-         [done = std::move(done), parse, write, clock](tl::expected<NodeAnswer, ClientError> answer,
+         [done = std::move(done), parse, write, clock](std::expected<NodeAnswer, ClientError> answer,
                                                        const QString& node) {
              if (!answer)
-                 return done(tl::make_unexpected(std::move(answer.error())));
+                 return done(std::unexpected(std::move(answer.error())));
              if (answer->status != 200)
                  return done(parse.onError(errorOf(write, *answer, node)));
              auto value = objectFrom(answer->body).and_then(parse.onObject);
              if (!value)
-                 return done(tl::make_unexpected(badAnswerTo(write, node, value.error())));
+                 return done(std::unexpected(badAnswerTo(write, node, value.error())));
              [[maybe_unused]] const double tookMs = static_cast<double>(clock.nsecsElapsed()) / 1e6;
              if constexpr (std::is_same_v<T, ClientValue>)
                  value->tookMs = tookMs;
@@ -246,7 +246,7 @@ template <class T>
 struct ParseAs {
     std::function<Parsed<T>(const QJsonObject&)> onObject;
     std::function<ClientResult<T>(ClientError)> onError = [](ClientError error) -> ClientResult<T> {
-        return tl::make_unexpected(std::move(error));
+        return std::unexpected(std::move(error));
     };
 };
 
@@ -254,7 +254,7 @@ struct ParseAs {
 ClientResult<ClientValue> absentIsAValue(ClientError error, const Key& key)
 {
     if (error.word != ErrorWord::Absent || !error.quorum || !isAbout(error.body, key.bytes()))
-        return tl::make_unexpected(std::move(error));
+        return std::unexpected(std::move(error));
     ClientValue value;
     value.context = error.context;
     if (error.body.contains(field::version))
@@ -271,7 +271,7 @@ ParseAs<ClientValue> parseAbout(const Key& key, ParseValue parse)
 {
     return {[key, parse](const QJsonObject& object) -> Parsed<ClientValue> {
         if (!isAbout(object, key.bytes()))
-            return tl::make_unexpected(u"the answer is for another key"_s);
+            return std::unexpected(u"the answer is for another key"_s);
         return parse(object);
     }};
 }
@@ -287,7 +287,7 @@ ParseAs<ClientValue> parseRead(const Key& key)
 ClientResult<ClientValue> withTypeFrom(const NodeAnswer& raw, const QString& node, ClientValue read)
 {
     if (raw.status >= 500)
-        return tl::make_unexpected(errorOf(false, raw, node));
+        return std::unexpected(errorOf(false, raw, node));
     const auto value = std::ranges::find(read.siblings, false, &ClientSibling::deleted);
     if (raw.status == 200 && value != read.siblings.end() && raw.body == value->value) {
         value->contentType = storedContentType(raw.contentType).value_or(QByteArray());
@@ -377,7 +377,7 @@ void NodeClient::addContentType(const Key& key, ClientValue read, const ClientOp
     const QByteArray target = route::filled(route::raw, pathSegment(key.bytes())) + queryOf(options, false);
     m_impl->call(
         {"GET", target, {}, {}}, false, answerTimeout(options), context,
-        [read = std::move(read), done = std::move(done)](const tl::expected<NodeAnswer, ClientError>& raw,
+        [read = std::move(read), done = std::move(done)](const std::expected<NodeAnswer, ClientError>& raw,
                                                          const QString& node) {
             done(raw.and_then([&](const NodeAnswer& answer) { return withTypeFrom(answer, node, read); }));
         });
@@ -390,7 +390,7 @@ void NodeClient::put(const Key& key, const WholeValue& value, const QByteArray& 
     if (!isContentType(value.contentType))
         return QTimer::singleShot(0, this, [caller = QPointer<QObject>(context), done = std::move(done)] {
             if (caller)
-                done(tl::make_unexpected(unstorableType()));
+                done(std::unexpected(unstorableType()));
         });
     m_impl->callFor<ClientValue>(writeRequest("PUT", key, value, ringContext, options),
                                  answerTimeout(options), context, std::move(done),

@@ -127,7 +127,7 @@ struct ClientError {
 };
 
 template <class T>
-using ClientResult = tl::expected<T, ClientError>;
+using ClientResult = std::expected<T, ClientError>;
 template <class T>
 using ClientCallback = std::function<void(ClientResult<T>)>;
 

@@ -141,7 +141,7 @@ Parsed<ClientPlan> planFrom(const QJsonObject& object)
     plan.risk = risk.textOr(field::why, 65536, {});
     plan.caution = risk.textOr(field::caution, 65536, {});
     if (reader.failed() || risk.failed())
-        return tl::make_unexpected(reader.failed() ? *reader.problem() : *risk.problem());
+        return std::unexpected(reader.failed() ? *reader.problem() : *risk.problem());
     return plan;
 }
 
@@ -153,7 +153,7 @@ Parsed<ClientProgress> transfersFrom(const QJsonObject& object)
     reader.each(field::transfers, maxNodes,
                 [&](JsonReader& one) { progress.transfers.append(transferFrom(one)); });
     if (const auto& problem = reader.problem())
-        return tl::make_unexpected(*problem);
+        return std::unexpected(*problem);
     return progress;
 }
 
@@ -178,7 +178,7 @@ Parsed<ClientProgress> progressFrom(const QJsonObject& object)
     reader.each(field::transfers, maxNodes,
                 [&](JsonReader& one) { progress.transfers.append(transferFrom(one)); });
     if (reader.failed() || incoming.failed())
-        return tl::make_unexpected(reader.failed() ? *reader.problem() : *incoming.problem());
+        return std::unexpected(reader.failed() ? *reader.problem() : *incoming.problem());
     return progress;
 }
 

@@ -7,7 +7,7 @@ namespace ringmaster {
 
 namespace {
 
-using Undoable = tl::expected<ClientVersion, NoUndo>;
+using Undoable = std::expected<ClientVersion, NoUndo>;
 
 bool isSiblingOf(const ClientValue& value, const ClientVersion& version)
 {
@@ -40,7 +40,7 @@ Undoable valueReplacedBy(QList<ClientVersion> writes, const QList<ClientVersion>
         const ClientVersion write = writes.at(i);
         const QList<ClientVersion> parents = parentsOf(write, all);
         if (!hasAllParents(write, parents))
-            return tl::make_unexpected(NoUndo::NotKept);
+            return std::unexpected(NoUndo::NotKept);
         for (const ClientVersion& parent : parents) {
             if (!parent.deleted && !values.contains(parent))
                 values.append(parent);
@@ -49,7 +49,7 @@ Undoable valueReplacedBy(QList<ClientVersion> writes, const QList<ClientVersion>
         }
     }
     if (values.size() != 1)
-        return tl::make_unexpected(values.isEmpty() ? NoUndo::NothingReplaced : NoUndo::Ambiguous);
+        return std::unexpected(values.isEmpty() ? NoUndo::NothingReplaced : NoUndo::Ambiguous);
     return values.first();
 }
 
@@ -64,8 +64,8 @@ Undoable valueBeforeReapedDelete(const KeyPast& past)
         });
     });
     if (values.isEmpty())
-        return tl::make_unexpected(past.versions.isEmpty() ? NoUndo::NeverWritten : NoUndo::NotKept);
-    return values.size() == 1 ? Undoable(values.first()) : tl::make_unexpected(NoUndo::Ambiguous);
+        return std::unexpected(past.versions.isEmpty() ? NoUndo::NeverWritten : NoUndo::NotKept);
+    return values.size() == 1 ? Undoable(values.first()) : std::unexpected(NoUndo::Ambiguous);
 }
 
 } // namespace
@@ -103,11 +103,11 @@ QList<ClientVersion> earlierValues(const KeyPast& past)
 Undoable lastReplacedValue(const KeyPast& past)
 {
     if (past.present.siblingsLeft > 0)
-        return tl::make_unexpected(NoUndo::TooLarge);
+        return std::unexpected(NoUndo::TooLarge);
     if (past.keeps == 0)
-        return tl::make_unexpected(NoUndo::NoHistory);
+        return std::unexpected(NoUndo::NoHistory);
     if (past.present.siblings.size() > 1)
-        return tl::make_unexpected(NoUndo::Ambiguous);
+        return std::unexpected(NoUndo::Ambiguous);
     // A read of a deleted key returns no tombstones; the history has them.
     const bool isDeleted = past.present.siblings.isEmpty();
     QList<ClientVersion> last = past.versions;
@@ -119,7 +119,7 @@ Undoable lastReplacedValue(const KeyPast& past)
         last.removeIf([&read](const ClientVersion& version) { return version.value != read.value; });
     if (!last.isEmpty())
         return valueReplacedBy(last, past.versions);
-    return isDeleted ? valueBeforeReapedDelete(past) : tl::make_unexpected(NoUndo::NotKept);
+    return isDeleted ? valueBeforeReapedDelete(past) : std::unexpected(NoUndo::NotKept);
 }
 
 void writeUndo(NodeClient& client, const Key& key, const KeyPast& past, const ClientVersion& earlier,

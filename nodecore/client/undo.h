@@ -32,7 +32,7 @@ enum class NoUndo : quint8 {
 };
 
 // Returns the value that the last write or delete has replaced.
-tl::expected<ClientVersion, NoUndo> lastReplacedValue(const KeyPast& past);
+std::expected<ClientVersion, NoUndo> lastReplacedValue(const KeyPast& past);
 
 // Writes the value with the context of past.present. Fails with PreconditionFailed, and writes nothing, if
 // the coordinator finds that the key has changed since that read. A change that it does not find stays a

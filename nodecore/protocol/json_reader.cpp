@@ -10,14 +10,14 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 using std::chrono::milliseconds;
 
-tl::expected<QJsonObject, QString> bodyObject(const QByteArray& json)
+std::expected<QJsonObject, QString> bodyObject(const QByteArray& json)
 {
     QJsonParseError wrong;
     const QJsonDocument document = documentFrom(json, &wrong);
     if (wrong.error != QJsonParseError::NoError)
-        return tl::make_unexpected(u"%1 at byte %2"_s.arg(wrong.errorString()).arg(wrong.offset));
+        return std::unexpected(u"%1 at byte %2"_s.arg(wrong.errorString()).arg(wrong.offset));
     if (!document.isObject())
-        return tl::make_unexpected(u"it has to be a JSON object"_s);
+        return std::unexpected(u"it has to be a JSON object"_s);
     return document.object();
 }
 

@@ -21,7 +21,7 @@ inline constexpr qsizetype maxNameLength = 256; // of the names of nodes, zones 
 inline constexpr qsizetype maxWordLength = 64;
 
 // Returns the body of a request as a JSON object, or an error as part of a sentence.
-tl::expected<QJsonObject, QString> bodyObject(const QByteArray& json);
+std::expected<QJsonObject, QString> bodyObject(const QByteArray& json);
 
 // Decides how problems are worded, and whether a field that nobody reads is a problem.
 enum class JsonSource {
@@ -122,10 +122,10 @@ private:
 
 // Returns the value that was read, or the reader's problem.
 template <class T>
-tl::expected<T, QString> finished(const JsonReader& reader, T value)
+std::expected<T, QString> finished(const JsonReader& reader, T value)
 {
     if (const std::optional<QString> problem = reader.problem())
-        return tl::make_unexpected(*problem);
+        return std::unexpected(*problem);
     return value;
 }
 

@@ -4,6 +4,8 @@ set(CMAKE_SYSTEM_PROCESSOR aarch64)
 set(CMAKE_CXX_COMPILER_TARGET aarch64-linux-gnu)
 set(CMAKE_LIBRARY_ARCHITECTURE aarch64-linux-gnu)
 get_filename_component(CMAKE_SYSROOT "${CMAKE_CURRENT_LIST_DIR}/../../build/roots/arm64" ABSOLUTE)
+file(GLOB gcc_folder "${CMAKE_SYSROOT}/opt/gcc/lib/gcc/*/*")
+set(CMAKE_CXX_FLAGS_INIT "--gcc-install-dir=${gcc_folder}")
 set(CMAKE_EXE_LINKER_FLAGS_INIT -fuse-ld=mold) # this machine's ld knows only its own architecture
 set(CMAKE_SKIP_RPATH ON)
 

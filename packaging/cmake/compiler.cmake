@@ -1,4 +1,10 @@
 # How the sources are compiled: cache, linker, optimisation, warnings and sanitizers.
+# The programs are packed for systems with an older standard library, and sent to such servers. Qt loads the system's
+# library, which would crash if it found parts of ours.
+if(NOT RINGMASTER_SANITIZE)
+    add_link_options(-static-libstdc++ LINKER:--exclude-libs,libstdc++.a)
+endif()
+
 find_program(CCACHE ccache)
 if(CCACHE)
     set(CMAKE_CXX_COMPILER_LAUNCHER "${CMAKE_CURRENT_LIST_DIR}/compile_cached" "${CMAKE_SOURCE_DIR}" "${CCACHE}")
@@ -34,15 +40,6 @@ target_compile_options(ringmaster_options INTERFACE
     -Wimplicit-fallthrough $<$<BOOL:${RINGMASTER_WERROR}>:-Werror>)
 # GCC 12 takes an empty std::optional for a value that nobody set, at -O2 and under the sanitizers.
 target_compile_options(ringmaster_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
-# clang 19 reports that std::stable_sort of libstdc++ 12 calls a deprecated function.
-include(CheckCXXSourceCompiles)
-set(CMAKE_REQUIRED_FLAGS -Werror=deprecated-declarations)
-check_cxx_source_compiles("#include <algorithm>
-    int main(int argc, char** argv) { std::stable_sort(argv, argv + argc); }" RINGMASTER_SORTS_WITHOUT_WARNING)
-unset(CMAKE_REQUIRED_FLAGS)
-if(NOT RINGMASTER_SORTS_WITHOUT_WARNING)
-    target_compile_options(ringmaster_options INTERFACE -Wno-deprecated-declarations)
-endif()
 # A private class may hold what its own source alone names: in a merged unit, GCC cannot see that the file is that source.
 target_compile_options(ringmaster_options INTERFACE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 # Qt asks for -fPIC. GCC then inlines no function that another library could replace, not even within one file.

@@ -1,4 +1,14 @@
 # Finds the libraries. All that are missing are named in one message.
+include(CheckCXXSourceCompiles)
+check_cxx_source_compiles("#include <version>
+    static_assert(_GLIBCXX_RELEASE >= 16);
+    int main() {}" RINGMASTER_HAS_GCC_16)
+if(NOT RINGMASTER_HAS_GCC_16)
+    unset(RINGMASTER_HAS_GCC_16 CACHE)
+    message(FATAL_ERROR "Ringmaster needs GCC 16 or later, or a clang that uses its standard library. "
+        "${CMAKE_CXX_COMPILER} is neither. Name another compiler in CXX, and remove ${CMAKE_BINARY_DIR}.")
+endif()
+
 set(missing)
 set(qt_modules Core Gui Widgets Network Sql Charts HttpServer WebSockets Test)
 find_package(Qt6 6.4.2 QUIET OPTIONAL_COMPONENTS ${qt_modules})
@@ -25,8 +35,6 @@ if(TARGET Qt6::Core)
     find_package(Qt6Keychain QUIET)
 endif()
 ringmaster_need(Qt6Keychain_FOUND "QtKeychain for Qt 6")
-find_package(tl-expected QUIET)
-ringmaster_need(tl-expected_FOUND "tl::expected")
 find_package(absl QUIET)
 ringmaster_need(absl_FOUND "Abseil")
 find_package(OpenSSL 3 QUIET)

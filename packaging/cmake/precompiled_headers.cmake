@@ -28,7 +28,7 @@ function(ringmaster_precompiled target set)
     target_precompile_headers(${target} REUSE_FROM precompiled_${set})
 endfunction()
 
-ringmaster_header_set(engine USES ringmaster_options Qt6::Core tl::expected HEADERS
+ringmaster_header_set(engine USES ringmaster_options Qt6::Core HEADERS
     <algorithm> <array> <chrono> <cmath> <deque> <functional> <map> <memory> <numeric> <optional> <set> <span>
     <unordered_map> <utility> <variant> <vector>
     <QHash> <QMap> <QObject> <QSet> <QStringList> <QtEndian>

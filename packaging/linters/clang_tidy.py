@@ -42,7 +42,7 @@ def flags_of(command: str) -> list[str]:
     """Keeps what decides the meaning of the code. Warnings and precompiled headers belong to the build's compiler."""
     words = shlex.split(command)
     return [word for before, word in zip(words, words[1:])
-            if word.startswith(("-D", "-I", "-isystem", "-std=", "-fPIC")) or before == "-isystem"]
+            if word.startswith(("-D", "-I", "-isystem", "-std=", "-fPIC", "--gcc-install-dir=")) or before == "-isystem"]
 
 
 def units_of_build(root: Path, build: Path) -> list[Unit]:

@@ -55,7 +55,7 @@ def eslint(files: list[Path]) -> list[str]:
     folder = ROOT / "build/eslint"
     program = folder / "node_modules/.bin/eslint"
     if not program.exists() and (failed := run("npm", [], "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit",
-                                               "eslint@9.39.1", "@eslint/js@9.39.1", "globals@16.5.0")):
+                                               "eslint@10.17.0", "@eslint/js@10.0.1", "globals@17.16.0")):
         return failed
     return run(str(program), files, "--config", str(shutil.copy(Path(__file__).with_name("eslint.config.mjs"), folder)))
 
@@ -64,9 +64,9 @@ def tsc(files: list[Path]) -> list[str]:
     folder = ROOT / "build/tsc"
     program = folder / "node_modules/.bin/tsc"
     if not program.exists() and (failed := run("npm", [], "install", "--prefix", str(folder), "--ignore-scripts", "--no-audit",
-                                               "typescript@5.9.3", "@types/node@18.19.130")):
+                                               "typescript@7.1.2", "@types/node@26.6.13")):
         return failed
-    return run(str(program), files, "--noEmit", "--strict", "--module", "nodenext", "--target", "es2022", "--types", "node",
+    return run(str(program), files, "--noEmit", "--strict", "--module", "nodenext", "--target", "esnext", "--types", "node",
                "--typeRoots", str(folder / "node_modules/@types"))
 
 

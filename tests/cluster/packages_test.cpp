@@ -121,7 +121,7 @@ ClientResult<ClientValue> waitFor(const std::function<void(QObject*, ClientCallb
     std::optional<ClientResult<ClientValue>> result;
     call(&context, [&](ClientResult<ClientValue> answer) { result = std::move(answer); });
     if (!QTest::qWaitFor([&] { return result.has_value(); }, patienceMs))
-        return tl::make_unexpected(ClientError{});
+        return std::unexpected(ClientError{});
     return *result;
 }
 

@@ -67,7 +67,7 @@ int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size)
             "a join is associative");
     checkCrdtUpdate(both, crdt::Update::decode(parts[2]));
     for (const crdt::Type type : crdtTypes) {
-        checkCrdtUpdate(both, crdt::valueFromJson(type, parts[2]).map(crdt::Update::assigning));
+        checkCrdtUpdate(both, crdt::valueFromJson(type, parts[2]).transform(crdt::Update::assigning));
         if (type != crdt::Type::Counter)
             checkCrdtUpdate(both, crdt::updateFromJson(type, parts[2]));
     }

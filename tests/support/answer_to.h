@@ -23,7 +23,7 @@ ClientResult<T> answerTo(Call call)
     });
     if (!answer)
         loop.exec();
-    return std::move(answer).value_or(tl::make_unexpected(ClientError()));
+    return std::move(answer).value_or(std::unexpected(ClientError()));
 }
 
 } // namespace ringmaster

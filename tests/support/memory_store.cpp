@@ -48,7 +48,7 @@ void MemoryStore::commitPending(size_t most)
         if (!next.refusal)
             makeDurable(next.batch);
         if (next.done)
-            next.done(next.refusal ? Result<void>(tl::make_unexpected(*next.refusal)) : Result<void>());
+            next.done(next.refusal ? Result<void>(std::unexpected(*next.refusal)) : Result<void>());
     }
     if (outermost)
         m_committing = false;

@@ -41,7 +41,7 @@ private:
         explicit ColdReader(const Store& summed)
             : store(summed)
         {}
-        tl::unexpected<Error> miss()
+        std::unexpected<Error> miss()
         {
             hasMissed = true;
             return failure(ErrorCode::Unavailable, {});

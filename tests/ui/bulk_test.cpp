@@ -146,7 +146,7 @@ void BulkTest::theQuestionPromisesAnUndoOnlyWithAHistory()
     QVERIFY(deleteQuestion(one, keys, without).consequence.startsWith(u"This cannot be undone"));
     QVERIFY(deleteQuestion(one, keys, with).consequence.startsWith(u"You can undo"));
     QVERIFY(deleteQuestion(one, keys, with + without).consequence.contains(u"No history is kept on n1"));
-    const HistoryAnswers silent{{u"n3"_s, tl::make_unexpected(ClientError())}};
+    const HistoryAnswers silent{{u"n3"_s, std::unexpected(ClientError())}};
     QVERIFY(deleteQuestion(one, keys, with + silent).consequence.contains(u"not known for n3"));
 }
 

@@ -143,7 +143,7 @@ private Q_SLOTS:
         QVERIFY(find<QLabel>("readAdvice")->text().contains(u"needs the side of n2"));
         click("getData");
         QCOMPARE(m_port->readQuorums.last(), std::nullopt);
-        m_port->reads.last().answer(tl::make_unexpected(ClientError()));
+        m_port->reads.last().answer(std::unexpected(ClientError()));
         type("readKey", u"cart"_s);
         QCOMPARE(find<QLineEdit>("readQuorum")->text(), u"1"_s);
 

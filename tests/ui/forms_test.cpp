@@ -300,7 +300,7 @@ void FormsTest::anAnswerThatComesAfterTheKeyWasReplacedSaysItsKey()
     type("writeKey", QStringLiteral("D"));
     ClientError error;
     error.message = QStringLiteral("1 of 2 nodes answered.");
-    m_port->writes.last().answer(tl::make_unexpected(error));
+    m_port->writes.last().answer(std::unexpected(error));
     QCOMPARE(m_forms->writeForm()->findChild<OutcomeView*>()->headline(), QStringLiteral("C · Failed"));
 }
 
@@ -375,7 +375,7 @@ void FormsTest::aFailureIsSaidInWords()
     error.message = QStringLiteral("1 of 2 nodes answered.");
     error.quorum = valueWith({}).quorum;
     error.quorum->missing = {{QStringLiteral("n3"), ReplicaRole::Primary, QStringLiteral("unreachable")}};
-    m_port->writes.first().answer(tl::make_unexpected(error));
+    m_port->writes.first().answer(std::unexpected(error));
     const auto* outcome = m_forms->writeForm()->findChild<OutcomeView*>();
     QCOMPARE(outcome->reason(), QStringLiteral("1 of 2 nodes answered."));
     QVERIFY(outcome->details().contains(QStringLiteral("n3 unreachable")));
@@ -404,7 +404,7 @@ void FormsTest::noControlMovesWhenAMessageAppears()
     click("writeData");
     ClientError error;
     error.message = QStringLiteral("Nothing was written. ").repeated(40);
-    m_port->writes.last().answer(tl::make_unexpected(error));
+    m_port->writes.last().answer(std::unexpected(error));
     QCOMPARE(places(), before);
     const auto* outcome = m_forms->writeForm()->findChild<OutcomeView*>();
     QTRY_VERIFY(outcome->height() >= outcome->heightForWidth(outcome->width()));
@@ -542,11 +542,11 @@ void FormsTest::aWriteThatIsAskedForAgainAfterAFailureIsTheSameWrite()
     ClientError error;
     error.mayExist = true;
     click("writeData");
-    m_port->writes.last().answer(tl::make_unexpected(error));
+    m_port->writes.last().answer(std::unexpected(error));
     click("writeData");
     m_port->writes.last().answer(valueWith({sibling("", 1, 1)}));
     click("writeData"); // a new one: the last was carried out
-    m_port->writes.last().answer(tl::make_unexpected(error));
+    m_port->writes.last().answer(std::unexpected(error));
     type("writeKey", QStringLiteral("another"));
     click("writeData");
     QCOMPARE(m_port->orders.size(), 4);

@@ -257,7 +257,7 @@ void KeyInspectionTest::aFailedQuorumIsNotTriedAgainWhileNothingChanges()
     error.message = u"The quorum was not met."_s;
     probed.probe.inspect(cart);
     for (int round = 0; round < 5; ++round) {
-        probed.port.reads.last().answer(tl::make_unexpected(error));
+        probed.port.reads.last().answer(std::unexpected(error));
         probed.probe.refresh();
         probed.port.placements.last().answer(
             placementOf({replica(u"n1"_s, {sibling(1, 1)}), silent(u"n2"_s)}));
@@ -331,7 +331,7 @@ void KeyInspectionTest::aBackgroundReadWithoutATraceIsNoClientsRead()
     port.reads.last().answer(named);
     QVERIFY(!reads.mayHaveMade(request));
     reads.read(port, {.key = cart}, [](const auto&) {}).reset();
-    port.reads.last().answer(tl::make_unexpected(ClientError()));
+    port.reads.last().answer(std::unexpected(ClientError()));
     QVERIFY(reads.mayHaveMade(request));
     request.op = RequestTrace::Kind::Put;
     QVERIFY(!reads.mayHaveMade(request));

@@ -148,7 +148,7 @@ private:
     // Waits until all replicas answer.
     ClientValue read(const QString& key)
     {
-        ClientResult<ClientValue> answer = tl::make_unexpected(ClientError());
+        ClientResult<ClientValue> answer = std::unexpected(ClientError());
         const bool isRead = waitFor([&] {
             if (!answer) {
                 answer = answerOf([&](ClientCallback<ClientValue> done) {

@@ -30,11 +30,11 @@ Result<SharedRun> readRun(const QString& path, const RunPromise& promise)
     for (QByteArray piece = file.read(pieceBytes); !piece.isEmpty() && !promise.isCanceled();
          piece = file.read(pieceBytes)) {
         if (const Result<void> done = reader.read(piece); !done)
-            return tl::make_unexpected(done.error());
+            return std::unexpected(done.error());
     }
     if (file.error() != QFile::NoError)
         return unreadable(file.errorString());
-    return reader.finish().map([](recording::Recording&& whole) {
+    return reader.finish().transform([](recording::Recording&& whole) {
         return std::make_shared<const recording::Run>(std::move(whole));
     });
 }

@@ -255,7 +255,7 @@ Result<void> LocalSource::reset()
         return failure(ErrorCode::Conflict, tr("The cluster is not open."));
     auto lock = lockClusterFolder(m_spec.folder);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     if (Result<void> checked = checkNodeFolders(m_spec.folder); !checked)
         return checked;
     m_followOthers.stop();

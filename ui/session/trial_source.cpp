@@ -70,7 +70,7 @@ Result<void> TrialSource::makeCertificates() const
     return pki.createAuthority(PkiFolder::authorityDays)
         .and_then([&](const auto&) { return pki.issue(CertificateKind::User, u"root"_s, {}, days); })
         .and_then([&](const auto&) { return pki.issue(CertificateKind::Node, u"n1"_s, {}, days); })
-        .map([](const auto&) {});
+        .transform([](const auto&) {});
 }
 
 void TrialSource::fail(const QString& why)

@@ -19,7 +19,7 @@ ClientResult<ClientUser> namedUser(const Invocation& in)
 {
     const auto users = parsedAnswer(getJson(in, route::users), usersFrom);
     if (!users)
-        return tl::make_unexpected(users.error());
+        return std::unexpected(users.error());
     const auto user = std::ranges::find(*users, in.arguments.first(), &ClientUser::user);
     if (user != users->end())
         return *user;
@@ -28,7 +28,7 @@ ClientResult<ClientUser> namedUser(const Invocation& in)
     error.word = ErrorWord::Absent;
     error.message =
         u"There is no user %1. See \"ringctl user list\"."_s.arg(shown(in.arguments.first().toUtf8()));
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 std::optional<ExitCode> refuseRoleBelow(const Invocation& in, UserRole least)

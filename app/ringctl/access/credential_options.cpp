@@ -33,7 +33,7 @@ void reloadWhenChanged(const CredentialFiles& files, const QByteArray& authoriza
     auto* timer = new QTimer(QCoreApplication::instance());
     timer->callOnTimeout([=, loaded = changeTimes()]() mutable {
         if (const auto times = changeTimes();
-            times != loaded && Credentials::load(files, authorization).map(keyring::setDefault))
+            times != loaded && Credentials::load(files, authorization).transform(keyring::setDefault))
             loaded = times;
     });
     timer->start(std::chrono::seconds(1));
@@ -126,7 +126,7 @@ bool namesAuthority(const Invocation& in)
 Result<void> useCredentials(const Invocation& in, PasswordPrompt prompt)
 {
     if (usesTls(in.nodes.value(0)))
-        return credentialsOf(in, prompt).map(keyring::setDefault);
+        return credentialsOf(in, prompt).transform(keyring::setDefault);
     for (const QCommandLineOption& option : credentialOptions()) {
         if (in.isSet(option.names().first()))
             return failure(ErrorCode::Malformed,

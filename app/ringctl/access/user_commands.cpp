@@ -74,7 +74,7 @@ ClientResult<bool> setsOnlyOwnPassword(const Invocation& in)
 {
     if (in.isSet(u"role"_s) || in.isSet(u"no-password"_s))
         return false;
-    return parsedAnswer(getJson(in, route::whoAmI), identityFrom).map([&in](const auto& self) {
+    return parsedAnswer(getJson(in, route::whoAmI), identityFrom).transform([&in](const auto& self) {
         return self.user == in.arguments.first() && self.role != UserRole::Admin;
     });
 }

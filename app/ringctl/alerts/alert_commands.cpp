@@ -113,7 +113,7 @@ Result<std::optional<QString>> alertUrlInFile(const Invocation& in, const QStrin
                        u"--%1 takes a file that holds the URL, or - for the standard input."_s.arg(option));
     const Result<QByteArray> bytes = cli::bytesOfFile(in.value(option), 2 * maxAlertUrlLength);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     if (bytes->trimmed().isEmpty())
         return failure(ErrorCode::Malformed,
                        u"The file of --%1 is empty. Nothing was changed."_s.arg(option));
@@ -124,7 +124,8 @@ Result<std::optional<QString>> typedAlertUrl(const QString& owner)
 {
     return askPassword(u"URL of the %1 (hidden; empty: no change): "_s.arg(owner),
                        u"Use --webhook-file FILE or --heartbeat-file FILE."_s)
-        .map([](const QString& url) { return url.trimmed().isEmpty() ? std::nullopt : std::optional(url); });
+        .transform(
+            [](const QString& url) { return url.trimmed().isEmpty() ? std::nullopt : std::optional(url); });
 }
 
 Result<AlertChange> alertChangeOf(const Invocation& in)
@@ -143,7 +144,7 @@ Result<AlertChange> alertChangeOf(const Invocation& in)
          {std::pair{u"webhook"_s, &change.webhook}, {u"heartbeat"_s, &change.heartbeat}}) {
         const auto given = asks ? typedAlertUrl(owner) : alertUrlInFile(in, owner + u"-file"_s);
         if (!given)
-            return tl::make_unexpected(given.error());
+            return std::unexpected(given.error());
         *url = *given;
     }
     return change;

@@ -22,14 +22,16 @@ Result<std::optional<int>> backupNumberOf(const Invocation& in)
 {
     if (!in.isSet(u"number"_s))
         return std::nullopt;
-    return in.intValue(u"number"_s, 1, 1'000'000'000).map([](int number) { return std::optional(number); });
+    return in.intValue(u"number"_s, 1, 1'000'000'000).transform([](int number) {
+        return std::optional(number);
+    });
 }
 
 Result<VerifiedBackup> verifiedBackupOf(const Invocation& in)
 {
     const Result<std::optional<int>> number = backupNumberOf(in);
     if (!number)
-        return tl::make_unexpected(number.error());
+        return std::unexpected(number.error());
     Progress progress(u"verifying"_s, segmentCount);
     return VerifiedBackup::open(in.arguments.at(0), *number,
                                 [&](int segments, qint64 keys) { progress.show(keys, segments); });

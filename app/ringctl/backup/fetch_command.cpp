@@ -65,7 +65,7 @@ Result<void> removeOldBackups(const QString& folder, int keep)
 {
     return BackupFolder::open(folder, BackupFolder::Access::Write)
         .and_then([keep](BackupFolder opened) { return opened.prune(keep); })
-        .map([](int) {});
+        .transform([](int) {});
 }
 
 ExitCode fetchFromServer(const Invocation& in)

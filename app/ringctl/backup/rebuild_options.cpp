@@ -34,7 +34,7 @@ Result<JobRequest> withBackup(const Invocation& in, Result<JobRequest> creation)
         return creation;
     const Result<std::optional<int>> number = backupNumberOf(in);
     if (!number)
-        return tl::make_unexpected(number.error());
+        return std::unexpected(number.error());
     creation->rebuilds = true;
     // The record keeps the request, and a later command may run in another folder.
     creation->backupFolder = QFileInfo(cli::meantPath(in.value(u"from-backup"_s))).absoluteFilePath();
@@ -42,7 +42,7 @@ Result<JobRequest> withBackup(const Invocation& in, Result<JobRequest> creation)
     if (!creation->cluster.isEmpty() || in.isSet(u"dir"_s))
         return creation;
     // The name chooses the record's folder, so it must be known before the job.
-    return LostCluster::read(*creation).map([&creation](const LostCluster& lost) {
+    return LostCluster::read(*creation).transform([&creation](const LostCluster& lost) {
         creation->cluster = lost.manifest.cluster;
         return *creation;
     });

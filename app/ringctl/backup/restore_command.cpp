@@ -29,7 +29,7 @@ Result<RestoreOptions> restoreOptionsFrom(const Invocation& in)
         return failure(ErrorCode::Malformed, u"--prune needs --replace."_s);
     const Result<BulkOptions> job = bulkOptionsOf(in);
     if (!job)
-        return tl::make_unexpected(job.error());
+        return std::unexpected(job.error());
     RestoreOptions options{.prefix = in.value(u"prefix"_s).toUtf8(),
                            .patience = job->patience,
                            .addsStrictPrefixes = !in.isSet(u"ordinary"_s),

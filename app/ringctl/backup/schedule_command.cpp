@@ -22,7 +22,7 @@ Result<ScheduleChange> scheduleChangeOf(const Invocation& in)
         change.handTo = in.value(u"hand-to"_s);
     if (!in.isSet(u"keep"_s))
         return change;
-    return in.intValue(u"keep"_s, 1, BackupSchedule::mostKept).map([&change](int count) {
+    return in.intValue(u"keep"_s, 1, BackupSchedule::mostKept).transform([&change](int count) {
         change.keep = count;
         return change;
     });
@@ -39,7 +39,7 @@ ExitCode runScheduleCommand(const Invocation& in)
                     in.json);
     if (!sets)
         return runJob(in, JobRequest{.kind = in.isSet(u"now"_s) ? JobKind::BackUp : JobKind::Schedule});
-    return runJob(in, scheduleChangeOf(in).map([](const ScheduleChange& change) {
+    return runJob(in, scheduleChangeOf(in).transform([](const ScheduleChange& change) {
         return JobRequest{.kind = JobKind::Schedule, .backup = change};
     }));
 }

@@ -59,11 +59,11 @@ Result<QStringList> prefixArguments(const Invocation& in)
         const bool isIndex = option == u"index";
         const QString text = in.options->values(option).join(u',');
         const Result<QByteArrayList> prefixes =
-            isIndex
-                ? cli::indexedPrefixesIn(text)
-                : cli::strictPrefixesIn(text).map([](const StrictPrefixes& strict) { return strict.all(); });
+            isIndex ? cli::indexedPrefixesIn(text)
+                    : cli::strictPrefixesIn(text).transform(
+                          [](const StrictPrefixes& strict) { return strict.all(); });
         if (!prefixes)
-            return tl::make_unexpected(prefixes.error());
+            return std::unexpected(prefixes.error());
         for (const QString& warning : cli::warningOnSpaces(*prefixes, isIndex ? u"indexed"_s : option))
             note(u"ringctl: warning: %1."_s.arg(warning));
         arguments << u"--%1=%2"_s.arg(option, text);
@@ -90,7 +90,7 @@ Result<QStringList> nodeArguments(const Invocation& in)
             continue;
         const auto value = in.intValue(name, least, most);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         arguments << u"--"_s + name << QString::number(*value);
     }
     const int replicas = in.intValue(u"replicas"_s, 1, 100).value_or(Replication().replicas);
@@ -103,7 +103,7 @@ Result<QStringList> nodeArguments(const Invocation& in)
     if (in.isSet(u"change-log"_s)) {
         const Result<QString> size = changeLogSizeFrom(in);
         if (!size)
-            return tl::make_unexpected(size.error());
+            return std::unexpected(size.error());
         arguments << u"--change-log"_s << *size;
     }
     const Result<QStringList> prefixes = prefixArguments(in);
@@ -126,16 +126,16 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
     const auto nodes = in.intValue(u"nodes"_s, 1, ClusterFile::maxNodes);
     const auto basePort = in.intValue(u"base-port"_s, 0, highestBasePort);
     if (!nodes || !basePort)
-        return tl::make_unexpected(nodes ? basePort.error() : nodes.error());
+        return std::unexpected(nodes ? basePort.error() : nodes.error());
     const auto avroBasePort = in.isSet(u"avro"_s) ? in.intValue(u"avro"_s, 1, 65000) : Result<int>(0);
     if (!avroBasePort)
-        return tl::make_unexpected(avroBasePort.error());
+        return std::unexpected(avroBasePort.error());
     auto arguments = nodeArguments(in);
     if (!arguments)
-        return tl::make_unexpected(arguments.error());
+        return std::unexpected(arguments.error());
     const auto folder = folderFrom(in);
     if (!folder)
-        return tl::make_unexpected(folder.error());
+        return std::unexpected(folder.error());
     LocalClusterSpec spec;
     spec.folder = *folder;
     spec.nodes = *nodes;
@@ -152,7 +152,7 @@ Result<LocalClusterSpec> specFrom(const Invocation& in)
     }
     const JobRequest further{.kind = JobKind::Create, .settings = settingsFrom(in)};
     if (const Result<void> valid = checkLocalSettings(further); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     spec.extraArguments = withSettings(*arguments, further);
     spec.program = in.value(u"program"_s);
     return spec;
@@ -181,13 +181,13 @@ Result<std::unique_ptr<LocalCluster>> openForStart(const Invocation& in)
 {
     auto spec = specFrom(in);
     if (!spec)
-        return tl::make_unexpected(spec.error());
+        return std::unexpected(spec.error());
     const auto there = ClusterFile::read(spec->folder);
     if (!there)
-        return tl::make_unexpected(there.error());
+        return std::unexpected(there.error());
     if (*there) {
         if (auto fits = checkAgainst(in, *spec, **there); !fits)
-            return tl::make_unexpected(fits.error());
+            return std::unexpected(fits.error());
     }
     auto cluster = LocalCluster::open(*spec);
     const QString redis =
@@ -315,8 +315,8 @@ Result<JobRequest> creationFrom(const Invocation& in)
     const Result<int> avro =
         in.isSet(u"avro"_s) ? in.intValue(u"avro"_s, 1, highestBasePort) : Result<int>(0);
     if (!arguments || !avro)
-        return tl::make_unexpected(arguments ? avro.error() : arguments.error());
-    return requestFrom(in, JobKind::Create).map([&](JobRequest request) {
+        return std::unexpected(arguments ? avro.error() : arguments.error());
+    return requestFrom(in, JobKind::Create).transform([&](JobRequest request) {
         request.settings.insert(settingsOfArguments(*arguments));
         if (in.isSet(u"redis"_s) && !request.settings.contains(u"redis"_s))
             request.settings.insert(u"redis"_s, usualRedisPort);

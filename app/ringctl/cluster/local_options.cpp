@@ -38,7 +38,7 @@ Result<QString> folderFrom(const Invocation& in)
 {
     const QString folder = in.isSet(u"dir"_s) || !in.folder.isEmpty() ? in.folder : defaultClusterFolder();
     if (!folder.isEmpty())
-        return cli::checkFoldersAreUtf8(folder).map([&folder] { return QString(folder); });
+        return cli::checkFoldersAreUtf8(folder).transform([&folder] { return QString(folder); });
     return failure(
         ErrorCode::Malformed,
         in.isSet(u"dir"_s)
@@ -50,12 +50,12 @@ Result<std::unique_ptr<LocalCluster>> openExisting(const Invocation& in)
 {
     const auto folder = folderFrom(in);
     if (!folder)
-        return tl::make_unexpected(folder.error());
+        return std::unexpected(folder.error());
     LocalClusterSpec spec;
     spec.folder = *folder;
     const auto there = ClusterFile::read(spec.folder);
     if (!there)
-        return tl::make_unexpected(there.error());
+        return std::unexpected(there.error());
     if (!*there)
         return failure(ErrorCode::Absent,
                        u"There is no cluster in %1. Choose its folder with --dir."_s.arg(spec.folder) +
@@ -70,7 +70,7 @@ Result<QString> changeLogSizeFrom(const Invocation& in)
     cli::ValueReader reader(given);
     reader.size(name, 0);
     if (reader.error())
-        return tl::make_unexpected(*reader.error());
+        return std::unexpected(*reader.error());
     return in.value(name);
 }
 

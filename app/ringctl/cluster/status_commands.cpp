@@ -21,7 +21,7 @@ ClientResult<StatusReport> fetchReport(const Invocation& in, NodeClient& client)
 {
     const auto snapshot = snapshotWithRingOf(client);
     if (!snapshot)
-        return tl::make_unexpected(snapshot.error());
+        return std::unexpected(snapshot.error());
     const StatsByNode stats = statsOf(snapshot->members);
     // Transfers are optional: without an answer the report shows none.
     StatusReport report{.snapshot = *snapshot,

@@ -41,7 +41,8 @@ ClientResult<QJsonObject> mergeFolder(NodeClient& client, const QString& folder)
         pauseFor(interval);
         store = fetchStore(client);
     }
-    return store.map([](const QJsonObject& answer) { return answer.value(store_word::merge).toObject(); });
+    return store.transform(
+        [](const QJsonObject& answer) { return answer.value(store_word::merge).toObject(); });
 }
 
 // Returns an empty string if the merge is complete.

@@ -31,7 +31,7 @@ Result<RollingRestart::Time> restartTimeout(const Invocation& in)
 {
     if (!in.isSet(u"timeout"_s))
         return RollingRestart::defaultTimeout;
-    return in.intValue(u"timeout"_s, 1, longestRestartSeconds).map([](int seconds) {
+    return in.intValue(u"timeout"_s, 1, longestRestartSeconds).transform([](int seconds) {
         return RollingRestart::Time(std::chrono::seconds(seconds));
     });
 }
@@ -89,7 +89,7 @@ ExitCode restartNodes(const Invocation& in)
         return fail(members.error(), in.json);
     const QStringList all = membersToRestart(*members);
     if (!in.arguments.isEmpty() && !all.contains(in.arguments.first()))
-        return fail(noSuchMember(in.arguments.first()).value(), in.json);
+        return fail(noSuchMember(in.arguments.first()).error(), in.json);
     const QStringList nodes = in.arguments.isEmpty() ? all : in.arguments;
     if (!in.json)
         print(u"To restart%1: %2."_s.arg(nodes.size() > 1 ? u", one at a time"_s : QString(),
@@ -114,7 +114,7 @@ Result<JobRequest> configurationFrom(const Invocation& in)
             return failure(ErrorCode::Malformed, u"--redis is on or off. Nothing was changed."_s);
         if (!in.isSet(u"change-log"_s))
             return request;
-        return changeLogSizeFrom(in).map([&](const QString& size) {
+        return changeLogSizeFrom(in).transform([&](const QString& size) {
             request.settings.insert(u"change-log"_s, size);
             return request;
         });

@@ -23,7 +23,7 @@ ClientResult<HistoryAnswers> awaitHistories(const QList<QUrl>& nodes)
     const auto cluster =
         await<ClusterSnapshot>([&](QObject* context, auto done) { askForMembers(any, context, done); });
     if (!cluster)
-        return tl::make_unexpected(cluster.error());
+        return std::unexpected(cluster.error());
     MemberList members = cluster->members;
     members.removeIf([](const MemberSnapshot& member) { return hasLeftRing(member) && !member.reachable; });
     MemberClients clients(members);
@@ -60,7 +60,7 @@ ClientResult<void> printPastFindings(const QList<QUrl>& nodes, bool asJson)
 {
     const ClientResult<HistoryAnswers> answers = awaitHistories(nodes);
     if (!answers)
-        return tl::make_unexpected(answers.error());
+        return std::unexpected(answers.error());
     std::map<QString, NodeHistory> histories;
     QStringList silent;
     ClientError failure;
@@ -75,7 +75,7 @@ ClientResult<void> printPastFindings(const QList<QUrl>& nodes, bool asJson)
     if (failure.word == ErrorWord::Absent)
         failure.message = u"Nodes of earlier releases keep no history. Upgrade the cluster."_s;
     if (histories.empty())
-        return tl::make_unexpected(failure);
+        return std::unexpected(failure);
     QList<Episode> episodes = mergeHistories(histories).episodes;
     std::ranges::stable_sort(episodes, {}, [](const Episode& episode) { return episode.finding.since; });
     if (!asJson) {

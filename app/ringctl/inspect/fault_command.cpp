@@ -22,7 +22,7 @@ ClientResult<QUrl> urlOfMember(const Invocation& in, const QString& name)
 {
     const auto members = membersOf(in);
     if (!members)
-        return tl::make_unexpected(members.error());
+        return std::unexpected(members.error());
     QStringList names;
     for (const MemberSnapshot& member : *members) {
         if (member.name == name)
@@ -33,7 +33,7 @@ ClientResult<QUrl> urlOfMember(const Invocation& in, const QString& name)
     error.status = 404;
     error.word = ErrorWord::Absent;
     error.message = u"There is no node \"%1\". The nodes are %2."_s.arg(name, names.join(u", "_s));
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 QString faultsOrNone(const QJsonObject& faults)

@@ -203,7 +203,7 @@ Result<std::optional<Slot>> slotFrom(const Invocation& in)
         return std::optional<Slot>();
     const auto number = in.intValue(u"slot"_s, 0, lastSlot.value);
     if (!number)
-        return tl::make_unexpected(number.error());
+        return std::unexpected(number.error());
     return std::optional(Slot{static_cast<quint16>(*number)});
 }
 

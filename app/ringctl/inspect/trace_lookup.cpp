@@ -51,12 +51,12 @@ ClientResult<Timeline> lookUpTrace(const Members& members, const QString& id)
         if (answer)
             copies.append(*answer);
         else if (answer.error().word == ErrorWord::Malformed)
-            return tl::make_unexpected(answer.error());
+            return std::unexpected(answer.error());
         else if (answer.error().word != ErrorWord::Absent)
             silent.append(member);
     }
     if (copies.isEmpty())
-        return tl::make_unexpected(traceNotFound(id, silent));
+        return std::unexpected(traceNotFound(id, silent));
     return timelineOf(copies);
 }
 

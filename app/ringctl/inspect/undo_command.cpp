@@ -61,7 +61,7 @@ Result<ClientVersion> valueToRestore(const Invocation& in, const KeyPast& past)
                 .arg(latest.dot));
     }
     if (!in.isSet(u"to"_s) || past.present.siblingsLeft > 0)
-        return lastReplacedValue(past).map_error(errorFor);
+        return lastReplacedValue(past).transform_error(errorFor);
     const QString dot = in.value(u"to"_s);
     for (const ClientVersion& version : earlierValues(past)) {
         if (version.dot == dot)

@@ -64,7 +64,7 @@ Result<LoadSpec> specFrom(const Invocation& in)
     const auto rate = in.isSet(u"rate"_s) ? in.realValue(u"rate"_s, 1, 1e6) : Result<double>(0);
     for (const auto* value : {&seconds, &ratio, &rate}) {
         if (!*value)
-            return tl::make_unexpected(value->error());
+            return std::unexpected(value->error());
     }
     spec.rate = *rate;
     spec.seconds = *seconds;
@@ -77,7 +77,7 @@ Result<LoadSpec> specFrom(const Invocation& in)
           std::tuple{u"seed"_s, 0, 2000000000, &seed}}) {
         const auto value = in.intValue(name, least, most);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         *target = *value;
     }
     spec.seed = static_cast<quint64>(seed);

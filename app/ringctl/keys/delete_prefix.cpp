@@ -40,7 +40,7 @@ ClientResult<Outcome> countKeys(const Invocation& in, const QByteArray& prefix, 
                 ListJob::Keeps::Count, options);
     BulkRun(job, u"counting"_s).run();
     if (const std::optional<ClientError>& problem = job.report().problem)
-        return tl::make_unexpected(*problem);
+        return std::unexpected(*problem);
     endIfCancelled(job.report());
     Outcome outcome;
     outcome.counted = job.report().done;

@@ -35,7 +35,7 @@ Result<ReadOptions> readOptionsOf(const Invocation& in)
     const auto wrong = [](const QString& message) { return failure(ErrorCode::Malformed, message); };
     const Result<int> skipped = in.intValue(u"skip-lines"_s, 0, std::numeric_limits<int>::max());
     if (!skipped)
-        return tl::make_unexpected(skipped.error());
+        return std::unexpected(skipped.error());
     ReadOptions options{.fileName = in.arguments.at(0),
                         .format = recordFormatNamed(in.value(u"format"_s)),
                         .encoding = in.value(u"encoding"_s),

@@ -43,7 +43,7 @@ private:
             [&](QObject* context, auto done) { addIndex(client, m_build.prefix, context, done); });
         // A node with a full disk passes the prefix on, and stores it later.
         if (!added && added.error().word != ErrorWord::ReadOnly)
-            return tl::make_unexpected(added.error());
+            return std::unexpected(added.error());
         for (;; pauseFor(indexPollInterval)) {
             ClientResult<ClientIndex> index = stateAt(client);
             if (!index || membersIn(*index, IndexView::Stage::Building).isEmpty())
@@ -59,7 +59,7 @@ private:
         const auto all = await<QList<ClientIndex>>(
             [&](QObject* context, auto done) { listIndexes(client, context, done); });
         if (!all)
-            return tl::make_unexpected(all.error());
+            return std::unexpected(all.error());
         if (const auto index = std::ranges::find(*all, m_build.prefix, &ClientIndex::prefix);
             index != all->end())
             return *index;
@@ -67,7 +67,7 @@ private:
         removed.status = httpStatusOf(ErrorWord::Conflict);
         removed.word = ErrorWord::Conflict;
         removed.message = u"The index was removed before it was complete."_s;
-        return tl::make_unexpected(removed);
+        return std::unexpected(removed);
     }
 
     void noteProgress(const ClientIndex& index)

@@ -143,7 +143,7 @@ ClientResult<ClientValue> readNewest(NodeClient& client, const KeyCall& call)
                               queryOf(call.options, false).replace('?', '&');
     const auto newest = await<QJsonObject>(
         [&](QObject* context, auto done) { client.json(QString::fromLatin1(target), context, done); });
-    return parsedAnswer(newest, readFrom).map([&all](ClientValue value) {
+    return parsedAnswer(newest, readFrom).transform([&all](ClientValue value) {
         value.tookMs = all->tookMs;
         return value;
     });
@@ -185,7 +185,7 @@ ClientResult<Replaced> replacedBy(const Invocation& in, NodeClient& client, cons
         return Replaced{in.value(u"context"_s).toLatin1()};
     if (!readFirst)
         return Replaced();
-    return readBeforeWrite(client, call).map([](const ClientValue& present) {
+    return readBeforeWrite(client, call).transform([](const ClientValue& present) {
         const bool isCondition = traitsOfKey(present.isStrict()).contextIsCondition;
         const bool isEverything = !isCondition && mayCount(present.siblings);
         return Replaced{.context = isCondition || isEverything ? QByteArray() : present.context,
@@ -252,10 +252,10 @@ Result<WholeValue> valueOfOptions(const Invocation& in)
 {
     const auto type = contentTypeGiven(in);
     if (!type)
-        return tl::make_unexpected(type.error());
+        return std::unexpected(type.error());
     const auto ttl = ttlGiven(in);
     if (!ttl)
-        return tl::make_unexpected(ttl.error());
+        return std::unexpected(ttl.error());
     return WholeValue{.contentType = type->value_or(QByteArray()), .ttl = *ttl};
 }
 

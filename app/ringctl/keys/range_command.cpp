@@ -34,7 +34,7 @@ Result<ClientRange> rangeGiven(const Invocation& in)
           std::pair{in.value(u"end"_s), &range.end}}) {
         const Result<QByteArray> bytes = keyBytesFrom(in, typed);
         if (!bytes)
-            return tl::make_unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         *target = *bytes;
     }
     for (const auto& [name, most, target] :
@@ -44,7 +44,7 @@ Result<ClientRange> rangeGiven(const Invocation& in)
             continue;
         const Result<int> number = in.intValue(name, 1, most);
         if (!number)
-            return tl::make_unexpected(number.error());
+            return std::unexpected(number.error());
         *target = *number;
     }
     if (!range.end.isEmpty() && range.end < range.start)

@@ -24,7 +24,7 @@ Result<RedisImport> redisImportOf(const Invocation& in, OnConflict onConflict)
     const auto wrong = [](const QString& message) { return failure(ErrorCode::Malformed, message); };
     Result<RedisAddress> source = RedisAddress::parse(in.arguments.at(0));
     if (!source)
-        return tl::make_unexpected(source.error());
+        return std::unexpected(source.error());
     if (source->password.isEmpty())
         source->password = qgetenv("REDISCLI_AUTH");
     source->tls = {.authority = in.value(u"source-ca"_s),

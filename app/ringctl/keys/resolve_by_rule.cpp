@@ -41,12 +41,12 @@ Result<QList<Key>> keysToResolve(const Invocation& in, Members members)
     for (const QString& typed : in.arguments) {
         const auto bytes = keyBytesFrom(in, typed);
         if (!bytes)
-            return tl::make_unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         wanted.insert(*bytes, {});
     }
     const auto prefix = keyBytesFrom(in, in.value(u"prefix"_s));
     if (!prefix)
-        return tl::make_unexpected(prefix.error());
+        return std::unexpected(prefix.error());
     if (in.arguments.isEmpty()) {
         members.removeIf(isGoneForGood);
         const Conflicts found = conflictsOfAll(members);
@@ -62,7 +62,7 @@ Result<QList<Key>> keysToResolve(const Invocation& in, Members members)
     for (auto it = wanted.cbegin(); it != wanted.cend(); ++it) {
         const auto key = Key::fromBytes(it.key());
         if (!key)
-            return tl::make_unexpected(key.error());
+            return std::unexpected(key.error());
         keys.append(*key);
     }
     return keys;

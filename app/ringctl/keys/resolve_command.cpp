@@ -42,7 +42,7 @@ struct Decision {
     QString takenDot = {};
 };
 
-tl::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
+std::unexpected<Error> noSuchSibling(const QString& given, qsizetype count)
 {
     return failure(
         ErrorCode::Malformed,
@@ -71,7 +71,7 @@ Result<Decision> take(const QString& which, const QList<ClientSibling>& siblings
 Result<Decision> merged(const Result<QByteArray>& value)
 {
     if (!value)
-        return tl::make_unexpected(value.error());
+        return std::unexpected(value.error());
     return Decision{ValueChange{.bytes = *value},
                     u"wrote the merged value, %1"_s.arg(counted(value->size(), u"byte"_s))};
 }

@@ -29,7 +29,7 @@ QString editorCommand()
     return u"vi"_s;
 }
 
-tl::unexpected<Error> nothingWritten(const QString& why)
+std::unexpected<Error> nothingWritten(const QString& why)
 {
     return failure(ErrorCode::Conflict, why + u" Nothing was written."_s);
 }

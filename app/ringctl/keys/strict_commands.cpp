@@ -85,7 +85,7 @@ ClientResult<ClientValue> incrementOnce(QList<QUrl> nodes, KeyCall call, qint64 
         if (call.options.timeoutMs == 0) {
             doubt->message += u" Repeat the command with --id %1 to count it only once."_s.arg(
                 QString::fromUtf8(call.options.idempotencyId));
-            return tl::make_unexpected(*doubt);
+            return std::unexpected(*doubt);
         }
     }
 }

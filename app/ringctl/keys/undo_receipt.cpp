@@ -19,7 +19,7 @@ Result<qint64> openReceipt(QFile& file)
 {
     if (!file.open(QIODevice::ReadOnly) || file.isSequential())
         return failure(ErrorCode::Malformed, u"%1 cannot be read as a file."_s.arg(file.fileName()));
-    return countReceipt(file).map_error([&file](const Error& error) {
+    return countReceipt(file).transform_error([&file](const Error& error) {
         return Error{error.code, u"%1, %2. Nothing was written."_s.arg(file.fileName(), error.message)};
     });
 }

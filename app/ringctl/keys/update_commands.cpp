@@ -41,7 +41,7 @@ Result<crdt::Item> itemOfWords(const Invocation& in, UpdateKind kind, const QStr
     const Result<QByteArray> name = kind.hasNames() ? bytesOf(words.first()) : QByteArray();
     const Result<QByteArray> value = kind.hasValues() ? bytesOf(words.last()) : QByteArray();
     if (!name || !value)
-        return tl::make_unexpected(name ? value.error() : name.error());
+        return std::unexpected(name ? value.error() : name.error());
     const std::optional<qint64> number = kind.counts() ? exactDecimal(words.last().toUtf8()) : std::nullopt;
     if (kind.counts() && !number)
         return failure(
@@ -58,7 +58,7 @@ Result<crdt::Update> updateGiven(const Invocation& in, UpdateKind kind)
     for (qsizetype at = 1; at < in.arguments.size(); at += kind.wordsPerItem()) {
         Result<crdt::Item> item = itemOfWords(in, kind, in.arguments.mid(at, kind.wordsPerItem()));
         if (!item)
-            return tl::make_unexpected(item.error());
+            return std::unexpected(item.error());
         update.changes.push_back({kind.verb, *std::move(item)});
     }
     return update;

@@ -42,7 +42,7 @@ Result<WatchPosition> readWatchPosition(const QString& path, const WatchState& w
         return refuse(u"is not a regular file"_s);
     const Result<QByteArray> bytes = cli::bytesOfFile(file.absoluteFilePath(), mostBytes);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     if (bytes->isEmpty())
         return {}; // as mktemp leaves it
     const QJsonObject stored = documentFrom(*bytes).object();

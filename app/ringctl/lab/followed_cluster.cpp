@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 ClientResult<std::unique_ptr<ClusterView>> followedCluster(const Invocation& in)
 {
     if (const auto members = membersOf(in); !members)
-        return tl::make_unexpected(members.error());
+        return std::unexpected(members.error());
     auto view = std::make_unique<ClusterView>(in.nodes);
     const auto hasRing = [&view] {
         return check::replicasIn(view->snapshot()) > 0 && !view->snapshot().tokens.isEmpty();
@@ -30,7 +30,7 @@ ClientResult<std::unique_ptr<ClusterView>> followedCluster(const Invocation& in)
     ClientError error;
     error.word = ErrorWord::Unavailable;
     error.message = u"The cluster has no ring yet. Nothing was written."_s;
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 void noteLeftKeys(const QByteArray& prefix)

@@ -44,14 +44,14 @@ Result<PortPointer> portInFolder(const QString& folder)
 {
     const auto file = ClusterFile::read(folder);
     if (!file)
-        return tl::make_unexpected(file.error());
+        return std::unexpected(file.error());
     if (!*file)
         return failure(ErrorCode::Malformed, u"There is no cluster in \"%1\"."_s.arg(folder));
     LocalClusterSpec spec;
     spec.folder = folder;
     auto cluster = LocalCluster::open(spec);
     if (!cluster)
-        return tl::make_unexpected(cluster.error());
+        return std::unexpected(cluster.error());
     return std::make_unique<scenario::FolderCluster>(std::move(*cluster));
 }
 
@@ -64,10 +64,10 @@ Result<PortPointer> portFor(const Invocation& in)
     if (in.isSet(u"temporary"_s) || !in.nodesGiven)
         return std::make_unique<scenario::TemporaryCluster>();
     if (const auto used = useCredentials(in, PasswordPrompt::Allowed); !used)
-        return tl::make_unexpected(used.error());
+        return std::unexpected(used.error());
     const auto nodes = checkSingleCluster(in.nodes, true);
     if (!nodes)
-        return tl::make_unexpected(nodes.error());
+        return std::unexpected(nodes.error());
     return std::make_unique<scenario::AttachedCluster>(*nodes);
 }
 

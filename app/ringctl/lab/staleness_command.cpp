@@ -40,7 +40,7 @@ Result<ProbeSpec> probeSpecFrom(const Invocation& in, int replicas)
           std::tuple{u"trials"_s, 0, ProbeSpec::maxTrials, &spec.trials}}) {
         const auto value = in.intValue(name, least, most);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         *target = *value;
     }
     return spec;

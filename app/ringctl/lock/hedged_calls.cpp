@@ -28,7 +28,7 @@ ClientResult<ClientValue> HedgedCalls::call(std::chrono::milliseconds longest, c
     ClientError silence;
     silence.word = ErrorWord::NoAnswer;
     silence.message = u"No node has answered in time."_s;
-    ClientResult<ClientValue> result = tl::make_unexpected(silence);
+    ClientResult<ClientValue> result = std::unexpected(silence);
     QEventLoop loop;
     QTimer next;
     QObject::connect(&next, &QTimer::timeout, &loop, [&] {

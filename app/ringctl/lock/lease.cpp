@@ -66,7 +66,7 @@ ClientResult<void> Lease::write()
     if (written ? !written->isStrict() : isHeld() && written.error().word == ErrorWord::PreconditionFailed)
         markLost();
     if (!written || !written->isStrict())
-        return tl::make_unexpected(written ? notStrictError(m_key) : written.error());
+        return std::unexpected(written ? notStrictError(m_key) : written.error());
     if (!isHeld())
         m_token = *written->version;
     m_context = written->context;
@@ -94,7 +94,7 @@ ClientResult<void> Lease::release()
     });
     if (!removed && removed.error().word == ErrorWord::PreconditionFailed)
         markLost();
-    return removed.map([this](const ClientValue&) { m_context.clear(); });
+    return removed.transform([this](const ClientValue&) { m_context.clear(); });
 }
 
 } // namespace ringmaster::ctl

@@ -43,7 +43,7 @@ ClientResult<void> checkLockKey(const Invocation& in, const Key& key)
     const ClientResult<ClientValue> found = read(client, {key, {.isStale = true}});
     if (found && found->isStrict())
         return {};
-    return tl::make_unexpected(found ? notStrictError(key) : found.error());
+    return std::unexpected(found ? notStrictError(key) : found.error());
 }
 
 ClientResult<void> waitForLock(Lease& lease, QDeadlineTimer end)

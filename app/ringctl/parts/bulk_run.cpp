@@ -23,7 +23,7 @@ QCommandLineOption retryOption(const QString& when)
 Result<BulkOptions> bulkOptionsOf(const Invocation& in)
 {
     constexpr int mostSeconds = 86'400;
-    return in.intValue(u"retry-seconds"_s, 0, mostSeconds).map([&in](int seconds) {
+    return in.intValue(u"retry-seconds"_s, 0, mostSeconds).transform([&in](int seconds) {
         return BulkOptions{.patience = std::chrono::seconds(seconds), .isDryRun = in.isSet(u"dry-run"_s)};
     });
 }

@@ -16,7 +16,7 @@ void readConflicts(NodeClient& client, const QString& cursor, const ConflictList
     client.conflicts(cursor, conflictsPerPage, context,
                      [&client, before, context, done](const ClientResult<ClientConflictsPage>& page) {
                          if (!page)
-                             return done(tl::make_unexpected(page.error()));
+                             return done(std::unexpected(page.error()));
                          const ConflictList all = before + page->conflicts;
                          if (page->nextCursor.isEmpty())
                              return done(all);

@@ -29,7 +29,7 @@ Result<ClientOptions> optionsFrom(const Invocation& in)
             continue;
         const auto value = in.intValue(name, 1, most);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         *target = *value;
     }
     options.isStale = in.isSet(u"stale"_s);
@@ -118,10 +118,10 @@ Result<KeyCall> keyCallFrom(const Invocation& in)
 {
     auto key = keyFrom(in);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     auto options = optionsFrom(in);
     if (!options)
-        return tl::make_unexpected(options.error());
+        return std::unexpected(options.error());
     return KeyCall{*key, *options};
 }
 
@@ -146,7 +146,7 @@ ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& wri
 
 Result<QByteArray> valueOfFile(const QString& path)
 {
-    return cli::bytesOfFile(path, maxValueBytes).map_error([](const Error& error) {
+    return cli::bytesOfFile(path, maxValueBytes).transform_error([](const Error& error) {
         return Error{error.code, error.message + u" Nothing was written."_s};
     });
 }

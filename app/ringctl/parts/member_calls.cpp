@@ -43,10 +43,10 @@ ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client)
     const auto answer =
         await<QJsonObject>([&](QObject* context, auto done) { client.json(route::ring, context, done); });
     if (!answer)
-        return tl::make_unexpected(answer.error());
+        return std::unexpected(answer.error());
     auto ring = ringFrom(*answer);
     if (!ring)
-        return tl::make_unexpected(badAnswer({}, ring.error()));
+        return std::unexpected(badAnswer({}, ring.error()));
     SnapshotBuilder picture;
     picture.setMembers(client.nodes().first(), *members);
     picture.setRing(std::move(*ring));
@@ -55,7 +55,7 @@ ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client)
 
 ClientResult<Members> membersOf(const Invocation& in)
 {
-    return snapshotOf(in).map([](const ClusterSnapshot& snapshot) { return snapshot.members; });
+    return snapshotOf(in).transform([](const ClusterSnapshot& snapshot) { return snapshot.members; });
 }
 
 ActorNames actorNamesFor(const Invocation& in, const QStringList& dots)

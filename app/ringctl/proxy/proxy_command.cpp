@@ -71,7 +71,7 @@ private:
             values.redisListen.clear();
         const Result<QByteArray> content = m_options.configTemplate.render(values);
         if (!content)
-            return take(Subject::Backends, tl::make_unexpected(content.error()));
+            return take(Subject::Backends, std::unexpected(content.error()));
         take(Subject::Backends, {});
         if (!m_options.installer.path.isEmpty())
             return m_installer.install(*content);

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-tl::unexpected<Error> badProxyOption(const QString& message)
+std::unexpected<Error> badProxyOption(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -102,7 +102,7 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
     const Result<QString> authority = pathForProxy(u"--ca"_s, isClosed ? authorityFile(in) : QString());
     const Result<QString> certificate = pathForProxy(u"--listen-cert"_s, in.value(u"listen-cert"_s));
     if (!authority || !certificate)
-        return tl::make_unexpected(authority ? certificate.error() : authority.error());
+        return std::unexpected(authority ? certificate.error() : authority.error());
     // Often only the load balancer may read its key.
     if (!certificate->isEmpty() && QFileInfo(*certificate).isReadable()) {
         if (const Result<void> fit = checkProxyCertificate(*certificate, *authority); !fit)
@@ -110,13 +110,13 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
     }
     const Result<QString> anchors = anchorFileFor(in, *authority);
     if (!anchors)
-        return tl::make_unexpected(anchors.error());
+        return std::unexpected(anchors.error());
     const bool isProtected = isClosed && !certificate->isEmpty();
     const Result<QString> listen = listenAddressOf(in, u"listen"_s, isProtected);
     const Result<QString> redisListen =
         in.isSet(u"redis-listen"_s) ? listenAddressOf(in, u"redis-listen"_s, isProtected) : QString();
     if (!listen || !redisListen)
-        return tl::make_unexpected(listen ? redisListen.error() : listen.error());
+        return std::unexpected(listen ? redisListen.error() : listen.error());
     if (*listen == *redisListen)
         return badProxyOption(u"--listen and --redis-listen need different ports."_s);
     return proxy::TemplateValues{.cluster = {},
@@ -141,7 +141,7 @@ Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in)
         return badProxyOption(u"--output must name a file in an existing folder, not \"%1\"."_s.arg(output));
     if (in.isSet(u"template"_s) && file == QFileInfo(in.value(u"template"_s)))
         return badProxyOption(u"--output would replace the template. Name another file."_s);
-    return in.intValue(u"exec-timeout"_s, 1, 3600).map([&](int seconds) {
+    return in.intValue(u"exec-timeout"_s, 1, 3600).transform([&](int seconds) {
         return proxy::InstallerOptions{
             .path = output, .command = in.value(u"exec"_s), .commandTimeout = std::chrono::seconds(seconds)};
     });
@@ -176,11 +176,11 @@ Result<ProxyOptions> proxyOptionsOf(const Invocation& in)
 {
     const Result<proxy::ConfigTemplate> configTemplate = templateOf(in);
     if (!configTemplate)
-        return tl::make_unexpected(configTemplate.error());
+        return std::unexpected(configTemplate.error());
     const Result<proxy::TemplateValues> values = templateValuesOf(in);
     if (!values)
-        return tl::make_unexpected(values.error());
-    return installerOptionsOf(in).map([&](const proxy::InstallerOptions& installer) {
+        return std::unexpected(values.error());
+    return installerOptionsOf(in).transform([&](const proxy::InstallerOptions& installer) {
         return ProxyOptions{.configTemplate = *configTemplate,
                             .values = *values,
                             .installer = installer,

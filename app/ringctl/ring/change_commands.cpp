@@ -49,7 +49,7 @@ Result<Local> openLocalCluster(const Invocation& in)
     const QString folder = in.folder;
     const auto there = ClusterFile::read(folder);
     if (!there)
-        return tl::make_unexpected(there.error());
+        return std::unexpected(there.error());
     if (!*there)
         return failure(
             ErrorCode::Absent,
@@ -58,7 +58,7 @@ Result<Local> openLocalCluster(const Invocation& in)
     spec.folder = folder;
     auto cluster = LocalCluster::open(spec);
     if (!cluster)
-        return tl::make_unexpected(cluster.error());
+        return std::unexpected(cluster.error());
     return Local{std::move(*cluster), in};
 }
 
@@ -67,7 +67,7 @@ Result<void> startStandby(Local& local, const QString& name, const QStringList& 
 {
     const auto added = local.cluster->addNode(QStringList{u"--standby"_s} + more);
     if (!added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
     note(u"starting %1 at %2"_s.arg(name, (*added)->spec().httpAddress));
     QElapsedTimer clock;
     clock.start();

@@ -49,7 +49,7 @@ Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind, 
     if (in.isSet(u"at"_s)) {
         const auto positions = positionsFrom(in.value(u"at"_s));
         if (!positions)
-            return tl::make_unexpected(positions.error());
+            return std::unexpected(positions.error());
         change.place.insert(field::positions, *positions);
     }
     if (kind == ChangeWish::Kind::Move)
@@ -57,7 +57,7 @@ Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind, 
     if (in.isSet(u"tokens"_s)) {
         const auto tokens = in.intValue(u"tokens"_s, 1, maxTokens);
         if (!tokens)
-            return tl::make_unexpected(tokens.error());
+            return std::unexpected(tokens.error());
         change.place.insert(field::tokens, *tokens);
     }
     if (in.isSet(u"zone"_s))
@@ -65,7 +65,7 @@ Result<ChangeRequest> placedChange(const Invocation& in, ChangeWish::Kind kind, 
     if (in.isSet(u"capacity"_s)) {
         const auto capacity = in.realValue(u"capacity"_s, Member::leastCapacity, Member::mostCapacity);
         if (!capacity)
-            return tl::make_unexpected(capacity.error());
+            return std::unexpected(capacity.error());
         change.place.insert(field::capacity, *capacity);
     }
     return change;
@@ -87,7 +87,7 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
         for (const QString& name : names) {
             const auto one = placedChange(in, kind, name);
             if (!one)
-                return tl::make_unexpected(one.error());
+                return std::unexpected(one.error());
             wishes.append(wishOf(*one));
         }
     }
@@ -100,7 +100,7 @@ Result<QJsonArray> wishesFrom(const Invocation& in)
     for (const QString& text : listed(u"replace"_s)) {
         const auto one = replaceWish(text);
         if (!one)
-            return tl::make_unexpected(one.error());
+            return std::unexpected(one.error());
         wishes.append(*one);
     }
     if (in.isSet(u"rebalance"_s)) // applies after the other changes

@@ -88,7 +88,7 @@ ChangeEnd watchChange(ChangeDriver& driver, ChangePrinter printer)
 
 ClientResult<QList<ClientProgress>> progressOfAll(const Invocation& in)
 {
-    return membersOf(in).map([](const Members& members) {
+    return membersOf(in).transform([](const Members& members) {
         return successesOf(
             askMembers<ClientProgress>(reachableMembers(members), std::mem_fn(&NodeClient::progress)));
     });
@@ -98,19 +98,19 @@ ClientResult<ChangeEnd> runChange(const Invocation& in, const ChangeRequest& cha
 {
     const auto members = membersOf(in);
     if (!members)
-        return tl::make_unexpected(members.error());
+        return std::unexpected(members.error());
     NodeClient cluster(in.nodes);
     ChangeDriver driver(change, cluster, *members);
     auto end = await<ChangeEnd>([&](QObject* context, auto done) {
         QObject::connect(&driver, &ChangeDriver::refused, context,
-                         [done](const ClientError& error) { done(tl::make_unexpected(error)); });
+                         [done](const ClientError& error) { done(std::unexpected(error)); });
         QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(ChangeEnd::Interrupted); });
         driver.begin(plan, forceOf(in));
     });
     if (end && !in.isSet(u"no-wait"_s))
         end = watchChange(driver, {change.node, plan.objects()});
     if (driver.lostAnswer() && !driver.wasUnderWay() && end != ChangeEnd::Done)
-        return tl::make_unexpected(*driver.lostAnswer());
+        return std::unexpected(*driver.lostAnswer());
     return end;
 }
 

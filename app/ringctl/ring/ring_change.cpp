@@ -46,19 +46,19 @@ ClientResult<MemberSnapshot> memberNamed(const Invocation& in, const QString& na
 {
     const auto members = membersOf(in);
     if (!members)
-        return tl::make_unexpected(members.error());
+        return std::unexpected(members.error());
     if (const MemberSnapshot* member = findMember(*members, name))
         return *member;
     return noSuchMember(name);
 }
 
-tl::unexpected<ClientError> noSuchMember(const QString& name)
+std::unexpected<ClientError> noSuchMember(const QString& name)
 {
     ClientError error;
     error.status = 404;
     error.word = ErrorWord::Absent;
     error.message = u"There is no member %1. \"ringctl status\" lists them."_s.arg(name);
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 namespace {

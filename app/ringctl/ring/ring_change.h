@@ -21,7 +21,7 @@ ClientResult<ClientPlan> planOf(const Invocation& in, const QJsonArray& wishes);
 
 // Returns the member with that name, or the error noSuchMember().
 ClientResult<MemberSnapshot> memberNamed(const Invocation& in, const QString& name);
-tl::unexpected<ClientError> noSuchMember(const QString& name);
+std::unexpected<ClientError> noSuchMember(const QString& name);
 
 QList<QCommandLineOption> changeOptions(); // --yes, --no-wait
 // --force. what: its help text.

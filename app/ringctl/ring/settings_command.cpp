@@ -26,7 +26,7 @@ Result<ReplicationWish> requestedSettings(const Invocation& in)
             continue;
         const auto value = in.intValue(option, 1, Replication::maxReplicas);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         *number = *value;
     }
     if (asked.isEmpty())
@@ -63,7 +63,7 @@ void updateClusterFile(const Invocation& in)
 
 void printEffect(const Invocation& in, const ReplicationWish& asked)
 {
-    const auto now = snapshotOf(in).map(replicationOf);
+    const auto now = snapshotOf(in).transform(replicationOf);
     const auto next = now ? changed(*now, asked) : Result<Replication>();
     if (!now || !next)
         return; // the change itself reports why

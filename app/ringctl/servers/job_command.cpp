@@ -226,7 +226,7 @@ ExitCode runJobOnNewServers(const Invocation& in, JobKind kind)
             return fail(ExitCode::Usage, u"usage"_s, u"--%1 cannot be combined with --on."_s.arg(option),
                         in.json);
     }
-    return runJob(in, requestFrom(in, kind).map([&](JobRequest request) {
+    return runJob(in, requestFrom(in, kind).transform([&](JobRequest request) {
         request.nodes = typedList(in.arguments.value(0));
         return request;
     }));
@@ -239,7 +239,7 @@ ExitCode createOnServers(const Invocation& in, Result<JobRequest> request)
     const bool hasFolder = in.isSet(u"dir"_s);
     if (request->cluster.isEmpty() && request->kind == JobKind::Create && !request->rebuilds)
         request->cluster = hasFolder ? ClusterRecord::read(in.folder)
-                                           .map([](const ClusterRecord& record) { return record.name; })
+                                           .transform([](const ClusterRecord& record) { return record.name; })
                                            .value_or(u"ringmaster"_s)
                                      : u"ringmaster"_s;
     if (hasFolder)

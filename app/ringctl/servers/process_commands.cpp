@@ -29,7 +29,7 @@ auto onServerOfNode(const Invocation& in, Work work)
     return folderFrom(in).and_then(ClusterRecord::read).and_then([&](const ClusterRecord& record) -> Outcome {
         const NodeRecord* node = record.node(in.arguments.first());
         if (node == nullptr || node->phase == NodeRecord::Phase::Retired)
-            return tl::make_unexpected(record.noSuchNode(in.arguments.first()));
+            return std::unexpected(record.noSuchNode(in.arguments.first()));
         const std::shared_ptr<ServerShell> shell = terminalShell(record.sshConfig);
         return work(record, ServerAgent::of(*shell, record, node->server));
     });

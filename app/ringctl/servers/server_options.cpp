@@ -125,7 +125,7 @@ Result<JobRequest> requestFrom(const Invocation& in, JobKind kind)
     const Result<int> perServer = numberOf(in, u"per-server"_s, 1, ClusterRecord::maxNodes, 1);
     const Result<int> basePort = numberOf(in, u"base-port"_s, 0, highestBasePort, usualBasePort);
     if (!perServer || !basePort)
-        return tl::make_unexpected(perServer ? basePort.error() : perServer.error());
+        return std::unexpected(perServer ? basePort.error() : perServer.error());
     JobRequest request{.kind = kind,
                        .cluster = valueOf(in, u"name"_s),
                        .servers = typedList(valuesOf(in, u"on"_s).join(u',')),

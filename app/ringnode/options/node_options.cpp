@@ -405,12 +405,12 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     }
     const auto fromArguments = optionsFromArguments(arguments, nodeOptionSpecs());
     if (!fromArguments)
-        return tl::make_unexpected(fromArguments.error());
+        return std::unexpected(fromArguments.error());
     const OptionValues fromEnvironment = readEnvironment(environment, command.warnings);
     const OptionValues given = mergedOptions({*fromArguments, fromEnvironment});
     const auto fromFile = readConfigFile(given, readFile);
     if (!fromFile)
-        return tl::make_unexpected(fromFile.error());
+        return std::unexpected(fromFile.error());
 
     const OptionValues values = mergedOptions({given, *fromFile});
     ValueReader reader(values);
@@ -441,7 +441,7 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
                      << warningOnSpaces(node.indexed, u"indexed");
     command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
-        return tl::make_unexpected(*reader.error());
+        return std::unexpected(*reader.error());
     return command;
 }
 

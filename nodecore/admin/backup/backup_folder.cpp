@@ -39,7 +39,7 @@ QString dataFileName(const QString& sha256)
     return dataFolderName + u'/' + sha256;
 }
 
-tl::unexpected<Error> badFile(const QString& path, const QString& why, ErrorCode code = ErrorCode::Damaged)
+std::unexpected<Error> badFile(const QString& path, const QString& why, ErrorCode code = ErrorCode::Damaged)
 {
     return failure(code, u"The backup cannot be used: \"%1\": %2."_s.arg(path, why));
 }
@@ -108,7 +108,7 @@ Result<BackupFolder> BackupFolder::open(const QString& path, Access access)
         const Result<void> made =
             makePrivateFolder(path).and_then([&] { return makePrivateFolder(path + u'/' + dataFolderName); });
         if (!made)
-            return tl::make_unexpected(made.error());
+            return std::unexpected(made.error());
     }
     auto lock = std::make_shared<Lock>();
     lock->descriptor = ::open(QFile::encodeName(path).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -190,7 +190,7 @@ Result<SegmentContents> BackupFolder::load(const SavedSegment& segment) const
     QString last = path();
     for (const DataFile& file : segment.files) {
         if (const Result<void> applied = applyFile(file, contents); !applied)
-            return tl::make_unexpected(applied.error());
+            return std::unexpected(applied.error());
         last = m_folder.filePath(dataFileName(file.sha256));
     }
     Result<BackupCounts> counts = countsOf(contents);
@@ -211,7 +211,7 @@ Result<void> BackupFolder::forEachRecordWithValue(std::span<const SavedSegment> 
     for (const SavedSegment& segment : segments) {
         const Result<SegmentContents> contents = load(segment);
         if (!contents)
-            return tl::make_unexpected(contents.error());
+            return std::unexpected(contents.error());
         for (const auto& [slot, held] : *contents) {
             for (const SetRecord& record : held.records) {
                 if (hasValue(record))
@@ -231,7 +231,7 @@ Result<void> BackupFolder::verify(const Manifest& manifest, const std::function<
         if (isInterrupted && isInterrupted())
             return failure(ErrorCode::Unavailable, u"Interrupted."_s);
         if (const Result<SegmentContents> loaded = load(segment); !loaded)
-            return tl::make_unexpected(loaded.error());
+            return std::unexpected(loaded.error());
         keys += segment.counts.keys;
         if (progress)
             progress(++done, keys);
@@ -281,7 +281,7 @@ Result<void> BackupFolder::writeManifest(const QString& name, const Manifest& ma
 Result<DataFile> BackupFolder::store(const QByteArray& slotFile)
 {
     const DataFile file{sha256Of(slotFile), slotFile.size()};
-    return write(dataFileName(file.sha256), slotFile).map([&] { return file; });
+    return write(dataFileName(file.sha256), slotFile).transform([&] { return file; });
 }
 
 Result<void> BackupFolder::noteUnfinished(const Manifest& soFar)
@@ -291,7 +291,7 @@ Result<void> BackupFolder::noteUnfinished(const Manifest& soFar)
 
 Result<void> BackupFolder::commit(const Manifest& manifest)
 {
-    return writeManifest(manifestName(manifest.number), manifest).map([this] {
+    return writeManifest(manifestName(manifest.number), manifest).transform([this] {
         m_folder.remove(unfinishedName);
     });
 }
@@ -322,12 +322,12 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
     }
     // No power failure may bring a manifest back whose data is gone.
     if (const Result<void> synced = syncFolder(path()); !synced)
-        return tl::make_unexpected(synced.error());
+        return std::unexpected(synced.error());
     QSet<QString> needed;
     for (const int number : kept) {
         const Result<Manifest> manifest = readManifest(manifestName(number));
         if (!manifest)
-            return tl::make_unexpected(manifest.error());
+            return std::unexpected(manifest.error());
         for (const DataFile& file : manifest->files())
             needed.insert(file.sha256);
     }

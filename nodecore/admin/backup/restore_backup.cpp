@@ -136,7 +136,7 @@ private:
             if (!attempts)
                 attempts.emplace(m_port, m_options.patience);
             if (!attempts->mayRepeatAfter(m_lastError))
-                return tl::make_unexpected(m_lastError);
+                return std::unexpected(m_lastError);
         }
         return {};
     }
@@ -253,11 +253,11 @@ Result<VerifiedBackup> VerifiedBackup::open(const QString& path, std::optional<i
 {
     const Result<BackupFolder> folder = BackupFolder::open(path, BackupFolder::Access::Read);
     if (!folder)
-        return tl::make_unexpected(folder.error());
+        return std::unexpected(folder.error());
     const Result<Manifest> manifest = folder->manifest(number);
     if (!manifest)
-        return tl::make_unexpected(manifest.error());
-    return folder->verify(*manifest, progress, isInterrupted).map([&] {
+        return std::unexpected(manifest.error());
+    return folder->verify(*manifest, progress, isInterrupted).transform([&] {
         return VerifiedBackup(*folder, *manifest);
     });
 }
@@ -287,7 +287,7 @@ Result<bool> refusesMergingValues(ClusterPort& port, const SourceSurvey& target,
     if (saved.counts().merging == 0)
         return false;
     const int needed = saved.counts().sealed > 0 ? crdt::firstVersionWithSeals : firstVersionWithCrdts;
-    return askForProtocol(port, target).map([needed](int inUse) { return inUse < needed; });
+    return askForProtocol(port, target).transform([needed](int inUse) { return inUse < needed; });
 }
 
 } // namespace ringmaster

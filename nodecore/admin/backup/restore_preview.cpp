@@ -80,7 +80,7 @@ Result<void> forEachSet(const SegmentContents& contents, const QByteArray& prefi
                 continue;
             Result<SiblingSet> set = SiblingSet::decode(record.key, record.set);
             if (!set)
-                return tl::make_unexpected(set.error());
+                return std::unexpected(set.error());
             take(record.key, std::move(*set));
         }
     }
@@ -108,7 +108,7 @@ public:
                            "with these. ringctl restore needs no preview."_s);
         Result<StrictGap> gap = findStrictGap(m_target, m_backup, m_options);
         if (!gap)
-            return tl::make_unexpected(gap.error());
+            return std::unexpected(gap.error());
         m_preview.strict = std::move(*gap);
         m_preview.noteOnRedisDatabases =
             m_backup.manifest().noteOnRedisDatabases(m_target.members.hasRedisDatabases);
@@ -122,7 +122,7 @@ public:
         // An obstacle also changes the effects on the keys that were compared before it was found.
         if (compared && m_hasFoundObstacle)
             compared = compareAll();
-        return compared.map([this] { return m_preview; });
+        return compared.transform([this] { return m_preview; });
     }
 
 private:
@@ -146,11 +146,11 @@ private:
         const Result<SegmentContents> saved =
             m_backup.folder().load(m_backup.manifest().segments[size_t(segment)]);
         if (!saved)
-            return tl::make_unexpected(saved.error());
+            return std::unexpected(saved.error());
         const Result<SegmentCopy> live =
             readSegment(m_port, m_target, segment, *saved, UnreadableSource::LeaveOut);
         if (!live)
-            return tl::make_unexpected(live.error());
+            return std::unexpected(live.error());
         m_preview.missing += live->unread.keys();
         m_preview.missing.removeDuplicates();
         findObstacles(live->contents);
@@ -165,7 +165,7 @@ private:
         };
         return forEachSet(*saved, m_options.prefix, takeSaved)
             .and_then([&] { return forEachSet(live->contents, m_options.prefix, takeLive); })
-            .map([&] { count(keys); });
+            .transform([&] { count(keys); });
     }
 
     // The members refuse a prefix under which they hold ordinary keys.

@@ -61,7 +61,7 @@ private:
         return {m_survey.sources[source].url, {"GET", target, {}, {}}};
     }
 
-    tl::unexpected<Error> garbled(size_t source) const
+    std::unexpected<Error> garbled(size_t source) const
     {
         return failure(
             ErrorCode::Unavailable,
@@ -78,7 +78,7 @@ private:
         for (size_t source = 0; source < results.size(); ++source) {
             const Result<QByteArray> body = answeredBody(results[source], m_survey.sources[source].name);
             if (!body)
-                return tl::make_unexpected(body.error());
+                return std::unexpected(body.error());
             ByteReader from(*body);
             std::ranges::generate(hashes[source], [&] { return from.u64(); });
             if (!from.finished())
@@ -139,7 +139,7 @@ private:
             for (const auto& [source, cursor] : std::exchange(cursors, {})) {
                 const Result<QByteArray> next = takePage(source, *result++);
                 if (!next)
-                    return tl::make_unexpected(next.error());
+                    return std::unexpected(next.error());
                 if (!next->isEmpty() && *next == cursor)
                     return garbled(source);
                 if (!next->isEmpty())

@@ -35,7 +35,7 @@ bool hasValue(const SetRecord& record)
 
 bool hasMergingValue(const SetRecord& record)
 {
-    return SiblingSet::decode(record.key, record.set).map(crdt::showsJoined).value_or(false);
+    return SiblingSet::decode(record.key, record.set).transform(crdt::showsJoined).value_or(false);
 }
 
 Result<BackupCounts> countsOf(const SegmentContents& contents)

@@ -32,7 +32,7 @@ AddressedRequest surveyRequest(const QUrl& node, const char* path)
     return {node, {"GET", path, {}, {}}};
 }
 
-tl::unexpected<Error> notUnderstood(const QString& node, const QString& problem)
+std::unexpected<Error> notUnderstood(const QString& node, const QString& problem)
 {
     return failure(ErrorCode::Unavailable, badAnswer(node, problem).message);
 }
@@ -52,7 +52,7 @@ Result<SourceFacts> sourceFactsFrom(const NodeResult& result, const QString& nod
     constexpr qsizetype maxSentence = 4096;
     const Result<QJsonObject> object = answeredObject(result, node);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader from(*object, JsonSource::Answer);
     SourceFacts facts{.node = from.requiredText(field::node, maxNameLength),
                       .clusterIds = object->value(field::clusterIds).toVariant().toStringList(),
@@ -80,11 +80,11 @@ Result<SourceSurvey> askEntry(ClusterPort& port, const QUrl& entry)
     };
     const Result<SourceFacts> facts = sourceFactsFrom(ask(route::backup.data()), name);
     if (!facts)
-        return tl::make_unexpected(facts.error());
+        return std::unexpected(facts.error());
     const Result<QJsonObject> listed = answeredObject(ask(route::members.data()), name);
     const Result<QJsonObject> ring = answeredObject(ask(route::ring.data()), name);
     if (!listed || !ring)
-        return tl::make_unexpected(listed ? ring.error() : listed.error());
+        return std::unexpected(listed ? ring.error() : listed.error());
     const Parsed<ClusterSnapshot> members = membersFrom(*listed);
     if (!members)
         return notUnderstood(name, members.error());
@@ -188,7 +188,7 @@ Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target, c
 Result<int> askForProtocol(ClusterPort& port, const SourceSurvey& target)
 {
     return askAnySource(port, target, {"GET", route::versions.data(), {}, {}})
-        .map([](const QByteArray& body) {
+        .transform([](const QByteArray& body) {
             return objectFrom(body).value_or(QJsonObject()).value(field::protocolInUse).toInt();
         });
 }

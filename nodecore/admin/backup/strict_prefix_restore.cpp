@@ -35,7 +35,7 @@ Result<void> askToAddPrefix(ClusterPort& port, const SourceSurvey::Source& node,
         if (error.word == ErrorWord::Conflict || error.word == ErrorWord::TooLarge)
             return failure(ErrorCode::Conflict, error.message);
     }
-    return answeredBody(result, node.name).map([](const QByteArray&) {});
+    return answeredBody(result, node.name).transform([](const QByteArray&) {});
 }
 
 } // namespace
@@ -48,7 +48,7 @@ Result<StrictGap> findStrictGap(const SourceSurvey& target, const VerifiedBackup
                   .isForeign = !saved.isOfCluster(target.clusterIds),
                   .isWaived = !options.addsStrictPrefixes};
     if (!saved.strict && saved.strictVersion > 0)
-        return findUnlistedKeys(backup, options.prefix, gap).map([&gap] { return gap; });
+        return findUnlistedKeys(backup, options.prefix, gap).transform([&gap] { return gap; });
     const StrictPrefixes prefixes = saved.strict.value_or(StrictPrefixes());
     for (const QByteArray& prefix : prefixes.all()) {
         const bool isConcerned = prefix.startsWith(options.prefix) || options.prefix.startsWith(prefix);

@@ -39,15 +39,15 @@ public:
         const Result<void> begun =
             withRetries([] { return Result<void>(); }).and_then([this] { return begin(); });
         if (!begun)
-            return tl::make_unexpected(begun.error());
+            return std::unexpected(begun.error());
         if (Result<void> copied = copySegments(); !copied) {
             if (m_folder.noteUnfinished(m_manifest))
                 copied.error().message += u" The backup is incomplete; the next one continues it."_s;
-            return tl::make_unexpected(copied.error());
+            return std::unexpected(copied.error());
         }
         m_manifest.ended = QDateTime::currentDateTimeUtc();
         if (const Result<void> committed = m_folder.commit(m_manifest); !committed)
-            return tl::make_unexpected(committed.error());
+            return std::unexpected(committed.error());
         if (const Result<int> removed = m_folder.prune(m_options.keep))
             m_report.removedBackups = *removed;
         else
@@ -60,7 +60,7 @@ private:
     {
         Result<SourceSurvey> found = surveyCluster(m_port, m_entries);
         if (!found)
-            return tl::make_unexpected(found.error());
+            return std::unexpected(found.error());
         if (!m_manifest.clusterIds.isEmpty() && !m_manifest.isOfCluster(found->clusterIds))
             return failure(ErrorCode::Malformed, u"Another cluster answers at these addresses now."_s);
         const int copies = found->copiesOfWrite();
@@ -106,7 +106,7 @@ private:
         for (auto number = numbers.rbegin(); number != numbers.rend(); ++number) {
             const Result<Manifest> earlier = m_folder.manifest(*number);
             if (!earlier && earlier.error().code == ErrorCode::Newer)
-                return tl::make_unexpected(earlier.error());
+                return std::unexpected(earlier.error());
             if (!earlier)
                 continue; // prune() reports it
             // Otherwise the backups of a cluster that was rebuilt empty would push out those with the data.
@@ -162,7 +162,7 @@ private:
         const Result<void> fetched = withRetries([&] {
             const auto policy =
                 ++attempts > attemptsWithAllSources ? UnreadableSource::LeaveOut : UnreadableSource::Fail;
-            return readSegment(m_port, *m_survey, segment, *known, policy).map([&](SegmentCopy read) {
+            return readSegment(m_port, *m_survey, segment, *known, policy).transform([&](SegmentCopy read) {
                 copy = std::move(read);
             });
         });
@@ -191,14 +191,14 @@ private:
             return {};
         const Result<BackupCounts> counts = countsOf(now);
         if (!counts)
-            return tl::make_unexpected(counts.error());
+            return std::unexpected(counts.error());
         QList<DataFile> files = saved.files;
         QByteArray bytes = encodeSlotFile(changes);
         if (!files.isEmpty() && !hasRoomForChanges(files, bytes.size())) {
             files.clear();
             bytes = encodeSlotFile(now);
         }
-        return m_folder.store(bytes).map([&](const DataFile& file) {
+        return m_folder.store(bytes).transform([&](const DataFile& file) {
             files.append(file);
             saved = {files, *counts};
             m_report.writtenBytes += file.bytes;

@@ -20,7 +20,7 @@ Result<std::vector<size_t>> savedKeyHashes(const VerifiedBackup& backup)
         backup.manifest().segments,
         [&hashes](const SetRecord& record) { hashes.push_back(qHash(record.key.bytes())); });
     if (!read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     std::ranges::sort(hashes);
     return hashes;
 }

@@ -166,7 +166,7 @@ Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
     if (format == RecordFormat::JsonLines)
         return jsonLine(record);
     if (const auto pair = checkIsPair(record); !pair)
-        return tl::make_unexpected(pair.error());
+        return std::unexpected(pair.error());
     const QByteArray& value = record.values.first();
     if (format == RecordFormat::Csv)
         return csvField(record.key) + ',' + csvField(value) + '\n';
@@ -225,13 +225,13 @@ Result<Record> recordFromJson(const QByteArray& line)
         record.append(
             {.bytes = *value, .contentType = typeFieldOf(each).value_or(QByteArray()), .ttl = *ttl});
     }
-    return Key::fromBytes(record.key).map([&record](const Key&) { return record; });
+    return Key::fromBytes(record.key).transform([&record](const Key&) { return record; });
 }
 
 Result<void> readTypeAndKind(const QJsonObject& object, Record& record)
 {
     record.isStrict = isMarkedStrict(object);
-    return typeFieldOf(object).map([&record](const QByteArray& type) {
+    return typeFieldOf(object).transform([&record](const QByteArray& type) {
         if (!record.values.isEmpty())
             setFactOfLast(record.contentTypes, record.values.size(), type);
     });
@@ -241,7 +241,7 @@ Result<Record> recordFrom(const QByteArray& key, const QList<QByteArray>& values
 {
     auto valid = Key::fromBytes(key);
     if (!valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     return Record{key, values, 0};
 }
 

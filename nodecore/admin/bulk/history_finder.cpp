@@ -42,7 +42,7 @@ void HistoryFinder::askNext(const SearchPtr& search)
         if (search->unanswered > 0)
             return;
         search->hasEnded = true;
-        return search->error ? search->done(tl::make_unexpected(*search->error)) : search->done(search->best);
+        return search->error ? search->done(std::unexpected(*search->error)) : search->done(search->best);
     }
     const QString member = search->members.takeFirst();
     auto* const overdue = new QTimer(this);

@@ -200,7 +200,7 @@ void Importer::bulkEnded(const BulkLoader::Chunk& chunk)
         job->context = context;
         if (end == End::MayBeStored) {
             job->isUnnamed = true;
-            writeEnded(job, tl::make_unexpected(notConfirmed()));
+            writeEnded(job, std::unexpected(notConfirmed()));
         } else {
             attempt(job);
         }

@@ -19,7 +19,7 @@ namespace {
 constexpr qsizetype mostUnitedBytes = 256 * 1024; // of all siblings; bounds the time that one key takes
 constexpr qsizetype mostClashesNamed = 3;
 
-tl::unexpected<Error> undecided(const QString& why)
+std::unexpected<Error> undecided(const QString& why)
 {
     return failure(ErrorCode::Conflict, why);
 }

@@ -55,7 +55,7 @@ Result<Record> withPartsDecoded(Record record, Base64Parts parts)
     if (parts == Base64Parts::Keys || parts == Base64Parts::Both) {
         const auto key = fromBase64(record.key, u"key"_s).and_then(Key::fromBytes);
         if (!key)
-            return tl::make_unexpected(key.error());
+            return std::unexpected(key.error());
         record.key = key->bytes();
     }
     // The JSON of a counter, a set or a map is never base64.
@@ -63,7 +63,7 @@ Result<Record> withPartsDecoded(Record record, Base64Parts parts)
         for (QByteArray& value : record.values) {
             const auto decoded = fromBase64(value, u"value"_s);
             if (!decoded)
-                return tl::make_unexpected(decoded.error());
+                return std::unexpected(decoded.error());
             value = *decoded;
         }
     }

@@ -83,7 +83,7 @@ Result<void> checkFitsBeside(const ClientValue& found, const Record& record)
         for (qsizetype at = 0; held && at < record.values.size(); ++at) {
             const std::optional<crdt::Value> added = mergingValueIn(record.whole(at));
             if (added && added->type != held->type)
-                return tl::make_unexpected(crdt::wrongType(held->type, added->type));
+                return std::unexpected(crdt::wrongType(held->type, added->type));
             if (added && disagreeOnItem(*held, *added))
                 return failure(ErrorCode::Conflict, u"The %1 has another value, and takes no sibling."_s.arg(
                                                         crdt::nameOf(held->type)));

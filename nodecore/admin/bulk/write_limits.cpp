@@ -33,7 +33,7 @@ Result<void> checkValue(const WholeValue& value, std::optional<qint64> maxValueB
         return failure(ErrorCode::Malformed, u"A TTL is at most %1 days."_s.arg(
                                                  std::chrono::floor<std::chrono::days>(maxTtl).count()));
     if (const std::optional<crdt::Type> type = crdt::typeOfContent(value.contentType))
-        return crdt::valueFromJson(*type, value.bytes).map([](const crdt::Value&) {});
+        return crdt::valueFromJson(*type, value.bytes).transform([](const crdt::Value&) {});
     return {};
 }
 

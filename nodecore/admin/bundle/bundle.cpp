@@ -82,7 +82,7 @@ Result<Bundle> cachedBundle(const QList<BundleFile>& key,
         return writeBundleArchive(path, all, Compression::QuickGzip, stop);
     });
     if (!written)
-        return tl::make_unexpected(written.error());
+        return std::unexpected(written.error());
     removeOldBundles(cache);
     return readBundle(path);
 }

@@ -158,7 +158,7 @@ Result<void> writeTar(const QList<BundleFile>& files, const ArchiveSink& sink, c
             return failure(ErrorCode::Unavailable, u"Packing the programs was interrupted."_s);
         const Result<QByteArray> content = packedContentOf(file);
         if (!content)
-            return tl::make_unexpected(content.error());
+            return std::unexpected(content.error());
         if (!writer.add(file, *content))
             return failed();
     }

@@ -91,7 +91,7 @@ Result<QList<BundleFile>> BundleContent::files() const
     if (m_stop.stop_requested())
         return failure(ErrorCode::Unavailable, u"Packing the programs was interrupted."_s);
     if (m_failure)
-        return tl::make_unexpected(*m_failure);
+        return std::unexpected(*m_failure);
     return m_files.values();
 }
 

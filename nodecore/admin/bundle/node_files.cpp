@@ -79,7 +79,7 @@ Result<BundleContent> findNodeContent(const QString& programFolder, const System
     for (const QString& name : {u"ringnode"_s, u"ringctl"_s}) {
         const Result<QString> path = findBundledProgram(name, programFolder);
         if (!path)
-            return tl::make_unexpected(path.error());
+            return std::unexpected(path.error());
         QList<BundleVariable> variables = commonBundleVariables();
         if (name == "ringnode"_L1) // a restart runs this path again
             variables.append({u"RINGMASTER_STARTED_AS"_s, u"$0"_s});
@@ -92,7 +92,7 @@ Result<BundleContent> findNodeContent(const QString& programFolder, const System
 
 Result<QList<BundleFile>> completeNodeFiles(const BundleContent& content, const std::stop_token& stop)
 {
-    return content.files().map([&](const QList<BundleFile>& found) {
+    return content.files().transform([&](const QList<BundleFile>& found) {
         const QString description = u"version %1\ncommit %2\narchitecture %3\n"_s.arg(
             content.mark().version, content.mark().commit, content.firstProgram().architecture);
         QList<BundleFile> files{{.name = bundleDescriptionName, .content = description.toUtf8()}};

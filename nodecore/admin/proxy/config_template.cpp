@@ -45,7 +45,7 @@ public:
             addText(m_text.sliced(done, span.begin - done));
             done = span.end;
             if (const Result<void> taken = isValue ? addValue(words[0]) : takeBlockTag(words); !taken)
-                return tl::make_unexpected(taken.error());
+                return std::unexpected(taken.error());
         }
         addText(m_text.sliced(done));
         if (m_blocks.empty())
@@ -94,7 +94,7 @@ private:
         return isAlone ? Span{line.begin, std::min(line.end + 1, m_text.size())} : tag;
     }
 
-    tl::unexpected<Error> mistake(const QString& message) const
+    std::unexpected<Error> mistake(const QString& message) const
     {
         const QByteArray before = m_text.first(m_tagAt);
         const qsizetype column = QString::fromUtf8(before.sliced(before.lastIndexOf('\n') + 1)).size() + 1;
@@ -140,7 +140,7 @@ private:
 
     Result<void> addValue(const QByteArray& name)
     {
-        return variableNamed(name).map([this](const Variable* variable) {
+        return variableNamed(name).transform([this](const Variable* variable) {
             currentParts().push_back({.kind = Part::Kind::Value, .variable = variable});
         });
     }
@@ -267,7 +267,7 @@ Result<ConfigTemplate> ConfigTemplate::parse(const QByteArray& text, const QStri
     if (text.size() > maxBytes)
         return failure(ErrorCode::TooLarge, u"%1: A template has at most %2 KiB."_s.arg(
                                                 fileName, QString::number(maxBytes >> 10)));
-    return Parser(text, fileName).parse().map([](std::vector<Part> parts) {
+    return Parser(text, fileName).parse().transform([](std::vector<Part> parts) {
         ConfigTemplate parsed;
         parsed.m_parts = std::move(parts);
         return parsed;
@@ -277,7 +277,7 @@ Result<ConfigTemplate> ConfigTemplate::parse(const QByteArray& text, const QStri
 Result<QByteArray> ConfigTemplate::render(const TemplateValues& values) const
 {
     Renderer renderer(values);
-    return renderer.render(m_parts, nullptr).map([&renderer] { return renderer.output(); });
+    return renderer.render(m_parts, nullptr).transform([&renderer] { return renderer.output(); });
 }
 
 } // namespace ringmaster::proxy

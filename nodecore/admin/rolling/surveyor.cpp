@@ -20,7 +20,7 @@ template <class T>
 std::optional<T> surveyed(MemberSurvey& member, const SurveyAnswer& answer,
                           Parsed<T> (*parse)(const QJsonObject&))
 {
-    Parsed<T> parsed = answer ? parse(*answer) : tl::make_unexpected(answer.error().message);
+    Parsed<T> parsed = answer ? parse(*answer) : std::unexpected(answer.error().message);
     if (parsed)
         return std::move(*parsed);
     member.answers = false;

@@ -33,7 +33,7 @@ public:
             .and_then([this] { return commitManifests(); })
             .and_then([this] { return fetchRecord(); })
             .and_then([this] { return m_folder.manifest(); })
-            .map([this](const Manifest& newest) {
+            .transform([this](const Manifest& newest) {
                 m_report.newest = newest;
                 return m_report;
             });
@@ -158,7 +158,7 @@ private:
     // A damaged file gets the name of its own checksum, which no manifest has.
     Result<void> takeData(const QString& /*name*/, const QByteArray& bytes)
     {
-        return m_folder.store(bytes).map([this](const DataFile& file) {
+        return m_folder.store(bytes).transform([this](const DataFile& file) {
             m_unsound.remove(file.sha256);
             m_report.bytes += file.bytes;
         });

@@ -36,7 +36,7 @@ Result<void> checkSchedule(const BackupSchedule& schedule)
         return failure(ErrorCode::Malformed,
                        u"The command for backups must be one line of at most %1 characters. Put a longer one "
                        "into a script on the servers."_s.arg(longestCommand));
-    return calendarOf(schedule.when).map([](const QString&) {});
+    return calendarOf(schedule.when).transform([](const QString&) {});
 }
 
 Result<QString> calendarOf(const QString& when)

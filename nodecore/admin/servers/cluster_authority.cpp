@@ -143,7 +143,7 @@ Result<void> ClusterAuthority::certifyRoot() const
     const auto issued = isOfThisAuthority
                             ? pki.renew(root, {}, PkiFolder::certificateDays)
                             : pki.issue(CertificateKind::User, root, {}, PkiFolder::certificateDays);
-    return issued.map([this](const PkiFolder::Entry&) { QFile::remove(borrowedLoginIn(m_folder)); });
+    return issued.transform([this](const PkiFolder::Entry&) { QFile::remove(borrowedLoginIn(m_folder)); });
 }
 
 void ClusterAuthority::revoke(const QString& certificate)

@@ -40,7 +40,7 @@ Result<void> saveAuthority(const QString& folder, const QString& target)
 {
     Result<ClusterRecord> record = ClusterRecord::read(folder);
     if (!record)
-        return tl::make_unexpected(record.error());
+        return std::unexpected(record.error());
     const ClusterAuthority authority(folder, *record);
     if (QDir(target).exists() && !QDir(target).isEmpty())
         return failure(ErrorCode::Conflict,

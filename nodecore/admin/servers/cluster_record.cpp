@@ -126,7 +126,7 @@ Result<ClusterRecord> ClusterRecord::read(const QString& folder)
     if (!QFile::exists(path))
         return failure(ErrorCode::Absent, u"There is no cluster in %1."_s.arg(folder));
     const QByteArray bytes = recordBytesIn(folder);
-    return fromCopy(bytes, path).map([&bytes](ClusterRecord record) {
+    return fromCopy(bytes, path).transform([&bytes](ClusterRecord record) {
         const QJsonValue here = documentFrom(bytes).object().value("here"_L1);
         record.sharedRevision = here["shared_revision"_L1].toInteger();
         record.sshConfig = here["ssh_config"_L1].toString();

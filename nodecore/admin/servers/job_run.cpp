@@ -43,7 +43,7 @@ Result<void> carryOutJob(Job& job, const QString& folder, ServerShell* shell, Jo
         (mode == JobMode::Run && QFile::exists(ClusterFile::pathIn(folder))))
         lock = lockClusterFolder(folder);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     if (mode == JobMode::Plan)
         lock->reset();
     const PlanReady planReady = [&] {
@@ -58,7 +58,7 @@ Result<void> carryOutJob(Job& job, const QString& folder, ServerShell* shell, Jo
         return failure(ErrorCode::Internal, u"The job has no way to its servers."_s);
     const Result<void> done = hasRecord || isNew ? runServerJob(job, folder, *shell, planReady)
                                                  : runLocalJob(job, folder, planReady);
-    return lock ? done : tl::make_unexpected(lock.error());
+    return lock ? done : std::unexpected(lock.error());
 }
 
 } // namespace
@@ -118,7 +118,7 @@ void JobRun::Impl::work(JobRequest wanted, JobMode mode, const std::stop_token& 
     // The steps of a plan that has failed are incomplete.
     post([this, done, mode, isInterrupted, last = isPlanned ? job.plan() : JobPlan{job.plan().title, {}}] {
         plan = last;
-        problem = isInterrupted ? jobInterrupted().value() : done ? Error() : done.error();
+        problem = isInterrupted ? jobInterrupted().error() : done ? Error() : done.error();
         state = isInterrupted           ? State::Interrupted
                 : !done                 ? State::Failed
                 : mode == JobMode::Plan ? State::Planned

@@ -29,7 +29,7 @@ Result<std::optional<ClusterRecord>> recordOfBackups(const QString& backupFolder
     if (record)
         return *record;
     if (record.error().code == ErrorCode::Newer)
-        return tl::make_unexpected(record.error());
+        return std::unexpected(record.error());
     return failure(ErrorCode::Damaged,
                    u"%1 is damaged or cannot be read. Without this file, the cluster is "
                    "rebuilt without its options and its schedule."_s.arg(file.fileName()));
@@ -64,8 +64,8 @@ Result<LostCluster> LostCluster::read(const JobRequest& request, const std::opti
         BackupFolder::open(request.backupFolder, BackupFolder::Access::Read)
             .and_then([&](const BackupFolder& folder) { return folder.manifest(request.backupNumber); });
     if (!manifest)
-        return tl::make_unexpected(manifest.error());
-    return recordOfBackups(request.backupFolder).map([&](const std::optional<ClusterRecord>& saved) {
+        return std::unexpected(manifest.error());
+    return recordOfBackups(request.backupFolder).transform([&](const std::optional<ClusterRecord>& saved) {
         const bool isKnownLater =
             known && (saved ? known->id == saved->id && known->revision > saved->revision
                             : known->name == manifest->cluster);

@@ -90,7 +90,7 @@ Result<NodeRoute> openRoute(ServerShell& shell, const ClusterRecord& record, con
                             std::stop_token stop)
 {
     if (!isReachedDirectly(node))
-        return shell.openTunnel(record.sshNameOf(node.server), node.url(), std::move(stop)).map([] {
+        return shell.openTunnel(record.sshNameOf(node.server), node.url(), std::move(stop)).transform([] {
             return NodeRoute::Tunnel;
         });
     shell.closeTunnel(node.url());

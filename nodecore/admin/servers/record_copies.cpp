@@ -14,7 +14,7 @@ Result<void> takeNewerCopy(ClusterRecord& record, const ServerFindings& found)
     Result<ClusterRecord> copy =
         ClusterRecord::fromCopy(found.record, u"The record on "_s + found.status.server);
     if (!copy && copy.error().code == ErrorCode::Newer)
-        return tl::make_unexpected(copy.error());
+        return std::unexpected(copy.error());
     if (!copy || copy->id != record.id)
         return {};
     // Changes of this machine that no server has seen do not count against those of another machine.
@@ -43,7 +43,7 @@ ClusterRecord keepNewerCopy(const QString& folder, ClusterRecord record, const S
 
 Result<std::unique_ptr<StoreLock>> lockClusterFolder(const QString& folder)
 {
-    return StoreLock::take(folder + u"/job.lock"_s).map_error([&folder](const Error& error) {
+    return StoreLock::take(folder + u"/job.lock"_s).transform_error([&folder](const Error& error) {
         return error.code != ErrorCode::Conflict
                    ? error
                    : Error{ErrorCode::Conflict,

@@ -57,7 +57,7 @@ Result<ToldFacts> runOnServer(const ServerAgent& agent, const QString& commands,
     Error error = output.error();
     if (!error.message.contains(agent.sshName))
         error.message = u"%1: %2"_s.arg(agent.sshName, error.message);
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 ServerFindings findingsOf(const ServerAgent& agent, const Result<ToldFacts>& told)
@@ -93,7 +93,7 @@ Result<ToldFacts> ServerAgent::ask(const QStringList& words, ShellCall how) cons
 
 Result<void> ServerAgent::call(const QStringList& words, ShellCall how) const
 {
-    return ask(words, std::move(how)).map([](const ToldFacts&) {});
+    return ask(words, std::move(how)).transform([](const ToldFacts&) {});
 }
 
 ServerFindings ServerAgent::look(qint64 known) const
@@ -120,7 +120,7 @@ Result<void> ServerAgent::act(const QString& node, NodeAct act) const
 Result<QStringList> ServerAgent::readLog(const QString& node, int lines) const
 {
     return ask({u"read_log"_s, node, QString::number(std::clamp(lines, 1, maxLogLines))})
-        .map([](const ToldFacts& told) { return told.lines(u"log"_s); });
+        .transform([](const ToldFacts& told) { return told.lines(u"log"_s); });
 }
 
 Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecord>& nodes) const
@@ -148,7 +148,7 @@ Result<void> ServerAgent::put(const ClusterRecord& record, const QList<NodeRecor
     }
     ServerAgent before = *this;
     before.revision = record.revision - 1; // an equal revision there is another job's
-    return runOnServer(before, commands.join(u'\n'), {}).map([](const ToldFacts&) {});
+    return runOnServer(before, commands.join(u'\n'), {}).transform([](const ToldFacts&) {});
 }
 
 void inParallel(qsizetype count, const std::function<void(qsizetype)>& work)

@@ -80,7 +80,7 @@ void AlertClient::status(QObject* context, ClientCallback<AlertStatus> done)
                       if (cluster)
                           askMembers(reachableMembers(cluster->members), context, namingOldNodes(done));
                       else
-                          done(tl::make_unexpected(cluster.error()));
+                          done(std::unexpected(cluster.error()));
                   });
 }
 
@@ -122,7 +122,7 @@ void AlertClient::test(QObject* context, ClientCallback<AlertTestResult> done)
 {
     status(context, [this, context, done = std::move(done)](const ClientResult<AlertStatus>& found) {
         if (!found) {
-            done(tl::make_unexpected(found.error()));
+            done(std::unexpected(found.error()));
             return;
         }
         NodeClient& sender = m_reachesMembers ? m_members.of(found->node) : m_cluster;

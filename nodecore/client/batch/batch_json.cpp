@@ -48,7 +48,7 @@ ClientResult<ClientValue> notUnderstood(const QString& problem, const ClientBatc
     error.word = ErrorWord::BadAnswer;
     error.message = u"The node's answer was not understood: %1."_s.arg(problem);
     error.mayExist = entry.op != RequestTrace::Kind::Get;
-    return tl::make_unexpected(error);
+    return std::unexpected(error);
 }
 
 ClientResult<ClientValue> resultFrom(const QJsonObject& object, const ClientBatchEntry& entry)
@@ -58,7 +58,7 @@ ClientResult<ClientValue> resultFrom(const QJsonObject& object, const ClientBatc
         return notUnderstood(u"a result has no status"_s, entry);
     const bool isAbsent = entry.op == RequestTrace::Kind::Get && status == httpStatusOf(ErrorWord::Absent);
     if (status != 200 && !isAbsent)
-        return tl::make_unexpected(errorFrom(status, object));
+        return std::unexpected(errorFrom(status, object));
     if (!isAbout(object, entry.key.bytes()))
         return notUnderstood(u"a result is for another key"_s, entry);
     if (isAbsent) {
@@ -81,8 +81,7 @@ Parsed<QList<ClientResult<ClientValue>>> batchResultsFrom(const QJsonObject& obj
 {
     const QJsonArray array = object.value(field::results).toArray();
     if (array.size() != entries.size())
-        return tl::make_unexpected(
-            u"it has %1 results for %2 entries"_s.arg(array.size()).arg(entries.size()));
+        return std::unexpected(u"it has %1 results for %2 entries"_s.arg(array.size()).arg(entries.size()));
     QList<ClientResult<ClientValue>> results;
     results.reserve(array.size());
     for (qsizetype i = 0; i < array.size(); ++i)

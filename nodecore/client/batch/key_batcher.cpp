@@ -178,7 +178,7 @@ void KeyBatcher::answered(Batch& batch, const ClientResult<Results>& results)
         else if (results)
             done(results->at(i));
         else
-            done(tl::make_unexpected(results.error()));
+            done(std::unexpected(results.error()));
     }
 }
 

@@ -67,13 +67,13 @@ void askForHistory(NodeClient& member, HistoryParts parts, QObject* context, Cli
         path += QStringLiteral("?%1=false").arg(history_word::figures);
     member.json(path, context, [done = std::move(done)](const ClientResult<QJsonObject>& answer) {
         if (!answer)
-            return done(tl::make_unexpected(answer.error()));
+            return done(std::unexpected(answer.error()));
         if (std::optional<NodeHistory> history = nodeHistoryFrom(*answer))
             return done(std::move(*history));
         ClientError error;
         error.word = ErrorWord::BadAnswer;
         error.message = QStringLiteral("The node has sent a history that cannot be read.");
-        done(tl::make_unexpected(error));
+        done(std::unexpected(error));
     });
 }
 

@@ -12,11 +12,11 @@ ClientCallback<QJsonObject> parsedBy(Parsed<T> (*parse)(const QJsonObject&), Cli
 {
     return [parse, done = std::move(done)](const ClientResult<QJsonObject>& answer) {
         if (!answer)
-            return done(tl::make_unexpected(answer.error()));
+            return done(std::unexpected(answer.error()));
         Parsed<T> value = parse(*answer);
         if (value)
             return done(std::move(*value));
-        done(tl::make_unexpected(badAnswer({}, value.error())));
+        done(std::unexpected(badAnswer({}, value.error())));
     };
 }
 

@@ -56,9 +56,10 @@ void askSummaryByReading(NodeClient& client, const Key& key, QObject* context,
     client.placement(
         key, context, [&client, key, context, done](const ClientResult<ClientPlacement>& placed) {
             if (!placed)
-                return done(tl::make_unexpected(placed.error()));
+                return done(std::unexpected(placed.error()));
             client.get(key, {}, context, [placement = *placed, done](const ClientResult<ClientValue>& read) {
-                done(read.map([&](const ClientValue& value) { return summaryOfRead(placement, value); }));
+                done(read.transform(
+                    [&](const ClientValue& value) { return summaryOfRead(placement, value); }));
             });
         });
 }

@@ -30,7 +30,7 @@ Parsed<ListedPage> listedPageFrom(const QJsonObject& object)
     Parsed<ClientKeysPage> page = keysPageFrom(object);
     Parsed<ListingGaps> gaps = ListingGaps::from(object);
     if (!page || !gaps)
-        return tl::make_unexpected(page ? gaps.error() : page.error());
+        return std::unexpected(page ? gaps.error() : page.error());
     return ListedPage{std::move(*page), std::move(*gaps)};
 }
 

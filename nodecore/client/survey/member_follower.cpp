@@ -75,9 +75,8 @@ void MemberFollower::poll()
 // isOvertaken: an event has brought a view since the request, and the answer may be older.
 void MemberFollower::takeMembers(const NodeResult& result, bool isOvertaken)
 {
-    const auto view = result && result->status == 200
-                          ? objectFrom(result->body).and_then(membersFrom)
-                          : Parsed<ClusterSnapshot>(tl::make_unexpected(QString()));
+    const auto view = result && result->status == 200 ? objectFrom(result->body).and_then(membersFrom)
+                                                      : Parsed<ClusterSnapshot>(std::unexpected(QString()));
     const bool isValid = view && m_isMember(*view);
     m_isRefused = result && !isValid;
     m_hasFoundStranger = view && !isValid;

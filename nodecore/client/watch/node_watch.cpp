@@ -61,14 +61,14 @@ void NodeWatch::poll()
 ClientResult<ClientFeedPage> NodeWatch::pageIn(const ClientResult<QJsonObject>& answer) const
 {
     if (!answer && answer.error().word != ErrorWord::TooFarBehind)
-        return tl::make_unexpected(answer.error());
+        return std::unexpected(answer.error());
     Parsed<ClientFeedPage> page = answer ? feedPageFrom(*answer) : feedGapFrom(answer.error().body);
     const QString address = m_options.url.authority();
     if (!page)
-        return tl::make_unexpected(badAnswer(address, page.error()));
+        return std::unexpected(badAnswer(address, page.error()));
     // Another node may have taken the address. Its gap must not replace this node's token.
     if (!m_options.name.isEmpty() && page->node != m_options.name)
-        return tl::make_unexpected(badAnswer(address, QStringLiteral("it calls itself ") + page->node));
+        return std::unexpected(badAnswer(address, QStringLiteral("it calls itself ") + page->node));
     return std::move(*page);
 }
 

@@ -92,7 +92,7 @@ void ClusterIndexes::commit(const IndexCatalog& next, Store::WriteDone done)
     batch.isSynced = true;
     m_ports.store.write(std::move(batch), [this, done = std::move(done)](const Result<void>& stored) {
         m_isUnstored = !stored;
-        done(stored.map_error([](const Error& why) {
+        done(stored.transform_error([](const Error& why) {
             return Error{why.code,
                          u"The change takes effect, but this node has not stored it yet. "_s + why.message};
         }));

@@ -28,7 +28,7 @@ Result<void> IndexCatalog::add(const QByteArray& prefix)
 {
     if (const auto why = whyNotToFound(m_prefixes + QByteArrayList{prefix});
         why && !m_prefixes.contains(prefix))
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     merge({{.prefix = prefix, .stamp = nextStamp()}});
     return {};
 }

@@ -179,7 +179,7 @@ Result<std::optional<QByteArray>> IndexedStore::sweep(StoreReader& reader, Write
 {
     const Result<SidePage> page = reader.sideRange(indexRows({start}, KeyOrder::Ascending, rowsPerSweep));
     if (!page)
-        return tl::make_unexpected(page.error());
+        return std::unexpected(page.error());
     for (const SideEntry& row : page->entries) {
         if (!startsWithAny(QByteArrayView(row.name).sliced(1), m_prefixes))
             batch.remove(SideTable::Index, row.name);

@@ -57,7 +57,7 @@ std::vector<NameQuorum> NameRounds::quorumsOf(const Question& question) const
 void NameRounds::ask(Question question)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, question.options, "r"))
-        return question.done(tl::make_unexpected(*std::move(refused)));
+        return question.done(std::unexpected(*std::move(refused)));
     const wire::NamesRequest request{.id = m_ports.ids.next(),
                                      .rings = m_ports.peers.rings().digest(),
                                      .keys = question.keys,
@@ -169,7 +169,7 @@ void NameRounds::conclude(wire::RequestId id, Wait wait)
     Round ended = take(id);
     ended.answer.copies.keepAgreed(m_ports, ended.question.options);
     if (mayLackHints)
-        ended.question.done(tl::make_unexpected(hintsUnheard(unheard, {}, m_ports.peers)));
+        ended.question.done(std::unexpected(hintsUnheard(unheard, {}, m_ports.peers)));
     else
         ended.question.done(std::move(ended.answer));
 }
@@ -187,7 +187,7 @@ void NameRounds::retryOrFail(Question question, QuorumReport report, Wait wait)
     report.coordinator = m_ports.peers.self();
     const Error why{wait == Wait::IsOver ? ErrorCode::DeadlinePassed : ErrorCode::QuorumNotMet,
                     u"A part of the range cannot be read: "_s + describeQuorum(report, m_ports.peers)};
-    question.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = std::move(report)}));
+    question.done(std::unexpected(RequestFailure{.error = why, .quorum = std::move(report)}));
 }
 
 NameRounds::Round NameRounds::take(wire::RequestId id)

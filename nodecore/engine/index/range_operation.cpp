@@ -135,7 +135,7 @@ void RangeOperation::addRead(size_t place, RequestResult<GetResponse> result)
     if (!result) {
         result.error().error.message.prepend(
             u"The key \"%1\" cannot be read. "_s.arg(QString::fromUtf8(key.left(100))));
-        read.found = tl::make_unexpected(std::move(result.error()));
+        read.found = std::unexpected(std::move(result.error()));
         return;
     }
     const qsizetype bytes = key.size() + bytesOfItem(result->siblings);
@@ -191,7 +191,7 @@ void RangeOperation::fail(RequestFailure failure)
     if (m_page.count > 0)
         m_done(std::move(m_page));
     else
-        m_done(tl::make_unexpected(std::move(failure)));
+        m_done(std::unexpected(std::move(failure)));
 }
 
 } // namespace ringmaster

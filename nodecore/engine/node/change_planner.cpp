@@ -56,7 +56,7 @@ Result<ChangePlanner::Made> ChangePlanner::make(const PlanTask& task, const std:
         task.members, task.wishes, task.rules, [&](NodeId node) { return task.reachable.contains(node); },
         random, [&] { return isGivenUp.load(); });
     if (!plan)
-        return tl::make_unexpected(plan.error());
+        return std::unexpected(plan.error());
     addFullMembers(
         plan->risk, plan->before, plan->after, plan->members, {task.rules, plan->replication}, task.full,
         [&](NodeId node) { return task.members.find(node) == nullptr || task.reachable.contains(node); });
@@ -86,7 +86,7 @@ void ChangePlanner::made(wire::RequestId id, Result<Made> made)
     PlanCallback done = std::move(found->second.done);
     m_planning.erase(found);
     if (!made)
-        return done(tl::make_unexpected(made.error()));
+        return done(std::unexpected(made.error()));
     count(std::move(*made), std::move(done));
 }
 

@@ -46,7 +46,7 @@ Result<void> applyClaim(const Remembered& remembered, NodeConfig& config)
 {
     const StoreStanding& standing = remembered.standing;
     if (standing.isClaimed && !config.isFirstStart)
-        return tl::make_unexpected(claimedStoreError(standing, config.name));
+        return std::unexpected(claimedStoreError(standing, config.name));
     if (!standing.isClaimed && !standing.claimantAddress.isEmpty() &&
         remembered.members.ringMembers().empty())
         config.join.append(standing.claimantAddress);

@@ -39,7 +39,7 @@ void passGate(KeyGate& gate, Request&& request, Callback&& done, Begin begin)
                                 "written nothing. Try again, or ask another node.")});
             if constexpr (isWrite)
                 late.mayExist = !request.idempotencyId.isEmpty(); // by an earlier attempt
-            done(tl::make_unexpected(std::move(late)));
+            done(std::unexpected(std::move(late)));
         });
 }
 

@@ -66,16 +66,16 @@ struct Node::Services {
 Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
 {
     if (const std::optional<Error> why = IndexCatalog::whyNotToFound(config.indexed))
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     Result<StartState> state = validateStart(config, ports.store, ports.log);
     if (!state)
-        return tl::make_unexpected(state.error());
+        return std::unexpected(state.error());
     const ActorId actor = chooseActor(state->remembered, ports.store, ports.random);
     auto parts = std::make_unique<NodeParts>(std::move(config), ports, *std::move(state), actor);
     return parts->hints.load()
         .and_then([&parts] { return parts->replica.load(); })
         .and_then([&parts] { return parts->rounds.load(); })
-        .map([&parts] { return std::unique_ptr<Node>(new Node(std::move(parts))); });
+        .transform([&parts] { return std::unique_ptr<Node>(new Node(std::move(parts))); });
 }
 
 Node::Node(std::unique_ptr<NodeParts> parts)

@@ -39,7 +39,7 @@ Result<SiblingSet> shownCopy(Replica& replica, const Key& key)
 {
     const Result<QByteArray> bytes = replica.read(key);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     Result<SiblingSet> set = bytes->isEmpty() ? SiblingSet() : SiblingSet::decode(key, *bytes);
     if (set)
         set->hideExpired(replica.wallNow());

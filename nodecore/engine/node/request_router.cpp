@@ -70,7 +70,7 @@ void RequestRouter::put(PutRequest&& request, PutCallback&& done)
         return m_ports.coordinator.put(std::move(request), std::move(done));
     const QString why =
         u"Only a strict key counts exactly, and this key is not strict. Nothing was written. Declare a prefix for counters with \"ringctl strict add PREFIX\", or use a counter that merges itself: \"ringctl counter add KEY N\"."_s;
-    done(tl::make_unexpected(RequestFailure{.error = {ErrorCode::Conflict, why}, .quorum = {}}));
+    done(std::unexpected(RequestFailure{.error = {ErrorCode::Conflict, why}, .quorum = {}}));
 }
 
 // An overwrite replaces what this node holds, so it must read the others first if it has overtaken a write.
@@ -91,7 +91,7 @@ void RequestRouter::putInTurn(PutRequest&& request, PutCallback&& done)
                          request.options.timeout -= waited;
                          if (request.options.timeout > Duration::zero())
                              return put(std::move(request), std::move(done));
-                         done(tl::make_unexpected(RequestFailure{
+                         done(std::unexpected(RequestFailure{
                              .error = {ErrorCode::DeadlinePassed,
                                        u"The key was busy. This request has written nothing."_s},
                              .quorum = {},

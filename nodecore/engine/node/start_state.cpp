@@ -45,7 +45,7 @@ Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& co
     const auto founded = changed({}, wishOf(config));
     const bool isWhole = config.join.isEmpty() || config.replicas;
     if (!known.isKnown() && isWhole && !founded)
-        return tl::make_unexpected(founded.error());
+        return std::unexpected(founded.error());
     return {};
 }
 
@@ -68,22 +68,22 @@ Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log)
 {
     const Result<void> sound = checkConfig(config);
     if (!sound)
-        return tl::make_unexpected(sound.error());
+        return std::unexpected(sound.error());
     Result<Remembered> remembered = recall(store);
     if (!remembered)
-        return tl::make_unexpected(remembered.error());
+        return std::unexpected(remembered.error());
     const quint32 generation = remembered->identity.value_or(Identity()).generation;
     const Result<void> ours =
         checkIdentity(remembered->identity, {config.cluster, config.name, config.partitioner, generation});
     if (!ours)
-        return tl::make_unexpected(ours.error());
+        return std::unexpected(ours.error());
     const Result<OwnQuorums> quorums = OwnQuorums::recall(*remembered, wishOf(config), store, log);
     if (!quorums)
-        return tl::make_unexpected(quorums.error());
+        return std::unexpected(quorums.error());
     if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
-        return tl::make_unexpected(fits.error());
+        return std::unexpected(fits.error());
     if (const auto usable = applyClaim(*remembered, config); !usable)
-        return tl::make_unexpected(usable.error());
+        return std::unexpected(usable.error());
     return StartState{std::move(*remembered), *quorums, generation};
 }
 

@@ -104,7 +104,7 @@ Result<Asked::const_iterator> listRun(Store& store, Asked::const_iterator at, As
     while (cursor) {
         Result<ObjectPage> page = store.scan(*cursor, last, listRecordsAtOnce, listBytesAtOnce);
         if (!page)
-            return tl::make_unexpected(page.error());
+            return std::unexpected(page.error());
         for (const ObjectRecord& record : page->records) {
             while (at->slot < record.slot)
                 ++at;

@@ -46,7 +46,7 @@ Result<Slot> TreeCheck::readNextSlots(StoreReader& reader,
     const ObjectCursor begin{Slot{static_cast<quint16>(m_nextSlot)}, std::nullopt};
     Result<ObjectPage> page = reader.scan(begin, lastSlot, recordsPerStep, bytesPerStep);
     if (!page)
-        return tl::make_unexpected(page.error());
+        return std::unexpected(page.error());
     take(*page);
     if (!page->next)
         return lastSlot;
@@ -56,7 +56,7 @@ Result<Slot> TreeCheck::readNextSlots(StoreReader& reader,
     while (cursor) {
         page = reader.scan(*cursor, last, recordsPerStep, bytesPerStep);
         if (!page)
-            return tl::make_unexpected(page.error());
+            return std::unexpected(page.error());
         take(*page);
         cursor = std::move(page->next);
     }

@@ -20,7 +20,7 @@ struct PendingWrite {
     LargeRequests::Permit permit = {};
     bool hasAwaitedDecision = false; // see Coordinator::Decisions
 
-    void fail(RequestFailure failure) const { done(tl::make_unexpected(std::move(failure))); }
+    void fail(RequestFailure failure) const { done(std::unexpected(std::move(failure))); }
     qsizetype bodyBytes() const { return request.content ? request.content->size() : 0; }
     bool hasSmallBody() const { return bodyBytes() < LargeRequests::Limits().smallBelow; }
 };

@@ -61,7 +61,7 @@ void Coordinator::get(GetRequest request, GetCallback done)
                   done = std::move(done)](std::optional<LargeRequests::Permit> permit) mutable {
         if (!permit) {
             const Error why = tooManyLargeRequests(QStringLiteral("Nothing was read."));
-            return done(tl::make_unexpected(RequestFailure{why, {}, false}));
+            return done(std::unexpected(RequestFailure{why, {}, false}));
         }
         const OperationTime time{m_ports.clock.now(), deadline}; // began: now, not when the read was queued
         beginRead(std::move(request), time, std::move(done), std::move(*permit));
@@ -73,7 +73,7 @@ void Coordinator::beginRead(GetRequest request, OperationTime time, GetCallback 
                             LargeRequests::Permit permit, std::vector<NodeId> compared)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, request.options, "r"))
-        return done(tl::make_unexpected(std::move(*refused)));
+        return done(std::unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
     ReadOperation operation(id, m_ports, std::move(request), time, m_ranking, std::move(done));
     operation.start(std::move(compared));

@@ -33,7 +33,7 @@ void Coordinator::placement(const Key& key, Position position, PlacementCallback
     };
     if (m_placements.size() < manyPlacements || !m_largeReads.isSmall(key, 0, m_ports.clock.now()) ||
         !m_batchedReads.tryCompareAll(key, compared))
-        compared(tl::make_unexpected(RequestFailure()));
+        compared(std::unexpected(RequestFailure()));
 }
 
 void Coordinator::heldBy(const std::vector<NodeId>& nodes, const Key& key, Position position,
@@ -72,7 +72,7 @@ void Coordinator::keys(const ListRequest& request, KeysCallback done)
 void Coordinator::beginListing(ListRequest page, OperationTime time, KeysCallback done)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, {}, "r"))
-        return done(tl::make_unexpected(std::move(*refused)));
+        return done(std::unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
     KeysOperation operation(id, m_ports, m_ownListings, std::move(page), time, std::move(done));
     operation.start();

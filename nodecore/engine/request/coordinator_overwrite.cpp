@@ -128,7 +128,7 @@ void Coordinator::getFromEveryone(GetRequest request, GetCallback done)
     const auto asked = [this, request, deadline,
                         done = std::move(done)](const RequestResult<PriorRead>& read) mutable {
         if (!read)
-            return done(tl::make_unexpected(read.error()));
+            return done(std::unexpected(read.error()));
         if (read->hasReadQuorum && !request.options.quorum && !request.options.primaryQuorum)
             return done(read->found);
         const auto known = m_priorReads.add(request.key, read->found.siblings);
@@ -162,7 +162,7 @@ void Coordinator::askEveryone(const PriorReadOperation::Request& request, MonoTi
                   deadline](std::optional<LargeRequests::Permit> permit) mutable {
         if (!permit) {
             const Error why = tooManyLargeRequests(QStringLiteral("Nothing was read."));
-            return attempt.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+            return attempt.done(std::unexpected(RequestFailure{.error = why, .quorum = {}}));
         }
         const MonoTime now = m_ports.clock.now();
         beginPriorRead(std::move(attempt), now + (deadline - now) / 2, std::move(*permit));
@@ -174,7 +174,7 @@ void Coordinator::beginPriorRead(PriorReadOperation::Request request, MonoTime d
                                  LargeRequests::Permit permit)
 {
     if (std::optional<RequestFailure> refused = validateQuorums(m_ports.peers, request.ofWrite, "w"))
-        return request.done(tl::make_unexpected(std::move(*refused)));
+        return request.done(std::unexpected(std::move(*refused)));
     const wire::RequestId id = m_ids.next();
     const MonoTime now = m_ports.clock.now();
     PriorReadOperation operation(id, m_ports, std::move(request), {now, deadline});

@@ -36,7 +36,7 @@ PutCallback ForwardService::replyingTo(NodeId from, const wire::ForwardRequest& 
             key = request.key,
             needsNoState = request.forwarder.needsNoState](RequestResult<PutResponse>&& result) {
         if (const std::optional<Error> why = m_ports.peers.whyNotToAcknowledge(); why && result)
-            result = tl::make_unexpected(RequestFailure{*why, result->quorum, true});
+            result = std::unexpected(RequestFailure{*why, result->quorum, true});
         if (result && needsNoState)
             result->siblings = crdt::withoutSoleState(key, result->siblings);
         wire::ForwardReply reply = forwardReply(to, result);

@@ -45,20 +45,20 @@ bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& m
 
 } // namespace
 
-tl::expected<void, MissingReason> ForwardedWrites::send(NodeId to, PendingWrite& write,
-                                                        const std::vector<NodeId>& damagedPrimaries)
+std::expected<void, MissingReason> ForwardedWrites::send(NodeId to, PendingWrite& write,
+                                                         const std::vector<NodeId>& damagedPrimaries)
 {
     const wire::RequestId id = m_ids.next();
     const MonoTime now = m_ports.clock.now();
     wire::ForwardRequest message = forwardRequestOf(
         write.request, id, OperationTime::budgetUntil(write.time.deadline, now), m_ports.replica.stamps());
     if (!adaptTo(m_ports.transport.termsWith(to), write.request, message))
-        return tl::make_unexpected(MissingReason::Refused);
+        return std::unexpected(MissingReason::Refused);
     const quint64 subject = wire::subjectOf(message);
     const SendResult result = m_ports.transport.send(to, wire::encode(wire::Message(std::move(message))));
     if (result != SendResult::Queued)
-        return tl::make_unexpected(result == SendResult::NoLink ? MissingReason::Unreachable
-                                                                : MissingReason::Overloaded);
+        return std::unexpected(result == SendResult::NoLink ? MissingReason::Unreachable
+                                                            : MissingReason::Overloaded);
     m_ports.traces.step(write.request.trace, now, {TraceEvent::Forwarded, to});
     m_deadline.watch(write.time.deadline);
     const bool isWhole = write.hasSmallBody();

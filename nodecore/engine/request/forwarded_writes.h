@@ -36,8 +36,8 @@ public:
 
     // Takes over the write; or sends nothing, says why, and leaves the write as it is. Refused: the node's
     // program is too old for this write.
-    [[nodiscard]] tl::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
-                                                         const std::vector<NodeId>& damagedPrimaries = {});
+    [[nodiscard]] std::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
+                                                          const std::vector<NodeId>& damagedPrimaries = {});
     // Hands back the write that the reply answers; or counts the reply as dropped.
     [[nodiscard]] std::optional<Sent> take(NodeId from, const wire::ReplyTo& reply);
     // Tells a coordinator whether the write is still awaited; see late_overwrites.h.

@@ -51,8 +51,8 @@ bool Forwarder::tryForwardAtOnce(PendingWrite& write)
     return usual && send(*usual, write);
 }
 
-tl::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& write,
-                                                  const std::vector<NodeId>& damagedPrimaries)
+std::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& write,
+                                                   const std::vector<NodeId>& damagedPrimaries)
 {
     write.request.forwarder = forwarderViewOf(m_ports.node, m_ports.missed, write.request, to);
     return m_sent.send(to, write, damagedPrimaries);

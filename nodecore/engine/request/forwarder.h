@@ -47,8 +47,8 @@ public:
     bool awaits(NodeId node) const { return m_sent.awaits(node); }
 
 private:
-    [[nodiscard]] tl::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
-                                                         const std::vector<NodeId>& damagedPrimaries = {});
+    [[nodiscard]] std::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
+                                                          const std::vector<NodeId>& damagedPrimaries = {});
     void forwardToFirstAble(PendingWrite&& write, const std::vector<NodeId>& damagedPrimaries = {});
     void beginAnewIfRefusedAsFull(PendingWrite& write);
     void beginAnewAfterStop(PendingWrite&& write);

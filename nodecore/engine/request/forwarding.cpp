@@ -156,10 +156,10 @@ RequestResult<PutResponse> putResultOf(const Key& key, const wire::ForwardReply&
         RequestFailure failure{*reply.error, reportOf(reply), reply.mayExist};
         if (reply.error->code == ErrorCode::PreconditionFailed && set)
             failure.present = std::move(*set);
-        return tl::make_unexpected(std::move(failure));
+        return std::unexpected(std::move(failure));
     }
     if (!set)
-        return tl::make_unexpected(RequestFailure{set.error(), reportOf(reply), true});
+        return std::unexpected(RequestFailure{set.error(), reportOf(reply), true});
     return PutResponse{reply.dot, std::move(*set), reportOf(reply)};
 }
 

@@ -189,7 +189,7 @@ void KeysOperation::answer()
 
 void KeysOperation::fail(RequestFailure failure)
 {
-    std::exchange(m_done, nullptr)(tl::make_unexpected(std::move(failure)));
+    std::exchange(m_done, nullptr)(std::unexpected(std::move(failure)));
 }
 
 } // namespace ringmaster

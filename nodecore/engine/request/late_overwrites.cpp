@@ -100,7 +100,7 @@ RequestResult<void> LateOverwrites::refusal(ErrorCode code) const
 {
     const QString message = u"The write was delayed, and %1 could not confirm that it is still awaited. "
                             "Nothing was written; try again."_s;
-    return tl::make_unexpected(RequestFailure{
+    return std::unexpected(RequestFailure{
         .error = {code, message.arg(m_ports.peers.nameOf(m_ports.peers.self()))}, .quorum = {}});
 }
 

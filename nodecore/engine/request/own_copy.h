@@ -35,7 +35,7 @@ public:
     Result<QByteArray> setIn(const wire::ReadReply& reply) const
     {
         if (reply.error)
-            return tl::make_unexpected(*reply.error);
+            return std::unexpected(*reply.error);
         if (reply.hasDigest && !m_digest)
             return failure(ErrorCode::Malformed,
                            QStringLiteral("it has confirmed a digest that nobody sent"));

@@ -72,7 +72,7 @@ bool PlacementOperation::replied(NodeId from, const wire::ReadReply& reply)
     if (replica == nullptr || reply.to.subject != wire::subjectOf(m_key))
         return false;
     if (reply.error)
-        setCopy(*replica, tl::make_unexpected(*reply.error));
+        setCopy(*replica, std::unexpected(*reply.error));
     else
         setCopy(*replica, reply.set);
     concludeIfComplete();

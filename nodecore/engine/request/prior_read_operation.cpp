@@ -151,8 +151,7 @@ void PriorReadOperation::giveUp(const Error& why)
 {
     m_tally.markUnansweredMissing();
     if (!isAnswered())
-        std::exchange(m_request.done,
-                      nullptr)(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+        std::exchange(m_request.done, nullptr)(std::unexpected(RequestFailure{.error = why, .quorum = {}}));
 }
 
 bool PriorReadOperation::needsMoreAnswers(const SiblingSet& shown) const
@@ -184,7 +183,7 @@ void PriorReadOperation::conclude()
     m_own = {};
     const auto done = std::exchange(m_request.done, nullptr);
     if (std::optional<RequestFailure> why = isComplete() ? std::nullopt : whyNotToWriteUninformed())
-        return done(tl::make_unexpected(std::move(*why)));
+        return done(std::unexpected(std::move(*why)));
     const RequestOptions ofRead = withOwnQuorum({}, m_ports.peers, &Replication::readQuorum);
     const QuorumTally::Needed readQuorum =
         answersNeeded(m_ports.peers.rings(), ofRead, &Replication::readQuorum);

@@ -58,6 +58,6 @@ struct RequestFailure {
 };
 
 template <class T>
-using RequestResult = tl::expected<T, RequestFailure>;
+using RequestResult = std::expected<T, RequestFailure>;
 
 } // namespace ringmaster

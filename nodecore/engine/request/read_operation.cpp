@@ -130,7 +130,7 @@ bool ReadOperation::wasCompared(NodeId node) const
 
 void ReadOperation::addReply(NodeId from, const Result<QByteArray>& held)
 {
-    Result<Reply> reply = held ? decoded(from, *held) : tl::make_unexpected(held.error());
+    Result<Reply> reply = held ? decoded(from, *held) : std::unexpected(held.error());
     if (!reply) {
         const Error& why = reply.error();
         if (why.code == ErrorCode::Damaged && isPrimary(from))
@@ -228,7 +228,7 @@ Result<ReadOperation::Reply> ReadOperation::decoded(NodeId from, const QByteArra
     if (decoded)
         return Reply{from, set, std::move(*decoded)};
     m_ports.replica.integrity().foundDamagedMessage(m_request.key, QStringLiteral("as the answer to a read"));
-    return tl::make_unexpected(decoded.error());
+    return std::unexpected(decoded.error());
 }
 
 SiblingSet ReadOperation::mergedReplies(std::vector<Dot>* contradictions) const
@@ -356,7 +356,7 @@ void ReadOperation::fail(RequestFailure failure)
 {
     m_isStopped = true;
     if (m_done)
-        std::exchange(m_done, nullptr)(tl::make_unexpected(std::move(failure)));
+        std::exchange(m_done, nullptr)(std::unexpected(std::move(failure)));
 }
 
 } // namespace ringmaster

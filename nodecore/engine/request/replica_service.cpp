@@ -122,7 +122,7 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
     if (!request.hintFor)
         return mergeAsPrimary(from, request, answer);
     if (const auto refused = whyNoHintsKept())
-        return answer(tl::make_unexpected(*refused));
+        return answer(std::unexpected(*refused));
     const Result<SiblingSet> sound = SiblingSet::decode(request.key, request.set);
     if (sound && hasLaterWritesOf(from, request, *sound))
         return refuseAsOvertaken(from, request, answer);
@@ -132,14 +132,14 @@ void ReplicaService::handle(NodeId from, const wire::WriteRequest& request)
         return;
     }
     m_ports.replica.integrity().foundDamagedMessage(request.key, QStringLiteral("as a hint"));
-    answer(tl::make_unexpected(sound.error()));
+    answer(std::unexpected(sound.error()));
 }
 
 Result<DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
 {
     const bool isDelta = crdt::isDelta(request.set);
     if (isDelta && m_rebuiltBytes >= maxRebuiltBytesInTurn)
-        return tl::make_unexpected(crdt::needsWholeSet());
+        return std::unexpected(crdt::needsWholeSet());
     Result<DecodedSet> fresh = m_ports.replica.merger().receive(request.key, request.set);
     if (isDelta && fresh && std::exchange(m_rebuiltBytes, m_rebuiltBytes + fresh->bytes.size()) == 0)
         m_ports.timers.startAt(m_ports.clock.now(), [this] { m_rebuiltBytes = 0; });
@@ -149,10 +149,10 @@ Result<DecodedSet> ReplicaService::receive(const wire::WriteRequest& request)
 void ReplicaService::mergeAsPrimary(NodeId from, const wire::WriteRequest& request, Store::WriteDone answer)
 {
     if (const auto refused = whyNotReplica(m_ports.replica.slot(request.key)))
-        return answer(tl::make_unexpected(*refused));
+        return answer(std::unexpected(*refused));
     const Result<DecodedSet> fresh = receive(request);
     if (!fresh)
-        return answer(tl::make_unexpected(fresh.error()));
+        return answer(std::unexpected(fresh.error()));
     if (hasLaterWritesOf(from, request, fresh->set))
         refuseAsOvertaken(from, request, answer);
     else

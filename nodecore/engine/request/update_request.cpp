@@ -24,14 +24,14 @@ Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 ver
     if (!write.content || (!write.isUpdate && !assigned))
         return {};
     if (versionInUse < firstVersionWithCrdts)
-        return tl::make_unexpected(crdt::notFinalized());
+        return std::unexpected(crdt::notFinalized());
     Result<crdt::Update> update =
-        assigned ? crdt::valueFromJson(*assigned, *write.content).map(crdt::Update::assigning)
+        assigned ? crdt::valueFromJson(*assigned, *write.content).transform(crdt::Update::assigning)
                  : crdt::Update::decode(*write.content);
     if (!update)
-        return tl::make_unexpected(update.error());
+        return std::unexpected(update.error());
     if (update->changes.size() > crdt::maxItems && !crdt::isCopy(write.contentType))
-        return tl::make_unexpected(crdt::tooManyItems());
+        return std::unexpected(crdt::tooManyItems());
     update->maxValueBytes = crdt::maxBytesOf(write.contentType, maxValueBytes);
     update->original = std::exchange(write.originalState, {});
     setUpdate(write, *update);

@@ -350,7 +350,7 @@ void WriteOperation::conclude()
 void WriteOperation::fail(RequestFailure failure)
 {
     if (m_done)
-        std::exchange(m_done, nullptr)(tl::make_unexpected(std::move(failure)));
+        std::exchange(m_done, nullptr)(std::unexpected(std::move(failure)));
 }
 
 } // namespace ringmaster

@@ -183,7 +183,7 @@ Result<ExpiryIndex::Page> ExpiryIndex::dueKeys(const QByteArray& after, int most
 {
     const Result<SidePage> found = entriesByTime(m_store, after, most);
     if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
     const QByteArray next = found->next.value_or(QByteArray());
     if (after <= m_emptyUpTo)
         noteEmptyUpTo(found->entries.empty() ? next : found->entries.front().name.left(timeNameBytes));

@@ -167,7 +167,7 @@ Result<void> HintStore::load()
         const Result<std::vector<SideEntry>> entries =
             m_store.sideScan(SideTable::Hints, after, entriesAtOnce);
         if (!entries)
-            return tl::make_unexpected(entries.error());
+            return std::unexpected(entries.error());
         for (const SideEntry& entry : *entries) {
             const Result<Hint> hint = decode(entry);
             if (!hint) {
@@ -255,7 +255,7 @@ Result<HintStore::Hint> HintStore::read(HintNumber number)
 {
     Result<std::optional<QByteArray>> bytes = m_store.side(SideTable::Hints, nameOf(number));
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     const SideEntry entry{nameOf(number), bytes->value_or(QByteArray())};
     Result<Hint> hint = decode(entry);
     const auto known = m_index.find(number);
@@ -332,7 +332,7 @@ void HintStore::keep(NodeId owner, Slot slot, const Key& key, const QByteArray& 
     }
     Result<Hint> hint = mergedWithOlder(owner, key, set);
     if (!hint)
-        return done(tl::make_unexpected(hint.error()));
+        return done(std::unexpected(hint.error()));
     std::optional<HintNumber> older = newestOf(owner, key);
     if (hint->set.size() > maxMergedBytes) {
         // Each of the two sets alone can be stored and delivered.
@@ -377,9 +377,9 @@ Result<HintStore::Hint> HintStore::mergedWithOlder(NodeId owner, const Key& key,
     Result<SiblingSet> merged = SiblingSet::decode(key, hint->set);
     const Result<SiblingSet> incoming = SiblingSet::decode(key, set);
     if (!merged)
-        return tl::make_unexpected(merged.error());
+        return std::unexpected(merged.error());
     if (!incoming)
-        return tl::make_unexpected(incoming.error());
+        return std::unexpected(incoming.error());
     std::vector<Dot> contradictions;
     merged->merge(*incoming, &contradictions);
     if (m_integrity != nullptr)
@@ -399,10 +399,10 @@ Result<SiblingSet> HintStore::heldFor(const Key& key, bool durableOnly)
             continue;
         const Result<Hint> hint = read(number);
         if (!hint)
-            return tl::make_unexpected(hint.error());
+            return std::unexpected(hint.error());
         const Result<SiblingSet> set = SiblingSet::decode(key, hint->set);
         if (!set)
-            return tl::make_unexpected(set.error());
+            return std::unexpected(set.error());
         held.merge(*set); // hints of the same key for several owners come from one set
     }
     return held;
@@ -443,7 +443,7 @@ Result<std::vector<HintStore::Hint>> HintStore::oldest(NodeId owner, size_t most
         if (!hint && hint.error().code == ErrorCode::Damaged)
             continue; // it will be dropped; continue with the others
         if (!hint)
-            return tl::make_unexpected(hint.error());
+            return std::unexpected(hint.error());
         bytes += hint->set.size();
         hints.push_back(std::move(*hint));
     }

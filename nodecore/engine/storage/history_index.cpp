@@ -22,10 +22,10 @@ Result<HistoryIndex> HistoryIndex::of(StoreReader& store, const Key& key)
     HistoryIndex index(QCryptographicHash::hash(key.bytes(), QCryptographicHash::Md5));
     const Result<std::optional<QByteArray>> stored = store.side(SideTable::History, index.m_prefix);
     if (!stored)
-        return tl::make_unexpected(stored.error());
+        return std::unexpected(stored.error());
     if (*stored && index.decode(**stored) && (index.m_isTrusted || index.matches(store)))
         return index;
-    return index.readEntries(store).map([&index] { return std::move(index); });
+    return index.readEntries(store).transform([&index] { return std::move(index); });
 }
 
 QByteArray HistoryIndex::nameFor(const SideEntry& entry)
@@ -93,7 +93,7 @@ Result<void> HistoryIndex::readEntries(StoreReader& store)
     for (QByteArray name = m_prefix; std::ssize(m_items) < HistoryLimits::mostVersions;) {
         const Result<std::vector<SideEntry>> next = store.sideScan(SideTable::History, name, 1);
         if (!next)
-            return tl::make_unexpected(next.error());
+            return std::unexpected(next.error());
         name = next->empty() ? QByteArray() : next->front().name;
         if (!name.startsWith(m_prefix) || name.size() != entryNameBytes)
             break;
@@ -126,7 +126,7 @@ Result<void> HistoryIndex::append(Store& store, WriteBatch& batch, std::vector<Q
     // Any other store would refuse the whole batch for an entry that it cannot read.
     for (size_t i = 0; !isBlind && i < std::min(beyond, held); ++i) {
         if (const auto entry = store.side(SideTable::History, nameOf(m_items[i].number)); !entry)
-            return tl::make_unexpected(entry.error());
+            return std::unexpected(entry.error());
     }
     for (size_t i = 0; i < std::min(beyond, held); ++i)
         batch.remove(SideTable::History, nameOf(m_items[i].number));

@@ -18,7 +18,7 @@ Result<void> ReapRounds::load()
 {
     const auto entry = m_store.side(SideTable::Meta, roundsEntryName.toByteArray());
     if (!entry)
-        return tl::make_unexpected(entry.error());
+        return std::unexpected(entry.error());
     if (!*entry)
         return {};
     ByteReader from(**entry);

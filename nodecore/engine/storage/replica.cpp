@@ -44,7 +44,7 @@ Result<QByteArray> Replica::read(Slot at, const Key& key)
                        QStringLiteral("it is changing its actor, and then repeats its running writes"));
     const Result<std::optional<QByteArray>> held = m_records.store.durableObject(at, key);
     if (!held)
-        return tl::make_unexpected(held.error());
+        return std::unexpected(held.error());
     return *held ? usable(at, key, **held) : QByteArray();
 }
 
@@ -69,7 +69,7 @@ Result<QByteArray> Replica::readWithHints(Slot at, const Key& key)
         if (!set || set->hasValue())
             return held;
     }
-    return tl::make_unexpected(*why);
+    return std::unexpected(*why);
 }
 
 std::optional<QByteArray> Replica::unverifiedCopy(Slot at, const Key& key)
@@ -107,13 +107,13 @@ Result<QByteArray> Replica::ownWithHints(Slot at, const Key& key)
         return own;
     Result<SiblingSet> kept = m_records.hints.durableFor(key);
     if (!kept)
-        return tl::make_unexpected(kept.error());
+        return std::unexpected(kept.error());
     if (kept->isEmpty())
         return own;
     if (!own->isEmpty()) {
         const Result<SiblingSet> set = SiblingSet::decode(key, *own);
         if (!set)
-            return tl::make_unexpected(set.error());
+            return std::unexpected(set.error());
         std::vector<Dot> contradictions;
         kept->merge(*set, &contradictions);
         m_records.integrity.foundContradictions(key, contradictions);
@@ -133,10 +133,10 @@ Result<Replica::HeldHashes> Replica::heldHashes(const Key& key)
     const Slot at = slot(key);
     const auto durable = m_records.store.durableObject(at, key);
     if (!durable)
-        return tl::make_unexpected(durable.error());
+        return std::unexpected(durable.error());
     const auto latest = m_records.store.latestObject(at, key);
     if (!latest)
-        return tl::make_unexpected(latest.error());
+        return std::unexpected(latest.error());
     HeldHashes hashes;
     if (*durable)
         hashes.durable = recordHash(key, **durable);

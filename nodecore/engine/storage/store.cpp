@@ -16,7 +16,7 @@ Result<ObjectPage> StoreReader::scanPrefix(const PrefixScan& wanted)
 
 Result<SidePage> StoreReader::sidePage(SideTable table, const QByteArray& after, int max)
 {
-    return sideScan(table, after, max).map([max](std::vector<SideEntry> entries) {
+    return sideScan(table, after, max).transform([max](std::vector<SideEntry> entries) {
         const auto next = std::ssize(entries) < max ? std::nullopt : std::optional(entries.back().name);
         return SidePage{std::move(entries), next};
     });

@@ -195,14 +195,14 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
 
 Result<std::vector<PastVersion>> VersionHistory::of(const Key& key) const
 {
-    const auto names = HistoryIndex::of(m_store, key).map(&HistoryIndex::names);
+    const auto names = HistoryIndex::of(m_store, key).transform(&HistoryIndex::names);
     if (!names)
-        return tl::make_unexpected(names.error());
+        return std::unexpected(names.error());
     std::vector<PastVersion> versions;
     for (auto name = names->rbegin(); name != names->rend(); ++name) {
         const Result<std::optional<QByteArray>> entry = m_store.side(SideTable::History, *name);
         if (!entry)
-            return tl::make_unexpected(entry.error());
+            return std::unexpected(entry.error());
         std::optional<PastVersion> past = decoded(entry->value_or(QByteArray()));
         // A write that is repeated under another actor supersedes the same versions again.
         const auto isKnown = [&](const PastVersion& other) { return other.version.dot == past->version.dot; };

@@ -31,7 +31,7 @@ struct Call {
 using CallPtr = std::shared_ptr<Call>;
 
 // Adds to the error what has become of a write.
-inline tl::unexpected<RequestFailure> failureOf(const Call& call, Error why)
+inline std::unexpected<RequestFailure> failureOf(const Call& call, Error why)
 {
     if (call.mayExist && call.request.idempotencyId.isEmpty())
         why.message += QStringLiteral(" The write may still take effect. A read does not end the doubt.");
@@ -40,8 +40,7 @@ inline tl::unexpected<RequestFailure> failureOf(const Call& call, Error why)
                                       "id. A read does not end the doubt.");
     else if (call.kind == Call::Kind::Write)
         why.message += QStringLiteral(" This request has written nothing.");
-    return tl::make_unexpected(
-        RequestFailure{.error = std::move(why), .quorum = {}, .mayExist = call.mayExist});
+    return std::unexpected(RequestFailure{.error = std::move(why), .quorum = {}, .mayExist = call.mayExist});
 }
 
 } // namespace ringmaster::strict

@@ -48,7 +48,7 @@ Result<Decision::Outcome> Decision::attempt(const Key& key, const Prepared& prep
 {
     Result<Register> state = Register::decode(key, prepared.latest.set);
     if (!state)
-        return tl::make_unexpected(state.error());
+        return std::unexpected(state.error());
     const quint64 found = state->version();
     const bool hasExpired = state->expire(clocks);
     Result<Outcome> outcome = answerCalls(*state, prepared, self, clocks);
@@ -73,7 +73,7 @@ Result<Decision::Outcome> Decision::attemptOnOrdinary(const Key& key, const Prep
 {
     Result<OrdinaryRegister> state = OrdinaryRegister::decode(key, prepared.latest.set, author);
     if (!state)
-        return tl::make_unexpected(state.error());
+        return std::unexpected(state.error());
     const quint64 found = state->version();
     Result<Outcome> outcome = answerCalls(*state, prepared, author.id, clocks);
     if (!outcome || (state->version() == found && prepared.latest.isChosen && !isInDoubt()))

@@ -131,13 +131,13 @@ Result<ProposalContents> contentsOfProposal(const Key& key, const QByteArray& se
 {
     Result<SiblingSet> siblings = SiblingSet::decode(key, set);
     if (!siblings)
-        return tl::make_unexpected(siblings.error());
+        return std::unexpected(siblings.error());
     const auto with = [&](Lineage lineage) {
         return ProposalContents{.decoded = {set, *std::move(siblings)}, .lineage = std::move(lineage)};
     };
     for (const Sibling& version : siblings->allSiblings()) {
         if (version.dot.actor == strictActor || isMajorityActor(version.dot.actor))
-            return Lineage::in(version.metadata).map(with);
+            return Lineage::in(version.metadata).transform(with);
     }
     if (SiblingSet::counterIn(set, ballotActor, lastMajorityActor) == 0)
         return failure(ErrorCode::Damaged, QStringLiteral("The proposal has no number."));

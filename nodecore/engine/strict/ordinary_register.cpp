@@ -57,14 +57,14 @@ Result<OrdinaryRegister> OrdinaryRegister::decode(const Key& key, QByteArrayView
         return state;
     Result<SiblingSet> siblings = SiblingSet::decode(key, set);
     if (!siblings)
-        return tl::make_unexpected(siblings.error());
+        return std::unexpected(siblings.error());
     state.m_set = *std::move(siblings);
     const std::vector<Sibling> all = state.m_set.allSiblings();
     const auto decided = std::ranges::find(all, Dot{author.actor, state.version()}, &Sibling::dot);
     Result<Lineage> lineage =
         decided == all.end() ? Lineage::lostUpTo(state.version()) : Lineage::in(decided->metadata);
     if (!lineage)
-        return tl::make_unexpected(lineage.error());
+        return std::unexpected(lineage.error());
     state.m_lineage = *std::move(lineage);
     return state;
 }
@@ -107,11 +107,11 @@ RequestResult<PutResponse> OrdinaryRegister::apply(const PutRequest& write, quin
     SiblingSet present = shown(clocks);
     if (!isMet(write.precondition, present, write.context, write.contextExpiry) ||
         isRenewedSince(write.seenRenewal, present))
-        return tl::make_unexpected(
+        return std::unexpected(
             RequestFailure{.error = {ErrorCode::PreconditionFailed, describeFailed(write.precondition)},
                            .quorum = {},
                            .present = std::move(present)});
-    return change(write, receipt, clocks).map_error([](Error why) {
+    return change(write, receipt, clocks).transform_error([](Error why) {
         return RequestFailure{.error = std::move(why), .quorum = {}};
     });
 }
@@ -126,7 +126,7 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
     // The other conditions have waited for the very state that they replace.
     if (write.precondition == Precondition::Present && !edit.isUpdate &&
         m_author->stamps.isOvertaken(edit.began, m_set.lastOverwrite()))
-        return tl::make_unexpected(overtakenWrite());
+        return std::unexpected(overtakenWrite());
     followRenewal(edit, m_set, clocks.reached());
     if (edit.keepsExpiry)
         edit.metadata = asHeirOf(edit.metadata, shown(clocks), receipt.version);
@@ -148,7 +148,7 @@ Result<PutResponse> OrdinaryRegister::change(const PutRequest& write, const wire
         const Result<crdt::Written> state = crdt::write(
             std::move(edit), next, m_key, [minter](const VersionVector&) { return minter; }, written.at);
         if (!state)
-            return tl::make_unexpected(state.error());
+            return std::unexpected(state.error());
         written = *state;
     } else {
         written.dot =
@@ -170,7 +170,7 @@ RequestResult<PutResponse> OrdinaryRegister::repeat(const PutRequest& write, con
                                                     const Clocks& clocks) const
 {
     if (!isReceiptFor(receipt, write))
-        return tl::make_unexpected(idempotencyIdReused());
+        return std::unexpected(idempotencyIdReused());
     PutResponse response{.dot = {m_author->actor, receipt.version}, .siblings = shown(clocks), .quorum = {}};
     if (write.isUpdate || std::ranges::count(m_set.allSiblings(), response.dot, &Sibling::dot) > 0)
         return response;

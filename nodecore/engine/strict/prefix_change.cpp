@@ -59,7 +59,7 @@ void PrefixChange::begin(const StrictPrefixes& wanted, Done done)
     if (wanted == settings.strict && !settings.nextStrict)
         return done({});
     if (const std::optional<Error> why = objection())
-        return done(tl::make_unexpected(*why));
+        return done(std::unexpected(*why));
     m_request = Request{wanted, std::move(done)};
     ++settings.version;
     settings.nextStrict = wanted;
@@ -173,7 +173,7 @@ void PrefixChange::scanned(const PrefixScan& step, const Result<ObjectPage>& pag
     const auto isInTheWay = [&settings](const ObjectRecord& record) {
         return record.live && settings.changesKindOf(record.key.bytes()) &&
                !settings.strict.covers(record.key.bytes()) &&
-               SiblingSet::decode(record.key, record.bytes).map(isPresent).value_or(true);
+               SiblingSet::decode(record.key, record.bytes).transform(isPresent).value_or(true);
     };
     if (!page || std::ranges::any_of(page->records, isInTheWay))
         return reach(PrefixStage::HasKeys);
@@ -227,7 +227,7 @@ void PrefixChange::answerIfOver()
     const Request request = std::move(*m_request);
     m_request.reset();
     if (m_ports.membership.settings().strict != request.wanted)
-        return request.done(tl::make_unexpected(request.failure.value_or(
+        return request.done(std::unexpected(request.failure.value_or(
             nothingChanged(ErrorCode::Conflict,
                            u"Another change of the settings came first, or they could not be stored."_s))));
     m_ports.log.write({Severity::Info,

@@ -389,9 +389,9 @@ void Proposer::answerReads()
             hasExpired = state.expire(clocks);
         return state.shown(clocks);
     };
-    const Result<SiblingSet> shown = m_isOrdinary
-                                         ? OrdinaryRegister::decode(m_key, set, authorOf(m_context)).map(show)
-                                         : Register::decode(m_key, set).map(show);
+    const Result<SiblingSet> shown =
+        m_isOrdinary ? OrdinaryRegister::decode(m_key, set, authorOf(m_context)).transform(show)
+                     : Register::decode(m_key, set).transform(show);
     if (!shown)
         return failAll(shown.error());
     if (m_prepared.latest.isChosen && !hasExpired) {
@@ -429,7 +429,7 @@ void Proposer::propose()
     for (const CallPtr& call : m_decision.calls) {
         auto late = refusalIfLate(call->request, m_ports.timers, m_ports.clock.now());
         if (late && call->kind == Call::Kind::Write && !call->mayExist)
-            answer(*call, tl::make_unexpected(std::move(*late)));
+            answer(*call, std::unexpected(std::move(*late)));
         else if (late && call->kind == Call::Kind::Write)
             fail(*call, {ErrorCode::Unavailable, u"This node has stood still during the decision."_s});
     }

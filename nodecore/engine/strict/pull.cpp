@@ -114,7 +114,7 @@ void Pull::store(const wire::PullReply& page, const std::function<void(bool)>& d
     };
     for (const auto& [key, ballot, isChosen, set] : page.items) {
         if (const Result<ProposalContents> contents = contentsOfProposal(key, set); !contents)
-            written(tl::make_unexpected(contents.error()));
+            written(std::unexpected(contents.error()));
         else
             m_voter.votes.copy(key, {ballot, isChosen, set}, contents->decoded, written);
     }

@@ -27,9 +27,9 @@ crdt::Update outcomeOf(const PutRequest& write, const wire::Receipt& receipt)
     return update;
 }
 
-tl::unexpected<RequestFailure> refusal(Error why, std::optional<SiblingSet> present = {})
+std::unexpected<RequestFailure> refusal(Error why, std::optional<SiblingSet> present = {})
 {
-    return tl::make_unexpected(
+    return std::unexpected(
         RequestFailure{.error = std::move(why), .quorum = {}, .present = std::move(present)});
 }
 
@@ -49,7 +49,7 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
         return state;
     const Result<SiblingSet> siblings = SiblingSet::decode(key, set);
     if (!siblings)
-        return tl::make_unexpected(siblings.error());
+        return std::unexpected(siblings.error());
     state.m_replaced = siblings->context();
     for (const Sibling& sibling : siblings->allSiblings()) {
         if (sibling.dot.actor != strictActor) {
@@ -66,7 +66,7 @@ Result<Register> Register::decode(const Key& key, QByteArrayView set)
         state.m_hasExpired = hasExpiredMark(sibling.metadata);
         Result<Lineage> lineage = Lineage::in(sibling.metadata);
         if (!lineage)
-            return tl::make_unexpected(lineage.error());
+            return std::unexpected(lineage.error());
         state.m_lineage = *std::move(lineage);
     }
     return state;
@@ -158,7 +158,7 @@ Result<void> Register::change(const PutRequest& write, wire::Receipt& receipt, c
             .and_then([&](const crdt::Update& wanted) { return update(write, wanted, receipt, clocks); });
     const Result<qint64> sum = write.increment ? sumWith(*write.increment) : 0;
     if (!sum)
-        return tl::make_unexpected(sum.error());
+        return std::unexpected(sum.error());
     receipt.sum = *sum;
     assign(write, receipt, clocks);
     return {};
@@ -171,10 +171,10 @@ Result<void> Register::update(const PutRequest& write, const crdt::Update& updat
     const bool continues = m_value && update.scope != crdt::Update::Scope::Whole;
     std::optional<crdt::State> state = continues ? crdt::State::decode(*m_value) : crdt::State();
     if (!state || (continues && !m_label))
-        return tl::make_unexpected(crdt::wrongType(std::nullopt, update.type));
+        return std::unexpected(crdt::wrongType(std::nullopt, update.type));
     Result<QByteArray> next = crdt::updated(*state, update, {strictActor, receipt.version});
     if (!next)
-        return tl::make_unexpected(next.error());
+        return std::unexpected(next.error());
     if (const auto first =
             std::ranges::find(update.changes, crdt::Change::Verb::Increment, &crdt::Change::verb);
         first != update.changes.end())
@@ -230,7 +230,7 @@ RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire:
                                             const Clocks& clocks) const
 {
     if (!isReceiptFor(receipt, write))
-        return tl::make_unexpected(idempotencyIdReused());
+        return std::unexpected(idempotencyIdReused());
     if (receipt.version == m_version && !m_hasExpired)
         return response(clocks);
     Register then(m_key);

@@ -25,7 +25,7 @@ RequestResult<PutResponse> failureAtLeader(const Ports& ports, const Call& call,
                          ports.peers.nameOf(leader),
                          ports.isStrict(call.request.key) ? u"strict key"_s : u"key"_s, whatHappened)});
     const size_t primaries = ports.peers.ring().preferenceList(ports.replica.slot(call.request.key)).size();
-    QuorumReport& report = failed.value().quorum;
+    QuorumReport& report = failed.error().quorum;
     report.n = static_cast<int>(primaries);
     report.needed = majorityOf(primaries);
     report.coordinator = leader;

@@ -160,7 +160,7 @@ void StrictKeys::get(GetRequest request, GetCallback done)
            .trace = request.trace,
            .needsMajority = request.needsMajority},
           [done = std::move(done)](RequestResult<PutResponse> result) {
-              done(std::move(result).map([](PutResponse&& read) {
+              done(std::move(result).transform([](PutResponse&& read) {
                   return GetResponse{std::move(read.siblings), std::move(read.quorum)};
               }));
           });
@@ -215,7 +215,7 @@ void StrictKeys::leadIfAwaited(CallPtr call)
         if (confirmed)
             lead(call);
         else
-            call->done(tl::make_unexpected(confirmed.error()));
+            call->done(std::unexpected(confirmed.error()));
     });
 }
 
@@ -240,7 +240,7 @@ void StrictKeys::propose(CallPtr call)
     if (call->kind != Call::Kind::Settle &&
         (settings.strict.covers(key.bytes()) == call->request.needsMajority ||
          settings.changesKindOf(key.bytes())))
-        return call->done(tl::make_unexpected(RequestFailure{.error = keyChangesItsKind(), .quorum = {}}));
+        return call->done(std::unexpected(RequestFailure{.error = keyChangesItsKind(), .quorum = {}}));
     if (const std::optional<Error> why = whyNotToLead(*call))
         return call->done(failureOf(*call, *why));
     m_heldBytes += bytesHeldBy(*call);

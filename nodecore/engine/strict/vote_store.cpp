@@ -27,7 +27,7 @@ Result<QByteArrayList> VoteStore::load()
     for (QByteArray after;;) {
         const auto page = m_ports.store.sideScan(SideTable::Votes, after, pageSize);
         if (!page)
-            return tl::make_unexpected(page.error());
+            return std::unexpected(page.error());
         if (page->empty())
             return damaged;
         for (const SideEntry& entry : *page) {
@@ -75,7 +75,7 @@ Result<Proposal> VoteStore::latest(const Key& key) const
 {
     const Result<QByteArray> copy = m_ports.replica.read(key);
     if (!copy)
-        return tl::make_unexpected(copy.error());
+        return std::unexpected(copy.error());
     Proposal chosen{.ballot = numberIn(key, *copy), .set = *copy};
     const auto found = m_votes.find(key);
     if (found == m_votes.end() || found->second.proposal.ballot <= chosen.ballot)

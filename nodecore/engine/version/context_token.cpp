@@ -47,7 +47,7 @@ QByteArray sealedBytes(const Key& key, QByteArrayView body)
     return to.take();
 }
 
-tl::unexpected<Error> malformed(const char16_t* what)
+std::unexpected<Error> malformed(const char16_t* what)
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("%1 Nothing was written. Read the key again and send the context of that "
@@ -55,7 +55,7 @@ tl::unexpected<Error> malformed(const char16_t* what)
                        .arg(QString::fromUtf16(what)));
 }
 
-tl::unexpected<Error> newer(quint8 format)
+std::unexpected<Error> newer(quint8 format)
 {
     return failure(
         ErrorCode::Newer,
@@ -145,10 +145,10 @@ Result<ClientContext> decodeClientContext(QByteArrayView token, const Key& key, 
         return ClientContext{};
     const Result<QByteArray> bytes = bytesOf(token);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     const Result<QByteArray> body = openedBody(*bytes, key, secrets);
     if (!body)
-        return tl::make_unexpected(body.error());
+        return std::unexpected(body.error());
 
     // A node of this cluster has written the rest, but the lengths are checked nevertheless.
     ByteReader from(QByteArrayView(*body).sliced(1 + fingerprintBytes + 4));
@@ -174,7 +174,7 @@ Result<ClientContext> decodeClientContext(QByteArrayView token, const Key& key, 
 
 Result<VersionVector> decodeContextToken(QByteArrayView token, const Key& key, const ClusterSecrets& secrets)
 {
-    return decodeClientContext(token, key, secrets).map([](ClientContext context) {
+    return decodeClientContext(token, key, secrets).transform([](ClientContext context) {
         return std::move(context.seen);
     });
 }

@@ -120,7 +120,7 @@ Result<void> stamp(Edit& edit, const SiblingSet& siblings, HybridClock& clock)
     } else if (edit.replacesAll && !edit.isUpdate) {
         const Stamp seen = siblings.lastOverwrite();
         if (clock.isOvertaken(edit.began, seen))
-            return tl::make_unexpected(overtakenWrite());
+            return std::unexpected(overtakenWrite());
         own = clock.stampFor(edit.began, seen);
     }
     if (own != 0)

@@ -350,7 +350,7 @@ Result<SiblingSet> SiblingSet::decodeForRepair(const Key& key, QByteArrayView by
     std::optional<SiblingSet> set =
         bytes.startsWith(marker) ? Codec::read(key, bytes) : Codec::readOld(key, bytes);
     if (!set)
-        return tl::make_unexpected(damage(bytes));
+        return std::unexpected(damage(bytes));
     return std::move(*set);
 }
 
@@ -358,7 +358,7 @@ Result<SiblingSet> SiblingSet::decode(const Key& key, QByteArrayView bytes)
 {
     Result<SiblingSet> set = decodeForRepair(key, bytes);
     if (set && !set->isSound())
-        return tl::make_unexpected(damage(bytes));
+        return std::unexpected(damage(bytes));
     return set;
 }
 

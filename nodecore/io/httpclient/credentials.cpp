@@ -26,7 +26,7 @@ Result<QList<QSslCertificate>> sslCertificatesIn(const QString& path)
 {
     const Result<QByteArray> pem = readPemFile(path);
     if (!pem)
-        return tl::make_unexpected(pem.error());
+        return std::unexpected(pem.error());
     const QList<QSslCertificate> certificates = QSslCertificate::fromData(*pem);
     if (certificates.isEmpty())
         return failure(ErrorCode::Malformed, u"%1 holds no certificate in PEM format."_s.arg(path));
@@ -38,7 +38,7 @@ bool isPastExpiry(const QSslCertificate& certificate)
     return certificate.expiryDate() < QDateTime::currentDateTimeUtc();
 }
 
-tl::unexpected<Error> expiredFile(const QString& path, const QSslCertificate& certificate)
+std::unexpected<Error> expiredFile(const QString& path, const QSslCertificate& certificate)
 {
     return failure(
         ErrorCode::Malformed,
@@ -51,7 +51,7 @@ Result<QSslKey> keyInFile(const QString& path, const QSslCertificate& certificat
 {
     const Result<QByteArray> pem = readPemFile(path);
     if (!pem)
-        return tl::make_unexpected(pem.error());
+        return std::unexpected(pem.error());
     const std::unique_ptr<BIO, decltype(&BIO_free)> source(
         BIO_new_mem_buf(pem->constData(), static_cast<int>(pem->size())), BIO_free);
     const auto noPassphrase = [](char*, int, int, void*) { return -1; };
@@ -71,10 +71,10 @@ Result<void> trustAuthority(QSslConfiguration& tls, const QString& path)
 {
     const auto authorities = sslCertificatesIn(path);
     if (!authorities)
-        return tl::make_unexpected(authorities.error());
+        return std::unexpected(authorities.error());
     if (std::ranges::all_of(*authorities, isPastExpiry))
         return expiredFile(path, authorities->first());
-    return readPemFile(path).map(
+    return readPemFile(path).transform(
         [&tls](const QByteArray& pem) { tls.setCaCertificates(trustAnchorsIn(pem)); });
 }
 
@@ -90,12 +90,12 @@ Result<void> presentCertificate(QSslConfiguration& tls, const CredentialFiles& f
 {
     const auto chain = sslCertificatesIn(files.certificate);
     if (!chain)
-        return tl::make_unexpected(chain.error());
+        return std::unexpected(chain.error());
     if (isPastExpiry(chain->first()))
         return expiredFile(files.certificate, chain->first());
     const auto key = keyInFile(keyFileOf(files), chain->first());
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     tls.setLocalCertificateChain(*chain);
     tls.setPrivateKey(*key);
     return {};
@@ -118,16 +118,16 @@ Result<SharedCredentials> Credentials::load(const CredentialFiles& files, const 
     credentials.m_authorization = authorization;
     if (!files.authority.isEmpty()) {
         if (const auto trusted = trustAuthority(credentials.m_tls, files.authority); !trusted)
-            return tl::make_unexpected(trusted.error());
+            return std::unexpected(trusted.error());
         const auto revoked = revokedKeysInFile(files.authority);
         if (!revoked)
-            return tl::make_unexpected(revoked.error());
+            return std::unexpected(revoked.error());
         credentials.m_hasAuthority = true;
         credentials.m_revokedKeys = *revoked;
     }
     if (!files.certificate.isEmpty()) {
         if (const auto presented = presentCertificate(credentials.m_tls, files); !presented)
-            return tl::make_unexpected(presented.error());
+            return std::unexpected(presented.error());
     }
     return std::make_shared<const Credentials>(std::move(credentials));
 }
@@ -135,7 +135,7 @@ Result<SharedCredentials> Credentials::load(const CredentialFiles& files, const 
 Result<SharedCredentials> Credentials::ofNode(const TlsFiles& own, const QString& member)
 {
     return load({.authority = own.authority, .certificate = own.certificate, .key = own.key})
-        .map([&member](const SharedCredentials& loaded) {
+        .transform([&member](const SharedCredentials& loaded) {
             Credentials credentials = *loaded;
             credentials.m_member = member;
             return std::make_shared<const Credentials>(std::move(credentials));

@@ -108,7 +108,7 @@ void NodeConnection::fail(const NodeFailure& failure)
     m_timer.stop();
     m_socket->abort();
     if (done)
-        done(tl::make_unexpected(failure));
+        done(std::unexpected(failure));
 }
 
 void NodeConnection::finish(NodeResult result)

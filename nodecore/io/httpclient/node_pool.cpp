@@ -27,8 +27,7 @@ void NodePool::refuse(const QString& reason, Done done)
 {
     const NodeFailure failure{NodeFailure::Kind::NotConnected, reason};
     QMetaObject::invokeMethod(
-        this, [done = std::move(done), failure] { done(tl::make_unexpected(failure)); },
-        Qt::QueuedConnection);
+        this, [done = std::move(done), failure] { done(std::unexpected(failure)); }, Qt::QueuedConnection);
 }
 
 NodeConnection* NodePool::idleConnection(const QUrl& node, Node& to)

@@ -8,7 +8,7 @@
 #include <QString>
 #include <QUrl>
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster {
 
@@ -61,6 +61,6 @@ struct NodeFailure {
     TlsProblem tls = TlsProblem::None; // only with NotConnected
 };
 
-using NodeResult = tl::expected<NodeAnswer, NodeFailure>;
+using NodeResult = std::expected<NodeAnswer, NodeFailure>;
 
 } // namespace ringmaster

@@ -54,7 +54,7 @@ void forwardSignalsTo(int socket)
     }
 }
 
-tl::unexpected<Error> guardNotStarted()
+std::unexpected<Error> guardNotStarted()
 {
     const QString why = qt_error_string(errno);
     return failure(ErrorCode::Unavailable, u"The command cannot be started: %1."_s.arg(why));

@@ -110,10 +110,10 @@ Result<void> PeerTransport::listen(const QString& address)
 {
     const auto wanted = HostPort::parse(address);
     if (!wanted)
-        return tl::make_unexpected(wanted.error());
+        return std::unexpected(wanted.error());
     const auto resolved = wanted->resolved();
     if (!resolved)
-        return tl::make_unexpected(resolved.error());
+        return std::unexpected(resolved.error());
     if (!m_impl->listener.listen(*resolved, wanted->port))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("Cannot accept peers on %1: %2. If another node uses this address, "

@@ -12,11 +12,11 @@ Result<std::unique_ptr<DiskReader>> DiskReader::on(std::unique_ptr<Connection> c
     Connection& shared = *connection;
     Result<std::unique_ptr<KeyedReader>> rows = KeyedReader::on(std::move(connection));
     if (!rows)
-        return tl::make_unexpected(rows.error());
+        return std::unexpected(rows.error());
     std::unique_ptr<DiskReader> made(new DiskReader(std::move(*rows), shared));
     Result<segments::Manifest> manifest = segments::loadManifest(made->m_blobs);
     if (!manifest)
-        return tl::make_unexpected(manifest.error());
+        return std::unexpected(manifest.error());
     made->m_manifest = std::make_shared<segments::SharedManifest>(std::move(*manifest));
     return made;
 }

@@ -76,7 +76,7 @@ Result<std::optional<Row>> DiskScan::next()
         if (Result<void> begun =
                 m_disk.rows.beginScan(m_first, m_after ? &*m_after : nullptr, m_last, m_prefix);
             !begun)
-            return tl::make_unexpected(begun.error());
+            return std::unexpected(begun.error());
         m_isInRows = true;
     }
     return m_disk.rows.nextRow();
@@ -111,12 +111,12 @@ Result<std::optional<Row>> DiskScan::nextInSegments()
         }
         const Result<bool> hasMore = m_cursor->advance();
         if (!hasMore)
-            return tl::make_unexpected(hasMore.error());
+            return std::unexpected(hasMore.error());
         if (!*hasMore) {
             m_cursor.reset();
             ++m_stripe;
         } else if (const segments::Entry& entry = m_cursor->newest(); entry.present) {
-            return m_disk.blobs.valueOf(entry).map([&entry](Value value) {
+            return m_disk.blobs.valueOf(entry).transform([&entry](Value value) {
                 return std::optional(Row{entry.place.area, entry.place.name.toByteArray(), std::move(value)});
             });
         } else if (++m_markers > markersBeforeLeaps && isSlot(entry.place.area) &&

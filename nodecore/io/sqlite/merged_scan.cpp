@@ -42,7 +42,7 @@ Result<void> MergedScan::readRow()
 {
     Result<std::optional<Row>> row = m_disk.next();
     if (!row)
-        return tl::make_unexpected(row.error());
+        return std::unexpected(row.error());
     m_row = std::move(*row);
     return {};
 }
@@ -57,7 +57,7 @@ Result<std::optional<Row>> MergedScan::next(Absent absent)
             found = std::move(m_row);
         if (order <= 0) {
             if (Result<void> read = readRow(); !read)
-                return tl::make_unexpected(read.error());
+                return std::unexpected(read.error());
         }
         if (order >= 0) {
             const Memtable::Entry& entry = *m_entry;
@@ -81,7 +81,7 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
     while (begun) {
         Result<std::optional<Row>> row = next();
         if (!row)
-            return tl::make_unexpected(row.error());
+            return std::unexpected(row.error());
         if (!*row)
             return page;
         const bool full = static_cast<int>(page.records.size()) >= maxRecords || bytes >= maxBytes;
@@ -99,18 +99,18 @@ Result<ObjectPage> MergedScan::page(const PrefixScan& wanted)
         page.records.push_back({Slot{static_cast<quint16>(found.area)}, std::move(*key),
                                 std::move(found.value.bytes), found.value.live});
     }
-    return tl::make_unexpected(begun.error());
+    return std::unexpected(begun.error());
 }
 
 Result<std::vector<SideEntry>> MergedScan::sideEntries(SideTable table, const QByteArray& after, int max)
 {
     std::vector<SideEntry> entries;
     if (Result<void> begun = begin(table, after); !begun)
-        return tl::make_unexpected(begun.error());
+        return std::unexpected(begun.error());
     while (static_cast<int>(entries.size()) < max) {
         Result<std::optional<Row>> row = next();
         if (!row)
-            return tl::make_unexpected(row.error());
+            return std::unexpected(row.error());
         if (!*row)
             break;
         entries.push_back({std::move((*row)->name), std::move((*row)->value.bytes)});
@@ -121,14 +121,14 @@ Result<std::vector<SideEntry>> MergedScan::sideEntries(SideTable table, const QB
 Result<SidePage> MergedScan::sidePage(SideTable table, const QByteArray& after, int max)
 {
     if (Result<void> begun = begin(table, after); !begun)
-        return tl::make_unexpected(begun.error());
+        return std::unexpected(begun.error());
     SidePage page;
     int presentLeft = max;
     int absentLeft = std::max(absentPerPage, max);
     while (!page.next) {
         Result<std::optional<Row>> row = next(Absent::Returned);
         if (!row)
-            return tl::make_unexpected(row.error());
+            return std::unexpected(row.error());
         if (!*row)
             break;
         int& left = (*row)->value.present ? presentLeft : absentLeft;
@@ -143,11 +143,11 @@ Result<SidePage> MergedScan::sidePage(SideTable table, const QByteArray& after, 
 Result<SlotSummary> MergedScan::summaryWithout(Area slot, const QByteArray& key)
 {
     if (Result<void> begun = begin(slot, nullptr, slot); !begun)
-        return tl::make_unexpected(begun.error());
+        return std::unexpected(begun.error());
     for (SlotSummary summary;;) {
         const Result<std::optional<Row>> row = next();
         if (!row)
-            return tl::make_unexpected(row.error());
+            return std::unexpected(row.error());
         if (!*row)
             return summary;
         if ((*row)->name != key)

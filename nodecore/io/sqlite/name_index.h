@@ -6,10 +6,10 @@
 #pragma once
 
 #include "nodecore/engine/version/checksum.h"
+#include "nodecore/io/sqlite/btree_map.h"
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/name_key.h"
 
-#include <absl/container/btree_map.h>
 #include <algorithm>
 #include <array>
 #include <memory>

@@ -108,17 +108,17 @@ Result<OpenedDatabase> checkAndLoad(const SqliteStoreOptions& options, const Sto
     Result<std::unique_ptr<Connection>> connection =
         Connection::open(paths.database, Connection::Access::ReadOnly);
     if (!connection)
-        return tl::make_unexpected(connection.error());
+        return std::unexpected(connection.error());
     if (QFileInfo(paths.database).size() <= options.checkUpToBytes) {
         if (Result<void> sound = checkPages(**connection); !sound)
-            return tl::make_unexpected(sound.error());
+            return std::unexpected(sound.error());
     }
     Result<LoadedStore> loaded = loadStore(**connection, paths.sheets);
     if (!loaded)
-        return tl::make_unexpected(loaded.error());
+        return std::unexpected(loaded.error());
     Result<Examination> found = examine(**connection, *loaded, CommitMark::read(paths.commit), lastEnd);
     if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
     if (!found->contradiction.isEmpty())
         return failure(
             ErrorCode::Damaged,
@@ -162,27 +162,26 @@ Result<OpenedDatabase> openDatabase(const SqliteStoreOptions& options, const Sto
                                     const OpenMark& mark)
 {
     if (Result<void> made = makeFolder(paths.directory); !made)
-        return tl::make_unexpected(made.error());
+        return std::unexpected(made.error());
     // Take the lock before touching the database. POSIX releases SQLite's locks when any descriptor of the
     // file in the same process is closed, so two stores must never open the same file.
     Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     // The log and the database file use three eighths of the reserve (volume_room.h), the rest uses little.
     auto reserve = std::make_unique<ReserveFile>(paths.reserve, options.reserveBytes / 2);
     const OpenMark::State lastEnd = mark.state();
     const bool hasLostLog = hasLostItsLog(paths, mark);
     if (Result<void> there = findOrMakeDatabase(options, paths); !there)
-        return tl::make_unexpected(there.error());
+        return std::unexpected(there.error());
     // Record the loss now, because the first connection creates an empty log.
     const Result<void> secured = hasLostLog ? mark.invalidate() : secureLog(paths.log);
     if (!secured)
-        return tl::make_unexpected(secured.error());
+        return std::unexpected(secured.error());
 
     Result<OpenedDatabase> opened = checkAndLoad(options, paths, lastEnd);
     if (!opened)
-        return tl::make_unexpected(hasLostLog ? refusalWithoutLog(opened.error(), paths, mark)
-                                              : opened.error());
+        return std::unexpected(hasLostLog ? refusalWithoutLog(opened.error(), paths, mark) : opened.error());
     opened->lock = std::move(*lock);
     opened->reserve = std::move(reserve);
     opened->hasLostLog = hasLostLog;

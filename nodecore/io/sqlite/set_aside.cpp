@@ -102,7 +102,7 @@ Result<QString> setStoreAside(const QString& directory)
     const StorePaths paths(directory);
     const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     QString folder = folderFor(paths);
     if (!QDir().mkpath(folder))
         return failure(ErrorCode::Unavailable,
@@ -111,7 +111,7 @@ Result<QString> setStoreAside(const QString& directory)
         .and_then([&] { return syncFolder(paths.directory); })
         .and_then([&] { return moveInto(folder, filesOf(paths)); })
         .and_then([&] { return removeUnfinishedMark(folder); })
-        .map([&] { return folder; });
+        .transform([&] { return folder; });
 }
 
 Result<void> undoInterruptedSetAside(const QString& directory)
@@ -122,15 +122,15 @@ Result<void> undoInterruptedSetAside(const QString& directory)
         return {};
     const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     if (!isInterrupted())
         return {}; // the last holder of the lock was still at work
     const QString folder = folderFor(paths);
     QStringList files = filesOf(StorePaths(folder));
     std::ranges::reverse(files); // so that a crash leaves a state that setStoreAside() can leave too
-    return moveInto(paths.directory, files).and_then([&] { return removeUnfinishedMark(folder); }).map([&] {
-        QDir().rmdir(folder);
-    });
+    return moveInto(paths.directory, files)
+        .and_then([&] { return removeUnfinishedMark(folder); })
+        .transform([&] { QDir().rmdir(folder); });
 }
 
 std::vector<SetAsideStore> unmergedStoresIn(const QString& directory)

@@ -26,12 +26,12 @@ Result<void> appendFromSegments(const DiskView& disk, const SideRange& range, st
     for (int markers = 0; !isWholeRead(rows, range);) {
         const Result<const segments::Entry*> entry = cursor.next();
         if (!entry || *entry == nullptr)
-            return entry.map([](const segments::Entry*) {});
+            return entry.transform([](const segments::Entry*) {});
         if (!(*entry)->present && ++markers < mostMarkersInRange)
             continue;
         Result<Value> value = disk.blobs.valueOf(**entry);
         if (!value)
-            return tl::make_unexpected(value.error());
+            return std::unexpected(value.error());
         rows.push_back({areaOf(range.table), (*entry)->place.name.toByteArray(), *std::move(value)});
     }
     return {};
@@ -42,7 +42,7 @@ Result<void> appendFromKeyedTable(const DiskView& disk, SideRange range, std::ve
     if (disk.manifest.coversAllOf(areaOf(range.table)) || isWholeRead(rows, range))
         return {};
     range.max -= static_cast<int>(rows.size());
-    return disk.rows.read(range).map(
+    return disk.rows.read(range).transform(
         [&rows](std::vector<Row> further) { std::ranges::move(further, std::back_inserter(rows)); });
 }
 

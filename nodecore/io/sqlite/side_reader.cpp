@@ -103,7 +103,7 @@ Result<void> SideReader::scan(const segments::Manifest& manifest, const RangeLoa
         rowsAhead -= loaded.rows.size() >= load.rows || loaded.bytes >= load.bytes ? 1 : 0;
         Result<std::optional<Row>> row = disk.next();
         if (!row)
-            return tl::make_unexpected(row.error());
+            return std::unexpected(row.error());
         loaded.isComplete = !*row;
         if (loaded.isComplete)
             break;

@@ -67,7 +67,7 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
         return entry;
     Result<Value> value = noted(m_reader->read(area, name));
     if (!value)
-        return tl::make_unexpected(value.error());
+        return std::unexpected(value.error());
     return &m_memtable.addClean(area, name, std::move(*value));
 }
 
@@ -125,7 +125,7 @@ Result<std::optional<QByteArray>> SqliteStore::durableObject(Slot slot, const Ke
 {
     Result<Memtable::Entry*> entry = entryOf(areaOf(slot), key.bytes());
     if (!entry)
-        return tl::make_unexpected(entry.error());
+        return std::unexpected(entry.error());
     std::optional<QByteArray> content = (*entry)->durable().content();
     m_memtable.trim();
     return content;
@@ -135,7 +135,7 @@ Result<std::optional<QByteArray>> SqliteStore::latestObject(Slot slot, const Key
 {
     Result<Memtable::Entry*> entry = entryOf(areaOf(slot), key.bytes());
     if (!entry)
-        return tl::make_unexpected(entry.error());
+        return std::unexpected(entry.error());
     std::optional<QByteArray> content = (*entry)->latest().content();
     m_memtable.trim();
     return content;
@@ -185,7 +185,7 @@ Result<std::optional<QByteArray>> SqliteStore::side(SideTable table, const QByte
 {
     Result<Memtable::Entry*> entry = entryOf(areaOf(table), name);
     if (!entry)
-        return tl::make_unexpected(entry.error());
+        return std::unexpected(entry.error());
     std::optional<QByteArray> content = (*entry)->latest().content();
     m_memtable.trim();
     return content;
@@ -257,7 +257,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
             continue;
         Result<Memtable::Entry*> entry = entryOf(change.change.area, change.change.name);
         if (!entry)
-            return tl::make_unexpected(entry.error());
+            return std::unexpected(entry.error());
         change.entry = *entry;
     }
     const bool changesDigest = std::ranges::any_of(pending.changes, [](const PendingChange& each) {
@@ -266,7 +266,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     const Result<Memtable::Entry*> digest =
         changesDigest ? entryOf(ownArea, own_entry::digest) : Result<Memtable::Entry*>(nullptr);
     if (!digest)
-        return tl::make_unexpected(digest.error());
+        return std::unexpected(digest.error());
     for (PendingChange& change : pending.changes) {
         if (Result<void> counted = noted(recountFor(change)); !counted)
             return counted;
@@ -331,7 +331,7 @@ Result<void> SqliteStore::recountFor(PendingChange& change)
             .summaryWithout(area, change.change.name);
     });
     if (!others)
-        return tl::make_unexpected(others.error());
+        return std::unexpected(others.error());
     change.summedUp =
         SummedUp{m_slots[area].hash - others->hash, static_cast<int>(m_slots[area].live - others->live)};
     m_recounted.insert(area);
@@ -392,7 +392,7 @@ void SqliteStore::handle(WriterEvent& event)
         m_health = {StoreHealth::State::ReadOnly, event.error.message};
         break;
     case WriterEvent::Kind::Damaged:
-        (void)noted<void>(tl::make_unexpected(event.error));
+        (void)noted<void>(std::unexpected(event.error));
         break;
     case WriterEvent::Kind::Recovered:
         m_health = {};
@@ -417,7 +417,7 @@ void SqliteStore::finishCommitted(std::vector<PendingBatch>& batches, quint64 se
         }
         m_counters.batches += batch.refusal ? 0 : 1;
         if (batch.done)
-            batch.done(batch.refusal ? Result<void>(tl::make_unexpected(*batch.refusal)) : Result<void>());
+            batch.done(batch.refusal ? Result<void>(std::unexpected(*batch.refusal)) : Result<void>());
     }
     m_memtable.trim();
 }
@@ -433,7 +433,7 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
     for (const PendingBatch& batch : batches) {
         --m_undelivered;
         if (batch.done)
-            batch.done(tl::make_unexpected(batch.refusal.value_or(error)));
+            batch.done(std::unexpected(batch.refusal.value_or(error)));
     }
 }
 
@@ -458,7 +458,7 @@ Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after,
 
 Result<SidePage> SqliteStore::sideRange(const SideRange& wanted)
 {
-    return noted(m_reader->read(wanted)).map([&](std::vector<Row> rows) {
+    return noted(m_reader->read(wanted)).transform([&](std::vector<Row> rows) {
         return mergedRange(wanted, std::move(rows), m_memtable);
     });
 }

@@ -33,16 +33,16 @@ OpeningReport::Doubt doubtAbout(const OpenedDatabase& opened, OpenMark::State ma
 Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions& options)
 {
     if (Result<void> undone = undoInterruptedSetAside(options.directory); !undone)
-        return tl::make_unexpected(undone.error());
+        return std::unexpected(undone.error());
     std::unique_ptr<SqliteStore> store(new SqliteStore(options));
     Result<OpenedDatabase> opened = openDatabase(options, StorePaths(options.directory), store->m_openMark);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     store->m_lock = std::move(opened->lock);
     store->m_reserve = std::move(opened->reserve);
     Result<std::unique_ptr<DiskReader>> reader = DiskReader::on(std::move(opened->connection));
     if (!reader)
-        return tl::make_unexpected(reader.error());
+        return std::unexpected(reader.error());
     store->m_reader = std::move(*reader);
     // Write the small files first. On a full disk the writer reserves whatever space is left.
     Result<void> ready = store->settleOpenMark(*opened);
@@ -54,7 +54,7 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
     if (ready)
         ready = store->startWriter(options, std::move(start));
     if (!ready)
-        return tl::make_unexpected(ready.error());
+        return std::unexpected(ready.error());
     store->restartFilter();
     if (QFileInfo(StorePaths(options.directory).database).size() <= options.checkUpToBytes)
         store->readAllBlocks();
@@ -150,7 +150,7 @@ Result<void> SqliteStore::settleWitnesses(const StorePaths& paths, const Examina
         recordLoss(nullptr);
     CommitMark::Content present = found.state;
     present.isSynced = m_durability == Durability::Fsync;
-    return CommitMark::open(paths.commit, present).map([this](std::unique_ptr<CommitMark> mark) {
+    return CommitMark::open(paths.commit, present).transform([this](std::unique_ptr<CommitMark> mark) {
         m_commitMark = std::move(mark);
     });
 }
@@ -167,11 +167,11 @@ Result<void> SqliteStore::settleIdentity()
 {
     Result<Memtable::Entry*> recorded = entryOf(ownArea, own_entry::stamp);
     if (!recorded)
-        return tl::make_unexpected(recorded.error());
+        return std::unexpected(recorded.error());
     m_continuation = m_identity.matches((*recorded)->latest().bytes);
     Result<QByteArray> stamp = m_identity.renew();
     if (!stamp)
-        return tl::make_unexpected(stamp.error());
+        return std::unexpected(stamp.error());
     m_stamp = std::move(*stamp);
     // A store that was no continuation does not become one until a batch stores a new actor, together with
     // the stamp; see write().

@@ -71,7 +71,7 @@ Result<void> Writer::open()
 {
     Result<Workspace> opened = Workspace::open(m_paths.database, m_options, *m_start.manifest, m_volume);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     Workspace& workspace = m_workspace.emplace(std::move(*opened));
     m_sheets.emplace(sheets::Committer::Settings{.path = m_paths.sheets,
                                                  .sheets = m_options.sheets,
@@ -212,7 +212,7 @@ Result<void> Writer::tryCheckpoint()
                                                                 : WriteAheadLog::Checkpoint::KeepsLogFile);
     m_lastCheckpoint = m_options.now(); // shared_volume_test takes the freed blocks during this call
     m_volume.holdAgain(bytesToHold(0), *m_workspace->freePages);
-    return done.map([](bool) {});
+    return done.transform([](bool) {});
 }
 
 void Writer::fail(const Error& error, std::vector<PendingBatch> batches)
@@ -237,7 +237,8 @@ void Writer::finish()
     for (m_folds->begin(); m_folds->isRunning(); m_folds->begin()) {
         Result<void> stepped = stepFold();
         if (stepped && m_workspace->log.isLong())
-            stepped = m_workspace->log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).map([](bool) {});
+            stepped =
+                m_workspace->log.checkpoint(WriteAheadLog::Checkpoint::KeepsLogFile).transform([](bool) {});
         if (!stepped)
             return stopAfter(stepped.error()); // the journal contains everything
     }

@@ -52,7 +52,7 @@ Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
     const bool hasRoom = storesValue
                              ? hasRoomForValues(m_options.reserveBytes * 3 / 4 + rowBytes, rowBytes)
                              : m_volume.holdForDelete(2 * rowBytes + toMerge, *m_workspace->freePages);
-    return hasRoom ? Result<void>() : tl::make_unexpected(almostFull());
+    return hasRoom ? Result<void>() : std::unexpected(almostFull());
 }
 
 // Others may take the free space on the volume, but not the blocks reserved by the database file.

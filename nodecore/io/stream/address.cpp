@@ -21,7 +21,7 @@ bool isPlausibleHost(const QString& host)
     return !host.isEmpty() && host.size() <= maxHostLength && std::all_of(host.begin(), host.end(), fits);
 }
 
-tl::unexpected<Error> noAddress(const QString& text)
+std::unexpected<Error> noAddress(const QString& text)
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("\"%1\" is not an address. Write HOST:PORT, for example 127.0.0.1:8101 "

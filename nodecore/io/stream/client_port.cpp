@@ -51,10 +51,10 @@ Result<void> ClientPort::serve(const QString& address)
 {
     const Result<HostPort> wanted = HostPort::parse(address);
     if (!wanted)
-        return tl::make_unexpected(wanted.error());
+        return std::unexpected(wanted.error());
     const Result<QHostAddress> resolved = wanted->resolved();
     if (!resolved)
-        return tl::make_unexpected(resolved.error());
+        return std::unexpected(resolved.error());
     if (!listen(*resolved, wanted->port))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("Cannot serve %1 on %2: %3. Stop the program that uses this address, "

@@ -82,7 +82,7 @@ Result<CertifiedKey> signedCertificate(const CertificateOrder& order, X509* issu
 {
     const auto hosts = alternativeNames(order.hosts);
     if (!hosts)
-        return tl::make_unexpected(hosts.error());
+        return std::unexpected(hosts.error());
     const Owned<EVP_PKEY> key =
         order.key.isEmpty() ? Owned<EVP_PKEY>(EVP_EC_gen("P-256")) : openssl::keyFrom(order.key);
     if (!key)

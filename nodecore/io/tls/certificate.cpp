@@ -37,7 +37,7 @@ Result<QList<CertificateInfo>> certificatesInFile(const QString& path)
 {
     const auto pem = readPemFile(path);
     if (!pem)
-        return tl::make_unexpected(pem.error());
+        return std::unexpected(pem.error());
     const QList<CertificateInfo> infos = certificatesIn(*pem);
     if (infos.isEmpty())
         return failure(ErrorCode::Malformed, u"%1 holds no intact certificate in PEM format."_s.arg(path));
@@ -62,7 +62,7 @@ Result<QByteArrayList> revokedKeysInFile(const QString& path)
     static const QRegularExpression revocation(uR"(\Arevoked ([0-9a-fA-F]{64})( |\z))"_s);
     const auto text = readPemFile(path);
     if (!text)
-        return tl::make_unexpected(text.error());
+        return std::unexpected(text.error());
     QByteArrayList keys;
     for (const QByteArray& raw : text->split('\n')) {
         const QString line = QString::fromUtf8(raw).simplified();

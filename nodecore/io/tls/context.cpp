@@ -18,7 +18,7 @@ constexpr long maxChainBytes = 32 * 1024; // that the other side may send
 
 using Certificates = std::vector<Owned<X509>>;
 
-tl::unexpected<Error> unfit(const QString& message)
+std::unexpected<Error> unfit(const QString& message)
 {
     ERR_clear_error();
     return failure(ErrorCode::Malformed, message);
@@ -170,22 +170,22 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
 {
     const auto chain = readCertificates(files.certificate);
     if (!chain)
-        return tl::make_unexpected(chain.error());
+        return std::unexpected(chain.error());
     const auto key = readKey(files.key);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     const auto authorities = readCertificates(files.authority);
     if (!authorities)
-        return tl::make_unexpected(authorities.error());
+        return std::unexpected(authorities.error());
     if (X509_check_private_key(chain->front().get(), key->get()) != 1)
         return unfit(u"The key in %1 does not belong to the certificate in %2. Use the two files that were "
                      "issued together."_s.arg(files.key, files.certificate));
     const CertificateInfo own = openssl::describe(*chain->front());
     if (const auto judged = judgeOwn(own, files.certificate, nodeName); !judged)
-        return tl::make_unexpected(judged.error());
+        return std::unexpected(judged.error());
     const auto revoked = revokedKeysInFile(files.authority);
     if (!revoked)
-        return tl::make_unexpected(revoked.error());
+        return std::unexpected(revoked.error());
     if (revoked->contains(own.keyDigest))
         return unfit(u"%1 says that the key in %2 is revoked. Make a new one with \"ringctl pki issue DIR "
                      "--node %3\"."_s.arg(files.authority, files.key, nodeName));
@@ -195,7 +195,7 @@ Result<std::shared_ptr<const TlsContext>> TlsContext::load(const TlsFiles& files
         return unfit(u"%1 cannot be used for TLS: %2."_s.arg(files.certificate, openssl::takeError()));
     const auto expires = verifyOwn(made->m_context, *chain, files);
     if (!expires)
-        return tl::make_unexpected(expires.error());
+        return std::unexpected(expires.error());
     made->m_certificate = own;
     made->m_expires = *expires;
     made->m_revokedKeys = *revoked;

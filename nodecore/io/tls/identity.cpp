@@ -43,7 +43,7 @@ Result<std::unique_ptr<TlsIdentity>> TlsIdentity::load(const TlsFiles& files, co
     std::unique_ptr<TlsIdentity> identity(new TlsIdentity(files, nodeName, log));
     auto context = TlsContext::load(files, nodeName);
     if (!context)
-        return tl::make_unexpected(context.error());
+        return std::unexpected(context.error());
     identity->m_context = std::move(*context);
     return identity;
 }

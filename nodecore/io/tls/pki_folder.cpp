@@ -104,7 +104,7 @@ Result<PkiFolder::Entry> PkiFolder::issue(CertificateKind kind, const QString& n
                                           int days) const
 {
     if (const auto judged = judgeName(name); !judged)
-        return tl::make_unexpected(judged.error());
+        return std::unexpected(judged.error());
     const PkiLock lock(m_folder);
     for (const QString& file : {certificateFile(name), keyFile(name)}) {
         if (QFile::exists(file))
@@ -124,10 +124,10 @@ Result<PkiFolder::Entry> PkiFolder::renew(const QString& name, const QStringList
     const PkiLock lock(m_folder);
     const auto old = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
     if (!old)
-        return tl::make_unexpected(old.error());
+        return std::unexpected(old.error());
     const auto key = readPemFile(keyFile(name));
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     if (key->isEmpty())
         return failure(ErrorCode::Malformed, u"%1 is empty."_s.arg(keyFile(name)));
     const CertificateInfo& was = old->first();
@@ -143,7 +143,7 @@ Result<PkiFolder::Entry> PkiFolder::revoke(const QString& name) const
     const PkiLock lock(m_folder);
     const auto found = judgeName(name).and_then([&] { return certificatesInFile(certificateFile(name)); });
     if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
     const CertificateInfo& certificate = found->first();
     const QString authority = certificateFile(authorityName);
     const auto listed = readPemFile(authority).and_then([&](const QByteArray& text) {
@@ -152,7 +152,7 @@ Result<PkiFolder::Entry> PkiFolder::revoke(const QString& name) const
         return text.contains(line) ? Result<void>() : writeDurably(authority, line + text);
     });
     if (!listed)
-        return tl::make_unexpected(listed.error());
+        return std::unexpected(listed.error());
     const QString kept =
         u"revoked/%1-%2"_s.arg(name, QString::fromLatin1(certificate.fingerprint.first(4).toHex()));
     const bool isMoved = m_folder.mkpath(u"revoked"_s) &&
@@ -176,7 +176,7 @@ Result<CertifiedKey> PkiFolder::sign(CertificateOrder order, int days) const
     const auto certificate = readPemFile(file);
     const auto key = readPemFile(keyFile(authorityName));
     if (!authority || !certificate || !key)
-        return tl::make_unexpected(!authority ? authority.error() : !key ? key.error() : certificate.error());
+        return std::unexpected(!authority ? authority.error() : !key ? key.error() : certificate.error());
     const QDateTime now = QDateTime::currentDateTimeUtc();
     order.validFrom = now.addSecs(-backdatedSeconds);
     order.expires = std::min(now.addDays(days), authority->first().expires);
@@ -190,7 +190,7 @@ Result<CertifiedKey> PkiFolder::sign(CertificateOrder order, int days) const
 Result<PkiFolder::Entry> PkiFolder::storeNew(const QString& name, const CertifiedKey& made) const
 {
     if (const auto written = writeSecret(keyFile(name), made.key); !written)
-        return tl::make_unexpected(written.error());
+        return std::unexpected(written.error());
     auto stored = storeCertificate(name, made.certificate);
     if (!stored)
         QFile::remove(keyFile(name)); // it would block the next attempt
@@ -202,7 +202,7 @@ Result<PkiFolder::Entry> PkiFolder::storeCertificate(const QString& name, const 
     const QString file = certificateFile(name);
     return writeDurably(file, pem)
         .and_then([&] { return certificatesInFile(file); })
-        .map([&](const QList<CertificateInfo>& stored) {
+        .transform([&](const QList<CertificateInfo>& stored) {
             return Entry{file, stored.first()};
         });
 }

@@ -36,7 +36,7 @@ Result<void> checkProxyCertificate(const QString& path, const QString& authority
     const Result<QByteArray> pem = readPemFile(path);
     const Result<QByteArray> trusted = authorityPath.isEmpty() ? QByteArray("") : readPemFile(authorityPath);
     if (!pem || !trusted)
-        return tl::make_unexpected(pem ? trusted.error() : pem.error());
+        return std::unexpected(pem ? trusted.error() : pem.error());
     const CertificateList chain = openssl::certificatesFrom(*pem);
     if (chain.empty())
         return refuse(u"holds no intact certificate in PEM format."_s);

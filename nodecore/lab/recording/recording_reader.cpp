@@ -17,7 +17,7 @@ Detail emptyDetail(size_t kind, std::index_sequence<Kinds...>)
     return all.at(kind);
 }
 
-tl::unexpected<Error> noRecording()
+std::unexpected<Error> noRecording()
 {
     return failure(ErrorCode::Foreign, u"This is no recording: line 1 does not name the format \"%1\"."_s.arg(
                                            QLatin1StringView(formatName)));
@@ -53,7 +53,7 @@ Result<Recording> RecordingReader::finish()
     const bool isHalfALine = !m_hasEnded && !documentFrom(m_unfinishedLine).isObject();
     if (!m_unfinishedLine.isEmpty() && !isHalfALine) {
         if (Result<void> done = readLine(m_unfinishedLine); !done)
-            return tl::make_unexpected(done.error());
+            return std::unexpected(done.error());
     }
     if (m_line == 1)
         return noRecording();
@@ -149,7 +149,7 @@ QString RecordingReader::inconsistencyOf(const Event& event) const
     return {};
 }
 
-tl::unexpected<Error> RecordingReader::refusal(ErrorCode code, const QString& problem) const
+std::unexpected<Error> RecordingReader::refusal(ErrorCode code, const QString& problem) const
 {
     return failure(code, u"Line %1: %2."_s.arg(QString::number(m_line), problem));
 }

@@ -29,7 +29,7 @@ private:
     Result<void> readEvent(const QJsonObject& object);
     Result<void> readEnd(QJsonObject object);
     QString inconsistencyOf(const Event& event) const;
-    tl::unexpected<Error> refusal(ErrorCode code, const QString& problem) const;
+    std::unexpected<Error> refusal(ErrorCode code, const QString& problem) const;
 
     Recording m_recording;
     QByteArray m_unfinishedLine;

@@ -75,7 +75,7 @@ int TemporaryCluster::nodesFor(const Script& script)
 void TemporaryCluster::prepare(const Script& script, Ready ready)
 {
     if (const Result<void> created = create(script); !created)
-        return ready(tl::make_unexpected(created.error()));
+        return ready(std::unexpected(created.error()));
     m_ready = std::move(ready);
     m_cluster->startAll();
 }
@@ -100,7 +100,7 @@ Result<void> TemporaryCluster::create(const Script& script)
     spec.program = m_program;
     auto opened = LocalCluster::open(spec);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     m_cluster = std::move(*opened);
     const auto answer = [this](const Result<QList<QUrl>>& result) {
         if (m_ready)
@@ -123,7 +123,7 @@ Result<MemberSnapshot> TemporaryCluster::addNode()
     if (m_cluster->nodes().size() >= mostNodes)
         return failure(ErrorCode::TooLarge, u"a temporary cluster has at most %1 nodes"_s.arg(mostNodes));
     m_tokens.append(joinerTokens(m_tokens));
-    return m_cluster->addNode(tokenArguments(m_tokens.last())).map([](const NodeProcess* process) {
+    return m_cluster->addNode(tokenArguments(m_tokens.last())).transform([](const NodeProcess* process) {
         MemberSnapshot member;
         member.name = process->spec().name;
         member.httpAddress = process->spec().httpAddress;

@@ -111,7 +111,7 @@ struct Token {
 };
 
 // Between single quotes, two of them stand for one.
-tl::expected<QList<Token>, SyntaxError> tokensOf(const QString& line)
+std::expected<QList<Token>, SyntaxError> tokensOf(const QString& line)
 {
     static const QRegularExpression pattern(uR"re("([^"]*)"|'((?:[^']|'')*+)'|["']|#.*|[^\s"#]+)re"_s);
     QList<Token> tokens;
@@ -119,7 +119,7 @@ tl::expected<QList<Token>, SyntaxError> tokensOf(const QString& line)
         const qsizetype column = match.capturedStart() + 1;
         const QString source = match.captured();
         if (source == u'"' || source == u'\'')
-            return tl::make_unexpected(SyntaxError{column, u"this quote is not closed"_s});
+            return std::unexpected(SyntaxError{column, u"this quote is not closed"_s});
         if (source.startsWith(u'#'))
             break;
         Token token{.text = source, .column = column, .isQuoted = true, .source = source};
@@ -345,12 +345,12 @@ QString alternatives(QStringList wanted)
 } // namespace
 
 // The error is that of the phrases which matched furthest.
-tl::expected<Statement, SyntaxError> statementFrom(const QString& line)
+std::expected<Statement, SyntaxError> statementFrom(const QString& line)
 {
     using Mode = Statement::Mode;
     auto tokens = tokensOf(line);
     if (!tokens)
-        return tl::make_unexpected(tokens.error());
+        return std::unexpected(tokens.error());
     const QString first = tokens->value(0).written();
     const Mode mode = first == u"wait" ? Mode::Wait : first == u"expect" ? Mode::Expect : Mode::Act;
     if (mode != Mode::Act)
@@ -371,17 +371,17 @@ tl::expected<Statement, SyntaxError> statementFrom(const QString& line)
     const bool isAtEnd = furthest == tokens->size();
     const QString found =
         isAtEnd ? u"the line ends"_s : u"found '%1'"_s.arg(tokens->at(furthest).written().left(40));
-    return tl::make_unexpected(SyntaxError{isAtEnd ? line.size() + 1 : tokens->at(furthest).column,
-                                           u"expected %1, but %2"_s.arg(alternatives(wanted), found)});
+    return std::unexpected(SyntaxError{isAtEnd ? line.size() + 1 : tokens->at(furthest).column,
+                                       u"expected %1, but %2"_s.arg(alternatives(wanted), found)});
 }
 
-tl::expected<ScriptKey, SyntaxError> keyFrom(const QString& line)
+std::expected<ScriptKey, SyntaxError> keyFrom(const QString& line)
 {
     auto tokens = tokensOf(line);
     if (!tokens)
-        return tl::make_unexpected(tokens.error());
+        return std::unexpected(tokens.error());
     const auto expected = [&](const QString& what) {
-        return tl::make_unexpected(
+        return std::unexpected(
             SyntaxError{tokens->isEmpty() ? line.size() + 1 : tokens->first().column, u"expected "_s + what});
     };
     const auto takeWord = [&](QStringView word) {

@@ -4,7 +4,7 @@
 
 #include "nodecore/lab/scenario/script.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster::scenario {
 
@@ -14,10 +14,10 @@ struct SyntaxError {
 };
 
 // Parses a line with an action, a "wait" or an "expect". Leaves Statement::line at 0.
-tl::expected<Statement, SyntaxError> statementFrom(const QString& line);
+std::expected<Statement, SyntaxError> statementFrom(const QString& line);
 
 // Parses a line such as "key balance counter".
-tl::expected<ScriptKey, SyntaxError> keyFrom(const QString& line);
+std::expected<ScriptKey, SyntaxError> keyFrom(const QString& line);
 // The word with which a script declares a key of this kind.
 QString kindWord(KeyKind kind);
 

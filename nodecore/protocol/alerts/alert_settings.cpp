@@ -12,7 +12,7 @@ namespace {
 
 constexpr QLatin1StringView alertmanagerPath("/api/v2/alerts");
 
-tl::unexpected<Error> refusedAlertChange(const QString& why)
+std::unexpected<Error> refusedAlertChange(const QString& why)
 {
     return failure(ErrorCode::Malformed, why + u" Nothing was changed."_s);
 }
@@ -37,7 +37,7 @@ Result<AlertTargets> withChangedWebhook(AlertTargets targets, const AlertChange&
 {
     const Result<QUrl> url = change.webhook ? alertUrlFrom(*change.webhook, u"webhook"_s) : targets.webhook;
     if (!url)
-        return tl::make_unexpected(url.error());
+        return std::unexpected(url.error());
     if (*url != targets.webhook)
         targets = {.webhook = *url, .format = alertFormatOf(*url), .heartbeat = targets.heartbeat};
     targets.format = change.format.value_or(targets.format);
@@ -86,7 +86,7 @@ Result<AlertTargets> changedTargets(AlertTargets targets, const AlertChange& cha
     if (change.heartbeat) {
         const Result<QUrl> url = alertUrlFrom(*change.heartbeat, u"heartbeat"_s);
         if (!url)
-            return tl::make_unexpected(url.error());
+            return std::unexpected(url.error());
         targets.heartbeat = *url;
     }
     return withChangedWebhook(std::move(targets), change);

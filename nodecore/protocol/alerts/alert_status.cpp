@@ -66,7 +66,7 @@ QJsonObject toJson(const AlertStatus& status)
     return object;
 }
 
-tl::expected<AlertStatus, QString> alertStatusFrom(const QJsonObject& object)
+std::expected<AlertStatus, QString> alertStatusFrom(const QJsonObject& object)
 {
     JsonReader from(object, JsonSource::Answer);
     JsonReader webhook(from.child(alert_word::webhook), JsonSource::Answer, alert_word::webhook);
@@ -98,7 +98,7 @@ QJsonObject toJson(const AlertTestResult& result)
     return object;
 }
 
-tl::expected<AlertTestResult, QString> alertTestResultFrom(const QJsonObject& object)
+std::expected<AlertTestResult, QString> alertTestResultFrom(const QJsonObject& object)
 {
     JsonReader from(object, JsonSource::Answer);
     const AlertTestResult result{.node = from.requiredText(field::node, maxNameLength),

@@ -45,7 +45,7 @@ struct AlertTestResult {
 QJsonObject toJson(const AlertStatus& status);
 QJsonObject toJson(const AlertTestResult& result);
 // The error says what is wrong with the answer.
-tl::expected<AlertStatus, QString> alertStatusFrom(const QJsonObject& object);
-tl::expected<AlertTestResult, QString> alertTestResultFrom(const QJsonObject& object);
+std::expected<AlertStatus, QString> alertStatusFrom(const QJsonObject& object);
+std::expected<AlertTestResult, QString> alertTestResultFrom(const QJsonObject& object);
 
 } // namespace ringmaster

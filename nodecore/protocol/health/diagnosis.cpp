@@ -229,7 +229,7 @@ QString inOrderOf(const QList<Finding>& findings, const Evidence& evidence)
 
 } // namespace
 
-void HealthSnapshot::take(const QString& node, const tl::expected<QJsonObject, QString>& answer,
+void HealthSnapshot::take(const QString& node, const std::expected<QJsonObject, QString>& answer,
                           const QDateTime& asked)
 {
     const std::optional<NodeReport> report = nodeReportFrom(answer.value_or(QJsonObject()), asked);

@@ -6,7 +6,7 @@
 #include "nodecore/protocol/health/finding.h"
 #include "nodecore/protocol/health/node_report.h"
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster {
 
@@ -60,7 +60,7 @@ struct HealthSnapshot {
     QList<Finding> earlier = {}; // a finding that still holds keeps its start
 
     // Takes the answer to a request for a report. node: its name, or its address if the name is not known.
-    void take(const QString& node, const tl::expected<QJsonObject, QString>& answer, const QDateTime& asked);
+    void take(const QString& node, const std::expected<QJsonObject, QString>& answer, const QDateTime& asked);
 };
 
 ClusterHealth diagnose(const HealthSnapshot& snapshot);

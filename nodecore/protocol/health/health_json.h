@@ -11,7 +11,7 @@
 #include <QUrl>
 
 #include <algorithm>
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster::health_json {
 
@@ -52,19 +52,19 @@ inline QString ofEarlierRelease()
 }
 
 // The error of these two is a sentence.
-inline tl::expected<QJsonObject, QString> answerOf(const QUrl& node, int status, const QByteArray& body)
+inline std::expected<QJsonObject, QString> answerOf(const QUrl& node, int status, const QByteArray& body)
 {
     if (status == 200)
         return documentFrom(body).object();
     if (status == 404)
-        return tl::make_unexpected(ofEarlierRelease());
-    return tl::make_unexpected(
+        return std::unexpected(ofEarlierRelease());
+    return std::unexpected(
         QStringLiteral("%1 answers with the status %2.").arg(node.authority()).arg(status));
 }
 
-inline tl::expected<QJsonObject, QString> silenceOf(const QUrl& node, const QString& why)
+inline std::expected<QJsonObject, QString> silenceOf(const QUrl& node, const QString& why)
 {
-    return tl::make_unexpected(QStringLiteral("%1 does not answer: %2.").arg(node.authority(), why));
+    return std::unexpected(QStringLiteral("%1 does not answer: %2.").arg(node.authority(), why));
 }
 
 } // namespace ringmaster::health_json

@@ -24,7 +24,7 @@ Result<std::unique_ptr<AccessControl>> AccessControl::create(const AccessOptions
     if (options.auditFile.isEmpty())
         return access;
     if (const Result<void> writable = AuditFile::probe(options.auditFile); !writable)
-        return tl::make_unexpected(writable.error());
+        return std::unexpected(writable.error());
     access->m_audit = std::make_unique<AuditLog>(
         AuditLog::Options{options.auditFile, nodeName, options.auditsKeys}, ports.clock, ports.log);
     return access;

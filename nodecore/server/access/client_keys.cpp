@@ -35,9 +35,9 @@ void auditAtOnce(const Principal& client, QJsonObject use, const std::optional<E
     client.audit->recordKeyUse(client, {.event = "key", .details = use});
 }
 
-tl::unexpected<RequestFailure> refusedRequest(Error why)
+std::unexpected<RequestFailure> refusedRequest(Error why)
 {
-    return tl::make_unexpected(RequestFailure{std::move(why), {}, false});
+    return std::unexpected(RequestFailure{std::move(why), {}, false});
 }
 
 QString grantedPrefixes(const AccessRights& rights, UserRole role)
@@ -130,7 +130,7 @@ void ClientKeys::placement(const Key& key, std::function<void(const Result<Place
     if (isAudited())
         auditAtOnce(*m_client, keyUse("placement", key.bytes()), why);
     if (why)
-        return done(tl::make_unexpected(*std::move(why)));
+        return done(std::unexpected(*std::move(why)));
     m_service->placement(key, [done = std::move(done)](PlacementView view) { done(std::move(view)); });
 }
 

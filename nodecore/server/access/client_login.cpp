@@ -51,7 +51,7 @@ bool ClientLogin::present(const PresentedCredentials& credentials, std::function
     if (!isClosed())
         return true;
     m_attempt = std::make_shared<int>();
-    m_identity = tl::make_unexpected(wrongCredentials());
+    m_identity = std::unexpected(wrongCredentials());
     m_followsRecord = false;
     m_generation = 0;
     m_expires.reset();
@@ -127,7 +127,7 @@ void ClientLogin::takePasswordVerdict(const PasswordChecker::Verdict& verdict)
         m_proof = *verdict;
         m_followsRecord = true;
     } else {
-        m_identity = tl::make_unexpected(verdict.error());
+        m_identity = std::unexpected(verdict.error());
         recordFailure();
     }
 }
@@ -147,7 +147,7 @@ void ClientLogin::followRecord()
     const UserDirectory* directory = cache.usable();
     if (!directory) {
         m_generation = 0;
-        m_identity = tl::make_unexpected(usersUnreadable());
+        m_identity = std::unexpected(usersUnreadable());
     } else if (m_generation != cache.generation() ||
                (m_expires && m_access->clock().wallNow() >= *m_expires)) {
         m_generation = cache.generation();
@@ -162,16 +162,16 @@ ClientIdentity ClientLogin::lookUp(const UserDirectory& directory)
         const auto found = directory.tokens().find(principal.token);
         if (found == directory.tokens().end() || !equalInConstantTime(found->second.hash, m_proof) ||
             !found->second.isValidAt(m_access->clock().wallNow()))
-            return tl::make_unexpected(wrongCredentials());
+            return std::unexpected(wrongCredentials());
         principal.name = found->second.userName;
         m_expires = found->second.expires;
     }
     const UserRecord* record = directory.user(principal.name);
     if (!record || (principal.credential == CredentialKind::Password && record->passwordHash != m_proof))
-        return tl::make_unexpected(wrongCredentials());
+        return std::unexpected(wrongCredentials());
     // A certificate has only the name, so it cannot tell this user from the deleted one.
     if (principal.credential == CredentialKind::Certificate && directory.wasDeleted(principal.name))
-        return tl::make_unexpected(AccessRefusal{
+        return std::unexpected(AccessRefusal{
             ErrorWord::Unauthenticated,
             QStringLiteral("An earlier user named %1 was deleted, so certificates of this name no longer "
                            "count. Use a password or a token, or a user with a new name.")

@@ -48,7 +48,7 @@ public:
 
 private:
     bool presentPassword(const QByteArray& password, std::function<void()> settled);
-    void takePasswordVerdict(const tl::expected<QByteArray, AccessRefusal>& verdict);
+    void takePasswordVerdict(const std::expected<QByteArray, AccessRefusal>& verdict);
     bool presentRecordName(std::function<void()> settled);
     void followRecord();
     ClientIdentity lookUp(const UserDirectory& directory);

@@ -62,7 +62,7 @@ void DirectoryCache::read(std::function<void(Result<Read>)> done)
 {
     const auto take = [this, done, began = m_ports.clock.now()](const RequestResult<GetResponse>& result) {
         if (!result)
-            return done(tl::make_unexpected(result.error().error));
+            return done(std::unexpected(result.error().error));
         Result<UserDirectory> directory = directoryIn(result->siblings);
         if (!directory)
             return done(failure(ErrorCode::Unavailable, directory.error().message));
@@ -107,7 +107,7 @@ void DirectoryCache::beginRefresh()
     m_isRefreshing = true;
     m_lastRefresh = m_ports.clock.now();
     read([this, waiting = std::exchange(m_waiting, {})](const Result<Read>& result) {
-        const Result<void> outcome = result.map([](const Read&) {});
+        const Result<void> outcome = result.transform([](const Read&) {});
         m_isRefreshing = false;
         logOutcome(outcome);
         scheduleRefresh();
@@ -147,7 +147,7 @@ void DirectoryCache::beginChange()
 {
     read([this](Result<Read> latest) {
         if (!latest)
-            return endChange(tl::make_unexpected(latest.error()));
+            return endChange(std::unexpected(latest.error()));
         latest->directory.forgetTokensExpiredAt(m_ports.clock.wallNow());
         if (const Result<void> changed = m_changes.front().change(latest->directory); !changed)
             return endChange(changed);
@@ -166,7 +166,7 @@ void DirectoryCache::write(const Read& changed)
             return endChange({});
         }
         if (result.error().error.code != ErrorCode::PreconditionFailed)
-            return endChange(tl::make_unexpected(result.error().error));
+            return endChange(std::unexpected(result.error().error));
         if (++m_changes.front().attempts < mostChangeAttempts)
             return beginChange();
         endChange(

@@ -51,7 +51,7 @@ PasswordChecker::check(const QString& user, const QByteArray& password, const QS
     const auto limits = limitsOf(attempt);
     for (const auto& [limiter, party] : limits) {
         if (!limiter->allows(party, m_clock.now()))
-            return tl::make_unexpected(AccessRefusal{
+            return std::unexpected(AccessRefusal{
                 ErrorWord::TooManyAttempts,
                 QStringLiteral("Too many wrong passwords were tried. Try again in a few seconds.")});
     }
@@ -66,7 +66,7 @@ PasswordChecker::check(const QString& user, const QByteArray& password, const QS
     for (const auto& [limiter, party] : limits)
         limiter->charge(party, m_clock.now());
     if (m_queued.size() >= (attempt.isFamiliar ? 2 : 1) * maxQueued)
-        return tl::make_unexpected(AccessRefusal{
+        return std::unexpected(AccessRefusal{
             ErrorWord::Unavailable,
             QStringLiteral("This node is checking many passwords. Try again, or use a token.")});
     m_queued[attempt.mac].push_back(std::move(done));
@@ -101,7 +101,7 @@ void PasswordChecker::verify(const Attempt& attempt, const QByteArray& password)
 {
     const UserDirectory* directory = m_directory.usable();
     if (!directory)
-        return finish(attempt, tl::make_unexpected(usersUnreadable()));
+        return finish(attempt, std::unexpected(usersUnreadable()));
     std::erase_if(m_verified, [directory](const auto& each) { return !directory->user(each.first); });
     const UserRecord* record = directory->user(attempt.user);
     const QByteArray stored = record ? record->passwordHash : QByteArray();
@@ -109,7 +109,7 @@ void PasswordChecker::verify(const Attempt& attempt, const QByteArray& password)
     m_worker.run(
         [matches, stored, password, cost = m_cost] { *matches = verifyPassword(stored, password, cost); },
         [this, matches, stored, attempt] {
-            finish(attempt, *matches ? Verdict(stored) : tl::make_unexpected(wrongCredentials()));
+            finish(attempt, *matches ? Verdict(stored) : std::unexpected(wrongCredentials()));
         });
 }
 

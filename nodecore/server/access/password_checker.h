@@ -18,7 +18,7 @@ public:
     static constexpr qsizetype maxQueued = 32; // twice as many for users at addresses that they have used
 
     // The hash in the user's record that the password matches.
-    using Verdict = tl::expected<QByteArray, AccessRefusal>;
+    using Verdict = std::expected<QByteArray, AccessRefusal>;
     using Done = std::function<void(const Verdict&)>;
 
     // The references must outlive the checker; the worker must run no callback after the checker's end.

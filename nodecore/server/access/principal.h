@@ -46,7 +46,7 @@ struct Principal {
 };
 
 using PrincipalPtr = std::shared_ptr<const Principal>;
-using ClientIdentity = tl::expected<PrincipalPtr, AccessRefusal>;
+using ClientIdentity = std::expected<PrincipalPtr, AccessRefusal>;
 // Returns who a connection's client is now; users and their rights may change while the connection is open.
 using ClientWatch = std::function<ClientIdentity()>;
 

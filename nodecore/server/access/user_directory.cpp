@@ -96,7 +96,7 @@ Result<void> UserDirectory::setUser(const QString& name, const UserEdit& edit)
                        QStringLiteral("The user root has no record: its certificate is always admin. Choose "
                                       "another name."));
     if (edit.exists == true && !user(name))
-        return tl::make_unexpected(noSuchUser(name));
+        return std::unexpected(noSuchUser(name));
     if (edit.exists == false && user(name))
         return failure(ErrorCode::Conflict, QStringLiteral("The user %1 exists.").arg(name));
     const auto [place, isNew] = m_users.try_emplace(name, UserRecord{UserId{randomRecordId()}});
@@ -118,7 +118,7 @@ Result<void> UserDirectory::setGrants(const QString& name, std::vector<PrefixGra
         return valid;
     const auto found = m_users.find(name);
     if (found == m_users.end())
-        return tl::make_unexpected(noSuchUser(name));
+        return std::unexpected(noSuchUser(name));
     const qsizetype before = encoded().size();
     found->second.rights.grants = std::move(grants);
     const bool hasGrown = encoded().size() > before;
@@ -130,7 +130,7 @@ Result<void> UserDirectory::addGrant(const QString& name, const PrefixGrant& gra
 {
     const UserRecord* record = user(name);
     if (!record)
-        return tl::make_unexpected(noSuchUser(name));
+        return std::unexpected(noSuchUser(name));
     std::vector<PrefixGrant> grants = record->rights.grants;
     std::erase_if(grants, [&grant](const PrefixGrant& each) { return each.prefix == grant.prefix; });
     grants.push_back(grant);
@@ -141,7 +141,7 @@ Result<void> UserDirectory::removeGrant(const QString& name, const QByteArray& p
 {
     const UserRecord* record = user(name);
     if (!record)
-        return tl::make_unexpected(noSuchUser(name));
+        return std::unexpected(noSuchUser(name));
     std::vector<PrefixGrant> grants = record->rights.grants;
     if (std::erase_if(grants, [&prefix](const PrefixGrant& each) { return each.prefix == prefix; }) == 0)
         return failure(ErrorCode::Absent,
@@ -153,7 +153,7 @@ Result<void> UserDirectory::removeUser(const QString& name)
 {
     const UserRecord* record = user(name);
     if (!record)
-        return tl::make_unexpected(noSuchUser(name));
+        return std::unexpected(noSuchUser(name));
     rememberDeletion({record->id, digestOfUserName(name)});
     m_users.erase(name);
     dropOrphanedTokens();
@@ -164,7 +164,7 @@ Result<void> UserDirectory::addToken(AccessTokenId id, TokenRecord token)
 {
     const UserRecord* owner = user(token.userName);
     if (!owner || owner->id != token.user)
-        return tl::make_unexpected(noSuchUser(token.userName));
+        return std::unexpected(noSuchUser(token.userName));
     if (token.label.toUtf8().size() > maxLabelBytes)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("A token's label has at most %1 bytes.").arg(maxLabelBytes));

@@ -63,7 +63,7 @@ void setAlerts(const AlertPorts& ports, ApiRequest& request, const HttpReply& re
         return;
     }
     storeAlertChange(ports, reply, [wanted = *change](AlertSettings& settings) {
-        return changedTargets(settings.targets, wanted).map([&settings](const AlertTargets& targets) {
+        return changedTargets(settings.targets, wanted).transform([&settings](const AlertTargets& targets) {
             settings.targets = targets;
         });
     });

@@ -50,7 +50,7 @@ void AlertSettingsCache::change(Change change, Done done)
     if (m_tasks.size() >= mostAlertSettingsTasks) {
         const Error busy{ErrorCode::Unavailable, u"Many changes of the alerts are waiting. Try again."_s};
         QMetaObject::invokeMethod(
-            this, [done = std::move(done), busy] { done(tl::make_unexpected(busy)); }, Qt::QueuedConnection);
+            this, [done = std::move(done), busy] { done(std::unexpected(busy)); }, Qt::QueuedConnection);
         return;
     }
     m_tasks.push_back({.change = std::move(change), .done = std::move(done)});
@@ -74,7 +74,7 @@ void AlertSettingsCache::read(Reach reach)
         else if (reach == Reach::Majority)
             read(Reach::AnyNode);
         else
-            endTask(tl::make_unexpected(result.error().error));
+            endTask(std::unexpected(result.error().error));
     };
     m_keys.get({.key = alertSettingsKey(), .options = optionsFor(reach), .asksAll = reach == Reach::AnyNode},
                afterEngine<GetResponse>(this, take));
@@ -125,7 +125,7 @@ void AlertSettingsCache::write(const AlertSettings& settings, const VersionVecto
         } else if (reach == Reach::Majority) {
             write(settings, context, Reach::AnyNode);
         } else {
-            endTask(tl::make_unexpected(result.error().error));
+            endTask(std::unexpected(result.error().error));
         }
     };
     m_keys.put({.key = alertSettingsKey(),

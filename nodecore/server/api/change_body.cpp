@@ -17,7 +17,7 @@ namespace {
 // Nothing if there was no error.
 using Problem = std::optional<QString>;
 
-tl::unexpected<Error> invalidChange(const QString& problem)
+std::unexpected<Error> invalidChange(const QString& problem)
 {
     return failure(ErrorCode::Malformed, u"The change is invalid: %1. Nothing was changed."_s.arg(problem));
 }
@@ -156,7 +156,7 @@ Result<std::vector<ChangeWish>> parsePlanBody(const QByteArray& json, Partitione
 {
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     const auto changes = reader.array(field::changes);
     if (!changes || changes->isEmpty() || changes->size() > ChangeBody::maxChanges)
@@ -179,7 +179,7 @@ Result<std::vector<Slot>> parseTokensBody(const QByteArray& json, Partitioner pa
         return std::vector<Slot>();
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     std::vector<Slot> tokens = tokensOf(reader, partitioner);
     if (const Problem problem = reader.problem())
@@ -193,7 +193,7 @@ Result<JoinBody> parseJoinBody(const QByteArray& json, Partitioner partitioner)
         return JoinBody();
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     JoinBody body{tokensOf(reader, partitioner), forceIn(reader)};
     if (const Problem problem = reader.problem())
@@ -205,7 +205,7 @@ Result<RemoveBody> parseRemoveBody(const QByteArray& json)
 {
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     const RemoveBody body{nameIn(reader, field::node, true), forceIn(reader),
                           reader.flag(field::lost).value_or(false)};
@@ -221,7 +221,7 @@ Result<SettingsBody> parseSettingsBody(const QByteArray& json)
 {
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     const SettingsBody body{replicationIn(reader), forceIn(reader)};
     if (const Problem problem = reader.problem())
@@ -233,7 +233,7 @@ Result<QString> parseMemberBody(const QByteArray& json)
 {
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     const QString name = nameIn(reader, field::node, true);
     if (const Problem problem = reader.problem())
@@ -247,7 +247,7 @@ Result<Force> parseForceBody(const QByteArray& json)
         return Force::No;
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     JsonReader reader(*object, JsonSource::Request);
     const Force force = forceIn(reader);
     if (const Problem problem = reader.problem())
@@ -261,7 +261,7 @@ Result<std::optional<QString>> parseOptionalMemberBody(const QByteArray& json)
         return std::optional<QString>();
     const auto name = parseMemberBody(json);
     if (!name)
-        return tl::make_unexpected(name.error());
+        return std::unexpected(name.error());
     return std::optional(*name);
 }
 
@@ -271,7 +271,7 @@ Result<void> parseNoBody(const QByteArray& json)
         return {};
     const auto object = objectOf(json);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     if (const Problem problem = JsonReader(*object, JsonSource::Request).problem())
         return invalidChange(*problem);
     return {};

@@ -11,7 +11,7 @@ namespace {
 constexpr quint8 cursorFormat = 1;
 constexpr auto encoding = QByteArray::Base64UrlEncoding | QByteArray::OmitTrailingEquals;
 
-tl::unexpected<Error> notOurs()
+std::unexpected<Error> notOurs()
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("The parameter \"cursor\" is not a next_cursor of a listing. Leave it out "

@@ -221,10 +221,10 @@ Result<void> HttpServer::Impl::listen(const QString& text)
 {
     const Result<HostPort> where = HostPort::parse(text);
     if (!where)
-        return tl::make_unexpected(where.error());
+        return std::unexpected(where.error());
     const Result<QHostAddress> address = where->resolved();
     if (!address)
-        return tl::make_unexpected(address.error());
+        return std::unexpected(address.error());
 
     auto listener = std::make_unique<HttpListener>(
         listenerOptions(), HostPolicy(where->host, m_options.allowedHosts, schemeOf(m_options)));

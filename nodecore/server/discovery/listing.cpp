@@ -53,7 +53,7 @@ int Listing::size() const
     return static_cast<int>(addresses ? addresses->size() : std::ssize(entries) + unreadable);
 }
 
-tl::unexpected<Error> tooManyEntries()
+std::unexpected<Error> tooManyEntries()
 {
     return failure(ErrorCode::TooLarge, u"it lists more than %1 nodes"_s.arg(Listing::maxEntries));
 }

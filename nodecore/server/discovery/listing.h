@@ -50,7 +50,7 @@ struct Listing {
 };
 
 // Returns the error for an answer with more than Listing::maxEntries entries.
-tl::unexpected<Error> tooManyEntries();
+std::unexpected<Error> tooManyEntries();
 
 // Returns true for "host:port" with a port other than 0.
 bool isDialable(const QString& address);

@@ -75,7 +75,7 @@ void HealthMonitor::follow(std::vector<Member> earlier)
     // The leader makes a round of its own only for a client that waits.
     const QByteArray target = route::findings.data() + QByteArray(m_waiting.empty() ? "?cached=true" : "");
     m_requests.get(
-        leader, target, listTimeout, [this, earlier](const tl::expected<QJsonObject, QString>& answer) {
+        leader, target, listTimeout, [this, earlier](const std::expected<QJsonObject, QString>& answer) {
             if (const std::optional<ClusterHealth> health = healthFrom(answer.value_or(QJsonObject())))
                 endRound(*health, false);
             else
@@ -100,7 +100,7 @@ void HealthMonitor::gather()
         m_snapshot.unheard.insert(name, u"%1 does not answer in time."_s.arg(each.member.httpAddress));
         m_requests.get(
             each.member, route::report.data(), reportTimeout,
-            [this, round = m_round, name, asked](const tl::expected<QJsonObject, QString>& answer) {
+            [this, round = m_round, name, asked](const std::expected<QJsonObject, QString>& answer) {
                 take(round, [&] {
                     m_snapshot.take(name, answer, asked);
                     if (m_requests.isRefusedBy(name))

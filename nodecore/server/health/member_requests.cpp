@@ -51,7 +51,7 @@ void MemberRequests::get(const Member& member, const QByteArray& target, std::ch
                  [&link, loaded, send, finish] {
                      link.isLoading = false;
                      if (!*loaded) {
-                         finish(tl::make_unexpected(loaded->error().message));
+                         finish(std::unexpected(loaded->error().message));
                          return;
                      }
                      link.pool.setCredentials(**loaded);

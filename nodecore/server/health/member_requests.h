@@ -17,7 +17,7 @@ struct Member;
 class MemberRequests {
 public:
     // The error is a sentence.
-    using Done = std::function<void(const tl::expected<QJsonObject, QString>&)>;
+    using Done = std::function<void(const std::expected<QJsonObject, QString>&)>;
 
     // worker: reads the certificates; its calls must end with this object.
     MemberRequests(std::optional<TlsFiles> tls, Worker& worker);

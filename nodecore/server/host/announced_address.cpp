@@ -13,10 +13,10 @@ Result<HostPort> takePort(const QString& wanted, std::optional<ReservedPort>& re
         return address;
     const auto resolved = address->resolved();
     if (!resolved)
-        return tl::make_unexpected(resolved.error());
+        return std::unexpected(resolved.error());
     auto port = ReservedPort::on(*resolved);
     if (!port)
-        return tl::make_unexpected(port.error());
+        return std::unexpected(port.error());
     address->port = port->port();
     reserved.emplace(std::move(*port));
     return address;

@@ -88,12 +88,12 @@ Result<std::unique_ptr<NodeDoors>> NodeDoors::open(const NodeHostOptions& option
     if (options.tls) {
         auto identity = TlsIdentity::load(*options.tls, options.node.name, log);
         if (!identity)
-            return tl::make_unexpected(identity.error());
+            return std::unexpected(identity.error());
         doors->m_identity = std::move(*identity);
     }
     if (!options.insecure && (!options.tls || options.access.anonymous != UserRole::None)) {
         if (const auto closed = refuseOpenPorts(options); !closed)
-            return tl::make_unexpected(closed.error());
+            return std::unexpected(closed.error());
     }
     return doors;
 }

@@ -70,7 +70,7 @@ Result<void> NodeFaults::apply(const FaultBody& body, const ClusterSight& cluste
     for (const FaultBody::Link& link : body.links) {
         const Result<NodeId> peer = peerNamed(link.peer, cluster);
         if (!peer)
-            return tl::make_unexpected(peer.error());
+            return std::unexpected(peer.error());
         peers.push_back(*peer);
     }
     if (body.clear) {

@@ -116,10 +116,10 @@ Result<void> NodeHost::Impl::listenToPeers()
 {
     const auto wanted = HostPort::parse(options.node.peerAddress);
     if (!wanted)
-        return tl::make_unexpected(wanted.error());
+        return std::unexpected(wanted.error());
     const auto resolved = wanted->resolved();
     if (!resolved)
-        return tl::make_unexpected(resolved.error());
+        return std::unexpected(resolved.error());
     if (resolved->isLoopback())
         options.node.swim = swimForOneMachine();
     return peers.listen(*wanted, *resolved);
@@ -130,7 +130,7 @@ Result<void> NodeHost::Impl::openChangeLog()
     if (options.kafka && options.changeLogBytes == 0)
         return failure(ErrorCode::Malformed, QStringLiteral("A log in Kafka needs the change log."));
     return ChangeLog::open(storeWithFaults(), static_cast<quint64>(options.changeLogBytes), random)
-        .map([this](std::unique_ptr<ChangeLog> opened) { changeLog = std::move(opened); });
+        .transform([this](std::unique_ptr<ChangeLog> opened) { changeLog = std::move(opened); });
 }
 
 Result<void> NodeHost::Impl::open()
@@ -141,13 +141,13 @@ Result<void> NodeHost::Impl::open()
     const auto httpAddress = takePort(options.node.httpAddress, reserved);
     const auto peerAddress = HostPort::parse(peers.transport().listeningAddress());
     if (!httpAddress || !peerAddress)
-        return tl::make_unexpected(httpAddress ? peerAddress.error() : httpAddress.error());
+        return std::unexpected(httpAddress ? peerAddress.error() : httpAddress.error());
 
     if (const auto opened = openChangeLog(); !opened)
         return opened;
     const Result<VersionInUse> inUse = recallVersionInUse(store, options.peers.speaks);
     if (!inUse)
-        return tl::make_unexpected(inUse.error());
+        return std::unexpected(inUse.error());
     NodeConfig config = options.node;
     config.doubtsIndex = !inUse->locksOutBefore(firstVersionWithIndexes);
     config.httpAddress = options.advertisedHttp.isEmpty() ? announced(*httpAddress) : options.advertisedHttp;
@@ -158,7 +158,7 @@ Result<void> NodeHost::Impl::open()
         config.foundsAfter = PeerDialer::lastDelay + std::chrono::milliseconds(500);
     auto made = Node::create(std::move(config), ports());
     if (!made)
-        return tl::make_unexpected(made.error());
+        return std::unexpected(made.error());
     node = std::move(*made);
     if (const auto controlled = controlAccess(); !controlled)
         return controlled;
@@ -218,7 +218,7 @@ Result<void> NodeHost::Impl::controlAccess()
     options.access.isClosed = options.access.isClosed || options.tls;
     return AccessControl::create(options.access, options.node.name, {node->requests(), replicas, clock, log},
                                  std::make_unique<SystemWorker>())
-        .map([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
+        .transform([this](std::unique_ptr<AccessControl> made) { access = std::move(made); });
 }
 
 void NodeHost::Impl::serveUpgrades(VersionInUse inUse)
@@ -245,7 +245,7 @@ Result<void> NodeHost::Impl::serveAvro()
     avroOptions.warn = [this](const QString& line) { log.write({Severity::Warning, "avro", line}); };
     auto made = makeAvroServer(node->requests(), http->clientMemory(), avroOptions);
     if (!made)
-        return tl::make_unexpected(made.error());
+        return std::unexpected(made.error());
     avro = std::move(*made);
     return avro->serve(options.avroAddress);
 }
@@ -346,11 +346,11 @@ Result<std::unique_ptr<NodeHost>> NodeHost::create(NodeHostOptions options, Stor
 {
     auto doors = NodeDoors::open(options, log);
     if (!doors)
-        return tl::make_unexpected(doors.error());
+        return std::unexpected(doors.error());
     options.peers = (*doors)->forPeers(options.peers);
     auto impl = std::make_unique<Impl>(std::move(options), std::move(*doors), store, log);
     if (const auto opened = impl->open(); !opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     return std::unique_ptr<NodeHost>(new NodeHost(std::move(impl)));
 }
 

@@ -34,7 +34,7 @@ Result<void> PeerPort::listen(const HostPort& wanted, const QHostAddress& resolv
     for (int i = 0; i < attempts; ++i) {
         const Result<ReservedPort> reserved = ReservedPort::on(resolved);
         if (!reserved)
-            return tl::make_unexpected(reserved.error());
+            return std::unexpected(reserved.error());
         listening = listenOn(reserved->port());
         if (listening)
             break;

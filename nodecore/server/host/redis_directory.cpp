@@ -60,7 +60,7 @@ void RedisDirectory::ask(const Member& member, Entry& entry)
     entry.retryDelay = std::min(2 * entry.retryDelay, longestDirectoryDelay);
     m_requests.get(member, route::health.data(), directoryTimeout,
                    [&entry, name = member.name,
-                    version = member.version](const tl::expected<QJsonObject, QString>& health) {
+                    version = member.version](const std::expected<QJsonObject, QString>& health) {
                        if (!health || health->value(field::node).toString() != name)
                            return;
                        entry = {};

@@ -14,7 +14,7 @@ namespace {
 constexpr qsizetype maxBoundaryBytes = 70; // RFC 2046, section 5.1.1
 constexpr qsizetype maxPartHeadBytes = 8 * 1024;
 
-tl::unexpected<Error> refusedForm(const char* why)
+std::unexpected<Error> refusedForm(const char* why)
 {
     return failure(ErrorCode::Malformed, QLatin1StringView(why) + QStringLiteral(" Nothing was written."));
 }
@@ -83,7 +83,7 @@ Result<FormFile> formFileIn(const HttpRequest& request)
     if (part.size() == headBytes + emptyLine.size() && !namesFile(part.first(headBytes)))
         return refusedForm(
             "No file was chosen in the form. To store an empty value, send an empty file, or use PUT.");
-    return typeOfPart(part.first(headBytes).toByteArray()).map([&](QByteArray type) {
+    return typeOfPart(part.first(headBytes).toByteArray()).transform([&](QByteArray type) {
         return FormFile{.contentType = std::move(type),
                         .bytes = part.sliced(headBytes + emptyLine.size()).toByteArray()};
     });

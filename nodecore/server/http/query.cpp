@@ -168,7 +168,7 @@ Result<void> QueryReader::finish()
             fail(QStringLiteral("This path has no parameter \"%1\".").arg(shown(parameter.name)));
     }
     if (m_error)
-        return tl::make_unexpected(*m_error);
+        return std::unexpected(*m_error);
     return {};
 }
 

@@ -12,7 +12,7 @@ Result<void> Delivery::writeTo(TopicWriter& writer, const std::stop_token& stop)
         done += written.records;
         window = written.error ? 1 : 2 * tried;
         if (written.error && written.error->code != ErrorCode::TooLarge)
-            return tl::make_unexpected(*written.error);
+            return std::unexpected(*written.error);
         if (!written.error || tried > 1)
             continue;
         if (records[done].header(record_header::omitted)) {

@@ -6,7 +6,7 @@ namespace ringmaster {
 
 namespace {
 
-tl::unexpected<Error> libraryIsMissing()
+std::unexpected<Error> libraryIsMissing()
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("This program was built without librdkafka, which --log kafka: needs. "

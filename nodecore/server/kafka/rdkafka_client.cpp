@@ -141,7 +141,7 @@ Result<TopicHandle> openTopic(rd_kafka_t* handle, const KafkaOptions& options)
 {
     TopicHandle topic(rd_kafka_topic_new(handle, options.topic.toUtf8(), nullptr));
     if (!topic)
-        return tl::make_unexpected(clientError(rd_kafka_last_error()));
+        return std::unexpected(clientError(rd_kafka_last_error()));
     return topic;
 }
 
@@ -159,9 +159,9 @@ public:
         m_events.onProblem = std::move(onProblem);
         Result<Handle> handle = openHandle(RD_KAFKA_PRODUCER, options, m_events);
         if (!handle)
-            return tl::make_unexpected(handle.error());
+            return std::unexpected(handle.error());
         m_handle = std::move(*handle);
-        return openTopic(m_handle.get(), options).map([this](TopicHandle topic) {
+        return openTopic(m_handle.get(), options).transform([this](TopicHandle topic) {
             m_topic = std::move(topic);
         });
     }
@@ -263,11 +263,11 @@ public:
     {
         Result<Handle> handle = openHandle(RD_KAFKA_CONSUMER, options, m_events);
         if (!handle)
-            return tl::make_unexpected(handle.error());
+            return std::unexpected(handle.error());
         m_handle = std::move(*handle);
         m_queue.reset(rd_kafka_queue_new(m_handle.get()));
         return openTopic(m_handle.get(), options)
-            .map([this](TopicHandle topic) { m_topic = std::move(topic); })
+            .transform([this](TopicHandle topic) { m_topic = std::move(topic); })
             .and_then([this] { return countPartitions(); })
             .and_then([this](int partitions) { return readPartitions(partitions); });
     }
@@ -289,13 +289,13 @@ private:
         while (rd_kafka_metadata(m_handle.get(), 0, m_topic.get(), &answer, metadataTimeoutMs)) {
             rd_kafka_poll(m_handle.get(), pollMs); // the call may have failed at once
             if (const std::optional<Error> why = whyToGiveUp())
-                return tl::make_unexpected(*why);
+                return std::unexpected(*why);
         }
         const Owned<const rd_kafka_metadata_t, rd_kafka_metadata_destroy> metadata(answer);
         const rd_kafka_resp_err_t error =
             metadata->topic_cnt == 1 ? metadata->topics[0].err : RD_KAFKA_RESP_ERR__UNKNOWN_TOPIC;
         if (error)
-            return tl::make_unexpected(clientError(error));
+            return std::unexpected(clientError(error));
         return std::min(metadata->topics[0].partition_cnt, maxPartitionsRead);
     }
 
@@ -305,13 +305,13 @@ private:
         for (; m_started < partitions; ++m_started) {
             if (rd_kafka_consume_start_queue(m_topic.get(), m_started, RD_KAFKA_OFFSET_BEGINNING,
                                              m_queue.get()))
-                return tl::make_unexpected(clientError(rd_kafka_last_error()));
+                return std::unexpected(clientError(rd_kafka_last_error()));
             unfinished.insert(m_started);
         }
         m_silence.setRemainingTime(m_reading.silence);
         while (!unfinished.empty()) {
             if (const std::optional<Error> why = whyToGiveUp())
-                return tl::make_unexpected(*why);
+                return std::unexpected(*why);
             const Owned<rd_kafka_message_t, rd_kafka_message_destroy> message(
                 rd_kafka_consume_queue(m_queue.get(), pollMs));
             if (!message)
@@ -348,7 +348,7 @@ Result<void> checkKafkaClient(const KafkaOptions& options)
     ClientEvents events;
     const KafkaOptions withoutBrokers{.brokers = {}, .topic = {}, .properties = options.properties};
     const auto check = [&](rd_kafka_type_t type) {
-        return openHandle(type, withoutBrokers, events).map([](Handle) {});
+        return openHandle(type, withoutBrokers, events).transform([](Handle) {});
     };
     return check(RD_KAFKA_PRODUCER).and_then([&] {
         return options.loadWithin.count() > 0 ? check(RD_KAFKA_CONSUMER) : Result<void>();
@@ -359,7 +359,7 @@ Result<std::unique_ptr<TopicWriter>> TopicWriter::open(const KafkaOptions& optio
 {
     auto writer = std::make_unique<RdkafkaWriter>();
     if (const Result<void> connected = writer->connect(options, std::move(onProblem)); !connected)
-        return tl::make_unexpected(connected.error());
+        return std::unexpected(connected.error());
     return std::unique_ptr<TopicWriter>(std::move(writer));
 }
 

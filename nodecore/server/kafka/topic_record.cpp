@@ -135,7 +135,7 @@ Result<TopicRecord> recordOf(const KeyedSet& change, const RecordOrigin& origin)
 {
     const Result<SiblingSet> set = SiblingSet::decode(change.key, change.set);
     if (!set)
-        return tl::make_unexpected(set.error());
+        return std::unexpected(set.error());
     const std::vector<Sibling> siblings = set->siblings();
     const std::optional<Dot> last = lastOverwriteIn(*set);
     const std::vector<const Sibling*> values = valuesAmong(siblings, last);

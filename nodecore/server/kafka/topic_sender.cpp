@@ -97,7 +97,7 @@ private:
         if (m_writer)
             return {};
         return TopicWriter::open(m_options, [this](const QString& problem) { noteError(problem); })
-            .map([this](std::unique_ptr<TopicWriter> opened) { m_writer = std::move(opened); });
+            .transform([this](std::unique_ptr<TopicWriter> opened) { m_writer = std::move(opened); });
     }
 
     void noteError(const QString& error)

@@ -72,7 +72,7 @@ bool maySomeSucceed(const std::vector<CellUpdate>& updates, const Cell& cell, co
 
 void refuseUpdate(const CellUpdate& update, const Error& why)
 {
-    update.done(tl::make_unexpected(RequestFailure{.error = why, .quorum = {}}));
+    update.done(std::unexpected(RequestFailure{.error = why, .quorum = {}}));
 }
 
 } // namespace
@@ -298,7 +298,7 @@ void CellUpdates::putBack(Round& round, size_t kept)
 void CellUpdates::fail(const RoundPtr& round, const RequestFailure& why)
 {
     round->results.assign(round->updates.size(), Result<void>());
-    finish(round, tl::make_unexpected(why));
+    finish(round, std::unexpected(why));
 }
 
 // The time of an update counts from the end of its connection's previous one, however long a pipeline is.

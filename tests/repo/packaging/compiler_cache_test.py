@@ -13,7 +13,7 @@ ROOT = Path(__file__).resolve().parents[3]
 BUILD = Path(os.environ["RINGMASTER_BIN_DIR"]).parent
 COMMANDS = json.loads((BUILD / "compile_commands.json").read_text())
 COMPILER = shlex.split(COMMANDS[0]["command"])[0]
-PROJECT = f"""cmake_minimum_required(VERSION 3.23)
+PROJECT = f"""cmake_minimum_required(VERSION 4.4)
 project(Clone CXX)
 include("{ROOT}/packaging/cmake/compiler.cmake")
 add_executable(main main.cpp)

@@ -85,7 +85,7 @@ class LintersTest(InFolder):
         for name in (".clang-tidy", ".flake8", ".mypy.ini", ".shellcheckrc"):
             shutil.copy(SOURCE / name, self.root)
         self.write("build/sources.txt", "app/a.cpp\napp/b.cpp\ntests/a_test.cpp a\ntests/b_test.cpp b\n")
-        command = f"c++ -I{self.root} -std=c++20 -Werror -Wno-maybe-uninitialized -include cmake_pch.hxx -c unit.cxx"
+        command = f"c++ -I{self.root} -std=c++23 -Werror -Wno-maybe-uninitialized -include cmake_pch.hxx -c unit.cxx"
         self.write("build/compile_commands.json",
                    json.dumps([{"file": f"{self.root}/build/unit.cxx", "command": command}]))
 

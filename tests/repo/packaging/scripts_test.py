@@ -10,7 +10,7 @@ from pathlib import Path
 
 SOURCE = Path(__file__).resolve().parents[3]
 
-PROJECT = """cmake_minimum_required(VERSION 3.23)
+PROJECT = """cmake_minimum_required(VERSION 4.4)
 project(Small NONE)
 enable_testing()
 foreach(label unit outside long)
@@ -101,7 +101,7 @@ class TestScriptTest(unittest.TestCase):
         """Runs packaging/run with the usual programs of a shell, and with scripts of these names."""
         folder = self.root / "tools"
         folder.mkdir()
-        for name in "bash", "dirname", "cat", "awk", "sed", "sort", "tr", "comm", "id", "nproc", "dpkg":
+        for name in "bash", "dirname", "cat", "awk", "sed", "sort", "tr", "comm", "id", "nproc", "dpkg", "grep":
             (folder / name).symlink_to(shutil.which(name))
         for name, script in tools.items():
             (folder / name.replace("_", "-")).write_text(f"#!/bin/sh\n{script}\n")
@@ -113,8 +113,15 @@ class TestScriptTest(unittest.TestCase):
 
     def test_an_old_qt_is_named_before_anything_is_installed(self):
         said = self.run_with_tools(apt_get=f"echo >{self.root}/installed", dpkg_query="",
-                                   apt_cache="echo '  Candidate: 6.2.4+dfsg-2ubuntu1.1'")
+                                   apt_cache="echo '  Candidate: 6.2.4+dfsg-2ubuntu1.1'",
+                                   **{"g++": "echo 16", "cmake": "echo cmake version 4.10.1"})
         self.assertRegex(said, "This system has Qt 6.2.4, .*\n.*portable archive")
+        self.assertFalse((self.root / "installed").exists())
+
+    def test_old_tools_are_named_before_anything_is_installed(self):
+        said = self.run_with_tools(apt_get=f"echo >{self.root}/installed", dpkg_query="",
+                                   **{"g++": "echo 12", "cmake": "echo cmake version 3.25.1"})
+        self.assertRegex(said, r"GCC 16 or later .*\n *CMake 4.4 or later")
         self.assertFalse((self.root / "installed").exists())
 
     def test_fedora_gets_its_packages_named(self):

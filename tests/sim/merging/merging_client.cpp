@@ -140,7 +140,7 @@ void MergingClient::attempt(OpId id, int number, const Then& then)
     else
         m_ports.cluster.node(node).requests().get({request.key, request.options},
                                                   [done](const RequestResult<GetResponse>& got) {
-                                                      done(got.map([](const GetResponse& read) {
+                                                      done(got.transform([](const GetResponse& read) {
                                                           return PutResponse{{}, read.siblings, read.quorum};
                                                       }));
                                                   });

@@ -84,7 +84,7 @@ RequestResult<LiveKeys> readLiveKeys(VirtualCluster& cluster, int node, const st
     for (const QByteArray& key : keys) {
         const RequestResult<GetResponse> read = cluster.get(node, key);
         if (!read)
-            return tl::make_unexpected(read.error());
+            return std::unexpected(read.error());
         if (read->siblings.hasValue())
             live.emplace(key, valuesOf(read->siblings));
     }

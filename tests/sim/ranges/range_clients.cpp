@@ -166,7 +166,7 @@ RequestResult<RangePage> RangeClients::readAll(int node, RangeRequest::Detail de
         const auto answer = std::make_shared<std::optional<RequestResult<RangePage>>>();
         send({node, request}, [answer](const RequestResult<RangePage>& page) { *answer = page; });
         if (!m_cluster.runUntil([&answer] { return answer->has_value(); }))
-            return tl::make_unexpected(
+            return std::unexpected(
                 RequestFailure{.error = {ErrorCode::DeadlinePassed, u"no answer"_s}, .quorum = {}});
         const RequestResult<RangePage>& page = **answer;
         if (!page || whyMalformed(request, *page))

@@ -15,7 +15,7 @@ namespace {
 
 StockReply noAnswer(const QString& why, bool mayExist)
 {
-    return tl::make_unexpected(
+    return std::unexpected(
         RequestFailure{.error = {ErrorCode::DeadlinePassed, why}, .quorum = {}, .mayExist = mayExist});
 }
 
@@ -39,7 +39,7 @@ void Exchange::get(GetRequest request, const ReplyCallback& done) const
     request.options.receivedAt = receivedAt;
     sockets->runIn(node, [cluster = &sockets->cluster(), node = node, request, done] {
         cluster->node(node).requests().get(request, [done](const RequestResult<GetResponse>& result) {
-            done(result.map([](const GetResponse& read) {
+            done(result.transform([](const GetResponse& read) {
                 return PutResponse{{}, read.siblings, read.quorum};
             }));
         });

@@ -67,8 +67,7 @@ void StrictClients::nodeCrashed(int node)
 {
     for (Client& client : m_clients) {
         if (client.node == node)
-            answered(client,
-                     tl::make_unexpected(RequestFailure{.error = {}, .quorum = {}, .mayExist = true}));
+            answered(client, std::unexpected(RequestFailure{.error = {}, .quorum = {}, .mayExist = true}));
     }
 }
 
@@ -153,10 +152,12 @@ void StrictClients::send(Client& client, int node, Duration timeout)
     if (callOf(client).kind != RegisterCall::Kind::Read)
         m_cluster.node(node).requests().put(std::move(request), done);
     else
-        m_cluster.node(node).requests().get(
-            {request.key, request.options}, [done](const RequestResult<GetResponse>& result) {
-                done(result.map([](const GetResponse& read) { return PutResponse{{}, read.siblings, {}}; }));
-            });
+        m_cluster.node(node).requests().get({request.key, request.options},
+                                            [done](const RequestResult<GetResponse>& result) {
+                                                done(result.transform([](const GetResponse& read) {
+                                                    return PutResponse{{}, read.siblings, {}};
+                                                }));
+                                            });
     m_cluster.touched(node);
 }
 

@@ -37,7 +37,7 @@ Result<bool> givesToBackup(const Inspector& node, const Key& key)
         const Result<PageOfSets> page =
             node.sets(holding, SlotChoice().set(indexInSegment(slot)), {slot, {}});
         if (!page)
-            return tl::make_unexpected(page.error());
+            return std::unexpected(page.error());
         if (std::ranges::count(page->records, key, &SetRecord::key) > 0)
             return true;
     }

@@ -234,23 +234,23 @@ void ClientInspectionTest::historiesOfReplicasAreMerged()
 // before. v: a value, d: a delete, ?: a value that the history lacks, r: a delete whose tombstone was reaped.
 void ClientInspectionTest::anUndoBringsBackWhatTheLastWriteReplaced_data()
 {
-    using Expected = tl::expected<QString, NoUndo>;
+    using Expected = std::expected<QString, NoUndo>;
     QTest::addColumn<Expected>("expected");
     QTest::newRow("vvv") << Expected(QStringLiteral("a:2"));
     QTest::newRow("vvd") << Expected(QStringLiteral("a:2"));
     QTest::newRow("vdd") << Expected(QStringLiteral("a:1"));
     QTest::newRow("vvr") << Expected(QStringLiteral("a:2"));
     QTest::newRow("?vv") << Expected(QStringLiteral("a:2"));
-    QTest::newRow("v") << Expected(tl::unexpect, NoUndo::NothingReplaced);
-    QTest::newRow("vdv") << Expected(tl::unexpect, NoUndo::NothingReplaced);
-    QTest::newRow("v?v") << Expected(tl::unexpect, NoUndo::NotKept);
-    QTest::newRow("?d") << Expected(tl::unexpect, NoUndo::NotKept);
-    QTest::newRow("?r") << Expected(tl::unexpect, NoUndo::NeverWritten);
+    QTest::newRow("v") << Expected(std::unexpect, NoUndo::NothingReplaced);
+    QTest::newRow("vdv") << Expected(std::unexpect, NoUndo::NothingReplaced);
+    QTest::newRow("v?v") << Expected(std::unexpect, NoUndo::NotKept);
+    QTest::newRow("?d") << Expected(std::unexpect, NoUndo::NotKept);
+    QTest::newRow("?r") << Expected(std::unexpect, NoUndo::NeverWritten);
 }
 
 void ClientInspectionTest::anUndoBringsBackWhatTheLastWriteReplaced()
 {
-    using Expected = tl::expected<QString, NoUndo>;
+    using Expected = std::expected<QString, NoUndo>;
     QFETCH(Expected, expected);
     const QByteArray writes = QTest::currentDataTag();
     KeyPast past{{}, {}, 16};
@@ -268,7 +268,7 @@ void ClientInspectionTest::anUndoBringsBackWhatTheLastWriteReplaced()
         if (writes.at(i) == 'v' || version.deleted)
             past.versions.prepend(version);
     }
-    QVERIFY(lastReplacedValue(past).map([](const ClientVersion& version) { return version.dot; }) ==
+    QVERIFY(lastReplacedValue(past).transform([](const ClientVersion& version) { return version.dot; }) ==
             expected);
     past.keeps = 0;
     QVERIFY(lastReplacedValue(past).error() == NoUndo::NoHistory);

@@ -85,7 +85,7 @@ ClientResult<T> resultOf(Start start)
     std::optional<ClientResult<T>> result;
     start(&context, [&result](const ClientResult<T>& answer) { result = answer; });
     if (!QTest::qWaitFor([&result] { return result.has_value(); }, patienceMs))
-        return tl::make_unexpected(ClientError());
+        return std::unexpected(ClientError());
     return *result;
 }
 

@@ -249,7 +249,7 @@ void AlertsDialog::toggleSilence()
     const std::chrono::hours time(m_status.quietUntil.isValid() ? 0 : m_silenceTime->currentData().toInt());
     beginCall({});
     m_alerts.silence(time, &m_calls, [this](const ClientResult<AlertStatus>& status) {
-        takeStatus(status.map([this](const AlertStatus& stored) {
+        takeStatus(status.transform([this](const AlertStatus& stored) {
             AlertStatus shown = m_status;
             shown.quietUntil = stored.quietUntil;
             return shown;

@@ -98,7 +98,7 @@ Result<RedisImport> RedisPrompt::request() const
 {
     const QString typed = m_address->text().trimmed();
     return RedisAddress::parse(typed.contains(u"://") ? typed : u"redis://"_s + typed)
-        .map([this](RedisAddress source) {
+        .transform([this](RedisAddress source) {
             if (!m_password->text().isEmpty())
                 source.password = m_password->text().toUtf8();
             if (source.usesTls)

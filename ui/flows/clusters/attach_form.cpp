@@ -85,7 +85,7 @@ void AttachForm::takeAnswer(const QUrl& url, const ClientResult<QJsonObject>& an
     if (!answer && needsSignIn(answer.error()))
         return Q_EMIT attached(url);
     const Parsed<ClusterSnapshot> members =
-        answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
+        answer ? membersFrom(*answer) : std::unexpected(answer.error().message);
     if (!members)
         return say(tr("No node answers at %1. Correct the address, or start the node. (%2)")
                        .arg(url.toDisplayString(), members.error()));

@@ -205,7 +205,7 @@ void ClusterFinder::askForMembers(const QString& place)
         if (!answer && needsSignIn(answer.error()))
             return takeRefusal(place);
         const Parsed<ClusterSnapshot> members =
-            answer ? membersFrom(*answer) : tl::make_unexpected(answer.error().message);
+            answer ? membersFrom(*answer) : std::unexpected(answer.error().message);
         if (members)
             askForRing(place, *members);
         else

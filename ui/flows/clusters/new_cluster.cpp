@@ -134,7 +134,7 @@ Result<void> createCluster(const NewCluster& wanted)
     const auto created = LocalCluster::open(spec).and_then(
         [&](const auto&) { return storeSettings(wanted.folder, settings); });
     if (!created)
-        return tl::make_unexpected(created.error());
+        return std::unexpected(created.error());
     rememberClusterFolder(wanted.folder);
     return {};
 }

@@ -30,7 +30,7 @@ Severity severityNamed(const QString& level)
 
 } // namespace
 
-tl::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer, const QString& node)
+std::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer, const QString& node)
 {
     JsonReader from(answer, JsonSource::Answer);
     RemoteLogPage page;
@@ -99,8 +99,7 @@ void RemoteLog::take(const QString& member, const ClientResult<QJsonObject>& ans
         m_refusal = visibleText(answer.error().message);
         return;
     }
-    const auto page =
-        answer ? remoteLogPageFrom(*answer, member) : tl::make_unexpected(answer.error().message);
+    const auto page = answer ? remoteLogPageFrom(*answer, member) : std::unexpected(answer.error().message);
     reader.problem = page ? QString() : visibleText(page.error());
     if (!page)
         return;

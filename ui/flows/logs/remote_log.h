@@ -15,7 +15,7 @@ struct RemoteLogPage {
 };
 
 // Reads the untrusted answer of a node. The error says what is wrong with the answer.
-tl::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer, const QString& node);
+std::expected<RemoteLogPage, QString> remoteLogPageFrom(const QJsonObject& answer, const QString& node);
 
 class RemoteLog : public QObject {
     Q_OBJECT

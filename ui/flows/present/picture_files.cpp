@@ -115,7 +115,7 @@ Result<QString> saveStoryFile(const SlideDeck& deck, const Theme& theme, const Q
 {
     QString note;
     if (!isHtmlName(path))
-        return savePictures(pagesOf(deck.stepEnds(), theme), path).map([&] { return note; });
+        return savePictures(pagesOf(deck.stepEnds(), theme), path).transform([&] { return note; });
     std::optional<QByteArray> page = storyHtml(deck.slides(), theme, note, mostBytes);
     if (!page) {
         note = PictureText::tr("The story is long, so the file shows only the end of each step.");
@@ -126,7 +126,7 @@ Result<QString> saveStoryFile(const SlideDeck& deck, const Theme& theme, const Q
                        PictureText::tr("%1 was not written: even the ends of the steps need more than 2 MB. "
                                        "Divide the story, or save it as PDF.")
                            .arg(path));
-    return writeDurably(QFileInfo(path).absoluteFilePath(), *page).map([&] { return note; });
+    return writeDurably(QFileInfo(path).absoluteFilePath(), *page).transform([&] { return note; });
 }
 
 void choosePictureFile(QWidget* parent, PictureFormats formats, const QString& name,

@@ -288,14 +288,14 @@ JobTexts textsOf(const JobRequest& request)
     return texts;
 }
 
-tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
-                                                    const NodeSettings& present)
+std::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
+                                                     const NodeSettings& present)
 {
     const JobFieldSet fields = fieldsOf(request);
     for (const JobField field : fields.main + fields.options) {
         const QString wrong = readJobField(field, texts.value(field).trimmed(), present, request);
         if (!wrong.isEmpty())
-            return tl::make_unexpected(JobFieldError{field, wrong});
+            return std::unexpected(JobFieldError{field, wrong});
     }
     return request;
 }

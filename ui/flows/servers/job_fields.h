@@ -66,8 +66,8 @@ JobTexts textsOf(const JobRequest& request);
 // Returns `request` with the values of its kind's fields. Checks only the form of the texts; the job's plan
 // checks their meaning. The field Settings has no text: `request` has all settings that the nodes are to
 // have, and the result those that differ from the `present` ones.
-[[nodiscard]] tl::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
-                                                                  const NodeSettings& present);
+[[nodiscard]] std::expected<JobRequest, JobFieldError> requestFrom(JobRequest request, const JobTexts& texts,
+                                                                   const NodeSettings& present);
 
 QString namesOfTargets(const JobRequest& request); // "db4 and db5"
 QStringList wordsInField(const QString& text);

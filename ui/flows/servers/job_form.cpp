@@ -117,7 +117,7 @@ void JobForm::takeEdit()
     Q_EMIT edited();
 }
 
-tl::expected<JobRequest, JobFieldError> JobForm::request() const
+std::expected<JobRequest, JobFieldError> JobForm::request() const
 {
     JobTexts texts;
     for (const auto& [field, input] : m_inputs.asKeyValueRange())

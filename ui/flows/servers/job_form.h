@@ -18,7 +18,7 @@ public:
     JobForm(JobRequest request, NodeSettings present, QWidget* parent);
 
     bool isEmpty() const { return m_inputs.isEmpty(); }
-    tl::expected<JobRequest, JobFieldError> request() const;
+    std::expected<JobRequest, JobFieldError> request() const;
     // Like request(), but shows an error at its field, and moves the focus there.
     std::optional<JobRequest> checkedRequest();
     // The first that needs an entry, or else the first that is not folded away.

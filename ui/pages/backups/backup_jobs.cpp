@@ -51,7 +51,7 @@ Result<BackupListing> list(const QString& folder)
 {
     if (!QFileInfo::exists(folder))
         return BackupListing();
-    return BackupFolder::open(folder, BackupFolder::Access::Read).map([](const BackupFolder& opened) {
+    return BackupFolder::open(folder, BackupFolder::Access::Read).transform([](const BackupFolder& opened) {
         BackupListing listing{.backups = {}, .hasUnfinished = opened.unfinished().has_value()};
         for (const int number : opened.numbers())
             listing.backups.prepend(entryOf(number, opened.manifest(number)));
@@ -64,7 +64,7 @@ Result<BackupReport> make(const QString& folder, const QList<QUrl>& nodes,
 {
     Result<BackupFolder> opened = BackupFolder::open(folder, BackupFolder::Access::Write);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     ThreadPort port;
     Result<BackupReport> made =
         takeBackup(port, *opened, {.nodes = nodes, .progress = progressOf(BackupStage::Copying, report)});
@@ -84,7 +84,7 @@ Result<FetchReport> fetch(const QString& folder, const ServerAgent& server,
 
 Result<void> verify(const BackupChoice& choice, const ReportProgress& report)
 {
-    return verified(choice, report).map([](const VerifiedBackup&) {});
+    return verified(choice, report).transform([](const VerifiedBackup&) {});
 }
 
 Result<RestorePreview> preview(const BackupChoice& choice, const QList<QUrl>& nodes, RestoreOptions options,
@@ -92,7 +92,7 @@ Result<RestorePreview> preview(const BackupChoice& choice, const QList<QUrl>& no
 {
     const Result<VerifiedBackup> backup = verified(choice, report);
     if (!backup)
-        return tl::make_unexpected(backup.error());
+        return std::unexpected(backup.error());
     ThreadPort port;
     options.progress = progressOf(BackupStage::Comparing, report);
     return surveyCluster(port, nodes).and_then([&](const SourceSurvey& target) {
@@ -105,11 +105,11 @@ Result<RestoreSummary> restore(const BackupChoice& choice, const QList<QUrl>& no
 {
     const Result<VerifiedBackup> backup = verified(choice, report);
     if (!backup)
-        return tl::make_unexpected(backup.error());
+        return std::unexpected(backup.error());
     ThreadPort port;
     options.progress = progressOf(BackupStage::Restoring, report);
     options.pruneProgress = [&report](qint64 keys) { report({BackupStage::Pruning, segmentCount, keys}); };
-    return surveyCluster(port, nodes).map([&](const SourceSurvey& target) {
+    return surveyCluster(port, nodes).transform([&](const SourceSurvey& target) {
         return restoreWhole(port, target, *backup, options);
     });
 }

@@ -29,7 +29,7 @@ void askFeatures(NodeClient& member, QObject* context, const ClientCallback<Node
 {
     member.json(route::stats, context, [&member, context, done](const ClientResult<QJsonObject>& stats) {
         if (!stats)
-            return done(tl::make_unexpected(stats.error()));
+            return done(std::unexpected(stats.error()));
         member.history(
             *Key::fromBytes("settings"), context,
             [done, stats](const ClientResult<ClientKeyHistory>& history) {

@@ -12,7 +12,7 @@ constexpr qsizetype maxFaultyLinks = 4096;
 
 } // namespace
 
-tl::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer)
+std::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer)
 {
     JsonReader reader(answer, JsonSource::Answer);
     FaultReport report;
@@ -31,7 +31,7 @@ tl::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer)
     report.diskFull = disk.flagOr(field::full, false);
     report.clockJumpMs = reader.integerOr(field::clockJumpMs, 0);
     if (reader.failed() || disk.failed())
-        return tl::make_unexpected(reader.failed() ? *reader.problem() : *disk.problem());
+        return std::unexpected(reader.failed() ? *reader.problem() : *disk.problem());
     return report;
 }
 

@@ -6,7 +6,7 @@
 #include <QMap>
 #include <QString>
 
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace ringmaster {
 
@@ -28,6 +28,6 @@ struct FaultReport {
 };
 
 // The error describes what is wrong with the answer.
-tl::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer);
+std::expected<FaultReport, QString> faultReportFrom(const QJsonObject& answer);
 
 } // namespace ringmaster

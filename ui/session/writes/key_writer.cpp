@@ -70,7 +70,7 @@ QList<UndoStep> undoStepsOfEdit(const KeyEdit& edit, const KeyEditOutcome& outco
 template <class T>
 std::function<void(const ClientError&)> failing(const ClientCallback<T>& done)
 {
-    return [done](const ClientError& error) { done(tl::unexpected(error)); };
+    return [done](const ClientError& error) { done(std::unexpected(error)); };
 }
 
 } // namespace

@@ -28,7 +28,7 @@ struct UndoCall {
         ClientError error;
         error.word = ErrorWord::PreconditionFailed;
         error.message = why;
-        done(tl::unexpected(error));
+        done(std::unexpected(error));
     }
 
     QList<WholeValue> aged(QList<WholeValue> values) const

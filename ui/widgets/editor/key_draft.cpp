@@ -22,7 +22,7 @@ Result<Expiry> checkExpiry(const QString& typed)
         return Expiry();
     if (text.compare(KeyDraft::tr("never"), Qt::CaseInsensitive) == 0)
         return Expiry(0);
-    return parseTtl(text).map([](std::chrono::seconds ttl) { return Expiry(ttl); });
+    return parseTtl(text).transform([](std::chrono::seconds ttl) { return Expiry(ttl); });
 }
 
 QString updateAnnouncement(const KeyDraft& draft, const Expiry& ttl)
@@ -82,16 +82,16 @@ Result<KeyEdit> KeyDraft::edit() const
     const Result<Key> target = purpose == Purpose::Edit ? *key : checkKey(name);
     const Result<Expiry> ttl = checkExpiry(expiry);
     if (!target)
-        return tl::unexpected(target.error());
+        return std::unexpected(target.error());
     if (!value)
-        return tl::unexpected(value.error());
+        return std::unexpected(value.error());
     if (!ttl)
-        return tl::unexpected(ttl.error());
+        return std::unexpected(ttl.error());
     KeyEdit edit{.key = key.value_or(*target), .opened = *opened, .value = *value, .ttl = *ttl};
     if (contentType != openedType()) {
         const Result<QByteArray> type = parseContentType(contentType);
         if (!type)
-            return tl::unexpected(type.error());
+            return std::unexpected(type.error());
         edit.contentType = *type;
     }
     if (edit.key != *target)
@@ -101,7 +101,7 @@ Result<KeyEdit> KeyDraft::edit() const
 
 Result<UpdateOrder> KeyDraft::orderOf(const crdt::Update& update) const
 {
-    return edit().map([&](const KeyEdit& planned) {
+    return edit().transform([&](const KeyEdit& planned) {
         return UpdateOrder{.key = planned.key,
                            .update = update,
                            .ttl = (exists() ? Expiry() : planned.ttl).value_or(std::chrono::seconds(0)),

@@ -19,7 +19,7 @@ QString parserText(const char* text)
     return QCoreApplication::translate("ClockParser", text);
 }
 
-tl::unexpected<Error> malformed(const QString& message)
+std::unexpected<Error> malformed(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -118,10 +118,10 @@ Result<void> readEntry(Scanner& scanner, const QString& name, VersionVector& int
         return {};
     const Result<ActorId> actor = actorNamed(name);
     if (!actor)
-        return tl::make_unexpected(actor.error());
+        return std::unexpected(actor.error());
     const Result<quint64> count = countOf(name, *text);
     if (!count)
-        return tl::make_unexpected(count.error());
+        return std::unexpected(count.error());
     if (*count > 0)
         into.raise(*actor, *count);
     return {};
@@ -144,7 +144,7 @@ Result<VersionVector> readObject(Scanner& scanner)
             return malformed(parserText("\"%1\" occurs twice.").arg(name->left(24)));
         seen.insert(*name);
         if (const Result<void> entry = readEntry(scanner, *name, clock); !entry)
-            return tl::make_unexpected(entry.error());
+            return std::unexpected(entry.error());
         if (clock.entries().size() > maxClockEntries)
             return failure(ErrorCode::TooLarge,
                            parserText("A clock has at most %1 actors.").arg(maxClockEntries));
@@ -165,10 +165,10 @@ Result<VersionVector> clockNamed(const QString& name)
         const qsizetype equals = part.indexOf(QLatin1Char('='));
         const Result<ActorId> actor = actorNamed(part.left(std::max<qsizetype>(0, equals)));
         if (!actor)
-            return tl::make_unexpected(actor.error());
+            return std::unexpected(actor.error());
         const Result<quint64> count = countOf(part.left(equals), part.mid(equals + 1));
         if (!count)
-            return tl::make_unexpected(count.error());
+            return std::unexpected(count.error());
         if (*count > 0)
             clock.raise(*actor, *count);
     }

@@ -72,7 +72,7 @@ Result<QByteArray> checkClock(const QString& text, const Key& key, const SeenCon
     const bool isRow = text.contains(QLatin1Char('{'));
     const Result<VersionVector> clock = isRow ? parseClock(text) : VersionVector();
     if (!clock)
-        return tl::make_unexpected(clock.error());
+        return std::unexpected(clock.error());
     if (isRow && clock->isEmpty())
         return QByteArray();
     if (std::optional<QByteArray> token = isRow ? seen.find(key, *clock) : std::nullopt)

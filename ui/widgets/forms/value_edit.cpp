@@ -37,7 +37,7 @@ Result<void> ValueEdit::loadFile(const QString& path)
 {
     const Result<QByteArray> content = readValueFile(path);
     if (!content)
-        return tl::unexpected(content.error());
+        return std::unexpected(content.error());
     const QFileInfo info(path);
     const QString caption = tr("File %1, %2").arg(visibleText(info.fileName()), sizeWords(content->size()));
     setContent({*content, caption, info.absoluteFilePath()});

@@ -115,7 +115,7 @@ Result<crdt::Update> UpdateFields::update(int act) const
     const UpdateAct chosen = updateActsOn(m_type).at(act);
     const Result<QByteArray> named = name();
     if (!named)
-        return tl::unexpected(named.error());
+        return std::unexpected(named.error());
     crdt::Item item{.name = *named};
     if (chosen.verb == crdt::Change::Verb::Increment) {
         bool isNumber = false;

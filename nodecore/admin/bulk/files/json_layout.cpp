@@ -257,7 +257,7 @@ std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
     for (const qsizetype at : std::as_const(m_key)) {
         const auto part = keyOfField(m_names[at], members.values[at]);
         if (!part)
-            return tl::make_unexpected(part.error());
+            return std::unexpected(part.error());
         key.append(*part);
     }
     doubtBase64(members);
@@ -275,7 +275,7 @@ std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
                          ? Result<std::chrono::seconds>(0)
                          : m_expiry.ttlIn(jsontext::bytesOf(members.values[m_ttl]).value_or(QByteArray()));
     if (!value || !ttl)
-        return tl::make_unexpected(value ? ttl.error() : value.error());
+        return std::unexpected(value ? ttl.error() : value.error());
     Result<Record> record = recordFrom(key.join(':'), {});
     if (!record || ttl->count() < 0)
         return record;
@@ -288,7 +288,7 @@ std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
 std::optional<Result<Record>> JsonLayout::recordOf(QByteArrayView json)
 {
     if (const auto valid = jsontext::validate(json); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     if (json.startsWith('[')) {
         const QList<QByteArrayView> pair = jsontext::itemsOf(json);
         if (pair.size() != 2)
@@ -313,7 +313,7 @@ Result<Record> JsonLayout::recordOfMember(QByteArrayView member) const
 {
     const QByteArray object = '{' + member.toByteArray() + '}';
     if (const auto valid = jsontext::validate(object); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     const jsontext::Members pair = jsontext::membersOf(object);
     if (m_options.value.isEmpty())
         return recordOfPair(pair.names.value(0), pair.values.value(0));

@@ -151,7 +151,7 @@ std::optional<Result<Record>> JsonRecords::nextLine()
             return std::nullopt;
         m_recordLine = m_line - 1 + row->line;
         if (row->error)
-            return tl::make_unexpected(*row->error);
+            return std::unexpected(*row->error);
         QByteArray json = row->cells.join(m_lineDialect.separator);
         if (json.startsWith(utf8ByteOrderMark)) // of files that were joined
             json.remove(0, utf8ByteOrderMark.size());

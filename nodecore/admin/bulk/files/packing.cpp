@@ -71,7 +71,7 @@ Result<QByteArray> GzipStream::next(PendingBytes& input)
     }
     piece.chop(zlib.avail_out);
     m->given += piece.size();
-    return checkUnpackedSize(m->taken, m->given).map([&] { return piece; });
+    return checkUnpackedSize(m->taken, m->given).transform([&] { return piece; });
 }
 
 } // namespace ringmaster

@@ -77,7 +77,7 @@ Result<void> RecordWriter::encode(const Record& record)
     const bool isArray = m_form.format == RecordFormat::Json;
     const Result<QByteArray> line = formatRecord(isArray ? RecordFormat::JsonLines : m_form.format, record);
     if (!line)
-        return tl::make_unexpected(line.error());
+        return std::unexpected(line.error());
     if (!isArray && m_form.format != RecordFormat::JsonLines &&
         (looksLikeFormula(record.key) || looksLikeFormula(record.values.first())))
         return failure(ErrorCode::Malformed, u"a spreadsheet would run it as a formula; use xlsx or jsonl"_s);

@@ -76,7 +76,7 @@ Result<crdt::Value> hashOrSetOf(crdt::Type type, QByteArrayView json)
     for (qsizetype at = 0; at < strings.size(); ++at) {
         const Result<QByteArray> bytes = redisStringOf(strings[at]);
         if (!bytes)
-            return tl::make_unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         if (isHash)
             sorted[fields.names[at]] = *bytes;
         else
@@ -100,8 +100,8 @@ Result<std::optional<WholeValue>> redisValueOf(const QByteArray& type, const jso
         return failure(ErrorCode::Malformed,
                        u"no \"value\" among the fields %1"_s.arg(nameList(entry.names)));
     if (!kind->type)
-        return redisStringOf(json).map([](const QByteArray& bytes) { return Found({.bytes = bytes}); });
-    return hashOrSetOf(*kind->type, json).map([](const crdt::Value& value) {
+        return redisStringOf(json).transform([](const QByteArray& bytes) { return Found({.bytes = bytes}); });
+    return hashOrSetOf(*kind->type, json).transform([](const crdt::Value& value) {
         if (value.items.empty())
             return Found();
         return Found({.bytes = crdt::toJson(value), .contentType = crdt::contentTypeOf(value.type)});
@@ -204,7 +204,7 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
 std::optional<Result<Record>> RedisDump::recordOfEntry(QByteArrayView entry)
 {
     if (const auto valid = jsontext::validate(entry); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     const jsontext::Members fields = jsontext::membersOf(entry);
     const Result<QByteArray> name = redisStringOf(entryField(fields, {"key"}));
     if (!name)
@@ -217,7 +217,7 @@ std::optional<Result<Record>> RedisDump::recordOfMember(QByteArrayView member)
 {
     const QByteArray object = '{' + member.toByteArray() + '}';
     if (const auto valid = jsontext::validate(object); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     const jsontext::Members pair = jsontext::membersOf(object);
     return recordOf(pair.names.value(0), jsontext::membersOf(pair.values.value(0)));
 }

@@ -229,7 +229,7 @@ Result<Record> TableLayout::recordOf(const TableRow& row) const
     const Result<QByteArray> value = m_value < 0 ? objectOf(cells) : cells[m_value];
     const auto ttl = m_ttl < 0 ? Result<std::chrono::seconds>(0) : m_expiry.ttlIn(cells[m_ttl]);
     if (!value || !ttl)
-        return tl::make_unexpected(value ? ttl.error() : value.error());
+        return std::unexpected(value ? ttl.error() : value.error());
     Result<Record> record = recordFrom(key, {});
     if (record && ttl->count() >= 0)
         record->append(*value, *ttl);

@@ -86,7 +86,7 @@ std::optional<Result<Record>> TableRecords::next()
         return std::nullopt;
     m_line = row->line;
     if (row->error)
-        return tl::make_unexpected(*row->error);
+        return std::unexpected(*row->error);
     if (row->cells.size() < m_sheetWidth)
         row->cells.resize(m_sheetWidth);
     if (m_findings.hasHeader && m_sheetWidth == 0 &&

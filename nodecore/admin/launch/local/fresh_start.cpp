@@ -54,7 +54,7 @@ Result<ClusterFile> readDeletableCluster(const QString& clusterFolder)
                 const Result<void> checked =
                     checkDeletable(node).and_then([&] { return checkDeletable(dataFolderIn(node)); });
                 if (!checked)
-                    return tl::make_unexpected(checked.error());
+                    return std::unexpected(checked.error());
             }
             return *file;
         });
@@ -71,7 +71,7 @@ Result<NodeLocks> lockNodeFolders(const QStringList& nodeFolders)
                 continue;
             auto lock = StoreLock::take(path);
             if (!lock)
-                return tl::make_unexpected(lock.error());
+                return std::unexpected(lock.error());
             locks.push_back(std::move(*lock));
         }
     }
@@ -113,7 +113,7 @@ void deleteLogsAndFolder(const QString& nodeFolder)
 
 Result<void> checkNodeFolders(const QString& clusterFolder)
 {
-    return readDeletableCluster(clusterFolder).map([](const ClusterFile&) {});
+    return readDeletableCluster(clusterFolder).transform([](const ClusterFile&) {});
 }
 
 Result<void> deleteNodeFiles(const QString& nodeFolder)
@@ -128,11 +128,11 @@ Result<QStringList> prepareFreshStart(const QString& clusterFolder)
 {
     Result<ClusterFile> file = readDeletableCluster(clusterFolder);
     if (!file)
-        return tl::make_unexpected(file.error());
+        return std::unexpected(file.error());
     const QStringList nodes = nodeFoldersOf(*file, clusterFolder);
     const Result<NodeLocks> locks = lockNodeFolders(nodes);
     if (!locks)
-        return tl::make_unexpected(locks.error());
+        return std::unexpected(locks.error());
 
     for (ClusterFile::Node& node : file->nodes)
         node.isDone = false;
@@ -141,7 +141,7 @@ Result<QStringList> prepareFreshStart(const QString& clusterFolder)
     const Result<void> committed =
         renameDataAside(nodes, suffix).and_then([&] { return file->write(clusterFolder); });
     if (!committed)
-        return tl::make_unexpected(renameDataBack(nodes, suffix, committed.error()));
+        return std::unexpected(renameDataBack(nodes, suffix, committed.error()));
 
     QStringList leftovers;
     for (const QString& node : nodes) {

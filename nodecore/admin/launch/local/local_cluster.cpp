@@ -403,14 +403,14 @@ Result<NodeProcess*> LocalCluster::Impl::addNode(const QStringList& arguments)
     rereadFile();
     auto added = additionalNode(file, nextNumber());
     if (!added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
     ClusterFile next = file;
     next.nodes.append(*added);
     const Result<ClusterFile> complete = file.nodes.first().redis.isEmpty() ? next : withRedisPorts(next);
     if (!complete)
-        return tl::make_unexpected(complete.error());
+        return std::unexpected(complete.error());
     if (auto written = q->replaceFile(*complete); !written)
-        return tl::make_unexpected(written.error());
+        return std::unexpected(written.error());
     spec.nodes = static_cast<int>(file.nodes.size());
     NodeProcess* node = addNextProcess(arguments);
     Q_EMIT q->nodeAdded(node);
@@ -431,13 +431,13 @@ Result<std::unique_ptr<LocalCluster>> LocalCluster::open(LocalClusterSpec spec)
     spec.folder = QDir::cleanPath(QDir(spec.folder).absolutePath());
     auto existing = ClusterFile::read(spec.folder);
     if (!existing)
-        return tl::make_unexpected(existing.error());
+        return std::unexpected(existing.error());
     ClusterFile file;
     if (*existing) {
         file = **existing;
     } else {
         if (auto made = makeFolder(spec.folder); !made)
-            return tl::make_unexpected(made.error());
+            return std::unexpected(made.error());
         if (!QDir(spec.folder).isEmpty())
             return failure(
                 ErrorCode::Foreign,
@@ -445,10 +445,10 @@ Result<std::unique_ptr<LocalCluster>> LocalCluster::open(LocalClusterSpec spec)
                 "or a new folder."_s.arg(spec.folder));
         auto made = newClusterFile(spec);
         if (!made)
-            return tl::make_unexpected(made.error());
+            return std::unexpected(made.error());
         file = *made;
         if (auto written = file.write(spec.folder); !written)
-            return tl::make_unexpected(written.error());
+            return std::unexpected(written.error());
     }
     spec.cluster = file.cluster;
     spec.nodes = static_cast<int>(file.nodes.size());
@@ -545,7 +545,7 @@ const ClusterFile& LocalCluster::file() const
 
 Result<void> LocalCluster::replaceFile(const ClusterFile& next)
 {
-    return next.write(spec().folder).map([&] { m_impl->file = next; });
+    return next.write(spec().folder).transform([&] { m_impl->file = next; });
 }
 
 } // namespace ringmaster

@@ -70,7 +70,7 @@ Result<ClusterFile> newClusterFile(const LocalClusterSpec& spec)
             return failure(ErrorCode::Unavailable, u"This machine does not have enough free ports."_s);
         auto node = nodeByNumber(spec, i);
         if (!node)
-            return tl::make_unexpected(node.error());
+            return std::unexpected(node.error());
         for (const QString& address : {node->http, node->peer}) {
             if (!canListen(address))
                 return failure(

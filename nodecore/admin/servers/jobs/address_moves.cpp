@@ -73,7 +73,7 @@ Result<void> checkServersOfAddresses(const ManagedCluster& cluster)
 Result<QMap<QString, QString>> moveToNewAddresses(ManagedCluster& cluster)
 {
     if (const Result<void> known = checkServersOfAddresses(cluster); !known)
-        return tl::make_unexpected(known.error());
+        return std::unexpected(known.error());
     const JobRequest& request = cluster.job.request;
     const Result<void> hasKey = cluster.authority().checkKey();
     QMap<QString, QString> problems;
@@ -83,7 +83,7 @@ Result<QMap<QString, QString>> moveToNewAddresses(ManagedCluster& cluster)
         const Result<QString> address = nextAddressOf(cluster, node, request.addresses, node.address);
         const Result<QString> peerHost = nextAddressOf(cluster, node, request.peerAddresses, node.peerHost);
         if (!address || !peerHost)
-            return tl::make_unexpected(address ? peerHost.error() : address.error());
+            return std::unexpected(address ? peerHost.error() : address.error());
         NodeRecord moved = node;
         moved.address = *address;
         moved.peerHost = *peerHost == *address ? QString() : *peerHost;

@@ -40,7 +40,7 @@ Result<QString> folderToAdopt(const Job& job, ServerShell& shell)
                 : u"%1 has several clusters, in %2. Name the cluster or its folder."_s.arg(
                       server, folders.join(u", "_s)));
     }
-    return allOf(problems).map([] { return QString(); });
+    return allOf(problems).transform([] { return QString(); });
 }
 
 // Returns false if no server has a record.
@@ -57,7 +57,7 @@ Result<bool> takeRecordOfServers(ManagedCluster& cluster)
                     .arg(server.status.server, cluster.folder));
         record.id = server.clusterId;
         if (const Result<void> taken = takeNewerCopy(record, server); !taken)
-            return tl::make_unexpected(taken.error());
+            return std::unexpected(taken.error());
     }
     // This machine may know a server under another name.
     for (const ServerFindings& server : std::exchange(cluster.found, {})) {
@@ -138,7 +138,7 @@ Result<void> planAdoption(ManagedCluster& cluster, ServerShell& shell)
         record.sshConfig = request.sshConfig;
     const Result<QString> folder = folderToAdopt(cluster.job, shell);
     if (!folder)
-        return tl::make_unexpected(folder.error());
+        return std::unexpected(folder.error());
     QStringList servers = request.servers;
     servers.removeDuplicates();
     cluster.examine(servers, *folder);

@@ -61,7 +61,7 @@ Result<QStringList> serversForSchedule(const ManagedCluster& cluster, const QStr
     if (named.isEmpty() && !present.isEmpty())
         return present;
     if (named.isEmpty())
-        return firstServerWithout(obstacleToTimer, cluster).map([](const QString& server) {
+        return firstServerWithout(obstacleToTimer, cluster).transform([](const QString& server) {
             return QStringList{server};
         });
     QStringList servers;
@@ -77,7 +77,7 @@ Result<QStringList> serversForSchedule(const ManagedCluster& cluster, const QStr
             problems.append(obstacleToTimer(cluster, *server));
     }
     servers.removeDuplicates();
-    return allOf(problems).map([&] { return servers; });
+    return allOf(problems).transform([&] { return servers; });
 }
 
 void noteWhereBackupsAre(ManagedCluster& cluster, const QStringList& servers, const QString& handTo)
@@ -128,7 +128,7 @@ Result<void> extendSchedule(ManagedCluster& cluster, BackupSchedule schedule, co
                             ? u"Backups have ended: no server has systemd with lingering."_s
                             : u"Backups now run on %1."_s.arg(schedule.servers.join(u", "_s)));
     cluster.record.backup = schedule.servers.isEmpty() ? std::nullopt : std::optional(schedule);
-    return cluster.save().map([&] {
+    return cluster.save().transform([&] {
         for (const QString& server : further) {
             if (const Result<void> begun = cluster.agent(server).call({u"begin_backup"_s}); !begun)
                 cluster.job.addNote(u"The first backup has not begun. %1"_s.arg(begun.error().message));
@@ -179,7 +179,7 @@ Result<void> planSchedule(ManagedCluster& cluster)
         const Result<QStringList> servers =
             checkSchedule(wanted).and_then([&] { return serversForSchedule(cluster, change->servers); });
         if (!servers)
-            return tl::make_unexpected(servers.error());
+            return std::unexpected(servers.error());
         wanted.servers = *servers;
         noteWhereBackupsAre(cluster, wanted.servers, wanted.handTo);
     }
@@ -218,7 +218,7 @@ Result<void> planBackup(ManagedCluster& cluster)
     if (schedule.servers.isEmpty()) {
         const Result<QString> substitute = firstServerWithout(obstacleToBackup, cluster);
         if (!substitute)
-            return tl::make_unexpected(substitute.error());
+            return std::unexpected(substitute.error());
         schedule = {.servers = {*substitute}}; // it need not have what the user's command needs
     }
     job.add({{}, u"Bring the record on the servers up to date"_s, [&cluster](const Step&) {

@@ -161,13 +161,13 @@ Result<Build> BuildChooser::requested(const QString& server)
     for (const QString& file : request.bundles) {
         const Result<Bundle> named = readBundle(file);
         if (!named || named->architecture == found.architecture)
-            return named.map(buildOfBundle);
+            return named.transform(buildOfBundle);
     }
     if (!own())
-        return tl::make_unexpected(own().error());
+        return std::unexpected(own().error());
     const Result<Bundle>& bundle = ownFor(found.architecture);
     if (bundle)
-        return checkNotOlder(m_cluster, *bundle).map([&] {
+        return checkNotOlder(m_cluster, *bundle).transform([&] {
             Build build = buildOfBundle(*bundle);
             build.isSister = bundle->architecture != own()->architecture;
             return build;
@@ -223,7 +223,7 @@ Result<Build> BuildChooser::forNewNode(const QString& server)
         return installed && installed->id == node.build ? *installed : known(server, node.build);
     }
     return requested(server).and_then([&](const Build& build) {
-        return checkVersionOfMembers(m_cluster, server, build).map([&build] { return Build(build); });
+        return checkVersionOfMembers(m_cluster, server, build).transform([&build] { return Build(build); });
     });
 }
 

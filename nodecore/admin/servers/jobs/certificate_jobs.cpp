@@ -36,7 +36,7 @@ Result<QStringList> nodesWithinReach(ManagedCluster& cluster)
                 u"%1 When that has changed, \"ringctl cluster start\" brings the certificates to %2."_s.arg(
                     problem, node.server));
     }
-    return names.isEmpty() ? allOf(problems).map([] { return QStringList(); }) : names;
+    return names.isEmpty() ? allOf(problems).transform([] { return QStringList(); }) : names;
 }
 
 CertificateState stateNow(const QString& certificate, const ClusterRecord& record)
@@ -101,7 +101,7 @@ Result<void> awaitCertificate(const Step& step, const NodeRecord& node, const Cr
 {
     const Result<SharedCredentials> credentials = Credentials::load(files);
     if (!credentials)
-        return tl::make_unexpected(credentials.error());
+        return std::unexpected(credentials.error());
     const QDeadlineTimer deadline(reloadTimeout);
     do {
         NodeClient client({node.url()}); // a new connection, with a new handshake
@@ -274,7 +274,7 @@ Result<void> planRenewal(ManagedCluster& cluster)
     const Result<QStringList> nodes =
         cluster.authority().checkKey().and_then([&] { return nodesWithinReach(cluster); });
     if (!nodes)
-        return tl::make_unexpected(nodes.error());
+        return std::unexpected(nodes.error());
     cluster.job.add({{},
                      u"Renew the certificates of the nodes and of root for two years"_s,
                      [&cluster, nodes](const Step&) {
@@ -295,7 +295,7 @@ Result<void> planNewAuthority(ManagedCluster& cluster)
 {
     const Result<QStringList> nodes = nodesWithinReach(cluster);
     if (!nodes)
-        return tl::make_unexpected(nodes.error());
+        return std::unexpected(nodes.error());
     if (const Result<void> isHarmless = checkNoneIsCutOff(cluster, *nodes); !isHarmless)
         return isHarmless;
     Job& job = cluster.job;

@@ -55,7 +55,7 @@ Result<void> recordNodesOf(ManagedCluster& cluster, const ServerFindings& server
         const Result<ToldFacts> identity =
             cluster.agent(server.status.server).ask({u"read_identity"_s, name});
         if (!identity)
-            return tl::make_unexpected(identity.error());
+            return std::unexpected(identity.error());
         const QString authority = QString::fromUtf8(identity->file(u"ca.crt"_s));
         const NodeFindings found = server.nodes.value(name);
         if (record.authority.isEmpty()) {
@@ -142,7 +142,7 @@ Result<void> addSupervisionOfLaunch(ManagedCluster& cluster, bool hasAuthorityKe
             return failure(ErrorCode::Unavailable, u"The adoption needs %1. Name all servers."_s.arg(server));
         const Result<Build> build = chooser.installedOrRequested(server);
         if (!build)
-            return tl::make_unexpected(build.error());
+            return std::unexpected(build.error());
         builds.insert(server, *build);
         QStringList running;
         for (const NodeRecord& node : cluster.record.nodesOn(server)) {

@@ -31,7 +31,7 @@ Result<void> clearPlace(ManagedCluster& cluster, const NodeRecord& place, NodeDa
             cluster.release(place.server);
             return agent.call({u"leave_server"_s}, {.timeout = clearingTimeout}); // waits for its last node
         })
-        .map([&] {
+        .transform([&] {
             for (NodeRecord& former : cluster.record.formerPlaces) {
                 if (former == place)
                     former.isLeftBehind = false;

@@ -44,7 +44,7 @@ Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members
 {
     const Result<Newcomers> newcomers = placeNodes(cluster, namesOfMembers(members), replaced);
     if (!newcomers)
-        return tl::make_unexpected(newcomers.error());
+        return std::unexpected(newcomers.error());
     if (!newcomers->nodes.isEmpty())
         addInstallation(cluster, *newcomers);
     for (const QString& name : newcomers->nodes) {
@@ -59,7 +59,7 @@ Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members
                                    .replaces = node.replaces};
         const Result<QString> moved = checkRingChange(cluster.job, cluster.memberUrls(), change);
         if (!moved)
-            return tl::make_unexpected(moved.error());
+            return std::unexpected(moved.error());
         cluster.job.add({name, startText(node), [&cluster, name](const Step& step) {
                              return cluster.connectToNodes().and_then(
                                  [&] { return startNewNode(step, cluster, name, false); });
@@ -102,7 +102,7 @@ Result<void> planCreation(ManagedCluster& cluster)
     }
     const Result<Newcomers> newcomers = placeNodes(cluster);
     if (!newcomers || newcomers->nodes.isEmpty())
-        return newcomers.map([](const Newcomers&) {});
+        return newcomers.transform([](const Newcomers&) {});
     Job& job = cluster.job;
     const QString made = record.authority.isEmpty() ? u"the cluster's authority"_s : u"root's certificate"_s;
     job.add({{}, u"Make %1, in %2"_s.arg(made, pkiFolderIn(cluster.folder)), [&cluster](const Step&) {
@@ -168,7 +168,7 @@ Result<void> planRetirement(ManagedCluster& cluster)
         std::ranges::copy_if(record.formerPlaces, std::back_inserter(formerPlaces),
                              [&](const NodeRecord& place) { return record.isOn(place, named); });
         if (nodes.size() + formerPlaces.size() == before)
-            return tl::make_unexpected(record.noSuchNode(named));
+            return std::unexpected(record.noSuchNode(named));
     }
     nodes.removeDuplicates();
     if (std::ranges::all_of(record.activeNodes(),

@@ -95,7 +95,7 @@ Result<void> checkOptionsOfAll(const ManagedCluster& cluster, const QStringList&
         results[index] = checkNodeOptions(cluster, *cluster.record.node(nodes.at(index)));
     });
     const auto failed = std::ranges::find_if(results, [](const Result<int>& result) { return !result; });
-    return failed == results.end() ? Result<void>() : tl::make_unexpected(failed->error());
+    return failed == results.end() ? Result<void>() : std::unexpected(failed->error());
 }
 
 } // namespace
@@ -160,7 +160,7 @@ Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& serv
             cluster.processOf(node).state != ProcessStatus::State::Missing)
             words.append(node.name);
     }
-    return cluster.agent(server).ask(words).map([&](const ToldFacts& told) {
+    return cluster.agent(server).ask(words).transform([&](const ToldFacts& told) {
         if (told.has(u"denied"_s))
             cluster.job.addNote(u"The nodes on %1 stay down after a reboot. %2"_s.arg(
                 server, cluster.found.value(server).rebootRemedy()));
@@ -182,7 +182,7 @@ Result<int> checkNodeOptions(const ManagedCluster& cluster, const NodeRecord& no
     static const QRegularExpression protocols(u"peer protocols \\d+ to (\\d+)"_s);
     return cluster.agent(node.server)
         .ask(QStringList{u"check_options"_s, node.name, node.build} + argumentsOf(cluster.record, node))
-        .map([](const ToldFacts& told) {
+        .transform([](const ToldFacts& told) {
             return protocols.match(told.lines(u"says"_s).join(u' ')).captured(1).toInt();
         });
 }

@@ -98,7 +98,7 @@ Result<void> Job::run()
 ClientError Job::interruptedCall()
 {
     ClientError error;
-    error.message = jobInterrupted().value().message;
+    error.message = jobInterrupted().error().message;
     return error;
 }
 
@@ -114,7 +114,7 @@ void Job::update(qsizetype index, JobStep::State state, const QString& detail)
     m_onChange(m_plan);
 }
 
-tl::unexpected<Error> jobInterrupted()
+std::unexpected<Error> jobInterrupted()
 {
     return failure(ErrorCode::DeadlinePassed, u"The job was interrupted."_s);
 }

@@ -56,7 +56,7 @@ public:
     template <class T, class Start>
     ClientResult<T> await(Start start) const
     {
-        ClientResult<T> result = tl::make_unexpected(interruptedCall());
+        ClientResult<T> result = std::unexpected(interruptedCall());
         bool hasAnswer = false;
         QEventLoop loop;
         const std::stop_callback onStop(
@@ -86,7 +86,7 @@ private:
     JobPlan m_plan;
 };
 
-tl::unexpected<Error> jobInterrupted();
+std::unexpected<Error> jobInterrupted();
 // Succeeds if there are no problems; otherwise they become the paragraphs of one error.
 [[nodiscard]] Result<void> allOf(const QStringList& problems, ErrorCode code = ErrorCode::Unavailable);
 

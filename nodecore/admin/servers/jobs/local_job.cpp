@@ -178,7 +178,7 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
                 noteRiskOfLoss(job, members, {name});
             return change ? addDeparture(job, others, *change) : Result<void>();
         })
-        .map([&] {
+        .transform([&] {
             job.add({name, u"Stop it; its folder stays"_s, [node, &cluster](const Step&) {
                          return stopLocalNodes({node}).and_then([&] { return markAsDone(cluster, *node); });
                      }});
@@ -188,7 +188,7 @@ Result<void> planLocalRetirement(Job& job, LocalCluster& cluster)
 RejoiningNode localRejoiningNode(NodeProcess& node)
 {
     const auto restart = [&node](const QString& option) {
-        return stopLocalNodes({&node}).map(
+        return stopLocalNodes({&node}).transform(
             [&] { node.start(option.isEmpty() ? QStringList() : QStringList{u"--"_s + option}); });
     };
     return {.name = node.spec().name,
@@ -249,7 +249,7 @@ Result<void> planLocalJob(Job& job, LocalCluster& cluster, const ClusterFile& fi
     case JobKind::Retire:
         return planLocalRetirement(job, cluster);
     case JobKind::Destroy:
-        return checkTypedName(job.request, file.cluster).map([&] {
+        return checkTypedName(job.request, file.cluster).transform([&] {
             job.add({{}, u"Stop the nodes"_s, [&cluster](const Step&) {
                          return stopLocalNodes(cluster.nodes());
                      }});
@@ -271,7 +271,7 @@ Result<void> runLocalJob(Job& job, const QString& folder, const PlanReady& planR
 {
     const auto file = ClusterFile::read(folder);
     if (!file)
-        return tl::make_unexpected(file.error());
+        return std::unexpected(file.error());
     if (!*file)
         return failure(ErrorCode::Absent,
                        u"There is no cluster in %1. Choose its folder with --dir."_s.arg(folder));

@@ -74,7 +74,7 @@ Result<void> ManagedCluster::open()
 {
     const Result<ClusterRecord> stored = ClusterRecord::read(folder);
     if (!stored)
-        return tl::make_unexpected(stored.error());
+        return std::unexpected(stored.error());
     record = *stored;
     // A newer copy may name further servers.
     for (qsizetype seen = -1; std::exchange(seen, found.size()) != found.size();) {
@@ -132,7 +132,7 @@ Result<void> ManagedCluster::connectToNodes() const
         if (found.value(nodes.at(index).server).status.answers)
             std::ignore = openRoute(m_shell, record, nodes.at(index), job.stop);
     });
-    return Credentials::load(loginFilesIn(folder)).map([this](const SharedCredentials& credentials) {
+    return Credentials::load(loginFilesIn(folder)).transform([this](const SharedCredentials& credentials) {
         keyring::assign(record.urls(), credentials);
     });
 }
@@ -184,7 +184,7 @@ Result<void> ManagedCluster::lock()
         return !holdsCluster(server) || !problem.isEmpty();
     });
     return onEachServer(servers, [this](const QString& server) {
-        return agent(server).call({u"take_lock"_s}).map([&] {
+        return agent(server).call({u"take_lock"_s}).transform([&] {
             const std::lock_guard guard(m_mutex);
             m_held.insert(server, agent(server));
         });
@@ -210,7 +210,7 @@ void ManagedCluster::renewLocks(const std::stop_token& stop) const
 
 Result<void> ManagedCluster::claim(const QString& server) const
 {
-    return agent(server).call({u"claim"_s}).map([&] {
+    return agent(server).call({u"claim"_s}).transform([&] {
         const std::lock_guard guard(m_mutex);
         m_held.insert(server, agent(server));
     });
@@ -239,7 +239,7 @@ Result<void> ManagedCluster::save()
             return node.phase == NodeRecord::Phase::Member &&
                    processOf(node).state == ProcessStatus::State::Missing;
         });
-        return agent(server).put(record, nodes).map([&] { isShared = true; });
+        return agent(server).put(record, nodes).transform([&] { isShared = true; });
     };
     const Result<void> saved =
         record.write(folder).and_then([this] { return authority().store(); }).and_then([&] {

@@ -333,7 +333,7 @@ Result<Newcomers> placeNodes(ManagedCluster& cluster, const QStringList& takenNa
         site.replaced = replaced;
         return placeOnSite(cluster, site, chooser, takenNames, placed);
     };
-    return placeOnEach(cluster, sitesOf(cluster), place).map([&] { return placed; });
+    return placeOnEach(cluster, sitesOf(cluster), place).transform([&] { return placed; });
 }
 
 Result<Newcomers> relocateNodes(ManagedCluster& cluster, const QMap<QString, QString>& servers)
@@ -344,7 +344,7 @@ Result<Newcomers> relocateNodes(ManagedCluster& cluster, const QMap<QString, QSt
         const QStringList names = servers.keys(site.typed);
         return names.isEmpty() ? QString() : relocateToSite(cluster, site, names, chooser, placed);
     };
-    return placeOnEach(cluster, sitesOf(cluster), place).map([&] { return placed; });
+    return placeOnEach(cluster, sitesOf(cluster), place).transform([&] { return placed; });
 }
 
 } // namespace ringmaster

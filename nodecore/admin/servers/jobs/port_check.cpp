@@ -60,7 +60,7 @@ Result<void> checkWhileListening(const ManagedCluster& cluster, const EndpointsB
 {
     const auto listening = askAbout(cluster, u"listen_on"_s, wanted);
     if (!listening)
-        return tl::make_unexpected(listening.error());
+        return std::unexpected(listening.error());
     EndpointsByServer open;
     QStringList problems;
     for (const auto& [server, lines] : listening->asKeyValueRange()) {
@@ -103,7 +103,7 @@ Result<void> checkPortsBetween(const ManagedCluster& cluster, const QStringList&
     }
     const Result<void> checked = checkWhileListening(cluster, wanted);
     const auto stopped = askAbout(cluster, u"stop_listening"_s, wanted);
-    return checked.and_then([&] { return stopped.map([](const auto&) {}); });
+    return checked.and_then([&] { return stopped.transform([](const auto&) {}); });
 }
 
 } // namespace ringmaster

@@ -112,7 +112,7 @@ Result<void> planStart(ManagedCluster& cluster)
     const QList<NodeRecord> before = cluster.record.activeNodes();
     const Result<QMap<QString, QString>> unmoved = moveToNewAddresses(cluster);
     if (!unmoved)
-        return tl::make_unexpected(unmoved.error());
+        return std::unexpected(unmoved.error());
     addDueCertificates(cluster);
     job.add({{}, u"Bring the record on the servers up to date"_s, [&cluster](const Step&) {
                  return cluster.save().and_then([&] { return cluster.connectToNodes(); });

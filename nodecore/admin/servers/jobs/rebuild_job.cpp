@@ -47,7 +47,7 @@ Result<void> setRecordAside(const QString& folder, const ClusterRecord& lost)
             copied.and_then([&] { return readPemFile(pki.filePath(file)); })
                 .and_then([&](const QByteArray& text) { return writeSecret(aside + u'/' + file, text); });
     }
-    return copied.map([&] { QFile::remove(ClusterFile::pathIn(folder)); });
+    return copied.transform([&] { QFile::remove(ClusterFile::pathIn(folder)); });
 }
 
 // Makes the authority in `source` that of the new record, and returns its key.
@@ -108,14 +108,14 @@ Result<void> planInheritance(ManagedCluster& cluster, const std::optional<Cluste
     if (job.request.rebuilds) {
         const Result<LostCluster> left = LostCluster::read(job.request, stored);
         if (!left)
-            return tl::make_unexpected(left.error());
+            return std::unexpected(left.error());
         noteWhatIsNotInherited(job, *left);
         addVerification(job, left->manifest);
         lost = left->record;
     }
     const Result<QByteArray> key = inheritAuthority(cluster, lost);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     if (stored)
         job.add({{},
                  u"Set the lost cluster's record and keys aside, in %1"_s.arg(
@@ -185,7 +185,7 @@ Result<void> planSuccession(ManagedCluster& cluster)
     const std::optional<ClusterRecord> stored = isNew ? storedRecordIn(cluster.folder) : std::nullopt;
     return (isNew ? planInheritance(cluster, stored) : Result<void>())
         .and_then([&] { return planCreation(cluster); })
-        .map([&] {
+        .transform([&] {
             if (stored && request.sshConfig.isEmpty())
                 cluster.record.sshConfig = stored->sshConfig;
             if (request.rebuilds)

@@ -50,7 +50,7 @@ Result<void> awaitRefill(const Step& step, const ManagedCluster& cluster, const 
         if (ring && membersDown(members).isEmpty())
             giveUp.setRemainingTime(cluster.job.waits.missingMember);
         if (giveUp.hasExpired())
-            return ring.map(
+            return ring.transform(
                 [&](const ClusterSnapshot&) { cluster.job.addNote(refillWaitsNote(membersDown(members))); });
         step.report(u"The other members refill %1."_s.arg(node.name));
     } while (step.pause(std::chrono::milliseconds(250)));
@@ -103,7 +103,7 @@ Result<void> addRefill(ManagedCluster& cluster, const ClusterSnapshot& ring,
     noteRiskOfLoss(cluster, ring, servers.keys());
     const Result<Newcomers> newcomers = relocateNodes(cluster, servers);
     if (!newcomers)
-        return tl::make_unexpected(newcomers.error());
+        return std::unexpected(newcomers.error());
     QList<NodeRecord> formerPlaces = cluster.record.formerPlaces;
     formerPlaces.removeIf([&servers](const NodeRecord& place) { return !servers.contains(place.name); });
     for (const QString& name : newcomers->nodes)

@@ -46,7 +46,7 @@ Result<QStringList> nodesToRejoin(const ManagedCluster& cluster)
         nodes.removeIf(
             [&](const NodeRecord& node) { return node.name != named && !cluster.record.isOn(node, named); });
         if (nodes.isEmpty())
-            return tl::make_unexpected(cluster.record.noSuchNode(named));
+            return std::unexpected(cluster.record.noSuchNode(named));
         for (const NodeRecord& node : std::as_const(nodes)) {
             if (const QString problem = cluster.whyUnchangeable(node); !problem.isEmpty())
                 return failure(ErrorCode::Unavailable, problem);
@@ -78,7 +78,7 @@ Result<void> planRejoin(ManagedCluster& cluster)
     Job& job = cluster.job;
     const Result<QStringList> names = nodesToRejoin(cluster);
     if (!names)
-        return tl::make_unexpected(names.error());
+        return std::unexpected(names.error());
     std::ignore = cluster.connectToNodes(); // the job can be planned without the nodes
     if (job.request.storeRemedy == StoreRemedy::Rejoin) {
         if (const Result<void> stays = checkSomeMemberStays(cluster, *names); !stays)

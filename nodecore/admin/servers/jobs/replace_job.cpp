@@ -65,7 +65,7 @@ Result<NewServers> newServersOf(const ManagedCluster& cluster)
     for (qsizetype index = 0; index < request.nodes.size(); ++index) {
         const QStringList names = nodesMeantBy(record, request.nodes.at(index), request.servers.at(index));
         if (names.isEmpty())
-            return tl::make_unexpected(record.noSuchNode(request.nodes.at(index)));
+            return std::unexpected(record.noSuchNode(request.nodes.at(index)));
         for (const QString& name : names)
             servers.insert(name, request.servers.at(index));
     }
@@ -265,10 +265,10 @@ Result<void> planUnderOldNames(ManagedCluster& cluster, const ClusterSnapshot& r
 Result<void> planReplacement(ManagedCluster& cluster)
 {
     const Result<NewServers> named = newServersOf(cluster).and_then([&](const NewServers& servers) {
-        return cluster.authority().checkKey().map([&] { return servers; });
+        return cluster.authority().checkKey().transform([&] { return servers; });
     });
     if (!named)
-        return tl::make_unexpected(named.error());
+        return std::unexpected(named.error());
     std::ignore = cluster.connectToNodes(); // root's certificate may be due; the job can be planned without
     NewServers servers = *named;
     servers.removeIf([&](NewServers::iterator each) {
@@ -286,7 +286,7 @@ Result<void> planReplacement(ManagedCluster& cluster)
         return planUnderOldNames(cluster, ring, servers);
     const QString old = servers.firstKey();
     noteRiskOfLoss(cluster, ring, {old});
-    return planJoining(cluster, ring, old).map([&] { addFarewell(cluster, old, NodeData::Keep); });
+    return planJoining(cluster, ring, old).transform([&] { addFarewell(cluster, old, NodeData::Keep); });
 }
 
 } // namespace ringmaster

@@ -57,23 +57,23 @@ Result<void> restoreRedisDatabases(ClusterPort& port, const SourceSurvey& target
         return {};
     const NodeRequest request{
         saved.hasRedisDatabases ? "PUT" : "DELETE", route::redisDatabases.data(), {}, {}};
-    return askAnySource(port, target, request).map([](const QByteArray&) {});
+    return askAnySource(port, target, request).transform([](const QByteArray&) {});
 }
 
 Result<RestoreReport> restoreInto(const Step& step, const QList<QUrl>& nodes)
 {
     const Result<VerifiedBackup> backup = backupOfRequest(step);
     if (!backup)
-        return tl::make_unexpected(backup.error());
+        return std::unexpected(backup.error());
     JobPort port(step.job());
     const Result<SourceSurvey> target = awaitWholeCluster(port, nodes);
     if (!target)
-        return tl::make_unexpected(target.error());
+        return std::unexpected(target.error());
     return restoreRedisDatabases(port, *target, backup->manifest()).and_then([&]() -> Result<RestoreReport> {
         const RestoreOptions options{.progress = keysDoneIn(step, u"restored"_s), .includesUsers = true};
         RestoreReport report = restoreWhole(port, *target, *backup, options).report;
         if (report.stoppedBy)
-            return tl::make_unexpected(*report.stoppedBy);
+            return std::unexpected(*report.stoppedBy);
         return report;
     });
 }
@@ -106,7 +106,7 @@ void addVerification(Job& job, const Manifest& manifest)
                  QString::number(manifest.number), manifest.cluster,
                  manifest.began.toUTC().toString(u"yyyy-MM-dd HH:mm 'UTC'"_s),
                  QString::number(manifest.counts().keys)),
-             [](const Step& step) { return backupOfRequest(step).map([](const VerifiedBackup&) {}); }});
+             [](const Step& step) { return backupOfRequest(step).transform([](const VerifiedBackup&) {}); }});
     job.addNote(
         u"Writes after that backup are lost. Revoke again the users and tokens that were revoked since."_s);
 }

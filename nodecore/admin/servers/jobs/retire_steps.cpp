@@ -44,7 +44,7 @@ Result<void> removeRetiredNode(const ManagedCluster& cluster, const NodeRecord& 
 
 Result<void> addRemovals(Job& job, const QList<QUrl>& others, const QStringList& nodes)
 {
-    return checkRemovals(job, others, nodes).map([&](const QString& moved) {
+    return checkRemovals(job, others, nodes).transform([&](const QString& moved) {
         const QString what = nodes.size() == 1
                                  ? u"Remove it from the ring; the other nodes restore its replicas"_s
                                  : u"Remove them from the ring; the other nodes restore their replicas"_s;
@@ -89,7 +89,7 @@ Result<void> addRetirementOfDead(ManagedCluster& cluster, const ClusterSnapshot&
                 u"%1 runs, but is cut off, and may serve on the other side of a split. Repair the network, or stop %1 first."_s
                     .arg(name));
     }
-    return addRemovals(cluster.job, urlsOfStaying(cluster, dead), dead).map([&] {
+    return addRemovals(cluster.job, urlsOfStaying(cluster, dead), dead).transform([&] {
         noteRiskOfLoss(cluster, members, dead);
         for (const QString& name : dead)
             addFarewell(cluster, name, NodeData::Keep);
@@ -112,7 +112,7 @@ Result<void> addDeparture(Job& job, const QList<QUrl>& others, const ChangeReque
 {
     if (change.kind == ChangeWish::Kind::Remove)
         return addRemovals(job, others, {change.node});
-    return checkRingChange(job, others, change).map([&](const QString& moved) {
+    return checkRingChange(job, others, change).transform([&](const QString& moved) {
         job.add({change.node, u"Hand its data to the other nodes: "_s + moved,
                  [others, change](const Step& step) { return changeRing(step, others, change); }});
     });
@@ -177,7 +177,7 @@ void addRemovalOfLeftovers(ManagedCluster& cluster, const QStringList& nodes, No
                          [&cluster, data, on = server, left = names](const Step&) {
                              return removeFromServer(cluster, on, left, data,
                                                      cluster.record.nodesOn(on).isEmpty())
-                                 .map([&] {
+                                 .transform([&] {
                                      for (const QString& name : left)
                                          cluster.record.node(name)->isLeftBehind = false;
                                  });
@@ -200,7 +200,7 @@ void addFarewell(ManagedCluster& cluster, const QString& name, NodeData data)
         const bool keepsData = data == NodeData::Keep && cluster.processOf(node).hasData;
         job.add({name, u"Stop it, and remove its files from %1"_s.arg(node.server),
                  [&cluster, node, data](const Step&) {
-                     return removeRetiredNode(cluster, node, data).map([&] {
+                     return removeRetiredNode(cluster, node, data).transform([&] {
                          cluster.found[node.server].nodes.remove(node.name);
                      });
                  }});

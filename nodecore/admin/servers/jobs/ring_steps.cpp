@@ -68,7 +68,7 @@ ClientResult<bool> postChange(const Job& job, NodeClient& client, const MemberLi
     return job.await<bool>([&](QObject* context, auto done) {
         QObject::connect(&driver, &ChangeDriver::begun, context, [done] { done(true); });
         QObject::connect(&driver, &ChangeDriver::refused, context,
-                         [done](const ClientError& error) { done(tl::make_unexpected(error)); });
+                         [done](const ClientError& error) { done(std::unexpected(error)); });
         driver.begin(plan, force);
     });
 }
@@ -81,7 +81,7 @@ Result<void> beginChange(const Job& job, NodeClient& client, const MemberList& m
     const auto begun = planOfChange(job, client, change).and_then([&](const ClientPlan& plan) {
         return postChange(job, client, members, change, plan, job.request.isForced ? most : Force::No);
     });
-    return begun.map([](bool) {}).map_error(asJobError);
+    return begun.transform([](bool) {}).transform_error(asJobError);
 }
 
 struct ChangeProgress {
@@ -128,7 +128,7 @@ QString movedKeysText(const ClientPlan& plan)
     return u"about %L1 keys move"_s.arg(plan.objects());
 }
 
-tl::unexpected<Error> refusalForConsequence(const ClientPlan& plan)
+std::unexpected<Error> refusalForConsequence(const ClientPlan& plan)
 {
     return failure(ErrorCode::Conflict,
                    u"Refused: %1. Add a node first, or accept this with --force."_s.arg(plan.consequence));
@@ -158,7 +158,7 @@ ClientResult<ChangeProgress> progressOfChange(const Job& job, NodeClient& client
                     progress.beingRemoved.insert(changing.node);
             }
         }
-        return askMembers(job, client).map([&](const ClusterSnapshot& after) {
+        return askMembers(job, client).transform([&](const ClusterSnapshot& after) {
             progress.members = after.members;
             if (const MemberSnapshot* member = findMember(after.members, node))
                 progress.sight.state = member->state;
@@ -199,7 +199,7 @@ ClientResult<bool> advanceRemovals(const Job& job, NodeClient& client, const Cha
 Result<ClusterSnapshot> membersAt(const Job& job, const QList<QUrl>& cluster)
 {
     NodeClient client(cluster);
-    return askMembers(job, client).map_error([](const ClientError& error) {
+    return askMembers(job, client).transform_error([](const ClientError& error) {
         return Error{ErrorCode::Unavailable,
                      u"This job needs a running cluster. Start it first. %1"_s.arg(error.message)};
     });

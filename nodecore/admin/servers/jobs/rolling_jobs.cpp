@@ -187,7 +187,7 @@ Result<void> planConfiguration(ManagedCluster& cluster)
                          error.message};
         };
         return allOf(problems)
-            .and_then([&] { return checkTargets(cluster, targets).map_error(asBadSetting); })
+            .and_then([&] { return checkTargets(cluster, targets).transform_error(asBadSetting); })
             .and_then([&](int) { return cluster.connectToNodes(); });
     };
     const auto keep = [&cluster, settings] {
@@ -218,7 +218,7 @@ Result<void> planUpgrade(ManagedCluster& cluster)
         const Result<Build> build =
             chosen.isEmpty() ? chooser.requested(server) : chooser.known(server, chosen);
         if (!build)
-            return tl::make_unexpected(build.error());
+            return std::unexpected(build.error());
         chosen = builds.insert(server, *build)->id;
     }
     // All nodes note their way back now, so that those which the job does not reach stay where they are.
@@ -253,7 +253,7 @@ Result<void> planGoingBack(ManagedCluster& cluster)
         target.build = std::exchange(target.previousBuild, QString());
         const Result<Build> build = chooser.known(target.server, target.build);
         if (!build)
-            return tl::make_unexpected(build.error());
+            return std::unexpected(build.error());
         builds.insert(target.server, *build);
     }
     if (!needsRolling(rolloutOnServers(cluster, targets)) && !cluster.record.unfinished) {

@@ -126,7 +126,7 @@ void addRestarts(Job& job, Rollout rollout, const RestartRecovery& recover)
                              : turn.planned.isApplied ? u"Serve with %1"_s
                                                       : u"Restart with %1"_s;
         const auto work = [members = rollout.members, turn, recover](const Step& step) {
-            return takeTurn(step, members, turn).map_error([&](const Error& error) {
+            return takeTurn(step, members, turn).transform_error([&](const Error& error) {
                 return error.code == ErrorCode::PreconditionFailed ? recover(step, turn.name, error.message)
                                                                    : error;
             });

@@ -103,7 +103,7 @@ Result<void> planWithDueCertificates(ManagedCluster& cluster, ServerShell& shell
     if (QList{Configure, Upgrade, GoBack}.contains(kind))
         return checkCertificatesValid(cluster)
             .and_then([&] { return planServerJob(cluster, shell); })
-            .map([&] { addDueCertificates(cluster); });
+            .transform([&] { addDueCertificates(cluster); });
     addDueCertificates(cluster);
     return planServerJob(cluster, shell);
 }

@@ -42,7 +42,7 @@ Result<void> JumpHostGate::enter(const QString& server, const std::stop_token& s
         }
         m_changed.wait_for(lock, jumpHostCheckInterval);
     }
-    return tl::make_unexpected(sshStopped(server));
+    return std::unexpected(sshStopped(server));
 }
 
 void JumpHostGate::observe(const QString& server, const SshLog& log)

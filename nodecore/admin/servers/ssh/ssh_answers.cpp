@@ -106,7 +106,7 @@ Result<QString> SshAnswers::answer(SshDialogue& dialogue, const SshPrompt& promp
         return QString(); // ssh goes on to its next key
     }
     if (!m_ask)
-        return tl::make_unexpected(unaskedQuestion(question));
+        return std::unexpected(unaskedQuestion(question));
 
     std::unique_lock lock(m_mutex);
     forgetGiven(dialogue, topic);
@@ -119,13 +119,13 @@ Result<QString> SshAnswers::answer(SshDialogue& dialogue, const SshPrompt& promp
                 return known->text;
             }
         } else if (const std::optional<Error> reason = reasonNotToAsk(dialogue, topic)) {
-            return tl::make_unexpected(*reason);
+            return std::unexpected(*reason);
         } else if (!m_isAsking) {
             return askUser(lock, dialogue, question, stop);
         }
         m_changed.wait_for(lock, std::chrono::milliseconds(50));
     }
-    return tl::make_unexpected(sshStopped(dialogue.server));
+    return std::unexpected(sshStopped(dialogue.server));
 }
 
 Result<QString> SshAnswers::askUser(std::unique_lock<std::mutex>& lock, SshDialogue& dialogue,
@@ -138,12 +138,12 @@ Result<QString> SshAnswers::askUser(std::unique_lock<std::mutex>& lock, SshDialo
     m_isAsking = false;
     m_changed.notify_all();
     if (stop.stop_requested())
-        return tl::make_unexpected(sshStopped(dialogue.server));
+        return std::unexpected(sshStopped(dialogue.server));
     const bool isHostKey = question.kind == SshQuestion::Kind::HostKey;
     if (!text || (isHostKey && text->trimmed().compare("yes"_L1, Qt::CaseInsensitive) != 0)) {
         m_declined.insert(dialogue.lastTopic, QDeadlineTimer(sshQuestionPause));
         m_pauses.insert(dialogue.server, {declinedLogin(dialogue.server), QDeadlineTimer(sshQuestionPause)});
-        return tl::make_unexpected(declinedLogin(dialogue.server));
+        return std::unexpected(declinedLogin(dialogue.server));
     }
     const Answer answer{.text = isHostKey ? u"yes"_s : *text,
                         .serial = ++m_serials,

@@ -75,7 +75,7 @@ Result<std::unique_ptr<SshFolder>> SshFolder::make()
             continue;
         auto remover = runAfterThisProcess(u"rm -rf -- \"$1\""_s, folder->m_folder.path());
         if (!remover)
-            return tl::make_unexpected(remover.error());
+            return std::unexpected(remover.error());
         folder->m_remover = std::move(*remover);
         return folder;
     }

@@ -133,9 +133,9 @@ Result<SshRoute> findSshRoute(const SshFolder& folder, const QString& server, co
         runChild(folder.command(sshConfigOption(configFile) + QStringList{u"-G"_s, u"-T"_s, u"--"_s, server}),
                  30s, stop);
     if (stop.stop_requested())
-        return tl::make_unexpected(sshStopped(server));
+        return std::unexpected(sshStopped(server));
     if (settings.exitCode != 0)
-        return tl::make_unexpected(sshProblem(server, settings.exitCode ? settings.errors : u"timed out"_s));
+        return std::unexpected(sshProblem(server, settings.exitCode ? settings.errors : u"timed out"_s));
     SshRoute route{.server = server, .configFile = configFile};
     route.hasOldSsh = !settings.output.contains("\nforkafterauthentication "_L1);
     for (const QString& line : settings.output.split(u'\n')) {
@@ -181,9 +181,9 @@ Result<std::shared_ptr<SshMaster>> SshMaster::logIn(SshFolder& folder, SshAnswer
             return master;
         }
         if (attempt == sshAttempts || master->isAlive() || !reportsDroppedLogin(master->log().messages))
-            return tl::make_unexpected(login.error());
+            return std::unexpected(login.error());
         if (!pauseUnlessStopped(attempt * 300ms, stop))
-            return tl::make_unexpected(sshStopped(route.server));
+            return std::unexpected(sshStopped(route.server));
     }
 }
 
@@ -243,10 +243,10 @@ Result<void> SshMaster::start(const SshRoute& route)
     command.errorFile = logFile();
     auto ssh = ChildProcess::start(command);
     if (!ssh)
-        return tl::make_unexpected(ssh.error());
+        return std::unexpected(ssh.error());
     auto killer = runAfterThisProcess(u"kill -s TERM -- \"-$1\""_s, QString::number((*ssh)->pid()));
     if (!killer)
-        return tl::make_unexpected(killer.error());
+        return std::unexpected(killer.error());
     m_ssh = std::move(*ssh);
     m_killer = std::move(*killer);
     return {};
@@ -269,7 +269,7 @@ Result<void> SshMaster::awaitLogin(AskpassPipes& pipes, SshAnswers& answers, Ssh
         observe(logged);
         notices.show(logged);
         if (hasEnded || (reportsChangedHostKey(logged.messages) && !logged.endsInBanner()))
-            return tl::make_unexpected(sshProblem(m_server, logged.messages));
+            return std::unexpected(sshProblem(m_server, logged.messages));
         if (isLoggedIn)
             return {};
         if (prompt && prompt->isNotice) {
@@ -277,11 +277,11 @@ Result<void> SshMaster::awaitLogin(AskpassPipes& pipes, SshAnswers& answers, Ssh
             deadline.setRemainingTime(std::max(timeout, longestSshLogin));
         } else if (prompt) {
             if (prompt->text.contains("keys of different type are already known"_L1))
-                return tl::make_unexpected(sshProblem(m_server, u"HOST IDENTIFICATION HAS CHANGED"_s));
+                return std::unexpected(sshProblem(m_server, u"HOST IDENTIFICATION HAS CHANGED"_s));
             notices.showAll(logged);
             const Result<QString> answer = answers.answer(dialogue, *prompt, stop);
             if (!answer)
-                return tl::make_unexpected(answer.error());
+                return std::unexpected(answer.error());
             pipes.answer(*answer);
             notices.restart();
             deadline.setRemainingTime(timeout);
@@ -289,10 +289,10 @@ Result<void> SshMaster::awaitLogin(AskpassPipes& pipes, SshAnswers& answers, Ssh
         } else if (logged.isAuthenticating && !approval.hasExpired()) {
             deadline = std::max(deadline, QDeadlineTimer(timeout));
         } else if (deadline.hasExpired()) {
-            return tl::make_unexpected(sshProblem(m_server, u"timed out"_s));
+            return std::unexpected(sshProblem(m_server, u"timed out"_s));
         }
     }
-    return tl::make_unexpected(sshStopped(m_server));
+    return std::unexpected(sshStopped(m_server));
 }
 
 // Also keeps the log short: ssh adds each keep-alive, and each connection that a tunnel could not make.
@@ -342,7 +342,7 @@ Result<quint16> SshMaster::forward(const QUrl& node, const std::stop_token& stop
             return port;
     }
     if (stop.stop_requested())
-        return tl::make_unexpected(sshStopped(m_server));
+        return std::unexpected(sshStopped(m_server));
     return failure(ErrorCode::Unavailable, u"ssh could not open a tunnel through %1. It says: %2"_s.arg(
                                                m_server, lastLineOfSsh(outcome.errors)));
 }

@@ -55,7 +55,7 @@ public:
     }
 
 private:
-    static tl::unexpected<Error> fileFailure(const QString& verb, const QFile& file)
+    static std::unexpected<Error> fileFailure(const QString& verb, const QFile& file)
     {
         return failure(ErrorCode::Unavailable,
                        u"Cannot %1 %2 on this machine: %3."_s.arg(verb, file.fileName(), file.errorString()));
@@ -75,19 +75,19 @@ private:
     {
         const auto started = ChildProcess::start(master.sessionCommand(sessionCommandLine(m_mark)));
         if (!started)
-            return tl::make_unexpected(started.error());
+            return std::unexpected(started.error());
         ChildProcess& ssh = **started;
         while (!ssh.isFinished()) {
             if (m_call.stop.stop_requested())
-                return tl::make_unexpected(sshStopped(m_call.server));
+                return std::unexpected(sshStopped(m_call.server));
             if (m_deadline.hasExpired())
-                return tl::make_unexpected(sshTimedOut(m_call.server));
+                return std::unexpected(sshTimedOut(m_call.server));
             ssh.exchange(m_streams, std::chrono::milliseconds(50));
             m_streams.errors = m_streams.errors.right(keptSessionText);
             if (!m_isSent && !takeMark())
                 continue;
             if (const auto moved = takeOutput().and_then([&] { return feedInput(ssh); }); !moved)
-                return tl::make_unexpected(moved.error());
+                return std::unexpected(moved.error());
         }
         return resultOf(ssh.exitCode().value_or(exitCodeOfSsh));
     }

@@ -75,11 +75,11 @@ private:
 Result<SshRoute> SshShell::routeTo(const QString& server, const std::stop_token& stop)
 {
     if (const Result<void> valid = checkServer(server); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     if (const std::scoped_lock lock(m_mutex); !m_folder) {
         auto folder = SshFolder::make();
         if (!folder)
-            return tl::make_unexpected(folder.error());
+            return std::unexpected(folder.error());
         m_folder = std::move(*folder);
     }
     return findSshRoute(*m_folder, server, m_configFile, stop);
@@ -89,7 +89,7 @@ Result<SshShell::SharedMaster> SshShell::logIn(const QString& server, const std:
 {
     const Result<SshRoute> route = routeTo(server, stop);
     if (!route)
-        return tl::make_unexpected(route.error());
+        return std::unexpected(route.error());
     if (route->proxy.isEmpty())
         return SshMaster::logIn(
             *m_folder, m_answers, *route, [](const SshLog&) {}, stop);
@@ -113,7 +113,7 @@ Result<SshShell::SharedMaster> SshShell::masterOf(const QString& server, const s
     Server& state = m_servers[server];
     const int loginsBefore = state.logins;
     if (!m_changed.wait(lock, stop, [&state] { return !state.isLoggingIn; }) || stop.stop_requested())
-        return tl::make_unexpected(sshStopped(server));
+        return std::unexpected(sshStopped(server));
     if (state.lastLogin ? *state.lastLogin && (*state.lastLogin)->isAlive() : state.logins != loginsBefore)
         return state.lastLogin;
     state.isLoggingIn = true;
@@ -139,8 +139,8 @@ SshSessionEnd SshShell::runCounted(const SshMaster& master, const ShellCall& cal
     std::unique_lock lock(m_mutex);
     int& sessions = m_servers[call.server].sessions;
     if (!m_changed.wait_for(lock, call.stop, call.timeout, [&sessions] { return sessions < mostSessions; }))
-        return {tl::make_unexpected(call.stop.stop_requested() ? sshStopped(call.server)
-                                                               : sshTimedOut(call.server))};
+        return {
+            std::unexpected(call.stop.stop_requested() ? sshStopped(call.server) : sshTimedOut(call.server))};
     ++sessions;
     lock.unlock();
     SshSessionEnd end = runSshSession(master, call);
@@ -164,11 +164,11 @@ Result<QString> SshShell::run(const ShellCall& call)
     std::optional<QDeadlineTimer> deadline;
     bool mayLogInAgain = true;
     if (const std::scoped_lock lock(m_mutex); call.isPoll && !m_servers[call.server].nextPoll.hasExpired())
-        return tl::make_unexpected(m_servers[call.server].lastLogin.error());
+        return std::unexpected(m_servers[call.server].lastLogin.error());
     for (int refusals = 0;;) {
         const Result<SharedMaster> master = masterOf(call.server, call.stop);
         if (!master)
-            return tl::make_unexpected(master.error());
+            return std::unexpected(master.error());
         if (!deadline)
             deadline.emplace(call.timeout);
         const QDeadlineTimer soon(3s);
@@ -194,7 +194,7 @@ Result<void> SshShell::openTunnel(const QString& server, const QUrl& node, std::
         return failure(ErrorCode::Malformed, u"\"%1\" is not the address of a node."_s.arg(node.toString()));
     const Result<SharedMaster> master = masterOf(server, stop);
     if (!master)
-        return tl::make_unexpected(master.error());
+        return std::unexpected(master.error());
     const QUrl origin = originOf(node);
     const auto stands = [&] {
         return m_tunnels.contains(origin) && m_tunnels[origin].master.lock() == *master;
@@ -203,7 +203,7 @@ Result<void> SshShell::openTunnel(const QString& server, const QUrl& node, std::
         return {};
     const Result<quint16> port = (*master)->forward(origin, stop);
     if (!port)
-        return tl::make_unexpected(port.error());
+        return std::unexpected(port.error());
     Tunnel spare{*master, *port};
     if (const std::scoped_lock lock(m_mutex); !stands()) {
         tunnels::add(origin, *port);

@@ -11,17 +11,17 @@ Result<ChangeRisk> ChangeObjections::riskOf(const ChangeWish& wish, const Member
 {
     const auto isReachable = [this](NodeId node) { return m_picture.isReachable(node); };
     return planChange(table, {wish}, table.settings().now, isReachable, m_random)
-        .map([](const ChangePlan& plan) { return plan.risk; });
+        .transform([](const ChangePlan& plan) { return plan.risk; });
 }
 
 Result<void> ChangeObjections::refuseForItsConsequence(const ChangeWish& wish, const QString& act) const
 {
     const Result<ChangeRisk> risk = riskOf(wish, m_picture.table());
     if (!risk)
-        return tl::make_unexpected(risk.error());
+        return std::unexpected(risk.error());
     if (risk->consequence.isEmpty())
         return {};
-    return tl::make_unexpected(refusalOf(*risk, act));
+    return std::unexpected(refusalOf(*risk, act));
 }
 
 Result<void> ChangeObjections::refuseWithoutVotes(const Member& gone) const

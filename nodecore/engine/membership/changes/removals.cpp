@@ -22,12 +22,12 @@ bool onlyRemovalsAreUnderWay(const MemberTable& members)
     });
 }
 
-tl::unexpected<Error> conflict(const QString& why)
+std::unexpected<Error> conflict(const QString& why)
 {
     return failure(ErrorCode::Conflict, why);
 }
 
-tl::unexpected<Error> noSuchMember()
+std::unexpected<Error> noSuchMember()
 {
     return failure(ErrorCode::Absent, QStringLiteral("There is no such member."));
 }
@@ -76,7 +76,7 @@ Result<RemovalLimit> Removals::limitFor(const Member& member, Force force) const
 {
     if (force == Force::No) {
         if (const auto refused = m_objections.refuseLastCopies(member); !refused)
-            return tl::make_unexpected(refused.error());
+            return std::unexpected(refused.error());
     }
     ChangeWish wish;
     wish.kind = ChangeWish::Kind::Remove;
@@ -84,8 +84,8 @@ Result<RemovalLimit> Removals::limitFor(const Member& member, Force force) const
     // The plan includes the removals that this node is still storing.
     const Result<ChangeRisk> risk = m_objections.riskOf(wish, m_records.tableAsWritten());
     if (risk && force == Force::No && !risk->consequence.isEmpty())
-        return tl::make_unexpected(refusalOf(*risk, QStringLiteral("%1 cannot be removed").arg(member.name)));
-    return risk.map(RemovalLimit::accepting);
+        return std::unexpected(refusalOf(*risk, QStringLiteral("%1 cannot be removed").arg(member.name)));
+    return risk.transform(RemovalLimit::accepting);
 }
 
 Result<void> Removals::remove(NodeId member, Force force)
@@ -114,7 +114,7 @@ Result<void> Removals::remove(NodeId member, Force force)
     if (force != Force::Yes) {
         const Result<RemovalLimit> limit = limitFor(*found, force);
         if (!limit)
-            return tl::make_unexpected(limit.error());
+            return std::unexpected(limit.error());
         limit->storeIn(record);
     }
     record.target = std::vector<Slot>();

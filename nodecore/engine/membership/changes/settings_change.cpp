@@ -15,7 +15,7 @@ Result<void> SettingsChange::begin(const ReplicationWish& wish, Force force)
                                                 .arg(nameOf(self.state)));
     const Result<Replication> wanted = changed(known.now, wish);
     if (!wanted)
-        return tl::make_unexpected(wanted.error());
+        return std::unexpected(wanted.error());
     if (*wanted == known.next.value_or(known.now))
         return wish.replicas ? confirmReplicas() : Result<void>();
     if (Result<void> possible = whyNotToBegin(); !possible)

@@ -83,7 +83,7 @@ Result<ClusterSettings> recallSettings(Store& store, QByteArrayView encoded)
     const auto databases = store.side(SideTable::Meta, databasesName());
     const auto choice = store.side(SideTable::Meta, choiceName());
     if (!databases || !choice)
-        return tl::make_unexpected(databases ? choice.error() : databases.error());
+        return std::unexpected(databases ? choice.error() : databases.error());
     Result<ClusterSettings> settings = ClusterSettings::decode(encoded);
     if (!settings || !*databases)
         return settings;
@@ -110,12 +110,12 @@ Result<Remembered> recall(Store& store)
     const auto standing = store.side(SideTable::Meta, standingName());
     for (const auto* entry : {&identity, &actor, &members, &secrets, &settings, &standing}) {
         if (!*entry)
-            return tl::make_unexpected(entry->error());
+            return std::unexpected(entry->error());
     }
     if (*identity) {
         Result<Identity> decoded = decodeIdentity(**identity);
         if (!decoded)
-            return tl::make_unexpected(decoded.error());
+            return std::unexpected(decoded.error());
         remembered.identity = std::move(*decoded);
     }
     if (*actor) {
@@ -129,25 +129,25 @@ Result<Remembered> recall(Store& store)
     if (*members) {
         Result<MemberTable> table = MemberTable::decode(**members);
         if (!table)
-            return tl::make_unexpected(table.error());
+            return std::unexpected(table.error());
         remembered.members = std::move(*table);
     }
     if (*settings) {
         const Result<ClusterSettings> decoded = recallSettings(store, **settings);
         if (!decoded)
-            return tl::make_unexpected(decoded.error());
+            return std::unexpected(decoded.error());
         remembered.members.takeSettings(*decoded);
     }
     if (*secrets) {
         Result<ClusterSecrets> decoded = ClusterSecrets::decode(**secrets);
         if (!decoded)
-            return tl::make_unexpected(decoded.error());
+            return std::unexpected(decoded.error());
         remembered.secrets = std::move(*decoded);
     }
     if (*standing) {
         Result<StoreStanding> decoded = StoreStanding::decode(**standing);
         if (!decoded)
-            return tl::make_unexpected(decoded.error());
+            return std::unexpected(decoded.error());
         remembered.standing = std::move(*decoded);
         forgetOvertakenVerdicts(remembered);
     }
@@ -179,7 +179,7 @@ Result<void> checkIdentity(const std::optional<Identity>& remembered, const Iden
 Result<quint32> generationToRejoin(const Remembered& remembered, const Identity& wanted)
 {
     if (const auto ours = checkIdentity(remembered.identity, wanted); !ours)
-        return tl::make_unexpected(ours.error());
+        return std::unexpected(ours.error());
     const quint32 generation = remembered.identity ? remembered.identity->generation : 0;
     const Member* self = remembered.members.find(nodeIdFor(wanted.name, generation));
     if (!remembered.identity || self == nullptr || self->state != MemberState::Removed)

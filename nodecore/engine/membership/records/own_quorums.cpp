@@ -22,7 +22,7 @@ Result<OwnQuorums> OwnQuorums::recall(const Remembered& folder, const Replicatio
 {
     const Result<std::optional<QByteArray>> entry = store.side(SideTable::Meta, entryName.toByteArray());
     if (!entry)
-        return tl::make_unexpected(entry.error());
+        return std::unexpected(entry.error());
     OwnQuorums own(options, store, log);
     if (*entry) {
         ByteReader from(**entry);

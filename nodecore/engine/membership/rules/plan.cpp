@@ -15,7 +15,7 @@ namespace ringmaster {
 
 namespace {
 
-tl::unexpected<Error> malformed(const QString& message)
+std::unexpected<Error> malformed(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -191,7 +191,7 @@ private:
     {
         const Result<Replication> after = changed(m_rules, wish.replication);
         if (!after)
-            return tl::make_unexpected(after.error());
+            return std::unexpected(after.error());
         m_rules = *after;
         return {};
     }
@@ -240,7 +240,7 @@ Result<ChangePlan> planChange(const MemberTable& members, const std::vector<Chan
     for (const ChangeWish& wish : wishes) {
         const Result<void> applied = planner.apply(wish);
         if (!applied)
-            return tl::make_unexpected(applied.error());
+            return std::unexpected(applied.error());
         if (isOver && isOver())
             return failure(ErrorCode::DeadlinePassed, QStringLiteral("The plan took too long."));
     }

@@ -5,7 +5,7 @@
 
 namespace ringmaster {
 
-tl::unexpected<Error> otherChangeIsUnderWay()
+std::unexpected<Error> otherChangeIsUnderWay()
 {
     return failure(
         ErrorCode::Conflict,

@@ -21,7 +21,7 @@
 namespace ringmaster {
 
 // Returns the error for a change that is requested while the ring changes.
-tl::unexpected<Error> otherChangeIsUnderWay();
+std::unexpected<Error> otherChangeIsUnderWay();
 
 class RingChange {
 public:

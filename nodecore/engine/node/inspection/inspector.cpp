@@ -109,7 +109,7 @@ void Inspector::copies(const SharedRange& shared, const ObjectCursor& from, Done
         .from = from, .last = shared.range.last, .maxRecords = recordsToList, .maxBytes = bytesToRead};
     m_ports.preloader.scan(scan, [*this, shared, done = std::move(done)](const Result<ObjectPage>& page) {
         if (!page)
-            return done(tl::make_unexpected(page.error()));
+            return done(std::unexpected(page.error()));
         PageOfCopies found{{}, page->next};
         for (const ObjectRecord& record : page->records) {
             if (isShared(shared, record.slot) && !isReservedKey(record.key.bytes()))
@@ -149,7 +149,7 @@ Result<PageOfCopies> Inspector::readTombstones(const ObjectCursor& from) const
         }
         const Result<ObjectPage> page = store.scan(cursor, slot, recordsLeft, bytesLeft);
         if (!page)
-            return tl::make_unexpected(page.error());
+            return std::unexpected(page.error());
         for (const ObjectRecord& record : page->records) {
             --recordsLeft;
             bytesLeft -= record.bytes.size();
@@ -167,7 +167,7 @@ void Inspector::largest(const ObjectCursor& from, Done<PageOfLargest> done) cons
         .from = from, .last = lastSlot, .maxRecords = recordsToSearch, .maxBytes = bytesToRead};
     m_ports.preloader.scan(scan, [done = std::move(done)](const Result<ObjectPage>& page) {
         if (!page)
-            return done(tl::make_unexpected(page.error()));
+            return done(std::unexpected(page.error()));
         const auto storedBytes = [](const ObjectRecord& record) { return size_t(record.bytes.size()); };
         const auto siblings = [](const ObjectRecord& record) {
             if (SiblingSet::dotsIn(record.bytes, 2).size() < 2)
@@ -184,7 +184,7 @@ ReapState Inspector::reapState(const Key& key) const
     const Slot slot = m_ports.replica.slot(key);
     HeldCopy copy{slot, key, 0, SiblingSet()};
     if (const Result<QByteArray> bytes = m_ports.replica.read(key); !bytes)
-        copy.set = tl::make_unexpected(bytes.error());
+        copy.set = std::unexpected(bytes.error());
     else if (!bytes->isEmpty())
         copy = copyOf({.slot = slot, .key = key, .bytes = *bytes});
     const ReapVoter& voter = m_ports.reaper.voter();
@@ -197,7 +197,7 @@ ReapState Inspector::reapState(const Key& key) const
             .voters = voter.members(),
             .view = voter.view(),
             .wouldVote =
-                voter.wouldVoteFor(tombstone).map([&](bool isClear) { return isClear && hasNoValue; }),
+                voter.wouldVoteFor(tombstone).transform([&](bool isClear) { return isClear && hasNoValue; }),
             .rules = m_ports.reaper.rules(),
             .progress = leads ? std::optional(m_ports.reaper.progressOf(tombstone)) : std::nullopt};
 }

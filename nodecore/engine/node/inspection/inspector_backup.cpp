@@ -27,7 +27,7 @@ struct PageUnderWay {
     }
 };
 
-tl::unexpected<Error> unreadableSet(const Key& key, const Error& why)
+std::unexpected<Error> unreadableSet(const Key& key, const Error& why)
 {
     return failure(why.code, QStringLiteral("The key %1 (percent-encoded) cannot be copied: %2.")
                                  .arg(QString::fromLatin1(key.bytes().toPercentEncoding()), why.message));
@@ -58,7 +58,7 @@ Result<void> addObjects(PageUnderWay& to, const Inspector::Ports& ports, const O
     const int room = setsPerPage - static_cast<int>(to.page.records.size());
     const Result<ObjectPage> found = ports.store.scan(from, from.slot, room, setBytesPerPage - to.bytes);
     if (!found)
-        return tl::make_unexpected(found.error());
+        return std::unexpected(found.error());
     for (const ObjectRecord& record : found->records) {
         const bool isPlain = !ports.replica.isHeldBack(record.key) &&
                              SiblingSet::verify(record.key, record.bytes) == Soundness::Sound;
@@ -115,7 +115,7 @@ Result<PageOfSets> Inspector::sets(Holding holding, const SlotChoice& choice, co
         else if (holdingOf(slot, m_ports.peers) == holding)
             added = addObjects(found, m_ports, cursor);
         if (!added)
-            return tl::make_unexpected(added.error());
+            return std::unexpected(added.error());
     }
     return std::move(found.page);
 }

@@ -24,7 +24,7 @@ template <class Response>
 void checkLease(const PeerDirectory& peers, RequestResult<Response>& result, RequestTrace::Kind kind)
 {
     if (const std::optional<Error> why = result ? peers.whyNotToAcknowledge() : std::nullopt)
-        result = tl::make_unexpected(RequestFailure{
+        result = std::unexpected(RequestFailure{
             .error = *why, .quorum = result->quorum, .mayExist = kind != RequestTrace::Kind::Get});
 }
 
@@ -59,7 +59,7 @@ void KeyRequests::get(GetRequest request, GetCallback done)
     passGate(m_parts.gate, std::move(request), std::move(measured),
              [this](GetRequest&& read, GetCallback&& answer) {
                  if (std::optional<Error> refusal = m_parts.readiness.refusalOfRequests())
-                     return answer(tl::make_unexpected(unanswered(std::move(*refusal))));
+                     return answer(std::unexpected(unanswered(std::move(*refusal))));
                  m_parts.router.get(std::move(read), std::move(answer));
              });
 }
@@ -67,17 +67,17 @@ void KeyRequests::get(GetRequest request, GetCallback done)
 void KeyRequests::put(PutRequest request, PutCallback done)
 {
     if (std::optional<Error> refusal = beyondBounds(request, m_parts.config.maxValueBytes))
-        return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+        return done(std::unexpected(unanswered(std::move(*refusal))));
     if (request.ttl != noTtl) {
         if (std::optional<Error> refusal = whyNoTtl(m_parts.transport.versionInUse()))
             return done(
-                tl::make_unexpected(unanswered(m_parts.readiness.whyVersionMayBeStale().value_or(*refusal))));
+                std::unexpected(unanswered(m_parts.readiness.whyVersionMayBeStale().value_or(*refusal))));
     }
     const quint16 inUse = m_parts.readiness.versionInUse();
     if (const Result<void> admitted = admitUpdate(request, m_parts.config.maxValueBytes, inUse); !admitted) {
         const std::optional<Error> stale =
             inUse < firstVersionWithCrdts ? m_parts.readiness.whyVersionMayBeStale() : std::nullopt;
-        return done(tl::make_unexpected(unanswered(stale.value_or(admitted.error()))));
+        return done(std::unexpected(unanswered(stale.value_or(admitted.error()))));
     }
     if (inUse < firstVersionWithContentTypes)
         request.contentType.clear();
@@ -88,9 +88,9 @@ void KeyRequests::put(PutRequest request, PutCallback done)
     passGate(m_parts.gate, std::move(request), std::move(measured),
              [this](PutRequest&& write, PutCallback&& answer) {
                  if (std::optional<Error> refusal = m_parts.readiness.refusalOfRequests())
-                     return answer(tl::make_unexpected(unanswered(std::move(*refusal))));
+                     return answer(std::unexpected(unanswered(std::move(*refusal))));
                  if (auto late = refusalIfLate(write, m_parts.timers, m_parts.ports.clock.now()))
-                     return answer(tl::make_unexpected(std::move(*late)));
+                     return answer(std::unexpected(std::move(*late)));
                  m_parts.router.putInTurn(std::move(write), std::move(answer));
              });
 }
@@ -112,13 +112,13 @@ void KeyRequests::placement(const Key& key, PlacementCallback done)
 void KeyRequests::keys(const ListRequest& request, KeysCallback done)
 {
     if (std::optional<Error> refusal = prefixBeyondBounds(request.prefix))
-        return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+        return done(std::unexpected(unanswered(std::move(*refusal))));
     if (std::optional<Error> refusal = m_parts.readiness.refusalOfRequests())
-        return done(tl::make_unexpected(unanswered(std::move(*refusal))));
+        return done(std::unexpected(unanswered(std::move(*refusal))));
     const auto answer = [this, done](RequestResult<PageOfKeys> page) {
         const std::optional<Error> why = m_parts.peers.whyNotToAcknowledge();
         if (page && why)
-            return done(tl::make_unexpected(unanswered(*why)));
+            return done(std::unexpected(unanswered(*why)));
         done(std::move(page));
     };
     m_parts.strictKeys.afterLearning([=, this] { m_parts.coordinator.keys(request, answer); });
@@ -131,10 +131,10 @@ void KeyRequests::range(RangeRequest request, RangeCallback done)
         return why ? std::optional(unanswered(*why)) : std::nullopt;
     };
     if (const auto refused = refusal())
-        return done(tl::make_unexpected(*refused));
+        return done(std::unexpected(*refused));
     auto answer = [refusal, done = std::move(done)](RequestResult<RangePage> page) {
         if (const auto refused = refusal()) // the lease may have ended meanwhile
-            page = tl::make_unexpected(*refused);
+            page = std::unexpected(*refused);
         done(std::move(page));
     };
     std::make_shared<RangeOperation>(m_parts.indexPorts, m_parts.names, std::move(request), std::move(answer))

@@ -16,7 +16,7 @@ namespace ringmaster {
 Result<SiblingSet> OwnCopies::ownCopy(const Key& key) const
 {
     if (const std::optional<Error> refusal = m_parts.readiness.refusalOfClients())
-        return tl::make_unexpected(*refusal);
+        return std::unexpected(*refusal);
     if (isReservedKey(key.bytes()) ||
         !m_parts.peers.ring().isPrimary(m_parts.peers.self(), m_parts.replica.slot(key)))
         return SiblingSet();
@@ -43,8 +43,8 @@ void OwnCopies::ownObjects(const ObjectCursor& from, std::function<void(Result<O
     m_parts.preloader.scan(
         scanForOwnObjects(from), [this, done = std::move(done)](const Result<ObjectPage>& page) {
             if (const std::optional<Error> refusal = m_parts.readiness.refusalOfClients())
-                return done(tl::make_unexpected(*refusal));
-            done(page.map([this](const ObjectPage& read) {
+                return done(std::unexpected(*refusal));
+            done(page.transform([this](const ObjectPage& read) {
                 return listOwnObjects({m_parts.replica, m_parts.peers.ring(), m_parts.peers.self()}, read);
             }));
         });
@@ -56,7 +56,7 @@ void OwnCopies::conflicts(const ObjectCursor& from, int limit,
     m_parts.preloader.scan(
         scanForConflicts(from), [this, limit, done = std::move(done)](const Result<ObjectPage>& page) {
             const WallTime now = m_parts.ports.clock.wallNow();
-            done(page.map([&](const ObjectPage& read) { return findConflicts(read, limit, now); }));
+            done(page.transform([&](const ObjectPage& read) { return findConflicts(read, limit, now); }));
         });
 }
 
@@ -66,10 +66,10 @@ Result<KeyHistory> OwnCopies::history(const Key& key) const
         return KeyHistory();
     const Result<SiblingSet> present = ownCopy(key);
     if (!present)
-        return tl::make_unexpected(present.error());
+        return std::unexpected(present.error());
     Result<std::vector<PastVersion>> past = m_parts.history.of(key);
     if (!past)
-        return tl::make_unexpected(past.error());
+        return std::unexpected(past.error());
     for (PastVersion& each : *past)
         each.version = crdt::shownAlone(std::move(each.version));
     const std::vector<Sibling> stored = present->allSiblings();

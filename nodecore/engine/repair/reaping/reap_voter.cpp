@@ -96,7 +96,7 @@ bool ReapVoter::holdsOnlyTombstone(const Item& item) const
 Result<bool> ReapVoter::wouldVoteFor(const Item& item) const
 {
     if (const std::optional<Error> why = whyNoVote(view(), {item}))
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     return !m_callbacks.areInFlight({item.key}).front() && holdsOnlyTombstone(item);
 }
 
@@ -104,7 +104,7 @@ void ReapVoter::voteFirst(NodeId asker, wire::RequestId check, const QByteArray&
                           const std::vector<Item>& items, VoteDone done)
 {
     if (const std::optional<Error> why = whyNoVote(askersView, items))
-        return done(tl::make_unexpected(*why));
+        return done(std::unexpected(*why));
     if (find(asker, check) != m_votes.end())
         return; // a repeated request
     dropOldestIfFull(asker);
@@ -166,7 +166,7 @@ void ReapVoter::syncStore(const FirstVote& vote)
                             }
                             const VoteDone done = std::move(found->done);
                             drop(found);
-                            done(tl::make_unexpected(synced.error()));
+                            done(std::unexpected(synced.error()));
                         });
 }
 
@@ -237,13 +237,13 @@ ReapVoter::Vote ReapVoter::voteSecond(NodeId asker, wire::RequestId firstCheck, 
                                       const std::vector<Item>& items)
 {
     if (const std::optional<Error> why = whyNoVote(askersView, items))
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     const auto first = std::find_if(m_votes.begin(), m_votes.end(), [&](const FirstVote& vote) {
         return vote.asker == asker && vote.check == firstCheck && vote.view == askersView;
     });
     if (first == m_votes.end() || !first->isReady()) {
-        return tl::make_unexpected(unavailable(QStringLiteral("%1 has no first vote for this check")
-                                                   .arg(m_ports.peers.nameOf(m_ports.peers.self()))));
+        return std::unexpected(unavailable(QStringLiteral("%1 has no first vote for this check")
+                                               .arg(m_ports.peers.nameOf(m_ports.peers.self()))));
     }
     std::vector<bool> clear;
     for (const Item& item : items) {
@@ -284,7 +284,7 @@ void ReapVoter::linkLost(NodeId peer)
         unavailable(QStringLiteral("%1 cannot reach %2")
                         .arg(m_ports.peers.nameOf(m_ports.peers.self()), m_ports.peers.nameOf(peer)));
     for (const VoteDone& done : failed)
-        done(tl::make_unexpected(why));
+        done(std::unexpected(why));
 }
 
 } // namespace ringmaster

@@ -38,7 +38,7 @@ void TombstoneAges::write(WriteBatch batch, WriteDone done)
         return under().write({}, [full = Error{ErrorCode::ReadOnly, health().reason},
                                   done = std::move(done)](const Result<void>& stored) {
             if (done)
-                done(tl::make_unexpected(stored ? full : stored.error()));
+                done(std::unexpected(stored ? full : stored.error()));
         });
     }
     for (const WriteBatch::ObjectChange& change : batch.objects) {

@@ -157,7 +157,7 @@ void TombstoneReaper::vote(NodeId asker, const wire::ReapCheckRequest& request,
     if (!second || request.round == 0)
         return done(second);
     m_ports.rounds.vote(request.round, [second, done](const Result<void>& stored) {
-        done(stored ? second : tl::make_unexpected(stored.error()));
+        done(stored ? second : std::unexpected(stored.error()));
     });
 }
 
@@ -213,7 +213,7 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckReply& reply)
         return m_ports.ids.droppedAsMismatched();
     batch->highestRound = std::max(batch->highestRound, reply.highestRound);
     if (reply.error)
-        voted(from, reply.to.id, tl::make_unexpected(*reply.error));
+        voted(from, reply.to.id, std::unexpected(*reply.error));
     else
         voted(from, reply.to.id, std::vector<bool>(reply.clear.begin(), reply.clear.end()));
 }

@@ -81,7 +81,7 @@ void BatchedReads::compareClocks(GetRequest request, quint64 digest, OperationTi
         return (m_ports.node.transport.termsWith(peer).capabilities & ProtocolOffer::catchesUp) != 0;
     };
     if (!usual || time.began < m_pausedUntil || !std::ranges::all_of(usual->route.peers, understands))
-        return done(tl::make_unexpected(RequestFailure()));
+        return done(std::unexpected(RequestFailure()));
     enqueue(*usual, Purpose::CompareClocks, digest,
             {.request = std::move(request),
              .time = time,
@@ -237,7 +237,7 @@ void BatchedReads::beginAnew(Batch batch)
 void BatchedReads::beginAnew(Read& read, const Batch& batch)
 {
     if (batch.purpose != Purpose::Read)
-        return read.done(tl::make_unexpected(RequestFailure()));
+        return read.done(std::unexpected(RequestFailure()));
     if (read.traced)
         traceUnconfirmedRead(m_ports.node.traces, *read.traced, batch.asked);
     const auto first = batch.route.peers.begin();

@@ -57,8 +57,8 @@ public:
 
     // Returns the durable changes that follow the position: at most maxChanges, and no further one once their
     // keys and sets have maxBytes. A page may be empty although `next` has advanced.
-    [[nodiscard]] virtual tl::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
-                                                               qsizetype maxBytes) = 0;
+    [[nodiscard]] virtual std::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
+                                                                qsizetype maxBytes) = 0;
 
     // True if that read would wait for a slow disk. Call load() first then.
     virtual bool mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes) = 0;

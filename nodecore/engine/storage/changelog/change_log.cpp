@@ -41,7 +41,7 @@ Result<std::unique_ptr<ChangeLog>> ChangeLog::open(Store& under, quint64 capacit
     const auto storedBounds = under.side(SideTable::Meta, logBoundsName.toByteArray());
     const auto storedLineage = under.side(SideTable::Meta, logLineageName.toByteArray());
     if (!storedBounds || !storedLineage)
-        return tl::make_unexpected(storedBounds ? storedLineage.error() : storedBounds.error());
+        return std::unexpected(storedBounds ? storedLineage.error() : storedBounds.error());
     std::unique_ptr<ChangeLog> log(new ChangeLog(under, capacityBytes));
     if (log->isOn() || *storedBounds || *storedLineage)
         ++log->m_lineageVersion;
@@ -74,7 +74,7 @@ void ChangeLog::write(WriteBatch batch, WriteDone done)
         const Error full{ErrorCode::ReadOnly, storeHealth.reason};
         return under().write({}, [this, full, done = std::move(done)](const Result<void>& stored) {
             if (done)
-                done(tl::make_unexpected(stored ? full : stored.error()));
+                done(std::unexpected(stored ? full : stored.error()));
             if (stored)
                 continueUpkeep();
         });

@@ -34,8 +34,8 @@ public:
     void write(WriteBatch batch, WriteDone done) override;
 
     // ChangeFeed. REQUIRES: isOn().
-    [[nodiscard]] tl::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
-                                                       qsizetype maxBytes) override;
+    [[nodiscard]] std::expected<FeedPage, FeedGap> read(FeedPosition after, int maxChanges,
+                                                        qsizetype maxBytes) override;
     bool mustLoad(FeedPosition after, int maxChanges, qsizetype maxBytes) override;
     [[nodiscard]] Subscription load(FeedPosition after, int maxChanges, qsizetype maxBytes,
                                     std::function<void()> loaded) override;

@@ -30,12 +30,12 @@ QByteArray ChangeLog::currentSetOf(const ChangeEntry& entry)
     return set && *set && SiblingSet::verify(entry.key, **set) == Soundness::Sound ? **set : QByteArray();
 }
 
-tl::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChanges, qsizetype maxBytes)
+std::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChanges, qsizetype maxBytes)
 {
     if (isMutant(Mutant::HideLogGaps) && gapAfter(after))
         after = newest();
     if (const auto gap = gapAfter(after))
-        return tl::make_unexpected(*gap);
+        return std::unexpected(*gap);
     FeedPage page;
     quint64 number = after.number;
     qsizetype bytes = 0;
@@ -48,7 +48,7 @@ tl::expected<FeedPage, FeedGap> ChangeLog::read(FeedPosition after, int maxChang
         }
         std::optional<ChangeEntry> entry = entryAt(number);
         if (!entry && number == after.number)
-            return tl::make_unexpected(FeedGap{FeedGap::Cause::Damaged, newest()});
+            return std::unexpected(FeedGap{FeedGap::Cause::Damaged, newest()});
         if (!entry)
             break; // the next read reports the gap
         // The logged set is missing or must not be shown. The key's current set includes all that is left of

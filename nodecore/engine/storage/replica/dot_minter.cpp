@@ -46,7 +46,7 @@ Store::WriteDone afterCommit(MintedWrite minted, DotMinter::Done done)
         if (stored)
             done(minted);
         else
-            done(tl::make_unexpected(stored.error()));
+            done(std::unexpected(stored.error()));
     };
 }
 
@@ -114,7 +114,7 @@ Result<Dot> DotMinter::addVersion(const Key& key, SiblingSet& set, Edit edit, Wa
         edit.context.merge(set.context());
     coverTombstones(edit, set);
     if (const Result<void> stamped = stamp(edit, set, m_records.stamps); !stamped)
-        return tl::make_unexpected(stamped.error());
+        return std::unexpected(stamped.error());
     if (m_records.history)
         edit.metadata = withSeen(edit.metadata, seenBy(edit));
     if (isMutant(edit.content ? Mutant::SkipContextOnWrite : Mutant::SkipContextOnDelete))
@@ -127,7 +127,7 @@ Result<Dot> DotMinter::addVersion(const Key& key, SiblingSet& set, Edit edit, Wa
         return takesSpare ? m_actor.takeSpare(set, context, written) : m_actor.asMinter();
     };
     if (hasStates) {
-        return crdt::write(std::move(edit), set, key, minterFor, written).map([&](crdt::Written state) {
+        return crdt::write(std::move(edit), set, key, minterFor, written).transform([&](crdt::Written state) {
             written = state.at;
             return state.dot;
         });
@@ -170,11 +170,11 @@ Result<MintedWrite> DotMinter::mintOnto(const Key& key, HeldSet& held, Edit edit
             withTtl(edit.metadata, ttlEndingAt(edit.endsAt, ttlIn(edit.metadata), minted.written));
     if (edit.renews &&
         m_records.stamps.isOvertaken(edit.began, std::max(held.set.lastOverwrite(), held.set.lastRenewal())))
-        return tl::make_unexpected(overtakenWrite());
+        return std::unexpected(overtakenWrite());
     const std::optional<Dot> renewed = renew(key, held.set, edit, minted.written);
     const Result<Dot> dot = renewed ? *renewed : addVersion(key, held.set, std::move(edit), minted.written);
     if (!dot)
-        return tl::make_unexpected(dot.error());
+        return std::unexpected(dot.error());
     minted.dot = *dot;
     if (held.set.hasDamagedVersion())
         return damaged();
@@ -193,7 +193,7 @@ Result<void> DotMinter::checkBounds(Slot at, const Key& key, const SiblingSet& s
         return {};
     const Result<HeldSet> held = m_records.latestWithHints(at, key);
     if (!held)
-        return tl::make_unexpected(held.error());
+        return std::unexpected(held.error());
     const qsizetype bytes = valueBytes(held->set);
     if (siblings <= std::max(maxSiblingsWritten, held->set.versionCount()) &&
         valueBytes(set) <= std::max(maxSiblingBytesWritten, bytes))
@@ -213,7 +213,7 @@ Result<void> DotMinter::checkBounds(Slot at, const Key& key, const SiblingSet& s
 void DotMinter::mint(const Key& key, Edit edit, Done done)
 {
     if (m_whyNoActor)
-        return done(tl::make_unexpected(*m_whyNoActor));
+        return done(std::unexpected(*m_whyNoActor));
     if (m_actor.isSpent()) {
         m_waiting.push_back(
             [this, key, edit = std::move(edit), done = std::move(done)] { mint(key, edit, done); });
@@ -222,9 +222,9 @@ void DotMinter::mint(const Key& key, Edit edit, Done done)
     const Slot at = m_records.slot(key);
     Result<HeldSet> held = m_records.latestWithHints(at, key);
     if (!held)
-        return done(tl::make_unexpected(held.error()));
+        return done(std::unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
-        return done(tl::make_unexpected(known.error()));
+        return done(std::unexpected(known.error()));
     const bool hasCaughtUp = edit.priorRead && held->set.merge(*edit.priorRead);
     const std::vector<Sibling> versionsBefore =
         m_records.history ? held->set.allSiblings() : std::vector<Sibling>();
@@ -236,7 +236,7 @@ void DotMinter::mint(const Key& key, Edit edit, Done done)
     if (!minted)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
-        return done(tl::make_unexpected(fits.error()));
+        return done(std::unexpected(fits.error()));
     const bool deltaPays =
         updated && edit.content && updated->value.size() - edit.content->size() >= m_leastDeltaSaving;
     m_records.siblings.note(key, siblingsBefore, held->set.siblingCount());
@@ -274,7 +274,7 @@ void DotMinter::mintStored(UnderWayList::iterator mint, const Result<void>& stor
     ended.splice(ended.end(), m_underWay, mint);
     UnderWay& over = *mint;
     if (!stored)
-        return over.done(tl::make_unexpected(stored.error()));
+        return over.done(std::unexpected(stored.error()));
     MintedWrite& minted = over.minted;
     if (over.updated) {
         const quint64 hash = m_records.store.hashOf(m_records.slot(over.key), over.key, minted.encoded);
@@ -287,7 +287,7 @@ void DotMinter::mintStored(UnderWayList::iterator mint, const Result<void>& stor
 void DotMinter::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin origin, Done done)
 {
     if (m_whyNoActor)
-        return done(tl::make_unexpected(*m_whyNoActor));
+        return done(std::unexpected(*m_whyNoActor));
     if (m_actor.isSpent()) {
         m_waiting.push_back([this, owner, key, edit = std::move(edit), origin, done = std::move(done)] {
             mintAsHint(owner, key, edit, origin, done);
@@ -297,22 +297,22 @@ void DotMinter::mintAsHint(NodeId owner, const Key& key, Edit edit, HintOrigin o
     const Slot at = m_records.slot(key);
     Result<HeldSet> held = m_records.latestWithHints(at, key);
     if (!held)
-        return done(tl::make_unexpected(held.error()));
+        return done(std::unexpected(held.error()));
     if (const Result<void> known = checkContext(*held, edit.context); !known)
-        return done(tl::make_unexpected(known.error()));
+        return done(std::unexpected(known.error()));
     if (edit.priorRead)
         held->set.merge(*edit.priorRead);
     Result<MintedWrite> minted = mintOnto(key, *held, std::move(edit));
     if (!minted)
         return done(std::move(minted));
     if (const Result<void> fits = checkBounds(at, key, held->set, minted->encoded.size()); !fits)
-        return done(tl::make_unexpected(fits.error()));
+        return done(std::unexpected(fits.error()));
     minted->set = asComplete(std::move(held->set));
     const QByteArray encoded = minted->encoded;
     const auto stored = [this, minted = std::move(*minted),
                          done = std::move(done)](const Result<void>& kept) {
         if (!kept)
-            done(tl::make_unexpected(kept.error()));
+            done(std::unexpected(kept.error()));
         else if (m_actor.isSpent() && m_actor.isOwn(minted.dot.actor))
             done(failure(ErrorCode::Internal, spentWhileWriting())); // the write may exist
         else
@@ -327,7 +327,7 @@ void DotMinter::confirm(std::optional<NodeId> owner, const Key& key, MintedWrite
     const Slot at = m_records.slot(key);
     Result<HeldSet> held = m_records.latestWithHints(at, key);
     if (!held)
-        return done(tl::make_unexpected(held.error()));
+        return done(std::unexpected(held.error()));
     if (held->set.hasDamagedVersion())
         return done(
             failure(ErrorCode::Damaged,

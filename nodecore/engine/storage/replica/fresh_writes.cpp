@@ -63,7 +63,7 @@ bool FreshWrites::add(Slot at, const Key& key, const QByteArray& setOrDelta)
     const auto withBytes = [&](SiblingSet set) { return DecodedSet{setOrDelta, std::move(set)}; };
     const Result<DecodedSet> fresh = crdt::isDelta(setOrDelta)
                                          ? SetMerger::rebuild(key, setOrDelta, *held)
-                                         : SiblingSet::decode(key, setOrDelta).map(withBytes);
+                                         : SiblingSet::decode(key, setOrDelta).transform(withBytes);
     if (!fresh || hasLostDotsOf(m_minter, held->set, fresh->set) ||
         m_merger.m_dots.hasForgotten(key, held->set, fresh->set))
         return false;

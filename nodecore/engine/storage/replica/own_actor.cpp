@@ -40,7 +40,7 @@ Result<void> OwnActor::loadCounterFloor(Store& store)
 {
     const auto stored = store.side(SideTable::Meta, counterFloorName());
     if (!stored)
-        return tl::make_unexpected(stored.error());
+        return std::unexpected(stored.error());
     if (!*stored)
         return {};
     ByteReader from(**stored);

@@ -3,7 +3,7 @@
 
 namespace ringmaster {
 
-tl::unexpected<Error> damagedCopy()
+std::unexpected<Error> damagedCopy()
 {
     return failure(ErrorCode::Damaged,
                    QStringLiteral("this node's copy of the key is damaged and is being repaired"));
@@ -18,7 +18,7 @@ Result<HeldSet> OwnRecords::latest(Slot at, const Key& key)
 {
     Result<std::optional<QByteArray>> bytes = store.latestObject(at, key);
     if (!bytes)
-        return tl::make_unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     HeldSet held;
     if (!*bytes)
         return held;
@@ -57,7 +57,7 @@ Result<HeldSet> OwnRecords::latestWithHints(Slot at, const Key& key)
         return held;
     const Result<SiblingSet> kept = hints.latestFor(key);
     if (!kept)
-        return tl::make_unexpected(kept.error());
+        return std::unexpected(kept.error());
     std::vector<Dot> contradictions;
     held->set.merge(*kept, &contradictions);
     integrity.foundContradictions(key, contradictions);

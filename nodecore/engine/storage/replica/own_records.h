@@ -34,7 +34,7 @@ struct RecordBatch : WriteBatch {
 };
 
 // The error for a copy that must not be given to anybody.
-tl::unexpected<Error> damagedCopy();
+std::unexpected<Error> damagedCopy();
 
 // All references must outlive this object.
 struct OwnRecords {

@@ -29,14 +29,14 @@ Result<DecodedSet> SetMerger::decodeReceived(const Key& key, const QByteArray& e
     if (set)
         return DecodedSet{encoded, std::move(*set)};
     m_records.integrity.foundDamagedMessage(key, QStringLiteral("to be merged"));
-    return tl::make_unexpected(set.error());
+    return std::unexpected(set.error());
 }
 
 Result<DecodedSet> SetMerger::rebuild(const Key& key, const QByteArray& delta, const HeldSet& held)
 {
     if (std::optional<crdt::Rebuilt> whole = crdt::applyDelta(key, delta, held.set))
         return DecodedSet{std::move(whole->bytes), std::move(whole->set), whole->hash};
-    return tl::make_unexpected(crdt::needsWholeSet());
+    return std::unexpected(crdt::needsWholeSet());
 }
 
 Result<DecodedSet> SetMerger::receive(const Key& key, const QByteArray& setOrDelta)
@@ -51,7 +51,7 @@ void SetMerger::merge(const Key& key, const QByteArray& encoded, Store::WriteDon
     if (const Result<DecodedSet> received = decodeReceived(key, encoded))
         merge(key, *received, std::move(done));
     else
-        done(tl::make_unexpected(received.error()));
+        done(std::unexpected(received.error()));
 }
 
 void SetMerger::merge(const Key& key, const DecodedSet& received, Store::WriteDone done)
@@ -64,7 +64,7 @@ void SetMerger::mergeIn(WriteBatch changes, const Key& key, const DecodedSet& re
     RecordBatch batch{std::move(changes), {}};
     const Result<qsizetype> added = addMerge(batch, key, received);
     if (!added)
-        return done(tl::make_unexpected(added.error()));
+        return done(std::unexpected(added.error()));
     if (isMutant(Mutant::AckMergeBeforeCommit)) {
         m_records.commit(std::move(batch), nullptr);
         return done({});
@@ -100,7 +100,7 @@ void SetMerger::mergeAll(const std::vector<ReceivedSet>& received,
             if (m_onSkipped && added.error().code == ErrorCode::TooLarge)
                 m_onSkipped(one.key, added.error());
         } else {
-            return done(tl::make_unexpected(added.error()));
+            return done(std::unexpected(added.error()));
         }
         ++merged.complete;
     }
@@ -108,7 +108,7 @@ void SetMerger::mergeAll(const std::vector<ReceivedSet>& received,
         if (written)
             done(merged);
         else
-            done(tl::make_unexpected(written.error()));
+            done(std::unexpected(written.error()));
     };
     m_records.commit(std::move(batch), stored);
 }
@@ -118,7 +118,7 @@ Result<qsizetype> SetMerger::addMerge(RecordBatch& batch, const Key& key, const 
     const Slot at = m_records.slot(key);
     Result<HeldSet> held = m_records.latest(at, key);
     if (!held)
-        return tl::make_unexpected(held.error());
+        return std::unexpected(held.error());
     return addMerge(batch, at, key, received, *held);
 }
 

@@ -127,7 +127,7 @@ Result<Value> itemsInJson(Type type, const QJsonValue& json, const Error& malfor
     const QJsonObject fields = json.toObject();
     const QJsonArray items = json.toArray();
     if (std::cmp_greater(fields.size() + items.size(), maxCopyItems))
-        return tl::make_unexpected(tooManyItems());
+        return std::unexpected(tooManyItems());
     Value value{type};
     bool isValid = json.isArray() || (json.isObject() && type == Type::Map);
     for (auto field = fields.begin(); field != fields.end(); ++field)
@@ -138,7 +138,7 @@ Result<Value> itemsInJson(Type type, const QJsonValue& json, const Error& malfor
                                           : item.toArray().size() == 2 && addItem(value, item[0], item[1]));
     }
     if (!isValid)
-        return tl::make_unexpected(malformed);
+        return std::unexpected(malformed);
     std::ranges::stable_sort(value.items, {}, &Item::name);
     return value;
 }
@@ -199,11 +199,11 @@ Result<Value> valueFromJson(Type type, const QByteArray& json)
     if (type == Type::Counter) {
         if (const std::optional<qint64> number = exactDecimal(json.trimmed()))
             return Value{type, {{.number = number}}};
-        return tl::make_unexpected(malformed);
+        return std::unexpected(malformed);
     }
     const QJsonDocument parsed = documentFrom(json);
     if (parsed.isNull())
-        return tl::make_unexpected(malformed);
+        return std::unexpected(malformed);
     return itemsInJson(type, parsed.isArray() ? QJsonValue(parsed.array()) : parsed.object(), malformed);
 }
 
@@ -224,15 +224,15 @@ Result<Update> updateFromJson(Type type, const QByteArray& json)
             continue;
         Result<Value> items = itemsInJson(part.form, parts.take(part.name), malformed);
         if (!items)
-            return tl::make_unexpected(items.error());
+            return std::unexpected(items.error());
         for (Item& item : items->items) {
             if (part.verb == Change::Verb::Increment && !item.number)
-                return tl::make_unexpected(malformed);
+                return std::unexpected(malformed);
             update.changes.push_back({part.verb, std::move(item)});
         }
     }
     if (!parsed.isObject() || !parts.isEmpty())
-        return tl::make_unexpected(malformed);
+        return std::unexpected(malformed);
     return update;
 }
 

@@ -54,7 +54,7 @@ Result<void> checkGrowth(const State& before, const State& after, qsizetype stor
     if (std::ranges::all_of(update.changes, isRemoval))
         return {};
     if (after.entries().size() > maxItems && hasTooManyItems(before, after, update))
-        return tl::make_unexpected(tooManyItems());
+        return std::unexpected(tooManyItems());
     if (storedBytes > maxStateBytes)
         return failure(
             ErrorCode::TooLarge,

@@ -91,7 +91,7 @@ Result<Update> Update::decode(QByteArrayView bytes)
     Update update{.type = Type{from.u8()}, .scope = Scope{from.u8()}, .maxValueBytes = from.u32()};
     const quint64 count = from.count(3, static_cast<quint64>(bytes.size()));
     if (count > maxCopyItems)
-        return tl::make_unexpected(tooManyItems());
+        return std::unexpected(tooManyItems());
     update.changes.resize(count);
     for (Change& change : update.changes) {
         const quint8 head = from.u8();

@@ -22,7 +22,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-tl::unexpected<Error> unseenChanges(QStringView what)
+std::unexpected<Error> unseenChanges(QStringView what)
 {
     return failure(
         ErrorCode::Conflict,
@@ -110,7 +110,7 @@ Result<void> checkAgainst(const Base& base, const Update& update)
 {
     if (update.scope != Update::Scope::Whole) {
         if (base.keepsPlainValue && base.state.types().empty())
-            return tl::make_unexpected(wrongType(std::nullopt, update.type));
+            return std::unexpected(wrongType(std::nullopt, update.type));
         return {};
     }
     const auto replacesUnseen = [&](const Change& change) {
@@ -155,7 +155,7 @@ Result<void> resolve(Edit& edit, const Update& update, Base& base, Written& writ
         base.state.join(*std::move(original));
     Result<QByteArray> state = updated(base.state, update, written.dot);
     if (!state)
-        return tl::make_unexpected(state.error());
+        return std::unexpected(state.error());
     if (base.state.types().empty()) {
         edit.content.reset();
         edit.metadata = withoutMetadataField(edit.metadata, metadata_tag::ttl);
@@ -221,13 +221,13 @@ Result<QByteArray> updated(State& state, const Update& update, Dot dot)
             u"The key holds a %1 and a %2, which were created concurrently. Nothing was written. Choose one with \"ringctl resolve\"."_s
                 .arg(nameOf(held[0]), nameOf(held[1])));
     if (!held.empty() && held.front() != update.type)
-        return tl::make_unexpected(wrongType(held.front(), update.type));
+        return std::unexpected(wrongType(held.front(), update.type));
     const State before = state;
     if (const Result<void> applied = state.apply(update, dot); !applied)
-        return tl::make_unexpected(applied.error());
+        return std::unexpected(applied.error());
     QByteArray encoded = state.encoded();
     if (const Result<void> fits = checkGrowth(before, state, encoded.size(), update); !fits)
-        return tl::make_unexpected(fits.error());
+        return std::unexpected(fits.error());
     return encoded;
 }
 
@@ -236,18 +236,18 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
     const Result<Update> update =
         edit.isUpdate ? Update::decode(edit.content.value_or(QByteArray())) : Update();
     if (!update)
-        return tl::make_unexpected(update.error());
+        return std::unexpected(update.error());
     const bool replaces = !edit.isUpdate || update->scope == Update::Scope::Whole;
     if (!replaces && set.hasDamagedVersion())
         return failure(
             ErrorCode::Damaged,
             u"No node has a sound copy of the key's value. Nothing was written. Delete or restore the key."_s);
     if (const Result<void> reaches = checkReach(edit, set); !reaches)
-        return tl::make_unexpected(reaches.error());
+        return std::unexpected(reaches.error());
     const std::optional<FoldOrder> foldOrder = takeFoldOrder(edit);
     Result<Base> base = baseOf(edit, replaces ? edit.context : VersionVector(), set, key);
     if (!base)
-        return tl::make_unexpected(base.error());
+        return std::unexpected(base.error());
     edit.context = withNotesOf(edit.context, base->replaced);
     // A plain value may lie above a state of the same actor that stays. apply() gives that state a new dot.
     std::ranges::copy_if(base->removedPlain, std::back_inserter(edit.replaces),
@@ -261,7 +261,7 @@ Result<Written> write(Edit edit, SiblingSet& set, const Key& key, const ChooseMi
         if (foldOrder)
             carryOut(*foldOrder, base->state, written.dot.actor);
         if (const Result<void> resolved = resolve(edit, *update, *base, written); !resolved)
-            return tl::make_unexpected(resolved.error());
+            return std::unexpected(resolved.error());
     } else if (!base->state.isNew()) {
         addRemains(edit, base->state.encoded());
     }

@@ -28,7 +28,7 @@ Result<SideEntries> entriesOfArea(Connection& connection, const LoadedStore& loa
         return Result<void>();
     });
     if (!read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         for (const Change& change : row.changes) {
             if (change.area == area)
@@ -51,7 +51,7 @@ Result<Examination> readSideEntries(Connection& connection, const LoadedStore& l
     const Result<SideEntries> nodeState =
         entriesOfArea(connection, loaded, areaOf(SideTable::Meta), Reading::NamesAndValues);
     if (!own || !nodeState)
-        return tl::make_unexpected(own ? nodeState.error() : own.error());
+        return std::unexpected(own ? nodeState.error() : own.error());
     Examination found;
     addToDigest(found.digest, ownArea, *own);
     addToDigest(found.digest, areaOf(SideTable::Meta), *nodeState);

@@ -50,7 +50,7 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
             segments::BlobTables blobs(*source.connection);
             return segments::loadManifest(blobs, Loading::WhatIsLeft);
         })
-        .map([&](segments::Manifest manifest) {
+        .transform([&](segments::Manifest manifest) {
             source.manifest = std::move(manifest);
             source.schema = source.connection->value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
             return std::move(source);
@@ -85,7 +85,7 @@ bool holdsNothingDeleted(const Store& copy, const DamagedSource& source)
     return isWithinSummaries;
 }
 
-tl::unexpected<Error> mayBeOutdated()
+std::unexpected<Error> mayBeOutdated()
 {
     return failure(ErrorCode::Damaged, u"What can still be read may be outdated."_s);
 }
@@ -95,10 +95,10 @@ Result<RebuiltStore> fillCopy(SqliteStore& copy, const DamagedSource& source, co
     const Result<StoreCopy> copied =
         copyReadableRecords(*source.connection, source.manifest, source.loaded, copy);
     if (!copied)
-        return tl::make_unexpected(copied.error());
+        return std::unexpected(copied.error());
     const Result<bool> isReplicated = rules.hasOtherReplicas(copy);
     if (!isReplicated)
-        return tl::make_unexpected(isReplicated.error());
+        return std::unexpected(isReplicated.error());
     const Examination& found = source.examination;
     // Missing rows explain a wrong checksum. Otherwise the members would get a damaged member table.
     if (!found.isNodeStateSound && !source.loaded.hasGaps && *isReplicated)
@@ -115,7 +115,7 @@ Result<RebuiltStore> fillCopy(SqliteStore& copy, const DamagedSource& source, co
     if (!rules.isForced && !*isReplicated)
         return failure(ErrorCode::Damaged, u"Some writes cannot be read, and no other member has them."_s);
     return commitNow(copy, [&copy](Store::WriteDone done) { copy.recordLoss(std::move(done)); })
-        .map([&rebuilt] { return rebuilt; });
+        .transform([&rebuilt] { return rebuilt; });
 }
 
 // Leaves the whole new database at paths.rebuilt.
@@ -124,7 +124,7 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
     const StorePaths paths(options.directory);
     const Result<std::unique_ptr<StoreLock>> lock = StoreLock::take(paths.lock);
     if (!lock)
-        return tl::make_unexpected(lock.error());
+        return std::unexpected(lock.error());
     // Any connection creates an empty log, which would hide that the log is missing.
     const auto tidy = qScopeGuard([&paths, hadLog = QFileInfo::exists(paths.log)] {
         QDir(paths.rebuilding).removeRecursively();
@@ -135,13 +135,13 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
     const Result<DamagedSource> source =
         openDamagedSource(paths, rules.isForced ? Loading::WhatIsLeft : Loading::Whole);
     if (!source)
-        return tl::make_unexpected(source.error());
+        return std::unexpected(source.error());
     if (!rules.isForced && !source->examination.provenTotals)
         return mayBeOutdated();
     const Result<std::unique_ptr<SqliteStore>> copy = checkRoomToRebuild(options).and_then(
         [&] { return SqliteStore::open(optionsOfCopy(options, paths, source->schema)); });
     if (!copy)
-        return tl::make_unexpected(copy.error());
+        return std::unexpected(copy.error());
     const Result<RebuiltStore> rebuilt = fillCopy(**copy, *source, rules);
     if (!rebuilt)
         return rebuilt;
@@ -150,7 +150,7 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
     const StorePaths made(paths.rebuilding);
     if (QFileInfo::exists(made.log))
         return failure(ErrorCode::Internal, u"The new store could not be written. Check the disk."_s);
-    return renameDurably(made.database, paths.rebuilt).map([&rebuilt] { return *rebuilt; });
+    return renameDurably(made.database, paths.rebuilt).transform([&rebuilt] { return *rebuilt; });
 }
 
 } // namespace
@@ -159,7 +159,7 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
 Result<RebuiltStore> rebuildStore(const SqliteStoreOptions& options, const RebuildRules& rules)
 {
     return buildCopy(options, rules).and_then([&options](RebuiltStore rebuilt) {
-        return setStoreAside(options.directory).map([&rebuilt](const QString& folder) {
+        return setStoreAside(options.directory).transform([&rebuilt](const QString& folder) {
             (void)markAsRebuilt(folder); // without the mark, ringctl status names the folder
             rebuilt.setAsideFolder = folder;
             return rebuilt;

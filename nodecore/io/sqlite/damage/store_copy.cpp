@@ -117,7 +117,7 @@ Result<StoreCopy> copyReadableRecords(Connection& source, const segments::Manife
         for (const Change& change : row.changes)
             sink.add(change.area, change.name, change.next);
     }
-    return sink.flush().map([&copy] { return copy; });
+    return sink.flush().transform([&copy] { return copy; });
 }
 
 Result<void> commitNow(SqliteStore& store, const std::function<void(Store::WriteDone)>& write)

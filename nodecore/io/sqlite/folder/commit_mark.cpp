@@ -49,7 +49,7 @@ Result<std::unique_ptr<CommitMark>> CommitMark::open(const QString& path, const 
     // Allocate the file's block now, so that a full disk still takes marks.
     if (mark->m_file.size() < commitMarkBytes) {
         if (Result<void> created = writeDurably(path, QByteArray(commitMarkBytes, '\0')); !created)
-            return tl::make_unexpected(created.error());
+            return std::unexpected(created.error());
     }
     if (!mark->m_file.open(QIODevice::ReadWrite | QIODevice::Unbuffered))
         return failure(ErrorCode::Unavailable,

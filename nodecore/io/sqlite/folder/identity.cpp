@@ -62,7 +62,7 @@ Result<QByteArray> StoreIdentity::renew()
 {
     const QByteArray word = randomWord();
     if (Result<void> written = writeDurably(otherPath(), word); !written)
-        return tl::make_unexpected(written.error());
+        return std::unexpected(written.error());
     m_current = 1 - m_current;
     return stampOf(currentPath(), word);
 }

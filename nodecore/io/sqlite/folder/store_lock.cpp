@@ -22,7 +22,7 @@ QByteArray holderOf(int fd)
     return id.isEmpty() || id.toLongLong() <= 0 ? QByteArray("unknown") : id;
 }
 
-tl::unexpected<Error> unusable(const QString& path, int error)
+std::unexpected<Error> unusable(const QString& path, int error)
 {
     return failure(
         ErrorCode::Unavailable,

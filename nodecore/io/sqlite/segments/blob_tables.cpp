@@ -24,7 +24,7 @@ Result<RowId> BlobTable::lastId()
         .and_then([this](const QVariant& exists) {
             return exists.toBool() ? m_connection.value(u"SELECT max(id) FROM %1"_s.arg(m_name)) : QVariant();
         })
-        .map([](const QVariant& id) { return id.toULongLong(); });
+        .transform([](const QVariant& id) { return id.toULongLong(); });
 }
 
 Result<void> BlobTable::execute(Statement& statement, std::initializer_list<QVariant> values)
@@ -32,7 +32,7 @@ Result<void> BlobTable::execute(Statement& statement, std::initializer_list<QVar
     if (!statement.query) {
         Result<QSqlQuery> prepared = m_connection.prepare(QLatin1String(statement.sql).arg(m_name));
         if (!prepared)
-            return tl::make_unexpected(prepared.error());
+            return std::unexpected(prepared.error());
         statement.query.emplace(std::move(*prepared));
     }
     // By name, because QtSql formats a name for each value that is bound by position.
@@ -76,7 +76,7 @@ Result<void> BlobTable::remove(RowId first, RowId last)
     return execute(m_remove, {qint64(first), qint64(last)});
 }
 
-tl::unexpected<Error> BlobTable::damaged(RowId id) const
+std::unexpected<Error> BlobTable::damaged(RowId id) const
 {
     return failure(ErrorCode::Damaged,
                    u"The database \"%1\" is damaged: row %2 of its table %3 cannot be read."_s.arg(
@@ -107,7 +107,7 @@ Result<Value> BlobTables::valueOf(const Entry& entry)
     if (entry.largeRow == 0)
         return Value{true, entry.live,
                      entry.isPacked ? unpacked(entry.bytes, entry.size) : entry.bytes.toByteArray()};
-    return largeValues.read(entry.largeRow).map([&](QByteArray bytes) {
+    return largeValues.read(entry.largeRow).transform([&](QByteArray bytes) {
         return Value{true, entry.live, entry.isPacked ? unpacked(bytes, entry.size) : std::move(bytes)};
     });
 }

@@ -30,7 +30,7 @@ public:
     [[nodiscard]] Result<void> remove(RowId first, RowId last);
 
     // The error for a row that is not what was written.
-    tl::unexpected<Error> damaged(RowId id) const;
+    std::unexpected<Error> damaged(RowId id) const;
 
 private:
     struct Statement {

@@ -42,7 +42,7 @@ Result<void> RunCursor::advance()
         Result<BlockReader> block =
             m_range.cache ? m_range.cache->read(m_tables, m_blockId) : m_tables.readBlock(m_blockId);
         if (!block)
-            return tl::make_unexpected(block.error());
+            return std::unexpected(block.error());
         m_block = std::move(*block);
     }
 }
@@ -59,7 +59,7 @@ Result<bool> MergingCursor::advance()
 {
     for (RunCursor* const run : m_present) {
         if (Result<void> advanced = run->advance(); !advanced)
-            return tl::make_unexpected(advanced.error());
+            return std::unexpected(advanced.error());
     }
     m_present.clear();
     for (RunCursor& run : m_runs) {

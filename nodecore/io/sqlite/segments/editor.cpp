@@ -13,10 +13,10 @@ Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& 
     const Result<RowId> block = made->m_tables.blocks.lastId();
     const Result<RowId> large = made->m_tables.largeValues.lastId();
     if (!block || !large)
-        return tl::make_unexpected(block ? large.error() : block.error());
+        return std::unexpected(block ? large.error() : block.error());
     const Result<QVariant> schema = connection.value(QStringLiteral("PRAGMA user_version"));
     if (!schema)
-        return tl::make_unexpected(schema.error());
+        return std::unexpected(schema.error());
     made->m_schema = schema->toUInt();
     made->m_lastBlockId = *block;
     made->m_lastLargeId = *large;
@@ -110,7 +110,7 @@ Result<void> Editor::put(const Change& change)
         return {};
     const Result<Value> stored = storedBefore(change);
     if (!stored || (stored->present && *stored == change.next))
-        return stored.map([](const Value&) {});
+        return stored.transform([](const Value&) {});
     if (isSlot(change.area)) {
         editStripe(stripe).deadBytes += change.replacedWeight.value_or(weightOf(change.name, *stored)) +
                                         (entry.present ? 0 : entry.weight());
@@ -142,7 +142,7 @@ Result<void> Editor::endSegment()
 {
     if (!m_open)
         return {};
-    return store(m_open->builder).map([this](Segment segment) {
+    return store(m_open->builder).transform([this](Segment segment) {
         const Place first = m_open->first.place();
         std::vector<Run>& runs = editStripe(m_open->stripe).runs;
         if (runs.empty() || runs.back().role != Run::Role::Resting || !runs.back().from(first).empty())
@@ -158,7 +158,7 @@ Result<Segment> Editor::store(SegmentBuilder& builder)
     const std::vector<QByteArray> rows = builder.finish();
     for (const QByteArray& row : rows) {
         if (Result<void> stored = m_tables.blocks.insert(++m_lastBlockId, row); !stored)
-            return tl::make_unexpected(stored.error());
+            return std::unexpected(stored.error());
     }
     if (std::optional<Segment> segment = Segment::decode(id, rows.front()))
         return std::move(*segment);

@@ -74,7 +74,7 @@ Result<void> IntervalCursor::readEntries(RunRest& run, RowId id)
 {
     Result<BlockReader> block = m_cache.read(m_tables, id);
     if (!block)
-        return tl::make_unexpected(block.error());
+        return std::unexpected(block.error());
     run.block = *std::move(block);
     for (Entry entry; !run.block.atEnd();) {
         if (!run.block.read(entry))
@@ -96,7 +96,7 @@ Result<const Entry*> IntervalCursor::next()
         const Entry* first = nullptr;
         for (RunRest& run : m_runs) {
             if (Result<void> filled = refill(run); !filled)
-                return tl::make_unexpected(filled.error());
+                return std::unexpected(filled.error());
             if (!run.entries.empty() &&
                 (first == nullptr || comesBefore(m_order, run.entries.back().place.name, first->place.name)))
                 first = &run.entries.back();

@@ -49,7 +49,7 @@ Result<Value> find(BlobTables& tables, const Stripe& stripe, Place place, BlockC
             continue;
         Result<BlockReader> block = cache ? cache->read(tables, id) : tables.readBlock(id);
         if (!block)
-            return tl::make_unexpected(block.error());
+            return std::unexpected(block.error());
         for (Entry entry; !block->atEnd() && entry.place < place;) {
             if (!block->read(entry))
                 return tables.blocks.damaged(id);

@@ -98,7 +98,7 @@ Result<void> loadStripe(ByteReader& from, BlobTable& blocks, Loading loading, St
             else if (loading == Loading::WhatIsLeft)
                 stripe.runs.clear(); // the lost segment may hide any of their versions
             else
-                return tl::make_unexpected(segment.error());
+                return std::unexpected(segment.error());
         }
         if (!run.segments.empty())
             stripe.runs.push_back(std::move(run));
@@ -173,7 +173,7 @@ Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
         manifest.stripes.resize(std::max(manifest.stripes.size(), i + 1));
         manifest.stripes[i] = std::move(stripe);
     }
-    return loaded.map([&] { return std::move(manifest); });
+    return loaded.transform([&] { return std::move(manifest); });
 }
 
 // Empty stripes have rows too, so that a missing row is known to be damage.

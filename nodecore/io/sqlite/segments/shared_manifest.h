@@ -49,7 +49,7 @@ public:
     {
         auto other = std::make_shared<const Manifest>(std::move(next));
         const std::scoped_lock committing(m_commitMutex);
-        return commit().map([&] {
+        return commit().transform([&] {
             const std::scoped_lock lock(m_pointerMutex);
             m_current.swap(other);
         });

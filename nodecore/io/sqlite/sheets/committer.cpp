@@ -150,7 +150,7 @@ void Committer::createFile()
 {
     const Result<void> created =
         SheetFile::create(m_settings.path, m_fileId, m_settings.sheets.count)
-            .map([this](std::unique_ptr<SheetFile> file) { m_file = std::move(file); })
+            .transform([this](std::unique_ptr<SheetFile> file) { m_file = std::move(file); })
             .and_then([this] { return fillFile(); });
     const std::scoped_lock lock(m_mutex);
     m_state = created ? State::Paused : State::GivenUp;
@@ -180,7 +180,7 @@ void Committer::workOn(Mailbox::Taken taken)
 {
     Result<void> done;
     if (taken.batches.empty())
-        done = sync().map([this] { handOver(0); });
+        done = sync().transform([this] { handOver(0); });
     else if (hasRoomFor(taken.batches))
         done = commit(taken.batches);
     bool mustPause = !done || taken.stopping;
@@ -231,7 +231,7 @@ Result<void> Committer::sync()
 {
     if (m_unsyncedSheets == 0)
         return {};
-    return m_file->sync().map([this] {
+    return m_file->sync().transform([this] {
         m_unsyncedSheets = 0;
         m_syncedSeq = m_nextSeq - 1;
     });

@@ -28,7 +28,7 @@ Result<std::optional<Mark::Content>> Mark::load()
 {
     const Result<segments::RowId> last = m_table.lastId();
     if (!last || *last == 0)
-        return last.map([](segments::RowId) { return std::optional<Content>(); });
+        return last.transform([](segments::RowId) { return std::optional<Content>(); });
     return m_table.read(markId).and_then([this](const QByteArray& bytes) -> Result<std::optional<Content>> {
         const QByteArray numbers = segments::unsealed(bytes, markId).value_or(QByteArray());
         ByteReader from(numbers);

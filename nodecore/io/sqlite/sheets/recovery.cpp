@@ -20,11 +20,11 @@ Result<Recovery> recover(Connection& database, const QString& sheetPath, quint64
 {
     const Result<std::optional<Mark::Content>> mark = Mark(database).load();
     if (!mark || !*mark)
-        return mark.map([](const std::optional<Mark::Content>&) { return Recovery(); });
+        return mark.transform([](const std::optional<Mark::Content>&) { return Recovery(); });
     const auto [fileId, foldedSeq, limit] = **mark;
     Result<SheetRows> sheets = limit > foldedSeq ? readSheetFile(sheetPath, fileId, foldedSeq) : SheetRows();
     if (!sheets)
-        return tl::make_unexpected(sheets.error());
+        return std::unexpected(sheets.error());
     const bool isClosed = limit != Mark::noLimit;
     syncedSeq = std::max(syncedSeq, isClosed ? limit : sheets->syncedSeq);
 

@@ -32,12 +32,12 @@ segments::BlobTable sheetTableOn(Connection& connection)
     return {connection, u"sheets"_s};
 }
 
-tl::unexpected<Error> cannotBeCreated(const QString& path)
+std::unexpected<Error> cannotBeCreated(const QString& path)
 {
     return failure(ErrorCode::Unavailable, u"\"%1\" cannot be created."_s.arg(path));
 }
 
-tl::unexpected<Error> notTheFile(const QString& path, const QString& what)
+std::unexpected<Error> notTheFile(const QString& path, const QString& what)
 {
     return failure(ErrorCode::Damaged,
                    u"\"%1\" %2, so the newest writes may be missing. If you still have the file "
@@ -86,7 +86,7 @@ Result<SheetRows> readSheets(segments::BlobTable& table, RowId count, quint64 fo
     for (RowId id = 1; id <= count; ++id) {
         const Result<QByteArray> bytes = table.read(id);
         if (!bytes && bytes.error().code != ErrorCode::Damaged)
-            return tl::make_unexpected(bytes.error());
+            return std::unexpected(bytes.error());
         found.unreadablePages += bytes ? 0 : 1;
         std::optional<Sheet> sheet = decodeSheet(id, bytes.value_or(QByteArray()));
         found.hasBrokenSheet |= !sheet;
@@ -114,13 +114,13 @@ Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path, quint6
         return cannotBeCreated(path);
     Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
     if (!connection)
-        return tl::make_unexpected(connection.error());
+        return std::unexpected(connection.error());
     // With an exclusive lock, SQLite neither locks for each write nor counts it in the file's first page.
     // Each page is passed once in a round, so a cache is of no use.
     for (const QString& setting : {u"journal_mode=OFF"_s, u"synchronous=OFF"_s, u"locking_mode=EXCLUSIVE"_s,
                                    u"page_size=%1"_s.arg(pageBytes), u"cache_size=16"_s}) {
         if (Result<void> done = (*connection)->execute(u"PRAGMA "_s + setting); !done)
-            return tl::make_unexpected(done.error());
+            return std::unexpected(done.error());
     }
     std::unique_ptr<SheetFile> made(new SheetFile(std::move(*connection)));
     if (!made->m_file.open(QIODevice::ReadWrite) ||
@@ -129,7 +129,7 @@ Result<std::unique_ptr<SheetFile>> SheetFile::create(const QString& path, quint6
     segments::BlobTable& table = made->m_table;
     return table.createIfMissing()
         .and_then([&] { return table.insert(headRow, encodeFileHead(id, sheets)); })
-        .map([&] { return std::move(made); });
+        .transform([&] { return std::move(made); });
 }
 
 Result<void> SheetFile::addBlanks(size_t count)

@@ -63,7 +63,7 @@ Result<void> Supervisor::delegate(quint64 nextSeq, Time now)
         retire(now);
     if (!m_committer || !m_committer->canResume())
         return {};
-    return setMark(nextSeq).map([&] {
+    return setMark(nextSeq).transform([&] {
         m_committer->resume(nextSeq);
         m_isDelegating = true;
     });
@@ -78,7 +78,9 @@ Result<void> Supervisor::setMark(quint64 nextSeq)
         .and_then([&](const QVariant& oldest) {
             const Mark::Content content{.fileId = m_committer->fileId(),
                                         .foldedSeq = (oldest.isNull() ? nextSeq : oldest.toULongLong()) - 1};
-            return transactSynced([&] { return m_mark.store(content); }).map([&] { m_marked = content; });
+            return transactSynced([&] { return m_mark.store(content); }).transform([&] {
+                m_marked = content;
+            });
         });
 }
 
@@ -121,7 +123,7 @@ Result<void> Supervisor::foldEnded(quint64 lastSeq, size_t sheets)
         m_foldedSheets += sheets;
     if (m_foldedSheets == 0)
         return {};
-    return transactSynced([&] { return m_mark.store(*m_marked); }).map([this] {
+    return transactSynced([&] { return m_mark.store(*m_marked); }).transform([this] {
         m_committer->release(std::exchange(m_foldedSheets, 0));
     });
 }
@@ -130,12 +132,13 @@ Result<void> Supervisor::foldEnded(quint64 lastSeq, size_t sheets)
 Result<void> Supervisor::drop()
 {
     Q_ASSERT(canDrop());
-    return (hasMark() ? transactSynced([this] { return m_mark.remove(); }) : Result<void>()).map([this] {
-        QFile::remove(m_settings.path);
-        m_marked.reset();
-        m_lastSeqOnSheets = 0;
-        m_hasFile = false;
-    });
+    return (hasMark() ? transactSynced([this] { return m_mark.remove(); }) : Result<void>())
+        .transform([this] {
+            QFile::remove(m_settings.path);
+            m_marked.reset();
+            m_lastSeqOnSheets = 0;
+            m_hasFile = false;
+        });
 }
 
 Result<void> Supervisor::transactSynced(const std::function<Result<void>()>& change)

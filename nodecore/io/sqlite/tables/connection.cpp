@@ -46,7 +46,7 @@ QString optionsFor(Connection::Access access)
     return access == Connection::Access::ReadOnly ? busy + QStringLiteral(";QSQLITE_OPEN_READONLY") : busy;
 }
 
-tl::unexpected<Error> missingDriver()
+std::unexpected<Error> missingDriver()
 {
     return failure(ErrorCode::Unavailable,
                    QStringLiteral("Qt's SQLite driver is not installed or cannot be loaded, so no store can "
@@ -78,13 +78,13 @@ Result<std::unique_ptr<Connection>> Connection::open(const QString& path, Access
     database.setConnectOptions(optionsFor(access));
     database.setDatabaseName(path);
     if (!database.open())
-        return tl::make_unexpected(sqliteError(path, database.lastError()));
+        return std::unexpected(sqliteError(path, database.lastError()));
     // Checkpoints must never be a side effect of a commit.
     Result<void> ready = made->execute(QStringLiteral("PRAGMA wal_autocheckpoint=0"));
     if (ready && access == Access::ReadOnly)
         ready = made->execute(QStringLiteral("PRAGMA query_only=1"));
     if (!ready)
-        return tl::make_unexpected(ready.error());
+        return std::unexpected(ready.error());
     return made;
 }
 
@@ -99,7 +99,7 @@ Result<void> Connection::execute(const QString& sql)
 {
     QSqlQuery query(m_database);
     if (!query.exec(sql))
-        return tl::make_unexpected(sqliteError(m_path, query.lastError()));
+        return std::unexpected(sqliteError(m_path, query.lastError()));
     return {};
 }
 
@@ -115,7 +115,7 @@ Result<QVariant> Connection::value(const QString& sql)
     while (going)
         going = query.next();
     if (query.lastError().isValid())
-        return tl::make_unexpected(sqliteError(m_path, query.lastError()));
+        return std::unexpected(sqliteError(m_path, query.lastError()));
     return found;
 }
 
@@ -124,14 +124,14 @@ Result<void> Connection::forEachRow(const QString& sql,
 {
     Result<QSqlQuery> query = prepare(sql);
     if (!query)
-        return tl::make_unexpected(query.error());
+        return std::unexpected(query.error());
     const bool going = query->exec();
     while (going && query->next()) {
         if (Result<void> taken = take(*query); !taken)
             return taken;
     }
     if (query->lastError().isValid())
-        return tl::make_unexpected(sqliteError(m_path, query->lastError()));
+        return std::unexpected(sqliteError(m_path, query->lastError()));
     return {};
 }
 
@@ -140,7 +140,7 @@ Result<QSqlQuery> Connection::prepare(const QString& sql)
     QSqlQuery query(m_database);
     query.setForwardOnly(true);
     if (!query.prepare(sql))
-        return tl::make_unexpected(sqliteError(m_path, query.lastError()));
+        return std::unexpected(sqliteError(m_path, query.lastError()));
     return query;
 }
 
@@ -180,7 +180,7 @@ Error sqliteError(const QString& path, const QSqlError& error)
 Result<void> run(QSqlQuery& query, const QString& path)
 {
     if (!query.exec())
-        return tl::make_unexpected(sqliteError(path, query.lastError()));
+        return std::unexpected(sqliteError(path, query.lastError()));
     return {};
 }
 

@@ -19,11 +19,11 @@ Result<std::unique_ptr<FreePages>> FreePages::of(Connection& connection, KeyedTa
 {
     const Result<QVariant> pageBytes = connection.value(QStringLiteral("PRAGMA page_size"));
     if (!pageBytes)
-        return tl::make_unexpected(pageBytes.error());
+        return std::unexpected(pageBytes.error());
     std::unique_ptr<FreePages> made(new FreePages(connection, tables, pageBytes->toLongLong(), workBytes));
     Result<QSqlQuery> prepared = connection.prepare(QStringLiteral("PRAGMA incremental_vacuum(1)"));
     if (!prepared)
-        return tl::make_unexpected(prepared.error());
+        return std::unexpected(prepared.error());
     made->m_giveBackOne = std::move(*prepared);
     made->m_canShrink = made->number(QStringLiteral("auto_vacuum")) == incremental;
     made->recount(false);
@@ -78,7 +78,7 @@ Result<int> FreePages::giveBackSome(const std::function<std::chrono::steady_cloc
         done = m_tables.commit();
     if (!done) {
         m_tables.rollBack();
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     }
     m_excess -= given;
     return given;

@@ -10,7 +10,7 @@ namespace ringmaster {
 namespace {
 
 // Readers get Damaged, whatever prevents a stored record from being read.
-tl::unexpected<Error> unreadable(const QString& path, const QSqlError& error)
+std::unexpected<Error> unreadable(const QString& path, const QSqlError& error)
 {
     return failure(ErrorCode::Damaged, sqliteError(path, error).message);
 }
@@ -44,7 +44,7 @@ Result<std::unique_ptr<KeyedReader>> KeyedReader::on(std::unique_ptr<Connection>
     for (const auto& [query, sql] : statements) {
         Result<QSqlQuery> prepared = made->m_connection->prepare(sql);
         if (!prepared)
-            return tl::make_unexpected(prepared.error());
+            return std::unexpected(prepared.error());
         *query = std::move(*prepared);
     }
     return made;

@@ -24,7 +24,7 @@ Result<std::unique_ptr<KeyedTables>> KeyedTables::on(Connection& connection)
     for (const auto& [query, sql] : statements) {
         Result<QSqlQuery> prepared = connection.prepare(sql);
         if (!prepared)
-            return tl::make_unexpected(prepared.error());
+            return std::unexpected(prepared.error());
         *query = std::move(*prepared);
     }
     return made;

@@ -21,10 +21,9 @@ Result<void> checkTables(Connection& connection)
         connection.value(QStringLiteral("SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name IN "
                                         "('records', 'slots', 'journal')"));
     if (!tables)
-        return tl::make_unexpected(tables.error());
+        return std::unexpected(tables.error());
     if (tables->toInt() != 3)
-        return tl::make_unexpected(
-            damaged(connection.path(), QStringLiteral("some of its tables are missing.")));
+        return std::unexpected(damaged(connection.path(), QStringLiteral("some of its tables are missing.")));
     return {};
 }
 
@@ -35,7 +34,7 @@ Result<void> loadSlots(Connection& connection, LoadedStore& into)
         const auto group = static_cast<quint64>(row.value(0).toLongLong());
         const auto seq = static_cast<quint64>(row.value(1).toLongLong());
         if (!decodeSlotGroup(row.value(2).toByteArray(), group, into.slots)) {
-            return tl::make_unexpected(
+            return std::unexpected(
                 damaged(connection.path(), QStringLiteral("the summary of its slots cannot be read.")));
         }
         into.groupSeqs[group] = seq;
@@ -59,14 +58,14 @@ Result<void> loadJournal(Connection& connection, const QString& sheetPath, Loadi
                         })
             .and_then([&] { return sheets::recover(connection, sheetPath, into.nextSeq - 1, rows); });
     if (!recovery && loading == Loading::Whole)
-        return tl::make_unexpected(recovery.error());
+        return std::unexpected(recovery.error());
     into.hasGaps |= !recovery;
     into.sheets = std::move(recovery).value_or(sheets::Recovery());
     into.nextSeq = std::max(into.nextSeq, into.sheets.lastSeq + 1);
     for (auto& [seq, bytes] : rows) {
         Result<std::vector<Change>> changes = decodeJournalRow(bytes);
         if (!changes && loading == Loading::Whole)
-            return tl::make_unexpected(damaged(connection.path(), changes.error().message));
+            return std::unexpected(damaged(connection.path(), changes.error().message));
         into.hasGaps |= !changes;
         if (changes)
             into.journal.push_back({seq, bytes.size(), std::move(*changes)});
@@ -100,11 +99,11 @@ Result<LoadedStore> loadStore(Connection& connection, const QString& sheetPath, 
     loaded.slots.resize(slotCount);
     loaded.groupSeqs.resize(slotCount / slotsPerGroup);
     if (Result<void> there = checkTables(connection); !there)
-        return tl::make_unexpected(there.error());
+        return std::unexpected(there.error());
     if (Result<void> read = loadSlots(connection, loaded); !read && loading == Loading::Whole)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     if (Result<void> read = loadJournal(connection, sheetPath, loading, loaded); !read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     return loaded;
 }
 

@@ -40,7 +40,7 @@ Result<void> makeTables(const QString& path, int maxPages)
 {
     Result<std::unique_ptr<Connection>> connection = Connection::open(path, Connection::Access::Create);
     if (!connection)
-        return tl::make_unexpected(connection.error());
+        return std::unexpected(connection.error());
     QStringList statements = creation();
     if (maxPages > 0)
         statements.prepend(QStringLiteral("PRAGMA max_page_count=%1").arg(maxPages));
@@ -52,7 +52,7 @@ Result<void> makeTables(const QString& path, int maxPages)
     // reports no error, but returns the present mode.
     const Result<QVariant> mode = (*connection)->value(QStringLiteral("PRAGMA journal_mode=WAL"));
     if (!mode)
-        return tl::make_unexpected(mode.error());
+        return std::unexpected(mode.error());
     if (mode->toString() != QLatin1String("wal")) {
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("The new database \"%1\" could not be switched to write-ahead logging "
@@ -126,7 +126,7 @@ Result<void> checkPages(Connection& connection)
 {
     Result<QVariant> verdict = connection.value(QStringLiteral("PRAGMA quick_check(1)"));
     if (!verdict)
-        return tl::make_unexpected(verdict.error());
+        return std::unexpected(verdict.error());
     if (verdict->toString() != QLatin1String("ok"))
         return damagedFile(connection.path(),
                            QStringLiteral("is damaged (%1)").arg(verdict->toString().simplified()));

@@ -49,7 +49,7 @@ Result<bool> WriteAheadLog::checkpoint(Checkpoint kind)
         if (isComplete && !*isComplete)
             m_length.atMost = length.atMost; // the log still needs that room, and a full disk must try again
         const Result<void> restored = m_connection.execute(timeout + u'=' + usual.toString());
-        return isComplete && !restored ? tl::make_unexpected(restored.error()) : isComplete;
+        return isComplete && !restored ? std::unexpected(restored.error()) : isComplete;
     });
 }
 
@@ -62,7 +62,7 @@ Result<bool> WriteAheadLog::outwaitReaders(Checkpoint kind)
     for (int attempts = 1;
          last && !last->isComplete && last->copiedPages != m_blockedAt && attempts < mostAttempts; ++attempts)
         last = attempt(kind);
-    return last.map([this](Attempt ended) {
+    return last.transform([this](Attempt ended) {
         m_blockedAt = ended.isComplete ? std::nullopt : std::optional(ended.copiedPages);
         return ended.isComplete;
     });
@@ -76,9 +76,8 @@ Result<WriteAheadLog::Attempt> WriteAheadLog::attempt(Checkpoint kind)
         found = {.isComplete = row.value(0).toInt() == 0, .copiedPages = row.value(2).toLongLong()};
         return Result<void>();
     };
-    return m_connection.forEachRow(QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(mode), take).map([&] {
-        return found;
-    });
+    return m_connection.forEachRow(QStringLiteral("PRAGMA wal_checkpoint(%1)").arg(mode), take)
+        .transform([&] { return found; });
 }
 
 } // namespace ringmaster

@@ -118,7 +118,7 @@ Result<Fold::Work> Fold::step(segments::Editor& editor, const MarkFolded& markFo
             .and_then([&] { return removeRows(editor.keyed(), markFolded, step); });
     });
     if (!stored)
-        return tl::make_unexpected(stored.error());
+        return std::unexpected(stored.error());
     m_sorted.erase(m_sorted.begin(), m_sorted.begin() + static_cast<ptrdiff_t>(step.reached.record));
     m_progress = {.record = 0, .group = step.reached.group, .row = step.reached.row};
     return step.done;

@@ -99,7 +99,7 @@ Result<std::optional<FoldScheduler::Folded>> FoldScheduler::step(Room room,
     log.count({.likely = counted.logBytes, .atMost = inRows + inSegments});
     m_rowsDue -= static_cast<double>(counted.rows);
     if (!done)
-        return tl::make_unexpected(done.error());
+        return std::unexpected(done.error());
     if (!m_fold->isDone())
         return std::nullopt;
     const Folded folded{.lastSeq = m_fold->lastSeq(), .sheets = m_fold->sheets()};

@@ -50,10 +50,10 @@ public:
         for (auto input = m_inputs.begin(); done && input != m_inputs.end(); ++input)
             done = trim(*input);
         if (done && !m_output.isEmpty())
-            done = m_editor.store(m_output).map([this](Segment segment) {
+            done = m_editor.store(m_output).transform([this](Segment segment) {
                 m_stripe.runs[m_plan.firstRun].segments.push_back(std::move(segment));
             });
-        return done.map([this] {
+        return done.transform([this] {
             dropEmptyInputs();
             return m_cost;
         });
@@ -68,7 +68,7 @@ private:
         do {
             const Result<bool> hasMore = cursor.advance();
             if (!hasMore || !*hasMore)
-                return hasMore.map([](bool) {});
+                return hasMore.transform([](bool) {});
             for (const RunCursor* const version : cursor.versions()) {
                 const Entry& entry = version->entry();
                 const qint64 inBlock = weightOf(entry.place.name, entry.bytes.size());

@@ -20,7 +20,7 @@ Place placeOf(const Change& row)
     return {row.area, row.name};
 }
 
-tl::unexpected<Error> disorder()
+std::unexpected<Error> disorder()
 {
     return failure(ErrorCode::Damaged, u"The rows of the keyed table are out of order."_s);
 }
@@ -39,7 +39,7 @@ Result<FirstRows> readFirstRows(Connection& connection, const Migration& migrati
     Result<QSqlQuery> query = connection.prepare(
         u"SELECT area, name, live, bytes FROM records WHERE %1 ORDER BY area, name"_s.arg(rowsOf(migration)));
     if (!query)
-        return tl::make_unexpected(query.error());
+        return std::unexpected(query.error());
     FirstRows first;
     for (bool going = query->exec(); going && query->next();) {
         Change row{.area = query->value(0).toUInt(),
@@ -62,7 +62,7 @@ Result<FirstRows> readFirstRows(Connection& connection, const Migration& migrati
         first.rows.push_back(std::move(row));
     }
     if (query->lastError().isValid())
-        return tl::make_unexpected(sqliteError(connection.path(), query->lastError()));
+        return std::unexpected(sqliteError(connection.path(), query->lastError()));
     return first;
 }
 
@@ -73,7 +73,7 @@ Result<void> removeRows(Connection& connection, const Migration& migration, cons
     Result<QSqlQuery> query = connection.prepare(
         u"DELETE FROM records WHERE %1 AND (area, name) <= (?, ?)"_s.arg(rowsOf(migration)));
     if (!query)
-        return tl::make_unexpected(query.error());
+        return std::unexpected(query.error());
     query->bindValue(0, rows.back().area);
     query->bindValue(1, rows.back().name);
     return run(*query, connection.path()).and_then([&] {
@@ -124,7 +124,7 @@ Result<StepCost> stepMigration(Connection& connection, Editor& editor, qint64 by
         (movesCompanions ? manifest.companionBoundary : manifest.boundary).value_or(Bound());
     const Result<FirstRows> first = readFirstRows(connection, migration, boundary.place(), bytes);
     if (!first)
-        return tl::make_unexpected(first.error());
+        return std::unexpected(first.error());
     const Place reached = first->areAll ? Place{migration.end} : placeOf(first->rows.back());
     if (movesCompanions)
         editor.setCompanionBoundary(reached);
@@ -134,7 +134,8 @@ Result<StepCost> stepMigration(Connection& connection, Editor& editor, qint64 by
     Result<void> done = removeRows(connection, migration, first->rows);
     for (auto row = first->rows.begin(); done && row != first->rows.end(); ++row)
         done = editor.put(*row);
-    return done.map([&] { return StepCost{.readBytes = first->bytes, .writtenBytes = 2 * first->bytes}; });
+    return done.transform(
+        [&] { return StepCost{.readBytes = first->bytes, .writtenBytes = 2 * first->bytes}; });
 }
 
 } // namespace ringmaster::segments

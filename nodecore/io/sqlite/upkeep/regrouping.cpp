@@ -50,7 +50,7 @@ Result<void> copyUpTo(Editor& editor, RunCursor& cursor, Place last, std::vector
     }
     if (copy.isEmpty())
         return {};
-    return editor.store(copy).map([&copies](Segment segment) { copies.push_back(std::move(segment)); });
+    return editor.store(copy).transform([&copies](Segment segment) { copies.push_back(std::move(segment)); });
 }
 
 Result<StepCost> cutSegmentAcross(Editor& editor, Run& run, Place place)
@@ -64,7 +64,7 @@ Result<StepCost> cutSegmentAcross(Editor& editor, Run& run, Place place)
         .and_then([&] { return copyUpTo(editor, cursor, place, parts); })
         .and_then([&] { return copyUpTo(editor, cursor, whole.last(), parts); })
         .and_then([&] { return editor.tables().blocks.remove(whole.id(), whole.lastBlock()); })
-        .map([&] {
+        .transform([&] {
             run.segments.insert(run.segments.erase(at), parts.begin(), parts.end());
             return StepCost{.readBytes = whole.bytes(), .writtenBytes = whole.bytes()};
         });

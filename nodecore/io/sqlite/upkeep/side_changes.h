@@ -3,10 +3,10 @@
 // these records, so they are kept sorted.
 #pragma once
 
+#include "nodecore/io/sqlite/btree_map.h"
 #include "nodecore/io/sqlite/tables/change.h"
 #include "nodecore/io/sqlite/tables/name_key.h"
 
-#include <absl/container/btree_map.h>
 #include <memory>
 
 namespace ringmaster {

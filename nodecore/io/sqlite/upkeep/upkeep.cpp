@@ -54,13 +54,14 @@ Result<void> Upkeep::step()
         .and_then([this] { return m_merge        ? merge()
                                   : m_regrouping ? regroup()
                                                  : migrate(); })
-        .map([this] { review(m_space); });
+        .transform([this] { review(m_space); });
 }
 
 Result<void> Upkeep::transact(const std::function<Result<StepCost>()>& work)
 {
     StepCost cost{.readBytes = m_stepBytes, .writtenBytes = m_stepBytes}; // if the work fails
-    Result<void> done = m_editor.transact([&] { return work().map([&](StepCost found) { cost = found; }); });
+    Result<void> done =
+        m_editor.transact([&] { return work().transform([&](StepCost found) { cost = found; }); });
     const qint64 logged = cost.writtenBytes + bytesPerTransaction;
     m_log.count({.likely = logged, .atMost = 2 * logged});
     m_pacer.pay(cost.readBytes);
@@ -100,7 +101,7 @@ Result<void> Upkeep::migrate()
         const quint32 schema = std::max(m_allowedSchema, m_editor.schema());
         const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log, schema);
         if (!isRaised)
-            return tl::make_unexpected(isRaised.error());
+            return std::unexpected(isRaised.error());
         if (!*isRaised)
             return failure(ErrorCode::Unavailable,
                            QStringLiteral("Another program is reading the database."));

@@ -35,18 +35,18 @@ Result<Workspace> Workspace::open(const QString& path, const SqliteStoreOptions&
 {
     Result<std::unique_ptr<Connection>> opened = Connection::open(path, Connection::Access::ReadWrite);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     Connection& connection = **opened;
     Result<std::unique_ptr<KeyedTables>> tables =
         prepareForWriting(connection, options).and_then([&] { return KeyedTables::on(connection); });
     if (!tables)
-        return tl::make_unexpected(tables.error());
+        return std::unexpected(tables.error());
     Result<std::unique_ptr<FreePages>> freePages = FreePages::of(connection, **tables, options.foldBytes);
     if (!freePages)
-        return tl::make_unexpected(freePages.error());
+        return std::unexpected(freePages.error());
     Result<std::unique_ptr<segments::Editor>> editor = segments::Editor::on(connection, **tables, manifest);
     if (!editor)
-        return tl::make_unexpected(editor.error());
+        return std::unexpected(editor.error());
     return Workspace{.volume = volume,
                      .connection = std::move(*opened),
                      .tables = std::move(*tables),

@@ -43,7 +43,7 @@ void AccountChange::store(std::function<Result<QJsonObject>(UserDirectory&)> app
     const auto answer = std::make_shared<std::optional<QJsonObject>>();
     const auto change = [apply, answer](UserDirectory& directory) {
         answer->reset();
-        return apply(directory).map([&answer](const QJsonObject& made) { *answer = made; });
+        return apply(directory).transform([&answer](const QJsonObject& made) { *answer = made; });
     };
     m_access.directory().change(change, [self = *this, answer, details](const Result<void>& stored) {
         // A write that has failed may still take effect, so it is recorded too.

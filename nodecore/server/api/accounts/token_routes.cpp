@@ -71,7 +71,7 @@ void createToken(AccessControl* const& access, ApiRequest& request, const HttpRe
             token.user = owner->id;
         QJsonObject answer = tokenJson(id, token);
         answer.insert(field::token, QString::fromLatin1(text));
-        return directory.addToken(id, token).map([&answer] { return answer; });
+        return directory.addToken(id, token).transform([&answer] { return answer; });
     };
     AccountChange(*access, request, reply, "token-created")
         .store(add, {{field::id, id.toString()},

@@ -62,7 +62,7 @@ void listUsers(AccessControl* const& access, ApiRequest&, const HttpReply& reply
 auto userAfter(const QString& name, std::function<Result<void>(UserDirectory&)> edit)
 {
     return [name, edit](UserDirectory& directory) {
-        return edit(directory).map([&] { return userJson(name, *directory.user(name)); });
+        return edit(directory).transform([&] { return userJson(name, *directory.user(name)); });
     };
 }
 
@@ -153,7 +153,7 @@ void deleteUser(AccessControl* const& access, ApiRequest& request, const HttpRep
 {
     const QString name = userNameIn(request);
     const auto remove = [name](UserDirectory& directory) {
-        return directory.removeUser(name).map([&] { return QJsonObject{{field::user, name}}; });
+        return directory.removeUser(name).transform([&] { return QJsonObject{{field::user, name}}; });
     };
     AccountChange(*access, request, reply, "user-deleted").store(remove, {{field::name, name}});
 }

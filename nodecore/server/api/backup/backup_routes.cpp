@@ -93,7 +93,7 @@ Result<int> admittedSegment(const BackupPorts& ports, const ApiRequest& request)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("Give the parameters \"segment\" and \"stamp\"."));
     if (const std::optional<Error> why = whyNotAdmitted(ports, request.parameters.bytes(parameter::stamp)))
-        return tl::make_unexpected(*why);
+        return std::unexpected(*why);
     return *segment;
 }
 
@@ -136,7 +136,7 @@ Result<SetsRequest> setsRequestIn(const BackupPorts& ports, const ApiRequest& re
 {
     const Result<int> segment = admittedSegment(ports, request);
     if (!segment)
-        return tl::make_unexpected(segment.error());
+        return std::unexpected(segment.error());
     const auto holding = valueOf<Holding>(QString::fromLatin1(request.parameters.bytes(parameter::holding)));
     if (!holding)
         return failure(ErrorCode::Malformed,
@@ -145,11 +145,11 @@ Result<SetsRequest> setsRequestIn(const BackupPorts& ports, const ApiRequest& re
     const Result<ObjectCursor> from =
         word.isEmpty() ? ObjectCursor{slotOfSegment(*segment, 0), std::nullopt} : decodeCursor(word);
     if (!from)
-        return tl::make_unexpected(from.error());
+        return std::unexpected(from.error());
     if (segmentOf(from->slot) != *segment)
         return failure(ErrorCode::Malformed,
                        QStringLiteral("The parameter \"cursor\" belongs to another segment."));
-    return slotChoiceIn(request).map([&](const SlotChoice& choice) {
+    return slotChoiceIn(request).transform([&](const SlotChoice& choice) {
         return SetsRequest{*holding, choice, *from};
     });
 }

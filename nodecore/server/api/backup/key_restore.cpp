@@ -42,7 +42,7 @@ public:
     void read()
     {
         if (const std::optional<Error> refusal = m_ports.node.refusalOfClients())
-            return m_done(tl::make_unexpected(*refusal));
+            return m_done(std::unexpected(*refusal));
         if (m_ports.node.rings().isChanging() || m_ports.node.ring().isEmpty())
             return later(QStringLiteral("The ring is changing; a restore has to wait until that is over."));
         m_rings = m_ports.node.rings().digest();
@@ -130,9 +130,9 @@ private:
     void write(Edit edit, const SiblingSet& live, WallTime now)
     {
         if (const std::optional<Error> why = m_writes == 0 ? valueBeyondBounds() : std::nullopt)
-            return m_done(tl::make_unexpected(*why));
+            return m_done(std::unexpected(*why));
         if (const std::optional<Error> why = refusalOfRestore(edit, m_saved, live))
-            return m_done(tl::make_unexpected(*why));
+            return m_done(std::unexpected(*why));
         if (++m_writes > m_mostWrites)
             return later(QStringLiteral("Other clients change the key while it is being restored."));
         const QByteArray name =
@@ -187,7 +187,7 @@ private:
     void writeFailed(const Error& why)
     {
         if (why.code != ErrorCode::Conflict || std::exchange(m_hadConflict, true))
-            return m_done(tl::make_unexpected(why));
+            return m_done(std::unexpected(why));
         --m_writes;
         read();
     }

@@ -18,7 +18,7 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
     ports.keys.get({key, {}}, [ports, key, saved = std::move(saved), rules,
                                done = std::move(done)](const RequestResult<GetResponse>& read) mutable {
         if (!read)
-            return done(tl::make_unexpected(read.error().error));
+            return done(std::unexpected(read.error().error));
         const SiblingSet& live = read->siblings;
         const WallTime now = live.shownAt().value_or(WallTime{QDateTime::currentMSecsSinceEpoch()});
         saved.hideExpired(now);
@@ -43,7 +43,7 @@ void restoreStrictKey(const RestorePorts& ports, const Key& key, SiblingSet save
                            if (written)
                                done(RestoreOutcome::Written);
                            else
-                               done(tl::make_unexpected(written.error().error));
+                               done(std::unexpected(written.error().error));
                        });
     });
 }

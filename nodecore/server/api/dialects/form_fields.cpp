@@ -30,7 +30,7 @@ Result<Key> keyIn(const std::optional<QByteArray>& field)
 {
     Result<QByteArray> text = textIn(field, "key");
     if (!text)
-        return tl::make_unexpected(text.error());
+        return std::unexpected(text.error());
     return Key::fromBytes(*std::move(text));
 }
 
@@ -52,10 +52,10 @@ Result<Key> formKey(const HttpRequest& request)
 {
     Result<QueryReader> fields = formFields(request);
     if (!fields)
-        return tl::make_unexpected(fields.error());
+        return std::unexpected(fields.error());
     const std::optional<QByteArray> key = fields->bytes("key");
     if (const Result<void> read = fields->finish(); !read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     return keyIn(key);
 }
 
@@ -63,7 +63,7 @@ Result<FormEntry> formEntry(const HttpRequest& request, QByteArrayView valueName
 {
     Result<QueryReader> fields = formFields(request);
     if (!fields)
-        return tl::make_unexpected(fields.error());
+        return std::unexpected(fields.error());
     return formEntry(*fields, valueName);
 }
 
@@ -72,13 +72,13 @@ Result<FormEntry> formEntry(QueryReader& fields, QByteArrayView valueName)
     const std::optional<QByteArray> givenKey = fields.bytes("key");
     const std::optional<QByteArray> givenValue = fields.bytes(valueName);
     if (const Result<void> read = fields.finish(); !read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     Result<Key> key = keyIn(givenKey);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     Result<QByteArray> value = textIn(givenValue, valueName);
     if (!value)
-        return tl::make_unexpected(value.error());
+        return std::unexpected(value.error());
     return FormEntry{*std::move(key), *std::move(value)};
 }
 

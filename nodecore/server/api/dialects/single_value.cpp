@@ -20,7 +20,7 @@ void replaceValue(const ClientKeys& keys, Key key, SiblingSet::Content content, 
     keys.get(std::move(read), [keys, key = std::move(key), content = std::move(content), options, ttl,
                                done = std::move(done)](const RequestResult<GetResponse>& seen) {
         if (!seen)
-            return done(tl::make_unexpected(seen.error()));
+            return done(std::unexpected(seen.error()));
         keys.put({.key = key,
                   .content = content,
                   .context = contextOfAll(seen->siblings),

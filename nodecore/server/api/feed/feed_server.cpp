@@ -156,10 +156,10 @@ void FeedServer::followWithEvents(WebSocket& socket, QByteArrayView query, Clien
 FeedServer::Admission FeedServer::admit(const Parameters& parameters) const
 {
     if (const auto refusal = refusalOfNewReaders())
-        return tl::make_unexpected(*refusal);
+        return std::unexpected(*refusal);
     const Result<FeedPosition> start = startOf(parameters, *m_ports.feed);
     if (!start)
-        return tl::make_unexpected(HttpRefusal{
+        return std::unexpected(HttpRefusal{
             ErrorWord::Malformed,
             QStringLiteral(
                 "The parameter \"since\" must be now, oldest, or the token of an earlier answer.")});

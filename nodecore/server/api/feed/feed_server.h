@@ -43,7 +43,7 @@ public:
 
 private:
     using Reader = FeedReader;
-    using Admission = tl::expected<Reader, HttpRefusal>;
+    using Admission = std::expected<Reader, HttpRefusal>;
 
     void answer(const ApiRequest& request, const HttpReply& reply);
     Admission admit(const Parameters& parameters) const;

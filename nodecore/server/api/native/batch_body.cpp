@@ -67,12 +67,12 @@ Result<BatchEntry> entryFrom(const QJsonObject& object)
                            ? *problem
                            : u"it has a field that is unknown, or that its \"op\" does not take"_s);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     entry.key = std::move(*key);
     return entry;
 }
 
-tl::unexpected<Error> malformed(const QString& problem)
+std::unexpected<Error> malformed(const QString& problem)
 {
     return failure(ErrorCode::Malformed,
                    u"The batch cannot be understood: %1. Nothing was read or written."_s.arg(problem));
@@ -115,7 +115,7 @@ Result<std::vector<BatchEntry>> parseBatchBody(const QByteArray& json)
         if (entry && keys.contains(entry->key))
             entry = failure(ErrorCode::Malformed, u"an earlier entry has the same key"_s);
         if (!entry)
-            return tl::make_unexpected(batchError(entries.size(), entry.error()));
+            return std::unexpected(batchError(entries.size(), entry.error()));
         keys.insert(entry->key);
         entries.push_back(std::move(*entry));
     }

@@ -200,7 +200,7 @@ Result<std::vector<BatchRequest>> requestsOf(std::vector<BatchEntry> entries, co
                                .overwrites = entry.overwrites,
                                .isDelete = !write.content};
         if (const Result<void> valid = applyTerms(terms, secrets, write); !valid)
-            return tl::make_unexpected(batchError(requests.size(), valid.error()));
+            return std::unexpected(batchError(requests.size(), valid.error()));
         requests.emplace_back(std::move(write));
     }
     return requests;

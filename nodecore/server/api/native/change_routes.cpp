@@ -75,7 +75,7 @@ Result<std::vector<NodeId>> membersCalled(const QByteArray& names, const Cluster
     for (const QString& name : QString::fromUtf8(names).split(QLatin1Char(','), Qt::SkipEmptyParts)) {
         const auto member = memberCalled(name, cluster);
         if (!member)
-            return tl::make_unexpected(unknownMember(name));
+            return std::unexpected(unknownMember(name));
         found.push_back(*member);
     }
     return found;

@@ -50,7 +50,7 @@ RequestOptions optionsOf(const ApiRequest& request, const QuorumNames& names)
 
 namespace {
 
-tl::unexpected<Error> malformed(const char* why)
+std::unexpected<Error> malformed(const char* why)
 {
     return failure(ErrorCode::Malformed, QLatin1String(why) + QStringLiteral(" Nothing was written."));
 }
@@ -86,7 +86,7 @@ Result<void> applyTerms(const WriteTerms& terms, const ClusterSecrets& secrets, 
     if (seen) {
         Result<ClientContext> context = decodeClientContext(*seen, to.key, secrets);
         if (!context)
-            return tl::make_unexpected(context.error());
+            return std::unexpected(context.error());
         to.context = std::move(context->seen);
         if (to.precondition == Precondition::Unchanged || terms.isContextCondition || to.endsAt)
             to.contextExpiry = context->expiry;

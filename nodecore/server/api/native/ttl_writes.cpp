@@ -15,10 +15,9 @@ namespace {
 constexpr qsizetype mostWaitingTtlBytes = 64 * 1024 * 1024;
 constexpr qsizetype ttlWriteOverhead = 8192;
 
-tl::unexpected<RequestFailure> ttlRefusal(ErrorCode code, const QString& why)
+std::unexpected<RequestFailure> ttlRefusal(ErrorCode code, const QString& why)
 {
-    return tl::make_unexpected(
-        RequestFailure{.error = {code, why + u" Nothing was written."_s}, .quorum = {}});
+    return std::unexpected(RequestFailure{.error = {code, why + u" Nothing was written."_s}, .quorum = {}});
 }
 
 struct TtlWrite {
@@ -74,7 +73,7 @@ RequestResult<void> TtlWrite::applyTo(Cell& cell) const
     if (verb == TtlVerb::SetOnNewest && cell.read.siblingCount() > 1)
         cell.version.reset(); // only a new version removes the others
     if (const std::optional<Precondition> unmet = unmetCondition(cell.read))
-        return tl::make_unexpected(
+        return std::unexpected(
             RequestFailure{.error = {ErrorCode::PreconditionFailed, describeFailed(*unmet)},
                            .quorum = {},
                            .present = cell.read});

@@ -27,7 +27,7 @@ Result<crdt::Update> updateIn(const ApiRequest& request, crdt::Type type)
         return crdt::Update{type, {{crdt::Change::Verb::Increment, {.number = by}}}};
     };
     Result<crdt::Update> update = traitsOf(type).hasItems() ? crdt::updateFromJson(type, request.http.body)
-                                                            : incrementIn(request).map(adding);
+                                                            : incrementIn(request).transform(adding);
     if (update && request.parameters.has(parameter::ttlS) &&
         !request.parameters.flag(verb_word::keepTtl).value_or(false))
         update->scope = crdt::Update::Scope::ItemsAndTtl;
@@ -38,7 +38,7 @@ Result<PutRequest> writeOfUpdate(const KeyPorts& ports, ApiRequest& request, con
 {
     const Result<WriteTerms> terms = termsIn(request);
     if (!terms)
-        return tl::make_unexpected(terms.error());
+        return std::unexpected(terms.error());
     if (terms->context)
         return failure(
             ErrorCode::Malformed,
@@ -47,7 +47,7 @@ Result<PutRequest> writeOfUpdate(const KeyPorts& ports, ApiRequest& request, con
         .key = request.key, .content = {}, .context = {}, .options = optionsOf(request, ofWrites)};
     write.ttl = std::chrono::seconds(request.parameters.number(parameter::ttlS).value_or(0));
     if (const Result<void> valid = applyTerms(*terms, ports.keys.secrets(), write); !valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     setUpdate(write, update);
     return write;
 }

@@ -21,7 +21,7 @@ Result<WriteTerms> termsIn(const ApiRequest& request)
     for (const auto& [to, name] : fields) {
         const auto given = request.http.onlyField(name);
         if (!given)
-            return tl::make_unexpected(given.error());
+            return std::unexpected(given.error());
         *to = *given;
     }
     return terms;

@@ -49,7 +49,7 @@ private:
         if (!page && !m_isExact)
             return divide(estimatedKeyCount(m_ports.node));
         if (!page)
-            return m_done(tl::make_unexpected(page.error().error));
+            return m_done(std::unexpected(page.error().error));
         const bool hasDatabases = hasRespDatabases(m_ports.node);
         for (const Key& key : page->keys)
             ++m_counts.at(hasDatabases ? static_cast<size_t>(databaseOf(key.bytes())) : 0);

@@ -44,7 +44,7 @@ private:
 };
 
 template <class T>
-using RespResult = tl::expected<T, RespError>;
+using RespResult = std::expected<T, RespError>;
 using Value = std::optional<QByteArray>;
 
 enum class Want {
@@ -64,17 +64,15 @@ RespResult<Value> valueIn(const SiblingSet& siblings, RespSiblings policy, Want 
     if (!shown)
         return Value();
     if (shown->valueCount > 1 && policy == RespSiblings::Refuse)
-        return tl::make_unexpected(
-            RespError{QByteArrayLiteral("CONFLICT"),
-                      QStringLiteral("%1 versions; use RING.GET").arg(shown->valueCount)});
+        return std::unexpected(RespError{QByteArrayLiteral("CONFLICT"),
+                                         QStringLiteral("%1 versions; use RING.GET").arg(shown->valueCount)});
     if (want == Want::Type)
         return traitsOf(shown->type).redisType.toByteArray();
     if (!traitsOf(shown->type).hasItems())
         return Cell::of({}, siblings).value;
     if (want == Want::StringOrNull)
         return Value();
-    return tl::make_unexpected(
-        RespError{QByteArrayLiteral("WRONGTYPE"), QString::fromLatin1(wrongTypeMessage)});
+    return std::unexpected(RespError{QByteArrayLiteral("WRONGTYPE"), QString::fromLatin1(wrongTypeMessage)});
 }
 
 // done: takes a RespResult<Value>.
@@ -83,11 +81,11 @@ void readValue(const RespPorts& ports, const QByteArray& name, RespSiblings poli
 {
     const Result<Key> key = Key::fromBytes(name);
     if (!key)
-        return done(tl::make_unexpected(respErrorOf(key.error())));
+        return done(std::unexpected(respErrorOf(key.error())));
     ports.keys.get({*key, {}},
                    [policy, want, done = std::move(done)](const RequestResult<GetResponse>& result) mutable {
                        done(result ? valueIn(result->siblings, policy, want)
-                                   : tl::make_unexpected(respErrorOf(result.error().error)));
+                                   : std::unexpected(respErrorOf(result.error().error)));
                    });
 }
 
@@ -98,7 +96,7 @@ void writeValue(const RespPorts& ports, const QByteArray& name, SiblingSet::Cont
 {
     const Result<Key> key = Key::fromBytes(name);
     if (!key)
-        return done(tl::make_unexpected(RequestFailure{key.error(), {}, false}));
+        return done(std::unexpected(RequestFailure{key.error(), {}, false}));
     PutRequest request{*key, std::move(content), {}, {}};
     request.precondition = precondition;
     request.replacesAll = true;
@@ -131,19 +129,19 @@ void readOne(const std::shared_ptr<Reads>& reads, const RespPorts& ports, size_t
              RespSiblings policy, Want want, std::function<void()> finished)
 {
     if (reads->bytes > maxReplyOfCommand) {
-        reads->values[i] = tl::make_unexpected(RespError{
+        reads->values[i] = std::unexpected(RespError{
             .message = QStringLiteral("the values are larger than %1 MiB together: read fewer keys at "
                                       "once")
                            .arg(maxReplyOfCommand / (1024 * 1024))});
         return finished();
     }
     if (!reads->allowance.goesOn()) {
-        reads->values[i] = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
+        reads->values[i] = std::unexpected(respErrorOf(Allowance::whyStopped()));
         return finished();
     }
     readValue(ports, name, policy, want, [reads, i, finished = std::move(finished)](RespResult<Value> value) {
         if (value && *value && !reads->allowance.goesOn((*value)->size()))
-            value = tl::make_unexpected(respErrorOf(Allowance::whyStopped()));
+            value = std::unexpected(respErrorOf(Allowance::whyStopped()));
         if (value && *value)
             reads->bytes += (*value)->size();
         reads->values[i] = std::move(value);
@@ -208,7 +206,7 @@ void writeAll(RespCall call, bool hasValues, void (*succeed)(Writes& writes))
         [writes, step, ports = call.ports, words = std::move(call.words)](size_t i,
                                                                           std::function<void()> finished) {
             if (!writes->allowance.goesOn()) {
-                writes->count(tl::make_unexpected(RequestFailure{Allowance::whyStopped(), {}, false}));
+                writes->count(std::unexpected(RequestFailure{Allowance::whyStopped(), {}, false}));
                 return finished();
             }
             const size_t at = 1 + i * step;

@@ -66,7 +66,7 @@ bool RespLogin::presentCredentialsOf(const std::vector<QByteArray>& command)
     return !credentials || present(*credentials);
 }
 
-tl::expected<PrincipalPtr, RespError> RespLogin::admit(Permission permission)
+std::expected<PrincipalPtr, RespError> RespLogin::admit(Permission permission)
 {
     if (permission == Permission::None)
         return strangerPrincipal();
@@ -79,7 +79,7 @@ tl::expected<PrincipalPtr, RespError> RespLogin::admit(Permission permission)
         word = "NOPERM";
     else if (refusal->word == ErrorWord::Unauthenticated)
         word = m_isInAuth ? "WRONGPASS" : "NOAUTH";
-    return tl::make_unexpected(RespError{word, refusal->message});
+    return std::unexpected(RespError{word, refusal->message});
 }
 
 } // namespace ringmaster

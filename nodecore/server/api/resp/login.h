@@ -24,7 +24,7 @@ public:
     [[nodiscard]] bool presentCredentialsOf(const std::vector<QByteArray>& command);
 
     // Returns the client if it has the permission, otherwise the error in the words of Redis.
-    tl::expected<PrincipalPtr, RespError> admit(Permission permission);
+    std::expected<PrincipalPtr, RespError> admit(Permission permission);
 
 private:
     bool present(const PresentedCredentials& credentials);

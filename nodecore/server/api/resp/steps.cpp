@@ -84,7 +84,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
     for (const QByteArray& name : watch ? QSet{watch->key} : keysOf(steps)) {
         const Result<Key> key = Key::fromBytes(name);
         if (!key)
-            return done(tl::make_unexpected(RequestFailure{.error = key.error(), .quorum = {}}));
+            return done(std::unexpected(RequestFailure{.error = key.error(), .quorum = {}}));
         update.key = *key;
     }
     for (RespStep& step : steps) {
@@ -114,7 +114,7 @@ void runSteps(const RespCall& call, std::vector<RespStep> steps, std::optional<R
         RequestFailure why =
             result ? RequestFailure{.error = outcome->error(), .quorum = {}} : result.error();
         why.mayExist = why.mayExist && isWrite; // a read may have shared its round with a write
-        done(tl::make_unexpected(std::move(why)));
+        done(std::unexpected(std::move(why)));
     };
     call.shared->updates.run(std::move(update));
 }

@@ -165,7 +165,7 @@ private:
         };
         m_hasStopped = m_hasStopped || !m_call.mayHold(std::exchange(m_uncounted, 0));
         if (m_hasStopped)
-            return take(tl::make_unexpected(RequestFailure{
+            return take(std::unexpected(RequestFailure{
                 .error = {ErrorCode::Unavailable, u"out of memory: this command was not carried out"_s},
                 .quorum = {}}));
         if (keysOf(part.steps).size() <= 1)

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-tl::unexpected<Error> notAnAnswer(QLatin1StringView expected)
+std::unexpected<Error> notAnAnswer(QLatin1StringView expected)
 {
     return failure(ErrorCode::Malformed, u"its answer is not %1"_s.arg(expected));
 }

@@ -39,7 +39,7 @@ void ConsulRegistry::updateCheck()
         u"/v1/agent/check/%1/service:%2"_s.arg(m_wanted.isServing ? u"pass"_s : u"warn"_s, m_instance);
     m_http.send({"PUT", target}, [this](const Result<RegistryAnswer>& answer) {
         if (!answer)
-            return finish(tl::make_unexpected(answer.error()));
+            return finish(std::unexpected(answer.error()));
         // An agent that has lost the check answers 404 or 500, depending on its version.
         return answer->status == 200 ? createMark() : registerService();
     });
@@ -78,7 +78,7 @@ void ConsulRegistry::readKeys()
     readAndWatch(u"/v1/kv/%1?recurse=true"_s.arg(m_folder), [this](const QByteArray& body) {
         const auto keys = consul::parseKeys(body, m_folder);
         if (!keys)
-            return finish(tl::make_unexpected(keys.error()));
+            return finish(std::unexpected(keys.error()));
         m_keys = *keys;
         publishRing();
     });
@@ -129,7 +129,7 @@ void ConsulRegistry::put(const QString& target, const QByteArray& body, std::fun
 {
     m_http.send({"PUT", target, body}, [this, next = std::move(next)](const Result<RegistryAnswer>& answer) {
         if (!answer || answer->status != 200)
-            return finish(tl::make_unexpected(answer ? answer->refusal() : answer.error()));
+            return finish(std::unexpected(answer ? answer->refusal() : answer.error()));
         next();
     });
 }
@@ -139,12 +139,12 @@ void ConsulRegistry::readAndWatch(const QString& target, std::function<void(cons
     m_http.send({"GET", target},
                 [this, target, next = std::move(next)](const Result<RegistryAnswer>& answer) {
                     if (!answer)
-                        return finish(tl::make_unexpected(answer.error()));
+                        return finish(std::unexpected(answer.error()));
                     // The index also tells Consul's 404 from that of any other server.
                     bool hasIndex = false;
                     const quint64 index = answer->consulIndex.toULongLong(&hasIndex);
                     if (!hasIndex || (answer->status != 200 && answer->status != 404))
-                        return finish(tl::make_unexpected(answer->refusal()));
+                        return finish(std::unexpected(answer->refusal()));
                     const QString blocking =
                         u"%1&index=%2&wait=4m"_s.arg(target, QString::number(std::max<quint64>(index, 1)));
                     m_http.watch(target, {"GET", blocking}, m_changed);

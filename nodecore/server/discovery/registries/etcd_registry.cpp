@@ -67,7 +67,7 @@ void EtcdRegistry::signIn()
          [this](const QByteArray& body) {
              const auto token = etcd::parseToken(body);
              if (!token)
-                 return finish(tl::make_unexpected(token.error()));
+                 return finish(std::unexpected(token.error()));
              m_http.setSecret("Authorization", *token);
              m_isSignedIn = true;
              keepLease();
@@ -81,7 +81,7 @@ void EtcdRegistry::keepLease()
     call("lease/keepalive", {{u"ID"_s, m_lease}}, [this](const QByteArray& body) {
         const auto isAlive = etcd::parseKeepAlive(body);
         if (!isAlive)
-            return finish(tl::make_unexpected(isAlive.error()));
+            return finish(std::unexpected(isAlive.error()));
         return *isAlive ? putEntry() : grantLease();
     });
 }
@@ -92,7 +92,7 @@ void EtcdRegistry::grantLease()
     call("lease/grant", {{u"TTL"_s, QString::number(m_options.ttl.count())}}, [this](const QByteArray& body) {
         const auto lease = etcd::parseGrant(body);
         if (!lease)
-            return finish(tl::make_unexpected(lease.error()));
+            return finish(std::unexpected(lease.error()));
         m_lease = *lease;
         putEntry();
     });
@@ -163,7 +163,7 @@ void EtcdRegistry::call(const char* path, const QJsonObject& request,
     m_http.send(etcdRequest(path, request),
                 [this, next = std::move(next)](const Result<RegistryAnswer>& answer) {
                     if (!answer)
-                        return finish(tl::make_unexpected(answer.error()));
+                        return finish(std::unexpected(answer.error()));
                     if (answer->status != 200)
                         return takeRefusal(*answer);
                     next(answer->body);
@@ -182,7 +182,7 @@ void EtcdRegistry::takeRefusal(const RegistryAnswer& answer)
         m_isSignedIn = false;
         return signIn();
     }
-    finish(tl::make_unexpected(etcdRefusal(answer)));
+    finish(std::unexpected(etcdRefusal(answer)));
 }
 
 // '0' is the character after '/'.

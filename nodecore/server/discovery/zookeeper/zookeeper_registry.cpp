@@ -26,7 +26,7 @@ public:
         // A ZooKeeper that has lost its data refuses the old session forever, without saying that it expired.
         if (const auto connected = m_session->awaitConnection(); !connected) {
             endSession();
-            return tl::make_unexpected(connected.error());
+            return std::unexpected(connected.error());
         }
         const RegistryEntry& entry = wanted.entry;
         return m_session->keepEphemeral(m_folder + "/nodes/" + entry.name.toUtf8(), entry.encoded())
@@ -65,7 +65,7 @@ private:
         return m_session->children(m_folder + "/nodes")
             .and_then([this](const ZooKeeperSession::Children& children) { return readEntries(children); })
             .and_then([this] { return m_session->read(m_folder + "/founder"); })
-            .map([this](const std::optional<QByteArray>& mark) {
+            .transform([this](const std::optional<QByteArray>& mark) {
                 m_listing.founderMark = mark;
                 return m_listing;
             });
@@ -80,7 +80,7 @@ private:
         for (const QByteArray& name : children.names) {
             const auto value = m_session->read(m_folder + "/nodes/" + name);
             if (!value)
-                return tl::make_unexpected(value.error());
+                return std::unexpected(value.error());
             if (*value)
                 listing.add(**value);
         }

@@ -16,7 +16,7 @@ namespace {
 // The library's own pauses between attempts grow with the session's timeout; a new session tries at once.
 constexpr std::chrono::seconds longestConnect{3};
 
-tl::unexpected<Error> znodeFailure(const QByteArray& path, int code)
+std::unexpected<Error> znodeFailure(const QByteArray& path, int code)
 {
     return failure(
         code == ZNOAUTH ? ErrorCode::Foreign : ErrorCode::Unavailable,

@@ -42,7 +42,7 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     Result<KeyList> disputed = KeyList::of(folder.path + QStringLiteral("/disputed"));
     Result<KeyList> taken = KeyList::of(folder.path + QStringLiteral("/taken"));
     if (!disputed || !taken)
-        return tl::make_unexpected(disputed ? taken.error() : disputed.error());
+        return std::unexpected(disputed ? taken.error() : disputed.error());
     m_disputed = std::move(*disputed);
     m_taken = std::move(*taken);
     SqliteStoreOptions options;
@@ -52,7 +52,7 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
     options.reserveBytes = 0;
     Result<std::unique_ptr<SqliteStore>> opened = SqliteStore::open(options);
     if (!opened)
-        return tl::make_unexpected(opened.error());
+        return std::unexpected(opened.error());
     m_source = std::move(*opened);
     m_path = folder.path;
     m_progress = {};
@@ -103,7 +103,7 @@ void SetAsideMerge::mergeNext()
         return finish({});
     Result<SetAsideReader::Page> page = m_reader->next();
     if (!page)
-        return finish(tl::make_unexpected(page.error()));
+        return finish(std::unexpected(page.error()));
     m_strictSets = std::move(page->votes);
     m_progress.skipped += page->unreadable;
     checkPage(std::move(page->sets));
@@ -151,7 +151,7 @@ void SetAsideMerge::mergeOrdinary()
 {
     m_node.mergeSets(m_sets, [this](const Result<MergedSets>& merged) {
         if (!merged)
-            return finish(tl::make_unexpected(merged.error()));
+            return finish(std::unexpected(merged.error()));
         m_progress.merged += merged->complete - merged->skipped.size();
         for (const size_t index : merged->skipped)
             skip(m_sets[index].key, QStringLiteral("The key is damaged, or its siblings are too large."));
@@ -204,7 +204,7 @@ void SetAsideMerge::mergeStrict()
             ended(KeyMerge{QStringLiteral("The cluster must first skip the version numbers of the folder. "
                                           "\"ringctl cluster merge\" does that.")});
         else if (*trouble)
-            ended(tl::make_unexpected(**trouble));
+            ended(std::unexpected(**trouble));
         else
             mergeStrictKey(m_node, saved, origin, ended);
     };

@@ -32,14 +32,14 @@ Result<SetAsideReader::Page> SetAsideReader::next()
     else
         takeVotes(page);
     std::erase_if(page.sets, [](const ReceivedSet& one) { return isReservedKey(one.key.bytes()); });
-    return read.map([&page] { return std::move(page); });
+    return read.transform([&page] { return std::move(page); });
 }
 
 Result<void> SetAsideReader::loadVotes(Page& page)
 {
     const auto entries = m_store.sideScan(SideTable::Votes, m_lastVote, sideEntriesPerPage);
     if (!entries)
-        return tl::make_unexpected(entries.error());
+        return std::unexpected(entries.error());
     if (entries->empty())
         m_stage = Stage::Objects;
     for (const SideEntry& entry : *entries) {
@@ -59,7 +59,7 @@ Result<void> SetAsideReader::readObjects(Page& page)
 {
     Result<ObjectPage> objects = m_store.scan(m_nextObject, lastSlot, recordsPerPage, bytesPerPage);
     if (!objects)
-        return tl::make_unexpected(objects.error());
+        return std::unexpected(objects.error());
     for (ObjectRecord& record : objects->records) {
         const auto vote = m_votes.find(record.key);
         if (vote != m_votes.end() && strict::versionIn(vote->second) > strict::versionIn(record.bytes))
@@ -79,7 +79,7 @@ Result<void> SetAsideReader::readHints(Page& page)
 {
     const auto entries = m_store.sideScan(SideTable::Hints, m_lastHint, sideEntriesPerPage);
     if (!entries)
-        return tl::make_unexpected(entries.error());
+        return std::unexpected(entries.error());
     if (entries->empty())
         m_stage = Stage::Votes;
     for (const SideEntry& entry : *entries) {
@@ -118,7 +118,7 @@ Result<quint64> recordsOfClientsIn(Store& store)
         for (QByteArray after;;) {
             const auto entries = store.sideScan(table, after, sideEntriesPerPage);
             if (!entries)
-                return tl::make_unexpected(entries.error());
+                return std::unexpected(entries.error());
             if (entries->empty())
                 break;
             records += static_cast<quint64>(std::ranges::count_if(*entries, mayHoldValue));

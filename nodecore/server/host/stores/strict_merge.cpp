@@ -35,7 +35,7 @@ Result<KeyMerge> keyMergeOf(const Result<RestoreOutcome>& restored)
     const Error& why = restored.error();
     if (why.code == ErrorCode::Conflict || why.code == ErrorCode::TooLarge || why.code == ErrorCode::Damaged)
         return KeyMerge{why.message};
-    return tl::make_unexpected(why);
+    return std::unexpected(why);
 }
 
 } // namespace

@@ -92,7 +92,7 @@ void ClusterProtocol::finalize(Store::WriteDone done)
 {
     const Result<quint16> version = versionToFinalize(members());
     if (!version)
-        return done(tl::make_unexpected(version.error()));
+        return done(std::unexpected(version.error()));
     record({*version, true}, std::move(done));
 }
 

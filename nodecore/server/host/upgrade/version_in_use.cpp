@@ -55,7 +55,7 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
     const auto entry = store.side(SideTable::Meta, versionEntryName.toByteArray());
     const auto actor = store.side(SideTable::Meta, actorEntryName.toByteArray());
     if (!entry || !actor)
-        return tl::make_unexpected(entry ? actor.error() : entry.error());
+        return std::unexpected(entry ? actor.error() : entry.error());
     if (!*entry && *actor)
         return VersionInUse{std::min(lastUnrecordedVersion, program.newest), true};
     if (!*entry)

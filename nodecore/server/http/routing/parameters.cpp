@@ -69,7 +69,7 @@ Result<Parameters> Parameters::judge(QByteArrayView query, std::span<const Param
     for (auto rule = rules.begin(); rule != rules.end() && reader.hasUnread(); ++rule)
         parameters.take(reader, *rule);
     if (const Result<void> read = reader.finish(); !read)
-        return tl::make_unexpected(read.error());
+        return std::unexpected(read.error());
     return parameters;
 }
 

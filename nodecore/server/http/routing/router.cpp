@@ -160,7 +160,7 @@ Result<void> Router::resolve(const Route& route, ApiRequest& request)
 {
     Result<Parameters> parameters = Parameters::judge(request.http.query, route.parameters);
     if (!parameters)
-        return tl::make_unexpected(parameters.error());
+        return std::unexpected(parameters.error());
     request.parameters = *std::move(parameters);
     request.timeout = request.parameters.deadline().value_or(request.timeout);
     for (const PathValue& value : request.path) {
@@ -168,9 +168,9 @@ Result<void> Router::resolve(const Route& route, ApiRequest& request)
             continue;
         Result<Key> key = keyFromPath(value.encoded);
         if (!key)
-            return tl::make_unexpected(key.error());
+            return std::unexpected(key.error());
         if (isReservedKey(key->bytes()))
-            return tl::make_unexpected(reservedKeyRefusal());
+            return std::unexpected(reservedKeyRefusal());
         request.key = *std::move(key);
     }
     return checkBodyFor(route, request.http);

@@ -85,7 +85,7 @@ public:
     {
         std::vector<NodeResult> results = PoolPort::exchange(requests, timeout);
         if (requests.front().request.method == "POST" && m_toLose-- > 0)
-            results.front() = tl::make_unexpected(NodeFailure{NodeFailure::Kind::Broken, u"lost"_s});
+            results.front() = std::unexpected(NodeFailure{NodeFailure::Kind::Broken, u"lost"_s});
         return results;
     }
 

@@ -207,7 +207,7 @@ private Q_SLOTS:
     void aMemberGoesAfterOneBadCheckAndReturnsAfterTwoGoodOnes()
     {
         for (const NodeResult& bad :
-             {NodeResult(tl::make_unexpected(NodeFailure{})), NodeResult(NodeAnswer{503, {}}),
+             {NodeResult(std::unexpected(NodeFailure{})), NodeResult(NodeAnswer{503, {}}),
               NodeResult(NodeAnswer{200, "<html>"}), healthOf(u"another"_s)}) {
             BackendTable table = healthyTable(2);
             table.noteCheck(u"n1"_s, bad);

@@ -76,7 +76,7 @@ Result<void> startedWith(VirtualCluster& cluster, int i, const ReplicationWish& 
     const auto node = Node::create(config, {cluster.clock(i), random, cluster.network().transportAt(address),
                                             cluster.disk(i).store(), observer,
                                             cluster.network().datagramsAt(address), log});
-    return node ? Result<void>() : tl::make_unexpected(node.error());
+    return node ? Result<void>() : std::unexpected(node.error());
 }
 
 } // namespace

@@ -27,7 +27,7 @@ RequestResult<PutResponse> put(VirtualCluster& cluster, int i, const QByteArray&
     const Result<VersionVector> context =
         decodeContextToken(token, keyOf(key), cluster.node(i).requests().secrets());
     if (!context)
-        return tl::make_unexpected(RequestFailure{context.error(), {}, false});
+        return std::unexpected(RequestFailure{context.error(), {}, false});
     return cluster.put(i, key, std::move(content), *context);
 }
 

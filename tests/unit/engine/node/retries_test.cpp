@@ -34,8 +34,7 @@ RequestResult<PutResponse> put(VirtualCluster& cluster, int i, const Attempt& at
 {
     const auto answer = send(cluster, i, attempt);
     if (!cluster.runUntil([answer] { return answer->has_value(); }))
-        return tl::make_unexpected(
-            RequestFailure{{ErrorCode::Internal, QStringLiteral("no answer")}, {}, true});
+        return std::unexpected(RequestFailure{{ErrorCode::Internal, QStringLiteral("no answer")}, {}, true});
     return **answer;
 }
 

@@ -114,7 +114,7 @@ private Q_SLOTS:
         retry.options.quorum = 3;
         for (int attempt = 0; attempt < 2; ++attempt) {
             QVERIFY(std::holds_alternative<RememberedWrites::Minted>(writes.begin(retry, at(1s))));
-            writes.answered(named("id"), tl::make_unexpected(failed(true)), at(1s));
+            writes.answered(named("id"), std::unexpected(failed(true)), at(1s));
         }
     }
 
@@ -149,7 +149,7 @@ private Q_SLOTS:
         };
         QVERIFY(isUnderWay());
         // The client's deadline has passed, but the mint may still succeed.
-        writes.answered(named("id"), tl::make_unexpected(failed(true)), at(1s));
+        writes.answered(named("id"), std::unexpected(failed(true)), at(1s));
         QVERIFY(isUnderWay());
         writes.mintFinished(named("id"), minted("v"), at(2s));
         QVERIFY(!isUnderWay());
@@ -160,14 +160,14 @@ private Q_SLOTS:
         RememberedWrites writes;
         (void)writes.begin(writeOf(named("id"), QByteArray("v")), at(0s));
         writes.mintFinished(named("id"), minted("v"), at(0s));
-        writes.answered(named("id"), tl::make_unexpected(failed(true)), at(0s));
+        writes.answered(named("id"), std::unexpected(failed(true)), at(0s));
         for (int i = 0; i < 2; ++i) {
             const Lookup again = writes.begin(writeOf(named("id"), QByteArray("v")), at(1s));
             QVERIFY(std::holds_alternative<RememberedWrites::Minted>(again));
             QCOMPARE(std::get<RememberedWrites::Minted>(again).minted.dot, minted("v").dot);
             QVERIFY(std::holds_alternative<RememberedWrites::InProgress>(
                 writes.begin(writeOf(named("id"), QByteArray("v")), at(1s))));
-            writes.answered(named("id"), tl::make_unexpected(failed(true)), at(1s));
+            writes.answered(named("id"), std::unexpected(failed(true)), at(1s));
         }
     }
 
@@ -175,10 +175,10 @@ private Q_SLOTS:
     {
         RememberedWrites writes;
         (void)writes.begin(writeOf(named("refused"), QByteArray("v")), at(0s));
-        writes.answered(named("refused"), tl::make_unexpected(failed(false)), at(0s));
+        writes.answered(named("refused"), std::unexpected(failed(false)), at(0s));
         (void)writes.begin(writeOf(named("no disk"), QByteArray("v")), at(0s));
-        writes.mintFinished(named("no disk"), tl::make_unexpected(Error{ErrorCode::ReadOnly, {}}), at(0s));
-        writes.answered(named("no disk"), tl::make_unexpected(failed(false)), at(0s));
+        writes.mintFinished(named("no disk"), std::unexpected(Error{ErrorCode::ReadOnly, {}}), at(0s));
+        writes.answered(named("no disk"), std::unexpected(failed(false)), at(0s));
         QCOMPARE(writes.size(), size_t{0});
     }
 

@@ -277,9 +277,9 @@ void CheckTest::theErrorPageOfAProxyLeavesAWriteOpen()
     write.kind = OpKind::Write;
     ClientError error;
     error.status = 502;
-    QCOMPARE(recordedAnswer(write, tl::make_unexpected(error)).outcome, Outcome::MayExist);
+    QCOMPARE(recordedAnswer(write, std::unexpected(error)).outcome, Outcome::MayExist);
     error.body.insert(u"error"_s, u"quorum_not_met"_s);
-    QCOMPARE(recordedAnswer(write, tl::make_unexpected(error)).outcome, Outcome::NotDone);
+    QCOMPARE(recordedAnswer(write, std::unexpected(error)).outcome, Outcome::NotDone);
 }
 
 void CheckTest::shrinkingKeepsExactlyWhatIsNeeded()

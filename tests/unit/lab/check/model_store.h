@@ -22,7 +22,7 @@ public:
     {
         const bool isRead = request.kind == history::OpKind::Read;
         if (isRead && flaw == Flaw::RefusesFinalReads && request.options.quorum == 3)
-            return tl::make_unexpected(ClientError());
+            return std::unexpected(ClientError());
         Stored stored = m_keys.value(request.key);
         if (isRead)
             return stored.hasValue() ? stored.shown() : ClientValue{};
@@ -36,7 +36,7 @@ public:
         else
             m_keys[request.key] = stored;
         if (flaw == Flaw::DeniesWrites && !isDelete)
-            return tl::make_unexpected(ClientError());
+            return std::unexpected(ClientError());
         return stored.shown();
     }
 

@@ -57,7 +57,7 @@ public:
         ++reads;
         lastRead = request.options;
         if (isCut)
-            return done(tl::make_unexpected(RequestFailure{{ErrorCode::QuorumNotMet, u"Cut."_s}, {}, false}));
+            return done(std::unexpected(RequestFailure{{ErrorCode::QuorumNotMet, u"Cut."_s}, {}, false}));
         m_real.get(std::move(request), std::move(done));
     }
     void put(PutRequest request, PutCallback done) override

@@ -18,7 +18,7 @@ public:
     void get(GetRequest request, GetCallback done) override
     {
         asked = request;
-        done(tl::make_unexpected(
+        done(std::unexpected(
             RequestFailure{{ErrorCode::QuorumNotMet, QStringLiteral("Nobody answered.")}, {}, false}));
     }
     void put(PutRequest, PutCallback) override {}

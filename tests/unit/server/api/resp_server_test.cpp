@@ -46,7 +46,7 @@ public:
     {
         if (pagesLeft-- > 0)
             return m_keys.keys(request, done);
-        done(tl::make_unexpected(
+        done(std::unexpected(
             RequestFailure{{ErrorCode::QuorumNotMet, QStringLiteral("Too few.")}, {}, false}));
     }
     const ClusterSecrets& secrets() const override { return m_keys.secrets(); }

@@ -16,16 +16,16 @@ public:
     void get(GetRequest request, GetCallback done) override
     {
         lastOptions = request.options;
-        done(tl::make_unexpected(m_failure));
+        done(std::unexpected(m_failure));
     }
     void put(PutRequest request, PutCallback done) override
     {
         lastOptions = request.options;
-        done(tl::make_unexpected(m_failure));
+        done(std::unexpected(m_failure));
     }
     void placement(const Key&, PlacementCallback) override {}
-    void range(RangeRequest, RangeCallback done) override { done(tl::make_unexpected(m_failure)); }
-    void keys(const ListRequest&, KeysCallback done) override { done(tl::make_unexpected(m_failure)); }
+    void range(RangeRequest, RangeCallback done) override { done(std::unexpected(m_failure)); }
+    void keys(const ListRequest&, KeysCallback done) override { done(std::unexpected(m_failure)); }
     const ClusterSecrets& secrets() const override { return m_secrets; }
     int mostReplicas() const override { return 3; }
 

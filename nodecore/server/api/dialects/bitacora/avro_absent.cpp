@@ -13,7 +13,7 @@ Result<void> checkAvroLibrary()
 
 Result<std::unique_ptr<ClientPort>> makeAvroServer(KeyService&, MemoryBudget&, const AvroServerOptions&)
 {
-    return tl::make_unexpected(checkAvroLibrary().error());
+    return std::unexpected(checkAvroLibrary().error());
 }
 
 } // namespace ringmaster

@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-tl::unexpected<Error> refused(const QString& message)
+std::unexpected<Error> refused(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -45,10 +45,10 @@ Result<ReadBody> keyAndQuorumIn(const QJsonObject& object, QLatin1StringView quo
 {
     const Result<Key> key = keyIn(object);
     if (!key)
-        return tl::make_unexpected(key.error());
+        return std::unexpected(key.error());
     const auto quorum = quorumIn(object, quorumName, mostReplicas);
     if (!quorum)
-        return tl::make_unexpected(quorum.error());
+        return std::unexpected(quorum.error());
     return ReadBody{*key, *quorum};
 }
 
@@ -65,18 +65,17 @@ Result<Key> keyFromBase64(QByteArrayView text)
 Result<ReadBody> parseReadBody(const HttpRequest& request, int mostReplicas)
 {
     const Result<QJsonObject> object = jsonBodyOf(request);
-    return object ? keyAndQuorumIn(*object, "minNumReads"_L1, mostReplicas)
-                  : tl::make_unexpected(object.error());
+    return object ? keyAndQuorumIn(*object, "minNumReads"_L1, mostReplicas) : std::unexpected(object.error());
 }
 
 Result<WriteBody> parseWriteBody(const HttpRequest& request, int mostReplicas)
 {
     const Result<QJsonObject> object = jsonBodyOf(request);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     const Result<ReadBody> common = keyAndQuorumIn(*object, "minNumWrites"_L1, mostReplicas);
     if (!common)
-        return tl::make_unexpected(common.error());
+        return std::unexpected(common.error());
     const QJsonValue value = object->value("value"_L1);
     const auto bytes = value.isString() ? fromAnyBase64(value.toString().toUtf8()) : std::nullopt;
     if (!bytes)

@@ -21,7 +21,7 @@ void Dump::list(ClientKeys::Listing listing, int pagesLeft)
     m_service.keys(listing, [self = shared_from_this(), listing,
                              pagesLeft](const RequestResult<PageOfKeys>& page) mutable {
         if (!page)
-            return self->m_done(tl::make_unexpected(page.error().error));
+            return self->m_done(std::unexpected(page.error().error));
         self->m_keys.insert(self->m_keys.end(), page->keys.begin(), page->keys.end());
         listing.limit -= static_cast<int>(page->keys.size());
         if (page->next && listing.limit > 0 && pagesLeft > 1 && self->m_isWanted()) {

@@ -37,7 +37,7 @@ quint64 checksumOfEntries(const ClientEntries& entries)
     return entries.empty() ? 0 : checksumOf(all.result());
 }
 
-tl::unexpected<Error> notAVersion()
+std::unexpected<Error> notAVersion()
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("\"fromVersion\" is not a version. Nothing was written. Read the key again "
@@ -137,7 +137,7 @@ Result<Version> decodeVersion(QByteArrayView text, const Key& key, const Cluster
         token.truncate(static_cast<quint8>(summary));
     Result<ClientContext> context = decodeClientContext(token.toBase64(tokenBase64), key, secrets);
     if (!context)
-        return tl::make_unexpected(context.error());
+        return std::unexpected(context.error());
     const bool isRaised = checksumOfEntries(clients) << 8 != summary >> 8 << 8;
     if (crdt::markOf(context->seen) !=
         crdt::Mark::None) // such a key would wait for the writes of these actors

@@ -11,7 +11,7 @@ namespace {
 
 using namespace Qt::StringLiterals;
 
-tl::unexpected<Error> refused(const QString& message)
+std::unexpected<Error> refused(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -39,7 +39,7 @@ Result<WriteBody> parseWriteBody(const HttpRequest& request)
         return formIn(request);
     const Result<QJsonObject> object = jsonBodyOf(request);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     const QJsonValue value = object->value("value"_L1);
     const QJsonValue clock = object->value("clock"_L1);
     // Half of a surrogate pair has no UTF-8: it would be stored as something else.
@@ -59,7 +59,7 @@ Result<QString> parseRingAddBody(const HttpRequest& request)
 {
     const Result<QJsonObject> object = jsonBodyOf(request);
     if (!object)
-        return tl::make_unexpected(object.error());
+        return std::unexpected(object.error());
     const QString address = object->value("node"_L1).toObject().value("address"_L1).toString();
     const Result<HostPort> parsed = HostPort::parse(address);
     if (!parsed)

@@ -16,7 +16,7 @@ namespace {
 
 constexpr qsizetype mostNodesInRing = 4096;
 
-tl::unexpected<Error> ringNotUnderstood(const QString& problem)
+std::unexpected<Error> ringNotUnderstood(const QString& problem)
 {
     return failure(ErrorCode::Malformed, problem + QStringLiteral(" The ring stays as it is."));
 }
@@ -70,7 +70,7 @@ Result<NamedTokens> namedTokensIn(const QByteArray& json, Partitioner partitione
             return ringNotUnderstood(*problem + QLatin1Char('.'));
         const Result<Slot> slot = slotAtPosition(static_cast<qint64>(*position), partitioner);
         if (!slot)
-            return tl::make_unexpected(slot.error());
+            return std::unexpected(slot.error());
         if (!taken.insert(*slot).second)
             return ringNotUnderstood(QStringLiteral("Position %1 is listed twice.").arg(*position));
         named[*address].push_back(*slot);
@@ -127,10 +127,10 @@ Result<RingStep> parseAddNode(QByteArrayView place, const RingScene& scene)
         return ringNotUnderstood(QStringLiteral("The path has to be /add_node/POSITION/ip:port."));
     const Result<Slot> slot = slotAtPosition(saturatedNumber(place.first(slash)), scene.partitioner);
     if (!slot)
-        return tl::make_unexpected(slot.error());
+        return std::unexpected(slot.error());
     const Result<Member> member = memberAt(QString::fromUtf8(*address), scene.members);
     if (!member)
-        return tl::make_unexpected(member.error());
+        return std::unexpected(member.error());
     return RingStep{RingStep::Kind::Join, member->id, member->httpAddress, {*slot}};
 }
 
@@ -139,7 +139,7 @@ Result<RingStep> parseRemoveNode(QByteArrayView encoded, const RingScene& scene)
     const std::optional<QByteArray> address = percentDecoded(encoded);
     const Result<Member> member = memberAt(QString::fromUtf8(address.value_or(QByteArray())), scene.members);
     if (!member)
-        return tl::make_unexpected(member.error());
+        return std::unexpected(member.error());
     return RingStep{RingStep::Kind::Leave, member->id, member->httpAddress, {}};
 }
 
@@ -147,12 +147,12 @@ Result<std::vector<RingStep>> parseWholeRing(const QByteArray& json, const RingS
 {
     Result<NamedTokens> named = namedTokensIn(json, scene.partitioner);
     if (!named)
-        return tl::make_unexpected(named.error());
+        return std::unexpected(named.error());
     std::vector<RingStep> steps;
     for (auto& [address, tokens] : *named) {
         const Result<Member> member = memberAt(address, scene.members);
         if (!member)
-            return tl::make_unexpected(member.error());
+            return std::unexpected(member.error());
         std::sort(tokens.begin(), tokens.end());
         const auto kind = member->tokens.empty() ? RingStep::Kind::Join : RingStep::Kind::Move;
         if (member->tokens != tokens)

@@ -20,7 +20,7 @@ QString shown(const QByteArray& text)
     return QString::fromUtf8(text.left(longestTextShown));
 }
 
-tl::unexpected<Error> malformed(const QString& message)
+std::unexpected<Error> malformed(const QString& message)
 {
     return failure(ErrorCode::Malformed, message);
 }
@@ -51,12 +51,12 @@ Result<bool> take(const Field& field, const QByteArray& quorumName, Call& call)
     if (field.path == QByteArrayList{"key"}) {
         Result<Key> key = keyIn(field.text);
         if (!key)
-            return tl::make_unexpected(key.error());
+            return std::unexpected(key.error());
         call.key = *std::move(key);
     } else if (field.path == QByteArrayList{quorumName}) {
         const Result<std::optional<int>> quorum = quorumIn(quorumName, field.text);
         if (!quorum)
-            return tl::make_unexpected(quorum.error());
+            return std::unexpected(quorum.error());
         call.quorum = *quorum;
     } else if (field.path == QByteArrayList{"correlation_id"}) {
         call.correlation = CorrelationId::parse(field.text).value_or(CorrelationId());
@@ -134,7 +134,7 @@ Result<void> takeOfWrite(const Field& field, WriteCall& call, bool& hasValue)
 {
     const Result<bool> isTaken = take(field, "write_quorum", call);
     if (!isTaken)
-        return tl::make_unexpected(isTaken.error());
+        return std::unexpected(isTaken.error());
     if (*isTaken)
         return {};
     if (field.path == QByteArrayList{"value"}) {
@@ -185,12 +185,12 @@ Result<ReadCall> readCallIn(QByteArrayView query)
     const Result<std::vector<Field>> fields =
         fieldsOfForm(query, {"key", "read_quorum", "correlation_id", "facts"});
     if (!fields)
-        return tl::make_unexpected(fields.error());
+        return std::unexpected(fields.error());
     ReadCall call;
     bool hasKey = false;
     for (const Field& field : *fields) {
         if (const Result<bool> taken = take(field, "read_quorum", call); !taken)
-            return tl::make_unexpected(taken.error());
+            return std::unexpected(taken.error());
         hasKey |= field.path == QByteArrayList{"key"};
         call.hasFacts |= field.path == QByteArrayList{"facts"};
     }
@@ -203,15 +203,15 @@ Result<WriteCall> writeCallIn(QByteArrayView contentType, const QByteArray& body
 {
     const Result<std::vector<Field>> fields = fieldsOfBody(contentType, body);
     if (!fields)
-        return tl::make_unexpected(fields.error());
+        return std::unexpected(fields.error());
     if (const Result<void> once = judgeRepeated(*fields); !once)
-        return tl::make_unexpected(once.error());
+        return std::unexpected(once.error());
     WriteCall call;
     bool hasKey = false;
     bool hasValue = false;
     for (const Field& field : *fields) {
         if (const Result<void> taken = takeOfWrite(field, call, hasValue); !taken)
-            return tl::make_unexpected(taken.error());
+            return std::unexpected(taken.error());
         hasKey |= field.path == QByteArrayList{"key"};
     }
     if (!hasKey || !hasValue)

@@ -10,7 +10,7 @@ namespace {
 
 constexpr qsizetype longestNameShown = 64;
 
-tl::unexpected<Error> tooMany()
+std::unexpected<Error> tooMany()
 {
     return failure(ErrorCode::TooLarge,
                    QStringLiteral("The request has more than %1 fields.").arg(maxFields));
@@ -98,7 +98,7 @@ Result<void> addFields(std::vector<Field>& to, const QJsonObject& object, const 
         }
         Result<QByteArray> text = textOf(*it, path);
         if (!text)
-            return tl::make_unexpected(text.error());
+            return std::unexpected(text.error());
         if (to.size() == maxFields)
             return tooMany();
         to.push_back({path, *std::move(text)});
@@ -121,7 +121,7 @@ Result<std::vector<Field>> fieldsOfForm(QByteArrayView form, const QByteArrayLis
             return tooMany();
         Result<Field> field = fieldIn(item);
         if (!field)
-            return tl::make_unexpected(field.error());
+            return std::unexpected(field.error());
         fields.push_back(*std::move(field));
     }
     return fields;
@@ -138,7 +138,7 @@ Result<std::vector<Field>> fieldsOfJson(const QByteArray& json, const QByteArray
     for (const QByteArray& name : wanted)
         chosen.insert(QLatin1StringView(name), object->value(QLatin1StringView(name)));
     if (const Result<void> added = addFields(fields, chosen, {}); !added)
-        return tl::make_unexpected(added.error());
+        return std::unexpected(added.error());
     return fields;
 }
 

@@ -47,7 +47,7 @@ void list(const DialectPorts& ports, KeyRange range, const HttpReply& reply)
             return QByteArray();
         const Result<QJsonObject> siblings =
             object.siblings ? siblingsOf(*object.siblings, replicaActors(ports.node, members, object.key))
-                            : tl::make_unexpected(object.siblings.error());
+                            : std::unexpected(object.siblings.error());
         const QJsonObject entry{{listedName(object.key),
                                  siblings ? QJsonValue(*siblings) : QJsonValue(siblings.error().message)}};
         return QJsonDocument(entry).toJson(QJsonDocument::Compact).sliced(1).chopped(1); // without the braces

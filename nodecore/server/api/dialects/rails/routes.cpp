@@ -27,7 +27,7 @@ Result<HttpAnswer> answerAbout(const DialectPorts& ports, const Key& key, const 
                                bool withFacts)
 {
     const std::vector<ActorId> replicas = replicaActors(ports.node, ports.node.members(), key);
-    return siblingsOf(set, replicas).map([&](const QJsonObject& siblings) {
+    return siblingsOf(set, replicas).transform([&](const QJsonObject& siblings) {
         if (!withFacts)
             return answerWith(siblings);
         const QJsonObject body{{QStringLiteral("response"), siblings},
@@ -65,7 +65,7 @@ void put(const ClientKeys& keys, PutRequest write, PutCallback done)
                  if (read)
                      keys.put(completeAssignment(write, read->siblings), done);
                  else
-                     done(tl::make_unexpected(read.error()));
+                     done(std::unexpected(read.error()));
              });
 }
 

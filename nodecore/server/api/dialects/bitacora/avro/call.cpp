@@ -9,7 +9,7 @@ namespace {
 
 constexpr qsizetype shownNameBytes = 40;
 
-tl::unexpected<Error> notServed(const QByteArray& name)
+std::unexpected<Error> notServed(const QByteArray& name)
 {
     return failure(ErrorCode::Malformed,
                    QStringLiteral("This node does not serve %1 as your protocol declares it. It serves "
@@ -17,7 +17,7 @@ tl::unexpected<Error> notServed(const QByteArray& name)
                        .arg(QString::fromUtf8(name.left(shownNameBytes))));
 }
 
-tl::unexpected<Error> notUtf8(const QByteArray& parameter)
+std::unexpected<Error> notUtf8(const QByteArray& parameter)
 {
     return failure(
         ErrorCode::Malformed,
@@ -58,7 +58,7 @@ Result<std::optional<AvroCall>> readCall(AvroReader& from, const ClientProtocol&
         return failure(ErrorCode::Malformed, QStringLiteral("The call is cut off, or it is no Avro."));
     auto valid = Key::fromBytes(std::move(key));
     if (!valid)
-        return tl::make_unexpected(valid.error());
+        return std::unexpected(valid.error());
     return AvroCall{called->message, *std::move(valid), std::move(value)};
 }
 
