@@ -23,7 +23,7 @@ struct IntegrationTrouble {
 
 constexpr std::array<IntegrationTrouble, 12> integrationTroubles{{
     {"integrity"_L1, "damaged_now"_L1,
-     "WARNING: %1 has damaged keys, which its log names. If no other replica repairs one, write it with \"ringctl put\", then restore it with --replace."_L1},
+     "WARNING: %1 has damaged keys, which its /api/v1/stats names. If no other replica repairs one, write it with \"ringctl put\", then restore it with --replace."_L1},
     {"storage"_L1, "damage"_L1,
      "WARNING: parts of the store of %1 cannot be read. The log says when it is rebuilt. %2"_L1},
     {"storage"_L1, "rebuilds"_L1,
@@ -36,7 +36,7 @@ constexpr std::array<IntegrationTrouble, 12> integrationTroubles{{
     {kafka_word::section, kafka_word::scanSlotsLeft,
      "Kafka also lacks older keys of %1. They are sent when no change waits."_L1},
     {kafka_word::section, kafka_word::tooLarge,
-     "WARNING: Kafka lacks values of %1 that were too large. The log names their keys."_L1},
+     "WARNING: Kafka lacks values of %1 that were too large. The log shows how their keys begin."_L1},
     {kafka_word::section, kafka_word::damaged, "WARNING: Kafka lacks keys that were damaged on %1."_L1},
     {DiscoveryStats::objectName, DiscoveryStats::problemField, "WARNING: %1 cannot use the registry: %2"_L1},
     {DiscoveryStats::objectName, DiscoveryStats::complaintField,

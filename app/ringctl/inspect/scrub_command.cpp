@@ -166,9 +166,7 @@ void printScrub(const QList<NodeScrub>& nodes, const ScrubSum& sum)
         sum.unreadable.isEmpty())
         print(u"All checksums are correct."_s);
     if (sum.found > 0)
-        print(
-            u"A disk or the memory of a node has corrupted data. Check the machine; the nodes' logs name the "
-            "keys."_s);
+        print(u"A disk or the memory of a node has corrupted data. Check the machine."_s);
     if (sum.left > 0)
         print(u"The remaining damage will be repaired when the other replicas can be reached; /api/v1/stats "
               "names the keys."_s);

@@ -2,6 +2,7 @@
 #include "nodecore/engine/index/index_builder.h"
 
 #include "nodecore/engine/storage/checked_bytes.h"
+#include "nodecore/engine/version/logged_key.h"
 #include "nodecore/engine/wire/fields.h"
 
 #include <algorithm>
@@ -180,7 +181,7 @@ void IndexBuilder::inspect(const ObjectRecord& record)
         m_ports.log.write({Severity::Warning,
                            "index-row-mended",
                            u"the index lacked the key \"{key}\", and has it again. Check this node's disk"_s,
-                           {{"key", QString::fromUtf8(key.bytes().left(100))}}});
+                           {{"key", loggedKey(key.bytes())}}});
     });
 }
 

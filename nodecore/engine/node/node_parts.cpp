@@ -4,6 +4,7 @@
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/node/gate_passage.h"
 #include "nodecore/engine/node/object_listing.h"
+#include "nodecore/engine/version/logged_key.h"
 
 #include <algorithm>
 #include <limits>
@@ -15,12 +16,6 @@ namespace ringmaster {
 using namespace Qt::StringLiterals;
 
 namespace {
-
-// Returns the key as log lines show it.
-QString shown(const Key& key)
-{
-    return QString::fromUtf8(key.bytes().left(100));
-}
 
 MembershipConfig membershipConfigOf(const NodeConfig& config, quint32 generation)
 {
@@ -343,7 +338,7 @@ void NodeParts::warnOfSkipped(const Key& key, const QString& why)
          "key-not-repaired",
          QStringLiteral("repair skips the key \"{key}\": {why}. Both copies are kept. Resolve the key with "
                         "ringctl resolve, or write or delete it with the context of a read"),
-         {{"key", shown(key)}, {"why", why}}});
+         {{"key", loggedKey(key.bytes())}, {"why", why}}});
 }
 
 void NodeParts::afterComparison(const AntiEntropy::CompletedRound& compared)

@@ -1,18 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/storage/integrity_log.h"
 
+#include "nodecore/engine/version/logged_key.h"
+
 #include <QStringList>
 
 namespace ringmaster {
-
-namespace {
-
-QString shownKey(const Key& key)
-{
-    return QString::fromUtf8(key.bytes().left(100));
-}
-
-} // namespace
 
 void IntegrityLog::warn(const QString& line) const
 {
@@ -43,7 +36,7 @@ void IntegrityLog::foundDamaged(const Key& key, const Damaged& what)
         warn(QStringLiteral("this node's copy of the key \"%1\" (slot %2) is damaged. The copy is not used, "
                             "and is repaired from the other replicas. If this happens again, check this "
                             "machine's disk and memory")
-                 .arg(shownKey(key))
+                 .arg(loggedKey(key.bytes()))
                  .arg(what.slot.value));
     }
     if (m_onDamage)
@@ -55,7 +48,7 @@ void IntegrityLog::foundRepaired(const Key& key)
     if (m_damaged.erase(key) == 0)
         return;
     ++m_counters.repairedRecords;
-    warn(QStringLiteral("this node's copy of the key \"%1\" is repaired").arg(shownKey(key)));
+    warn(QStringLiteral("this node's copy of the key \"%1\" is repaired").arg(loggedKey(key.bytes())));
 }
 
 void IntegrityLog::foundDamagedHint(const QString& what)
@@ -73,7 +66,7 @@ void IntegrityLog::foundDamagedMessage(const Key& key, const QString& where)
     ++m_counters.damagedReceived;
     warn(QStringLiteral(
              "received damaged versions of the key \"%1\" (%2): they were refused, and nothing was changed")
-             .arg(shownKey(key), where));
+             .arg(loggedKey(key.bytes()), where));
 }
 
 void IntegrityLog::foundContradictions(const Key& key, const std::vector<Dot>& dots)
@@ -87,7 +80,7 @@ void IntegrityLog::foundContradictions(const Key& key, const std::vector<Dot>& d
     warn(QStringLiteral("ALARM: the key \"%1\" has two different contents with the same dot (%2). One of "
                         "them is lost. Two stores have used the same actor: look for a data folder or a "
                         "machine that was copied or restored")
-             .arg(shownKey(key), names.mid(0, 5).join(QLatin1String(", "))));
+             .arg(loggedKey(key.bytes()), names.mid(0, 5).join(QLatin1String(", "))));
 }
 
 void IntegrityLog::beyondRepair(const Key& key)
@@ -98,7 +91,7 @@ void IntegrityLog::beyondRepair(const Key& key)
     known->second.isBeyondRepair = true;
     warn(QStringLiteral("no replica has a sound copy of some versions of the key \"%1\" that are damaged on "
                         "this node. This node does not return the key until it is written or deleted")
-             .arg(shownKey(key)));
+             .arg(loggedKey(key.bytes())));
 }
 
 } // namespace ringmaster

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/kafka/topic_producer.h"
 
+#include "nodecore/engine/version/logged_key.h"
+
 namespace ringmaster {
 
 namespace {
@@ -126,7 +128,7 @@ void TopicProducer::collectDeliveries()
              "kafka-too-large",
              QStringLiteral("the key \"{key}\" is too large for the topic {topic} and was sent without its "
                             "value. Raise message.max.bytes on the brokers and in --kafka-properties"),
-             {{"key", QString::fromUtf8(m_progress.lastTooLarge.left(100))}, {"topic", m_read.topic}}});
+             {{"key", loggedKey(m_progress.lastTooLarge)}, {"topic", m_read.topic}}});
 }
 
 void TopicProducer::reportOutage()

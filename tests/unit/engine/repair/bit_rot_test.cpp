@@ -14,6 +14,7 @@ class BitRotTest : public QObject {
 private Q_SLOTS:
     void flippedBitIsNeverReadNorSpreadAndIsRepaired_data();
     void flippedBitIsNeverReadNorSpreadAndIsRepaired();
+    void theLogHidesTheSecretOfALogin();
     void damagedCopyNeverWinsOverSoundOne();
     void scrubFindsDamageInUnreadKeys();
     void requestedScrubReadsEverythingAtOnce();
@@ -126,6 +127,15 @@ void BitRotTest::flippedBitIsNeverReadNorSpreadAndIsRepaired()
     QCOMPARE(integrityOf(cluster, 1).counters.damagedRecords, quint64(sound.size()));
     QCOMPARE(integrityOf(cluster, 1).counters.repairedRecords, quint64(sound.size()));
     QVERIFY(cluster.log().join(QLatin1Char('\n')).contains(QStringLiteral("copy of the key \"k\"")));
+}
+
+void BitRotTest::theLogHidesTheSecretOfALogin()
+{
+    IntegrityLog log;
+    QString line;
+    log.onWarning([&line](const QString& warning) { line = warning; });
+    log.foundDamagedMessage(*Key::fromBytes("session:0123456789abcdef"), {});
+    QVERIFY2(line.contains(u"\"session:0123…\""), qPrintable(line));
 }
 
 void BitRotTest::damagedCopyNeverWinsOverSoundOne()
