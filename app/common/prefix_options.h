@@ -2,6 +2,7 @@
 // Reads the options --strict and --index.
 #pragma once
 
+#include "nodecore/base/prefix_slip.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/index/index_catalog.h"
 #include "nodecore/engine/version/strict_prefixes.h"
@@ -52,25 +53,15 @@ inline Result<QByteArrayList> indexedPrefixesIn(const QString& text)
     return prefixes;
 }
 
-// True if the prefix has quotes or a semicolon, or begins like an array.
-inline bool hasListPunctuation(const QString& prefix)
-{
-    const auto isInPrefix = [&prefix](QChar mark) { return prefix.contains(mark); };
-    return prefix.startsWith(u'[') || std::ranges::any_of(QStringView(u"\"'`;“”‘’"), isInPrefix);
-}
-
-// Returns a warning if a prefix may be a list that was typed with spaces or other punctuation.
-inline QStringList warningOnSpaces(const QByteArrayList& prefixes, QStringView kind)
+// Refuses a prefix that is probably a list with other separators than commas. command: "strict" or "index".
+inline Result<void> checkIsNoList(const QByteArrayList& prefixes, QStringView command)
 {
     for (const QByteArray& prefix : prefixes) {
-        if (prefix.contains(' '))
-            return {QStringLiteral("\"%1\" is one %2 prefix with a space; separate several by commas")
-                        .arg(QString::fromUtf8(prefix), kind)};
-        const QString text = QString::fromUtf8(prefix);
-        if (hasListPunctuation(text))
-            return {
-                QStringLiteral("the %2 prefix %1 includes its punctuation; write a list as in lock/,count/")
-                    .arg(text, kind)};
+        if (const QString text = QString::fromUtf8(prefix); isSlipInKeptPrefix(text))
+            return failure(ErrorCode::Malformed,
+                           QStringLiteral("Write a list of prefixes as in lock/,count/. If keys begin with "
+                                          "exactly \"%1\", add that later with \"ringctl %2 add --literal\".")
+                               .arg(text, command));
     }
     return {};
 }

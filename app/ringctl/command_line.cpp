@@ -2,7 +2,6 @@
 #include "app/ringctl/command_line.h"
 
 #include "app/common/nearest_word.h"
-#include "app/common/prefix_options.h"
 #include "app/common/terminal.h"
 #include "app/common/text/help_text.h"
 #include "app/common/written_path.h"
@@ -15,6 +14,7 @@
 #include "app/ringctl/servers/port_probe.h"
 #include "app/ringctl/text_commands.h"
 #include "nodecore/base/build.h"
+#include "nodecore/base/prefix_slip.h"
 #include "nodecore/base/typed_text.h"
 
 #include <QRegularExpression>
@@ -190,12 +190,10 @@ QString repeatedOption(const Command& command, const QCommandLineParser& parser)
         QStringList values = option.valueName().isEmpty() ? QStringList() : parser.values(option);
         values.removeDuplicates();
         const QString name = u"--"_s + option.names().last();
-        if (values.size() < 2 || command.repeatable.contains(option.names().last()))
-            continue;
-        if (!isCommonOptionWithValue(name))
-            return name + u" is given twice, and takes only one value."_s;
         // A wrapper script names the cluster and the user, and its caller may overrule them.
-        note(u"ringctl: warning: %1 is given twice; only the last one counts."_s.arg(name));
+        if (values.size() > 1 && !command.repeatable.contains(option.names().last()) &&
+            !isCommonOptionWithValue(name))
+            return name + u" is given twice, and takes only one value."_s;
     }
     return {};
 }
@@ -248,10 +246,8 @@ QString slipInPrefix(const Command& command, const Invocation& in)
     const qsizetype position =
         command.arguments.split(u' ').indexOf(QRegularExpression(uR"(\[?PREFIX\]?)"_s));
     const QString prefix = in.isSet(u"prefix"_s) ? in.value(u"prefix"_s) : in.arguments.value(position);
-    const bool looksLikeList =
-        prefix.contains(u',') ||
-        (command.name.endsWith(u" add") && (prefix.contains(u' ') || cli::hasListPunctuation(prefix)));
-    if (in.isSet(u"literal"_s) || (!prefix.contains(u'*') && !looksLikeList))
+    const bool isKept = command.name.endsWith(u" add");
+    if (in.isSet(u"literal"_s) || !(isKept ? isSlipInKeptPrefix(prefix) : isSlipInPrefix(prefix)))
         return {};
     return u"A prefix has no wildcards, and is no list. Nothing was done. If keys begin with exactly \"%1\", add --literal."_s
         .arg(prefix);

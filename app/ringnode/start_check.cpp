@@ -2,8 +2,10 @@
 #include "app/ringnode/start_check.h"
 
 #include "app/common/file_bytes.h"
+#include "app/common/prefix_options.h"
 #include "nodecore/engine/node/start_state.h"
 #include "nodecore/io/os/lock_holder.h"
+#include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/tables/connection.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/server/api/dialects/bitacora/avro/server.h"
@@ -34,6 +36,17 @@ Result<QString> readConfigFile(const QString& path)
     if (!bytes->isValidUtf8())
         return failure(ErrorCode::Malformed, QStringLiteral("%1 is not UTF-8.").arg(path));
     return QString::fromUtf8(*bytes); // without a byte order mark
+}
+
+// These options only found a cluster, so they never keep an existing node from its start.
+Result<cli::NodeCommand> unlessPrefixesAreSlips(cli::NodeCommand command)
+{
+    if (QFile::exists(StorePaths(command.options.store.directory).database))
+        return command;
+    const NodeConfig& node = command.options.host.node;
+    return cli::checkIsNoList(node.strict.all(), u"strict")
+        .and_then([&] { return cli::checkIsNoList(node.indexed, u"index"); })
+        .transform([&] { return std::move(command); });
 }
 
 QMap<QString, QString> environment()
@@ -123,6 +136,7 @@ Result<void> checkAddresses(const NodeHostOptions& options, const std::function<
 Result<cli::NodeCommand> readNodeCommand(const QStringList& arguments)
 {
     return cli::parseNodeCommand(arguments, environment(), readConfigFile)
+        .and_then(unlessPrefixesAreSlips)
         .and_then([](const cli::NodeCommand& command) {
             return checkOptionalLibraries(command.options.host).transform([&] { return command; });
         });

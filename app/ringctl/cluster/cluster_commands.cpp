@@ -62,10 +62,9 @@ Result<QStringList> prefixArguments(const Invocation& in)
             isIndex ? cli::indexedPrefixesIn(text)
                     : cli::strictPrefixesIn(text).transform(
                           [](const StrictPrefixes& strict) { return strict.all(); });
-        if (!prefixes)
-            return std::unexpected(prefixes.error());
-        for (const QString& warning : cli::warningOnSpaces(*prefixes, isIndex ? u"indexed"_s : option))
-            note(u"ringctl: warning: %1."_s.arg(warning));
+        const auto check = std::bind_back(cli::checkIsNoList, option);
+        if (const Result<void> meant = prefixes.and_then(check); !meant)
+            return std::unexpected(meant.error());
         arguments << u"--%1=%2"_s.arg(option, text);
     }
     return arguments;
@@ -270,8 +269,7 @@ ExitCode startLocally(const Invocation& in)
         if (outcome == StartOutcome::Interrupted)
             problem = u"Interrupted before all nodes served."_s;
         problem += wasRunning ? u"\nThe other nodes keep running."_s : u"\nAll nodes were stopped."_s;
-        if (!wasRunning)
-            stopOwn();
+        stopOwn();
         return fail(ExitCode::Failed, u"failed"_s, problem, in.json);
     }
     const ExitCode code = outcome == StartOutcome::Serving ? ExitCode::Ok : ExitCode::Failed;
@@ -413,7 +411,8 @@ QList<Command> clusterCommands()
          .arguments = u"[NODE]"_s,
          .summary = u"Start a cluster on this machine or on servers, or start its nodes again."_s,
          .help =
-             u"On this machine it runs in the foreground until Ctrl-C, which stops the nodes; with --detach "
+             u"On this machine it runs in the foreground until Ctrl-C, which stops the nodes that it has "
+             u"started; with --detach "
              u"they keep running. Node "
              "i serves HTTP on port P+i. If the folder already holds a cluster, that cluster starts with its "
              "data and settings. If some nodes cannot start, ringctl names them, the others keep running, "

@@ -59,6 +59,8 @@ void readAccessOptions(ValueReader& from, NodeOptions& to)
     const bool isAudited = isClosed || access.auditsKeys;
     access.auditFile =
         from.text(u"audit-log"_s, isAudited ? QDir(to.store.directory).filePath(u"audit.log"_s) : QString());
+    if (from.has(u"audit-log"_s) && access.auditFile.isEmpty())
+        from.fail(u"audit-log"_s, u"is empty. Name a file, or /dev/null for no audit."_s);
     readAllowedOrigins(from, to);
     readTrustedProxies(from, to);
 }

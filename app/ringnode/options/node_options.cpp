@@ -434,11 +434,6 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
     readAlertDelay(reader, command.options);
     readLogging(reader, command.options);
     readAccessOptions(reader, command.options);
-    if (const QString audit = QStringLiteral("audit-log"); reader.has(audit) && reader.text(audit).isEmpty())
-        command.warnings.append(reader.where(audit) + QStringLiteral(" is empty, so nothing is audited"));
-    const NodeConfig& node = command.options.host.node;
-    command.warnings << warningOnSpaces(node.strict.all(), u"strict")
-                     << warningOnSpaces(node.indexed, u"indexed");
     command.options.telemetry = readTelemetry(reader, readFile);
     if (reader.error())
         return std::unexpected(*reader.error());

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from usage import Usage
+from usage import Usage, found
 
 
 class TypedOptions(Usage):
@@ -36,18 +36,27 @@ class TypedOptions(Usage):
 
     def test_the_items_of_a_list_may_be_quoted(self):
         for number, form in enumerate(['"{}","{}"', "'{}', '{}' # both", '"{}" "{}"', '[ "{}", "{}" ]', '{},"{}"']):
-            lists = {"strict": ("a/", "b #"), "index": ("a/", "b #"), "allow-host": ("a.example", "b.example")}
+            lists = {"strict": ("a/", "b#"), "index": ("a/", "b#"), "allow-host": ("a.example", "b.example")}
             lines = "\n".join(f"{name} = {form.format(*items)}" for name, items in lists.items())
             node = self.serve("--config", self.save("a.conf", lines), name=f"n{number}")
             members = node.api("members", headers={"Host": "b.example"})
             for field in "strict_prefixes", "indexed_prefixes":
-                self.assertEqual([each["prefix"] for each in members[field]], ["a/", "b #"], form)
+                self.assertEqual([each["prefix"] for each in members[field]], ["a/", "b#"], form)
 
-    def test_a_prefix_with_a_stray_quote_gets_a_warning(self):
-        self.await_text(self.serve("--strict", '"lock/,count/').log, "includes its punctuation")
+    def test_a_slip_founds_nothing(self):
+        node = ["--name", "n1", "--data", "n1"]
+        for option, slip in ("--strict", '"lock/,count/'), ("--strict", "lock count"), ("--index", "a;b"):
+            self.assertIn("add --literal", self.said(2, *node, option, slip, program="ringnode"))
+            self.assertIn("add --literal", self.said(2, "cluster", "start", "--dir", "n1", option, slip))
+        self.assertIn("/dev/null", self.said(2, *node, "--audit-log", "", program="ringnode"))
+        self.assertFalse((self.box.folder / "n1").exists())
 
-    def test_a_strict_prefix_with_a_space_gets_a_warning(self):
-        self.await_text(self.serve("--strict", "lock count").log, "is one strict prefix with a space")
+    def test_a_slip_keeps_no_existing_node_from_its_start(self):
+        node = self.serve()
+        node.stop()
+        node.options += ["--strict", "lock count", "--audit-log", "/dev/null"]
+        found([node])
+        self.assertEqual(node.api("members")["strict_prefixes"], [])
 
 
 if __name__ == "__main__":

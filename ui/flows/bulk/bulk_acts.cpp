@@ -161,7 +161,8 @@ void BulkActs::askDelete(const KeyChoice& choice)
 void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories)
 {
     const bool hasUndo = mayBeUndone(histories);
-    const QString script = deleteScript(m_session.source(), choice, hasUndo);
+    const QString script =
+        deleteScript(m_session.source(), choice, std::ranges::all_of(histories, keepsHistory));
     Danger danger = deleteQuestion(choice, keys, histories);
     danger.details = makeDeleteDetails(keys, script);
     DangerPrompt::ask(danger, m_session.mark(), m_page, [this, keys, hasUndo, script] {
@@ -238,7 +239,8 @@ void BulkActs::exportTo(const KeyChoice& choice, const QString& path)
     const Result<ExportForm> form = ExportForm::of(path);
     if (!mayBegin(form ? QString() : form.error().message))
         return;
-    QStringList words{QStringLiteral("export"), path, QStringLiteral("--keep-going")};
+    QStringList words{QStringLiteral("export"), path, QStringLiteral("--overwrite"),
+                      QStringLiteral("--keep-going")};
     if (!choice.prefix.isEmpty())
         words.append(QStringLiteral("--prefix=") + textFromUtf8(choice.prefix));
     const bool hasCommand = !choice.keys && isUtf8(choice.prefix);

@@ -58,10 +58,14 @@ QString undoPromise(const HistoryAnswers& histories)
 
 } // namespace
 
+bool keepsHistory(const HistoryAnswers::value_type& member)
+{
+    return member.answer && member.answer->keeps > 0;
+}
+
 bool mayBeUndone(const HistoryAnswers& histories)
 {
-    return std::ranges::any_of(histories,
-                               [](const auto& each) { return each.answer && each.answer->keeps > 0; });
+    return std::ranges::any_of(histories, keepsHistory);
 }
 
 Danger deleteQuestion(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories)

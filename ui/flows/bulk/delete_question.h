@@ -15,6 +15,7 @@ using HistoryAnswers = MemberAnswers<ClientKeyHistory>;
 
 // True if at least one member keeps a history.
 bool mayBeUndone(const HistoryAnswers& histories);
+bool keepsHistory(const HistoryAnswers::value_type& member);
 // keys: those of the choice. REQUIRES: at least one.
 Danger deleteQuestion(const KeyChoice& choice, const ChosenKeys& keys, const HistoryAnswers& histories);
 // Returns the first `most` keys, one in a line, and the number of the others.

@@ -74,7 +74,6 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
                           {tr("Decode the values"), u"values"_s},
                           {tr("Decode the keys"), u"keys"_s},
                           {tr("Decode both"), u"both"_s}});
-    m_base64->setItemText(0, tr("Only warn"));
     m_plain = addSwitch(m_file, tr("Detect nothing but the format"), u"importPlain"_s);
     m_counters = addSwitch(m_table, tr("Store the values as counters"), u"importCounters"_s);
 }

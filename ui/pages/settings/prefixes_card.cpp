@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/settings/prefixes_card.h"
 
+#include "nodecore/base/prefix_slip.h"
 #include "ui/pages/settings/prefix_rows.h"
 #include "ui/session/access/permissions.h"
 #include "ui/session/words.h"
@@ -148,10 +149,18 @@ std::optional<QByteArray> PrefixesCard::chosenAmong(const QByteArrayList& prefix
     return chosen == prefixes.end() ? std::nullopt : std::optional(*chosen);
 }
 
+Danger PrefixesCard::questionOnSlip(const QByteArray& prefix)
+{
+    return {tr("Do you mean %1?").arg(PrefixRows::keysUnder(prefix)),
+            tr("A prefix has no wildcards, and is no list."), tr("Add it as typed")};
+}
+
 void PrefixesCard::askToAddStrict()
 {
     const QByteArray prefix = m_prefix->text().toUtf8();
     const auto add = [this, prefix] { changeStrict(prefix, Change::Add); };
+    if (isSlipInKeptPrefix(m_prefix->text()))
+        return DangerPrompt::ask(questionOnSlip(prefix), m_context.session.mark(), this, add);
     if (!prefix.isEmpty() && !m_context.session.mark().production)
         return add();
     DangerPrompt::ask({tr("Make %1 strict?").arg(PrefixRows::keysUnder(prefix)),
@@ -176,6 +185,8 @@ void PrefixesCard::askToAddIndex()
 {
     const QByteArray prefix = m_prefix->text().toUtf8();
     const auto add = [this, prefix] { changeIndex(prefix, Change::Add); };
+    if (isSlipInKeptPrefix(m_prefix->text()))
+        return DangerPrompt::ask(questionOnSlip(prefix), m_context.session.mark(), this, add);
     if (!prefix.isEmpty() && !m_context.session.mark().production)
         return add();
     DangerPrompt::ask(

@@ -15,6 +15,7 @@
 
 namespace ringmaster {
 
+struct Danger;
 class PrefixesCard : public TitledCard {
     Q_OBJECT
 public:
@@ -35,6 +36,7 @@ private:
     void showProgress();
     std::optional<QByteArray> chosenAmong(const QByteArrayList& prefixes) const;
 
+    static Danger questionOnSlip(const QByteArray& prefix);
     void askToAddStrict();
     void askToRemoveStrict();
     void askToAddIndex();

@@ -2,6 +2,7 @@
 #include "ui/widgets/command/command_link.h"
 
 #include "nodecore/admin/servers/ssh/shell_words.h"
+#include "nodecore/base/prefix_slip.h"
 #include "nodecore/base/utf8.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/cluster_source.h"
@@ -12,6 +13,7 @@
 #include <QGuiApplication>
 #include <QLabel>
 #include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QScreen>
 #include <QVBoxLayout>
 
@@ -72,12 +74,22 @@ QWidget* addCommandTo(QFrame* popup, QBoxLayout* layout, const CommandLink::Comm
     return copy;
 }
 
+bool needsLiteral(const QStringList& arguments)
+{
+    if (arguments.value(1) == u"add" && (arguments.first() == u"strict" || arguments.first() == u"index"))
+        return std::ranges::any_of(arguments, isSlipInKeptPrefix);
+    const qsizetype at = arguments.indexOf(QRegularExpression(u"(?s)--prefix(=.*)?"_s));
+    return at >= 0 && isSlipInPrefix(arguments.value(arguments[at].contains(u'=') ? at : at + 1));
+}
+
 } // namespace
 
 QString ringctlLine(ClusterSource& source, const QStringList& arguments)
 {
     const qsizetype end = arguments.indexOf(u"--"_s);
     QStringList words = end < 0 ? arguments : arguments.first(end);
+    if (needsLiteral(arguments))
+        words += u"--literal"_s;
     if (!words.contains(u"--dir"_s))
         words += connectionOptions(source, words);
     if (end >= 0)
