@@ -164,8 +164,10 @@ ExitCode restoreAndReport(const Invocation& in, const VerifiedBackup& backup, co
     QStringList warnings = summary.report.strict.warnings(options.mode);
     warnings.removeIf([&warned](const QString& warning) { return warned.contains(warning); });
     warnOfLostStrictness(warnings);
-    if (summary.report.hasFoundNoKey() && !options.prefix.isEmpty())
-        note(u"ringctl: warning: No key of the backup begins with %1."_s.arg(shown(options.prefix)));
+    if (summary.report.hasFoundNoKey() && !options.prefix.isEmpty() && !options.prunes) {
+        note(u"ringctl: No key of the backup begins with %1."_s.arg(shown(options.prefix)));
+        return ExitCode::Absent;
+    }
     if (summary.report.stoppedBy)
         return summary.report.stoppedBy->code == ErrorCode::QuorumNotMet ? ExitCode::Quorum
                                                                          : ExitCode::Failed;

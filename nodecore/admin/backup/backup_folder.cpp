@@ -8,6 +8,7 @@
 
 #include <cstdio>
 #include <fcntl.h>
+#include <ranges>
 #include <sys/file.h>
 #include <unistd.h>
 
@@ -251,7 +252,7 @@ QString BackupFolder::scratchFile() const
     return m_folder.absoluteFilePath(dataFileName(scratchPrefix + u"elsewhere"_s));
 }
 
-// Not writeDurably(): others could read its file while it is being written. QTemporaryFile has mode 0600.
+// QTemporaryFile has mode 0600. If a crash leaves the file, prune() removes it.
 Result<void> BackupFolder::write(const QString& name, const QByteArray& bytes)
 {
     const QString target = m_folder.absoluteFilePath(name);
@@ -304,16 +305,15 @@ Result<int> BackupFolder::prune(std::optional<int> keep)
         sound += readManifest(manifestName(kept[--outdated])) ? 1 : 0;
     QList<int> doomed = kept.first(outdated);
     // Backups of a cluster that has lost most of its keys must not push out the last one from before.
-    QList<qint64> keys;
-    for (const int number : doomed.isEmpty() ? QList<int>() : kept) {
+    qint64 mostLater = 0;
+    for (const int number :
+         kept | std::views::reverse | std::views::take(doomed.isEmpty() ? 0 : kept.size())) {
         const Result<Manifest> manifest = readManifest(manifestName(number));
-        keys.append(manifest ? manifest->counts().keys : 0);
+        const qint64 keys = manifest ? manifest->counts().keys : 0;
+        if (keys > 0 && keys >= 2 * mostLater)
+            doomed.removeOne(number);
+        mostLater = std::max(mostLater, keys);
     }
-    const qint64 most = keys.isEmpty() ? 0 : std::ranges::max(keys);
-    const auto lastFull =
-        std::find_if(keys.rbegin(), keys.rend(), [most](qint64 each) { return 2 * each > most; });
-    if (lastFull != keys.rend())
-        doomed.removeOne(kept[keys.rend() - lastFull - 1]);
     for (const int number : doomed) {
         kept.removeOne(number);
         if (const QString name = manifestName(number); !m_folder.remove(name))

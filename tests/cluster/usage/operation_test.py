@@ -68,7 +68,7 @@ class Operation(Usage):
         wait_for("the value expires", lambda: not node.read(b"pass")["siblings"])
         self.assertIn("1 key: expired", self.said(0, "restore", "saved"))
         self.assertIn("no wildcards", self.said(2, "restore", "saved", "--prefix", "p*"))
-        self.assertIn("No key of the backup", self.said(0, "restore", "saved", "--prefix", "p*", "--literal"))
+        self.assertIn("No key of the backup", self.said(3, "restore", "saved", "--prefix", "p*", "--literal"))
 
     def test_the_last_backup_before_a_large_drop_stays(self):
         node = self.serve()

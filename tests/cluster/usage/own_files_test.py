@@ -1,19 +1,29 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """No command destroys a file of its user, and other accounts cannot read what it creates."""
 
+import json
 import os
+import shutil
 import stat
 import unittest
 
-from usage import Node, Usage, found
+from usage import Node, Usage, found, wait_for
 
 # Each command that writes the file "out", and whether --overwrite lets it replace one.
 WRITERS = {"export out": True, "export out --format csv": True, "record out --seconds 1": True,
            "check --strict --seconds 1 --history out": True, "delete --prefix k --yes --receipt out": False}
+# Each command that keeps "out" for itself, as a file or as a folder.
+KEEPERS = ["backup out", "pki init out", "watch --state out", "cluster start --nodes 1 --base-port 0 --detach --dir out"]
 
 
 def is_private(path):
     return stat.S_IMODE(path.stat().st_mode) & 0o077 == 0
+
+
+def exposed_files(path):
+    if is_private(path):
+        return []
+    return [file for each in path.iterdir() for file in exposed_files(each)] if path.is_dir() else [path]
 
 
 class OwnFiles(Usage):
@@ -34,6 +44,32 @@ class OwnFiles(Usage):
                 out.unlink()
                 self.box.run("ringctl", *command.split())
                 self.assertTrue(is_private(out))
+
+    def test_no_command_takes_another_file_for_its_own_and_others_read_nothing_in_it(self):
+        self.serve("--change-log", "16M").write(b"k1", b"v")
+        self.addCleanup(self.box.run, "ringctl", "cluster", "stop", "--dir", "out")
+        for command in ["cluster bundle out", *KEEPERS]:
+            with self.subTest(command):
+                out = self.save("out", "customers")
+                self.assertNotEqual(self.box.run("ringctl", *command.split()).returncode, 0)
+                self.assertEqual(out.read_text(), "customers")
+        for command in KEEPERS:
+            with self.subTest(command):
+                shutil.rmtree(out) if out.is_dir() else out.unlink()
+                process = self.box.spawn([self.box.programs / "ringctl", *command.split()], self.box.folder / "said")
+                wait_for("it has written", lambda: out.is_file() or process.poll() == 0)
+                process.kill()
+                process.wait()
+                self.assertEqual([file for file in exposed_files(out) if file.suffix != ".crt"], [])
+
+    def test_keep_spares_each_backup_with_twice_the_keys_of_all_later_ones(self):
+        self.serve()
+        for keys in 100, 100, 30, 30, 0, 3, 2, 2:
+            self.box.run("ringctl", "delete", "--prefix", "k", "--yes")
+            self.box.ctl("import", self.save("in.tsv", "".join(f"k{number}\t1\n" for number in range(keys))))
+            self.box.ctl("backup", "saved", "--keep", 1)
+        self.assertEqual([each["number"] for each in json.loads(self.box.ctl("backup", "list", "saved", "--json"))["backups"]],
+                         [2, 4, 8])
 
     def test_a_data_folder_becomes_private_unless_it_has_other_files(self):
         node = Node(self.box, "n1", ["--replicas", 1, "--first-start"])
