@@ -90,7 +90,16 @@ QString folderWith(QList<QUrl> nodes)
         if (node.host() == u"localhost")
             node.setHost(u"127.0.0.1"_s);
     }
-    for (const QString& folder : knownClusterFolders(runningNodes())) {
+    // Stopped clusters may have the same addresses as one that runs.
+    const QList<RunningNode> running = runningNodes();
+    QStringList folders = knownClusterFolders(running);
+    std::ranges::stable_partition(folders, [&running](const QString& folder) {
+        return std::ranges::contains(
+            running, QFileInfo(folder).canonicalFilePath(), [](const RunningNode& node) {
+                return QFileInfo(node.clusterFolder().value_or(QString())).canonicalFilePath();
+            });
+    });
+    for (const QString& folder : folders) {
         const QList<QUrl> own = urlsIn(folder).value_or(QList<QUrl>());
         if (std::ranges::find_first_of(nodes, own) != nodes.end())
             return folder;

@@ -122,6 +122,10 @@ void NodeDoors::dropUnlessOwn(int descriptor)
              "other-account",
              u"refused a connection of the user {user}. The setting accounts=all lets other users in"_s,
              {{"user", qint64{*user}}}});
+    else if (!std::exchange(m_hasLoggedUnknownUser, true))
+        m_log.write(
+            {Severity::Info, "unknown-account",
+             u"refused a connection whose user the kernel does not name: it has ended, is from another machine, or the kernel lacks sock_diag. The setting accounts=all asks for no user"_s});
 }
 
 PeerTransportOptions NodeDoors::forPeers(PeerTransportOptions options)

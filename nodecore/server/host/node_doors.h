@@ -45,6 +45,7 @@ private:
 
     const bool m_isInsecure;
     const bool m_servesOwnerOnly;
+    bool m_hasLoggedUnknownUser = false;
     Log& m_log;
     std::unique_ptr<TlsIdentity> m_identity; // null: no TLS
     DatagramKeys m_datagramKeys;

@@ -3,6 +3,7 @@
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import socket
@@ -56,6 +57,16 @@ class LocalJobs(Usage):
         self.said(0, "cluster", "destroy", "local", "--yes", **variable)
         self.assertIn("Nothing was changed", self.said(6, "cluster", "destroy", "local", "--yes", **variable))
         self.assertEqual(self.nodes(default)["n1"]["state"], "serving")
+
+    def test_an_address_means_the_cluster_that_runs_there(self):
+        default = self.start(self.box.folder / ".local/share/ringmaster/local", "--nodes", 1)
+        variable = {"RINGCTL_URL": self.nodes(default)["n1"]["url"]}
+        self.box.ctl("cluster", "stop", "--dir", default)
+        twin = shutil.copytree(default, self.box.folder / "twin")
+        self.addCleanup(self.box.run, "ringctl", "cluster", "stop", "--dir", twin)
+        self.box.ctl("cluster", "start", "--detach", "--dir", twin)
+        self.said(0, "cluster", "stop", **variable)
+        self.assertEqual(self.nodes(twin)["n1"]["state"], "stopped")
 
     def test_ctrl_c_stops_only_the_nodes_that_the_command_has_started(self):
         folder, out = self.start("shop"), self.box.folder / "out"

@@ -142,8 +142,6 @@ NodeProcessSpec processSpecOf(const ClusterFile& file, qsizetype index, const QS
     process.extraArguments =
         QStringList{u"--cluster"_s, file.cluster, u"--enable-fault-injection"_s, u"--keep-settings"_s} +
         file.arguments;
-    if (file.arguments.filter(u"--accounts"_s).isEmpty())
-        process.extraArguments += u"--accounts=own"_s;
     if (const QString avro = file.avroAddress(index); !avro.isEmpty())
         process.extraArguments += {u"--avro"_s, avro};
     if (!node.redis.isEmpty())

@@ -221,12 +221,12 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
     process.setProgram(program);
     process.setArguments(argumentsOf(spec) + onceArguments);
     process.setWorkingDirectory(spec.folder);
-    if (std::exchange(isNew, false)) {
-        // An older ringnode would refuse the option, but only warns of the variable.
-        QProcessEnvironment environment = callersEnvironment();
+    // An older ringnode would refuse these options, but only warns of the variables.
+    QProcessEnvironment environment = callersEnvironment();
+    environment.insert(u"RINGNODE_ACCOUNTS"_s, u"own"_s);
+    if (std::exchange(isNew, false))
         environment.insert(u"RINGNODE_FIRST_START"_s, u"true"_s);
-        process.setProcessEnvironment(environment);
-    }
+    process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
     process.setStandardOutputFile(logFile(), QIODevice::Append);
     process.setStandardErrorFile(logFile(), QIODevice::Append);
