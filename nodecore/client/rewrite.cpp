@@ -20,10 +20,15 @@ WholeValue keptValueOf(const QList<ClientSibling>& siblings)
     });
     if (typed == values.end())
         typed = std::ranges::find_if_not(values, &QByteArray::isEmpty, &ClientSibling::contentType);
+    QByteArray type = typed == values.end() ? QByteArray() : typed->contentType;
+    // The bytes are those of the latest sibling, and the coding of another one does not describe them.
+    if (const qsizetype coding = type.lastIndexOf(codingParameter);
+        coding >= 0 && typed->value != values.first().value && values.first().value.isValidUtf8())
+        type.truncate(coding);
     const auto last = std::ranges::max_element(values, {}, &ClientSibling::expiresMs);
     const std::chrono::seconds ttl = ttlOfMerge(values);
     return {.bytes = values.value(0).value,
-            .contentType = typed == values.end() ? QByteArray() : typed->contentType,
+            .contentType = type,
             .ttl = ttl,
             .expiresMs = ttl.count() > 0 ? last->expiresMs : 0};
 }

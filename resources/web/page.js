@@ -343,9 +343,10 @@ function factsOfWrite(clock) {
   const kept = keptFacts(replacedBy(clock));
   const expiry = write.expiry.value.trim().toLowerCase();
   const type = write.content_type.value.trim();
+  const keptType = write.value.value === held?.shown ? kept.type : kept.type.split('; content-encoding=')[0]; // typed text has none
   return { ttl: expiry === 'never' ? 0 : expiry ? parseTtl(expiry) : kept.ttl,
            expiresMs: expiry ? 0 : kept.expiresMs,
-           type: type.toLowerCase() === 'none' ? '' : type || kept.type };
+           type: type.toLowerCase() === 'none' ? '' : type || keptType };
 }
 
 // Gives the form the clock of an answer, and its value unless another one was typed.

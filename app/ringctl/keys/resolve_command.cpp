@@ -158,7 +158,7 @@ void warnOfLostTypes(const ShownConflict& conflict, const ValueChange& change)
         warnOfHiddenType();
     else if (!change.contentType && haveDifferentTypes(conflict.seen.siblings))
         note(
-            u"The siblings had different content types, and the value has the latest. --content-type sets another."_s);
+            u"The siblings had different content types, and the value has one of them. --content-type sets another."_s);
 }
 
 void printTypeAndExpiry(const Invocation& in, const WholeValue& value, const QList<ClientSibling>& replaced)

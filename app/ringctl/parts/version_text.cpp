@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/protocol/content_type.h"
 
 #include <QRegularExpression>
 
@@ -87,7 +88,7 @@ QString withNamedDots(const Invocation& in, const QString& text)
 
 bool isDefaultOfCurl(const QByteArray& contentType)
 {
-    return contentType == "application/x-www-form-urlencoded";
+    return contentType == typeOfForms;
 }
 
 QString typeText(const Invocation& in, const QByteArray& contentType)

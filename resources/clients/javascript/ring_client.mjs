@@ -10,7 +10,6 @@ import http from "node:http";
 import https from "node:https";
 import { json } from "node:stream/consumers";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
-import { urlToHttpOptions } from "node:url";
 import { types } from "node:util";
 
 export const temporary = [0, 503, 504]; // the statuses after which another attempt may succeed
@@ -55,7 +54,8 @@ function withValue(state) {
 function stateIn({ siblings = [], context, version }) {
     const live = siblings.filter((each) => !each.deleted && !each.overwritten);
     const ttls = live.map((each) => each.ttl_s);
-    const typed = live.filter((each) => each.content_type).sort((a, b) => a.written_ms - b.written_ms);
+    const isChosen = (each) => each.content_type !== "application/x-www-form-urlencoded"; // curl's default
+    const typed = live.filter((each) => each.content_type).sort((a, b) => isChosen(a) - isChosen(b) || a.written_ms - b.written_ms);
     const state = {
         values: live.map((each) => bytesIn(each, "value")),
         context,
@@ -264,9 +264,8 @@ async function connected(request) {
 
 // Returns the status and the answer, or the status 0 without an answer. Sends a write at most once.
 async function exchange(node, call, body, mostMs) {
-    // Given a URL, https.request of Node.js 18 would ignore the path of the call.
-    const { protocol, hostname, port, auth } = urlToHttpOptions(urlOf(node));
-    const request = (protocol === "https:" ? https : http).request({ ...call, hostname, port, auth, agent: agents[protocol] });
+    const url = urlOf(node);
+    const request = (url.protocol === "https:" ? https : http).request(url, { ...call, agent: agents[url.protocol] });
     const response = new Promise((resolve, reject) => request.on("response", resolve).on("error", reject));
     const timer = setTimeout(() => request.destroy(new Error("timed out")), mostMs);
     let isSent = false;

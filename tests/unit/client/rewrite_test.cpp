@@ -147,6 +147,14 @@ private Q_SLOTS:
         QVERIFY(node.requests().isEmpty());
     }
 
+    void textTakesNoCodingFromAnOlderSibling()
+    {
+        const ClientSibling packed = siblingWith({"\x1f\x8b", "text/css; content-encoding=gzip"}, 1);
+        const ClientSibling text = siblingWith({"p {}"}, 2);
+        QCOMPARE(keptValueOf({packed, text}).contentType, "text/css");
+        QCOMPARE(keptValueOf({packed}).contentType, packed.contentType);
+    }
+
     void anEditChangesOnlyWhatItNames()
     {
         struct Row {

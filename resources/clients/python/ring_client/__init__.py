@@ -83,11 +83,12 @@ class BatchError(RingError):
 def state_in(answer: dict[str, Any]) -> State:
     live = [sibling for sibling in answer.get("siblings", []) if not sibling.get("deleted") and not sibling.get("overwritten")]
     ttls = [sibling.get("ttl_s", 0) for sibling in live]
-    types = [(sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
+    types = [(sibling["content_type"] != "application/x-www-form-urlencoded",  # curl's default is nobody's choice
+              sibling["written_ms"], sibling["content_type"]) for sibling in live if "content_type" in sibling]
     values = [bytes_in(sibling, "value") for sibling in live]
     expires = bool(ttls) and all(ttls)
     return State(values, answer["context"], answer.get("version"),
-                 ttl_s=max(ttls) if expires else None, content_type=max(types)[1] if types else None,
+                 ttl_s=max(ttls) if expires else None, content_type=max(types)[-1] if types else None,
                  content_types=[sibling.get("content_type") for sibling in live],
                  expires_ms=max(sibling.get("expires_ms", 0) for sibling in live) if expires else None)
 
