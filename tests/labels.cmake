@@ -14,7 +14,7 @@ set(outside_tests
 set(long_tests
     cluster_chaos cluster_kill_cycles cluster_network_cut cluster_udp_cut sqlite_torture ui_truth_on_nodes
     cluster_ring_change_under_load cluster_servers_interrupted_jobs hosts_under_load hosts_way_back packaging_deb usage_strict_chaos
-    repair_keeping_pace usage_bulk_jobs usage_logins)
+    repair_keeping_pace usage_bulk_jobs usage_bulk_retries usage_logins usage_other_cluster)
 
 # Code with threads, for the thread sanitizer.
 set(threads_tests

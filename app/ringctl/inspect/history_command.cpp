@@ -98,7 +98,7 @@ ExitCode history(const Invocation& in)
         print(u"No node holds a version of this key."_s);
     if (found.keeps == 0 && !in.json)
         note(
-            u"The nodes keep no superseded versions. Start them with --history 16 to see those, too. For a cluster that ringctl has started, run: ringctl cluster configure --set history=16"_s);
+            u"The nodes keep no superseded versions. That needs --history 16, and room on their disks. For a cluster that ringctl has started, run: ringctl cluster configure --set history=16"_s);
     for (const QString& silent : found.silent) {
         if (!in.json)
             note(u"%1: the list may be incomplete."_s.arg(silent));

@@ -193,8 +193,10 @@ ExitCode importFile(const Invocation& in)
     const Result<ReadOptions> reading = readOptionsOf(in);
     if (!reading)
         return fail(ExitCode::Usage, u"usage"_s, reading.error().message, in.json);
-    const FileImport file{
-        .reading = *reading, .onConflict = *onConflict, .scan = std::bind_front(scanWholeFile, *reading)};
+    const FileImport file{.reading = *reading,
+                          .onConflict = *onConflict,
+                          .acceptsOrdinary = in.isSet(u"ordinary"_s),
+                          .scan = std::bind_front(scanWholeFile, *reading)};
     return options->isDryRun ? previewImport(in, file, *options) : ImportRun(in, file, *options).run();
 }
 

@@ -182,7 +182,7 @@ Result<QByteArray> formatRecord(RecordFormat format, const Record& record)
     return record.key + '\t' + value + '\n';
 }
 
-Result<Record> recordFromJson(const QByteArray& line)
+Result<Record> recordFromJson(const QByteArray& line, QStringView ttlField)
 {
     QJsonParseError error;
     const QJsonObject object = documentFrom(line, &error).object();
@@ -215,7 +215,10 @@ Result<Record> recordFromJson(const QByteArray& line)
         if (!ttl)
             return failure(ErrorCode::Malformed,
                            u"\"ttl_s\" must be a whole number from 1 to %1"_s.arg(maxTtl.count()));
-        if (const qint64 end = each.value("expires_ms"_L1).toInteger(); end > 0) {
+        const qint64 end = each.value("expires_ms"_L1).toInteger();
+        if (ttlField == u"none") {
+            ttl = std::chrono::seconds(0);
+        } else if (end > 0 && ttlField != u"ttl_s") {
             ttl = std::min(
                 std::chrono::ceil<std::chrono::seconds>(Ttl(end - QDateTime::currentMSecsSinceEpoch())),
                 maxTtl);

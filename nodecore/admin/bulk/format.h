@@ -63,7 +63,8 @@ struct Record {
 [[nodiscard]] Result<QByteArray> formatRecord(RecordFormat format, const Record& record);
 
 // Parses one line of JSON lines. Returns Malformed, with the missing part.
-[[nodiscard]] Result<Record> recordFromJson(const QByteArray& line);
+// ttlField: as ReadOptions::ttl.
+[[nodiscard]] Result<Record> recordFromJson(const QByteArray& line, QStringView ttlField);
 // Takes "content_type" and "strict" from the object of a record with one value. Returns Malformed if no
 // header could carry the type.
 [[nodiscard]] Result<void> readTypeAndKind(const QJsonObject& object, Record& record);

@@ -116,7 +116,7 @@ bool Importer::isReadFirst(const Record& record) const
 {
     if (m_options.writes == Writes::None)
         return m_limits.problem.isEmpty() &&
-               (m_options.onConflict != OnConflict::Replace || m_options.skipsEqual);
+               (m_options.onConflict != OnConflict::Replace || m_options.skipsEqual || record.isStrict);
     return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
            m_strict->covers(record.key) || !checkHasOneType(record);
 }
@@ -135,16 +135,10 @@ void Importer::askWhetherTypesAreStored(const Record& first)
 
 QString Importer::warning() const
 {
-    QStringList sentences;
-    if (!m_madeOrdinary.isEmpty())
-        sentences.append(
-            u"Keys that were strict when they were exported are ordinary here: %1. To make them strict, delete them, run \"ringctl strict add\", and import them again."_s
-                .arg(m_madeOrdinary.text()));
-    if (m_dropsTypes && !m_typed.isEmpty())
-        sentences.append(
-            u"Only a finalized cluster stores content types, so these keys have none: %1. Run \"ringctl cluster finalize\", and import them again."_s
-                .arg(m_typed.text()));
-    return sentences.join(u' ');
+    if (!m_dropsTypes || m_typed.isEmpty())
+        return {};
+    return u"Only a finalized cluster stores content types, so these keys have none: %1. Run \"ringctl cluster finalize\", and import them again."_s
+        .arg(m_typed.text());
 }
 
 void Importer::add(const Record& record)
@@ -259,7 +253,8 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
     }
     if (const Result<void> fits = checkFitsBeside(addsSibling ? found : ClientValue(), job->record); !fits)
         return fail(job, refusalOf(fits.error()));
-    job->losesStrictness = job->record.isStrict && !found.isStrict();
+    if (job->record.isStrict && !found.isStrict() && !m_options.acceptsOrdinary)
+        return fail(job, refusalOf(keyIsNotStrict()));
     job->context = addsSibling && kind.hasSiblings ? QByteArray() : found.context;
     writeNext(job);
 }
@@ -380,8 +375,6 @@ void Importer::wrote(const JobPtr& job)
     job->isWritten = true;
     if (!job->record.contentTypes.isEmpty())
         m_typed.add(job->record.key);
-    if (job->losesStrictness)
-        m_madeOrdinary.add(job->record.key);
     if (job->mayBeDoubled)
         m_doubled.merge(job->record, [this, job] { finish(job); });
     else

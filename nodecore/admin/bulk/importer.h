@@ -32,7 +32,8 @@ namespace ringmaster {
 struct ImportOptions {
     OnConflict onConflict = OnConflict::Replace;
     Writes writes = Writes::Real;
-    bool skipsEqual = false; // a key that reads like its record; see readsLike()
+    bool acceptsOrdinary = false; // for a record that was strict; otherwise the record fails
+    bool skipsEqual = false;      // a key that reads like its record; see readsLike()
     // After this many records were written or skipped, first attempts go through the BulkLoader. They have no
     // idempotency ids, so a failure takes longer to clear up.
     qint64 bulkAfter = 2000;
@@ -61,7 +62,7 @@ public:
     qint64 failed() const { return m_failed; }
     // Written records whose keys may show the value twice when a node returns that does not answer now.
     qint64 uncertain() const { return m_doubled.uncertain(); }
-    // Sentences if written records have lost their strictness or their content type; otherwise empty.
+    // Sentences if written records have lost their content type; otherwise empty.
     QString warning() const;
 
 Q_SIGNALS:
@@ -84,7 +85,6 @@ private:
         std::optional<WholeValue> follows; // the value that this import has just written to the key
         int staleReads = 0;                // that did not show it
         bool isWritten = false;
-        bool losesStrictness = false;
 
         // The record lists its latest value first, so the values are written in reverse order.
         WholeValue nextValue() const { return record.whole(record.values.size() - 1 - next); }
@@ -135,7 +135,6 @@ private:
     qint64 m_written = 0;
     qint64 m_skipped = 0;
     qint64 m_failed = 0;
-    KeyTally m_madeOrdinary;
     KeyTally m_typed;
     bool m_hasAskedAboutTypes = false;
     bool m_dropsTypes = false;         // the cluster is not finalized

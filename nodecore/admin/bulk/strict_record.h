@@ -17,6 +17,14 @@ namespace ringmaster {
                        .arg(record.values.size()));
 }
 
+inline Error keyIsNotStrict()
+{
+    return {ErrorCode::Conflict,
+            QStringLiteral(
+                "The key was exported as strict, and would be ordinary here. Nothing was written. "
+                "Run \"ringctl strict add\" first, or give \"ringctl import\" the option --ordinary.")};
+}
+
 // For OnConflict::Sibling, if the key has a value.
 inline Error strictKeyTakesNoSibling()
 {

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Each job on many keys goes through an outage, a cancel and a dry run. All jobs of a test share one cluster."""
+"""Each job on many keys goes through an outage, a cancel and a dry run."""
 
 import fcntl
 import json
@@ -12,194 +12,17 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from bulk_jobs import Delete, Export, Import, Jobs, Restore
 from usage import WAIT_SECONDS, Usage, settle, wait_for
 
 OUTAGE_SECONDS = 10
 LARGE = "x" * 3000  # beyond the limit of the second cluster
 
 
-class Job:
-    """Works on the keys with its own prefix. They are enough for several rounds of requests."""
-
-    count = 6000
-    cancelled = -signal.SIGINT
-    values_before, values_after = ["v"], ["v"]
-
-    def __init__(self, test):
-        self.box, self.node = test.box, test.nodes[0]
-        self.name = type(self).__name__.lower()
-        self.prefix = self.name + "/"
-        self.keys = [f"{self.prefix}{number:05}" for number in range(self.count)]
-        self.file = test.save(self.name + ".tsv", "".join(f"{key}\tv\n" for key in self.keys))
-        self.output = self.box.folder / f"{self.name}.out"
-        self.prepare()
-
-    def prepare(self):
-        self.box.ctl("import", self.file)
-        self.first = self.box.ctl("keys", "--prefix", self.prefix, "--limit", 1).strip()
-
-    def delete(self, *options):
-        self.box.ctl("delete", "--prefix", self.prefix, "--yes", *options)
-
-    def has_begun(self):
-        return [each["value"] for each in self.node.read(self.first.encode(), "?r=1")["siblings"]
-                if "value" in each] == self.values_after
-
-    def contents(self):
-        lines = map(json.loads, self.box.ctl("export", "-", "--prefix", self.prefix).splitlines())
-        return {line["key"]: sorted(each["value"] for each in line.get("values", [line])) for line in lines}
-
-    def all_have(self, values):
-        return self.contents() == {key: values for key in self.keys if values}
-
-    def is_done(self):
-        return self.all_have(self.values_after)
-
-    def is_untouched(self):
-        return self.all_have(self.values_before)
-
-    def verdict(self, report):
-        """How many keys are done, and how many are not."""
-        raise NotImplementedError
-
-
-class Import(Job):
-    count = 12_000
-    values_before = []
-
-    def prepare(self):
-        self.first = self.keys[0]
-        self.command = ["import", self.file, "--keep-going"]
-
-    def spoil(self):
-        with self.file.open("a") as file:
-            file.write(f"no tab\n{self.prefix}large\t{'x' * 2_000_000}\n")
-
-    def verdict(self, report):
-        return report["records"] - 1 if report.get("dry_run") else report["imported"], report["failed"]
-
-
-class Export(Job):
-    def prepare(self):
-        super().prepare()
-        self.target = self.box.folder / "exported.tsv"
-        self.command = ["export", self.target, "--prefix", self.prefix, "--keep-going"]
-
-    def has_begun(self):
-        """The new file has no name yet."""
-        files = [os.readlink(link) for link in Path(f"/proc/{self.process.pid}/fd").iterdir()]
-        return any(file.startswith(str(self.box.folder)) and file != str(self.output) for file in files)
-
-    def is_done(self):
-        return sorted(self.target.read_text().splitlines()) == self.file.read_text().splitlines()
-
-    def is_untouched(self):
-        return not self.target.exists()
-
-    def spoil(self):
-        self.node.write(self.keys[1].encode(), b"a sibling, which TSV cannot hold")
-
-    def verdict(self, report):
-        return report["exported"], report["failed"]
-
-
-class Delete(Job):
-    cancelled = 1
-    values_after = []
-
-    def prepare(self):
-        super().prepare()
-        self.command = ["delete", "--prefix", self.prefix, "--yes"]
-
-    def spoil(self):
-        pass
-
-    def verdict(self, report):
-        return report["deleted"], len(report["left"])
-
-
-class Undo(Job):
-    count = 2000
-    cancelled = 1
-    values_before = []
-
-    def prepare(self):
-        super().prepare()
-        receipt = self.box.folder / "receipt"
-        self.delete("--receipt", receipt)
-        self.first = json.loads(receipt.read_text().splitlines()[0])["key"]
-        self.command = ["undo", "--receipt", receipt, "--yes"]
-
-    def spoil(self):
-        self.box.ctl("put", self.keys[1], "written since", "--replace")
-
-    def verdict(self, report):
-        return report.get("would_be_back", report["back"]), report["not_back"]
-
-
-class Resolve(Job):
-    count = 500
-    cancelled = 6
-    values_before, values_after = ["[1]", "[2]"], ["[1,2]"]
-
-    def prepare(self):
-        for value in self.values_before:
-            self.box.run("ringctl", "import", "-", "--on-conflict", "sibling",
-                         stdin="".join(f"{key}\t{value}\n" for key in self.keys)).check_returncode()
-        self.first = self.keys[0]
-        self.command = ["resolve", "--prefix", self.prefix, "--rule", "union", "--yes"]
-
-    def spoil(self):
-        self.node.write(self.keys[1].encode(), b"no JSON")
-
-    def verdict(self, report):
-        done = sum(key["state"] in ("decided", "written") for key in report["keys"])
-        return done, len(report["keys"]) - done
-
-
-class Restore(Job):
-    cancelled = 1
-    values_before = []
-
-    def prepare(self):
-        super().prepare()
-        self.box.ctl("backup", "backup")
-        self.delete()
-        self.command = ["restore", "backup", "--prefix", self.prefix, "--undelete", "--yes"]
-
-    def spoil(self):
-        self.box.ctl("put", self.keys[1], "written since", "--replace")
-
-    def verdict(self, report):
-        if "effects" in report:
-            return report["effects"]["added"]["count"], report["effects"]["left_changed"]["count"]
-        return report["written"], report["newer"]
-
-
-JOBS = [Restore, Import, Export, Delete, Undo, Resolve]
-
-
-class BulkJobs(Usage):
+class BulkJobs(Jobs):
     def setUp(self):
         super().setUp()
-        self.nodes = self.cluster("--history", 4)
-        self.jobs = [kind(self) for kind in JOBS]
-
-    def set_links(self, **fault):
-        for node in self.nodes:
-            links = [{"peer": other.name, **fault} for other in self.nodes if other is not node and fault]
-            node.api("faults", "POST", {"clear": True, "links": links})
-
-    def begin_all(self, then):
-        """Slow links keep each job running after its first effect. It then gets the signal."""
-        def begin(job):
-            job.process = self.box.spawn([self.box.programs / "ringctl", *job.command], job.output)
-            wait_for(f"{job.name} has begun", job.has_begun)
-            job.process.send_signal(then)
-
-        self.set_links(delay_ms=150)
-        with ThreadPoolExecutor(len(self.jobs)) as threads:
-            list(threads.map(begin, self.jobs))
+        self.prepare()
 
     def test_outage(self):
         self.begin_all(signal.SIGSTOP)
@@ -256,7 +79,7 @@ class BulkJobs(Usage):
                 before = job.contents()
                 dry = self.box.run("ringctl", *job.command, "--json", "--dry-run")
                 self.assertEqual(job.contents(), before)
-                self.assertFalse((self.box.folder / "exported.tsv").exists() and isinstance(job, Export))
+                self.assertFalse(isinstance(job, Export) and job.target.exists())
                 real = self.box.run("ringctl", *job.command, "--json")
                 verdict = job.verdict(json.loads(real.stdout))
                 self.assertEqual(job.verdict(json.loads(dry.stdout)), verdict)

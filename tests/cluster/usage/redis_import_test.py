@@ -5,6 +5,8 @@ import json
 import random
 import re
 import signal
+import socket
+import threading
 import unittest
 
 from resp import Resp
@@ -129,6 +131,26 @@ class RedisImport(Usage):
         theirs.pipeline([("DEL", "revoked"), ("RPUSH", "revoked", "b")])
         for code, *options in (1,), (6, "--verify"):
             self.assertIn("keeps another value here: revoked", self.said(code, "import", self.url, *options))
+
+    def test_a_hash_whose_fields_expire_is_left_out(self):
+        """Debian's Redis has no such fields, so a script answers."""
+        def words(*items):
+            return b"*%d\r\n" % len(items) + b"".join(b"$%d\r\n%s\r\n" % (len(item), item) for item in items)
+
+        def serve(listener):
+            with listener.accept()[0] as link, link.makefile("rb") as stream:
+                while count := stream.readline():
+                    name, *rest = [stream.read(int(stream.readline()[1:]) + 2)[:-2] for _ in range(int(count[1:]))]
+                    link.sendall(replies.get(name) or b"*2\r\n:-1\r\n:%d\r\n" % (60 if rest[0] == b"otp" else -1))
+
+        replies = {b"DBSIZE": b":2\r\n", b"INFO": words(b"cmdstat_get:calls=1\r\ndb0:keys=2,subexpiry=1\r\n"),
+                   b"SCAN": words(b"0", b"otp", b"user"), b"TYPE": b"+hash\r\n", b"HLEN": b":2\r\n", b"MEMORY": b":99\r\n",
+                   b"PTTL": b":-1\r\n", b"HGETALL": words(b"a", b"x", b"b", b"y")}
+        self.serve()
+        listener = self.box.enter_context(socket.create_server((self.box.host, 0)))
+        threading.Thread(target=serve, args=[listener], daemon=True).start()
+        self.assertIn("no TTLs of fields", self.said(1, "import", "redis://%s:%d" % listener.getsockname()))
+        self.assertEqual(self.box.ctl("keys").split(), ["user"])
 
     def test_a_shard_answers_only_for_its_own_keys(self):
         node, shards = self.cluster("--replicas", 1, size=1)[0], []

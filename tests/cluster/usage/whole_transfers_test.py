@@ -76,12 +76,16 @@ class Files(Usage):
         self.said(6, "import", self.save("in.tsv", "s/taken\t0\ns/free\t1\n"), "--on-conflict", "sibling", "--keep-going")
         self.assertEqual([values(node, key) for key in ("s/cart", "s/taken", "s/free")], [[], ["7"], ["1"]])
 
-    def test_an_import_names_strict_keys_that_become_ordinary(self):
+    def test_an_import_makes_no_strict_key_ordinary(self):
         put(self.serve("--strict", "lock"), "lock")
         self.box.ctl("export", "all.jsonl")
         self.assertNotIn("ordinary", self.said(0, "import", "all.jsonl"))
-        self.serve(name="m1")
-        self.assertIn('ordinary here: "lock"', self.said(0, "import", "all.jsonl"))
+        other = self.serve(name="m1")
+        self.assertIn("--ordinary", self.said(1, "import", "all.jsonl", "--dry-run"))
+        self.assertIn("--ordinary", self.said(6, "import", "all.jsonl"))
+        self.assertEqual(values(other, "lock"), [])
+        self.box.ctl("import", "all.jsonl", "--ordinary")
+        self.assertEqual(len(values(other, "lock")), 1)
 
     def test_an_export_goes_past_a_dead_range_only_on_request(self):
         one, two = self.cluster("--replicas", 1, size=2)

@@ -248,7 +248,7 @@ std::optional<Result<Record>> JsonLayout::recordOfObject(QByteArrayView object,
                            u"\"values\" needs \"key\" beside it, and \"ttl_s\" in its elements"_s);
         if (m_names.contains("content_type"))
             m_findings.note(u"The field content_type is left out beside \"values\"."_s);
-        return recordFromJson(object.toByteArray());
+        return recordFromJson(object.toByteArray(), m_options.ttl);
     }
     if (m_ttl >= 0 && m_names[m_ttl] == "ttl_s" && !isOwnTtl(members.values[m_ttl]))
         return failure(ErrorCode::Malformed,

@@ -75,21 +75,17 @@ struct FileFindings {
         if (!fileWarnings.contains(sentence))
             fileWarnings.append(sentence);
     }
-    // REQUIRES: `beginning` has no text from the file, so that the number of warnings is bounded.
-    void warnOfKey(const QString& beginning, const QByteArray& key)
-    {
-        constexpr qsizetype mostBytesShown = 200;
-        keyWarnings[beginning].add(key.left(mostBytesShown));
-    }
     void note(const QString& sentence)
     {
         constexpr qsizetype mostNotes = 12;
         if (notes.size() < mostNotes && !notes.contains(sentence))
             notes.append(sentence);
     }
+    // REQUIRES: `beginning` has no text from the file, so that the number of warnings is bounded.
     std::nullopt_t leaveOut(const QString& beginning, const QByteArray& key)
     {
-        warnOfKey(beginning, key);
+        constexpr qsizetype mostBytesShown = 200;
+        keyWarnings[beginning].add(key.left(mostBytesShown));
         isIncomplete = true;
         return std::nullopt;
     }

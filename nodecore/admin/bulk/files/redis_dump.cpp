@@ -191,10 +191,11 @@ std::optional<Result<Record>> RedisDump::recordOf(const QByteArray& name, const 
     if (!value || ttl->count() < 0)
         return record;
     constexpr QByteArrayView replacementCharacter("\xef\xbf\xbd");
-    if (name.contains(replacementCharacter) || value->bytes.contains(replacementCharacter))
-        m_findings.warnOfKey(
-            u"The dump has U+FFFD, which its tool may have written for bytes that are no text, in"
-            " these keys"_s,
+    if (m_options.encoding.isEmpty() &&
+        (name.contains(replacementCharacter) || value->bytes.contains(replacementCharacter)))
+        return m_findings.leaveOut(
+            u"Keys with U+FFFD, which the dump's tool may have written for other bytes, "
+            "are left out; --encoding utf-8 stores them as they are"_s,
             name);
     value->ttl = *ttl;
     record->append(*value);

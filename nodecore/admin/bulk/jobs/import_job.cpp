@@ -12,7 +12,9 @@ ImportJob::ImportJob(const QList<QUrl>& nodes, FileImport file, BulkOptions opti
     , m_file(std::move(file))
     , m_source(m_file.reading.fileName)
     , m_feed(nodes,
-             {.onConflict = m_file.onConflict, .writes = options.isDryRun ? Writes::None : Writes::Real},
+             {.onConflict = m_file.onConflict,
+              .writes = options.isDryRun ? Writes::None : Writes::Real,
+              .acceptsOrdinary = m_file.acceptsOrdinary},
              retries(), m_file.reading)
 {
     connect(&m_source, &ByteSource::bytes, &m_feed, &ImportFeed::take);

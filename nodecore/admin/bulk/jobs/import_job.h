@@ -12,7 +12,8 @@ namespace ringmaster {
 struct FileImport {
     ReadOptions reading; // the file's name may be "-", for the standard input
     OnConflict onConflict = OnConflict::Replace;
-    ImportFeed::Scan scan = {}; // see ImportFeed::checkWholeFileFirst(); not used for a pipe or a dry run
+    bool acceptsOrdinary = false; // see ImportOptions
+    ImportFeed::Scan scan = {};   // see ImportFeed::checkWholeFileFirst(); not used for a pipe or a dry run
 };
 
 class ImportJob : public BulkJob {

@@ -15,7 +15,7 @@ namespace {
 constexpr std::chrono::seconds longestSilence{15};
 constexpr qint64 socketReadBytes = qint64{256} << 10;
 
-QByteArray encodedCommand(std::initializer_list<QByteArrayView> command)
+QByteArray encodedCommand(const QList<QByteArrayView>& command)
 {
     QByteArray bytes;
     bytes.reserve(64);
@@ -85,7 +85,7 @@ void RedisConnection::greet()
     greetWith({"INFO", "ALL"});
 }
 
-void RedisConnection::greetWith(std::initializer_list<QByteArrayView> command)
+void RedisConnection::greetWith(const QList<QByteArrayView>& command)
 {
     ++m_greetings;
     m_socket->write(encodedCommand(command));
@@ -116,7 +116,7 @@ void RedisConnection::takeGreeting(const RedisReply& reply)
         Q_EMIT opened(facts);
 }
 
-void RedisConnection::ask(std::initializer_list<QByteArrayView> command, Done done)
+void RedisConnection::ask(const QList<QByteArrayView>& command, Done done)
 {
     if (m_calls.empty() && m_isOpen)
         m_silence.start();

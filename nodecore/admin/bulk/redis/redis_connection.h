@@ -33,7 +33,7 @@ public:
     // No callback runs afterwards.
     void close();
     // Calls done in the order of the commands, and never before it returns.
-    void ask(std::initializer_list<QByteArrayView> command, Done done);
+    void ask(const QList<QByteArrayView>& command, Done done);
     // While the connection is held, replies wait in the socket.
     void hold(bool isHeld);
 
@@ -48,7 +48,7 @@ private:
     };
 
     void greet();
-    void greetWith(std::initializer_list<QByteArrayView> command);
+    void greetWith(const QList<QByteArrayView>& command);
     void takeGreeting(const RedisReply& reply);
     void readReplies();
     void lose(const QString& why, bool mayPass);

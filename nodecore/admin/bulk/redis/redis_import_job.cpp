@@ -78,7 +78,7 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
              u"The server is a replica that has lost its master, so pruning could delete newer keys. Import from the master."_s}));
-    if (m_request.others == RedisImport::Others::AreDeleted && (!m_facts.hasCommandCounts || m_facts.isShard))
+    if (m_request.others == RedisImport::Others::AreDeleted && (!m_facts.answersInfo || m_facts.isShard))
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
              m_facts.isShard
@@ -86,7 +86,10 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
                  : u"The server does not answer INFO, so it may lack keys that it has evicted or not replicated. Allow INFO, or import without --prune."_s}));
     m_scan = std::make_unique<RedisScan>(
         m_connection,
-        RedisScan::Options{m_request.prefix, limits().maxValueBytes.value_or(usualMaxValueBytes)});
+        RedisScan::Options{.prefix = m_request.prefix,
+                           .maxValueBytes = limits().maxValueBytes.value_or(usualMaxValueBytes),
+                           .fieldsMayExpire = !m_facts.answersInfo ||
+                                              m_facts.fieldTtls.value(m_request.source.database) > 0});
     connect(m_scan.get(), &RedisScan::ready, this, &RedisImportJob::advance);
     connect(m_scan.get(), &RedisScan::refused, this, [this](const QString& why) {
         stopFor(refusalOf(

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 #include <utility>
 
 namespace ringmaster {
@@ -191,7 +192,26 @@ void RedisScan::takeValue(const Sized& key, const RedisReply& value, const Redis
             std::chrono::milliseconds(std::max<qint64>(ttl.number(), 1)));
     Record record{.key = key.name, .values = {}};
     record.append(whole);
+    if (key.kind->type == crdt::Type::Map && m_options.fieldsMayExpire)
+        return endUnlessFieldsExpire(std::move(record), value.words);
     end(Item{.record = std::move(record)});
+}
+
+void RedisScan::endUnlessFieldsExpire(Record record, const QByteArrayList& fieldsAndValues)
+{
+    const QByteArray key = record.key;
+    const QByteArray count = QByteArray::number(fieldsAndValues.size() / 2);
+    QList<QByteArrayView> command{"HTTL", key, "FIELDS", count};
+    for (const QByteArray& field : fieldsAndValues | std::views::stride(2))
+        command.append(field);
+    m_connection.ask(command, [this, record = std::move(record)](const RedisReply& ttls) {
+        const bool isError = ttls.kind == RedisReply::Kind::Error;
+        if (isError && !ttls.first().startsWith("ERR unknown command"))
+            return leaveOut(record.key, sentenceOfError(ttls));
+        if (!isError && ttls.words.count(QByteArray("-1")) < ttls.words.size())
+            return leaveOut(record.key, u"Ringmaster has no TTLs of fields. HPERSIST removes them."_s);
+        end(Item{.record = record});
+    });
 }
 
 void RedisScan::leaveOut(const QByteArray& name, const QString& why)

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Reads the keys of one database of a running Redis as records. It sends SCAN, TYPE, PTTL, and the commands
-// that give the size and the content of a string, a hash or a set. Asynchronous, on one thread.
+// Reads the keys of one database of a running Redis as records. It sends SCAN, TYPE, PTTL, HTTL, and the
+// commands that give the size and the content of a string, a hash or a set. Asynchronous, on one thread.
 //
 // A key that exists throughout is read at least once. Each value is read by one command, so it is whole.
 #pragma once
@@ -18,6 +18,7 @@ public:
     struct Options {
         QByteArray prefix = {};
         qint64 maxValueBytes = 0;
+        bool fieldsMayExpire = false; // a hash with such a field is left out
     };
     struct Item {
         Record record;           // its key is the name in Redis
@@ -51,6 +52,7 @@ private:
     void queue(Sized key);
     void askValue(const Sized& key);
     void takeValue(const Sized& key, const RedisReply& value, const RedisReply& ttl);
+    void endUnlessFieldsExpire(Record record, const QByteArrayList& fieldsAndValues);
     void leaveOut(const QByteArray& name, const QString& why);
     void end(std::optional<Item> item);
 

@@ -48,7 +48,7 @@ QByteArrayList servedRedisCommands()
 RedisServerFacts RedisServerFacts::from(const QByteArray& info)
 {
     constexpr QByteArrayView commandPrefix = "cmdstat_";
-    RedisServerFacts facts;
+    RedisServerFacts facts{.answersInfo = !info.isEmpty()};
     QMap<QByteArray, qint64> lacking;
     for (const QByteArray& line : info.split('\n')) {
         const QByteArray name = line.left(line.indexOf(':'));
@@ -68,7 +68,6 @@ RedisServerFacts RedisServerFacts::from(const QByteArray& info)
             facts.fieldTtls[database] =
                 countIn(value, "subexpiry") + countIn(value, "keys_with_volatile_items");
         } else if (name.startsWith(commandPrefix)) {
-            facts.hasCommandCounts = true;
             const QByteArray command = name.mid(commandPrefix.size()).split('|').first().toLower();
             if (!isAmong(servedCommands, command) && !isAmong(operatorsCommands, command))
                 lacking[command] += countIn(value, "calls");
@@ -92,17 +91,13 @@ QStringList RedisServerFacts::warningsFor(int database) const
         sentences.append(
             u"Since its start, the server has run commands that Ringmaster lacks (with the number of calls): %1."_s
                 .arg(commands.join(u", "_s)));
-    if (!hasCommandCounts)
+    if (!answersInfo)
         sentences.append(
-            u"The server does not answer INFO, so its commands, its other databases and the TTLs of its fields are unknown."_s);
+            u"The server does not answer INFO, so its commands and its other databases are unknown."_s);
     if (isCutOffReplica)
         sentences.append(u"The server is a replica that has lost its master, so its data may be old."_s);
     if (isShard)
         sentences.append(u"The server is one shard of a Redis Cluster. Import from each of its masters."_s);
-    if (const qint64 hashes = fieldTtls.value(database); hashes > 0)
-        sentences.append(
-            u"Fields do not expire by themselves in Ringmaster. Hashes whose fields lose a TTL: %1."_s.arg(
-                hashes));
     QStringList others;
     for (auto other = keys.cbegin(); other != keys.cend(); ++other) {
         if (other.key() != database && other.value() > 0)

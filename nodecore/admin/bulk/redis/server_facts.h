@@ -20,7 +20,7 @@ struct RedisServerFacts {
     qint64 evictedKeys = 0;           // since its start
     QMap<int, qint64> keys = {};      // by database
     QMap<int, qint64> fieldTtls = {}; // hashes with them, by database
-    bool hasCommandCounts = false;
+    bool answersInfo = false;
     QList<Command> lackingCommands = {}; // that its clients have sent; the most frequent first
 
     // info: the reply to INFO ALL; empty if the server has refused that.

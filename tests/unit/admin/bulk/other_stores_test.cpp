@@ -230,18 +230,29 @@ private Q_SLOTS:
         QCOMPARE(readingOf(file, {.format = RecordFormat::RedisJson, .ttl = u"none"_s}).records, "a=x|");
     }
 
+    void siblingsExpireAsSingleValuesDo()
+    {
+        const QByteArray siblings =
+            R"({"key":"a","values":[{"value":"v","ttl_s":9,"expires_ms":1500000000000}]})";
+        QCOMPARE(readingOf(siblings, {}).records, "");
+        QCOMPARE(readingOf(siblings, {.ttl = u"ttl_s"_s}).records, "a=v@9|");
+        QCOMPARE(readingOf(siblings, {.ttl = u"none"_s}).records, "a=v|");
+    }
+
     void whatADumpLosesIsNamed()
     {
         const Reading reading = readingOf(
             R"({"q":{"type":"list","value":["x"]},"r":{"type":"list","value":["x"]},
                 "z":{"type":"zset","value":[[1,"a"]]},"b":{"type":"string","value":"\ufffd"}})",
             redisJson);
-        QCOMPARE(reading.records, "b=\xef\xbf\xbd|");
+        QCOMPARE(reading.records, "");
+        const ReadOptions asItIs{.format = RecordFormat::RedisJson, .encoding = u"utf-8"_s};
+        QCOMPARE(readingOf(R"({"b":{"type":"string","value":"\ufffd"}})", asItIs).records, "b=\xef\xbf\xbd|");
         QCOMPARE(reading.findings.expired, 0);
         const QStringList warnings = reading.findings.warnings();
-        QCOMPARE(warnings.value(0), uR"(Lists are left out: "q" and 1 more.)"_s);
-        QCOMPARE(warnings.value(1), uR"(Sorted sets are left out: "z".)"_s);
-        QVERIFY(warnings.value(2).contains(u"U+FFFD"));
+        QCOMPARE(warnings.value(1), uR"(Lists are left out: "q" and 1 more.)"_s);
+        QCOMPARE(warnings.value(2), uR"(Sorted sets are left out: "z".)"_s);
+        QVERIFY(warnings.value(0).contains(u"U+FFFD"));
         const QByteArray fieldTtls =
             R"([{"key":"h","type":"hash","hash":{"otp":"1"},"expire":{"otp":1700000000000}}])";
         QVERIFY(reading.findings.isIncomplete && readingOf(fieldTtls, redisJson).findings.isIncomplete);

@@ -89,9 +89,9 @@ private Q_SLOTS:
             "# Server\r\ncluster_enabled:1\r\ncmdstat_get:calls=9,usec=1\r\ncmdstat_lpush:calls=2,usec=1\r\n"
             "cmdstat_xinfo|stream:calls=2\r\ncmdstat_xinfo|groups:calls=3\r\ncmdstat_psync:calls=1\r\n"
             "db0:keys=5,expires=0,subexpiry=4\r\ndb3:keys=1,expires=0\r\n");
+        QCOMPARE(facts.fieldTtls.value(0), 4);
         const QString said = facts.warningsFor(0).join(u' ');
-        for (const QString& part :
-             {u": XINFO (5), LPUSH (2)."_s, u"one shard"_s, u"lose a TTL: 4."_s, u"address with /3."_s})
+        for (const QString& part : {u": XINFO (5), LPUSH (2)."_s, u"one shard"_s, u"address with /3."_s})
             QVERIFY2(said.contains(part), qPrintable(said));
     }
 };
