@@ -8,6 +8,7 @@
 // majority decides, and the coordinator only does what comes before and after the decision.
 #include "nodecore/engine/request/coordinator.h"
 #include "nodecore/engine/request/coordinator_choice.h"
+#include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
 namespace ringmaster {
@@ -66,6 +67,14 @@ std::optional<RequestFailure> whyQuorumFails(const OperationPorts& ports, const 
         return std::nullopt;
     return quorumNotMet(tally, static_cast<int>(primariesOf(ports, write.key).size()), ports.peers,
                         RequestEffect::NothingWritten);
+}
+
+// False for the answer to a retry whose version has been replaced since: that set is made up for the client.
+bool isDecidedState(const SiblingSet& answer)
+{
+    return std::ranges::any_of(answer.allSiblings(), [](const Sibling& version) {
+        return metadataField(version.metadata, metadata_tag::lineage).has_value();
+    });
 }
 
 // False if the write also needs hints, the owners in the next ring, or a larger quorum.
@@ -158,7 +167,7 @@ void Coordinator::decide(PendingWrite&& write, const WriteStep& propose)
         .key = request.key, .content = {}, .context = {}, .options = request.options, .trace = request.trace};
     write.done = [this, copy, time = write.time,
                   done = std::move(write.done)](RequestResult<PutResponse> chosen) {
-        if (!chosen || isMajorityEnough(m_ports, copy))
+        if (!chosen || isMajorityEnough(m_ports, copy) || !isDecidedState(chosen->siblings))
             return done(std::move(chosen));
         const auto spread = [done](RequestResult<PutResponse> result) {
             if (!result)

@@ -8,6 +8,7 @@
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/engine/version/seen.h"
 #include "nodecore/engine/version/sole_value.h"
+#include "nodecore/engine/version/strict_prefixes.h"
 
 #include <algorithm>
 
@@ -333,6 +334,8 @@ void DotMinter::confirm(std::optional<NodeId> owner, const Key& key, MintedWrite
             failure(ErrorCode::Damaged,
                     QStringLiteral("This node's copy of the key is damaged and is being repaired. The write "
                                    "may exist; try again.")));
+    if (isMajorityActor(earlier.dot.actor)) // its majority may have been without this node
+        held->set.merge(earlier.set);
     if (!held->set.context().covers(earlier.dot))
         return done(failure(ErrorCode::Conflict,
                             QStringLiteral("An earlier attempt made this write, which has been replaced and "

@@ -431,6 +431,24 @@ private Q_SLOTS:
         QCOMPARE(site.last(), QByteArrayList{"bob"});
     }
 
+    void aRetryOfAConditionSucceedsAtALeaderThatHasMissedIt()
+    {
+        Site site;
+        PutRequest write = setIfAbsent("ann");
+        write.idempotencyId = "one";
+        site.cut(0, 1);
+        site.cut(0, 2);
+        QVERIFY(runUntilReaches(site.cluster, site.walk[1], 2));
+        const Dot first = site.put(1, write).value().dot;
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 1));
+        site.cluster.crash(site.walk[1]);
+        site.cluster.network().healAll();
+        QVERIFY(runUntilReaches(site.cluster, site.walk[0], 2));
+        const RequestResult<PutResponse> again = site.put(0, write);
+        QVERIFY2(again, qPrintable(again ? QString() : again.error().error.message));
+        QCOMPARE(again->dot, first);
+    }
+
     void aMajorityDecidesUpdatesOfASet()
     {
         Site site;

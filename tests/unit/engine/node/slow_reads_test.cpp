@@ -24,7 +24,7 @@ struct HeldDisk {
 
 void readSomething(StoreReader& reader)
 {
-    (void)reader.durableObject({}, keyOf("k"));
+    std::ignore = reader.durableObject({}, keyOf("k"));
 }
 
 const std::map<char, wire::Message> messages{
