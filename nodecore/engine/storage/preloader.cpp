@@ -62,7 +62,7 @@ void rehearseRun(StoreReader& reader, const ObjectCursor& from, const SlotRun& r
 
 void Preloader::scan(const PrefixScan& wanted, std::function<void(Result<ObjectPage>)> done) const
 {
-    load([wanted](StoreReader& reader) { (void)reader.scanPrefix(wanted); },
+    load([wanted](StoreReader& reader) { std::ignore = reader.scanPrefix(wanted); },
          [this, wanted, done = std::move(done)] { done(m_store.scanPrefix(wanted)); });
 }
 

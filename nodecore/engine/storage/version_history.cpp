@@ -5,6 +5,8 @@
 #include "nodecore/engine/storage/history_index.h"
 #include "nodecore/engine/version/crdt/past.h"
 #include "nodecore/engine/version/crdt/unknown_expiry.h"
+#include "nodecore/engine/version/expiry.h"
+#include "nodecore/engine/version/metadata.h"
 
 #include <algorithm>
 #include <set>
@@ -129,6 +131,17 @@ struct Eviction {
     }
 };
 
+// An entry has no room for a renewal, so the version counts as written then, with the TTL of then.
+void applyRenewal(const Key& key, Sibling& version)
+{
+    if (version.renewal.stamp == 0)
+        return;
+    version.written = version.renewal.at;
+    version.metadata =
+        withTtl(withoutMetadataField(version.metadata, metadata_tag::ttl), version.renewal.ttl);
+    version.checksum = checksumOf(key, version);
+}
+
 // A join comes after its parts, so that the limits remove it last.
 std::vector<Sibling> rememberedStates(const Key& key, std::vector<Sibling> superseded,
                                       std::vector<Sibling> before, WallTime now)
@@ -175,6 +188,8 @@ qsizetype VersionHistory::keep(WriteBatch& batch, const Key& key, const std::vec
                std::none_of(present.begin(), present.end(),
                             [&](const Sibling& other) { return other.dot == version.dot; });
     });
+    for (Sibling& version : superseded)
+        applyRenewal(key, version);
     if (after.hasStates()) {
         superseded = rememberedStates(key, std::move(superseded), before, m_clock.wallNow());
         std::erase_if(superseded, [this](const Sibling& join) { return join.value.size() > m_limits.bytes; });

@@ -4,6 +4,7 @@
 import sys
 import unittest
 
+from resp import Resp
 from usage import ROOT, Node, Usage
 
 CLIENTS = ROOT / "resources/clients"
@@ -34,6 +35,17 @@ class KeptExpiry(Usage):
                 script = ["node", "--input-type=module", "-e", UPDATE_IN_JAVASCRIPT, CLIENTS / "javascript/ring_client.mjs"]
                 self.assertEqual(self.box.spawn([*script, node.url, key], self.box.folder / "js.log").wait(60), 0)
                 self.assertEqual(self.expiries(node, key), [end])
+
+    def test_an_undo_gives_a_value_the_ttl_of_its_last_renewal(self) -> None:
+        node = self.cluster("--history", 4)[0]
+        redis = Resp(self.box, node.redis)
+        redis.pipeline([("SET", "kept", "v", "EX", 900), ("PERSIST", "kept"), ("SET", "login", "v"), ("EXPIRE", "login", 600)])
+        for key in "kept", "login":
+            node.read(key.encode(), "?r=3")
+            redis("DEL", key)
+            self.box.ctl("undo", key, "--yes")
+        self.assertEqual(redis("TTL", "kept"), -1)
+        self.assertIn(redis("TTL", "login"), range(500, 601))
 
     def test_an_update_keeps_a_write_that_it_has_not_seen(self) -> None:
         node = self.cluster()[0]
