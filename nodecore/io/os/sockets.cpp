@@ -103,7 +103,7 @@ std::optional<uid_t> userAtOtherEnd(int socket)
 void resetConnection(int socket)
 {
     const sockaddr none{.sa_family = AF_UNSPEC, .sa_data = {}};
-    (void)::connect(socket, &none, sizeof(none));
+    std::ignore = ::connect(socket, &none, sizeof(none));
 }
 
 bool claimName(const QByteArray& name)

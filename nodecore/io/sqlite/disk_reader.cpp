@@ -128,7 +128,8 @@ void DiskReader::restartFilter(const std::vector<SlotSummary>& slots)
 void DiskReader::shrinkPageCache()
 {
     constexpr int pages = 48;
-    (void)m_connection.execute(QStringLiteral("PRAGMA cache_size=%1").arg(pages)); // any size is correct
+    std::ignore =
+        m_connection.execute(QStringLiteral("PRAGMA cache_size=%1").arg(pages)); // any size is correct
 }
 
 StoreCounters DiskReader::counters() const

@@ -22,8 +22,10 @@ void makePrivate(const QString& directory)
         all);
     if (own.size() == folder.entryList(all).size())
         keepFromOthers(directory);
-    for (const QString& name : own)
-        keepFromOthers(folder.filePath(name));
+    for (const QString& name : own) {
+        if (!name.startsWith(QStringLiteral("store.id"))) // it would look like a copy, and is renewed anyway
+            keepFromOthers(folder.filePath(name));
+    }
 }
 
 Result<void> makeFolder(const QString& directory)

@@ -35,7 +35,7 @@ KeyedReader* SideReader::keyedTable()
     if (!connection)
         return nullptr;
     Connection& shared = **connection;
-    (void)shared.execute(QStringLiteral("PRAGMA cache_size=128")); // pages; any size is correct
+    std::ignore = shared.execute(QStringLiteral("PRAGMA cache_size=128")); // pages; any size is correct
     m_rows = KeyedReader::on(std::move(*connection)).value_or(nullptr);
     if (m_rows)
         m_blobs.emplace(shared);
@@ -61,7 +61,7 @@ std::optional<LoadedRange> SideReader::read(const RangeLoad& load)
     if (load.range.side)
         return readSide(load.range);
     LoadedRange loaded;
-    (void)m_source.manifest->read(load.range.last, [&](const segments::Manifest& manifest) {
+    std::ignore = m_source.manifest->read(load.range.last, [&](const segments::Manifest& manifest) {
         loaded = {.range = load.range};
         return scan(manifest, load, loaded);
     });

@@ -83,8 +83,8 @@ class OwnFiles(Usage):
             path.chmod(0o755)
         node.options.remove("--first-start")
         found([node])
-        self.assertEqual([path.name for path in [node.data, *node.data.iterdir()] if not is_private(path)],
-                         [node.data.name, "notes"])
+        self.assertEqual([path.name for path in [node.data, *node.data.iterdir()]
+                          if not is_private(path) and "store.id" not in path.name], [node.data.name, "notes"])
 
 
 if __name__ == "__main__":

@@ -203,7 +203,7 @@ Result<void> ClusterFile::write(const QString& folder) const
         object.insert(u"avro_base_port"_s, avroBasePort);
     if (!zones.isEmpty())
         object.insert(u"zones"_s, QJsonArray::fromStringList(zones));
-    return writeDurably(pathIn(folder), QJsonDocument(object).toJson());
+    return writeDurably(pathIn(folder), QJsonDocument(object).toJson(), Readers::OwnerOnly);
 }
 
 } // namespace ringmaster

@@ -160,7 +160,7 @@ Result<RebuiltStore> rebuildStore(const SqliteStoreOptions& options, const Rebui
 {
     return buildCopy(options, rules).and_then([&options](RebuiltStore rebuilt) {
         return setStoreAside(options.directory).transform([&rebuilt](const QString& folder) {
-            (void)markAsRebuilt(folder); // without the mark, ringctl status names the folder
+            std::ignore = markAsRebuilt(folder); // without the mark, ringctl status names the folder
             rebuilt.setAsideFolder = folder;
             return rebuilt;
         });
