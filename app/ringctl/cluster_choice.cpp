@@ -116,9 +116,9 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
 {
     if (in.isSet(u"dir"_s)) {
         in.folder = clusterFolderNamed(in.value(u"dir"_s));
-        // For "cluster set" a local folder is only the file to update, if the nodes are named otherwise.
+        // For "cluster set" a local folder is only the file to update, if --url names the nodes.
         const bool isOptional = command.name == u"cluster set" && !ClusterRecord::isIn(in.folder) &&
-                                (in.nodesGiven || !QFile::exists(ClusterFile::pathIn(in.folder)));
+                                (in.isSet(u"url"_s) || !QFile::exists(ClusterFile::pathIn(in.folder)));
         const bool needsNodes =
             asksNodes(command, in) || (command.name == u"scenario run" && ClusterRecord::isIn(in.folder));
         return needsNodes && !isOptional ? chooseNodesByFolder(in) : Result<void>();

@@ -47,7 +47,7 @@ class LocalJobs(Usage):
         other = self.start(self.box.folder / "other", "--nodes", 1)
         variable = {"RINGCTL_URL": self.nodes(other)["n1"]["url"]}
         self.assertIn(variable["RINGCTL_URL"], self.said(0, "cluster", "status", **variable))
-        self.said(0, "cluster", "configure", "--set", "history=1", "--yes", **variable)
+        self.said(0, "cluster", "configure", "--set", "history=1", "--yes", "--force", **variable)
         self.assertEqual(["history" in self.command_lines(folder)[0] for folder in (default, other)], [False, True])
         self.said(0, "cluster", "stop", **variable)
         self.assertIn('"ringctl cluster start"', self.said(5, "get", "k", **variable))

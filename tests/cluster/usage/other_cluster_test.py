@@ -12,7 +12,7 @@ COMMANDS = """
     put k w --replace; delete k; undo k --yes; import in.tsv; resolve --rule newest --prefix k --yes; backup saved
     delete --prefix k --yes --receipt receipt; undo --receipt receipt --yes; restore saved --replace --yes
     counter add c 1; set add s a; set remove s a; map set m a b; map add m n 1; map remove m a
-    strict add lock/; incr lock/n; lock lock/l -- true; strict remove lock/ --yes; index add i/; index remove i/ --yes
+    strict add lock/; incr lock/n; lock lock/l -- true; strict remove lock/; index add i/; index remove i/
     redis databases off --yes; alerts quiet 1m; repair; scrub; bench --seconds 1
     fault delay n1 n2 5; fault loss n1 n2 0; fault cut n1 n2; fault heal n1 n2; fault disk n1 slow; fault clear
     cluster set --read-quorum 1 --yes; cluster move n2 --at 100,30000 --yes; cluster rebalance --yes; cluster finalize --yes
@@ -38,7 +38,7 @@ class OtherCluster(Usage):
         return ([(node["state"], Path(f"/proc/{node['pid']}/cmdline").read_text(), node["pid"]) for node in nodes],
                 (folder / "cluster.json").read_text(), self.box.ctl("export", "-", "--dir", folder),
                 self.box.ctl("get", "k", "--context-only", "--dir", folder),
-                [self.report(folder, command) for command in ("ring", "strict list", "index list", "fault show", "redis databases")])
+                [self.report(folder, each) for each in ("ring", "strict list", "index list", "fault show", "redis databases")])
 
     def check(self, choice):
         """choice: makes the options and the variables that name a cluster from its folder, its address and the other address."""
