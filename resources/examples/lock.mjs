@@ -54,7 +54,7 @@ class Lease {
             await this.#client.delete(this.key, this.#context);
         } catch (error) {
             if (error.status !== 412) throw error;
-            throw new Error("The lease has ended before the command. Another client may have held the lock meanwhile.");
+            throw new Error("The lease has ended before the command. Another client may have held the lock meanwhile.", { cause: error });
         }
     }
 

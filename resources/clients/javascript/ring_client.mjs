@@ -446,7 +446,8 @@ export class Client {
         const body = isGiven(options.body) ? bodyOf(options.body)[0] : undefined;
         const writes = method !== "GET";
         const hasId = Object.keys(options.headers ?? {}).some((name) => name.toLowerCase() === "idempotency-key");
-        const headers = { ...options.headers, ...(writes && !hasId && { "Idempotency-Key": randomUUID() }) };
+        const takesId = writes && !path.startsWith("ttl/") && !isGiven(options.keep_ttl);
+        const headers = { ...options.headers, ...(takesId && !hasId && { "Idempotency-Key": randomUUID() }) };
         let failure;
         for await (const node of this.#attempts()) {
             const [status, answer] = await this.#ask(node, method, path, { ...options, body, headers });

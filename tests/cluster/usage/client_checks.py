@@ -2,6 +2,7 @@
 """Checks of the Python client, which examples_test.py runs by name. client_checks.mjs has the same ones."""
 
 import json
+import pickle
 import sys
 import threading
 import unittest
@@ -40,7 +41,7 @@ def batches():
     equal((dict(zip(both.values, both.content_types)), absent.values), ({b"": "a/b", b"2": None}, []))
     with check.assertRaises(BatchError) as raised:
         client.batch({"op": "put", "key": key, "value": "é", "if_none_match": "*"} for key in ("py/b", "py/a"))
-    written, refused = raised.exception.results
+    written, refused = pickle.loads(pickle.dumps(raised.exception)).results  # as between the processes of a pool
     equal((refused.status, client.get("py/b").values[0]), (412, "é".encode()))
     client.batch([{"op": "delete", "key": "py/b", "context": written.context}])
     equal(client.get("py/b").values, [])

@@ -38,6 +38,9 @@ class RingError(Exception):
         super().__init__(json.dumps(answer | {"may_exist": may_exist}, separators=(",", ":")))
         self.status, self.answer, self.may_exist = status, answer, may_exist
 
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.status, self.answer, self.may_exist)
+
 
 def bytes_in(answer: dict[str, Any], name: str) -> bytes:
     return str(answer[name]).encode() if name in answer else base64.b64decode(answer[f"{name}_base64"])
@@ -57,7 +60,8 @@ class State:
     def value(self) -> bytes | None:
         """Raises a RingError with the status 409 if the values differ: the context would replace those not shown."""
         if len(set(self.values)) > 1:
-            raise RingError(409, {"error": "conflict", "message": "The key has siblings. Merge its values, as update does."}, False)
+            message = "The key has siblings. Merge its values, as update does."
+            raise RingError(409, {"error": "conflict", "message": message}, False)
         return self.values[0] if self.values else None
 
     @property
@@ -78,6 +82,9 @@ class BatchError(RingError):
         first = next(each for each in results if isinstance(each, RingError))
         super().__init__(first.status, first.answer, first.may_exist)
         self.results = results
+
+    def __reduce__(self) -> tuple[Any, ...]:
+        return type(self), (self.results,)
 
 
 def state_in(answer: dict[str, Any]) -> State:
@@ -529,7 +536,8 @@ class Client:
         body = None if body is None else _body(body)[0]
         given = {name: _parameter(name, value) for name, value in parameters.items() if value is not None}
         headers = headers or {}
-        if method != "GET" and "idempotency-key" not in map(str.lower, headers):
+        takes_id = method != "GET" and not path.startswith("ttl/") and "keep_ttl" not in given
+        if takes_id and "idempotency-key" not in map(str.lower, headers):
             headers = headers | {"Idempotency-Key": uuid.uuid4().hex}
         failure = None
         for node in self._attempts():
