@@ -67,7 +67,9 @@ class Portable(unittest.TestCase):
         lists = "".join(file.read_text() for file in (self.bundle / "licences").glob("*libraries.txt"))
         packages = dict(re.findall(r"(?m)^(lib/\S+): (\S+) \S+ \(source: ", lists))
         libraries = {f"lib/{file.name}" for file in (self.bundle / "lib").iterdir() if not file.is_symlink()}
-        self.assertEqual(set(packages), libraries)
+        of_gcc = set(re.findall(r"(?m)^(lib/lib(?:stdc\+\+|gcc_s|gomp)\.\S+): ", lists))  # GCC 16 may be of no package
+        self.assertEqual(set(packages) | of_gcc, libraries)
+        self.assertTrue((self.bundle / "licences/libstdc++6.txt").exists())
         self.assertEqual([name for name in packages.values() if not (self.bundle / f"licences/{name}.txt").exists()], [])
         self.assertTrue((self.bundle / "doc/manual/start.md").exists())
 
