@@ -153,7 +153,7 @@ struct ClientOptions {
     bool needsContentTypes = false;
 };
 
-// One read or write of a batch; the last four are only for writes.
+// One read or write of a batch; all but the first two are only for writes.
 struct ClientBatchEntry {
     RequestTrace::Kind op = RequestTrace::Kind::Get;
     Key key;
@@ -161,6 +161,7 @@ struct ClientBatchEntry {
     QByteArray ringContext = {};
     QByteArray idempotencyId = {}; // see ClientOptions
     bool ifUnchanged = false;      // see ClientOptions
+    bool overwrites = false;       // see ClientOptions
 };
 
 class NodeClient : public QObject {

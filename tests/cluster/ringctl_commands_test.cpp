@@ -203,13 +203,10 @@ void RingctlCommandsTest::anImportTriesTheSameWriteAgain()
     QVERIFY2(result.exitCode == 0, result.errors.constData());
     const QList<FakeRequest>& requests = store.node.requests();
     QCOMPARE(requests.first().method, QByteArray("GET"));
-    const QList<FakeRequest> writes = requests.mid(1, 3);
-    for (const FakeRequest& write : writes) {
-        QCOMPARE(write.method, QByteArray("PUT"));
-        QCOMPARE(write.headers.value("x-ring-context"), QByteArray("ctx-1"));
-        QCOMPARE(write.headers.value("idempotency-key"), writes.first().headers.value("idempotency-key"));
-    }
-    QVERIFY(writes.at(1).headers.value("idempotency-key").size() > 16);
+    for (const FakeRequest& refusedOrLost : requests.mid(1, 2))
+        QVERIFY(refusedOrLost.query.contains("overwrite=true"));
+    QCOMPARE(requests.at(3).headers.value("if-match"), QByteArray("\"ctx-1\""));
+    QVERIFY(requests.at(3).headers.value("idempotency-key").size() > 16);
 }
 
 void RingctlCommandsTest::anImportThatWroteOneValueTwiceMakesItOne()

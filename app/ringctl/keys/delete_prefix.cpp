@@ -61,6 +61,8 @@ bool holdsOtherLines(const QString& path)
 // A receipt holds no values, so an undo needs a history on some replica of each key.
 Result<void> checkIsUndoable(const Invocation& in)
 {
+    if (const QString path = in.value(u"receipt"_s); path == u"-" || path == u"/dev/null")
+        return failure(ErrorCode::Malformed, u"--receipt needs the name of a file. Nothing was deleted."_s);
     const ClientResult<ClusterSnapshot> cluster = snapshotOf(in);
     const ClientResult<Members> members = membersToAsk(in);
     if (!cluster || !members)

@@ -57,7 +57,9 @@ public:
         if (m_job.feed().findings().refusal)
             return ExitCode::Usage;
         endIfCancelled(report);
-        if (report.problem || (report.failed == 0 && m_job.feed().findings().isIncomplete))
+        const bool isUnfinished =
+            m_job.feed().findings().isIncomplete || m_job.feed().importer().uncertain() > 0;
+        if (report.problem || (report.failed == 0 && isUnfinished))
             return ExitCode::Failed;
         return report.failed > 0 ? m_codeOfFailures : ExitCode::Ok;
     }
@@ -135,13 +137,9 @@ private:
             note(u"ringctl: %1\n  The import stopped; %2.%3"_s.arg(problem, stateOfEarlierRecords(),
                                                                    advice()));
         if (const qint64 uncertain = m_job.feed().importer().uncertain(); uncertain > 0)
-            note(u"ringctl: A node failed during the import and is not back. It may hold a second copy, with "
-                 u"the "
-                 "same value, of %1.\n  %2"_s.arg(
-                     counted(uncertain, u"key"_s),
-                     m_in.value(u"on-conflict"_s) == "replace"_L1
-                         ? u"Import the file again when it is back: this leaves one."_s
-                         : u"\"ringctl conflicts\" shows them when it is back."_s));
+            note(
+                u"ringctl: A node failed during the import, so %1 with siblings may have one of them twice, which would also outlast a delete. Import the file again when all nodes are up."_s
+                    .arg(counted(uncertain, u"key"_s)));
         QString line = u"imported %1 in %2 s"_s.arg(counted(report.done, u"key"_s), m_run.secondsText());
         if (report.skipped > 0)
             line += u", skipped %1 existing"_s.arg(report.skipped);

@@ -28,7 +28,7 @@ QList<QCommandLineOption> readingOptions()
         {u"base64"_s, u"What to decode from base64, as in exports of Consul (values) and etcd (both)."_s,
          u"none|values|keys|both"_s},
         {u"ordinary"_s, u"Write keys that were exported as strict also where they are ordinary."_s},
-        {u"plain"_s, u"Detect no separator, quotes, spaces or header."_s}};
+        {u"plain"_s, u"Take the bytes as they are: detect no separator, quotes, spaces or header."_s}};
 }
 
 Result<ReadOptions> readOptionsOf(const Invocation& in)

@@ -63,7 +63,7 @@ ExitCode codeOfUndo(const UndoJob& job)
 {
     if (job.options().isDryRun && !job.report().isCancelled)
         return ExitCode::Ok;
-    if (job.mayBeRepeated())
+    if (job.mayBeRepeated() || job.mayHaveDoubled())
         return ExitCode::Failed;
     return job.report().failed > 0 ? ExitCode::Conflict : ExitCode::Ok;
 }

@@ -99,7 +99,8 @@ void BulkLoader::readContexts(Target& node, const ChunkPtr& chunk)
                      results[i].outcome == BulkResult::Outcome::Absent)
                 (*chunk)[i].context = std::move(results[i].context);
         }
-        writeValues(node, chunk, answer.stamp);
+        // Only a condition keeps a write from replacing what another client has written since the read.
+        m_options.onConflict == OnConflict::Skip ? m_ended(*chunk) : writeValues(node, chunk, answer.stamp);
     });
 }
 
@@ -132,7 +133,8 @@ void BulkLoader::writeValues(Target& node, const ChunkPtr& chunk, const QByteArr
 void BulkLoader::post(Target& node, Call call, const BulkRequest& bulk, std::function<void(BulkAnswer)> done)
 {
     const bool isWrite = call == Call::Values;
-    const ClientOptions options = isWrite ? optionsWithoutSiblings() : ClientOptions();
+    ClientOptions options = isWrite ? optionsWithoutSiblings() : ClientOptions();
+    options.overwrites = m_options.onConflict == OnConflict::Replace;
     const NodeRequest request{.method = "POST",
                               .target = (isWrite ? route::bulkValues : route::bulkContexts).data() +
                                         queryOf(options, isWrite),

@@ -90,7 +90,7 @@ void CsvScanner::take(char c)
     case State::ReturnAfterQuoted:
         if (m_dialect.endsLine(c))
             endRecord();
-        else
+        else if (c != '\r')
             fail(QStringLiteral("a quoted field has text after its closing quote"));
         return;
     case State::Over:
@@ -114,8 +114,9 @@ void CsvScanner::endField()
 
 void CsvScanner::endRecord()
 {
-    // Lines may end with \r\n. Inside quotes \r belongs to the field.
-    if (m_state == State::Plain && m_field.endsWith('\r'))
+    // Lines may end with \r\n, or with \r\r\n if Windows has converted that again. Inside quotes \r belongs
+    // to the field.
+    while (m_state == State::Plain && m_field.endsWith('\r'))
         m_field.chop(1);
     endField();
     if (m_fields.size() == 1 && !m_anyQuoted && m_fields.first().trimmed().isEmpty())

@@ -10,13 +10,8 @@ namespace {
 constexpr int mostAtWork = 32;
 constexpr std::chrono::milliseconds pauseBetweenTries{500};
 constexpr int readTimeoutMs = 2000;
-
-// True if the key has more siblings than the record has values, and all of them are the record's.
-bool isDoubled(const ClientValue& stored, const Record& record)
-{
-    return stored.siblings.size() > record.values.size() && stored.siblingsLeft == 0 &&
-           showsOnlyValuesOf(stored, record);
-}
+// The second copy of a sole value does no harm, so it is not worth a long wait.
+constexpr std::chrono::milliseconds patienceForSoleValue{10000};
 
 } // namespace
 
@@ -43,12 +38,19 @@ void DoubledRecords::merge(const Record& record, std::function<void()> done)
         m_pause.start(0); // not at once: done must not run before this function has returned
 }
 
+bool DoubledRecords::isOverdue(const Job& job) const
+{
+    const auto patience =
+        job.record.values.size() > 1 ? m_patience : std::min(m_patience, patienceForSoleValue);
+    return job.clock.elapsed() >= patience.count();
+}
+
 void DoubledRecords::beginWaiting()
 {
-    while (m_isAwaiting && !m_waiting.empty() && m_waiting.front()->clock.elapsed() >= m_patience.count()) {
+    while (m_isAwaiting && !m_waiting.empty() && isOverdue(*m_waiting.front())) {
         const JobPtr late = m_waiting.front();
         m_waiting.pop_front();
-        ++m_uncertain;
+        m_uncertain += late->record.values.size() > 1 ? 1 : 0;
         late->done();
     }
     while (!m_waiting.empty() && m_atWork < (m_isAwaiting ? 1 : mostAtWork)) {
@@ -81,23 +83,27 @@ void DoubledRecords::wasRead(const JobPtr& job, const ClientValue& value, int as
         return read(job);
     }
     m_isAwaiting = false;
-    if (!isDoubled(value, job->record))
+    const qsizetype values = job->record.values.size();
+    const bool isAmiss =
+        value.siblings.size() > values || (job->mayLackValues && value.siblings.size() < values);
+    if (!isAmiss || value.siblingsLeft > 0 || !showsOnlyValuesOf(value, job->record))
         return finish(job);
-    if (job->record.values.size() == 1)
-        return writeOnce(job, value.context);
-    ++m_uncertain;
-    finish(job);
+    job->mayLackValues = true;
+    rewrite(job, values, value.context);
 }
 
-// Conditional, because another client may have deleted the value since the read.
-void DoubledRecords::writeOnce(const JobPtr& job, const QByteArray& ringContext)
+// The first write has a condition, because another client may have deleted the key since the read. The record
+// lists its latest value first.
+void DoubledRecords::rewrite(const JobPtr& job, qsizetype left, const QByteArray& ringContext)
 {
+    if (left == 0)
+        return read(job); // another copy may have come to light
     ClientOptions options = m_writing;
-    options.ifUnchanged = true;
-    m_client.put(*Key::fromBytes(job->record.key), job->record.whole(0), ringContext, options, this,
-                 [this, job](const ClientResult<ClientValue>& written) {
+    options.ifUnchanged = left == job->record.values.size();
+    m_client.put(*Key::fromBytes(job->record.key), job->record.whole(left - 1), ringContext, options, this,
+                 [this, job, left](const ClientResult<ClientValue>& written) {
                      if (written)
-                         read(job); // another copy may have come to light
+                         rewrite(job, left - 1, {});
                      else
                          postpone(job); // it may have been written, or the key has changed: look again
                  });

@@ -3,9 +3,8 @@
 //
 // If a node fails during a write, nobody knows whether it has stored the value, so the write is repeated.
 // When the node returns, the key may have two siblings with the same value. This class reads such a key from
-// all its replicas, and replaces equal siblings by one. While a replica does not answer, it waits, but not
-// for ever. Siblings with other values are left alone, and so are records with several values: replacing them
-// takes several writes, and one of them could fail.
+// all its replicas, and writes the record anew if a value is there twice. While a replica does not answer, it
+// waits, but not for ever. A key with other values is left alone.
 #pragma once
 
 #include "nodecore/admin/bulk/format.h"
@@ -31,7 +30,8 @@ public:
     // it is stored once, or when the patience is over.
     void merge(const Record& record, std::function<void()> done);
 
-    // Records that may be stored twice: a replica did not answer in time, or they have several values.
+    // Records with several values, of which one may be stored twice, or be missing. The second copy of a sole
+    // value is an earlier overwrite, which no reader takes.
     qint64 uncertain() const { return m_uncertain; }
 
 private:
@@ -39,13 +39,15 @@ private:
         Record record;
         std::function<void()> done;
         QElapsedTimer clock;
+        bool mayLackValues = false; // a rewrite has begun
     };
     using JobPtr = std::shared_ptr<Job>;
 
     void beginWaiting();
     void read(const JobPtr& job);
     void wasRead(const JobPtr& job, const ClientValue& value, int asked);
-    void writeOnce(const JobPtr& job, const QByteArray& ringContext);
+    void rewrite(const JobPtr& job, qsizetype left, const QByteArray& ringContext);
+    bool isOverdue(const Job& job) const;
     void postpone(const JobPtr& job);
     void finish(const JobPtr& job);
 

@@ -23,8 +23,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// For a node that has failed during a write: how long the import waits for its return.
-constexpr std::chrono::milliseconds mostPatience{10000};
 // With R + W <= N, a read may miss the write before it, which would then stay as a sibling. But another
 // client may also have replaced that write, so the read is repeated only for about half a second.
 constexpr std::chrono::milliseconds pauseAfterStaleRead{2};
@@ -68,12 +66,6 @@ ClientError afterEarlierWrites(ClientError error)
     return error;
 }
 
-bool isAboutChange(const ClientError& error)
-{
-    return !error.mayExist &&
-           (error.word == ErrorWord::Conflict || error.word == ErrorWord::PreconditionFailed);
-}
-
 } // namespace
 
 Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, Retries& retries)
@@ -82,7 +74,7 @@ Importer::Importer(const QList<QUrl>& nodes, ImportOptions options, Retries& ret
     , m_name(newWriteName())
     , m_cluster(nodes)
     , m_keys(nodes, {}, optionsWithoutSiblings())
-    , m_doubled(nodes, optionsWithoutSiblings(), qMin(retries.patience(), mostPatience))
+    , m_doubled(nodes, optionsWithoutSiblings(), retries.patience())
     , m_bulk(nodes, {.onConflict = options.onConflict, .returnsPresent = options.skipsEqual},
              [this](const BulkLoader::Chunk& chunk) { bulkEnded(chunk); })
 {
@@ -259,9 +251,7 @@ void Importer::wasRead(const JobPtr& job, const ClientValue& found)
     writeNext(job);
 }
 
-// The first write carries the context; the others become its siblings.
-//
-// The first attempt needs the idempotency id, too: a retry can then complete it, or get its answer.
+// The first write replaces what the key has; the others become its siblings.
 void Importer::writeNext(const JobPtr& job)
 {
     if (m_options.writes == Writes::None) {
@@ -269,9 +259,15 @@ void Importer::writeNext(const JobPtr& job)
             QTimer::singleShot(0, this, &Importer::checkDue);
         return m_unchecked.push_back(job);
     }
-    m_keys.put(*Key::fromBytes(job->record.key), job->nextValue(),
-               job->next == 0 ? *job->context : QByteArray(), job->nextId(),
-               [this, job](const ClientResult<ClientValue>& written) { writeEnded(job, written); });
+    const Key key = *Key::fromBytes(job->record.key);
+    const auto done = std::bind_front(&Importer::writeEnded, this, job);
+    job->isUnnamed = job->next == 0 && m_options.onConflict == OnConflict::Replace;
+    if (job->isUnnamed)
+        m_keys.overwrite(key, job->nextValue(), done);
+    else if (job->next == 0 && m_options.onConflict == OnConflict::Skip)
+        m_keys.putIfUnchanged(key, job->nextValue(), *job->context, job->nextId(), done);
+    else
+        m_keys.put(key, job->nextValue(), job->next == 0 ? *job->context : QByteArray(), job->nextId(), done);
 }
 
 void Importer::checkDue()
@@ -285,22 +281,6 @@ void Importer::checkDue()
         Q_EMIT recordChecked(job->record);
         finish(job);
     }
-}
-
-// Without a context, a second attempt could replace what another client has written after the first.
-void Importer::overwrite(const JobPtr& job)
-{
-    ClientOptions options = optionsWithoutSiblings();
-    options.overwrites = true;
-    m_cluster.put(*Key::fromBytes(job->record.key), job->nextValue(), {}, options, this,
-                  [this, job](const ClientResult<ClientValue>& written) {
-                      if (written)
-                          wrote(job);
-                      else if (written.error().mayExist)
-                          fail(job, written.error());
-                      else
-                          retryOrFail(job, written.error());
-                  });
 }
 
 // The coordinator may have forgotten the id, and another client may have read and deleted the value. "If
@@ -340,25 +320,21 @@ void Importer::lookForNext(const JobPtr& job)
 // new write replaces it.
 void Importer::completeUnnamed(const JobPtr& job, const ClientValue& found)
 {
-    if (!showsOnlyValuesOf(found, job->record) || job->clock.hasExpired(m_retries.patience().count()))
+    if (!showsOnlyValuesOf(found, job->record))
         return fail(job, changedMeanwhile());
     job->context = found.context;
     job->name = m_name + '-' + QByteArray::number(m_begun++);
-    rewriteFirst(job);
+    retryOrFail(job, notConfirmed());
 }
 
 void Importer::writeEnded(const JobPtr& job, const ClientResult<ClientValue>& written)
 {
     if (written)
         return wrote(job);
-    if (job->next == 0 && !job->mayBeStored && isAboutChange(written.error())) {
-        if (m_options.onConflict == OnConflict::Replace)
-            return overwrite(job);
-        if (m_options.onConflict == OnConflict::Skip &&
-            written.error().word == ErrorWord::PreconditionFailed) {
-            ++m_skipped;
-            return finish(job);
-        }
+    if (m_options.onConflict == OnConflict::Skip && !job->mayBeStored &&
+        written.error().word == ErrorWord::PreconditionFailed) {
+        job->context.reset();
+        return readThenWrite(job);
     }
     if (written.error().mayExist)
         job->mayBeStored = job->mayBeDoubled = true;

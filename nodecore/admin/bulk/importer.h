@@ -3,13 +3,12 @@
 //
 // Records of the same key are written one after another: concurrent writes would become siblings. A write
 // that fails because no quorum or no node answers is retried.
-// Each retry has the context of the first read, so it never replaces a newer write. If an earlier attempt may
-// have been stored, the value is written again only while no other client has changed the key, so a deleted
-// value does not return. If only a dead node has that attempt, the key gets the value twice: DoubledRecords
-// makes it one.
 //
-// A write to a strict key replaces its value. So a record that would add a sibling to one fails. A counter or
-// a strict key that has changed since the read refuses the context; such a key is then overwritten.
+// The first value of a record is an overwrite or has a condition. So if a node that is away holds a failed
+// attempt, that attempt is no sibling of the retry and outlasts no later delete. A retry has the condition
+// that the key is as it was first read, so it replaces no newer write, and a deleted value does not return.
+//
+// A write to a strict key replaces its value. So a record that would add a sibling to one fails.
 #pragma once
 
 #include "nodecore/admin/bulk/bulk_loader.h"
@@ -34,8 +33,7 @@ struct ImportOptions {
     Writes writes = Writes::Real;
     bool acceptsOrdinary = false; // for a record that was strict; otherwise the record fails
     bool skipsEqual = false;      // a key that reads like its record; see readsLike()
-    // After this many records were written or skipped, first attempts go through the BulkLoader. They have no
-    // idempotency ids, so a failure takes longer to clear up.
+    // After this many records were written or skipped, first attempts go through the BulkLoader.
     qint64 bulkAfter = 2000;
 };
 
@@ -60,7 +58,7 @@ public:
     qint64 written() const { return m_written; }
     qint64 skipped() const { return m_skipped; }
     qint64 failed() const { return m_failed; }
-    // Written records whose keys may show the value twice when a node returns that does not answer now.
+    // Written records with siblings, of which one may be there twice when a node returns.
     qint64 uncertain() const { return m_doubled.uncertain(); }
     // Sentences if written records have lost their content type; otherwise empty.
     QString warning() const;
@@ -81,7 +79,7 @@ private:
         bool mayBeStored = false;          // a write of the next value failed, but may have been stored
         bool mayBeDoubled = false;         // the same for any of the values
         bool isProbe = false;              // a dry run reads its key, to learn whether a quorum answers
-        bool isUnnamed = false;            // that write was the BulkLoader's
+        bool isUnnamed = false;            // that write had no idempotency id
         std::optional<WholeValue> follows; // the value that this import has just written to the key
         int staleReads = 0;                // that did not show it
         bool isWritten = false;
@@ -104,7 +102,6 @@ private:
     void wasRead(const JobPtr& job, const ClientValue& found);
     void writeNext(const JobPtr& job);
     void checkDue();
-    void overwrite(const JobPtr& job);
     void rewriteFirst(const JobPtr& job);
     void lookForNext(const JobPtr& job);
     void completeUnnamed(const JobPtr& job, const ClientValue& found);

@@ -43,11 +43,8 @@ void KeyRemover::attempt(const JobPtr& job)
                                     sibling.crdtType() ? digestOfRemoved(sibling.value) : QString()});
         }
         job->hasMore = found->siblingsLeft > 0;
-        if (!m_retries.isCancelled() && !job->values.isEmpty()) {
-            const QString earlier =
-                job->announced ? digestOfRemoved(receiptLine(*job->announced)) : QString();
-            Q_EMIT aboutToRemove(job->announced.emplace(RemovedKey{job->todo.key, job->values, earlier}));
-        }
+        if (!m_retries.isCancelled() && !job->values.isEmpty())
+            Q_EMIT aboutToRemove({job->todo.key, job->values});
         if (!m_retries.isCancelled())
             return remove(job);
         --m_pending;

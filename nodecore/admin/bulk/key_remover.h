@@ -48,9 +48,8 @@ Q_SIGNALS:
 private:
     struct Job {
         KeyToRemove todo;
-        QByteArray name;                     // idempotency id of the retries; empty before the first one
-        QList<RemovedValue> values;          // that its reads have returned
-        std::optional<RemovedKey> announced; // by the last aboutToRemove()
+        QByteArray name;            // idempotency id of the retries; empty before the first one
+        QList<RemovedValue> values; // that its reads have returned
         Backoff backoff;
         int conflicts = 0; // with updates of its counter
         bool hasMergingValue = false;

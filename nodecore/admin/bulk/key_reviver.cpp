@@ -8,6 +8,7 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <ranges>
 
 namespace ringmaster {
 
@@ -135,6 +136,7 @@ KeyReviver::KeyReviver(const ClusterSnapshot& cluster, const QList<QUrl>& nodes,
     , m_keys(nodes, {}, optionsWithoutSiblings())
     , m_allPrimaries(nodes, readOfAllPrimaries(cluster), {})
     , m_histories(cluster)
+    , m_doubled(nodes, optionsWithoutSiblings(), retries.patience())
 {}
 
 void KeyReviver::add(const RemovedKey& removed)
@@ -207,6 +209,12 @@ void KeyReviver::writeNext(const JobPtr& job)
 {
     if (m_writes == Writes::None)
         job->next = job->plan.values.size();
+    if (job->next == job->plan.values.size() && job->mayBeStored && job->next > 1) {
+        Record record{.key = job->removed.key, .values = {}};
+        for (const WholeValue& value : job->plan.values | std::views::reverse)
+            record.append(value);
+        return m_doubled.merge(record, [this, job] { finish(job, job->plan.outcome); });
+    }
     if (job->next == job->plan.values.size())
         return finish(job, job->plan.outcome);
     const auto done = [this, job](const ClientResult<ClientValue>& written) {
@@ -241,8 +249,6 @@ void KeyReviver::retryOrFail(const JobPtr& job, ClientError error)
 void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)
 {
     --m_pending;
-    if (job->mayBeStored)
-        ++m_unconfirmed;
     if (job->next > 0 && job->plan.hasHiddenTypes)
         ++m_backWithHiddenTypes;
     if (QList<RemovedKey>& waiting = m_inFlight[job->removed.key]; !waiting.isEmpty())

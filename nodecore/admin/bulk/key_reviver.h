@@ -7,6 +7,7 @@
 // that races with the undo stays as a sibling. So an undo can be repeated, and then merges its own copies.
 #pragma once
 
+#include "nodecore/admin/bulk/doubled_records.h"
 #include "nodecore/admin/bulk/history_finder.h"
 #include "nodecore/admin/bulk/removed_key.h"
 #include "nodecore/admin/bulk/retries.h"
@@ -52,8 +53,9 @@ public:
     // The number of keys that are back without a content type, because a node of an earlier release has not
     // shown whether they had one.
     qint64 backWithHiddenTypes() const { return m_backWithHiddenTypes; }
-    // The number of keys with a write that has failed, but may be stored on a node that does not answer now.
-    qint64 unconfirmed() const { return m_unconfirmed; }
+    // The number of keys with siblings and a write that has failed, but may be stored on a node that does not
+    // answer now.
+    qint64 unconfirmed() const { return m_doubled.uncertain(); }
 
 Q_SIGNALS:
     // Once for each add(). why: for people; empty for Revival::Back.
@@ -68,7 +70,7 @@ private:
         RevivalPlan plan = {};
         qsizetype next = 0; // index of the next value to write
         Backoff backoff = {};
-        bool mayBeStored = false;      // a write of the first value failed, but may have been stored
+        bool mayBeStored = false;      // a write failed, but may have been stored
         bool asksAllPrimaries = false; // a quorum still showed removed values
     };
     using JobPtr = std::shared_ptr<Job>;
@@ -85,9 +87,9 @@ private:
     KeyBatcher m_keys;
     KeyBatcher m_allPrimaries; // only reads
     HistoryFinder m_histories;
+    DoubledRecords m_doubled;
     QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
     int m_pending = 0;
-    qint64 m_unconfirmed = 0;
     qint64 m_backWithHiddenTypes = 0;
 };
 

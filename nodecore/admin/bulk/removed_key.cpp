@@ -30,8 +30,6 @@ QByteArray receiptLine(const RemovedKey& removed)
         values.append(one);
     }
     QJsonObject line{{u"removed"_s, values}};
-    if (!removed.replaces.isEmpty())
-        line.insert(u"replaces"_s, removed.replaces);
     setBytesField(line, u"key"_s, removed.key);
     return QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n';
 }
@@ -40,7 +38,6 @@ Result<RemovedKey> removedKeyFrom(const QByteArray& line)
 {
     const QJsonObject object = documentFrom(line).object();
     RemovedKey removed{bytesField(object, u"key"_s).value_or(QByteArray())};
-    removed.replaces = object.value(u"replaces"_s).toString();
     const QJsonArray values = object.value(u"removed"_s).toArray();
     for (const auto& value : values) {
         const QJsonObject one = value.toObject();

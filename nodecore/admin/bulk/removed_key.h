@@ -6,8 +6,7 @@
 // key_base64 stands for a key that is not UTF-8. A value that does not expire has no expires_ms. A counter,
 // a set or a map also has "digest", because replicas may have joined different states under its dot.
 //
-// A line is written before its delete. If the key must be read again, a later line has "replaces", the digest
-// of the earlier line, which then does not count.
+// A line is written before its delete. Of the lines about one key, only the last counts.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -28,7 +27,6 @@ struct RemovedValue {
 struct RemovedKey {
     QByteArray key;
     QList<RemovedValue> values = {};
-    QString replaces = {};
     friend bool operator==(const RemovedKey&, const RemovedKey&) = default;
 };
 

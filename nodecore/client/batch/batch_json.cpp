@@ -5,6 +5,7 @@
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/request_words.h"
+#include "nodecore/protocol/words/verb_words.h"
 
 namespace ringmaster {
 
@@ -30,6 +31,8 @@ QByteArray batchBody(const QList<ClientBatchEntry>& entries)
             json.textField(field::ifMatch, QByteArrayView(entry.ringContext));
         else if (!entry.ringContext.isEmpty() || entry.op == RequestTrace::Kind::Delete) // even an empty one
             json.textField(field::context, QByteArrayView(entry.ringContext));
+        if (entry.overwrites)
+            json.booleanField(verb_word::overwrite, true);
         if (!entry.idempotencyId.isEmpty())
             json.textField(field::idempotencyKey, QByteArrayView(entry.idempotencyId));
         json.endObject();

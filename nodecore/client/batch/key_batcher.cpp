@@ -89,6 +89,12 @@ void KeyBatcher::putIfUnchanged(const Key& key, const WholeValue& value, const Q
         std::move(done));
 }
 
+void KeyBatcher::overwrite(const Key& key, const WholeValue& value, ClientCallback<ClientValue> done)
+{
+    add(m_writes, {.op = RequestTrace::Kind::Put, .key = key, .value = value, .overwrites = true},
+        std::move(done));
+}
+
 void KeyBatcher::remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                         ClientCallback<ClientValue> done)
 {
@@ -195,6 +201,7 @@ void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
     ClientOptions options = m_writing;
     options.idempotencyId = entry.idempotencyId;
     options.ifUnchanged = entry.ifUnchanged;
+    options.overwrites = entry.overwrites;
     if (entry.op == RequestTrace::Kind::Delete)
         return nextNode().client->remove(entry.key, entry.ringContext, options, this, std::move(done));
     nextNode().client->put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));

@@ -27,7 +27,7 @@ public:
                QObject* parent = nullptr);
     ~KeyBatcher() override;
 
-    // REQUIRES: no other call for this key is under way. This holds for all four functions.
+    // REQUIRES: no other call for this key is under way. This holds for all functions.
     void get(const Key& key, ClientCallback<ClientValue> done);
     // idempotencyId: as in ClientOptions; may be empty.
     void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
@@ -35,6 +35,7 @@ public:
     // Like put(), with ClientOptions::ifUnchanged.
     void putIfUnchanged(const Key& key, const WholeValue& value, const QByteArray& ringContext,
                         const QByteArray& idempotencyId, ClientCallback<ClientValue> done);
+    void overwrite(const Key& key, const WholeValue& value, ClientCallback<ClientValue> done);
     void remove(const Key& key, const QByteArray& ringContext, const QByteArray& idempotencyId,
                 ClientCallback<ClientValue> done);
 

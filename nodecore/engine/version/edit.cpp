@@ -114,7 +114,7 @@ Error overtakenWrite()
 Result<void> stamp(Edit& edit, const SiblingSet& siblings, HybridClock& clock)
 {
     Stamp own = 0;
-    if (hasExpiredMark(edit.metadata)) {
+    if (!edit.content && !edit.replacesAll) {
         for (const Sibling& version : siblings.allSiblings())
             own = std::max(own, edit.context.covers(version.dot) ? stampIn(version.metadata) : 0);
     } else if (edit.replacesAll && !edit.isUpdate) {

@@ -54,7 +54,7 @@ inline bool isRenewedSince(std::optional<Stamp> seenRenewal, const SiblingSet& s
 void followRenewal(Edit& edit, const SiblingSet& siblings, WallTime now);
 // Lets an edit without a context replace the set's tombstones, as far as a context can name them alone.
 void coverTombstones(Edit& edit, const SiblingSet& siblings);
-// Stamps an overwrite. An expiry tombstone takes the stamp of what it replaces, so that no earlier overwrite
+// Stamps an overwrite. Any other tombstone takes the stamp of what it replaces, so that no earlier overwrite
 // shows through. Fails if the edit is so late that it would replace a later overwrite.
 [[nodiscard]] Result<void> stamp(Edit& edit, const SiblingSet& siblings, HybridClock& clock);
 Error overtakenWrite();

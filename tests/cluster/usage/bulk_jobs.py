@@ -65,7 +65,7 @@ class Job:
         self.box.ctl("delete", "--prefix", self.prefix, "--yes", *options)
 
     def has_begun(self):
-        siblings = self.node.read(self.first.encode(), "?r=1")["siblings"]
+        siblings = self.node.read(self.first.encode(), "" if "strict" in self.first else "?r=1")["siblings"]
         return sum("value" in each for each in siblings) == len(self.after.get(self.first, []))
 
     def contents(self):

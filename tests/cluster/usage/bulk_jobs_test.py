@@ -197,7 +197,7 @@ class Imports(Usage):
         self.assertEqual([each["value"] for each in node.read(b"k")["siblings"]], ["v"])
 
     def test_strict_keys_that_are_deleted_while_a_node_dies_are_reported_so(self):
-        nodes, receipt = self.cluster("--strict", "k"), self.box.folder / "receipt"
+        nodes, receipt = self.cluster("--strict", "k", "--history", 1), self.box.folder / "receipt"
         self.box.ctl("import", self.save("keys.tsv", "".join(f"k{number}\tv\n" for number in range(5000))))
         job = self.box.spawn([self.box.programs / "ringctl", "delete", "--prefix", "k", "--yes", "--receipt", receipt],
                              self.box.folder / "out")
@@ -211,9 +211,20 @@ class Imports(Usage):
             node.write(b"k", b"v")
             if options:
                 node.api("faults", "POST", {"disk": {"full": True}})
-                self.assertEqual(node.call("PUT", "/api/v1/kv/other", b"v").status, 507)
+                wait_for("the node notices", lambda: node.call("PUT", "/api/v1/kv/other", b"v").status == 507)
             self.assertIn("could not be undone", self.said(6, "delete", "--prefix", "k", "--receipt", "receipt", "--yes"))
             self.assertEqual(self.box.ctl("get", "k"), "v")
+
+    def test_a_receipt_serves_several_deletes_and_is_no_file_to_import(self):
+        node = self.serve("--history", 4)
+        node.write(b"k", b"v")
+        for _ in range(2):
+            self.box.ctl("delete", "--prefix", "k", "--yes", "--receipt", "receipt.jsonl")
+            self.assertIn("1 of 1 key", self.box.ctl("undo", "--receipt", "receipt.jsonl", "--yes"))
+        self.assertIn("undo --receipt", self.said(2, "import", "receipt.jsonl"))
+        self.said(2, "delete", "--prefix", "k", "--yes", "--receipt", "-")
+        self.assertEqual(node.call("DELETE", "/api/v1/kv/k", {"context": "old"}).status, 400)
+        self.assertEqual(self.box.ctl("get", "k"), "v")
 
     def test_the_latest_sibling_stays_the_latest(self):
         nodes = self.cluster()

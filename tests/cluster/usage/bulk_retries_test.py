@@ -45,8 +45,8 @@ class RandomFaults(Jobs):
             with self.subTest(job.name):
                 self.assertEqual(code, 0, job.output.read_text()[-1500:])
                 self.assertNotIn("warning", job.output.read_text())
-                result = job.result()
-                self.assertEqual({key: result.get(key) for key in result | job.after if result.get(key) != job.after.get(key)}, {})
+                found = job.result()
+                self.assertEqual({key: found.get(key) for key in found | job.after if found.get(key) != job.after.get(key)}, {})
 
 
 class BulkRetries(Usage):
@@ -66,10 +66,25 @@ class BulkRetries(Usage):
         for node in stalled:
             node.api("faults", "POST", {"disk": {"slow_ms": 9000}})
         job = self.begin("import", file, "--url", first.url)
-        wait_for("a write has failed", lambda: any(each.get("ok") is False for each in first.api("traces")["traces"]))
+        wait_for("a write has failed", lambda: any("error" in each for each in first.api("traces")["traces"]))
         for node in nodes:
             node.api("faults", "POST", {"clear": True})
         self.assertEqual(job.wait(WAIT_SECONDS), 0, self.output.read_text())
+
+    def test_an_attempt_that_only_a_lost_node_has_is_no_sibling_and_outlasts_no_delete(self):
+        first, *others = nodes = self.cluster()
+        self.box.ctl("import", self.save("old.tsv", "".join(f"k{number}\told\n" for number in range(3000))))
+        for node in others:
+            node.api("faults", "POST", {"links": [{"peer": first.name, "cut": "both"}]})
+        self.box.ctl("import", self.save("new.tsv", "".join(f"k{number}\tnew\n" for number in range(3000))))
+        self.box.ctl("delete", "--prefix", "k1", "--yes", "--url", others[0].url)
+        for node in others:
+            node.cut([])
+        settle(nodes)
+        self.box.ctl("repair")
+        self.assertEqual(sorted(self.box.ctl("export", "-", "--format", "tsv").splitlines()),
+                         sorted(f"k{number}\tnew" for number in range(3000) if str(number)[0] != "1"))
+        self.assertEqual(first.api("conflicts")["conflicts"], [])
 
     def test_an_undo_repeats_what_only_a_lost_node_has_stored(self):
         first, *others = nodes = self.cluster("--history", 3)

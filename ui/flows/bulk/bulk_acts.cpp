@@ -62,11 +62,12 @@ QWidget* makeDeleteDetails(const ChosenKeys& keys, const QString& script)
     return details;
 }
 
-QString deletedWords(const QByteArray& receipt)
+QString deletedWords(QByteArray receipt)
 {
+    QBuffer lines(&receipt);
+    lines.open(QIODevice::ReadOnly);
     return BulkActs::tr("Deleted %1.")
-        .arg(counted(receipt.count('\n') - receipt.count("\"replaces\":"), BulkActs::tr("key"),
-                     BulkActs::tr("keys")));
+        .arg(counted(countReceipt(lines).value_or(0), BulkActs::tr("key"), BulkActs::tr("keys")));
 }
 
 } // namespace

@@ -175,6 +175,9 @@ void JsonLayout::adoptPair()
                 u"The names of the fields (%1) do not say which has the keys."_s.arg(nameList(m_names)),
                 u"--key-column"_s);
     }
+    if (lacksValue && m_names[fields.first()] == "removed")
+        m_findings.refuse(
+            u"The file is the receipt of a delete, and has no values. \"ringctl undo --receipt\" takes it."_s);
     if (lacksValue) {
         m_pairValue = m_names[fields.first()];
         m_findings.note(u"The values are in the field %1."_s.arg(nameList({m_pairValue})));

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Writes records as a file that RecordReader reads back exactly.
 //
-// Some records look like what the reader detects: a header, quotes of a spreadsheet, text in Windows-1252. So
-// the writer holds lines of CSV and TSV back until a reader of its own has returned them, and writes the
+// Some records look like what the reader detects: a header, quotes of a spreadsheet, bytes that are no text.
+// So the writer holds lines of CSV and TSV back until a reader of its own has returned them, and writes the
 // plainMark before the first one that comes back changed. Other files have no mark.
 #pragma once
 

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/admin/bulk/jobs/undo_job.h"
 
+#include "nodecore/engine/version/checksum.h"
+
 #include <utility>
 
 namespace ringmaster {
@@ -11,20 +13,36 @@ namespace {
 
 constexpr qint64 longestReceiptLine = qint64{1} << 20;
 
-} // namespace
+struct ReceiptScan {
+    qint64 keys = 0;
+    QSet<qint64> outdated; // the positions of the lines whose keys have a later line
+};
 
-Result<qint64> countReceipt(QIODevice& receipt)
+Result<ReceiptScan> scanReceipt(QIODevice& receipt)
 {
-    qint64 deletes = 0;
+    ReceiptScan scan;
+    QHash<std::pair<quint64, size_t>, qint64> positions; // by two hashes, which need less memory than keys
     for (qint64 line = 1; !receipt.atEnd(); ++line) {
+        const qint64 position = receipt.pos();
         const Result<RemovedKey> removed = removedKeyFrom(receipt.readLine(longestReceiptLine));
         if (!removed)
             return failure(ErrorCode::Malformed,
                            u"line %1: %2"_s.arg(QString::number(line), removed.error().message));
-        deletes += removed->replaces.isEmpty() ? 1 : 0;
+        const std::pair hashes(checksumOf(removed->key), qHash(removed->key));
+        if (const auto earlier = positions.constFind(hashes); earlier != positions.cend())
+            scan.outdated.insert(*earlier);
+        positions.insert(hashes, position);
     }
     receipt.seek(0);
-    return deletes;
+    scan.keys = positions.size();
+    return scan;
+}
+
+} // namespace
+
+Result<qint64> countReceipt(QIODevice& receipt)
+{
+    return scanReceipt(receipt).transform([](const ReceiptScan& scan) { return scan.keys; });
 }
 
 UndoJob::UndoJob(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, std::unique_ptr<QIODevice> receipt,
@@ -38,19 +56,16 @@ UndoJob::UndoJob(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, std::
 
 void UndoJob::open()
 {
-    while (!m_receipt->atEnd()) {
-        const QByteArray line = m_receipt->readLine(longestReceiptLine);
-        if (line.contains("\"replaces\""))
-            m_replaced.insert(removedKeyFrom(line).value_or(RemovedKey()).replaces);
-    }
+    m_outdated = scanReceipt(*m_receipt).value_or(ReceiptScan()).outdated;
     m_receipt->seek(0);
 }
 
 bool UndoJob::beginMore()
 {
     while (!isStopped() && !m_receipt->atEnd() && m_reviver.hasRoom()) {
+        const bool isOutdated = m_outdated.contains(m_receipt->pos());
         const Result<RemovedKey> removed = removedKeyFrom(m_receipt->readLine(longestReceiptLine));
-        if (removed && !m_replaced.isEmpty() && m_replaced.contains(digestOfRemoved(receiptLine(*removed))))
+        if (isOutdated)
             continue;
         if (!removed)
             stopFor(refusalOf({ErrorCode::Internal, u"The receipt has changed since it was checked."_s}));
@@ -79,7 +94,7 @@ void UndoJob::conclude()
 {
     if (const qint64 keys = m_reviver.unconfirmed(); keys > 0)
         tally().warnings.append(
-            u"A node has failed during the undo. Keys of which it may hold a second copy, which would also outlast a later delete: %1. When all nodes are up, undo again before you change these keys."_s
+            u"A node has failed during the undo. Keys with siblings of which it may hold a second copy, which would also outlast a later delete: %1. When all nodes are up, undo again before you change these keys."_s
                 .arg(keys));
     if (const qint64 keys = m_reviver.backWithHiddenTypes(); keys > 0)
         tally().warnings.append(

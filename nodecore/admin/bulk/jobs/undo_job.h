@@ -14,7 +14,7 @@
 namespace ringmaster {
 
 // Checks every line, so that a wrong file changes nothing, and goes back to the first. Returns the number of
-// deletes, or Malformed.
+// keys, or Malformed.
 [[nodiscard]] Result<qint64> countReceipt(QIODevice& receipt);
 
 class UndoJob : public BulkJob {
@@ -26,7 +26,9 @@ public:
 
     // True if another undo may bring back more keys.
     bool mayBeRepeated() const { return !m_failedLines.isEmpty() || !m_receipt->atEnd() || report().problem; }
-    // Returns the receipt of these keys. REQUIRES: isFinished(), and no earlier call.
+    // True if a key may have a sibling twice, which another undo mends.
+    bool mayHaveDoubled() const { return m_reviver.unconfirmed() > 0; }
+    // Returns the receipt of the keys that are not back. REQUIRES: isFinished(), and no earlier call.
     QByteArray takeRest() { return m_failedLines + m_receipt->readAll(); }
 
 private:
@@ -40,7 +42,7 @@ private:
     KeyReviver m_reviver;
     std::unique_ptr<QIODevice> m_receipt;
     QByteArray m_failedLines;
-    QSet<QString> m_replaced; // the digests of lines
+    QSet<qint64> m_outdated; // the positions of lines that do not count
 };
 
 } // namespace ringmaster

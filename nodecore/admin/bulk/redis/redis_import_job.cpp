@@ -78,12 +78,10 @@ void RedisImportJob::beginScan(const RedisServerFacts& facts)
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
              u"The server is a replica that has lost its master, so pruning could delete newer keys. Import from the master."_s}));
-    if (m_request.others == RedisImport::Others::AreDeleted && (!m_facts.answersInfo || m_facts.isShard))
+    if (m_request.others == RedisImport::Others::AreDeleted && !m_facts.answersInfo)
         return stopFor(refusalOf(
             {ErrorCode::Conflict,
-             m_facts.isShard
-                 ? u"The server is one shard of a Redis Cluster, so pruning would delete the keys of the others."_s
-                 : u"The server does not answer INFO, so it may lack keys that it has evicted or not replicated. Allow INFO, or import without --prune."_s}));
+             u"The server does not answer INFO, so it may lack keys that it has evicted or not replicated. Allow INFO, or import without --prune."_s}));
     m_scan = std::make_unique<RedisScan>(
         m_connection,
         RedisScan::Options{.prefix = m_request.prefix,

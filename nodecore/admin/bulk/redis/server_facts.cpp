@@ -18,9 +18,9 @@ constexpr QByteArrayView servedCommands =
     "psetex pttl quit readonly readwrite ring.get ring.placement ring.set role sadd scan scard script "
     "select sentinel set setex setnx setrange sismember smembers smismember spop srandmember srem sscan "
     "strlen time touch ttl type unlink unwatch watch ";
-// Of replication, persistence and monitoring, which move to Ringmaster's own tools.
+// Of replication, persistence and monitoring, which move to Ringmaster's own tools, and of the import.
 constexpr QByteArrayView operatorsCommands =
-    " acl bgrewriteaof bgsave cluster debug failover lastsave latency module monitor psync replconf "
+    " acl bgrewriteaof bgsave cluster debug failover httl lastsave latency module monitor psync replconf "
     "replicaof save shutdown slaveof slowlog sync ";
 
 bool isAmong(QByteArrayView names, QByteArrayView name)

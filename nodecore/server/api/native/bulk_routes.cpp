@@ -5,6 +5,7 @@
 #include "nodecore/protocol/bulk_format.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/parameter.h"
+#include "nodecore/protocol/words/verb_words.h"
 #include "nodecore/server/api/native/key_calls.h"
 #include "nodecore/server/api/native/routes.h"
 #include "nodecore/server/api/secret_refusal.h"
@@ -56,6 +57,7 @@ public:
         BulkCall call;
         RequestOptions options;
         SteadyTime deadline;
+        bool overwrites = false;
     };
     BulkRun(ClientKeys keys, HttpReply reply, std::vector<BulkEntry> entries, const Terms& terms)
         : m_keys(std::move(keys))
@@ -109,6 +111,7 @@ private:
                     .content = std::move(entry.value),
                     .context = std::move(*context),
                     .options = m_terms.options,
+                    .replacesAll = m_terms.overwrites,
                     .ttl = entry.ttl},
                    [self = shared_from_this(), i](const RequestResult<PutResponse>& written) {
                        if (written || written.error().mayExist)
@@ -149,8 +152,10 @@ void runBulk(const ClientKeys& keys, ApiRequest& request, const HttpReply& reply
             ErrorCode::Unavailable,
             QStringLiteral(
                 "The stamp is from another node, or from before a restart. Nothing was read or written.")});
-    const BulkRun::Terms terms{call, optionsOf(request, call == BulkCall::Contexts ? ofReads : ofWrites),
-                               *began + request.timeout};
+    const BulkRun::Terms terms{.call = call,
+                               .options = optionsOf(request, call == BulkCall::Contexts ? ofReads : ofWrites),
+                               .deadline = *began + request.timeout,
+                               .overwrites = request.parameters.flag(verb_word::overwrite).value_or(false)};
     std::make_shared<BulkRun>(keys, reply, std::move(bulk->entries), terms)->beginSome();
 }
 
@@ -166,10 +171,12 @@ std::vector<ParameterRule> bulkParameters(const QuorumNames& names, const KeySer
 
 Routes bulkRoutes(KeyService& keys)
 {
+    std::vector<ParameterRule> ofValues = bulkParameters(ofWrites, keys);
+    ofValues.push_back(flagParameter(verb_word::overwrite));
     return {{HttpMethod::Post, route::bulkContexts.data(), Permission::ReadKeys,
              handledBy(runBulk<BulkCall::Contexts>, ClientKeys(keys)), bulkParameters(ofReads, keys)},
             {HttpMethod::Post, route::bulkValues.data(), Permission::WriteKeys,
-             handledBy(runBulk<BulkCall::Values>, ClientKeys(keys)), bulkParameters(ofWrites, keys)}};
+             handledBy(runBulk<BulkCall::Values>, ClientKeys(keys)), ofValues}};
 }
 
 } // namespace ringmaster

@@ -103,6 +103,10 @@ void uploadFile(const WritePorts& ports, ApiRequest& request, const HttpReply& r
 
 void deleteValue(const WritePorts& ports, ApiRequest& request, const HttpReply& reply)
 {
+    if (request.http.body.contains("context")) // without its context, the delete would remove all siblings
+        return reply.fail(
+            Error{ErrorCode::Malformed,
+                  u"A delete has no body; a context belongs into X-Ring-Context. Nothing was deleted."_s});
     write(ports, request, {}, reply);
 }
 

@@ -68,7 +68,7 @@ private Q_SLOTS:
     void everyRecordIsReadFromAllReplicas();
     void aForeignValueIsLeftAlone();
     void aValueThatWasReplacedMeanwhileDoesNotReturn();
-    void noValueOfSeveralIsRisked();
+    void aRecordWithSiblingsIsWrittenAnew();
     void waitsForAReplicaThatIsAway();
     void afterItsPatienceARecordIsUncertain();
 
@@ -125,11 +125,11 @@ void DoubledRecordsTest::aValueThatWasReplacedMeanwhileDoesNotReturn()
     QCOMPARE(key.values(), QByteArrayList{"newer"});
 }
 
-void DoubledRecordsTest::noValueOfSeveralIsRisked()
+void DoubledRecordsTest::aRecordWithSiblingsIsWrittenAnew()
 {
     StoredKey key({"a", "b", "a"});
-    QCOMPARE(merge(key, {"a", "b"}), 1);
-    QCOMPARE(key.values().size(), 3);
+    QCOMPARE(merge(key, {"a", "b"}), 0);
+    QCOMPARE(key.values(), (QByteArrayList{"b", "a"}));
 }
 
 void DoubledRecordsTest::waitsForAReplicaThatIsAway()
@@ -144,7 +144,8 @@ void DoubledRecordsTest::afterItsPatienceARecordIsUncertain()
 {
     StoredKey key({"v", "v"});
     key.refuse(1'000'000);
-    QCOMPARE(merge(key, {"v"}, 100), 1);
+    QCOMPARE(merge(key, {"v", "w"}, 100), 1);
+    QCOMPARE(merge(key, {"v"}, 100), 0); // a second copy is overwritten
 }
 
 QTEST_GUILESS_MAIN(DoubledRecordsTest)

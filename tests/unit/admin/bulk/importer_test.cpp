@@ -121,14 +121,18 @@ private Q_SLOTS:
         int bulkRequests = 0; // the second record of a key goes singly
         FakeNode proxy([&](const FakeRequest& request) {
             bulkRequests += request.path.contains("/bulk/") ? 1 : 0;
-            return request.path.contains("/bulk/") == knowsBulk || (request.path == path && bulkRequests > 0)
+            return request.path.contains("/bulk/") == knowsBulk ||
+                           (bulkRequests > 0 && (request.path == path || rule == int(OnConflict::Skip)))
                        ? forward(request)
                        : FakeAnswer{FakeAnswer::Kind::Answer, 404, "{}"};
         });
         Retries retries;
         Importer importer({proxy.url()}, {.onConflict = OnConflict(rule), .bulkAfter = 0}, retries);
+        connect(&importer, &Importer::recordFailed, this,
+                [](const Record&, const ClientError& error) { QFAIL(qPrintable(error.message)); });
         importer.add({"k", {"a"}, 0});
         importer.add({"k", {"b"}, 0});
+        QTRY_VERIFY(importer.isIdle()); // the proxy forwards one request at a time
         importer.add({"brief", {"v"}, 0, {std::chrono::hours(1)}});
         QTRY_VERIFY(importer.isIdle());
         QCOMPARE(importer.written() + importer.skipped(), 3);
