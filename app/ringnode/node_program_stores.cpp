@@ -121,7 +121,7 @@ std::optional<NodeExitCode> NodeProgram::joinAgain(const Remembered& removed)
     if (!folder)
         return refuse(NodeExitCode::DataRefused, folder.error());
     if (*left == 0)
-        (void)markAsMerged(*folder); // without the mark, ringctl status names the folder
+        std::ignore = markAsMerged(*folder); // without the mark, ringctl status names the folder
     const QString what = *left == 0 ? QStringLiteral("the current owners hold all its data")
                                     : QStringLiteral("the cluster had stopped waiting for its data, so %1 "
                                                      "keys were set aside and are not served")

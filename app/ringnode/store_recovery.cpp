@@ -74,7 +74,7 @@ Result<StoreRecovery::Opened> StoreRecovery::open()
         return asOpened(std::move(store));
     logDamage(damage);
     store->reset();
-    (void)rebuild(m_options.rebuild ? Consent::Operator : Consent::None); // it logs a failure
+    std::ignore = rebuild(m_options.rebuild ? Consent::Operator : Consent::None); // it logs a failure
     return asOpened(SqliteStore::open(m_options.store));
 }
 
@@ -107,7 +107,7 @@ Result<StoreRecovery::Opened> StoreRecovery::openDespite(Error refusal)
 
 Result<std::unique_ptr<SqliteStore>> StoreRecovery::rebuildAndOpen()
 {
-    (void)rebuild(Consent::None); // it logs a failure
+    std::ignore = rebuild(Consent::None); // it logs a failure
     return SqliteStore::open(m_options.store);
 }
 

@@ -215,7 +215,8 @@ void RingChangeCommandsTest::clocksKeepTheirNamesAfterAJoin()
     static const QRegularExpression dot(u"\\bn1[^ :]*:[0-9]+"_s);
     const auto names = [&](const QString& command) {
         QStringList found;
-        for (const auto& match : dot.globalMatch(QString::fromUtf8(cluster.ctl({command, u"cart"_s}).output)))
+        const RingctlResult said = cluster.ctl({command, u"cart"_s});
+        for (const auto& match : dot.globalMatch(QString::fromUtf8(said.output + said.errors)))
             found.append(match.captured());
         found.removeDuplicates();
         found.sort();

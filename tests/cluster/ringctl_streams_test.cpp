@@ -151,8 +151,8 @@ void RingctlStreamsTest::aFullFileSystemLeavesTheFile()
         store.values.insert("key" + QByteArray::number(i), QByteArray(4096, 'x'));
     // A file size limit simulates a full disk.
     const RingctlResult result = store.runInShell(
-        u"echo earlier >'%1/all.tsv'; ulimit -f 16; trap '' XFSZ; $RINGCTL export '%1/all.tsv'"_s.arg(
-            folder.path()));
+        u"echo earlier >'%1/all.tsv'; ulimit -f 16; trap '' XFSZ; $RINGCTL export --overwrite '%1/all.tsv'"_s
+            .arg(folder.path()));
     QCOMPARE(result.exitCode, 1);
     QVERIFY2(result.errors.contains("Cannot write to ") && result.errors.contains("the file is unchanged"),
              result.errors.constData());

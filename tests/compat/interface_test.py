@@ -15,6 +15,9 @@ CORRECTED = {
     # A write after a delete kept the tombstone as a sibling.
     *(f"RESP3 {command}: map of array of map of null"
       for command in ("RING.GET siblings", "RING.SET siblings 1", "RING.SET siblings 2")),
+    # An import took all text that is not UTF-8 for Windows-1252.
+    *(f"import western.csv: {fact}" for fact in (
+        ".notes[] string", "exit code 0", 'stores {"stra%C3%9Fe":["Gr%C3%BC%C3%9Fe%20aus%20K%C3%B6ln"]}')),
 }
 
 

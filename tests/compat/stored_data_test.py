@@ -251,7 +251,7 @@ class ExportsTest(StoredTest):
         node = Node(sandbox, "n1", ["--replicas", 1])
         found([node])
         for name, exported in record.items():
-            sandbox.ctl("import", name, "--url", node.url)
+            sandbox.ctl("import", name, "--url", node.url, *["--plain"] * ("sv" in name))
             self.assertEqual(all_values(node), exported, name)
             delete_all(node)
 

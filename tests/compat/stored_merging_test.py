@@ -80,7 +80,7 @@ class MergingTest(StoredTest):
         def without_expiry(items):  # an export has the time that was left
             return [(item["key"], each["value"], each.get("content_type")) for item in items for each in item["values"]]
 
-        node = Node(sandbox, "new", ["--replicas", 1, "--first-start"])
+        node = Node(sandbox, "new", ["--replicas", 1, "--first-start", "--strict", "strict/"])
         found([node])
         sandbox.ctl("import", "export.jsonl", "--url", node.url)
         sandbox.ctl("index", "add", "m/", "--url", node.url)

@@ -136,7 +136,7 @@ const std::vector<Tool> bulkTools{
      .refuses = {{Siblings, "siblings"}}},
 
     {.name = "restore --undelete", .first = backUp, .mishap = deleteKey,
-     .send = ctl("restore $FILES/backup --undelete --prefix $KEY --yes")},
+     .send = undelete},
     {.name = "restore --replace",  .first = backUp, .mishap = changeType,
      .send = ctl("restore $FILES/backup --replace --prune --prefix $KEY --yes")},
     {.name = "restore into a new cluster", .first = backUpAndRestore, .route = Route::IntoNewCluster},

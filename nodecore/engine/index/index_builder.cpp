@@ -105,7 +105,7 @@ void IndexBuilder::sweep()
 {
     const auto rehearse = [this](StoreReader& reader) {
         WriteBatch unused;
-        (void)m_ports.store.sweep(reader, unused, *m_state.sweepsFrom);
+        std::ignore = m_ports.store.sweep(reader, unused, *m_state.sweepsFrom);
     };
     m_preloader.load(rehearse, [this] {
         WriteBatch batch;

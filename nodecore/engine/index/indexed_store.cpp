@@ -144,7 +144,7 @@ Result<IndexedStore::Rows> IndexedStore::names(const wire::NamesRequest& request
 
 void IndexedStore::rehearseNames(StoreReader& reader, const wire::NamesRequest& request)
 {
-    (void)reader.sideRange(indexRows(request.keys, request.order, request.limit));
+    std::ignore = reader.sideRange(indexRows(request.keys, request.order, request.limit));
 }
 
 void IndexedStore::addRow(WriteBatch& batch, const ObjectRecord& durable)

@@ -19,7 +19,7 @@ void RequestReads::operator()(StoreReader& reader, const Key& key, KeyGate::Acce
     if (peers.isOrdinary(key.bytes()))
         return;
     if (isWrite)
-        (void)reader.side(SideTable::Votes, key.bytes());
+        std::ignore = reader.side(SideTable::Votes, key.bytes());
     else
         ExpiryIndex::rehearseKey(reader, key); // a voter says whether the TTL is over
 }

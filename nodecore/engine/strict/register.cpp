@@ -236,7 +236,7 @@ RequestResult<PutResponse> Register::repeat(const PutRequest& write, const wire:
     Register then(m_key);
     if (write.isUpdate) {
         wire::Receipt ignored = receipt;
-        (void)then.update(write, outcomeOf(write, receipt), ignored, clocks);
+        std::ignore = then.update(write, outcomeOf(write, receipt), ignored, clocks);
     } else {
         then.assign(write, receipt, clocks);
     }

@@ -100,7 +100,7 @@ book.save('a.xlsx')""")
 
     def test_an_export_follows_its_name_and_keeps_formulas_text(self):
         self.serve().write(b"sum", b"=1+1")
-        self.assertIn("use xlsx", self.said(2, "export", "a.csv.gz"))
+        self.assertIn("use xlsx", self.said(6, "export", "a.csv.gz"))
         self.assertFalse((self.box.folder / "a.csv.gz").exists())
         self.said(0, "export", "a.jsonl.gz")
         self.assertIn(b"=1+1", gzip.decompress((self.box.folder / "a.jsonl.gz").read_bytes()))

@@ -160,7 +160,8 @@ class LastWrite(Usage):
         settle(nodes)
         self.assertEqual(values(one, b"first", "?r=3"), ["(deleted)", "overwritten"])
         keys = ["first", *range(2000), "last"]  # an import sends its later records in bulk
-        self.said(0, "import", self.save("in.tsv", "".join(f"{key}\tnew\n" for key in keys)), "--on-conflict", "skip")
+        self.said(0, "import", self.save("in.tsv", "".join(f"{key}\tnew\n" for key in keys)), "--on-conflict", "skip",
+                  "--no-header")
         self.assertEqual([values(one, key, "?r=3") for key in (b"first", b"last")], [["new"], ["new"]])
 
     def test_a_cut_link_gives_each_member_of_a_set_to_one_client(self):

@@ -96,13 +96,13 @@ class OneNode(Commands):
 
     def test_each_command_changes_what_get_prints(self) -> None:
         for key in PREFIXES:
-            for line, wanted in (("counter add {} -5", "-5\n(a counter)"), ("counter add {} 7 --id a", "2\n(a counter)"),
-                                 ("counter add --id a -- {} 7", "2\n(a counter)"), ("put {} -1 --replace", "-1"),
-                                 ("delete {}", ""), ("set add {} é -1 é", '["-1","é"]\n(a set)'),
-                                 ("set add {} /w== --base64", '["-1","é",{"base64":"/w=="}]\n(a set)'),
-                                 ("set remove {} -1 é none", '[{"base64":"/w=="}]\n(a set)'),
-                                 ("set remove {} --base64 /w==", ""), ("map set {} a 007 -1 5", '{"-1":"5","a":"007"}\n(a map)'),
-                                 ("map add {} -1 --timeout 9000 -2", '{"-1":3,"a":"007"}\n(a map)'), ("map remove {} a -1", "")):
+            for line, wanted in (("counter add {} -5", "-5(a counter)"), ("counter add {} 7 --id a", "2(a counter)"),
+                                 ("counter add --id a -- {} 7", "2(a counter)"), ("put {} -1 --replace", "-1"),
+                                 ("delete {}", ""), ("set add {} é -1 é", '["-1","é"](a set)'),
+                                 ("set add {} /w== --base64", '["-1","é",{"base64":"/w=="}](a set)'),
+                                 ("set remove {} -1 é none", '[{"base64":"/w=="}](a set)'),
+                                 ("set remove {} --base64 /w==", ""), ("map set {} a 007 -1 5", '{"-1":"5","a":"007"}(a map)'),
+                                 ("map add {} -1 --timeout 9000 -2", '{"-1":3,"a":"007"}(a map)'), ("map remove {} a -1", "")):
                 self.ctl(line.format(key))
                 self.assertEqual(self.ctl(f"get {key}", 0 if wanted else 3), wanted or f"ringctl: There is no key {key}.")
             answer = json.loads(self.ctl(f"counter add {key} {-2**63} --json"))
@@ -139,7 +139,7 @@ class OneNode(Commands):
         for key in PREFIXES:
             wait_for("the counter has expired", lambda: not values(self.node, key))
             self.ctl(f"counter add {key} 1")
-            self.assertEqual(self.ctl(f"get {key}"), "1\n(a counter)")
+            self.assertEqual(self.ctl(f"get {key}"), "1(a counter)")
 
     def test_a_busy_counter_is_deleted_and_reset(self) -> None:
         for line in "delete n", "put n 0 --replace --content-type application/vnd.ringmaster.counter+json":

@@ -70,7 +70,8 @@ class RangeCommand(Indexed):
         for code, text, line in [(6, "ringctl index add 'other/'", "other/"), (2, "--limit", "k/ --limit 0"),
                                  (2, "--end lies before --start", "k/ --start b --end a"), (2, "--cursor", "k/ --cursor x"),
                                  (2, "not base64", "k! --key-base64"), (2, "--quorum", "k/ --quorum 4"),
-                                 (4, "n3", "k/ --quorum 3"), (2, "no wildcards", "k/*"), (2, "no list", "k/,l/"), (0, "k/1\tv", "k/")]:
+                                 (4, "n3", "k/ --quorum 3"), (2, "no wildcards", "k/*"), (2, "no list", "k/,l/"),
+                                 (0, "k/1\tv", "k/")]:
             with self.subTest(line):
                 self.assertIn(text, self.said(code, "range", *line.split()))
 

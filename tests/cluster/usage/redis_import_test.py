@@ -105,7 +105,7 @@ class RedisImport(Usage):
         theirs.pipeline([("SET", f"s*:{number}", number) for number in range(3000)])
         theirs.pipeline([("SET", "s*:ttl", "v", "EX", 1000), ("HSET", "s*:hash", "a", 1), ("SET", "set aside", "v")])
         node.write(b"s*:of database 0", b"v")
-        source = [self.url + "/2", "--prefix", "s*:"]
+        source = [self.url + "/2", "--prefix", "s*:", "--literal"]
         self.assertEqual(self.report(0, *source)["imported"], 3002)
         self.assertEqual(self.report(0, *source, "--verify")["equal"], 3002)
         ours.pipeline([("INCRBY", "s*:7", 0), ("HINCRBY", "s*:hash", "a", 0)])

@@ -191,8 +191,9 @@ class StrictKeys(Usage):
 
     def test_the_commands_say_what_a_prefix_covers(self):
         self.cluster("--strict", "")
-        self.assertIn("one prefix", self.said(0, "strict", "add", "a,b"))
-        self.assertIn("stay strict", self.said(0, "strict", "remove", "a,b"))
+        self.assertIn("is no list", self.said(2, "strict", "add", "a,b"))
+        self.said(0, "strict", "add", "a,b", "--literal")
+        self.assertIn("stay strict", self.said(0, "strict", "remove", "a,b", "--literal"))
         self.assertIn("All keys are strict", self.said(2, "staleness"))
 
     def test_an_empty_context_releases_no_lock(self):

@@ -85,7 +85,7 @@ class Terminal(Usage):
             option = f"--url {url}"
             with self.subTest(command):
                 self.assertIn(advice.format(option), on_terminal(self.box, "ringctl " + command.format(option))[1])
-        self.assertIn(f"ringctl cluster configure --url {url} --set", self.shown("ringctl history 'my key'"))
+        self.assertIn(f"ringctl cluster configure --url {url} --set", self.shown(f"ringctl history 'my key' --url {url}"))
         self.assertIn('"ringctl status"', on_terminal(self.box, f"ringctl lock 'ringctl status' --url {url} -- true")[1])
 
     def test_a_delete_says_that_the_key_had_no_value(self):

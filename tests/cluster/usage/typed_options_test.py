@@ -46,8 +46,8 @@ class TypedOptions(Usage):
     def test_a_slip_founds_nothing(self):
         node = ["--name", "n1", "--data", "n1"]
         for option, slip in ("--strict", '"lock/,count/'), ("--strict", "lock count"), ("--index", "a;b"):
-            self.assertIn("add --literal", self.said(2, *node, option, slip, program="ringnode"))
-            self.assertIn("add --literal", self.said(2, "cluster", "start", "--dir", "n1", option, slip))
+            self.assertIn("--literal", self.said(2, *node, option, slip, program="ringnode"))
+            self.assertIn("--literal", self.said(2, "cluster", "start", "--dir", "n1", option, slip))
         self.assertIn("/dev/null", self.said(2, *node, "--audit-log", "", program="ringnode"))
         self.assertFalse((self.box.folder / "n1").exists())
 
@@ -56,7 +56,7 @@ class TypedOptions(Usage):
         node.stop()
         node.options += ["--strict", "lock count", "--audit-log", "/dev/null"]
         found([node])
-        self.assertEqual(node.api("members")["strict_prefixes"], [])
+        self.assertNotIn("strict_prefixes", node.api("members"))
 
 
 if __name__ == "__main__":

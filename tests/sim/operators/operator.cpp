@@ -238,7 +238,7 @@ void Operator::runSecondCluster()
     if (!second->startAll())
         return m_events.violation(QStringLiteral("the second cluster did not form"));
     for (int k = 0; k < 8; ++k)
-        (void)second->put(0, "k" + QByteArray::number(k), "a value of the second cluster");
+        std::ignore = second->put(0, "k" + QByteArray::number(k), "a value of the second cluster");
     std::map<int, std::unique_ptr<VirtualDisk::Backup>> ours;
     for (const int node : someNodes(1, m_cluster.size() - 1)) {
         did("starts the second cluster's", node);

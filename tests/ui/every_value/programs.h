@@ -139,13 +139,22 @@ inline auto exportAndImport(const char* format)
     return [format](const Cell& cell) {
         const QByteArray file = "--format "_ba + format + " $FILES/export";
         Outcome exported =
-            outcomeOf(runCommand(QByteArray("export --prefix $KEY " + file).constData(), cell));
+            outcomeOf(runCommand(QByteArray("export --overwrite --prefix $KEY " + file).constData(), cell));
         if (exported.exitCode == 0) {
             deleteKey(cell);
             exported.exitCode = runCommand(QByteArray("import " + file).constData(), cell).exitCode;
         }
         return exported;
     };
+}
+
+// A key that was deleted before the backup is not in it, and the restore says so.
+inline Outcome undelete(const Cell& cell)
+{
+    constexpr int absent = 3;
+    Outcome outcome = outcomeOf(runCommand("restore $FILES/backup --undelete --prefix $KEY --yes", cell));
+    outcome.exitCode = outcome.exitCode == absent ? 0 : outcome.exitCode;
+    return outcome;
 }
 
 inline Outcome importAsStrict(const Cell& cell)

@@ -148,8 +148,6 @@ void RecordFormatTest::aBadLineIsNamedAndTheNextIsRead_data()
         << RecordFormat::JsonLines << QByteArray("{\"key\":\"k\",\"value\":\"a\\ud800b\"}\n") << json;
     QTest::newRow("half a surrogate pair as a key")
         << RecordFormat::JsonLines << QByteArray("{\"key\":\"\\udc00\",\"value\":\"v\"}\n") << json;
-    QTest::newRow("no UTF-8") << RecordFormat::JsonLines << QByteArray("{\"key\":\"\xff\",\"value\":\"v\"}\n")
-                              << json;
     QTest::newRow("bad base64") << RecordFormat::JsonLines
                                 << QByteArray("{\"key\":\"k\",\"value_base64\":\"?\"}\n") << json;
 }

@@ -128,7 +128,7 @@ private Q_SLOTS:
             file += line == badLine ? bad : QByteArray::number(line) + "\tv\n";
         Retries retries;
         ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, retries,
-                        {.format = RecordFormat::Tsv});
+                        {.format = RecordFormat::Tsv, .encoding = QStringLiteral("bytes")});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
         const QSignalSpy finished(&feed, &ImportFeed::finished);
@@ -198,14 +198,14 @@ private Q_SLOTS:
         QVERIFY(fixture.waitUntilServing());
         Retries retries;
         ImportFeed feed({QUrl(QStringLiteral("http://127.0.0.1:%1").arg(fixture.port()))}, {}, retries,
-                        {.format = RecordFormat::Tsv});
+                        {.format = RecordFormat::Tsv, .encoding = QStringLiteral("bytes")});
         connect(&feed, &ImportFeed::recordFailed, &feed, &ImportFeed::stopAt);
         const QSignalSpy failed(&feed, &ImportFeed::recordFailed);
         const QSignalSpy finished(&feed, &ImportFeed::finished);
         int scans = 0;
         feed.checkWholeFileFirst([&] {
             ++scans;
-            RecordReader reader({.format = RecordFormat::Tsv});
+            RecordReader reader({.format = RecordFormat::Tsv, .encoding = QStringLiteral("bytes")});
             reader.feed(file);
             reader.end();
             while (reader.next()) {

@@ -62,8 +62,8 @@ private Q_SLOTS:
             for (quint64 actor = 1; actor <= 2; ++actor) {
                 crdt::State state;
                 for (quint64 counter = 1; counter <= seed % 20; ++counter) // an increment of bytes fails
-                    (void)state.apply({type, {randomChange(random, type, seed % 2 == 0)}},
-                                      {ActorId{actor}, counter});
+                    std::ignore = state.apply({type, {randomChange(random, type, seed % 2 == 0)}},
+                                              {ActorId{actor}, counter});
                 joined.join(state);
             }
             const QByteArray json = crdt::toJson(joined.value(type));

@@ -40,7 +40,7 @@ struct LateDisk : SteppedStore {
 
 Rehearsal readOf(quint16 slot, const QByteArray& key)
 {
-    return [=](StoreReader& reader) { (void)reader.durableObject(Slot{slot}, keyOf(key)); };
+    return [=](StoreReader& reader) { std::ignore = reader.durableObject(Slot{slot}, keyOf(key)); };
 }
 
 const PrefixScan everything{.from = {}, .last = lastSlot, .maxRecords = 100'000, .maxBytes = 1 << 22};
@@ -235,11 +235,14 @@ private Q_SLOTS:
         LateDisk disk;
         disk.delayReads();
         disk.fold(put(1, "k", "v"));
-        const Rehearsal check = [](StoreReader& reader) { (void)reader.scanDisk({}, lastSlot, 10, 1000); };
+        const Rehearsal check = [](StoreReader& reader) {
+            std::ignore = reader.scanDisk({}, lastSlot, 10, 1000);
+        };
         disk.preloader->scan(everything, [](const Result<ObjectPage>&) {});
         disk.preloader->load(check, [&] { QVERIFY(disk.store().isLoaded(check)); });
         disk.finishLoads();
-        QVERIFY(disk.store().isLoaded([](StoreReader& reader) { (void)reader.scanPrefix(everything); }));
+        QVERIFY(
+            disk.store().isLoaded([](StoreReader& reader) { std::ignore = reader.scanPrefix(everything); }));
         QVERIFY(!disk.store().isLoaded(check));
     }
 
@@ -258,7 +261,7 @@ private Q_SLOTS:
         disk.finishLoads();
         QVERIFY(disk.store().isLoaded([&](StoreReader& reader) {
             for (const quint16 slot : wanted)
-                (void)reader.scan({Slot{slot}, {}}, Slot{slot}, 100, 1000);
+                std::ignore = reader.scan({Slot{slot}, {}}, Slot{slot}, 100, 1000);
         }));
     }
 
@@ -273,7 +276,8 @@ private Q_SLOTS:
                              [&](const Result<ObjectPage>& page) { found = page->records.size(); });
         disk.finishLoads();
         QCOMPARE(found, 300u);
-        QVERIFY(disk.store().isLoaded([](StoreReader& reader) { (void)reader.scanPrefix(everything); }));
+        QVERIFY(
+            disk.store().isLoaded([](StoreReader& reader) { std::ignore = reader.scanPrefix(everything); }));
     }
 
     void aPreloadOfLargeValuesIsBounded()

@@ -98,7 +98,7 @@ private Q_SLOTS:
         disk.fold(indexRowsNamed({"a"}));
         disk.store().simulateReaders(
             [&steps](std::function<void()> next) { steps.push_back(std::move(next)); });
-        const Rehearsal reads = [](StoreReader& reader) { (void)reader.sideRange(wholeIndex); };
+        const Rehearsal reads = [](StoreReader& reader) { std::ignore = reader.sideRange(wholeIndex); };
         QVERIFY(!disk.store().isLoaded(reads));
         const Preloader preloader(disk.store());
         preloader.load(reads, [] {});

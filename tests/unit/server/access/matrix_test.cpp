@@ -282,6 +282,8 @@ void MatrixTest::redisChecksEveryCommand()
     const std::pair<QByteArray, QByteArray> dialogue[] = {
         {"AUTH " + m_tokens["admin revoked token"], "-WRONGPASS"},
         {"AUTH none \"secret of none\"", "+OK"},
+        {"SET cart/r 1", "-ERR the last SELECT was refused"},
+        {"SELECT 0", "+OK"},
         {"SET cart/r 1", "+OK"},
         {"SET shop/r 1", "-NOPERM"},
         {"MSET cart/s 1 other 1", "-NOPERM"},
