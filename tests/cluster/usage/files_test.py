@@ -98,6 +98,14 @@ book.save('a.xlsx')""")
         self.assertNotIn("warning", self.said(0, "import", "--dry-run", large))
         self.said(0, "import", large)
 
+    def test_a_row_that_may_be_no_record_is_asked_about(self):
+        self.serve()
+        for row in "Total,1", "key,value":
+            file = self.save("in.csv", f"key,value\na,1\n{row}\n")
+            self.assertIn("--plain --header", self.said(2, "import", file))
+            self.assertEqual(self.box.ctl("keys"), "")
+        self.assertIn("2 keys", self.said(0, "import", file, "--plain", "--header"))
+
     def test_an_export_follows_its_name_and_keeps_formulas_text(self):
         self.serve().write(b"sum", b"=1+1")
         self.assertIn("use xlsx", self.said(6, "export", "a.csv.gz"))

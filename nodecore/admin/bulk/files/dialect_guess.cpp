@@ -73,8 +73,11 @@ Trial trialWith(char separator, const TextSample& sample, const ReadOptions& opt
     CsvDialect spaced = best.dialect;
     spaced.skipsSpaces = true;
     const Trial trimmed = trialOf(sample, spaced);
+    // Some programs put no space before a quoted cell.
+    const auto lacksSpace = [](const QByteArrayList& row) { return !row[1].startsWith(' '); };
     const bool hasSpaces =
-        std::ranges::all_of(best.rows, [](const QByteArrayList& row) { return row[1].startsWith(' '); });
+        !best.rows.isEmpty() && !lacksSpace(best.rows.first()) &&
+        std::ranges::count_if(best.rows, lacksSpace) <= sample.bytes.count(QByteArray(1, separator) + '"');
     return hasSpaces && separator != '\t' && !options.separator && trimmed.rows.size() > 1 &&
                    trimmed.share >= best.share
                ? trimmed

@@ -89,16 +89,22 @@ std::optional<Result<Record>> TableRecords::next()
         return std::unexpected(*row->error);
     if (row->cells.size() < m_sheetWidth)
         row->cells.resize(m_sheetWidth);
-    if (m_findings.hasHeader && m_sheetWidth == 0 &&
-        row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
+    const bool mayDoubt = m_findings.hasHeader && !m_options.isPlain;
+    if (mayDoubt && m_sheetWidth == 0 && row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
         row->cells.mid(1) == m_findings.firstRow.mid(1))
-        m_findings.note(u"Line %1 looks like the header, and is taken as a record."_s.arg(m_line));
+        return m_findings.refuse(
+            u"Line %1 repeats the header. Remove it, or take it as a record."_s.arg(m_line),
+            u"--plain --header"_s);
     Result<Record> record = m_layout->recordOf(*row);
     const QByteArray key = record ? record->key : QByteArray();
     if (key.startsWith(' ') || key.endsWith(' '))
         m_findings.note(u"Some keys begin or end with a space, which is kept."_s);
-    if (key == "Total" || key == "TOTAL" || key == "Grand Total")
-        m_findings.note(u"A row of totals is taken as a record."_s);
+    // A workbook of an export has no mark that turns the doubt off.
+    const bool isExport = m_sheetWidth > 0 && m_findings.firstRow == QByteArrayList{"key", "value"};
+    if (mayDoubt && !isExport && (key == "Total" || key == "TOTAL" || key == "Grand Total"))
+        return m_findings.refuse(
+            u"Line %1 may be a row of totals. Remove it, or take it as a record."_s.arg(m_line),
+            u"--plain --header"_s);
     return record;
 }
 

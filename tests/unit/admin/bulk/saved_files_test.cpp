@@ -116,6 +116,7 @@ private Q_SLOTS:
              R"(a={"id":"a","n":1}|)"},
             {".json", R"({"Item": {"key": {"S": "a"}, "value": {"B": "/w=="}}})", "a=\xff|"},
             {".json", R"([["a", 1], ["b")", "a=1|!"},
+            {".csv", "key, value\na, 1\nb,\"2, 3\"\n", "a=1|b=2, 3|"},
             {".csv", "key,value\r\r\na,1\r\r\nb,\"2\"\r\r\n", "a=1|b=2|"},
             {".jsonl", R"({"key": "a", "value": "v", "ttl": 600})", "a=v@600|"},
             {".jsonl", R"({"key": "a", "value": "v", "expires_ms": 1500000000000})", ""},
