@@ -20,6 +20,11 @@ class RedisPort(Usage):
             sums = sum(pool.map(lambda client: [client("INCR", key) for _ in range(100)], clients), [])
         self.assertCountEqual(sums, range(1, len(sums) + 1))
 
+    def test_an_mset_with_a_value_beyond_the_limit_writes_no_key(self):
+        [client] = self.clients(self.cluster("--replicas", 1, size=1))
+        self.assertRegex(client("MSET", "a", 1, "b", 2_000_000 * "x"), "^-ERR .* Nothing was written")
+        self.assertEqual(client("EXISTS", "a"), 0)
+
     def test_an_ordinary_counter_is_exact_while_the_network_is_whole(self):
         self.count_together(self.clients(self.cluster(size=4) * 2))
 

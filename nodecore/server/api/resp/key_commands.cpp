@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/key_commands.h"
 
+#include "nodecore/engine/node/request_bounds.h"
 #include "nodecore/server/api/resp/cells/set_options.h"
 #include "nodecore/server/api/resp/shared.h"
 #include "nodecore/server/api/resp/steps.h"
@@ -274,6 +275,18 @@ void answerMset(RespCall call)
 {
     if (call.words.size() % 2 == 0)
         return call.done(errorReply(call, QStringLiteral("wrong number of arguments for 'mset' command")));
+    // The keys are written one by one, so what is sure to fail is refused first.
+    for (size_t at = 1; at < call.words.size(); at += 2) {
+        const Result<Key> key = Key::fromBytes(call.words[at]);
+        const std::optional<Error> why =
+            key ? beyondBounds({*key, call.words[at + 1], {}, {}}, call.ports.node.config().maxValueBytes)
+                : key.error();
+        if (why) {
+            RespWriter reply = call.writer();
+            writeFailure(reply, {.error = *why, .quorum = {}});
+            return call.done(reply.take());
+        }
+    }
     writeAll(std::move(call), true, [](Writes& writes) { writes.reply.ok(); });
 }
 
