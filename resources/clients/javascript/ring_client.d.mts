@@ -15,7 +15,7 @@ export interface State {
     readonly value: Buffer | undefined;
     /** The value as text. Throws if the value is not UTF-8. */
     readonly text: string | undefined;
-    /** The value, parsed. Throws if the value is not JSON. */
+    /** The value, parsed; an integer beyond 53 bits is a BigInt. Throws if the value is not JSON. */
     readonly json: any;
     /** A write with it replaces what this answer has seen. */
     context: string;

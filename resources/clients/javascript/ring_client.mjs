@@ -47,9 +47,13 @@ function withValue(state) {
     return Object.defineProperties(state, {
         value: { get: value },
         text: { get: () => state.value && utf8.decode(state.value) },
-        json: { get: () => state.value && JSON.parse(state.text) },
+        json: { get: () => state.value && JSON.parse(state.text, exactInteger) },
     });
 }
+
+// A reviver for JSON.parse, which by itself rounds an integer beyond 53 bits.
+const exactInteger = (_name, item, { source }) =>
+    (typeof item === "number" && !Number.isSafeInteger(item) && /^-?\d+$/.test(source) ? BigInt(source) : item);
 
 function stateIn({ siblings = [], context, version }) {
     const live = siblings.filter((each) => !each.deleted && !each.overwritten);
@@ -140,6 +144,7 @@ function asOptions(name, given, checks) {
 
 // A replacer for JSON.stringify, which by itself turns a Map into {} and NaN into null.
 function keptByJson(name, item) {
+    if (typeof item === "bigint") return JSON.rawJSON(`${item}`);
     const isDropped = item === undefined && !Array.isArray(this); // an absent property
     const isKept = ["Object", "Array", "String", "Boolean", "Null"].includes(kindOf(item)) || Number.isFinite(item);
     const isInvalidDate = item === null && types.isDate(this[name]);

@@ -68,6 +68,8 @@ const checks = {
     async merging_values() {
         await client.addToCounter("mjs/n", 2n ** 62n, { ttlSeconds: 3600 });
         equal(await client.addToCounter("mjs/n", -1), 2n ** 62n - 1n);
+        await client.set("mjs/id", { id: (await client.get("mjs/n")).json });
+        equal((await client.get("mjs/id")).text, `{"id":${2n ** 62n - 1n}}`);
         ok((await client.get("mjs/n")).ttlSeconds > 3000);
         await rejects(client.updateSet("mjs/n", { add: "a" }), /not a set/);
         await client.delete("mjs/n", null);
