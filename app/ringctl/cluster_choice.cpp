@@ -58,6 +58,18 @@ Result<void> chooseFolderByUrl(Invocation& in)
             in.nodes.first().toString()));
 }
 
+// An address that no known cluster has may be that of a tunnel or a load balancer.
+Result<void> checkUrlFitsFolder(const Invocation& in)
+{
+    const QString other = in.isSet(u"url"_s) ? folderWith(in.nodes) : QString();
+    const QList<QUrl> own = urlsIn(in.folder).value_or(QList<QUrl>());
+    if (other.isEmpty() || own.isEmpty() || own == urlsIn(other).value_or(QList<QUrl>()))
+        return {};
+    return failure(ErrorCode::Conflict,
+                   u"--dir names the cluster in %1, and --url the one in %2. Nothing was changed."_s.arg(
+                       in.folder, other));
+}
+
 Result<void> chooseNodesByFolder(Invocation& in)
 {
     const bool keepsUrl = in.isSet(u"url"_s);
@@ -116,6 +128,8 @@ Result<void> chooseCluster(const Command& command, Invocation& in)
 {
     if (in.isSet(u"dir"_s)) {
         in.folder = clusterFolderNamed(in.value(u"dir"_s));
+        if (const Result<void> same = checkUrlFitsFolder(in); !same)
+            return same;
         // For "cluster set" a local folder is only the file to update, if --url names the nodes.
         const bool isOptional = command.name == u"cluster set" && !ClusterRecord::isIn(in.folder) &&
                                 (in.isSet(u"url"_s) || !QFile::exists(ClusterFile::pathIn(in.folder)));

@@ -38,6 +38,9 @@ class LocalJobs(Usage):
             for address in by_hand, f"http://{self.box.free_address()}":
                 self.assertIn("does not manage", self.said(6, "cluster", *command, "--url", address))
                 self.assertIn("does not manage", self.said(6, "cluster", *command, RINGCTL_URL=address))
+        for command in ["put", "k", "v"], ["cluster", "pause", "n2"]:
+            self.assertIn("Nothing was changed", self.said(6, *command, "--dir", default,
+                                                           "--url", self.nodes(other)["n1"]["url"]))
         self.assertEqual(self.command_lines(default), before)
         self.said(0, "cluster", "kill", "n2", "--url", self.nodes(other)["n1"]["url"])
         self.assertEqual([self.nodes(folder)["n2"]["state"] for folder in (default, other)], ["serving", "died"])
