@@ -113,7 +113,7 @@ void BulkLoader::writeValues(Target& node, const ChunkPtr& chunk, const QByteArr
             entries.push_back({.key = *Key::fromBytes(record.key),
                                .value = record.values.first(),
                                .context = *context,
-                               .ttl = record.ttlOf(0)});
+                               .ttl = record.wholeFromNow(0).ttl});
     }
     if (entries.empty())
         return m_ended(*chunk);

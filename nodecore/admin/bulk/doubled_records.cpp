@@ -100,8 +100,8 @@ void DoubledRecords::rewrite(const JobPtr& job, qsizetype left, const QByteArray
         return read(job); // another copy may have come to light
     ClientOptions options = m_writing;
     options.ifUnchanged = left == job->record.values.size();
-    m_client.put(*Key::fromBytes(job->record.key), job->record.whole(left - 1), ringContext, options, this,
-                 [this, job, left](const ClientResult<ClientValue>& written) {
+    m_client.put(*Key::fromBytes(job->record.key), job->record.wholeFromNow(left - 1), ringContext, options,
+                 this, [this, job, left](const ClientResult<ClientValue>& written) {
                      if (written)
                          rewrite(job, left - 1, {});
                      else

@@ -4,12 +4,14 @@
 #include "nodecore/base/key.h"
 #include "nodecore/base/utf8.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/client_ttl.h"
 #include "nodecore/engine/version/expiry.h"
 #include "nodecore/engine/version/metadata.h"
 #include "nodecore/protocol/content_type.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QJsonDocument>
 
 #include <algorithm>
@@ -107,6 +109,21 @@ QByteArray jsonLine(const Record& record)
 WholeValue Record::whole(qsizetype value) const
 {
     return {.bytes = values.at(value), .contentType = contentTypes.value(value), .ttl = ttlOf(value)};
+}
+
+void Record::noteStartOfTtls()
+{
+    if (countedAtMs == 0 && !ttls.isEmpty())
+        countedAtMs = QDeadlineTimer::current().deadline();
+}
+
+WholeValue Record::wholeFromNow(qsizetype value) const
+{
+    WholeValue rest = whole(value);
+    if (countedAtMs != 0)
+        rest.ttl =
+            ttlAfter(rest.ttl, std::chrono::milliseconds(QDeadlineTimer::current().deadline() - countedAtMs));
+    return rest;
 }
 
 void Record::append(const WholeValue& value)

@@ -46,8 +46,12 @@ struct Record {
     QList<QByteArray> contentTypes = {};   // likewise
     bool isStrict = false;                 // the key was strict where the record comes from
     QList<qint64> ends = {}; // for an export: each value's WholeValue::expiresMs; empty if no value has one
+    qint64 countedAtMs = 0;  // for an import: when the TTLs began, on the steady clock; 0 until it is noted
 
     WholeValue whole(qsizetype value) const;
+    // The same with what is left of the TTL, so that a late write does not move the expiry.
+    WholeValue wholeFromNow(qsizetype value) const;
+    void noteStartOfTtls(); // only the first call counts
     std::chrono::seconds ttlOf(qsizetype value) const { return ttls.value(value, std::chrono::seconds(0)); }
     void append(const WholeValue& value);
     void append(const QByteArray& value, std::chrono::seconds ttl) { append({.bytes = value, .ttl = ttl}); }

@@ -129,10 +129,12 @@ bool ImportFeed::readNext()
         return m_isStopped;
     }
     m_pause.stop();
-    if (*record)
+    if (*record) {
+        (*record)->noteStartOfTtls();
         m_order.add(std::move(**record));
-    else
+    } else {
         m_badLine = record->error().message;
+    }
     return true;
 }
 

@@ -133,8 +133,9 @@ QString Importer::warning() const
         .arg(m_typed.text());
 }
 
-void Importer::add(const Record& record)
+void Importer::add(Record record)
 {
+    record.noteStartOfTtls();
     ++m_pending;
     m_pendingBytes += bytesOf(record);
     const quint64 ofKey = checksumOf(record.key);
@@ -263,11 +264,11 @@ void Importer::writeNext(const JobPtr& job)
     const auto done = std::bind_front(&Importer::writeEnded, this, job);
     job->isUnnamed = job->next == 0 && m_options.onConflict == OnConflict::Replace;
     if (job->isUnnamed)
-        m_keys.overwrite(key, job->nextValue(), done);
+        m_keys.overwrite(key, job->toWrite(), done);
     else if (job->next == 0 && m_options.onConflict == OnConflict::Skip)
-        m_keys.putIfUnchanged(key, job->nextValue(), *job->context, job->nextId(), done);
+        m_keys.putIfUnchanged(key, job->toWrite(), *job->context, job->nextId(), done);
     else
-        m_keys.put(key, job->nextValue(), job->next == 0 ? *job->context : QByteArray(), job->nextId(), done);
+        m_keys.put(key, job->toWrite(), job->next == 0 ? *job->context : QByteArray(), job->nextId(), done);
 }
 
 void Importer::checkDue()
@@ -287,7 +288,11 @@ void Importer::checkDue()
 // absent" would not notice that, but the tombstone is a change of the key.
 void Importer::rewriteFirst(const JobPtr& job)
 {
-    m_keys.putIfUnchanged(*Key::fromBytes(job->record.key), job->nextValue(), *job->context, job->nextId(),
+    if (!job->record.ttls.isEmpty()) { // with less time left, it is another write
+        job->name = m_name + '-' + QByteArray::number(m_begun++);
+        job->isUnnamed = true;
+    }
+    m_keys.putIfUnchanged(*Key::fromBytes(job->record.key), job->toWrite(), *job->context, job->nextId(),
                           [this, job](const ClientResult<ClientValue>& written) {
                               if (!written && written.error().word == ErrorWord::PreconditionFailed)
                                   lookForNext(job);

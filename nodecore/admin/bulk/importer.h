@@ -53,7 +53,7 @@ public:
     // While hasRoom() is false, further records queue in memory: stop adding.
     bool hasRoom() const { return m_pending < maxInFlight && m_pendingBytes < maxBytesInFlight; }
     bool isIdle() const { return m_pending == 0; }
-    void add(const Record& record);
+    void add(Record record);
 
     qint64 written() const { return m_written; }
     qint64 skipped() const { return m_skipped; }
@@ -86,6 +86,11 @@ private:
 
         // The record lists its latest value first, so the values are written in reverse order.
         WholeValue nextValue() const { return record.whole(record.values.size() - 1 - next); }
+        // The first value has the TTL that is left. A further one must not change between its attempts.
+        WholeValue toWrite() const
+        {
+            return next == 0 ? record.wholeFromNow(record.values.size() - 1) : nextValue();
+        }
         QByteArray nextId() const { return name + '-' + QByteArray::number(next); }
     };
     using JobPtr = std::shared_ptr<Job>;

@@ -3,6 +3,7 @@
 
 #include "nodecore/admin/bulk/merging_record.h"
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/client/client_ttl.h"
 #include "nodecore/engine/version/expiry.h"
 
 #include <QDateTime>
@@ -171,6 +172,7 @@ void KeyReviver::read(const JobPtr& job)
                 if (!history)
                     return retryOrFail(job, history.error());
                 job->plan = planRevival(job->removed, *history, QDateTime::currentMSecsSinceEpoch());
+                job->sincePlan.start();
                 writeNext(job);
             },
             std::bind_front(isOtherJoin, job->removed));
@@ -198,6 +200,7 @@ void KeyReviver::takePresent(const JobPtr& job, const ClientValue& present)
         // A write of an earlier undo was stored twice.
         job->context = present.context;
         job->plan = {.values = back};
+        job->sincePlan.start();
         writeNext(job);
     };
     m_histories.find(job->key, dots, compare, std::bind_front(isOtherJoin, job->removed),
@@ -225,11 +228,11 @@ void KeyReviver::writeNext(const JobPtr& job)
         ++job->next;
         writeNext(job);
     };
-    const WholeValue& next = job->plan.values.at(job->next);
-    if (job->next == 0)
-        m_keys.putIfUnchanged(job->key, next, job->context, {}, done);
-    else
-        m_keys.put(job->key, next, job->context, job->name + QByteArray::number(job->next), done);
+    WholeValue next = job->plan.values.at(job->next);
+    if (job->next > 0)
+        return m_keys.put(job->key, next, job->context, job->name + QByteArray::number(job->next), done);
+    next.ttl = ttlAfter(next.ttl, std::chrono::milliseconds(job->sincePlan.elapsed()));
+    m_keys.putIfUnchanged(job->key, next, job->context, {}, done);
 }
 
 void KeyReviver::retryOrFail(const JobPtr& job, ClientError error)

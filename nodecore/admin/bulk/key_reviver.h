@@ -68,6 +68,7 @@ private:
         QByteArray name;         // idempotency id; each value appends its number
         QByteArray context = {}; // of the read that found no value
         RevivalPlan plan = {};
+        QElapsedTimer sincePlan = {};
         qsizetype next = 0; // index of the next value to write
         Backoff backoff = {};
         bool mayBeStored = false;      // a write failed, but may have been stored

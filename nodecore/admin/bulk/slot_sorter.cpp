@@ -18,13 +18,15 @@ constexpr size_t sorterBuckets = 1024;
 constexpr qint64 mostBucketBytes = qint64{4} << 20;
 constexpr qint64 frequentFrom = 32; // records in a slot, beyond twice the average
 
-//   record = slot:2, key:bytes, line:var, strict:1, values:var, [value:bytes, type:bytes, TTL:var]...
+//   record = slot:2, key:bytes, line:var, strict:1, counted at:var, values:var, [value:bytes, type:bytes,
+//   TTL:var]...
 void writeSortedRecord(ByteWriter& to, Slot slot, const Record& record)
 {
     to.u16(slot.value);
     to.bytes(record.key);
     to.varint(static_cast<quint64>(record.line));
     to.u8(record.isStrict ? 1 : 0);
+    to.varint(static_cast<quint64>(record.countedAtMs));
     to.varint(static_cast<quint64>(record.values.size()));
     for (qsizetype at = 0; at < record.values.size(); ++at) {
         const auto [bytes, contentType, ttl, expiresMs] = record.whole(at); // a record has no expiresMs
@@ -39,9 +41,11 @@ void readSortedRecord(ByteReader& from, Record* record)
 {
     const auto line = static_cast<qint64>(from.varint());
     const bool isStrict = from.u8() != 0;
+    const auto countedAtMs = static_cast<qint64>(from.varint());
     if (record != nullptr) {
         record->line = line;
         record->isStrict = isStrict;
+        record->countedAtMs = countedAtMs;
     }
     for (quint64 left = from.varint(); left > 0 && !from.failed(); --left) {
         const QByteArrayView bytes = from.view(from.remaining());

@@ -5,6 +5,7 @@ import json
 import random
 import signal
 import threading
+import time
 import unittest
 
 from bulk_jobs import KINDS, Jobs
@@ -85,6 +86,17 @@ class BulkRetries(Usage):
         self.assertEqual(sorted(self.box.ctl("export", "-", "--format", "tsv").splitlines()),
                          sorted(f"k{number}\tnew" for number in range(3000) if str(number)[0] != "1"))
         self.assertEqual(first.api("conflicts")["conflicts"], [])
+
+    def test_a_stall_does_not_move_an_expiry(self):
+        first, stalled, _ = self.cluster()
+        end = round(time.time() * 1000) + 600_000
+        file = self.save("in.jsonl", "".join(json.dumps({"key": f"k{number}", "value": "v", "expires_ms": end}) + "\n"
+                                             for number in range(300)))
+        stalled.process.send_signal(signal.SIGSTOP)
+        threading.Timer(7, stalled.process.send_signal, [signal.SIGCONT]).start()
+        self.box.ctl("import", file)
+        ends = [json.loads(line)["expires_ms"] for line in self.box.ctl("export", "-", "--url", first.url).splitlines()]
+        self.assertLess(sorted(ends)[len(ends) * 9 // 10] - end, 4000)
 
     def test_an_undo_repeats_what_only_a_lost_node_has_stored(self):
         first, *others = nodes = self.cluster("--history", 3)

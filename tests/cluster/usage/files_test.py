@@ -34,11 +34,13 @@ class Files(Usage):
 book.active.append(['Read me'])
 sheet = book.create_sheet('Stock')
 for row in [['Stock'], [], ['Key', 'Value'],
-            *enumerate(['007', 4.2, date(2024, 2, 1), datetime(2024, 2, 1, 9, 30), time(9, 30), True, None])]:
+            *enumerate(['007', 4.2, date(2024, 2, 1), datetime(2024, 2, 1, 9, 30), time(9, 30), True, None, 1067])]:
     sheet.append(row)
+sheet['B11'].number_format = '00000'
 book.create_sheet('Other').append(['k1', 'v1'])
 book.save('a.xlsx')""")
-        self.assertEqual(self.previewed("a.xlsx"), ["007", "4.2", "2024-02-01", "2024-02-01T09:30:00", "09:30:00", "TRUE", ""])
+        self.assertEqual(self.previewed("a.xlsx"),
+                         ["007", "4.2", "2024-02-01", "2024-02-01T09:30:00", "09:30:00", "TRUE", "", "01067"])
         self.assertEqual(self.previewed("a.xlsx", "--sheet", "other"), ["v1"])
 
     def test_a_workbook_is_found_by_its_relations_and_gives_the_shortest_decimals(self):

@@ -58,6 +58,20 @@ NumberKind kindOfFormat(QString code)
     return hasTime ? NumberKind::Time : NumberKind::Number;
 }
 
+NumberFormat numberFormatOf(const QString& code)
+{
+    const QString digits = code.left(256);
+    return {.kind = kindOfFormat(code),
+            .leastDigits = digits.count(u'0') == digits.size() ? digits.size() : 0};
+}
+
+QString withLeadingZeros(const QString& number, NumberFormat format)
+{
+    const bool isWhole =
+        !number.isEmpty() && std::ranges::all_of(number, [](QChar each) { return each.isDigit(); });
+    return isWhole ? number.rightJustified(format.leastDigits, u'0') : number;
+}
+
 QString textOfNumber(const QString& stored, NumberKind kind, DateSystem system)
 {
     constexpr qint64 dayMs = 86'400'000;

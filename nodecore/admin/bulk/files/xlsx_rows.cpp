@@ -213,15 +213,15 @@ private:
 
     void readStyles()
     {
-        QHash<int, NumberKind> custom;
+        QHash<int, NumberFormat> custom;
         XlsxPart part(*m_archive, m_paths.value(u"styles"_s), m_findings);
         while (part.find() && part.xml().name() != u"cellXfs") {
             if (part.xml().name() == u"numFmt" && custom.size() < mostWorkbookEntries)
-                custom[part.attribute(u"numFmtId").toInt()] = kindOfFormat(part.attribute(u"formatCode"));
+                custom[part.attribute(u"numFmtId").toInt()] = numberFormatOf(part.attribute(u"formatCode"));
         }
         for (; part.exists() && part.xml().readNextStartElement(); part.xml().skipCurrentElement()) {
             const int id = part.attribute(u"numFmtId").toInt();
-            m_styles.append(custom.value(id, kindOfBuiltInFormat(id)));
+            m_styles.append(custom.value(id, {.kind = kindOfBuiltInFormat(id)}));
         }
     }
 
@@ -229,7 +229,7 @@ private:
     {
         QXmlStreamReader& xml = m_sheet->xml();
         const QString type = m_sheet->attribute(u"t");
-        const NumberKind kind = m_styles.value(m_sheet->attribute(u"s").toInt());
+        const NumberFormat format = m_styles.value(m_sheet->attribute(u"s").toInt());
         QString stored;
         bool hasFormula = false;
         while (xml.readNextStartElement()) {
@@ -245,8 +245,9 @@ private:
             return m_strings.at(stored.toUInt());
         if (type == u"b")
             return stored == u"0" || stored == u"false" ? "FALSE" : "TRUE";
-        return (type.isEmpty() || type == u"n" ? textOfNumber(stored, kind, m_dates)
-                                               : unescapedCellText(stored))
+        return (type.isEmpty() || type == u"n"
+                    ? withLeadingZeros(textOfNumber(stored, format.kind, m_dates), format)
+                    : unescapedCellText(stored))
             .toUtf8();
     }
 
@@ -254,7 +255,7 @@ private:
     FileFindings& m_findings;
     QHash<QString, QString> m_paths; // see partsRelatedTo()
     DateSystem m_dates = DateSystem::From1900;
-    QList<NumberKind> m_styles;
+    QList<NumberFormat> m_styles;
     SharedStrings m_strings;
     MergedCells m_merged;
     std::unique_ptr<XlsxPart> m_sheet;
