@@ -211,7 +211,7 @@ class Imports(Usage):
             node.write(b"k", b"v")
             if options:
                 node.api("faults", "POST", {"disk": {"full": True}})
-                wait_for("the node notices", lambda: node.call("PUT", "/api/v1/kv/other", b"v").status == 507)
+                self.assertIn("disk", node.call("PUT", "/api/v1/kv/other", b"v").json["message"])
             self.assertIn("could not be undone", self.said(6, "delete", "--prefix", "k", "--receipt", "receipt", "--yes"))
             self.assertEqual(self.box.ctl("get", "k"), "v")
 
