@@ -17,8 +17,19 @@ COMMANDS = """
     fault delay n1 n2 5; fault loss n1 n2 0; fault cut n1 n2; fault heal n1 n2; fault disk n1 slow; fault clear
     cluster set --read-quorum 1 --yes; cluster move n2 --at 100,30000 --yes; cluster rebalance --yes; cluster finalize --yes
     cluster restart n2 --yes; cluster configure --set history=5 --yes --force; cluster pause n2; cluster resume n2
-    cluster kill n2; cluster start n2; cluster stop n2; cluster start n2; cluster leave n3 --force --yes; cluster stop
-    cluster start --detach; cluster stop; cluster destroy local --yes"""
+    cluster kill n2; cluster start n2; cluster stop n2; cluster start n2; cluster leave n3 --force --yes"""
+# A small open cluster on this machine may refuse these, or have nothing to do.
+UNSURE_COMMANDS = """
+    user add ann; user set ann --role reader; user remove ann --yes; grant add ann a/; grant remove ann a/; token create
+    token revoke t; alerts test; alerts off; check --seconds 1; fault clock n1 1; fault pause n2 1; fault clear
+    cluster cancel; cluster merge n1 --yes; cluster accept-loss --yes; cluster join n4 --yes; cluster remove n3 --yes
+    cluster replace n3 --yes; cluster retire n3 --yes; cluster upgrade --yes; cluster renew --yes; cluster continue --yes
+    cluster abandon --yes; cluster schedule --keep 1 --yes"""
+LAST_COMMANDS = "cluster stop; cluster start --detach; cluster stop; cluster destroy local --yes"
+
+
+def words_of(commands):
+    return map(str.split, commands.strip().replace("\n", ";").split(";"))
 
 
 class OtherCluster(Usage):
@@ -47,11 +58,16 @@ class OtherCluster(Usage):
         options, variables = choice(other, self.start(other)[0]["url"], default_url)
         self.save("in.tsv", "k2\tv\n")
         before = self.state_of(default)
-        for name, *words in map(str.split, COMMANDS.strip().replace("\n", ";").split(";")):
+        for name, *words in words_of(COMMANDS):
             end = words.index("--") if "--" in words else len(words)
             self.said(0, name, *words[:end], *options, *words[end:], **variables)
             if words[:2] in (["start", "n2"], ["resume", "n2"]):
                 wait_for("all serve", lambda: self.box.run("ringctl", "repair", "--dir", other).returncode == 0)
+        for words in words_of(UNSURE_COMMANDS):
+            said = self.box.run("ringctl", *words, *options, environment=variables).stderr
+            self.assertNotRegex(said, "There is no (option|command)", words)
+        for words in words_of(LAST_COMMANDS):
+            self.said(0, *words, *options, **variables)
         self.assertFalse((other / "cluster.json").exists())
         self.assertEqual(self.state_of(default), before)
 
