@@ -103,10 +103,11 @@ book.save('a.xlsx')""")
     def test_a_row_that_may_be_no_record_is_asked_about(self):
         self.serve()
         for row in "Total,1", "key,value":
-            file = self.save("in.csv", f"key,value\na,1\n{row}\n")
-            self.assertIn("--plain --header", self.said(2, "import", file))
+            file = self.save("in.csv", f"key,value\na,1\n{row}\n".encode("utf-16"))
+            self.assertIn("--key-column 1", self.said(2, "import", file))
             self.assertEqual(self.box.ctl("keys"), "")
-        self.assertIn("2 keys", self.said(0, "import", file, "--plain", "--header"))
+        self.assertIn("2 keys", self.said(0, "import", file, "--key-column", 1))
+        self.assertEqual(self.box.ctl("get", "a"), "1")
 
     def test_an_export_follows_its_name_and_keeps_formulas_text(self):
         self.serve().write(b"sum", b"=1+1")

@@ -89,22 +89,24 @@ std::optional<Result<Record>> TableRecords::next()
         return std::unexpected(*row->error);
     if (row->cells.size() < m_sheetWidth)
         row->cells.resize(m_sheetWidth);
-    const bool mayDoubt = m_findings.hasHeader && !m_options.isPlain;
-    if (mayDoubt && m_sheetWidth == 0 && row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
-        row->cells.mid(1) == m_findings.firstRow.mid(1))
-        return m_findings.refuse(
-            u"Line %1 repeats the header. Remove it, or take it as a record."_s.arg(m_line),
-            u"--plain --header"_s);
+    const bool repeatsHeader = m_sheetWidth == 0 &&
+                               row->cells.first().endsWith(m_findings.firstRow.value(0)) &&
+                               row->cells.mid(1) == m_findings.firstRow.mid(1);
     Result<Record> record = m_layout->recordOf(*row);
     const QByteArray key = record ? record->key : QByteArray();
     if (key.startsWith(' ') || key.endsWith(' '))
         m_findings.note(u"Some keys begin or end with a space, which is kept."_s);
-    // A workbook of an export has no mark that turns the doubt off.
+    // Our own workbooks begin with this header, and may have any key.
     const bool isExport = m_sheetWidth > 0 && m_findings.firstRow == QByteArrayList{"key", "value"};
-    if (mayDoubt && !isExport && (key == "Total" || key == "TOTAL" || key == "Grand Total"))
-        return m_findings.refuse(
-            u"Line %1 may be a row of totals. Remove it, or take it as a record."_s.arg(m_line),
-            u"--plain --header"_s);
+    const bool isTotal = !isExport && (key == "Total" || key == "TOTAL" || key == "Grand Total");
+    if (!m_findings.hasHeader || m_options.isPlain || (!repeatsHeader && !isTotal))
+        return record;
+    const QString doubt = u"Line %1 looks like %2."_s.arg(QString::number(m_line),
+                                                          isTotal ? u"a row of totals"_s : u"the header"_s);
+    if (m_options.key.isEmpty())
+        return m_findings.refuse(doubt + u" Remove it, or confirm that its column has only keys."_s,
+                                 u"--key-column %1"_s.arg(m_findings.keyColumns.value(0) + 1));
+    m_findings.note(doubt + u" It is taken as a record."_s);
     return record;
 }
 
