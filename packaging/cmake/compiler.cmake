@@ -22,7 +22,8 @@ endif()
 
 # Line tables are all that a profile or a backtrace needs, and half of what full debug information costs.
 set(CMAKE_CXX_FLAGS_RELWITHDEBINFO "-O2 -g1 -DNDEBUG")
-set(ringmaster_unoptimised -O0 $<$<CONFIG:RelWithDebInfo>:-g0>)
+# libstdc++ takes -O0 for a debug build, and checks every access. The debug presets keep those checks.
+set(ringmaster_unoptimised -O0 "$<$<CONFIG:RelWithDebInfo>:-g0;-D_GLIBCXX_NO_ASSERTIONS>")
 
 # Only mold lets hot code keep its optimised templates; see ringmaster_library().
 include(CMakeDependentOption)
