@@ -68,7 +68,9 @@ std::optional<RequestFailure> ForwardService::validate(const PutRequest& request
 void ForwardService::proceedIfAwaited(PendingWrite&& write, const WriteStep& next)
 {
     const std::optional<ForwardedBy> origin = write.request.origin;
-    if (!write.request.replacesAll || !origin || !m_lateOverwrites.isInDoubt(*origin, write.time))
+    // A renewal names its version, and its stamp orders it among other renewals.
+    const bool replacesUnnamed = write.request.replacesAll && !write.request.renews;
+    if (!replacesUnnamed || !origin || !m_lateOverwrites.isInDoubt(*origin, write.time))
         return next(std::move(write));
     const auto waiting = std::make_shared<PendingWrite>(std::move(write));
     const auto proceed = [this, waiting, next](const RequestResult<void>& confirmed) {

@@ -85,6 +85,24 @@ private Q_SLOTS:
                  site.cluster.node(site.walk[0]).id());
     }
 
+    // The first primary has just started, so it doubts forwarded writes. Nobody knows yet that it lags.
+    void aRenewalPassesALinkThatHasJustBecomeSlow()
+    {
+        Site site;
+        QVERIFY(site.put(1, set("login", 1h)));
+        site.cluster.crash(site.walk[0]);
+        site.cluster.start(site.walk[0]);
+        site.cluster.runFor(500ms);
+        const SiblingSet read = site.read();
+        for (const size_t other : {1, 2})
+            site.cluster.network().slowDown(site.address(0), site.address(other), 1200ms);
+        PutRequest write = renewal(read, 24h);
+        write.replacesAll = true; // as the Redis port sends it
+        const RequestResult<PutResponse> renewed = site.put(1, write);
+        QVERIFY2(renewed, renewed ? "" : qPrintable(renewed.error().error.message));
+        QCOMPARE(renewed->quorum.coordinator, site.cluster.node(site.walk[0]).id());
+    }
+
     void twoLeadersBothGetTheirTurns_data()
     {
         QTest::addColumn<int>("syncMs");
