@@ -168,6 +168,24 @@ QString redisProblem(const FileBeginning& file)
     return isResp ? redisCommandsProblem(file) : QString();
 }
 
+// The rule below the header would become a record, and the spaces that align the cells a part of the keys.
+QString markdownProblem(const FileBeginning& file)
+{
+    static const QRegularExpression rule(uR"(\n[ |]*:?-+:?( *\| *:?-+:?)+[ |]*\r?\n)"_s);
+    const qsizetype at = QString::fromLatin1(file.bytes).indexOf(rule);
+    const bool isTable = at >= 0 && !file.bytes.first(at).contains('"'); // or else it may be a quoted value
+    return isTable ? u"The file has a table of Markdown. Convert it to CSV or JSON."_s : QString();
+}
+
+QString variablesProblem(const FileBeginning& file)
+{
+    const QStringList endings = QFileInfo(file.fileName).completeSuffix().split(u'.');
+    return endings.contains(u"env") && !recordFormatOfFile(file.fileName)
+               ? u"The file is named like a list of variables. Convert it to CSV or JSON, or give --format "
+                 "if it is a table."_s
+               : QString();
+}
+
 // These files have no signature, so every option that describes a table overrules the guess.
 void refuseByGuess(const PendingBytes& unpacked, const FileBeginning& file, FileFindings& findings)
 {
@@ -192,6 +210,8 @@ void refuseForeignFile(const PendingBytes& unpacked, const ReadOptions& options,
     QStringList problems{archiveOrDocumentProblem(file.bytes), sqliteProblem(file)};
     if (!options.format)
         problems << etcdProblem(file) << redisProblem(file);
+    if (!options.format && !options.separator)
+        problems << markdownProblem(file) << variablesProblem(file);
     problems.removeAll(QString());
     if (!problems.isEmpty())
         findings.refuse(problems.first());

@@ -94,6 +94,8 @@ private Q_SLOTS:
         add("etcd", "\0\0\0\0\0\0\0\0\4\0\0\0\0\0\0\0\xed\xda\x0c\xed\2\0"_ba, "snapshot restore");
         add("etcd without keys", R"({"header":{"cluster_id":1,"raft_term":2}})", "--prefix");
         add("SQLite", "SQLite format 3\0\x10\0"_ba, "sqlite3 -header -csv");
+        add("Markdown", "| key | value |\n|---|---|\n| a | 1 |\n", "Markdown");
+        add("Markdown below a title", "# Prices\r\n\r\nsku | price\r\n:-- | --:\r\na | 1\r\n", "Markdown");
         add("image", "\x89PNG\r\n\x1a\n\0\0\0\rIHDR\0\0,\1"_ba, "binary");
         add("zeros", QByteArray(70'000, '\0'), "binary");
     }
@@ -109,6 +111,19 @@ private Q_SLOTS:
                 QVERIFY2(reading.refusal().contains(way), qPrintable(reading.refusal()));
             }
         }
+    }
+
+    void aValueMayBeATableOfMarkdown()
+    {
+        QCOMPARE(readingOf("key,value\nk,\"a|b\n-|-\n1|2\"\n", {.fileName = u"data.csv"_s}).records,
+                 "k=a|b\n-|-\n1|2|");
+    }
+
+    void aListOfVariablesIsNoTable()
+    {
+        for (const QString& name : {u".env"_s, u"shop/prod.env"_s, u".env.local"_s})
+            QVERIFY(readingOf("HOSTS=a,b\nPORTS=1,2\n", {.fileName = name}).refusal().contains(u"variables"));
+        QCOMPARE(readingOf("key,value\na,1\n", {.fileName = u"prod.env.csv"_s}).records, "a=1|");
     }
 
     void anIncrementNeedsItsWholeFolder()
