@@ -47,6 +47,7 @@ private Q_SLOTS:
     void ringctlTurnsThemOff();
     void aPlanChangesTheReplication();
     void aStrictPrefixIsAddedAndRemoved();
+    void aWildcardInAPrefixIsAddedOnlyAfterAQuestion();
 
 private:
     // Returns the visible widget of this name, or null.
@@ -362,6 +363,20 @@ void AdminPagesTest::aStrictPrefixIsAddedAndRemoved()
     click("removeStrictPrefix");
     m_window->findChildren<DangerPrompt*>().last()->accept();
     WAIT_FOR(m_source->snapshot().strict.isEmpty());
+}
+
+void AdminPagesTest::aWildcardInAPrefixIsAddedOnlyAfterAQuestion()
+{
+    QTRY_VERIFY(!m_window->findChild<DangerPrompt*>());
+    type("newPrefix", u"lock*"_s);
+    click("addStrictPrefix");
+    auto* question = m_window->findChild<DangerPrompt*>();
+    QVERIFY(question && question->windowTitle().startsWith(u"Do you mean"));
+    question->accept();
+    WAIT_FOR(m_source->snapshot().strict.covers("lock*1"));
+    QVERIFY(ringctlLine(*m_source, {u"strict"_s, u"add"_s, u"lock*"_s}).contains(u" --literal"));
+    QVERIFY(ringctlLine(*m_source, {u"keys"_s, u"--prefix"_s, u"a,b"_s}).contains(u" --literal"));
+    QVERIFY(!ringctlLine(*m_source, {u"keys"_s, u"--prefix"_s, u"lock/"_s}).contains(u" --literal"));
 }
 
 QTEST_MAIN(AdminPagesTest)

@@ -43,6 +43,7 @@ private Q_SLOTS:
     void theQuestionPromisesAnUndoOnlyWithAHistory();
     void anExpiredOrLostValueIsNotBroughtBack();
     void aDroppedFileIsPreviewedAndImported();
+    void aStrictKeyBecomesOrdinaryOnlyOnRequest();
     void anUndoBringsBackExactlyWhatWasDeleted();
     void closingStopsADeleteAfterAQuestion();
     void aRuleWritesOnlyWhatItsPreviewShowed();
@@ -188,6 +189,23 @@ void BulkTest::aDroppedFileIsPreviewedAndImported()
     QTRY_COMPARE_WITH_TIMEOUT(label("jobWords"), u"Imported %1 keys, 1 failed"_s.arg(grouped(1100)),
                               patienceMs);
     QCOMPARE(valuesOf("user:1099"), QByteArrayList{"team"});
+}
+
+void BulkTest::aStrictKeyBecomesOrdinaryOnlyOnRequest()
+{
+    QFile file(m_folder.filePath(u"locks.jsonl"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(R"({"key": "lock/a", "value": "ann", "strict": true})");
+    file.close();
+    QTRY_VERIFY(!m_window->findChild<ImportPrompt*>());
+    drop({QUrl::fromLocalFile(file.fileName()).toString()});
+    QTRY_COMPARE(label("importCount"), u"1 record · 1 will be refused without a strict prefix"_s);
+    part<QCheckBox>("importOrdinary")->setChecked(true);
+    QCOMPARE(label("importCount"), u"1 record"_s);
+    QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
+    part<QPushButton>("importNow")->click();
+    QTRY_COMPARE(label("jobWords"), u"Imported 1 key"_s);
+    QCOMPARE(valuesOf("lock/a"), QByteArrayList{"ann"});
 }
 
 void BulkTest::anUndoBringsBackExactlyWhatWasDeleted()

@@ -176,7 +176,7 @@ void PagesOnNodesTest::selectedKeysAreExportedDeletedAndImported()
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 0, patienceMs);
     QVERIFY(get("user:3", 3)->siblings.isEmpty());
 
-    m_window->findChild<BulkActs*>()->importFrom({.fileName = file}, OnConflict::Replace);
+    m_window->findChild<BulkActs*>()->importFrom({.reading = {.fileName = file}});
     QTRY_COMPARE_WITH_TIMEOUT(rows("keyTable"), 10, patienceMs);
     QCOMPARE(get("user:3", 3)->siblings.first().value, QByteArray("name"));
     part<QLineEdit>("keyPrefix")->clear();

@@ -146,8 +146,8 @@ void WindowActsTest::closingStopsAProductionClusterOnlyByName()
 void WindowActsTest::anImportAsksBeforeItReplacesProductionValues()
 {
     markAsProduction();
-    m_window->findChild<BulkActs*>()->importFrom({.fileName = m_folder.filePath(QStringLiteral("keys.csv"))},
-                                                 OnConflict::Replace);
+    m_window->findChild<BulkActs*>()->importFrom(
+        {.reading = {.fileName = m_folder.filePath(QStringLiteral("keys.csv"))}});
     QVERIFY(m_window->findChild<DangerPrompt*>());
     QVERIFY(part<QLabel>("jobWords")->text().isEmpty());
 }

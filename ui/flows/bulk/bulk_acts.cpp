@@ -262,8 +262,7 @@ void BulkActs::askImport(const QString& path)
         return m_say(tr("Nothing was imported: %1 is not a file.").arg(visibleText(path)));
     if (!path.isEmpty()) {
         auto* prompt = new ImportPrompt(m_session.source(), path, m_page->window());
-        connect(prompt, &QDialog::accepted, this,
-                [this, prompt] { importFrom(prompt->options(), prompt->onConflict()); });
+        connect(prompt, &QDialog::accepted, this, [this, prompt] { importFrom(prompt->request()); });
         return prompt->open();
     }
     auto* dialog = new QFileDialog(m_page->window(), tr("Import keys"), {}, recordFileFilter());
@@ -273,17 +272,18 @@ void BulkActs::askImport(const QString& path)
     dialog->open();
 }
 
-void BulkActs::importFrom(const ReadOptions& file, OnConflict onConflict)
+void BulkActs::importFrom(const FileImport& request)
 {
     const auto run = [=, this] {
         if (mayBegin())
-            m_bar->run(new ImportJob(reachableNodes(m_session), {.reading = file, .onConflict = onConflict}),
+            m_bar->run(new ImportJob(reachableNodes(m_session), request),
                        {tr("Importing"), tr("Imported"), true});
     };
     WriteQuestion question{
         .question = tr("Import and replace?"), .losses = {}, .act = tr("Import and replace")};
-    if (onConflict == OnConflict::Replace)
-        question.losses += tr("Each key in %1 loses its present value.").arg(visibleText(file.fileName));
+    if (request.onConflict == OnConflict::Replace)
+        question.losses +=
+            tr("Each key in %1 loses its present value.").arg(visibleText(request.reading.fileName));
     m_session.writer().permitJob(question, this, run);
 }
 

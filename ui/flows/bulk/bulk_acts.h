@@ -3,8 +3,7 @@
 // runs at a time. No function blocks; an act that cannot begin says why in the status line.
 #pragma once
 
-#include "nodecore/admin/bulk/on_conflict.h"
-#include "nodecore/admin/bulk/reader.h"
+#include "nodecore/admin/bulk/jobs/import_job.h"
 #include "ui/flows/bulk/delete_question.h"
 #include "ui/flows/bulk/job_bar.h"
 #include "ui/flows/bulk/key_choice.h"
@@ -40,7 +39,7 @@ public:
 
     // What the dialogs call.
     void exportTo(const KeyChoice& choice, const QString& path);
-    void importFrom(const ReadOptions& file, OnConflict onConflict);
+    void importFrom(const FileImport& request);
     void importFromRedis(const RedisImport& request);
 
 Q_SIGNALS:

@@ -8,6 +8,7 @@
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/command/command_link.h"
 
+#include <QCheckBox>
 #include <QComboBox>
 #include <QFileInfo>
 #include <QFormLayout>
@@ -35,6 +36,7 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
     , m_source(source)
     , m_choices(new ImportChoices(QFileInfo(path).absoluteFilePath(), this))
     , m_onConflict(new QComboBox(this))
+    , m_ordinary(new QCheckBox(tr("Import keys that were exported as strict as ordinary keys"), this))
     , m_records(new QTreeWidget(this))
     , m_count(makeLabel({}, u"strong"_s, this))
     , m_notes(makeLabel({}, {}, this))
@@ -50,6 +52,8 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
         {tr("Replace it"), tr("Keep both, as siblings"), tr("Keep it, and skip the record")});
     auto* conflicts = new QFormLayout;
     conflicts->addRow(tr("If a key has a value"), m_onConflict);
+    conflicts->addRow(m_ordinary);
+    m_ordinary->setObjectName(u"importOrdinary"_s);
     m_notes->setObjectName(u"importNotes"_s);
     m_notes->setWordWrap(true);
     m_records->setObjectName(u"importRecords"_s);
@@ -87,6 +91,7 @@ ImportPrompt::ImportPrompt(ClusterSource& source, const QString& path, QWidget* 
 void ImportPrompt::connectScan()
 {
     connect(m_choices, &ImportChoices::changed, this, &ImportPrompt::scan);
+    connect(m_ordinary, &QCheckBox::toggled, this, &ImportPrompt::showPreview);
     m_turn.callOnTimeout(this, [this] {
         const bool hadRecords = m_scan->preview().count > 0;
         if (!m_scan->step())
@@ -102,15 +107,17 @@ void ImportPrompt::connectScan()
     });
 }
 
-OnConflict ImportPrompt::onConflict() const
+FileImport ImportPrompt::request() const
 {
-    return static_cast<OnConflict>(m_onConflict->currentIndex());
+    return {.reading = m_choices->options(),
+            .onConflict = static_cast<OnConflict>(m_onConflict->currentIndex()),
+            .acceptsOrdinary = m_ordinary->isChecked()};
 }
 
 void ImportPrompt::scan()
 {
     m_records->clear();
-    m_scan = std::make_unique<FileScan>(options(), m_limits);
+    m_scan = std::make_unique<FileScan>(m_choices->options(), m_limits);
     m_turn.start(0);
     showPreview();
 }
@@ -133,6 +140,9 @@ void ImportPrompt::showPreview()
         words.append(tr("%1 cannot be read").arg(counted(preview.badLines, tr("line"), tr("lines"))));
     if (preview.refused > 0)
         words.append(tr("%1 will be refused").arg(grouped(preview.refused)));
+    if (preview.noLongerStrict > 0 && !m_ordinary->isChecked())
+        words.append(tr("%1 will be refused without a strict prefix").arg(grouped(preview.noLongerStrict)));
+    m_ordinary->setVisible(preview.noLongerStrict > 0);
     const FileFindings& findings = m_scan->findings();
     const QStringList doubts = findings.warnings();
     m_doubts->setText(visibleText(doubts.join(u' ')));
@@ -159,6 +169,8 @@ QStringList ImportPrompt::arguments() const
 {
     const QStringList conflicts{u"replace"_s, u"sibling"_s, u"skip"_s};
     return QStringList{u"import"_s} << m_choices->arguments() << u"--keep-going"_s
+                                    << (m_ordinary->isChecked() ? QStringList{u"--ordinary"_s}
+                                                                : QStringList())
                                     << u"--on-conflict="_s + conflicts.at(m_onConflict->currentIndex());
 }
 

@@ -4,11 +4,12 @@
 #pragma once
 
 #include "nodecore/admin/bulk/files/file_scan.h"
-#include "nodecore/admin/bulk/on_conflict.h"
+#include "nodecore/admin/bulk/jobs/import_job.h"
 #include "ui/flows/bulk/import_choices.h"
 
 #include <QDialog>
 
+class QCheckBox;
 class QComboBox;
 class QLabel;
 class QTreeWidget;
@@ -23,8 +24,7 @@ public:
     // source: must outlive the prompt. REQUIRES: path is a regular file.
     ImportPrompt(ClusterSource& source, const QString& path, QWidget* parent);
 
-    ReadOptions options() const { return m_choices->options(); }
-    OnConflict onConflict() const;
+    FileImport request() const;
 
 private:
     void connectScan();
@@ -38,6 +38,7 @@ private:
     QTimer m_turn; // one step of the scan in each turn of the event loop
     ImportChoices* m_choices;
     QComboBox* m_onConflict;
+    QCheckBox* m_ordinary;
     QTreeWidget* m_records;
     QLabel* m_count;
     QLabel* m_notes;

@@ -43,6 +43,7 @@ void FileScan::take(Result<Record> record)
     if (!fits && m_preview.problem.isEmpty())
         m_preview.problem = u"Line %1: %2: %3"_s.arg(QString::number(record->line), nameList({record->key}),
                                                      fits.error().message);
+    m_preview.noLongerStrict += record->isStrict && !m_limits.strict.covers(record->key) ? 1 : 0;
     m_preview.repeats.add(record->key);
     if (++m_preview.count > ImportPreview::mostRecords)
         return;

@@ -23,8 +23,9 @@ struct ImportPreview {
     QList<Record> records = {}; // the first ones, with the beginnings of their values
     qint64 count = 0;           // of the records that can be read
     qint64 badLines = 0;
-    qint64 refused = 0;   // of the records, by the WriteLimits
-    QString problem = {}; // the first one
+    qint64 refused = 0;        // of the records, by the WriteLimits
+    qint64 noLongerStrict = 0; // exported as strict, and under no strict prefix of the WriteLimits
+    QString problem = {};      // the first one
     RepeatedKeys repeats = {};
     bool isComplete = false;
 };
