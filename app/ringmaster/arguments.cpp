@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/arguments.h"
 
+#include "app/common/existing_file.h"
 #include "app/common/written_path.h"
 #include "nodecore/admin/launch/local/cluster_folder.h"
 #include "nodecore/admin/servers/cluster_record.h"
@@ -96,6 +97,7 @@ void addPictureOptions(QCommandLineParser& parser)
              "manual) to "
              "the PNG file that is given as an argument, and ends. Needs no display."),
          QStringLiteral("page")},
+        {QStringLiteral("overwrite"), QStringLiteral("Replaces the files of --screenshot if they exist.")},
         {QStringLiteral("select"),
          QStringLiteral("What the picture shows: a key, the id of a request, STORY:STEPS, a plan such as "
                         "\"join, leave n2\", or the seconds of a check, which writes keys of its own."),
@@ -141,12 +143,18 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
         (parser.isSet(QStringLiteral("replay")) || parser.value(QStringLiteral("theme")) == u"both"))
         return wrong(QStringLiteral(
             "--frames films a cluster in one theme. It cannot be combined with --replay or --theme both."));
-    return Screenshot{.page = parser.value(QStringLiteral("screenshot")),
-                      .file = parser.positionalArguments().first(),
-                      .select = parser.value(QStringLiteral("select")),
-                      .size = size,
-                      .delay = delay,
-                      .frames = frames};
+    const Screenshot wanted{.page = parser.value(QStringLiteral("screenshot")),
+                            .file = parser.positionalArguments().first(),
+                            .select = parser.value(QStringLiteral("select")),
+                            .size = size,
+                            .delay = delay,
+                            .frames = frames,
+                            .inBothThemes = parser.value(QStringLiteral("theme")) == u"both"};
+    for (const QString& file : parser.isSet(QStringLiteral("overwrite")) ? QStringList() : wanted.files()) {
+        if (const Result<void> isNew = cli::checkNothingIsReplaced(file); !isNew)
+            return std::unexpected(isNew.error());
+    }
+    return wanted;
 }
 
 // A number is a seed; a file with such a name is given as ./NAME.
@@ -262,6 +270,16 @@ QString Screenshot::fileOfFrame(int frame) const
     return fileWith(QString::number(frame).rightJustified(3, u'0'));
 }
 
+QStringList Screenshot::files() const
+{
+    if (inBothThemes)
+        return {fileWith(QStringLiteral("light")), fileWith(QStringLiteral("dark"))};
+    QStringList ofFrames;
+    for (int frame = 1; frame <= frames; ++frame)
+        ofFrames.append(fileOfFrame(frame));
+    return frames > 0 ? ofFrames : QStringList{file};
+}
+
 Result<Arguments> parseArguments(const QStringList& arguments)
 {
     QCommandLineParser parser;
@@ -300,9 +318,7 @@ Result<Arguments> parseArguments(const QStringList& arguments)
     if (!ok || parsed.nodes < 1 || parsed.nodes > mostNodes)
         return wrong(QStringLiteral("--nodes needs a number from 1 to %1.").arg(mostNodes));
     const QString themeName = parser.value(QStringLiteral("theme"));
-    const bool isBoth = parsed.screenshot && themeName == QLatin1String("both");
-    if (isBoth)
-        parsed.screenshot->inBothThemes = true;
+    const bool isBoth = parsed.screenshot && parsed.screenshot->inBothThemes;
     const std::optional<ThemeMode> theme = isBoth ? ThemeMode::Light : themeModeNamed(themeName);
     if (!theme)
         return wrong(QStringLiteral("--theme must be light, dark or system."));

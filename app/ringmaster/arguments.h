@@ -30,6 +30,7 @@ struct Screenshot {
     // Return the name of the file with "-TAG" or "-001" before its suffix.
     QString fileWith(const QString& tag) const;
     QString fileOfFrame(int frame) const;
+    QStringList files() const; // all that are written
 };
 
 struct Arguments {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringmaster/screenshot.h"
 
+#include "nodecore/io/files/durable_file.h"
 #include "ui/flows/manual/manual_window.h"
 #include "ui/pages/check/check_page.h"
 #include "ui/pages/live/live_page.h"
@@ -10,7 +11,9 @@
 #include "ui/widgets/scene/scene_view.h"
 
 #include <QApplication>
+#include <QBuffer>
 #include <QElapsedTimer>
+#include <QFileInfo>
 #include <QImage>
 #include <QPixmap>
 #include <QTimer>
@@ -44,20 +47,26 @@ bool selectsKey(const QString& page)
     return page == u"live" || page == u"ring" || page == u"keys" || page == u"conflicts" || page == u"events";
 }
 
-int saveAs(QWidget& window, const QString& file)
+// quality: as for QPixmap::save().
+int saveAs(QWidget& window, const QString& file, int quality = -1)
 {
-    QCoreApplication::sendPostedEvents(); // a new layout
-    return window.grab().save(file) ? 0 : failed(QStringLiteral("%1 cannot be written.").arg(file));
+    QBuffer bytes;
+    if (!window.grab().save(&bytes, qPrintable(QFileInfo(file).suffix()), quality))
+        return failed(QStringLiteral("%1 was not written: its name must end with .png.").arg(file));
+    const Result<void> saved = writeDurably(file, bytes.data(), Readers::OwnerOnly);
+    return saved ? 0 : failed(saved.error().message);
 }
 
 // Returns the exit code.
 int save(QWidget& window, Theme& theme, const Screenshot& wanted)
 {
+    QCoreApplication::sendPostedEvents(); // a new layout
     if (!wanted.inBothThemes)
         return saveAs(window, wanted.file);
     if (const int code = saveAs(window, wanted.fileWith(QStringLiteral("light"))); code != 0)
         return code;
     theme.setMode(ThemeMode::Dark);
+    QCoreApplication::sendPostedEvents();
     return saveAs(window, wanted.fileWith(QStringLiteral("dark")));
 }
 
@@ -105,10 +114,7 @@ void film(MainWindow& window, const Screenshot& wanted)
     auto* timer = new QTimer(&window);
     timer->setTimerType(Qt::PreciseTimer);
     QObject::connect(timer, &QTimer::timeout, &window, [&window, wanted, timer, frame = 0]() mutable {
-        const QString file = wanted.fileOfFrame(++frame);
-        const int code = pictured(window).grab().save(file, nullptr, quickQuality)
-                             ? 0
-                             : failed(QStringLiteral("%1 cannot be written.").arg(file));
+        const int code = saveAs(pictured(window), wanted.fileOfFrame(++frame), quickQuality);
         if (code == 0 && frame < wanted.frames)
             return;
         timer->stop();

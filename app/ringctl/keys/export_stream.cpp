@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/keys/export_stream.h"
 
+#include "app/common/existing_file.h"
 #include "app/ringctl/parts/standard_output.h"
 #include "nodecore/io/os/process_table.h"
 
@@ -108,12 +109,9 @@ QCommandLineOption overwriteOption()
 
 Result<void> mayWriteTo(const QString& path, const Invocation& in)
 {
-    const QFileInfo there(path);
-    if (in.isSet(u"overwrite"_s) || path == "-"_L1 || descriptorAt(path) || !there.isFile() ||
-        there.size() == 0)
+    if (in.isSet(u"overwrite"_s) || path == "-"_L1 || descriptorAt(path))
         return {};
-    return failure(ErrorCode::Conflict,
-                   u"%1 exists. Nothing was written. Choose another name, or add --overwrite."_s.arg(path));
+    return cli::checkNothingIsReplaced(path);
 }
 
 } // namespace ringmaster::ctl

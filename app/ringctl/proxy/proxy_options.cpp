@@ -3,6 +3,7 @@
 
 #include "app/common/file_bytes.h"
 #include "app/ringctl/access/credential_options.h"
+#include "app/ringctl/keys/export_stream.h"
 #include "nodecore/admin/proxy/built_in_templates.h"
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/io/stream/address.h"
@@ -128,7 +129,18 @@ Result<proxy::TemplateValues> templateValuesOf(const Invocation& in)
                                  .nginxStreamModule = nginxStreamModule()};
 }
 
-Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in)
+// An earlier run's file is replaced without --overwrite.
+Result<void> mayReplaceOutput(const Invocation& in, const proxy::ConfigTemplate& configTemplate)
+{
+    QFile file(in.value(u"output"_s));
+    if (file.open(QIODevice::ReadOnly) &&
+        configTemplate.resembles(file.read(proxy::ConfigTemplate::maxBytes)))
+        return {};
+    return mayWriteTo(file.fileName(), in);
+}
+
+Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in,
+                                                   const proxy::ConfigTemplate& configTemplate)
 {
     const QString output = in.value(u"output"_s);
     if (output == "-"_L1) {
@@ -141,6 +153,8 @@ Result<proxy::InstallerOptions> installerOptionsOf(const Invocation& in)
         return badProxyOption(u"--output must name a file in an existing folder, not \"%1\"."_s.arg(output));
     if (in.isSet(u"template"_s) && file == QFileInfo(in.value(u"template"_s)))
         return badProxyOption(u"--output would replace the template. Name another file."_s);
+    if (const Result<void> allowed = mayReplaceOutput(in, configTemplate); !allowed)
+        return std::unexpected(allowed.error());
     return in.intValue(u"exec-timeout"_s, 1, 3600).transform([&](int seconds) {
         return proxy::InstallerOptions{
             .path = output, .command = in.value(u"exec"_s), .commandTimeout = std::chrono::seconds(seconds)};
@@ -155,7 +169,11 @@ QList<QCommandLineOption> proxyOptionSpecs()
         {u"format"_s, u"Use the built-in template for this load balancer."_s, u"haproxy|nginx"_s},
         {u"template"_s, u"Use a template of your own. Start from a copy of one in /usr/share/ringmaster."_s,
          u"FILE"_s},
-        {u"output"_s, u"The file to replace (default -: the standard output)."_s, u"FILE"_s, u"-"_s},
+        {u"output"_s,
+         u"The file to write (default -: the standard output). Replacing one that does not begin like the "
+         "template takes --overwrite."_s,
+         u"FILE"_s, u"-"_s},
+        overwriteOption(),
         {u"watch"_s, u"Keep running, and write the file again when members come and go."_s},
         {u"exec"_s,
          u"Run this shell command at the start and after each change, to reload the load balancer."_s,
@@ -177,13 +195,13 @@ Result<ProxyOptions> proxyOptionsOf(const Invocation& in)
     const Result<proxy::ConfigTemplate> configTemplate = templateOf(in);
     if (!configTemplate)
         return std::unexpected(configTemplate.error());
-    const Result<proxy::TemplateValues> values = templateValuesOf(in);
-    if (!values)
-        return std::unexpected(values.error());
-    return installerOptionsOf(in).transform([&](const proxy::InstallerOptions& installer) {
+    const Result<proxy::InstallerOptions> installer = installerOptionsOf(in, *configTemplate);
+    if (!installer)
+        return std::unexpected(installer.error());
+    return templateValuesOf(in).transform([&](const proxy::TemplateValues& values) {
         return ProxyOptions{.configTemplate = *configTemplate,
-                            .values = *values,
-                            .installer = installer,
+                            .values = values,
+                            .installer = *installer,
                             .watches = in.isSet(u"watch"_s)};
     });
 }

@@ -280,4 +280,21 @@ Result<QByteArray> ConfigTemplate::render(const TemplateValues& values) const
     return renderer.render(m_parts, nullptr).transform([&renderer] { return renderer.output(); });
 }
 
+QByteArray ConfigTemplate::firstTextOf(const std::vector<Part>& parts)
+{
+    for (const Part& part : parts) {
+        const QByteArray text = part.kind == Part::Kind::Text ? part.text.trimmed() : firstTextOf(part.body);
+        if (!text.isEmpty())
+            return text;
+    }
+    return {};
+}
+
+bool ConfigTemplate::resembles(const QByteArray& file) const
+{
+    const auto firstLineOf = [](const QByteArray& text) { return text.trimmed().split('\n').first(); };
+    const QByteArray beginning = firstLineOf(firstTextOf(m_parts));
+    return !beginning.isEmpty() && firstLineOf(file).contains(beginning);
+}
+
 } // namespace ringmaster::proxy

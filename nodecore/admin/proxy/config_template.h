@@ -51,6 +51,9 @@ public:
     // Fails with Malformed if an inserted value is no plain word, and with TooLarge above maxOutputBytes.
     [[nodiscard]] Result<QByteArray> render(const TemplateValues& values) const;
 
+    // True if the first line of the file has the text with which the template begins.
+    bool resembles(const QByteArray& file) const;
+
 private:
     struct Variable;
     struct Part {
@@ -63,6 +66,8 @@ private:
     };
     class Parser;
     class Renderer;
+
+    static QByteArray firstTextOf(const std::vector<Part>& parts);
 
     std::vector<Part> m_parts;
 };

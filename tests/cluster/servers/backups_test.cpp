@@ -87,6 +87,29 @@ private Q_SLOTS:
         QVERIFY(fetchFrom(u"db3"_s).error().code == ErrorCode::Absent);
     }
 
+    // The rows of usage_own_files_test that need servers.
+    void noCopyReplacesAFileOrIsReadByOthers()
+    {
+        const QMap<QString, std::function<bool(const QString&)>> copies{
+            {u"backups"_s, [this](const QString& to) { return fetchFrom(u"db2"_s, to).has_value(); }},
+            {u"authority"_s, [this](const QString& to) {
+                 return saveAuthority(m_cluster.folder(), m_cluster.path(to)).has_value();
+             }}};
+        for (const auto& [name, copyTo] : copies.asKeyValueRange()) {
+            QVERIFY(QDir().mkpath(m_cluster.path(name + u".used"_s)));
+            const QStringList ownFiles{u".file"_s, u".used/ca.key"_s, u".used/cluster-record.json"_s};
+            for (const QString& own : ownFiles)
+                ServerCluster::write(m_cluster.path(name + own), u"customers"_s);
+            const qint64 size = QFileInfo(m_cluster.path(name + u".file"_s)).size();
+            QVERIFY2(!copyTo(name + u".file"_s) && !copyTo(name + u".used"_s), qPrintable(name));
+            for (const QString& own : ownFiles)
+                QCOMPARE(QFileInfo(m_cluster.path(name + own)).size(), size);
+            QVERIFY(copyTo(name));
+        }
+        for (const QString& secret : {u"backups"_s, u"authority/ca.key"_s})
+            QCOMPARE(QFile::permissions(m_cluster.path(secret)) & 0x77, 0);
+    }
+
     void aBackupFromTheFutureBarsNoLaterOne()
     {
         Result<BackupFolder> folder =

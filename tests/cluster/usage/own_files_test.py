@@ -9,9 +9,13 @@ import unittest
 
 from usage import Node, Usage, found, wait_for
 
-# Each command that writes the file "out", and whether --overwrite lets it replace one.
-WRITERS = {"export out": True, "export out --format csv": True, "record out --seconds 1": True,
-           "check --strict --seconds 1 --history out": True, "delete --prefix k --yes --receipt out": False}
+# Each command that writes the file "out.png", and whether --overwrite lets it replace one.
+WRITERS = {"ringctl export out.png --format jsonl": True, "ringctl export out.png --format csv": True,
+           "ringctl record out.png --seconds 1": True, "ringctl check --strict --seconds 1 --history out.png": True,
+           "ringctl delete --prefix k --yes --receipt out.png": False, "ringctl proxy --format nginx --output out.png": True,
+           "ringmaster --screenshot keys out.png --size 640x480 --attach URL": True,
+           "ringmaster --screenshot replay out.png --size 640x480 --replay 1": True,
+           "ringmaster --screenshot present out.png --present story.ring": True, "ringsim --seed 1 --save out.png": False}
 # Each command that keeps "out" for itself, as a file or as a folder.
 KEEPERS = ["backup out", "pki init out", "watch --state out", "cluster start --nodes 1 --base-port 0 --detach --dir out"]
 
@@ -32,18 +36,35 @@ class OwnFiles(Usage):
         self.addCleanup(os.umask, os.umask(0o022))
 
     def test_a_file_is_replaced_only_on_request_and_a_new_one_is_private(self):
-        self.serve("--strict", "lock/", "--history", 1).write(b"k1", b"v")
+        node = self.serve("--strict", "lock/", "--history", 1)
+        node.write(b"k1", b"v")
+        self.save("story.ring", '> A write.\nput "milk"\n')
         for command, may_overwrite in WRITERS.items():
             with self.subTest(command):
-                out = self.save("out", "customers")
-                self.assertNotEqual(self.box.run("ringctl", *command.split()).returncode, 0)
-                self.assertEqual(out.read_text(), "customers")
+                words = command.replace("URL", node.url).split()
+                out = self.save("out.png", "customers")
+                self.assertNotEqual(self.box.run(*words).returncode, 0)
+                self.assertEqual(out.read_bytes(), b"customers")
                 if may_overwrite:
-                    self.box.run("ringctl", *command.split(), "--overwrite")
-                    self.assertNotEqual(out.read_text(), "customers")
+                    self.box.run(*words, "--overwrite")
+                    self.assertNotEqual(out.read_bytes(), b"customers")
                 out.unlink()
-                self.box.run("ringctl", *command.split())
-                self.assertTrue(is_private(out))
+                self.box.run(*words)
+                # A load balancer may run as another user, and its configuration has no secret.
+                self.assertEqual(is_private(out), "proxy" not in words)
+
+    def test_each_picture_of_a_series_is_spared(self):
+        for name, options in ("out-dark.png", ["--theme", "both"]), ("out-002.png", ["--frames", 2]):
+            self.save(name, "customers")
+            self.assertIn(name, self.said(2, "--screenshot", "live", "out.png", *options, program="ringmaster"))
+
+    def test_a_load_balancers_configuration_is_replaced_by_its_own_template(self):
+        self.serve()
+        self.save("own", "{{for members}}\nserver {{address}};\n{{end}}\n")
+        for template in ["--format", "haproxy"], ["--template", "own"]:
+            self.box.ctl("proxy", *template, "--output", "lb.conf", "--overwrite")
+            self.box.ctl("proxy", *template, "--output", "lb.conf", "--listen", "127.0.0.1:1")
+            self.assertIn("--overwrite", self.said(6, "proxy", "--format", "nginx", "--output", "lb.conf"))
 
     def test_no_command_takes_another_file_for_its_own_and_others_read_nothing_in_it(self):
         self.serve("--change-log", "16M").write(b"k1", b"v")

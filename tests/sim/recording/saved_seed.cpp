@@ -36,7 +36,8 @@ bool save(const recording::Recording& recording, const QString& path, QTextStrea
 {
     const QByteArray bytes = recording::fileOf(recording);
     QFile file(path);
-    if (!file.open(QIODevice::WriteOnly) || file.write(bytes) != bytes.size() || !file.flush()) {
+    if (!file.open(QIODevice::NewOnly, QFile::ReadOwner | QFile::WriteOwner) ||
+        file.write(bytes) != bytes.size() || !file.flush()) {
         QTextStream(stderr) << "\"" << path << "\" cannot be written: " << file.errorString() << Qt::endl;
         return false;
     }

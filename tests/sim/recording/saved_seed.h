@@ -14,8 +14,8 @@ struct RecordedSeed {
 
 RecordedSeed recordSeed(quint64 seed);
 
-// Writes the recording to the file and says so on `out`. Returns false after printing the reason to standard
-// error if the file cannot be written.
+// Writes the recording to a new file and says so on `out`. Returns false after printing the reason to
+// standard error if the file cannot be written.
 [[nodiscard]] bool save(const recording::Recording& recording, const QString& path, QTextStream& out);
 
 } // namespace ringmaster::sim

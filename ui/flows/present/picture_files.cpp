@@ -101,7 +101,7 @@ Result<void> savePictures(const PicturePages& pictures, const QString& path)
     QBuffer bytes;
     bytes.open(QIODevice::WriteOnly);
     writerFor(path)(pictures, bytes);
-    return writeDurably(QFileInfo(path).absoluteFilePath(), bytes.data());
+    return writeDurably(QFileInfo(path).absoluteFilePath(), bytes.data(), Readers::OwnerOnly);
 }
 
 bool isHtmlName(const QString& path)
@@ -126,7 +126,9 @@ Result<QString> saveStoryFile(const SlideDeck& deck, const Theme& theme, const Q
                        PictureText::tr("%1 was not written: even the ends of the steps need more than 2 MB. "
                                        "Divide the story, or save it as PDF.")
                            .arg(path));
-    return writeDurably(QFileInfo(path).absoluteFilePath(), *page).transform([&] { return note; });
+    return writeDurably(QFileInfo(path).absoluteFilePath(), *page, Readers::OwnerOnly).transform([&] {
+        return note;
+    });
 }
 
 void choosePictureFile(QWidget* parent, PictureFormats formats, const QString& name,

@@ -59,7 +59,7 @@ void DashboardPage::exportTo(const QString& path)
     } else {
         bytes = figureTable(shownFigures(), m_node, m_span);
     }
-    const Result<void> written = writeDurably(path, bytes);
+    const Result<void> written = writeDurably(path, bytes, Readers::OwnerOnly);
     m_context.say(written ? tr("Saved to %1.").arg(path) : written.error().message);
 }
 

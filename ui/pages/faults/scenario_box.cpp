@@ -90,7 +90,8 @@ void ScenarioBox::save(const QString& path)
 {
     if (!m_recorder)
         return;
-    if (const Result<void> saved = writeDurably(path, m_recorder->script(m_clock.elapsed()))) {
+    if (const Result<void> saved =
+            writeDurably(path, m_recorder->script(m_clock.elapsed()), Readers::OwnerOnly)) {
         m_recorder.reset();
         m_context.say(tr("Saved to %1.").arg(path));
     } else {

@@ -150,7 +150,7 @@ void ScriptEditor::write(const QString& path, const std::function<void()>& saved
     QByteArray bytes = text().toUtf8();
     if (m_fileBytes.contains("\r\n"))
         bytes.replace("\n", "\r\n");
-    if (const Result<void> done = writeDurably(path, bytes); !done)
+    if (const Result<void> done = writeDurably(path, bytes, Readers::OwnerOnly); !done)
         return Q_EMIT said(tr("The script was not saved. %1").arg(done.error().message));
     m_path = path;
     m_name = QFileInfo(path).fileName();
