@@ -6,6 +6,8 @@
 // script, on one thread.
 #pragma once
 
+#include "nodecore/io/os/this_process.h"
+
 #include <QByteArray>
 #include <QDeadlineTimer>
 
@@ -17,7 +19,8 @@ namespace ringmaster {
 
 class LuaSandbox {
 public:
-    static constexpr std::chrono::seconds maxTime{1};
+    static constexpr std::chrono::seconds maxTime{
+        1}; // of the processor, so that a busy machine fails no script
     static constexpr size_t maxBytes = size_t{32} * 1024 * 1024;
 
     LuaSandbox();
@@ -28,7 +31,10 @@ public:
     bool run(const std::function<void(lua_State*)>& work);
     // Even if the script has caught the error.
     bool hasExceededLimit() const { return m_hasExceededLimit; }
-    bool isOverdue() const { return m_deadline.hasExpired(); }
+    bool isOverdue() const
+    {
+        return m_earliestEnd.hasExpired() && processorTimeOfThisThread() - m_usedBefore >= maxTime;
+    }
 
     // Pushes the function, or the error's text. Never takes bytecode.
     static bool load(lua_State* lua, const QByteArray& source);
@@ -37,7 +43,8 @@ private:
     static void* allocate(void* sandbox, void* block, size_t oldSize, size_t newSize);
     static void checkLimits(lua_State* lua, lua_Debug*);
 
-    QDeadlineTimer m_deadline{maxTime};
+    QDeadlineTimer m_earliestEnd{maxTime};
+    std::chrono::nanoseconds m_usedBefore = processorTimeOfThisThread();
     size_t m_bytes = 0;
     bool m_hasExceededLimit = false;
     lua_State* m_lua;
