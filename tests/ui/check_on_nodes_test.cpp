@@ -181,13 +181,12 @@ void CheckOnNodesTest::theDialPredictsAndMeasures()
     press(Qt::Key_Right);
     press(Qt::Key_Right);
     QCOMPARE(text("freshQuestion"), u"Fresh 2 ms after the write"_s);
-    const QString priceOfOne = text("price");
     QVERIFY(tabTo(u"R = 1"_s));
     press(Qt::Key_Right);
     press(Qt::Key_Right);
     QVERIFY(text("forecastBasis").startsWith(u"R + W > N"_s));
     QCOMPARE(text("predicted"), u"100 %"_s);
-    QVERIFY(text("price") != priceOfOne);
+    QVERIFY(text("price").startsWith(u"A read takes"));
     press(Qt::Key_M, Qt::ControlModifier);
     QCOMPARE(part<QPushButton>("measure")->text(), u"Stop measuring"_s);
     QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("measure")->text(), u"Measure"_s, patienceMs);

@@ -34,7 +34,7 @@ class Cost(Usage):
         client.send(["SET", "k", value], *[["GET", "k"]] * 400)  # more than --client-memory
         wait_for("the value is stored", lambda: Resp(self.box, node.redis)("EXISTS", "k") == 1)
         self.assertEqual(client.reply(), "+OK")
-        self.assertTrue(all(client.reply() == value for _ in range(400)))
+        self.assertEqual([reply[:200] for _ in range(400) if (reply := client.reply()) != value], [])
 
     def test_a_waiting_command_keeps_the_protocol_in_which_it_was_sent(self):
         _, client = self.alone()

@@ -6,6 +6,8 @@
 
 #include <array>
 #include <atomic>
+#include <fcntl.h>
+#include <unistd.h>
 
 using namespace ringmaster;
 using namespace ringmaster::contract;
@@ -105,8 +107,12 @@ private Q_SLOTS:
 private:
     static constexpr int valueCount = 30;
 
+    // Nearly all in one call: the store's own checks would otherwise meet a volume that is half taken.
     void takeWhatIsFree()
     {
+        ::posix_fallocate(m_others.handle(), ::lseek(m_others.handle(), 0, SEEK_END),
+                          freeBytesAt(m_volume->path()));
+        ::lseek(m_others.handle(), 0, SEEK_END);
         const std::array<char, 4096> block{};
         while (::write(m_others.handle(), block.data(), block.size()) > 0) {
         }
