@@ -23,9 +23,9 @@ ringmaster_simulator(ringsim_sqlite main sqlite_disk sqlite_disks)
 ringmaster_simulator(ringsim_mutants mutants_main mutants)
 ringmaster_simulator(ringsim_sqlite_mutants mutants_main mutants sqlite_disk sqlite_disks)
 
-# ringmaster_simulation(TEST PROGRAM ARGUMENT...): runs in virtual time, so it can yield to the tests with deadlines.
+# ringmaster_simulation(TEST PROGRAM ARGUMENT...): runs at the usual priority, or it would starve on a busy machine.
 function(ringmaster_simulation test program)
-    ringmaster_test(${test} COMMAND nice $<TARGET_FILE:${program}> ${ARGN} --jobs 2 LABELS sim NEEDS ${program})
+    ringmaster_test(${test} COMMAND $<TARGET_FILE:${program}> ${ARGN} --jobs 2 LABELS sim NEEDS ${program})
     set_tests_properties(${test} PROPERTIES TIMEOUT 1800)
 endfunction()
 ringmaster_simulation(sim_seeds ringsim --seeds 1..300)
