@@ -61,13 +61,6 @@ void setAllocatorThresholds(AllocatorThresholds thresholds)
 }
 
 // POSIX applies nice() to the process, Linux to the thread.
-std::chrono::nanoseconds processorTimeOfThisThread()
-{
-    timespec used{};
-    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
-    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
-}
-
 void lowerPriorityOfThisThread(int steps)
 {
     [[maybe_unused]] const int niceness = ::nice(steps);

@@ -5,7 +5,6 @@
 
 #include <QString>
 
-#include <chrono>
 #include <optional>
 
 namespace ringmaster {
@@ -33,9 +32,6 @@ struct AllocatorThresholds {
 };
 // Fixes the thresholds of glibc's allocator, which otherwise raises them by itself.
 void setAllocatorThresholds(AllocatorThresholds thresholds);
-
-// The processor time that the calling thread has used. Costs a system call.
-std::chrono::nanoseconds processorTimeOfThisThread();
 
 // Adds `steps` to the niceness of the calling thread alone. Threads that it starts later inherit the
 // niceness.

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/resp/steps.h"
 
+#include "nodecore/io/os/processor_deadline.h"
 #include "nodecore/server/api/resp/scripts/script_commands.h"
 #include "nodecore/server/api/resp/shared.h"
-
-#include <QElapsedTimer>
 
 #include <memory>
 #include <utility>
@@ -16,17 +15,16 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr size_t mostStepsInline = 16;
-constexpr qint64 mostTransactionMs = 1000;
+constexpr std::chrono::seconds mostTransactionTime{1};
 
 // Fails if a transaction exceeds a limit.
 Result<StepReplies> applySteps(RespCell& cell, const std::vector<RespStep>& steps, RespVersion version)
 {
-    QElapsedTimer clock;
-    clock.start();
+    const ProcessorDeadline deadline(mostTransactionTime);
     QByteArrayList replies;
     qsizetype bytes = 0;
     for (const RespStep& step : steps) {
-        if (bytes > maxReplyOfCommand || (bytes > 0 && clock.hasExpired(mostTransactionMs)))
+        if (bytes > maxReplyOfCommand || (bytes > 0 && deadline.hasExpired()))
             return failure(
                 ErrorCode::TooLarge,
                 u"the transaction needs more than a second, or 64 MiB for its replies. Nothing was written"_s);

@@ -173,7 +173,7 @@ void LuaSandbox::checkLimits(lua_State* lua, lua_Debug*)
     void* sandbox = nullptr;
     lua_getallocf(lua, &sandbox);
     auto& self = *static_cast<LuaSandbox*>(sandbox);
-    if (!self.m_hasExceededLimit && !self.isOverdue())
+    if (!self.m_hasExceededLimit && !self.m_deadline.hasExpired())
         return;
     self.m_hasExceededLimit = true;
     lua_sethook(lua, checkLimits, LUA_MASKCOUNT, 1);

@@ -6,10 +6,9 @@
 // script, on one thread.
 #pragma once
 
-#include "nodecore/io/os/this_process.h"
+#include "nodecore/io/os/processor_deadline.h"
 
 #include <QByteArray>
-#include <QDeadlineTimer>
 
 #include <chrono>
 #include <functional>
@@ -19,8 +18,7 @@ namespace ringmaster {
 
 class LuaSandbox {
 public:
-    static constexpr std::chrono::seconds maxTime{
-        1}; // of the processor, so that a busy machine fails no script
+    static constexpr std::chrono::seconds maxTime{1};
     static constexpr size_t maxBytes = size_t{32} * 1024 * 1024;
 
     LuaSandbox();
@@ -31,10 +29,7 @@ public:
     bool run(const std::function<void(lua_State*)>& work);
     // Even if the script has caught the error.
     bool hasExceededLimit() const { return m_hasExceededLimit; }
-    bool isOverdue() const
-    {
-        return m_earliestEnd.hasExpired() && processorTimeOfThisThread() - m_usedBefore >= maxTime;
-    }
+    bool isOverdue() const { return m_deadline.hasExpired(); }
 
     // Pushes the function, or the error's text. Never takes bytecode.
     static bool load(lua_State* lua, const QByteArray& source);
@@ -43,8 +38,7 @@ private:
     static void* allocate(void* sandbox, void* block, size_t oldSize, size_t newSize);
     static void checkLimits(lua_State* lua, lua_Debug*);
 
-    QDeadlineTimer m_earliestEnd{maxTime};
-    std::chrono::nanoseconds m_usedBefore = processorTimeOfThisThread();
+    ProcessorDeadline m_deadline{maxTime};
     size_t m_bytes = 0;
     bool m_hasExceededLimit = false;
     lua_State* m_lua;
