@@ -170,7 +170,8 @@ QList<QCommandLineOption> proxyOptionSpecs()
         {u"template"_s, u"Use a template of your own. Start from a copy of one in /usr/share/ringmaster."_s,
          u"FILE"_s},
         {u"output"_s,
-         u"The file to write (default -: the standard output). Replacing one that does not begin like the "
+         u"The file to write (default -: the standard output). Replacing one that lacks the first words of "
+         u"the "
          "template takes --overwrite."_s,
          u"FILE"_s, u"-"_s},
         overwriteOption(),

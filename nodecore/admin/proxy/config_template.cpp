@@ -280,21 +280,23 @@ Result<QByteArray> ConfigTemplate::render(const TemplateValues& values) const
     return renderer.render(m_parts, nullptr).transform([&renderer] { return renderer.output(); });
 }
 
-QByteArray ConfigTemplate::firstTextOf(const std::vector<Part>& parts)
+QByteArray ConfigTemplate::firstLineOf(const std::vector<Part>& parts)
 {
+    constexpr qsizetype leastBytes = 6; // any file may have a "#"
     for (const Part& part : parts) {
-        const QByteArray text = part.kind == Part::Kind::Text ? part.text.trimmed() : firstTextOf(part.body);
-        if (!text.isEmpty())
-            return text;
+        const QByteArray text = part.kind == Part::Kind::Text ? part.text : firstLineOf(part.body);
+        for (const QByteArray& line : text.split('\n')) {
+            if (line.trimmed().size() >= leastBytes)
+                return line.trimmed();
+        }
     }
     return {};
 }
 
 bool ConfigTemplate::resembles(const QByteArray& file) const
 {
-    const auto firstLineOf = [](const QByteArray& text) { return text.trimmed().split('\n').first(); };
-    const QByteArray beginning = firstLineOf(firstTextOf(m_parts));
-    return !beginning.isEmpty() && firstLineOf(file).contains(beginning);
+    const QByteArray line = firstLineOf(m_parts);
+    return !line.isEmpty() && file.contains(line);
 }
 
 } // namespace ringmaster::proxy

@@ -51,7 +51,7 @@ public:
     // Fails with Malformed if an inserted value is no plain word, and with TooLarge above maxOutputBytes.
     [[nodiscard]] Result<QByteArray> render(const TemplateValues& values) const;
 
-    // True if the first line of the file has the text with which the template begins.
+    // True if the file has the template's first words.
     bool resembles(const QByteArray& file) const;
 
 private:
@@ -67,7 +67,7 @@ private:
     class Parser;
     class Renderer;
 
-    static QByteArray firstTextOf(const std::vector<Part>& parts);
+    static QByteArray firstLineOf(const std::vector<Part>& parts);
 
     std::vector<Part> m_parts;
 };

@@ -60,8 +60,10 @@ class OwnFiles(Usage):
 
     def test_a_load_balancers_configuration_is_replaced_by_its_own_template(self):
         self.serve()
-        self.save("own", "{{for members}}\nserver {{address}};\n{{end}}\n")
+        self.save("own", "# {{cluster}}\n{{for members}}\nserver {{address}};\n{{end}}\n")
         for template in ["--format", "haproxy"], ["--template", "own"]:
+            self.save("lb.conf", "#!/bin/sh\n")
+            self.said(6, "proxy", *template, "--output", "lb.conf")
             self.box.ctl("proxy", *template, "--output", "lb.conf", "--overwrite")
             self.box.ctl("proxy", *template, "--output", "lb.conf", "--listen", "127.0.0.1:1")
             self.assertIn("--overwrite", self.said(6, "proxy", "--format", "nginx", "--output", "lb.conf"))
