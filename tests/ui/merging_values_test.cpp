@@ -13,6 +13,7 @@
 #include "ui/widgets/editor/key_editor.h"
 #include "ui/widgets/forms/forms_panel.h"
 #include "ui/widgets/forms/outcome_view.h"
+#include "ui/widgets/scene/scene_view.h"
 #include "ui/widgets/updates/item_prompt.h"
 #include "ui/widgets/updates/merging_editor.h"
 #include "ui/widgets/values/value_view.h"
@@ -302,7 +303,10 @@ private Q_SLOTS:
             [this] { return session().facts().sides.size() == 2 && allKnowOfSplit(session().facts()); }));
         QVERIFY(addThrough(u"n1"_s, "10") && addThrough(u"n3"_s, "7"));
         QVERIFY(comesTrue([this] {
-            return versionCaptions(session().keyAnswers()).values().join(u", ") == u"has 10, has 10, has 7";
+            QStringList held;
+            for (const ShownNode& node : m_window->findChild<SceneView*>(u"livePicture"_s)->scene().nodes)
+                held.append(node.copies.value(0).value);
+            return held.join(u", ") == u"10, 10, 7";
         }));
         QCOMPARE(part("healThenMerge")->text(), u"Heal and join"_s);
         bool hasOfferedMerge = false;

@@ -32,7 +32,7 @@ public:
         return texts;
     }
 
-    // Returns the lines that leave the picture, or cover a node or another line.
+    // Returns the lines that leave the picture, or cover a disc, the edge of a card or another line.
     QStringList collisions(const SceneGeometry& nodes, const QTransform& onto = {}) const
     {
         QStringList found;
@@ -40,8 +40,10 @@ public:
             if (!QRectF(rect()).contains(line.box))
                 found.append(line.text + QStringLiteral(" leaves the picture"));
             for (auto node = nodes.centres.begin(); node != nodes.centres.end(); ++node) {
-                if (line.text != node.key() &&
-                    Disc{onto.map(*node), nodes.radius * onto.m11()}.touches(line.box))
+                const QRectF card = nodes.boxOf(node.key());
+                if (nodes.hasCards() ? card.intersects(line.box) && !card.contains(line.box)
+                                     : line.text != node.key() &&
+                                           Disc{onto.map(*node), nodes.radius * onto.m11()}.touches(line.box))
                     found.append(line.text + QStringLiteral(" covers ") + node.key());
             }
             for (const Line& other : m_lines) {
@@ -50,6 +52,17 @@ public:
             }
         }
         return found;
+    }
+
+    // Returns the lines that lie within the box.
+    QStringList within(const QRectF& box) const
+    {
+        QStringList texts;
+        for (const Line& line : m_lines) {
+            if (box.contains(line.box))
+                texts.append(line.text);
+        }
+        return texts;
     }
 
 private:

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live picture and the slides on three screens: no label covers a node or another label, and no sentence
 // is cut.
+#include "tests/support/test_seed.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/painted_text.h"
 #include "tests/ui/sample_scenes.h"
@@ -11,6 +12,7 @@
 #include "ui/widgets/slides/slide_view.h"
 
 #include <QLabel>
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace ringmaster;
@@ -50,7 +52,7 @@ QStringList wordsOf(const SceneView& view, const ScenePlay& play)
         for (const RingLine& line : side.statement)
             words.append(line.text);
     }
-    for (const ShownNode& node : view.places().hasCaptions ? scene.nodes : QList<ShownNode>())
+    for (const ShownNode& node : view.places().card.hasNote() ? scene.nodes : QList<ShownNode>())
         words << node.name << node.caption.text << keptHintsWords(node);
     QMap<QString, QString> lastNotes;
     for (const PlayNote& note : play.notes)
@@ -61,6 +63,58 @@ QStringList wordsOf(const SceneView& view, const ScenePlay& play)
 MarkedKey keyAt(int part, int parts)
 {
     return {u"sample:cart:6"_s, Position{std::numeric_limits<quint64>::max() / parts * part}};
+}
+
+// Each value begins with a letter of its node, so that a line on another node's card shows.
+ClusterScene randomScene(int nodes, QRandomGenerator& random)
+{
+    ClusterScene scene = sceneOf(sample::facts(
+        sample::clusterOf(nodes, random.bounded(3) == 0 ? 3 : 0, random.bounded(nodes) * random.bounded(2))));
+    ShownClock clock;
+    for (int column = random.bounded(9); column > 0; --column) {
+        const QString count = QString::number(random.bounded(random.bounded(2) == 0 ? 9 : 9999));
+        clock.append({.name = nodeName(column, 9),
+                      .head = nodeName(column, 9),
+                      .hue = column,
+                      .count = 1,
+                      .text = count,
+                      .widest = count.size(),
+                      .isAhead = column == 1});
+    }
+    for (int index = 0; index < nodes; ++index) {
+        ShownNode& node = scene.nodes[index];
+        for (int owners = random.bounded(3); owners > 0; --owners)
+            node.hints.insert(nodeName(index + owners, nodes), 1 + random.bounded(200'000));
+        if (random.bounded(6) == 0) {
+            node.state = NodeState::Down;
+            node.caption = {u"Down 12 s, and its disk is full"_s, Health::Bad};
+        } else if (random.bounded(nodes) < 4) {
+            node.role = u"fallback"_s;
+            for (int siblings = 1 + random.bounded(4); siblings > 0; --siblings)
+                node.copies.append(
+                    {QChar(u'a' + index % 26) + u"milk, "_s.repeated(random.bounded(7)), clock});
+        }
+    }
+    return scene;
+}
+
+// Returns what a whole card lacks, and the nodes that hold the key without such a card.
+QStringList flawsOfCards(const SceneView& view, const PaintedText& text)
+{
+    QStringList flaws;
+    const QList<SceneLabels::Card> cards = view.labels().cards;
+    for (const ShownNode& node : view.scene().nodes) {
+        const auto card = std::ranges::find_if(cards, [&](const SceneLabels::Card& each) {
+            return each.node == node.name && !each.note.isNull();
+        });
+        const QStringList lines = card == cards.end() ? QStringList() : text.within(card->text.box());
+        const auto isOwnValue = [&](const QString& line) {
+            return line.startsWith(node.copies.first().value.front());
+        };
+        if (!node.copies.isEmpty() && !(lines.contains(node.name) && std::ranges::any_of(lines, isOwnValue)))
+            flaws.append(u"the card of %1 has only: %2"_s.arg(node.name, lines.join(u'|')));
+    }
+    return flaws;
 }
 
 } // namespace
@@ -101,6 +155,51 @@ private Q_SLOTS:
                 keepScreenshot(window, u"layout-live-"_s + QLatin1String(QTest::currentDataTag()));
             QCOMPARE(flaws, QString());
         }
+    }
+
+    void allOfANodeStaysOnItsCard()
+    {
+        QRandomGenerator random(testSeed());
+        m_theme.setMotionReduced(true);
+        for (const QSize picture : {QSize(880, 460), QSize(880, 560), QSize(1420, 870)}) {
+            SceneView view(m_theme);
+            m_theme.applyTo(&view);
+            view.resize(picture);
+            view.show();
+            for (int round = 0; round < 90; ++round) {
+                const int nodes = 1 + round % 30;
+                view.player().restart();
+                view.player().show(randomScene(nodes, random));
+                ScenePlay play = playOf(writeAt(round, nodes), ScenePlay::Weight::Whole);
+                play.stays = true;
+                view.player().play(play);
+                view.setMarks({.key = keyAt(round, 90), .node = {}});
+                const PaintedText text(picture, [&view](QPainter& painter) { view.paintTo(painter); });
+                const QStringList flaws = text.collisions(view.places()) + flawsOfCards(view, text);
+                const QString name = u"cards-%1-%2"_s.arg(picture.height()).arg(round);
+                if (!flaws.isEmpty())
+                    keepScreenshot(view, name);
+                QVERIFY2(flaws.isEmpty(), qPrintable(name + u": " + flaws.join(u"; ")));
+            }
+        }
+    }
+
+    void aCardHasTheWholeClockOfAUsedCluster()
+    {
+        const auto entry = [](const QString& node, quint64 count) {
+            return ClockCell{.name = node, .head = node, .count = count, .text = QString::number(count)};
+        };
+        ClusterScene scene = sceneOf(sample::facts(sample::clusterOf(5)));
+        scene.nodes[1].copies = {
+            {u"milk, eggs"_s, {entry(u"n1"_s, 41'207), entry(u"n2"_s, 0), entry(u"n3"_s, 9'113)}}};
+        scene.nodes[1].hints = {{u"n1"_s, 12}};
+        SceneView view(m_theme);
+        view.resize(880, 560);
+        view.show();
+        view.player().show(scene);
+        const PaintedText text(view.size(), [&view](QPainter& painter) { view.paintTo(painter); });
+        QCOMPARE(text.within(view.places().boxOf(u"n2"_s)).join(u'|'),
+                 u"n2|12|milk, eggs|n1:41207|n3:9113"_s);
     }
 
     void aSlideCoversAndCutsNothing_data() { addClusters(); }

@@ -129,6 +129,17 @@ private Q_SLOTS:
         QVERIFY(std::ranges::count(shown.view.scene().sides, parted, &SceneSide::members) == 1);
     }
 
+    void aSplitBetweenNeighboursMovesNoCard()
+    {
+        for (const int nodes : {2, 3, 5, 6, 12}) {
+            const ShownScene whole(clusterOf(nodes));
+            QVERIFY(whole.view.places().hasCards());
+            for (int cutOff = 1; cutOff < nodes; ++cutOff)
+                QCOMPARE(ShownScene(clusterOf(nodes, 0, cutOff)).view.places().centres,
+                         whole.view.places().centres);
+        }
+    }
+
     void eachSideSaysWhatItCanDo()
     {
         const ClusterScene scene = sceneOf(sample::facts(clusterOf(5, 0, 1)));
@@ -213,7 +224,7 @@ private Q_SLOTS:
         const ScenePlay play = playOf(emptyReadWithFallback(error), ScenePlay::Weight::Whole);
         QCOMPARE(play.notes.last().words.text, u"✕ %1, 3.1 ms"_s.arg(note));
         QCOMPARE(play.sentence.text, u"The read of cart:4711 failed: "_s + reason);
-        QVERIFY2(play.validAnswers < play.needed, "the arc is not full");
+        QVERIFY2(play.validAnswers < play.needed, "the bar is not full");
     }
 
     void otherRulesCannotProveAbsenceWithFallbacks()

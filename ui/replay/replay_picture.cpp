@@ -95,6 +95,10 @@ ClusterScene ReplayPicture::sceneNow() const
             node.zone = visibleText(m_ring->members.at(member).zone);
             scene.ring.members[member].down = node.state != NodeState::Up;
         }
+        node.caption = node.state == NodeState::Up       ? RingLine{tr("Up")}
+                       : node.state == NodeState::Paused ? RingLine{tr("Paused"), Health::Warning}
+                       : change != nullptr               ? RingLine{tr("Down"), Health::Bad}
+                                                         : RingLine{tr("Not started")};
         scene.nodes.append(node);
     }
     const auto up = std::ranges::count(scene.ring.members, false, &RingLook::down);

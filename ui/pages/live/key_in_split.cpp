@@ -4,6 +4,7 @@
 #include "nodecore/client/merging_value.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
+#include "ui/widgets/slides/slide.h"
 #include "ui/widgets/updates/update_words.h"
 
 namespace ringmaster {
@@ -60,20 +61,20 @@ std::optional<crdt::Type> mergingKindOf(const KeyProbe& key)
     return key.value() ? commonCrdtType(key.value()->siblings) : std::nullopt;
 }
 
-QMap<QString, QString> versionCaptions(const KeyProbe& key)
+// A placement has only the dots of the copies; the values come from the reads.
+QString copyWords(const ClientSibling& copy, const KeyProbe& key)
 {
     constexpr qsizetype mostCountedBytes = 64 * 1024; // this runs after each answer
-    QMap<QString, QString> amounts;
-    for (const LetteredVersion& version : key.sideVersions()) {
-        if (version.sibling.crdtType() && version.sibling.value.size() <= mostCountedBytes)
-            amounts.insert(version.letter, UpdateWords::amount(version.sibling));
-    }
-    QMap<QString, QString> captions = key.versionLetters();
-    for (QString& letters : captions)
-        letters = amounts.contains(letters)
-                      ? QCoreApplication::translate("KeyInSplit", "has %1").arg(amounts.value(letters))
-                      : QCoreApplication::translate("KeyInSplit", "has version %1").arg(letters);
-    return captions;
+    if (copy.deleted)
+        return QCoreApplication::translate("KeyInSplit", "tombstone");
+    QList<ClientSibling> known = key.value().value_or(ClientValue()).siblings + key.oldCopies();
+    for (const LetteredVersion& version : key.sideVersions())
+        known.append(version.sibling);
+    const auto found = std::ranges::find(known, versionIdOf(copy), versionIdOf);
+    if (found == known.end())
+        return QCoreApplication::translate("KeyInSplit", "another version");
+    return found->crdtType() && found->value.size() <= mostCountedBytes ? UpdateWords::amount(*found)
+                                                                        : slideValue(found->value);
 }
 
 void SplitGuide::follow(const Session& session)

@@ -14,8 +14,8 @@ QList<int> sidesWithNews(const Session& session);
 
 // Returns nothing unless the key holds only a counter, a set or a map.
 std::optional<crdt::Type> mergingKindOf(const KeyProbe& key);
-// By node: "has version A", or "has 17" for a merging value. Empty unless the key differs between the sides.
-QMap<QString, QString> versionCaptions(const KeyProbe& key);
+// The value of a version that a node holds, on one line: "milk", "3 members" or "tombstone".
+QString copyWords(const ClientSibling& copy, const KeyProbe& key);
 
 // Leads to two versions of the selected key with one ancestor: names the side to write on next.
 class SplitGuide {

@@ -63,9 +63,8 @@ void LiveFeed::showFacts()
     if (m_session.facts().snapshot.members.size() > FaultWatch::mostMembers)
         scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
-    m_captions = versionCaptions(m_session.keyAnswers());
-    m_clocks = clocksByNode(m_session.keyAnswers(), m_session.facts());
-    addVersions(scene);
+    addCopies(scene.nodes);
+    m_shownNodes = scene.nodes;
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
         for (const ShownNode& node : std::as_const(scene.nodes)) {
             const ShownNode* before = m_latest.node(node.name);
@@ -132,13 +131,24 @@ void LiveFeed::addStreams(ClusterScene& scene)
     scene.ring.lines.insert(std::min<qsizetype>(1, scene.ring.lines.size()), {words});
 }
 
-void LiveFeed::addVersions(ClusterScene& scene) const
+void LiveFeed::addCopies(QList<ShownNode>& nodes) const
 {
-    for (ShownNode& node : scene.nodes) {
-        if (m_captions.contains(node.name) && node.isRunning())
-            node.caption = {m_captions.value(node.name)};
-        if (node.isRunning())
-            node.clocks = m_clocks.value(node.name);
+    const KeyProbe& key = m_session.keyAnswers();
+    const KeyClocks clocks = probedClocks(key, m_session.facts());
+    const QList<ClientPlacement::Replica> replicas = key.placement().value_or(ClientPlacement()).replicas;
+    for (ShownNode& node : nodes) {
+        node.role.clear();
+        node.copies.clear();
+        const auto replica = std::ranges::find(replicas, node.name, &ClientPlacement::Replica::node);
+        if (replica == replicas.end())
+            continue;
+        node.role = replica->role == ReplicaRole::Fallback ? tr("fallback") : tr("primary");
+        if (!node.isRunning() || !replica->siblings)
+            continue;
+        for (const ClientSibling& copy : replica->siblings.value_or(QList<ClientSibling>()))
+            node.copies.append({.value = copyWords(copy, key), .clock = clocks.of(copy.dot)});
+        if (node.copies.isEmpty())
+            node.copies.append({.value = tr("no copy")});
     }
 }
 
@@ -166,7 +176,9 @@ void LiveFeed::tellOfJoin(const QString& key, crdt::Type kind)
 void LiveFeed::tellOfKey()
 {
     const KeyProbe& answers = m_session.keyAnswers();
-    if (versionCaptions(answers) != m_captions || clocksByNode(answers, m_session.facts()) != m_clocks)
+    QList<ShownNode> nodes = m_shownNodes;
+    addCopies(nodes);
+    if (nodes != m_shownNodes)
         showFacts();
     const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
     if (const std::optional<crdt::Type> kind = mergingKindOf(answers))

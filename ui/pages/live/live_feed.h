@@ -31,7 +31,7 @@ private:
     void tellOfChanges(const ClusterScene& before);
     void followCause();
     void addStreams(ClusterScene& scene);
-    void addVersions(ClusterScene& scene) const;
+    void addCopies(QList<ShownNode>& nodes) const;
     void tellOfKey();
     void tellOfJoin(const QString& key, crdt::Type kind);
     void tellOfHints();
@@ -43,12 +43,11 @@ private:
     TransferWatch m_transfers;
     QList<double> m_density;
     ClusterScene m_latest;
-    QString m_keyNews;                         // the last sentence about the selected key
-    QMap<QString, QString> m_captions;         // see versionCaptions()
-    QMap<QString, QList<ShownClock>> m_clocks; // see clocksByNode()
-    QString m_joiningKey;                      // a merging value that has differed between the sides
-    QString m_conflictKey;                     // the selected key, while it has several versions
-    QString m_movedRanges;                     // the sentence about the latest change of the ring
+    QList<ShownNode> m_shownNodes;
+    QString m_keyNews;     // the last sentence about the selected key
+    QString m_joiningKey;  // a merging value that has differed between the sides
+    QString m_conflictKey; // the selected key, while it has several versions
+    QString m_movedRanges; // the sentence about the latest change of the ring
     QDeadlineTimer m_rangesAreNews;
     TransferCause m_cause;
     bool m_wasCopying = false;

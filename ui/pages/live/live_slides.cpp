@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/live/live_slides.h"
 
-#include "nodecore/client/merging_value.h"
+#include "ui/pages/live/key_in_split.h"
 #include "ui/session/words.h"
 #include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/scene/request_words.h"
@@ -21,18 +21,6 @@ QString keyOnSlide(const QByteArray& key)
     return slideValue(visibleBytes(key).toUtf8());
 }
 
-// A placement has only the dots of the copies; the values come from the reads.
-QString copyOnSlide(const ClientSibling& copy, const KeyProbe& key)
-{
-    if (copy.deleted)
-        return LiveSlides::tr("tombstone");
-    QList<ClientSibling> known = key.value().value_or(ClientValue()).siblings + key.oldCopies();
-    for (const LetteredVersion& version : key.sideVersions())
-        known.append(version.sibling);
-    const auto found = std::ranges::find(known, versionIdOf(copy), versionIdOf);
-    return found == known.end() ? LiveSlides::tr("another version") : slideValue(found->value);
-}
-
 Holdings liveHoldings(const ClusterScene& scene, const KeyProbe& key)
 {
     Holdings holdings;
@@ -41,7 +29,7 @@ Holdings liveHoldings(const ClusterScene& scene, const KeyProbe& key)
             continue;
         HeldRow row{keyOnSlide(key.key()->bytes()), {}};
         for (const ClientSibling& copy : *replica.siblings) {
-            row.values.append(copyOnSlide(copy, key));
+            row.values.append(copyWords(copy, key));
             row.versions.append(copy.dot);
         }
         if (row.values.isEmpty())

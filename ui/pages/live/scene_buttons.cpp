@@ -78,9 +78,15 @@ void SceneButtons::arrange()
 
 QPoint SceneButtons::above(const QString& node, QSize size) const
 {
-    const SceneGeometry& places = m_view.places();
-    return (places.centres.value(node) - QPointF(size.width() / 2.0, places.radius + 8 + size.height()))
-        .toPoint();
+    const QRectF box = m_view.places().boxOf(node);
+    return QPointF(box.center().x() - size.width() / 2.0, box.top() - 8 - size.height()).toPoint();
+}
+
+// Start stays as long as its node is down, so it takes the foot of a whole card, and covers no neighbour.
+QPoint SceneButtons::placeOfStart(const QString& node, QSize size) const
+{
+    const CardFormat& card = m_view.places().card;
+    return above(node, size) + QPointF(0, card.hasNote() ? card.sizeWithNote().height() + 8 : 0).toPoint();
 }
 
 void SceneButtons::arrangeStarts()
@@ -100,7 +106,7 @@ void SceneButtons::arrangeStarts()
         QPushButton* button = m_starts.at(i);
         button->setText(node != nullptr && node->state == NodeState::Paused ? tr("Resume") : tr("Start"));
         button->setAccessibleName(tr("%1 %2").arg(button->text(), m_startable.value(i)));
-        showAt(button, node != nullptr, above(m_startable.value(i), button->sizeHint()));
+        showAt(button, node != nullptr, placeOfStart(m_startable.value(i), button->sizeHint()));
     }
     const QSize size = m_startAll->sizeHint();
     showAt(m_startAll, noneRuns && isLive,

@@ -24,6 +24,7 @@ private:
     void arrangeChosen();
     void arrangeHeal();
     QPoint above(const QString& node, QSize size) const;
+    QPoint placeOfStart(const QString& node, QSize size) const;
 
     SceneView& m_view;
     const PageContext& m_context;

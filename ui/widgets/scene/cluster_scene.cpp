@@ -185,6 +185,11 @@ bool ShownNode::isRunning() const
            state == NodeState::Standby || state == NodeState::Left;
 }
 
+qint64 ShownNode::keptHints() const
+{
+    return std::accumulate(hints.begin(), hints.end(), qint64{0});
+}
+
 const ShownNode* ClusterScene::node(const QString& name) const
 {
     const auto found = std::ranges::find(nodes, name, &ShownNode::name);
@@ -219,8 +224,7 @@ QString keptHintsWords(const ShownNode& node)
 {
     if (node.hints.isEmpty())
         return {};
-    const QString hints = counted(std::accumulate(node.hints.begin(), node.hints.end(), qint64{0}),
-                                  SceneText::tr("hint"), SceneText::tr("hints"));
+    const QString hints = counted(node.keptHints(), SceneText::tr("hint"), SceneText::tr("hints"));
     return node.hints.size() == 1 ? SceneText::tr("%1 for %2").arg(hints, node.hints.firstKey()) : hints;
 }
 
@@ -230,8 +234,12 @@ QString nodeWords(const ShownNode& node)
                       node.zone.isEmpty() ? QString() : SceneText::tr("zone %1").arg(node.zone)};
     for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
         parts.append(keptHintsWords({.name = node.name, .hints = {{owed.key(), owed.value()}}}));
-    for (const ShownClock& clock : node.clocks)
-        parts.append(SceneText::tr("clock (%1)").arg(spokenClock(clock)));
+    parts.append(node.role);
+    for (const ShownCopy& copy : node.copies) {
+        parts.append(copy.value);
+        if (!copy.clock.isEmpty())
+            parts.append(SceneText::tr("clock (%1)").arg(spokenClock(copy.clock)));
+    }
     parts.removeAll(QString());
     return SceneText::tr("%1: %2").arg(node.name, parts.join(QStringLiteral(", ")));
 }

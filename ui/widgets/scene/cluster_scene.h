@@ -11,19 +11,28 @@
 
 namespace ringmaster {
 
+// One version of the selected key.
+struct ShownCopy {
+    QString value;         // on one line
+    ShownClock clock = {}; // empty for a strict key and a merging value
+    friend bool operator==(const ShownCopy&, const ShownCopy&) = default;
+};
+
 struct ShownNode {
     QString name;
     int hue = 0;
     NodeState state = NodeState::Up;
     QString zone = {};
-    RingLine caption = {};            // below the node: its keys, or what is the matter with it
+    RingLine caption = {};            // its keys, or what is the matter with it
     QMap<QString, qint64> hints = {}; // that it keeps, by their owner
     bool canKill = false;
-    bool canStart = false;         // or resume
-    bool hasRanges = true;         // see NodeRow
-    QList<ShownClock> clocks = {}; // of its copy of the selected key
+    bool canStart = false; // or resume
+    bool hasRanges = true; // see NodeRow
+    QString role = {};     // for the selected key: "primary" or "fallback"
+    QList<ShownCopy> copies = {};
 
     bool isRunning() const;
+    qint64 keptHints() const;
     friend bool operator==(const ShownNode&, const ShownNode&) = default;
 };
 

@@ -94,7 +94,7 @@ public:
                 message(flight, *way, shareOf(flight, ms));
         }
         if (play.weight == ScenePlay::Weight::Whole)
-            paintCaptions(m_painter, m_moment.labels, m_theme);
+            paintCards(m_painter, m_moment.labels);
         if (play.isUsers)
             paintClient(m_painter, m_geometry.layout.client,
                         QCoreApplication::translate("MotionPainter", "You"), m_palette.text, m_theme);
@@ -201,18 +201,15 @@ private:
                            QString::number(value));
     }
 
-    // An arc above the coordinator, with one part for each answer that is needed.
+    // A bar above the coordinator, with one part for each answer that is needed.
     void quorum(const ScenePlay& play, int ms)
     {
-        constexpr double sweep = 230;
-        constexpr double gap = 12;
+        constexpr double gap = 4;
         if (play.needed <= 0 || !m_geometry.centres.contains(play.coordinator))
             return;
-        const double radius = m_geometry.radius + 7;
-        const QRectF box(m_geometry.centres.value(play.coordinator) - QPointF(radius, radius),
-                         QSizeF(2 * radius, 2 * radius));
+        const QRectF box = m_geometry.boxOf(play.coordinator, 4);
         const bool hasFailed = play.failsMs >= 0 && ms >= play.failsMs;
-        const double each = sweep / play.needed;
+        const double each = (box.width() - gap) / play.needed;
         for (int part = 0; part < play.needed; ++part) {
             const bool isFilled = hasFailed ? part < play.validAnswers
                                             : part < play.answersMs.size() && ms >= play.answersMs.at(part);
@@ -221,8 +218,8 @@ private:
                                               : mixed(m_palette.faint, m_palette.background, 0.45);
             m_painter.setPen(
                 QPen(colour, 4, !isFilled && hasFailed ? Qt::DotLine : Qt::SolidLine, Qt::FlatCap));
-            m_painter.drawArc(box, static_cast<int>(16 * (90 + sweep / 2 - part * each - gap / 2)),
-                              static_cast<int>(-16 * (each - gap)));
+            const QPointF left = box.topLeft() + QPointF(gap + part * each, 0);
+            m_painter.drawLine(left, left + QPointF(std::max(1.0, each - gap), 0));
         }
     }
 
@@ -254,7 +251,9 @@ private:
                 size = needed;
             }
         }
-        if (widest.isEmpty())
+        const QRectF foot = m_moment.labels.noteRoomOf(node);
+        if (widest.isEmpty() ||
+            (!foot.isNull() && (latest == nullptr || drawNote(m_painter, foot, latest->words, m_theme))))
             return;
         const QPointF centre = m_geometry.centres.value(node);
         const double clearance = node == play.coordinator ? 13 : 6;
@@ -264,7 +263,7 @@ private:
             return;
         const double slack = (widest.width() - size.width()) / 2;
         const QRectF box = boxAround(nearestIn(boxAround(room->center(), {2 * slack, 0}), centre), size);
-        drawLeader(m_painter, {centre, m_geometry.radius}, box, m_palette);
+        drawLeader(m_painter, m_geometry, node, box, m_palette);
         drawPill(m_painter, box, latest->words, m_theme);
     }
 

@@ -79,7 +79,7 @@ void paintTie(QPainter& painter, const SceneGeometry& geometry, const RangeMove&
         if (!geometry.centres.contains(node))
             return onRing;
         const QLineF toRing(geometry.centres.value(node), onRing);
-        return toRing.pointAt((geometry.radius + 4) / std::max(1.0, toRing.length()));
+        return toRing.pointAt(geometry.shareInside({toRing}, 4));
     };
     const QPointF end = QLineF(edgeOf(move.from), edgeOf(move.to)).pointAt(share);
     painter.setPen(QPen(colour, 1.2));
@@ -118,8 +118,8 @@ void paintRangeMoves(QPainter& painter, const SceneMoment& moment, const Playing
     const qsizetype tieEvery = 1 + (play.moves.size() - 1) / mostTies;
     QPainterPath besideNodes;
     besideNodes.addRect(moment.geometry.layout.area);
-    for (const QPointF centre : moment.geometry.centres)
-        besideNodes.addEllipse(centre, moment.geometry.radius + 1, moment.geometry.radius + 1);
+    for (const ShownNode& node : moment.scene.nodes)
+        besideNodes.addPath(moment.geometry.outlineOf(node.name, 1));
     painter.save();
     painter.setClipPath(besideNodes);
     painter.setOpacity(std::min(1.0, (play.lengthMs() - ms) / movesFadeMs));
@@ -140,7 +140,7 @@ void paintRangeMoves(QPainter& painter, const SceneMoment& moment, const Playing
         }
     }
     painter.restore();
-    paintCaptions(painter, moment.labels, theme);
+    paintCards(painter, moment.labels);
 }
 
 } // namespace ringmaster

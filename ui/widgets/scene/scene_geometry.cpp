@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <cmath>
 #include <numbers>
+#include <ranges>
 
 namespace ringmaster {
 namespace {
 
 constexpr double wholeAngle = 2 * std::numbers::pi;
-constexpr double captionsHeight = 38;
-constexpr double leastForCaptions = 78; // between the centres of neighbours
+constexpr qsizetype mostCards = 24;
 constexpr double leastInRow = 40;
 constexpr int mostRows = 3;
 constexpr qsizetype mostToPass = 16; // among more nodes, messages go straight
@@ -82,36 +82,64 @@ struct Orbits {
     int rows = 1;
 };
 
-Orbits fitNodes(SceneGeometry& geometry, qsizetype nodes, double pitch)
+// Returns the centre of the card at this place that comes nearest to the ring.
+QPointF seatAt(const RingGeometry& ring, double place, const CardFormat& format)
+{
+    const QSizeF half = format.sizeWithNote() / 2;
+    const QPointF outwards = ring.at(place, 1) - ring.centre;
+    const double along = std::abs(outwards.x()) * half.width() + std::abs(outwards.y()) * half.height();
+    const double acrossSquared = std::pow(half.width(), 2) + std::pow(half.height(), 2) - along * along;
+    const double orbit = std::sqrt(std::max(0.0, std::pow(ring.inner - 8, 2) - acrossSquared)) - along;
+    return ring.at(place, std::clamp(orbit, 0.0, 0.8 * ring.inner)) -
+           QPointF(0, half.height() - format.size().height() / 2);
+}
+
+// Depends only on the number of nodes, so that no fault and no value moves a card.
+CardFormat largestFormat(const RingGeometry& ring, qsizetype nodes)
+{
+    struct Choice {
+        CardFormat format;
+        double gap; // between neighbours, for arrows
+    };
+    for (const auto& [format, gap] :
+         {Choice{{176, 3}, 56}, Choice{{148, 2}, 20}, Choice{{120, 2}, 8}, Choice{{80, 1}, 6}}) {
+        QList<QRectF> seats;
+        for (qsizetype seat = 0; seat < nodes; ++seat) {
+            const QRectF box =
+                boxAround(seatAt(ring, static_cast<double>(seat) / static_cast<double>(nodes), format),
+                          format.sizeWithNote() + QSizeF(gap, gap));
+            if (std::ranges::any_of(seats, [&box](const QRectF& other) { return other.intersects(box); }))
+                break;
+            seats.append(box);
+        }
+        if (seats.size() == nodes && format.width < 1.6 * ring.inner)
+            return format;
+    }
+    return {};
+}
+
+Orbits fitNodes(SceneGeometry& geometry, double pitch)
 {
     const double inner = geometry.layout.ring.inner;
     const auto apart = [&](double orbit) {
         return 2 * orbit * std::sin(std::numbers::pi * std::min(pitch, 0.5));
     };
-    geometry.radius = std::clamp(inner * 0.125, 15.0, 38.0);
-    Orbits orbits{
-        nodes == 1 ? 0
-                   : std::min(inner * (nodes <= 6 ? 0.66 : 0.8), inner - geometry.radius - captionsHeight)};
-    geometry.hasCaptions = nodes == 1 || apart(orbits.outer) >= leastForCaptions;
-    if (geometry.hasCaptions) {
-        if (nodes > 1)
-            geometry.radius = std::min(geometry.radius, apart(orbits.outer) * 0.27);
-        return orbits;
-    }
-    orbits.outer = inner * 0.92 - std::min(geometry.radius, 20.0);
+    geometry.radius = std::clamp(inner * 0.125, 15.0, 20.0);
+    Orbits orbits;
+    orbits.outer = inner * 0.92 - geometry.radius;
     orbits.rows = std::clamp(static_cast<int>(std::ceil(leastInRow / apart(orbits.outer))), 1, mostRows);
     const double innermost = orbits.outer * (1 - 0.17 * (orbits.rows - 1));
-    geometry.radius = std::clamp(apart(innermost) * orbits.rows * 0.42, 4.0, std::min(geometry.radius, 20.0));
+    geometry.radius = std::clamp(apart(innermost) * orbits.rows * 0.42, 4.0, geometry.radius);
     orbits.step = 2.15 * geometry.radius;
     return orbits;
 }
 
-Orbits fitLargeNodes(SceneGeometry& geometry, qsizetype nodes, double pitch)
+Orbits fitLargeNodes(SceneGeometry& geometry, double pitch)
 {
     const double inner = geometry.layout.ring.inner;
     geometry.radius = inner * std::min(0.15, 0.58 * std::sin(std::numbers::pi * std::min(pitch, 0.5)));
     geometry.mostNamePixels = geometry.radius;
-    return {nodes == 1 ? 0 : inner * 0.93 - geometry.radius};
+    return {inner * 0.93 - geometry.radius};
 }
 
 // Two sides are parted by a straight line if it passes all nodes. Otherwise the lines come from the middle.
@@ -130,7 +158,11 @@ QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
     };
     const double before = distance(std::ranges::max(geometry.groups.first().members, {}, distance));
     const double beyond = distance(std::ranges::min(geometry.groups.last().members, {}, distance));
-    if (geometry.groups.size() > 2 || beyond - before < 2 * geometry.radius + 8)
+    const QSizeF card = geometry.card.size();
+    const double node = geometry.hasCards()
+                            ? std::abs(along.x()) * card.width() + std::abs(along.y()) * card.height()
+                            : 2 * geometry.radius;
+    if (geometry.groups.size() > 2 || beyond - before < node + 8)
         return tears;
     const double middle = (before + beyond) / 2;
     const QPointF across = QPointF(-along.y(), along.x()) * std::sqrt(reach * reach - middle * middle);
@@ -140,20 +172,17 @@ QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
 // Returns the smallest bend that keeps clear of all nodes; 0 if there is none.
 double bendPastNodes(const SceneGeometry& geometry, const QLineF& line)
 {
-    const QPointF across = SceneWay{line}.across();
-    const QPointF along = line.p2() - line.p1();
-    for (const double steps : {0, 1, -1, 2, -2, 3, -3, 4, -4}) {
-        const double bend = steps * geometry.radius * 0.8;
-        const bool isClear =
-            std::all_of(geometry.centres.begin(), geometry.centres.end(), [&](QPointF centre) {
-                const double share =
-                    QPointF::dotProduct(centre - line.p1(), along) / QPointF::dotProduct(along, along);
-                const double beside =
-                    QPointF::dotProduct(centre - line.p1(), across) - 4 * share * (1 - share) * bend;
-                return share < 0.05 || share > 0.95 || std::abs(beside) > geometry.radius + 10;
+    constexpr int samples = 24;
+    for (const double steps : {0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6}) {
+        const SceneWay way{line, steps * geometry.radius * 0.8};
+        const auto isInTheWay = [&](int sample) {
+            const QPointF point = way.at(static_cast<double>(sample) / samples);
+            return std::any_of(geometry.centres.begin(), geometry.centres.end(), [&](QPointF centre) {
+                return geometry.covers(centre, point, 10) && centre != line.p1() && centre != line.p2();
             });
-        if (isClear)
-            return bend;
+        };
+        if (std::ranges::none_of(std::views::iota(1, samples), isInTheWay))
+            return way.bend;
     }
     return 0;
 }
@@ -201,22 +230,34 @@ SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& lay
     const bool isSplit = sides.size() > 1;
     if (isSplit)
         groups = sides;
-    const Spacing spacing = spacingOf(order.size(), groups.size(), isSplit);
+    const auto seats = static_cast<double>(order.size());
+    if (viewer == Viewer::AtDesk && order.size() <= mostCards)
+        geometry.card = largestFormat(layout.ring, order.size());
+    const Spacing spacing = spacingOf(order.size(), geometry.hasCards() ? 1 : groups.size(), isSplit);
     const bool isLarge = viewer == Viewer::InHall && order.size() <= mostToPass;
-    const Orbits orbits = (isLarge ? fitLargeNodes : fitNodes)(geometry, order.size(), spacing.pitch);
+    const Orbits orbits = (isLarge ? fitLargeNodes : fitNodes)(geometry, spacing.pitch);
     const auto halfOf = [&](const Group& group) {
         return static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
     };
     // The smallest side stays where its nodes were.
     double place = isSplit ? groups.last().place + halfOf(groups.last()) + spacing.gap : 0;
     if (isLarge)
-        place += 0.5 + 0.5 / static_cast<double>(order.size());
+        place += 0.5 + 0.5 / seats;
+    if (geometry.hasCards()) {
+        place = std::round(place * seats) / seats;
+        geometry.radius = geometry.card.size().height() / 2;
+    }
+    const auto centreAt = [&](double at, int row) {
+        if (order.size() == 1)
+            return layout.ring.centre;
+        return geometry.hasCards() ? seatAt(layout.ring, at, geometry.card)
+                                   : layout.ring.at(at, orbits.outer - row * orbits.step);
+    };
     for (Group& group : groups) {
         group.place = wrapped(place + halfOf(group));
         for (int i = 0; i < group.members.size(); ++i)
-            geometry.centres.insert(
-                group.members.at(i),
-                layout.ring.at(place + i * spacing.pitch, orbits.outer - (i % orbits.rows) * orbits.step));
+            geometry.centres.insert(group.members.at(i),
+                                    centreAt(place + i * spacing.pitch, i % orbits.rows));
         place += 2 * halfOf(group) + spacing.gap;
     }
     if (groups.size() > 1)
@@ -237,10 +278,43 @@ SceneGeometry SceneGeometry::comingFrom(const SceneGeometry& before, double shar
     return between;
 }
 
+QRectF SceneGeometry::boxOf(const QString& node, double margin) const
+{
+    const QSizeF size = hasCards() ? card.size() : QSizeF(2 * radius, 2 * radius);
+    return boxAround(centres.value(node), size).adjusted(-margin, -margin, margin, margin);
+}
+
+QPainterPath SceneGeometry::outlineOf(const QString& node, double margin) const
+{
+    const double corner = (hasCards() ? 6 : radius) + margin;
+    QPainterPath outline;
+    outline.addRoundedRect(boxOf(node, margin), corner, corner);
+    return outline;
+}
+
+bool SceneGeometry::covers(QPointF centre, QPointF point, double margin) const
+{
+    const QPointF apart = point - centre;
+    if (!hasCards())
+        return QPointF::dotProduct(apart, apart) <= (radius + margin) * (radius + margin);
+    return std::abs(apart.x()) <= card.width / 2 + margin && std::abs(apart.y()) <= radius + margin;
+}
+
+double SceneGeometry::shareInside(const SceneWay& way, double margin) const
+{
+    double inside = 0;
+    double outside = way.line.length() > 0 ? 1 : 0;
+    while (outside - inside > 0.001) {
+        const double middle = (inside + outside) / 2;
+        (covers(way.line.p1(), way.at(middle), margin) ? inside : outside) = middle;
+    }
+    return outside;
+}
+
 QString SceneGeometry::nodeAt(QPointF point) const
 {
     for (auto node = centres.begin(); node != centres.end(); ++node) {
-        if (QLineF(*node, point).length() <= radius + 1)
+        if (covers(*node, point, 1))
             return node.key();
     }
     return {};
@@ -262,10 +336,9 @@ std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& t
     }
     const QLineF line(centres.value(from, client), centres.value(to, client));
     const SceneWay whole{line, centres.size() <= mostToPass ? bendPastNodes(*this, line) : 0};
-    const double edge = std::min(0.5, (radius + 4) / std::max(line.length(), 1.0));
-    const double begins = from.isEmpty() ? 0 : edge;
-    const double left = 1 - edge - begins;
-    return SceneWay{{whole.at(begins), whole.at(1 - edge)}, whole.bend * left * left};
+    const double begins = from.isEmpty() ? 0 : std::min(0.5, shareInside(whole, 4));
+    const double ends = std::max(begins, 1 - shareInside({{line.p2(), line.p1()}, -whole.bend}, 4));
+    return SceneWay{{whole.at(begins), whole.at(ends)}, whole.bend * (ends - begins) * (ends - begins)};
 }
 
 QStringList nodesCutOff(const ClusterScene& scene, const SceneGeometry& geometry, const QLineF& cut)

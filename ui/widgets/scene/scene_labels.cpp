@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/scene_labels.h"
 
-#include "ui/widgets/clocks/clock_card.h"
+#include "ui/widgets/scene/node_card.h"
 
 #include <QFontMetricsF>
 
+#include <algorithm>
 #include <cmath>
 
 namespace ringmaster {
 namespace {
 
-constexpr double costOfCoveringRing = 200;
+constexpr CardFormat asideFormat{.width = 148, .lines = 2};
 constexpr QSizeF sceneButton{64, 30};
 constexpr qsizetype mostWithButtons = 12; // nodes
 
@@ -51,7 +52,7 @@ QList<LabelSpot> zoneSpots(const SceneGeometry::Group& zone, const SceneGeometry
     double orbit = ring.inner;
     for (const QString& member : zone.members)
         orbit = std::min(orbit, QLineF(ring.centre, geometry.centres.value(member)).length());
-    const QPointF at = ring.at(zone.place, orbit - geometry.radius - (geometry.hasCaptions ? 44 : 24));
+    const QPointF at = ring.at(zone.place, orbit - geometry.radius - (geometry.hasCards() ? 44 : 24));
     return spotsAround({at, 0}, {std::min(advanceOf(zone.zone, theme.font(FontRole::Section)), 72.0), 16},
                        ring.centre - at, 24);
 }
@@ -60,7 +61,7 @@ QList<LabelSpot> zoneSpots(const SceneGeometry::Group& zone, const SceneGeometry
 QPointF reserveButtons(const ClusterScene& scene, const SceneGeometry& geometry, LabelRoom& room)
 {
     for (const ShownNode& node : scene.nodes) {
-        if (node.canStart && scene.nodes.size() <= mostWithButtons)
+        if (node.canStart && scene.nodes.size() <= mostWithButtons && !geometry.card.hasNote())
             room.reserve(boxAround(geometry.centres.value(node.name) -
                                        QPointF(0, geometry.radius + 8 + sceneButton.height() / 2),
                                    sceneButton));
@@ -75,59 +76,37 @@ QPointF reserveButtons(const ClusterScene& scene, const SceneGeometry& geometry,
         .center();
 }
 
-bool liesInside(const QRectF& box, const RingGeometry& ring)
+SceneLabels::Card cardAt(QPointF topLeft, const ShownNode& node, const ClusterScene& scene,
+                         const CardFormat& format, const Theme& theme)
 {
-    const QPointF apart = box.center() - ring.centre;
-    return std::hypot(std::abs(apart.x()) + box.width() / 2, std::abs(apart.y()) + box.height() / 2) <
-           ring.inner;
+    TextCard text = nodeCard(node, scene, format, theme);
+    text.moveTo(topLeft);
+    const QRectF note(text.box().bottomLeft(), QSizeF(format.width, CardFormat::noteHeight));
+    return {.node = node.name, .text = text, .note = format.hasNote() ? note : QRectF()};
 }
 
-TextCard clocksBelow(const ShownNode& node, const Theme& theme)
+// The inside of the ring is for the arrows.
+QList<LabelSpot> asideSpots(QPointF node, const SceneGeometry& geometry)
 {
-    constexpr qsizetype mostClocks = 3;
-    if (node.clocks.isEmpty())
-        return TextCard();
-    QList<TextCard> parts{ClockPen{.theme = theme, .side = 17}.stack(node.clocks.mid(0, mostClocks))};
-    if (node.clocks.size() > mostClocks)
-        parts.append(TextCard::line(QStringLiteral("+%1").arg(node.clocks.size() - mostClocks),
-                                    {SceneLabels::captionFont({}, theme), theme.palette().secondary}));
-    TextCard card({4, 3});
-    card.add(TextCard::row(parts, 4, Qt::AlignBottom), {0, 0});
-    return card;
-}
-
-void placeCaption(SceneLabels& labels, const ShownNode& node, const SceneGeometry& geometry,
-                  const Theme& theme)
-{
-    QList<RingLine> lines{node.caption, {keptHintsWords(node), Health::Warning}};
-    lines.removeIf([](const RingLine& line) { return line.text.isEmpty(); });
-    if (lines.isEmpty() && node.clocks.isEmpty())
-        return;
-    TextCard clocks = clocksBelow(node, theme);
-    QSizeF size = clocks.size() + QSizeF(0, SceneLabels::captionLine * static_cast<double>(lines.size()));
-    for (const RingLine& line : std::as_const(lines))
-        size.setWidth(
-            std::max(size.width(), advanceOf(line.text, SceneLabels::captionFont(line, theme)) + 8));
-    const Disc disc{geometry.centres.value(node.name), geometry.radius + 7};
-    QList<LabelSpot> spots = spotsAround(disc, size, {0, 1}, geometry.hasCaptions ? 40 : 96);
-    for (LabelSpot& spot : spots) {
-        if (!node.clocks.isEmpty() && !liesInside(spot.box, geometry.layout.ring))
-            spot.cost += costOfCoveringRing;
-    }
-    const auto box = labels.room.place(spots);
-    if (!box)
-        return;
-    clocks.moveTo({box->center().x() - clocks.size().width() / 2, box->bottom() - clocks.size().height()});
-    labels.captions.append({.node = node.name, .lines = lines, .box = *box, .clocks = clocks});
+    constexpr double costOfInside = 1000;
+    const RingGeometry& ring = geometry.layout.ring;
+    QList<LabelSpot> spots =
+        spotsAround({ring.centre, ring.outer + 12}, asideFormat.sizeWithNote(), {1, 0}, 48);
+    for (LabelSpot& spot : spots)
+        spot.cost = QLineF(node, nearestIn(spot.box, node)).length();
+    for (const LabelSpot& spot :
+         spotsAround({node, geometry.radius + 8}, asideFormat.sizeWithNote(), ring.centre - node, 96))
+        spots.append({spot.box, spot.cost + costOfInside});
+    return spots;
 }
 
 } // namespace
 
-QFont SceneLabels::captionFont(const RingLine& line, const Theme& theme)
+QRectF SceneLabels::noteRoomOf(const QString& node) const
 {
-    QFont font = theme.font(line.tone == Health::Unknown ? FontRole::Secondary : FontRole::Strong);
-    font.setPixelSize(11);
-    return font;
+    const auto card = std::ranges::find_if(
+        cards, [&node](const Card& each) { return each.node == node && !each.note.isNull(); });
+    return card == cards.end() ? QRectF() : card->note;
 }
 
 SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
@@ -136,14 +115,17 @@ SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geom
     SceneLabels labels;
     LabelRoom& room = labels.room = LabelRoom(geometry.layout.area);
     room.reserve(geometry.layout.client);
-    for (const QPointF centre : geometry.centres)
-        room.reserve(Disc{centre, geometry.radius + 3});
+    for (const ShownNode& node : scene.nodes) {
+        if (!geometry.hasCards()) {
+            room.reserve(Disc{geometry.centres.value(node.name), geometry.radius + 3});
+            continue;
+        }
+        const QPointF topLeft = geometry.boxOf(node.name).topLeft();
+        labels.cards.append(cardAt(topLeft, node, scene, geometry.card, theme));
+        room.reserve(QRectF(topLeft, geometry.card.sizeWithNote()));
+    }
     labels.ring = RingLabels::of(geometry.layout, scene.ring, marks, theme, room);
     labels.heal = reserveButtons(scene, geometry, room);
-    for (const ShownNode& node : scene.nodes) {
-        if (geometry.hasCaptions || node.name == marks.node || !node.clocks.isEmpty())
-            placeCaption(labels, node, geometry, theme);
-    }
     labels.groups.resize(geometry.groups.size());
     for (qsizetype i = geometry.groups.size() - 1; i >= 0; --i) { // the smallest side chooses first
         const SceneGeometry::Group& group = geometry.groups.at(i);
@@ -152,6 +134,12 @@ SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geom
                            ? zoneSpots(group, geometry, theme)
                            : statementSpots(scene.sides.at(i), group.place, geometry.layout, theme))
                 .value_or(QRectF());
+    }
+    for (const ShownNode& node : geometry.card.hasNote() ? QList<ShownNode>() : scene.nodes) {
+        if (node.name != marks.node && node.copies.isEmpty())
+            continue;
+        if (const auto box = room.place(asideSpots(geometry.centres.value(node.name), geometry)))
+            labels.cards.emplaceBack(cardAt(box->topLeft(), node, scene, asideFormat, theme)).isAside = true;
     }
     return labels;
 }

@@ -10,27 +10,28 @@
 namespace ringmaster {
 
 struct SceneLabels {
-    static constexpr double captionLine = 15;
     static constexpr double statementLine = 17;
     static constexpr double statementIndent = 11;
 
-    struct Caption {
+    // A node's card. A node that is too small for its copy of the selected key has a whole card beside the
+    // ring, and so has such a node while it is selected.
+    struct Card {
         QString node;
-        QList<RingLine> lines;
-        QRectF box;
-        TextCard clocks; // in the box, below the lines
+        TextCard text;
+        QRectF note; // the room at its foot; null if it has none
+        bool isAside = false;
     };
 
     RingLabels ring;
     QList<QRectF>
         groups; // for each group of the geometry, its statement or its zone; null if there is no room
-    QList<Caption> captions;
+    QList<Card> cards;
     QPointF heal;   // the middle of that button
     LabelRoom room; // what is left for the words of messages
 
     static SceneLabels of(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
                           const Theme& theme);
-    static QFont captionFont(const RingLine& line, const Theme& theme);
+    QRectF noteRoomOf(const QString& node) const; // null if no card of the node has one
 };
 
 } // namespace ringmaster

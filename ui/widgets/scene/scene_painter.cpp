@@ -35,6 +35,8 @@ public:
                 ground(members, m_palette.secondary, false);
                 continue;
             }
+            if (m_geometry.hasCards())
+                continue; // they stand too near to the tear
             const SceneSide& side = m_scene.sides.at(i);
             members.removeIf([&](const QString& node) { return !side.members.contains(node); });
             ground(members, hueOf(side.members.first()), true);
@@ -85,8 +87,10 @@ public:
         if (isSelected) {
             m_painter.setPen(QPen(m_palette.accent, 1.5));
             m_painter.setBrush(m_palette.selection);
-            m_painter.drawEllipse(centre, radius + 5, radius + 5);
+            m_painter.drawPath(m_geometry.outlineOf(node.name, m_geometry.hasCards() ? 4 : 5));
         }
+        if (m_geometry.hasCards())
+            return;
         if (radius < leastForName) { // hundreds of nodes: a plain dot is much quicker
             m_painter.setPen(Qt::NoPen);
             m_painter.setBrush(node.isRunning() ? hue : m_palette.background);
@@ -110,11 +114,13 @@ public:
         badge(node, centre + QPointF(0.74, -0.74) * radius);
     }
 
-    void piles()
+    void envelopes()
     {
         for (const ShownNode& node : m_scene.nodes) {
-            if (!node.hints.isEmpty())
-                pile(node, m_geometry.centres.value(node.name));
+            if (!node.hints.isEmpty() && !m_geometry.hasCards())
+                drawEnvelope(m_painter,
+                             m_geometry.centres.value(node.name) + QPointF(0.7, 0.75) * m_geometry.radius, 12,
+                             hueOf(node.hints.firstKey()), m_palette);
         }
     }
 
@@ -139,7 +145,7 @@ private:
         for (const QString& member : members)
             centres.append(m_geometry.centres.value(member));
         const QColor tint = mixed(colour, m_palette.background, 0.1);
-        const double width = 2 * m_geometry.radius + (m_geometry.hasCaptions ? 52 : 16);
+        const double width = 2 * m_geometry.radius + (m_geometry.hasCards() ? 40 : 16);
         m_painter.setPen(QPen(tint, width, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
         m_painter.setBrush(tint);
         if (centres.size() == 1)
@@ -207,29 +213,6 @@ private:
             m_painter.fillRect(square.adjusted(1.3 * reach, -1, 0, 1), m_palette.panel);
     }
 
-    // The pile grows with the logarithm of the number: 1, 3, 9, 27, 81 hints.
-    void pile(const ShownNode& node, QPointF centre)
-    {
-        constexpr int mostEnvelopes = 6;
-        constexpr qsizetype mostWithLargePiles = 8; // nodes
-        QList<QColor> envelopes;
-        for (auto owed = node.hints.begin(); owed != node.hints.end(); ++owed)
-            envelopes.append(QList<QColor>(
-                1 + static_cast<int>(std::log(static_cast<double>(owed.value()) + 0.5) / std::log(3)),
-                hueOf(owed.key())));
-        const double radius = m_geometry.radius;
-        if (!m_geometry.hasCaptions && !envelopes.isEmpty())
-            return drawEnvelope(m_painter, centre + QPointF(0.7, 0.75) * radius, 12, envelopes.first(),
-                                m_palette);
-        const double inwards = centre.x() > m_geometry.layout.ring.centre.x() + 1 ? -1 : 1;
-        const double width = radius * (m_geometry.centres.size() > mostWithLargePiles ? 0.6 : 0.82);
-        QPointF at = centre + QPointF(inwards * (radius + 6 + width / 2), radius * 0.4);
-        for (const QColor& colour : envelopes.mid(0, mostEnvelopes)) {
-            drawEnvelope(m_painter, at, width, colour, m_palette);
-            at += QPointF(inwards * 1.2, -width / 5);
-        }
-    }
-
     QPainter& m_painter;
     const ClusterScene& m_scene;
     const SceneGeometry& m_geometry;
@@ -262,30 +245,20 @@ void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometr
     paintClient(painter, geometry.layout.client, QCoreApplication::translate("ScenePainter", "Clients"),
                 theme.palette().faint, theme);
     StillPainter still(painter, scene, geometry, theme);
-    still.piles();
+    still.envelopes();
     for (qsizetype group = 0; group < labels.groups.size(); ++group)
         still.groupLabel(group, labels.groups.at(group));
-    for (const SceneLabels::Caption& caption : labels.captions)
-        drawLeader(painter, {geometry.centres.value(caption.node), geometry.radius}, caption.box,
-                   theme.palette());
-    paintCaptions(painter, labels, theme);
+    for (const SceneLabels::Card& card : labels.cards) {
+        if (card.isAside)
+            drawLeader(painter, geometry, card.node, card.text.box(), theme.palette());
+    }
+    paintCards(painter, labels);
 }
 
-void paintCaptions(QPainter& painter, const SceneLabels& labels, const Theme& theme)
+void paintCards(QPainter& painter, const SceneLabels& labels)
 {
-    for (const SceneLabels::Caption& caption : labels.captions) {
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(theme.palette().background);
-        painter.drawRoundedRect(caption.box, 5, 5);
-        QRectF row(caption.box.topLeft(), QSizeF(caption.box.width(), SceneLabels::captionLine));
-        for (const RingLine& line : caption.lines) {
-            painter.setFont(SceneLabels::captionFont(line, theme));
-            painter.setPen(toneColour(line.tone, theme.palette()));
-            painter.drawText(row, Qt::AlignCenter | Qt::TextSingleLine | Qt::TextDontClip, line.text);
-            row.translate(0, row.height());
-        }
-        caption.clocks.paint(painter);
-    }
+    for (const SceneLabels::Card& card : labels.cards)
+        card.text.paint(painter);
 }
 
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,

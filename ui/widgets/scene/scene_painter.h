@@ -14,12 +14,12 @@ namespace ringmaster {
 void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const SceneLabels& labels, const QString& selected, const Theme& theme);
 
-// Paints only the shapes of the cluster: sides, tears, cut links and nodes.
+// Paints only the shapes of the cluster: sides, tears, cut links, and nodes that are discs.
 void paintNodes(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const QString& selected, const Theme& theme);
 
-// Paints the words below the nodes once more, over whatever crosses them.
-void paintCaptions(QPainter& painter, const SceneLabels& labels, const Theme& theme);
+// Paints the nodes' cards once more, over whatever crosses them.
+void paintCards(QPainter& painter, const SceneLabels& labels);
 
 // Paints the box from which requests come, with this name.
 void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,

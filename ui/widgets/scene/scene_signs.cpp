@@ -17,6 +17,11 @@ QFont pillFont(const Theme& theme)
     return font;
 }
 
+QColor inkOfNote(const RingLine& words, const Palette& palette)
+{
+    return words.tone == Health::Unknown ? palette.text : toneColour(words.tone, palette);
+}
+
 } // namespace
 
 void drawEnvelope(QPainter& painter, QPointF centre, double width, const QColor& colour,
@@ -47,13 +52,34 @@ void drawArrowHead(QPainter& painter, const SceneWay& way, double length, const 
     painter.drawPolygon(QPolygonF{way.line.p2(), base + across, base - across});
 }
 
-void drawLeader(QPainter& painter, const Disc& node, const QRectF& label, const Palette& palette)
+void drawLeader(QPainter& painter, const SceneGeometry& geometry, const QString& node, const QRectF& label,
+                const Palette& palette)
 {
-    const QLineF line(node.centre, nearestIn(label, node.centre));
-    if (line.length() <= node.radius + besideNode)
+    const QPointF centre = geometry.centres.value(node);
+    const QLineF line(centre, nearestIn(label, centre));
+    if (geometry.covers(centre, line.p2(), besideNode))
         return;
     painter.setPen(QPen(palette.secondary, 1, Qt::DotLine));
-    painter.drawLine(line.pointAt(node.radius / line.length()), line.p2());
+    painter.drawLine(line.pointAt(geometry.shareInside({line}, 0)), line.p2());
+}
+
+bool drawNote(QPainter& painter, const QRectF& room, const RingLine& words, const Theme& theme)
+{
+    constexpr int leastPixels = 9;
+    QFont font = pillFont(theme);
+    while (QFontMetricsF(font).horizontalAdvance(words.text) > room.width() - 6) {
+        if (font.pixelSize() == leastPixels)
+            return false;
+        font.setPixelSize(font.pixelSize() - 1);
+    }
+    const QColor ink = inkOfNote(words, theme.palette());
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(mixed(ink, theme.palette().panel, 0.1));
+    painter.drawRoundedRect(room.adjusted(0, 1, 0, 0), 6, 6);
+    painter.setFont(font);
+    painter.setPen(ink);
+    painter.drawText(room.adjusted(0, 1, 0, 0), Qt::AlignCenter, words.text);
+    return true;
 }
 
 QSizeF pillSize(const QString& text, const Theme& theme)
@@ -65,7 +91,7 @@ void drawPill(QPainter& painter, const QRectF& box, const RingLine& words, const
 {
     const Palette& palette = theme.palette();
     painter.setFont(pillFont(theme));
-    const QColor colour = words.tone == Health::Unknown ? palette.text : toneColour(words.tone, palette);
+    const QColor colour = inkOfNote(words, palette);
     painter.setPen(QPen(mixed(colour, palette.panel, 0.3), 1));
     painter.setBrush(palette.panel);
     painter.drawRoundedRect(box, 11, 11);

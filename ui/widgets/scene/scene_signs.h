@@ -19,7 +19,11 @@ void drawCross(QPainter& painter, QPointF centre, double reach, const QColor& co
 void drawArrowHead(QPainter& painter, const SceneWay& way, double length, const QColor& colour);
 
 // A thin line from a node to its label, unless the label stands right beside the node.
-void drawLeader(QPainter& painter, const Disc& node, const QRectF& label, const Palette& palette);
+void drawLeader(QPainter& painter, const SceneGeometry& geometry, const QString& node, const QRectF& label,
+                const Palette& palette);
+
+// Words at the foot of a card. Returns false, and paints nothing, if they are too long for that room.
+bool drawNote(QPainter& painter, const QRectF& room, const RingLine& words, const Theme& theme);
 
 // A few words in a rounded box that hides what is below it.
 QSizeF pillSize(const QString& text, const Theme& theme);

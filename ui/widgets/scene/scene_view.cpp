@@ -184,7 +184,7 @@ void SceneView::paintCut(QPainter& painter) const
     const QStringList side = nodesCutOff(m_scene, m_places, cut);
     painter.setBrush(Qt::NoBrush);
     for (const QString& node : side)
-        painter.drawEllipse(m_places.centres.value(node), m_places.radius + 5, m_places.radius + 5);
+        painter.drawPath(m_places.outlineOf(node, 5));
     const RingLine words = side.isEmpty() ? RingLine{tr("Draw the line between nodes")}
                                           : RingLine{tr("Cuts off %1").arg(groupWords(side)), Health::Bad};
     if (const auto box =
@@ -245,8 +245,7 @@ void SceneView::mouseMoveEvent(QMouseEvent* event)
     }
     RingWidget::mouseMoveEvent(event);
     const QString node = m_places.nodeAt(at);
-    if (!node.isEmpty() ||
-        QLineF(at, m_places.centres.value(m_hovered)).length() > m_places.radius + hoverMargin)
+    if (!node.isEmpty() || !m_places.covers(m_places.centres.value(m_hovered), at, hoverMargin))
         setHovered(node);
     setCursor(node.isEmpty() && marks().hovered < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
 }
@@ -301,8 +300,7 @@ void SceneView::setHovered(const QString& node)
 void SceneView::askForMenu(const QString& node)
 {
     if (m_places.centres.contains(node))
-        Q_EMIT nodeMenuAsked(
-            node, mapToGlobal(m_places.centres.value(node) + QPointF(m_places.radius, 0)).toPoint());
+        Q_EMIT nodeMenuAsked(node, mapToGlobal(m_places.boxOf(node).topRight()).toPoint());
 }
 
 } // namespace ringmaster
