@@ -112,6 +112,29 @@ QByteArray likelyIdentifier(const QByteArrayList& fields)
     return best;
 }
 
+QByteArray nameOfItem(std::string_view item, const QByteArrayList& unique)
+{
+    const auto likelyIdIn = [](const JsonMembers& fields) {
+        QByteArrayList names;
+        for (const JsonMember& field : fields) {
+            if (field.value.starts_with('"') || isJsonNumber(field.value))
+                names.append(bytesOfText(field.name));
+        }
+        return idIn(fields, likelyIdentifier(names).toStdString());
+    };
+    const JsonMembers fields = membersIf('{', item);
+    std::string_view name = item.starts_with('"') ? item : likelyIdIn(fields);
+    for (const JsonMember& field : fields) {
+        if (name.empty() && field.value.starts_with('"') && unique.contains(bytesOfText(field.name)))
+            name = field.value;
+    }
+    for (const JsonMember& field : fields) {
+        if (name.empty())
+            name = likelyIdIn(membersIf('{', field.value));
+    }
+    return bytesOfText(name);
+}
+
 bool assignKeys(std::span<ItemSequence> sequences, const QByteArray& field)
 {
     const std::string_view name(field.constData(), size_t(field.size()));

@@ -26,6 +26,10 @@ QByteArrayList identifyingFields(std::span<const ItemSequence> sequences);
 // chance.
 QByteArray likelyIdentifier(const QByteArrayList& fields);
 
+// Returns the string or number by which a person knows an item; empty if there is none.
+// unique: as identifyingFields() returns them.
+QByteArray nameOfItem(std::string_view item, const QByteArrayList& unique);
+
 // Fills in the keys and the ids. Returns true if no sequence has a key twice.
 // field: one of identifyingFields(), or empty for the items' whole text.
 bool assignKeys(std::span<ItemSequence> sequences, const QByteArray& field);

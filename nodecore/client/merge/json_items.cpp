@@ -163,8 +163,11 @@ std::optional<ArrayItems> splitArray(const MergePart& array, const std::optional
     if (!table)
         return std::nullopt;
     QList<MergePart> parts;
-    for (const ItemTable::Row& row : table->rows())
+    for (const ItemTable::Row& row : table->rows()) {
         parts.append(partOfRow(array, row, parts.size() + 1));
+        const MergePart& item = parts.last();
+        matching.samples.append(item.before ? *item.before : item.changes().value(0).value_or(QByteArray()));
+    }
     matching.items = parts.size();
     matching.reorderedBy = table->reorderedBy();
     return ArrayItems{parts, matching};

@@ -15,6 +15,7 @@ struct ItemMatching {
     QByteArray field = {};               // its quoted name; empty: by content and place
     QByteArrayList candidates = {};      // all fields that could identify the items
     std::optional<int> reorderedBy = {}; // the version whose order the merge takes
+    QByteArrayList samples = {};         // for each item, its oldest content
 };
 
 struct ArrayItems {

@@ -2,6 +2,7 @@
 #include "nodecore/client/merge/json_merge.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/client/merge/item_identity.h"
 #include "nodecore/client/merge/json_escapes.h"
 #include "nodecore/client/merge/json_members.h"
 #include "nodecore/client/merge/json_spacing.h"
@@ -241,6 +242,22 @@ QString fieldName(const QByteArrayList& path)
         whole += isPlain ? name.mid(1, name.size() - 2) : name;
     }
     return path.isEmpty() ? QCoreApplication::translate("JsonMerge", "the whole value") : whole;
+}
+
+QByteArrayList namedPath(const QByteArrayList& path, const QMap<QByteArrayList, ItemMatching>& arrays)
+{
+    constexpr qsizetype longestItemName = 120;
+    QByteArrayList named = path;
+    for (qsizetype at = 0; at < path.size(); ++at) {
+        if (!path.at(at).startsWith("[#"))
+            continue;
+        const ItemMatching array = arrays.value(path.first(at));
+        const QByteArray item = array.samples.value(path.at(at).sliced(2).chopped(1).toInt() - 1);
+        const QByteArray name = nameOfItem(viewOfContent(item), array.candidates);
+        if (!name.isEmpty() && name.size() <= longestItemName)
+            named[at] = '[' + name + ']';
+    }
+    return named;
 }
 
 void markNumberChangedAlike(MergePart& part)

@@ -28,6 +28,9 @@ QByteArray joinJson(const QList<MergePart>& parts, const QList<PartContent>& con
 // ship.city, items["A-100"].qty, or "the whole value". A name that could be misread keeps its quotes.
 QString fieldName(const QByteArrayList& path);
 
+// For display: replaces each step [#3] by the item's name, where the item has one. arrays: as in JsonParts.
+QByteArrayList namedPath(const QByteArrayList& path, const QMap<QByteArrayList, ItemMatching>& arrays);
+
 // Gives such a part the state Alike. If its numbers are integers, `combined` counts the change of each
 // version.
 void markNumberChangedAlike(MergePart& part);
