@@ -2,6 +2,7 @@
 // The page Changes on a real node, with and without a change log.
 #include "tests/support/hosted_node.h"
 #include "tests/support/patience.h"
+#include "tests/ui/compared_lines.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/changes/changes_page.h"
 #include "ui/session/remote_source.h"
@@ -76,7 +77,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(table->rows().first().cells.last().text, u"milk"_s, patienceMs);
         QCOMPARE(table->rows().size(), 2);
         table->setCurrentIndex(table->model()->index(0, 0));
-        QCOMPARE(shown.page.findChild<DiffView*>()->toPlainText(), u"- tea\n+ milk"_s);
+        QCOMPARE(comparedLines(*shown.page.findChild<DiffView*>()), u"tea|milk"_s);
         keepScreenshot(shown.page, u"changes"_s);
     }
 
@@ -86,10 +87,10 @@ private Q_SLOTS:
         QTRY_VERIFY_WITH_TIMEOUT(shown.state().startsWith(u"Following"), patienceMs);
         const auto* difference = shown.page.findChild<DiffView*>();
         QVERIFY(shown.replace("user:1", "ada"));
-        QTRY_VERIFY_WITH_TIMEOUT(difference->toPlainText().contains(u"ada"), patienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(comparedLines(*difference).contains(u"ada"), patienceMs);
         QVERIFY(shown.replace("cart:1", "tea"));
         shown.page.findChild<QLineEdit*>()->setText(u"cart:"_s);
-        QTRY_VERIFY_WITH_TIMEOUT(difference->toPlainText().contains(u"tea"), patienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(comparedLines(*difference).contains(u"tea"), patienceMs);
     }
 
     void thePageOpensWithTheRecentChangesOnly_data()
@@ -121,7 +122,7 @@ private Q_SLOTS:
         QTRY_COMPARE_WITH_TIMEOUT(table->rows().value(0).cells.value(1).text, u"cart:1"_s, patienceMs);
         const QString words = later.findChild<QLabel*>(u"changesState"_s)->text();
         QVERIFY2(words.contains(QRegularExpression(state)), qPrintable(words));
-        QVERIFY(!later.findChild<DiffView*>()->toPlainText().isEmpty());
+        QVERIFY(!comparedLines(*later.findChild<DiffView*>()).isEmpty());
     }
 
     void withoutALogThePageSaysSo()

@@ -9,7 +9,6 @@
 #include "ui/widgets/confirm/unsaved_prompt.h"
 #include "ui/widgets/editor/changed_prompt.h"
 #include "ui/widgets/editor/key_editor.h"
-#include "ui/widgets/values/diff_view.h"
 #include "ui/widgets/values/editable_text.h"
 #include "ui/widgets/values/value_editor.h"
 
@@ -397,16 +396,6 @@ private Q_SLOTS:
         write("after", "mine", 10min);
         QVERIFY(outcomeOf(expire) == Kind::Saved);
         QVERIFY(read("after").siblings.first().ttl > 50min);
-    }
-
-    void aDifferenceHasTheChangedLines()
-    {
-        QCOMPARE(differenceOf(R"({"a":1,"b":2})", R"({"a":1,"b":3})").join(u'|'), u"- b: 2|+ b: 3"_s);
-        QCOMPARE(differenceOf(R"([{"id":1},{"id":2,"n":1}])", R"([{"id":2,"n":5}])").join(u'|'),
-                 uR"(- [1]: {"id":1}|- [2].n: 1|+ [2].n: 5)"_s);
-        QCOMPARE(differenceOf(std::nullopt, "x"), {u"+ x"_s});
-        const QByteArray rest = QByteArray("1,2,3,").repeated(50'000) + "4]";
-        QCOMPARE(differenceOf("[" + rest, "[0," + rest), {u"+ [#1]: 0"_s});
     }
 };
 

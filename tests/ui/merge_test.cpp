@@ -95,7 +95,7 @@ class MergeTest : public QObject {
     {
         return !draft().isComplete() ? "open" : draft().deletesKey() ? "deleted" : draft().value().bytes;
     }
-    QTableView* table() const { return m_view->findChild<QTableView*>(); }
+    QTableView* table() const { return m_view->findChild<QTableView*>(u"mergeParts"_s); }
     QPlainTextEdit* text() const { return m_view->findChild<QPlainTextEdit*>(u"mergeText"_s); }
     void press(const QString& name, int number = 0)
     {
@@ -225,14 +225,8 @@ private Q_SLOTS:
         }
     }
 
-    void addedLinesAndElementsComeTogetherOnlyByChoice()
+    void addedElementsComeTogetherOnlyByChoice()
     {
-        m_view->setVersions(versionsOf({"a\nb\n", "a\nc\n"}, "a\n"));
-        QCOMPARE(rowText(1), u"line 2|–|b|c|b\nc|Choose, or type"_s);
-        QCOMPARE(MergeWords::sameParts(draft()), u"1 line is the same in both"_s);
-        typeInto(1, u"d"_s);
-        QCOMPARE(result(), "a\nd\n");
-        m_view->clear();
         m_view->setVersions(versionsOf({"[1,3,4]", "[1,5]"}, "[1,2]"));
         QCOMPARE(result(), "open");
         QCOMPARE(rowText(2), u"item 2|2|3|5|3,5|Choose, or type"_s);

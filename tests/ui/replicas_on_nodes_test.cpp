@@ -4,6 +4,7 @@
 #include "nodecore/engine/ring/partitioner.h"
 #include "tests/support/paths/paths.h"
 #include "tests/support/patience.h"
+#include "tests/ui/compared_lines.h"
 #include "tests/ui/screenshots.h"
 #include "ui/session/local_source.h"
 #include "ui/session/words.h"
@@ -14,7 +15,6 @@
 #include "ui/widgets/inspector/undo_prompt.h"
 
 #include <QApplication>
-#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
@@ -179,7 +179,8 @@ void ReplicasOnNodesTest::openUndo(const QByteArray& key, const QString& restore
     m_window->session().select(keyOf(key));
     press(Qt::Key_H, Qt::ControlModifier | Qt::ShiftModifier);
     QVERIFY(QTest::qWaitForWindowActive(m_window->findChild<UndoPrompt*>()));
-    QTRY_COMPARE_WITH_TIMEOUT(part<QPlainTextEdit>("restored")->toPlainText(), restored, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(comparedLines(*part<QTableView>("undoDifference")).endsWith(u'|' + restored),
+                             patienceMs);
 }
 
 void ReplicasOnNodesTest::awaitUndoClosed()
@@ -223,10 +224,10 @@ void ReplicasOnNodesTest::anOverwriteIsUndone()
     for (const char* value : {"red", "green", "blue"})
         replace("colour", value);
     openUndo("colour", u"green"_s);
-    QVERIFY(part<QPlainTextEdit>("undone")->toPlainText().endsWith(u"blue"_s));
+    QCOMPARE(comparedLines(*part<QTableView>("undoDifference")), u"blue|green"_s);
     keepScreenshot(*m_window->findChild<UndoPrompt*>(), u"undo"_s);
     press(Qt::Key_Down);
-    QCOMPARE(part<QPlainTextEdit>("restored")->toPlainText(), u"red"_s);
+    QCOMPARE(comparedLines(*part<QTableView>("undoDifference")), u"blue|red"_s);
     press(Qt::Key_Return, Qt::ControlModifier);
     awaitUndoClosed();
     QCOMPARE(read("colour").siblings.size(), 1);
@@ -238,7 +239,8 @@ void ReplicasOnNodesTest::anUndoReplacesNoValueThatItHasNotShown()
     openUndo("colour", u"blue"_s);
     replace("colour", "unseen");
     press(Qt::Key_Return, Qt::ControlModifier);
-    QTRY_VERIFY_WITH_TIMEOUT(part<QPlainTextEdit>("undone")->toPlainText().endsWith(u"unseen"_s), patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(comparedLines(*part<QTableView>("undoDifference")).startsWith(u"unseen|"_s),
+                             patienceMs);
     QVERIFY(label("undoProblem").startsWith(u"The key has changed meanwhile"_s));
     QCOMPARE(read("colour").siblings.size(), 1);
     QCOMPARE(read("colour").siblings.first().value, "unseen");

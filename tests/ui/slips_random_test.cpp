@@ -137,6 +137,8 @@ private Q_SLOTS:
                              << "" << map;
         QTest::newRow("fields") << "conflicts"
                                 << "" << Values{{R"({"a":1,"b":2})"}, {R"({"a":3,"b":4})"}};
+        QTest::newRow("lines") << "conflicts"
+                               << "" << Values{{"1\na\n3"}, {"1\nb\n3"}};
         QTest::newRow("wholes") << "conflicts"
                                 << "" << Values{{"one"}, {"two"}};
         QTest::newRow("write-text") << "live"

@@ -5,6 +5,8 @@
 #include "ui/theme/theme.h"
 #include "ui/widgets/merge/merge_view.h"
 
+#include <QPlainTextEdit>
+
 namespace ringmaster::bench {
 
 using namespace Qt::StringLiterals;
@@ -43,6 +45,11 @@ void measureOpening(const QByteArray& what, const QByteArray& pattern)
     frame([&view] { view.show(); });
     const QByteArray title = "a merge of 1 MiB of " + what + ": opening";
     print(title.constData(), frame([&] { view.setVersions(versions); }), "ms", "500 ms");
+    if (auto* editor = view.findChild<QPlainTextEdit*>(u"mergeLines"_s); editor->isVisible()) {
+        editor->moveCursor(QTextCursor::Down);
+        print("a merge of 1 MiB of lines: a keystroke", frame([editor] { editor->insertPlainText(u"x"_s); }),
+              "ms", "50 ms");
+    }
 }
 
 } // namespace

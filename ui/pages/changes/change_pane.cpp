@@ -112,7 +112,8 @@ void ChangePane::takeHistories(const QList<ClientKeyHistory>& histories)
 
 void ChangePane::compareWith(const std::optional<QByteArray>& before, const QString& caption)
 {
-    m_difference->setValues(before, valueUnlessDeleted(m_write.version));
+    m_difference->setValues({tr("Before"), m_write.version.deleted ? tr("Deleted") : tr("Written")},
+                            {before, valueUnlessDeleted(m_write.version)});
     m_caption->setText(caption);
 }
 

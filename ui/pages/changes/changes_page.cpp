@@ -109,12 +109,11 @@ void ChangesPage::build()
     list->addLayout(head);
     list->addWidget(m_table, 1);
     list->addWidget(m_state);
-    auto* layout = new QHBoxLayout(this);
+    auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 14, 24, 8);
     layout->setSpacing(8);
     layout->addLayout(list, 2);
-    layout->addSpacing(12);
-    layout->addWidget(m_pane, 1);
+    layout->addWidget(m_pane, 3);
     orderTabsAsLaidOut(this);
     forwardFocus(this, m_prefix);
 }

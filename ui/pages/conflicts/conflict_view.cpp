@@ -274,7 +274,8 @@ void ConflictView::showGraph()
     const QList<MergePart>& parts = m_merge->draft().parts();
     const qsizetype differing =
         parts.size() - std::ranges::count(parts, MergePart::State::Same, &MergePart::state);
-    const bool isShown = m_wantsGraph.value_or(differing <= mostPartsBelowGraph);
+    const bool isText = m_merge->draft().form() == MergeDraft::Form::Lines;
+    const bool isShown = m_wantsGraph.value_or(!isText && differing <= mostPartsBelowGraph);
     m_graphArea->setVisible(isShown);
     m_clocks->setVisible(isShown);
     m_details->setVisible(isShown);
@@ -289,8 +290,12 @@ void ConflictView::showUnread(const QString& reason)
 
 void ConflictView::setBusy(bool isBusy)
 {
+    if (isBusy)
+        m_focusBeforeWrite = window()->focusWidget();
     m_isBusy = isBusy;
     setFailure({});
+    if (!isBusy && isVisible() && m_merge->isAncestorOf(m_focusBeforeWrite))
+        m_focusBeforeWrite->setFocus();
 }
 
 void ConflictView::setRefusal(const QString& refusal)
@@ -319,6 +324,7 @@ void ConflictView::showFoot()
     sentences.removeAll(QString());
     m_foot->setText(m_failure.isEmpty() ? sentences.join(u' ') : m_failure);
     setLook(m_foot, "role", m_failure.isEmpty() ? u"secondary"_s : u"bad"_s);
+    m_merge->setEnabled(!m_isBusy); // the answer to the write would drop what is typed meanwhile
     setAllowed(m_write, m_refusal, !m_isBusy && draft.isComplete());
     m_write->setText(m_isBusy             ? tr("Writing…")
                      : draft.deletesKey() ? tr("Delete the key")

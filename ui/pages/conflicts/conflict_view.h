@@ -8,6 +8,7 @@
 #include "ui/widgets/causality/causal_graph.h"
 #include "ui/widgets/clocks/clock_table.h"
 
+#include <QPointer>
 #include <QWidget>
 
 #include <optional>
@@ -60,6 +61,7 @@ private:
     QString m_refusal;
     QString m_failure;
     bool m_isBusy = false;
+    QPointer<QWidget> m_focusBeforeWrite;
     bool m_hidesTypes = false;
     std::optional<bool> m_wantsGraph; // nothing: the user has not chosen
     QLabel* m_why;

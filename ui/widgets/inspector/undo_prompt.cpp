@@ -21,7 +21,6 @@
 
 #include <QBoxLayout>
 #include <QDateTime>
-#include <QPlainTextEdit>
 #include <QPushButton>
 
 namespace ringmaster {
@@ -29,22 +28,12 @@ namespace ringmaster {
 namespace {
 
 constexpr qsizetype bytesInRow = 200;
-constexpr qsizetype bytesInPane = 8000;
 
-QString undoValueText(const QByteArray& value)
+// The heading of a version's column.
+QString titleWithType(const QString& title, const QByteArray& contentType)
 {
-    const QString beginning = isUtf8(value) ? visibleLines(textFromUtf8(value).left(bytesInPane))
-                                            : visibleBytes(value.left(bytesInPane));
-    return value.size() > bytesInPane
-               ? UndoPrompt::tr("%1\n… %2 in all").arg(beginning, sizeWords(value.size()))
-               : beginning;
-}
-
-// The line above a value that has a content type.
-QString typeLine(const QByteArray& contentType)
-{
-    return contentType.isEmpty() ? QString()
-                                 : UndoPrompt::tr("(%1)\n").arg(UpdateWords::contentType(contentType));
+    return contentType.isEmpty() ? title
+                                 : title + QStringLiteral(" · ") + UpdateWords::contentType(contentType);
 }
 
 QString writtenWords(qint64 ms)
@@ -74,19 +63,6 @@ QString noUndoWords(NoUndo why)
         break;
     }
     return UndoPrompt::tr("The key has more siblings than one read returns. Resolve the conflict first.");
-}
-
-QString presentText(const ClusterFacts& facts, const ClientValue& present, bool namesDots)
-{
-    QStringList parts;
-    for (const ClientSibling& sibling : present.siblings)
-        parts.append(QStringLiteral("%1%2\n%3")
-                         .arg(namesDots ? dotWords(facts, sibling.dot) + QStringLiteral(" · ") : QString(),
-                              writtenWords(sibling.writtenMs),
-                              sibling.deleted
-                                  ? UndoPrompt::tr("(deleted)")
-                                  : typeLine(sibling.contentType) + undoValueText(sibling.value)));
-    return parts.isEmpty() ? UndoPrompt::tr("(The key has no value.)") : parts.join(QStringLiteral("\n\n"));
 }
 
 std::optional<QByteArray> soleValueOf(const ClientValue& present)
@@ -121,7 +97,7 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
 {
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("History and undo"));
-    resize(720, 640);
+    resize(1040, 640);
     auto* title = new ElidedLabel(QStringLiteral("title"), this);
     title->setWhole(visibleBytes(m_key.bytes()));
     m_state->setObjectName(QStringLiteral("undoState"));
@@ -132,6 +108,7 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     m_versions->setObjectName(QStringLiteral("earlierValues"));
     m_versions->setAccessibleName(tr("Earlier versions"));
     m_versions->setItemDelegateForColumn(0, m_clockColumn);
+    m_difference->setObjectName(QStringLiteral("undoDifference"));
     m_presentClocks->setForm(ClockTable::Form::OneLine);
     m_details->setAutoDefault(false);
     auto* head = new QHBoxLayout;
@@ -144,37 +121,13 @@ UndoPrompt::UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* p
     layout->addLayout(head);
     layout->addWidget(m_state);
     layout->addWidget(m_versions, 1);
-    layout->addLayout(buildValues(), 1);
-    layout->addWidget(makeLabel(tr("WHAT WOULD CHANGE"), QStringLiteral("section"), this));
-    layout->addWidget(m_difference, 1);
+    layout->addWidget(m_difference, 2);
     layout->addWidget(m_problem);
     layout->addLayout(buildButtons());
     connect(m_versions, &TextTable::chosen, this, &UndoPrompt::showChoice);
     connect(m_details, &QPushButton::toggled, this, &UndoPrompt::showVersions);
     m_versions->setFocus();
     read();
-}
-
-QLayout* UndoPrompt::buildValues()
-{
-    auto* both = new QHBoxLayout;
-    both->setSpacing(12);
-    const auto addPane = [&](const QString& title, const QString& name) {
-        auto* pane = new QPlainTextEdit(this);
-        pane->setObjectName(name);
-        pane->setAccessibleName(title);
-        pane->setReadOnly(true);
-        pane->setTabChangesFocus(true);
-        auto* column = new QVBoxLayout;
-        column->setSpacing(4);
-        column->addWidget(makeLabel(title, QStringLiteral("section"), this));
-        column->addWidget(pane);
-        both->addLayout(column);
-        return pane;
-    };
-    m_undone = addPane(tr("WOULD BE UNDONE"), QStringLiteral("undone"));
-    m_written = addPane(tr("WOULD BE WRITTEN"), QStringLiteral("restored"));
-    return both;
 }
 
 // No button is the default, so that Return in the table neither writes nor closes.
@@ -261,7 +214,7 @@ void UndoPrompt::showVersions()
         now.append({now.isEmpty() ? tr("Now") : tr("and"), clocks.of(sibling.dot),
                     aheadWords(clocks.of(sibling.dot))});
     m_presentClocks->setRows(now);
-    m_undone->setPlainText(presentText(facts, m_past->present, m_details->isChecked()));
+    showDifference();
 }
 
 void UndoPrompt::showPast()
@@ -296,16 +249,32 @@ std::optional<ClientVersion> UndoPrompt::chosenVersion() const
     return std::nullopt;
 }
 
+void UndoPrompt::showDifference()
+{
+    QStringList titles;
+    QList<PartContent> values;
+    for (const ClientSibling& sibling : m_past ? m_past->present.siblings : QList<ClientSibling>()) {
+        const QString version = m_details->isChecked() ? dotWords(m_session.facts(), sibling.dot)
+                                                       : writtenWords(sibling.writtenMs);
+        titles += titleWithType((sibling.deleted ? tr("Now deleted · %1") : tr("Now · %1")).arg(version),
+                                sibling.contentType);
+        values += sibling.deleted ? PartContent() : sibling.value;
+    }
+    if (m_past && values.isEmpty()) {
+        titles += tr("Now the key has no value");
+        values += PartContent();
+    }
+    if (const std::optional<ClientVersion> earlier = chosenVersion()) {
+        titles += titleWithType(tr("Would be written"), earlier->contentType);
+        values += PartContent(earlier->value);
+    }
+    m_difference->setValues(titles, values);
+}
+
 void UndoPrompt::showChoice()
 {
     const std::optional<ClientVersion> earlier = chosenVersion();
-    m_written->setPlainText(earlier ? typeLine(earlier->contentType) + undoValueText(earlier->value)
-                                    : QString());
-    m_difference->clear();
-    if (earlier && m_past->present.siblings.size() <= 1)
-        m_difference->setValues(soleValueOf(m_past->present), earlier->value);
-    else if (earlier)
-        m_difference->setPlainText(tr("All siblings would be replaced."));
+    showDifference();
     m_write->setText(earlier && earlier->ttl.count() > 0
                          ? tr("Write the earlier value, for %1").arg(ttlText(earlier->ttl))
                          : tr("Write the earlier value"));

@@ -11,7 +11,6 @@
 #include <QDialog>
 
 class QLabel;
-class QPlainTextEdit;
 class QPushButton;
 
 namespace ringmaster {
@@ -29,12 +28,12 @@ public:
     UndoPrompt(Key key, Session& session, const Theme& theme, QWidget* parent);
 
 private:
-    QLayout* buildValues();
     QLayout* buildButtons();
     void read();
     void askHistories(const ClientValue& present);
     void showPast();
     void showVersions();
+    void showDifference();
     void showChoice();
     std::optional<ClientVersion> chosenVersion() const;
     void write();
@@ -52,8 +51,6 @@ private:
     ClockDelegate* m_clockColumn;
     TextTable* m_versions;
     DiffView* m_difference;
-    QPlainTextEdit* m_undone = nullptr;
-    QPlainTextEdit* m_written = nullptr;
     QPushButton* m_write = nullptr;
 };
 

@@ -166,11 +166,15 @@ void MergeDraft::choose(int part, const PartContent& content)
         m_choices.parts.insert(part, content);
 }
 
+void MergeDraft::reopen(int part)
+{
+    m_choices.parts.remove(part);
+    m_choices.blurredParts.remove(part);
+}
+
 void MergeDraft::typePart(int part, const QString& text)
 {
-    QByteArray typed = text.toUtf8();
-    if (m_form == Form::Lines)
-        return choose(part, typed.isEmpty() ? PartContent() : typed.append('\n').replace('\n', m_lineEnd));
+    const QByteArray typed = text.toUtf8();
     if (typed.trimmed().isEmpty() && !m_parts.at(part).path.isEmpty())
         return choose(part, std::nullopt);
     if (isOneJsonValue(typed))
@@ -185,14 +189,24 @@ std::optional<QString> MergeDraft::textOf(int part) const
     if (decidesDelete(part) || content.size() > longestTypedPart ||
         !EditableText::of(content, EditForm::Text))
         return std::nullopt;
-    return textFromUtf8(m_form == Form::Lines ? joinLines({content}, m_lineEnd).replace("\r\n", "\n")
-                                              : content);
+    return textFromUtf8(content);
 }
 
 bool MergeDraft::hasSameChoices(const MergeDraft& other) const
 {
     return !typed() && !other.typed() && m_choices.version == other.m_choices.version &&
            m_choices.parts == other.m_choices.parts && m_chosenFields == other.m_chosenFields;
+}
+
+bool MergeDraft::losesTextIn(const MergeDraft& next) const
+{
+    const auto isLost = [&](int part) {
+        const PartContent content = contentOf(part);
+        return content != next.contentOf(part) && content != m_parts.at(part).combined &&
+               !m_parts.at(part).versions.contains(content);
+    };
+    return typed() ? !next.typed()
+                   : m_form == Form::Lines && std::ranges::any_of(m_choices.parts.keys(), isLost);
 }
 
 std::optional<int> MergeDraft::takenVersion() const

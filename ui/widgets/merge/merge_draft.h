@@ -8,6 +8,7 @@
 #include "ui/widgets/values/editable_text.h"
 
 #include <QMap>
+#include <QSet>
 
 namespace ringmaster {
 
@@ -37,6 +38,10 @@ public:
     bool decidesDelete(int part) const { return m_hasDelete && part == 0; }
     // Returns nothing unless the array at this path is cut into items.
     std::optional<ItemMatching> matchingOf(const QByteArrayList& path) const;
+    // Returns the path with its items named by what identifies them.
+    QByteArrayList named(const QByteArrayList& path) const { return namedPath(path, m_arrays); }
+    // For Form::Lines: see LineParts.
+    const QByteArray& lineEnd() const { return m_lineEnd; }
     const ChosenFields& chosenFields() const { return m_chosenFields; }
 
     // Cuts the array at this path anew, and forgets the choices within it. field: see ItemMatching.
@@ -45,11 +50,18 @@ public:
     void take(int version);
     // Both replace a typed value.
     void choose(int part, const PartContent& content);
-    void typePart(int part, const QString& text); // an empty text removes the part
+    void typePart(int part, const QString& text); // for JSON; an empty text removes the field
+    // Takes back the choice for a part.
+    void reopen(int part);
+    // For a part whose lines an edit has mixed with those of a neighbour. No version can replace them then.
+    void blur(int part) { m_choices.blurredParts.insert(part); }
+    bool isBlurred(int part) const { return m_choices.blurredParts.contains(part); }
     // The whole value, in place of its parts.
     void type(const TypedValue& value) { m_choices.typed = value; }
 
     bool hasSameChoices(const MergeDraft& other) const;
+    // Returns true if `next` lacks a whole value or lines that were typed here.
+    bool losesTextIn(const MergeDraft& next) const;
     const std::optional<TypedValue>& typed() const { return m_choices.typed; }
     // Returns the version of the last take(), whatever has been chosen or typed since.
     std::optional<int> startingVersion() const { return m_choices.version; }
@@ -75,6 +87,7 @@ private:
         std::optional<int> version = {}; // for all parts that are not in `parts`
         QMap<int, PartContent> parts = {};
         QList<int> invalidParts = {};
+        QSet<int> blurredParts = {};
         std::optional<TypedValue> typed = {};
     };
 
@@ -89,7 +102,7 @@ private:
     QList<MergePart> m_parts;
     QMap<QByteArrayList, ItemMatching> m_arrays;
     ChosenFields m_chosenFields;
-    QByteArray m_lineEnd; // for Form::Lines
+    QByteArray m_lineEnd;
     bool m_hasDelete = false;
     Choices m_choices;
 };

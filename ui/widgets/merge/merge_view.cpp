@@ -5,6 +5,7 @@
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/merge/merge_words.h"
 #include "ui/widgets/merge/parts_table.h"
+#include "ui/widgets/merge/text_merge.h"
 #include "ui/widgets/merge/whole_versions.h"
 
 #include <QBoxLayout>
@@ -30,12 +31,14 @@ public:
 
     void undo() override { m_view.showChoices(m_before); }
     void redo() override { m_view.showChoices(m_after); }
-    // A run of typing is one step. The editor has its own undo within the run.
-    int id() const override { return m_change == Change::Typing ? 0 : -1; }
+    // A run of typing is one step.
+    int id() const override { return m_change == Change::Choice ? -1 : 0; }
     bool mergeWith(const QUndoCommand* later) override
     {
-        m_after = static_cast<const Step*>(later)->m_after;
-        return true;
+        const auto* step = static_cast<const Step*>(later);
+        if (step->m_change == Change::Typing)
+            m_after = step->m_after;
+        return step->m_change == Change::Typing;
     }
 
 private:
@@ -57,6 +60,7 @@ MergeView::MergeView(const Theme& theme, QWidget* parent)
     , m_table(new PartsTable(*m_model, theme, this))
     , m_same(new QPushButton(this))
     , m_whole(new WholeVersions(theme, this))
+    , m_text(new TextMerge(theme, this))
 {
     setObjectName(u"mergeView"_s);
     setProperty("card", u"panel"_s);
@@ -95,6 +99,7 @@ void MergeView::layOut()
     rows->addWidget(m_same, 0, Qt::AlignLeft);
     m_pages->addWidget(parts);
     m_pages->addWidget(m_whole);
+    m_pages->addWidget(m_text);
     m_pages->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_pages->setMinimumHeight(228); // a picture with its button
     auto* head = new QHBoxLayout;
@@ -116,15 +121,20 @@ void MergeView::connectParts()
     auto* tabs = new QButtonGroup(this);
     tabs->addButton(m_partsTab, 0);
     tabs->addButton(m_wholeTab, 1);
-    connect(tabs, &QButtonGroup::idToggled, this, [this, tabs] {
+    connect(tabs, &QButtonGroup::idToggled, this, [this] {
         finishTyping();
-        m_pages->setCurrentIndex(tabs->checkedId());
+        showPage();
     });
     const auto choose = [this](const MergeDraft& next) { record(next, Change::Choice); };
     connect(m_model, &PartsModel::chosen, this, choose);
     connect(m_whole, &WholeVersions::chosen, this, choose);
     connect(m_whole, &WholeVersions::typed, this,
             [this](const MergeDraft& next) { record(next, Change::Typing); });
+    connect(m_text, &TextMerge::chosen, this, choose);
+    connect(m_text, &TextMerge::typed, this, [this](const MergeDraft& next, bool isInSameLine) {
+        record(next, isInSameLine ? Change::Typing : Change::TypingElsewhere);
+    });
+    connect(m_text, &TextMerge::said, this, &MergeView::said);
     connect(m_whole, &WholeVersions::said, this, &MergeView::said);
     connect(m_steps, &QUndoStack::canUndoChanged, m_undo, &QWidget::setEnabled);
     connect(m_steps, &QUndoStack::canRedoChanged, m_redo, &QWidget::setEnabled);
@@ -160,6 +170,8 @@ void MergeView::begin(const MergeDraft& draft)
     m_partsTab->setVisible(hasParts);
     if (!keepsTab)
         (hasParts ? m_partsTab : m_wholeTab)->setChecked(true);
+    showPage();
+    m_text->reset(draft);
     m_whole->showChoices(draft);
     Q_EMIT changed();
 }
@@ -177,7 +189,7 @@ void MergeView::finishTyping()
 
 void MergeView::record(const MergeDraft& next, Change change)
 {
-    const bool replacesText = draft().typed() && !next.typed();
+    const bool replacesText = change == Change::Choice && draft().losesTextIn(next);
     if (!next.hasSameChoices(draft()))
         m_steps->push(new Step(*this, next, change));
     if (replacesText)
@@ -187,8 +199,18 @@ void MergeView::record(const MergeDraft& next, Change change)
 void MergeView::showChoices(const MergeDraft& draft)
 {
     m_model->showChoices(draft);
+    m_text->showChoices(draft);
     m_whole->showChoices(draft);
     Q_EMIT changed();
+}
+
+void MergeView::showPage()
+{
+    if (m_wholeTab->isChecked())
+        m_pages->setCurrentWidget(m_whole);
+    else
+        m_pages->setCurrentWidget(draft().form() == MergeDraft::Form::Lines ? m_text
+                                                                            : m_table->parentWidget());
 }
 
 void MergeView::showSameParts()

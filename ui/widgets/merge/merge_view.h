@@ -14,6 +14,7 @@ class QUndoStack;
 namespace ringmaster {
 
 class PartsTable;
+class TextMerge;
 class Theme;
 class WholeVersions;
 
@@ -39,7 +40,7 @@ Q_SIGNALS:
 
 private:
     class Step;
-    enum class Change { Choice, Typing };
+    enum class Change { Choice, Typing, TypingElsewhere };
 
     void layOut();
     void connectParts();
@@ -47,6 +48,7 @@ private:
     void begin(const MergeDraft& draft);
     void record(const MergeDraft& next, Change change);
     void showChoices(const MergeDraft& draft);
+    void showPage();
     void showSameParts();
 
     PartsModel* m_model;
@@ -59,6 +61,7 @@ private:
     PartsTable* m_table;
     QPushButton* m_same;
     WholeVersions* m_whole;
+    TextMerge* m_text;
 };
 
 } // namespace ringmaster

@@ -27,8 +27,8 @@ QString openPartsWords(const MergeDraft& draft)
     return draft.form() == MergeDraft::Form::Fields
                ? counted(draft.openParts(), MergeWords::tr("field needs your choice."),
                          MergeWords::tr("fields need your choice."))
-               : counted(draft.openParts(), MergeWords::tr("place needs your choice."),
-                         MergeWords::tr("places need your choice."));
+               : counted(draft.openParts(), MergeWords::tr("clash needs your choice."),
+                         MergeWords::tr("clashes need your choice."));
 }
 
 QString mergeResultWords(const MergeDraft& draft)
@@ -62,10 +62,7 @@ QString MergeWords::partName(const MergeDraft& draft, int part)
 {
     if (draft.decidesDelete(part))
         return tr("the key");
-    const MergePart& named = draft.parts().at(part);
-    return draft.form() == MergeDraft::Form::Lines
-               ? tr("line %1").arg(named.line)
-               : visibleText(fieldName(named.path).right(longestPartName));
+    return visibleText(fieldName(draft.named(draft.parts().at(part).path)).right(longestPartName));
 }
 
 QString MergeWords::label(const QByteArrayList& steps)
@@ -102,26 +99,18 @@ QString MergeWords::matching(const MergeDraft& draft, const ItemMatching& array)
 
 QString MergeWords::sameParts(const MergeDraft& draft)
 {
-    const bool areLines = draft.form() == MergeDraft::Form::Lines;
     qsizetype same = 0;
     bool hasItems = false;
     for (const MergePart& part : draft.parts()) {
         if (part.state != MergePart::State::Same || !part.proposal)
             continue;
-        same += areLines ? part.proposal->count('\n') : 1;
+        ++same;
         hasItems = hasItems || (!part.path.isEmpty() && isItemStep(part.path.last()));
-        // A text that ends with a line end has no line after it.
-        const QByteArray end = ('\n' + *part.proposal).right(3);
-        if (areLines && &part == &draft.parts().last() && (end.endsWith("\n\n") || end == "\n\r\n"))
-            --same;
     }
     if (same == 0)
         return {};
-    QString parts = counted(same, tr("field is"), tr("fields are"));
-    if (areLines)
-        parts = counted(same, tr("line is"), tr("lines are"));
-    else if (hasItems)
-        parts = counted(same, tr("item is"), tr("fields and items are"));
+    const QString parts = hasItems ? counted(same, tr("item is"), tr("fields and items are"))
+                                   : counted(same, tr("field is"), tr("fields are"));
     return (draft.versions().siblings.size() == 2 ? tr("%1 the same in both") : tr("%1 the same in all"))
         .arg(parts);
 }

@@ -11,7 +11,7 @@ namespace ringmaster {
 struct MergeWords {
     Q_DECLARE_TR_FUNCTIONS(MergeWords)
 public:
-    // "ship.city", "line 4" or "the key".
+    // "ship.city" or "the key".
     static QString partName(const MergeDraft& draft, int part);
     // The steps from one row of the tree to the next: "A-100", "item 4" or "ship.city".
     static QString label(const QByteArrayList& steps);

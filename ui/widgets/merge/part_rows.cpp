@@ -16,7 +16,8 @@ public:
     using Parts = std::span<const int>;
 
     RowTree(const MergeDraft& draft, QList<PartRow>& rows)
-        : m_parts(draft.parts())
+        : m_draft(draft)
+        , m_parts(draft.parts())
         , m_rows(rows)
     {}
 
@@ -51,13 +52,14 @@ private:
         while (end < path.size() && !isItemStep(path.at(end)) &&
                countWithFirstStep(parts, end) == parts.size())
             ++end;
-        const QString label = MergeWords::label(path.mid(from, end - from));
+        const QString label = MergeWords::label(m_draft.named(path.first(end)).sliced(from));
         if (end == path.size())
             return m_rows.append({.part = parts.front(), .depth = depth, .label = label});
         m_rows.append({.depth = depth, .label = label, .path = path.first(end)});
         addMembers(parts, end, depth + 1);
     }
 
+    const MergeDraft& m_draft;
     const QList<MergePart>& m_parts;
     QList<PartRow>& m_rows;
 };
@@ -66,6 +68,8 @@ private:
 
 QList<PartRow> rowsOf(const MergeDraft& draft, SameParts same)
 {
+    if (draft.form() == MergeDraft::Form::Lines)
+        return {};
     QList<PartRow> rows;
     std::vector<int> members;
     for (int index = 0; index < draft.parts().size(); ++index) {

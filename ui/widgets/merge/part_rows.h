@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rows in which a draft is shown: a tree that opens only where something differs. Pure.
+// The rows in which a draft of JSON is shown: a tree that opens only where something differs. Pure.
 #pragma once
 
 #include "ui/widgets/merge/merge_draft.h"

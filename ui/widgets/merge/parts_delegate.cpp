@@ -7,7 +7,6 @@
 
 #include <QLineEdit>
 #include <QPainter>
-#include <QPlainTextEdit>
 
 #include <limits>
 
@@ -93,15 +92,9 @@ void PartsDelegate::paintText(QPainter& painter, QRect box, const PartCell& cell
                                                      : palette.text);
     if (!cell.excerpts.isEmpty())
         return paintExcerpts(painter, box, cell);
-    QStringList lines = cell.text.split(u'\n');
-    if (lines.size() == 1 && !cell.isRemark) // names often differ at their ends
-        lines.first() = painter.fontMetrics().elidedText(lines.first(), Qt::ElideMiddle, box.width());
-    if (lines.size() > mostPartLines)
-        lines = lines.first(mostPartLines - 1) << u"…"_s;
-    for (const QString& line : std::as_const(lines)) {
-        paintCut(painter, box, Qt::AlignLeft, line);
-        box.translate(0, partLineHeight);
-    }
+    paintCut(painter, box, Qt::AlignLeft,
+             cell.isRemark ? cell.text // names often differ at their ends
+                           : painter.fontMetrics().elidedText(cell.text, Qt::ElideMiddle, box.width()));
 }
 
 // The last lines tell the most similar versions apart.
@@ -124,13 +117,6 @@ QWidget* PartsDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
                                      const QModelIndex& index) const
 {
     const QString name = tr("The merge of %1").arg(index.siblingAtColumn(0).data().toString());
-    if (m_model.draft().form() == MergeDraft::Form::Lines) {
-        auto* lines = new QPlainTextEdit(parent);
-        lines->setAccessibleName(name);
-        lines->setTabChangesFocus(true);
-        lines->setPlaceholderText(tr("Tab ends the typing"));
-        return lines;
-    }
     auto* field = new QLineEdit(parent);
     field->setAccessibleName(name);
     field->setProperty("data", u"true"_s);
@@ -141,20 +127,7 @@ QWidget* PartsDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
 void PartsDelegate::updateEditorGeometry(QWidget* editor, const QStyleOptionViewItem& option,
                                          const QModelIndex&) const
 {
-    QRect box = option.rect - aroundPartBox;
-    if (qobject_cast<QPlainTextEdit*>(editor) != nullptr) {
-        box.setHeight(std::max(box.height(), heightFor(3)));
-        box.moveBottom(std::min(box.bottom(), editor->parentWidget()->rect().bottom()));
-    }
-    editor->setGeometry(box);
-}
-
-void PartsDelegate::setModelData(QWidget* editor, QAbstractItemModel* model, const QModelIndex& index) const
-{
-    if (const auto* lines = qobject_cast<QPlainTextEdit*>(editor))
-        model->setData(index, textOfDocument(*lines->document()));
-    else
-        QStyledItemDelegate::setModelData(editor, model, index);
+    editor->setGeometry(option.rect - aroundPartBox);
 }
 
 } // namespace ringmaster

@@ -16,13 +16,6 @@ namespace {
 
 constexpr qsizetype mostCellBytes = 2000;
 
-QByteArray withoutLineEnd(const QByteArray& text)
-{
-    if (!text.endsWith('\n'))
-        return text;
-    return text.chopped(text.endsWith("\r\n") ? 2 : 1);
-}
-
 } // namespace
 
 void PartsModel::reset(const MergeDraft& draft)
@@ -74,7 +67,7 @@ QString PartsModel::titleOf(int column) const
 {
     switch (kindOf(column)) {
     case Column::Name:
-        return m_draft.form() == MergeDraft::Form::Fields ? tr("Field") : tr("Place");
+        return tr("Field");
     case Column::Before:
         return tr("Before");
     case Column::Version:
@@ -92,18 +85,16 @@ QVariant PartsModel::headerData(int section, Qt::Orientation orientation, int ro
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? titleOf(section) : QVariant();
 }
 
-// Returns the part's contents without their line ends; none if a content has several lines.
-QByteArrayList PartsModel::singleLinesOf(int part) const
+QByteArrayList PartsModel::contentsOf(int part) const
 {
     const MergePart& all = m_draft.parts().at(part);
-    QByteArrayList lines;
+    QByteArrayList contents;
     for (const PartContent& content :
          all.versions + QList{all.before, all.combined, m_draft.contentOf(part)}) {
         if (content)
-            lines.append(withoutLineEnd(*content));
+            contents.append(*content);
     }
-    const auto hasSeveral = [](const QByteArray& text) { return text.contains('\n'); };
-    return std::ranges::any_of(lines, hasSeveral) ? QByteArrayList() : lines;
+    return contents;
 }
 
 std::optional<ItemMatching> PartsModel::matchingAt(int row) const
@@ -131,16 +122,10 @@ PartCell PartsModel::contentCell(int part, const PartContent& content) const
         return {.text = content ? tr("stays") : tr("deleted"), .isRemark = true};
     if (!content)
         return {.text = m_draft.parts().at(part).before ? tr("removed") : u"–"_s, .isRemark = true};
-    QString text = textFromUtf8(content->left(mostCellBytes).replace("\r\n", "\n"));
-    if (text == u'\n')
-        return {.text = tr("an empty line"), .isRemark = true};
-    if (content->size() > mostCellBytes)
-        text += u'…';
-    PartCell cell{.text = visibleLines(text.endsWith(u'\n') ? text.chopped(1) : text)};
-    if (const QByteArrayList lines = singleLinesOf(part); !lines.isEmpty())
-        cell.excerpts = excerptsOf(withoutLineEnd(*content), lines, m_room,
-                                   withoutLineEnd(m_draft.parts().at(part).before.value_or(QByteArray())));
-    return cell;
+    return {.text = visibleText(textFromUtf8(content->left(mostCellBytes))) +
+                    (content->size() > mostCellBytes ? u"…"_s : QString()),
+            .excerpts = excerptsOf(*content, contentsOf(part), m_room,
+                                   m_draft.parts().at(part).before.value_or(QByteArray()))};
 }
 
 PartCell PartsModel::beforeCell(int part) const
@@ -223,15 +208,12 @@ qsizetype PartsModel::mostLinesIn(int row) const
     const MergePart& part = m_draft.parts().at(at);
     const bool hasTwoContents =
         part.state != MergePart::State::Clash && m_draft.contentOf(at) == part.proposal;
-    if (m_draft.form() == MergeDraft::Form::Fields && hasTwoContents)
+    if (m_draft.form() != MergeDraft::Form::Fields || hasTwoContents)
         return 1;
     qsizetype most = 1;
-    const QByteArrayList lines = singleLinesOf(at);
-    for (const QByteArray& line : lines)
-        most = std::max(most, excerptsOf(line, lines, m_room).size());
-    for (const PartContent& content :
-         part.versions + QList{part.before, part.combined, m_draft.contentOf(at)})
-        most = std::max(most, content.value_or(QByteArray()).count('\n'));
+    const QByteArrayList contents = contentsOf(at);
+    for (const QByteArray& content : contents)
+        most = std::max(most, excerptsOf(content, contents, m_room).size());
     return most;
 }
 

@@ -64,7 +64,7 @@ private:
     bool hasPart(int row) const { return row > 0 && m_rows.at(row - 1).part; }
     int partAt(int row) const { return *m_rows.at(row - 1).part; }
     QString titleOf(int column) const;
-    QByteArrayList singleLinesOf(int part) const;
+    QByteArrayList contentsOf(int part) const;
     PartCell headingCell(const QModelIndex& index) const;
     PartCell contentCell(int part, const PartContent& content) const;
     PartCell beforeCell(int part) const;

@@ -10,7 +10,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QMenu>
-#include <QPlainTextEdit>
 
 #include <algorithm>
 
@@ -61,10 +60,7 @@ void PartsTable::finishTyping()
 void PartsTable::closeEditor(QWidget* editor, QAbstractItemDelegate::EndEditHint hint)
 {
     const auto* line = qobject_cast<QLineEdit*>(editor);
-    const auto* lines = qobject_cast<QPlainTextEdit*>(editor);
-    const bool isTyped =
-        line != nullptr ? line->isModified() : lines != nullptr && lines->document()->isModified();
-    if (hint == QAbstractItemDelegate::RevertModelCache && isTyped)
+    if (hint == QAbstractItemDelegate::RevertModelCache && line != nullptr && line->isModified())
         commitData(editor);
     QTableView::closeEditor(editor, hint);
 }
@@ -138,14 +134,8 @@ void PartsTable::fitRows()
 {
     setRowHeight(0, takeAllHeight);
     horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    const bool hasLines = m_model.draft().form() == MergeDraft::Form::Lines;
-    if (hasLines) {
-        horizontalHeader()->setSectionResizeMode(0, QHeaderView::Fixed);
-        setColumnWidth(0, leastPartWidth);
-    }
     // The header stretches its columns only later.
-    const int fixed = hasLines ? 1 : 0;
-    const int width = (viewport()->width() - fixed * leastPartWidth) / (m_model.columnCount() - fixed);
+    const int width = viewport()->width() / m_model.columnCount();
     m_model.setRoom(m_delegate->roomIn(std::max(width, leastPartWidth)));
     for (int row = 1; row < m_model.rowCount(); ++row)
         setRowHeight(row, PartsDelegate::heightFor(m_model.mostLinesIn(row)));

@@ -2,169 +2,154 @@
 #include "ui/widgets/values/diff_view.h"
 
 #include "nodecore/base/utf8.h"
-#include "nodecore/client/merge/common_parts.h"
 #include "nodecore/client/merge/json_merge.h"
-#include "ui/session/words.h"
-#include "ui/theme/theme.h"
-#include "ui/widgets/values/excerpts.h"
+#include "nodecore/client/merge/line_merge.h"
 #include "ui/widgets/values/value_text.h"
 
-#include <QSyntaxHighlighter>
+#include <QAction>
+#include <QClipboard>
+#include <QGuiApplication>
+
+#include <algorithm>
 
 namespace ringmaster {
 
-using namespace Qt::StringLiterals;
-
 namespace {
 
-constexpr int linesAroundChange = 3;
-constexpr qsizetype mostDiffLines = 2000;
-constexpr qsizetype longestDiffLine = 2000;
 constexpr qsizetype mostComparedBytes = 4 * 1024 * 1024;
+constexpr qsizetype mostChangedLines = 5000;
 
-ShownText comparableText(const std::optional<QByteArray>& value, ValueKind kind)
+ValueKind commonKind(const QByteArrayList& values)
 {
-    if (!value)
-        return {};
-    // Cut texts differ at their ends as well, and a change behind the cut would not show.
-    const std::optional<QByteArray> whole =
-        kind == ValueKind::Json ? indentedWithin(*value, mostComparedBytes) : value;
-    if ((kind == ValueKind::Json || kind == ValueKind::Text) && whole && whole->size() <= mostComparedBytes)
-        return {visibleLines(textFromUtf8(*whole)), false};
-    return kind == ValueKind::Json   ? indentedJson(*value)
-           : kind == ValueKind::Text ? plainText(*value)
-                                     : hexDump(*value);
+    ValueKind common = ValueKind::Json;
+    for (const QByteArray& value : values) {
+        const ValueKind kind = detectKind(value);
+        if (kind != ValueKind::Text && kind != ValueKind::Json)
+            return ValueKind::Hex;
+        common = kind == ValueKind::Text ? kind : common;
+    }
+    return common;
 }
 
-ValueKind commonKind(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after)
+MergePart remarkPart(const QString& remark, qsizetype versions)
 {
-    const ValueKind a = detectKind(before.value_or(after.value_or(QByteArray())));
-    const ValueKind b = after ? detectKind(*after) : a;
-    const auto isText = [](ValueKind kind) { return kind == ValueKind::Text || kind == ValueKind::Json; };
-    return !isText(a) || !isText(b) ? ValueKind::Hex : a == b ? a : ValueKind::Text;
+    return {.versions = QList<PartContent>(versions, QByteArray(remark.toUtf8() + '\n'))};
 }
 
-void addLines(const QString& mark, const QStringList& lines, QStringList& to)
+MergePart cutPart(qsizetype versions)
 {
-    for (const QString& line : lines)
-        to += mark + (line.size() > longestDiffLine ? line.left(longestDiffLine) + u'…' : line);
+    return remarkPart(DiffView::tr("… the rest is too long to be shown"), versions);
 }
 
-// head, tail: how many lines to keep at each end of the run.
-void addEqualLines(const QStringList& lines, qsizetype head, qsizetype tail, QStringList& to)
+// Returns no parts unless the documents differ in fields or items.
+QList<MergePart> changedFields(const QByteArrayList& documents)
 {
-    const qsizetype hidden = lines.size() - head - tail;
-    if (hidden <= 2 * linesAroundChange)
-        return addLines(u"  "_s, lines, to);
-    addLines(u"  "_s, lines.first(head), to);
-    to += u"  "_s + DiffView::tr("… %1 equal lines").arg(grouped(hidden));
-    addLines(u"  "_s, lines.last(tail), to);
-}
-
-// Returns nothing unless both are JSON, and differ in fields or items.
-QStringList changedFields(const QByteArray& before, const QByteArray& after)
-{
-    constexpr qsizetype longestName = 200;
-    if (before.size() + after.size() > 2 * mostComparedBytes)
-        return {};
-    QStringList lines;
-    const JsonParts split = splitJson(before, {before, after});
-    for (const MergePart& part : split.parts) {
-        if (part.state == MergePart::State::Same || part.path.isEmpty() || lines.size() > mostDiffLines)
+    QList<MergePart> fields;
+    const JsonParts split = splitJson(documents.first(), documents);
+    const auto nameOf = [&split](const QByteArrayList& path) {
+        return fieldName(namedPath(path, split.arrays));
+    };
+    for (MergePart part : split.parts) {
+        if (part.state == MergePart::State::Same || part.path.isEmpty())
             continue;
-        const QString name = visibleText(fieldName(part.path).right(longestName));
-        const QByteArray old = part.versions.first().value_or(QByteArray());
-        const QByteArray now = part.versions.last().value_or(QByteArray());
-        const auto add = [&](const QString& mark, const QByteArray& text) {
-            if (!text.isEmpty())
-                lines +=
-                    mark + name + u": "_s + excerptsOf(text, {old, now}, int(longestDiffLine)).first().text;
-        };
-        add(u"- "_s, old);
-        add(u"+ "_s, now);
+        if (fields.size() == mostChangedLines)
+            return fields << cutPart(documents.size());
+        for (PartContent& content : part.versions) {
+            if (content)
+                content = QByteArray(nameOf(part.path).toUtf8() + ": " + *content + '\n');
+        }
+        fields.append(part);
     }
     for (const ItemMatching& array : split.arrays) {
         if (array.reorderedBy)
-            lines += u"  "_s + DiffView::tr("%1: the order has changed")
-                                   .arg(visibleText(fieldName(array.path).right(longestName)));
+            fields += remarkPart(DiffView::tr("%1: the order has changed").arg(nameOf(array.path)),
+                                 documents.size());
     }
-    return lines;
+    return fields;
 }
 
-QStringList shortened(const QStringList& lines)
+QList<MergePart> differenceOf(QByteArrayList values)
 {
-    return lines.mid(0, mostDiffLines) << u"  "_s + DiffView::tr("… the rest is too long to be shown");
+    const ValueKind kind = commonKind(values);
+    const auto fits = [](const QByteArray& value) { return value.size() <= mostComparedBytes; };
+    const bool allFit = std::ranges::all_of(values, fits);
+    if (kind == ValueKind::Json && values.size() > 1 && allFit) {
+        if (const QList<MergePart> fields = changedFields(values); !fields.isEmpty())
+            return fields;
+    }
+    bool isCut = false;
+    for (QByteArray& value : values) {
+        if (kind == ValueKind::Hex || !allFit) {
+            const ShownText shown = kind == ValueKind::Hex ? hexDump(value) : plainText(value);
+            isCut = isCut || shown.isCut;
+            value = shown.text.toUtf8();
+        } else if (kind == ValueKind::Json) {
+            value = indentedWithin(value, mostComparedBytes).value_or(value);
+        }
+    }
+    QList<MergePart> parts = splitLines(values.first(), values).parts;
+    if (isCut)
+        parts += cutPart(values.size());
+    return parts;
 }
 
-class DiffColours : public QSyntaxHighlighter {
-public:
-    DiffColours(const Theme& theme, QTextDocument* parent)
-        : QSyntaxHighlighter(parent)
-        , m_theme(theme)
-    {
-        connect(&theme, &Theme::changed, this, &QSyntaxHighlighter::rehighlight);
+// Changed lines do not fold, so their number is bounded.
+QList<MergePart> withinBounds(QList<MergePart> parts)
+{
+    qsizetype room = mostChangedLines;
+    for (qsizetype at = 0; at < parts.size(); ++at) {
+        if (parts.at(at).state == MergePart::State::Same)
+            continue;
+        qsizetype most = 0;
+        for (PartContent& content : parts[at].versions) {
+            const QByteArrayList lines = content.value_or(QByteArray()).split('\n');
+            most = std::max(most, lines.size() - 1);
+            if (lines.size() - 1 > room)
+                content = QByteArray((lines.first(room) << QByteArray()).join('\n'));
+        }
+        room -= most;
+        if (room < 0)
+            return parts.first(at + 1) << cutPart(parts.at(at).versions.size());
     }
-
-private:
-    void highlightBlock(const QString& line) override
-    {
-        const Palette& colours = m_theme.palette();
-        setFormat(0, static_cast<int>(line.size()),
-                  line.startsWith(u'+')   ? colours.goodText
-                  : line.startsWith(u'-') ? colours.badText
-                                          : colours.secondary);
-    }
-
-    const Theme& m_theme;
-};
+    return parts;
+}
 
 } // namespace
 
-QStringList differenceOf(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after)
-{
-    const ValueKind kind = commonKind(before, after);
-    if (kind == ValueKind::Json && before && after) {
-        if (const QStringList fields = changedFields(*before, *after); !fields.isEmpty())
-            return fields.size() > mostDiffLines ? shortened(fields) : fields;
-    }
-    const ShownText oldText = comparableText(before, kind);
-    const ShownText newText = comparableText(after, kind);
-    const QStringList a = before ? oldText.text.split(u'\n') : QStringList();
-    const QStringList b = after ? newText.text.split(u'\n') : QStringList();
-    QList<CommonPart> parts = commonParts(a, b);
-    parts.append({static_cast<int>(a.size()), static_cast<int>(b.size())});
-
-    QStringList lines;
-    QStringList equal;
-    CommonPart next;
-    for (const CommonPart& part : parts) {
-        if (part.a > next.a || part.b > next.b) {
-            addEqualLines(std::exchange(equal, {}), lines.isEmpty() ? 0 : linesAroundChange,
-                          linesAroundChange, lines);
-            addLines(u"- "_s, a.mid(next.a, part.a - next.a), lines);
-            addLines(u"+ "_s, b.mid(next.b, part.b - next.b), lines);
-        }
-        if (part.a < a.size())
-            equal += a.at(part.a);
-        next = {part.a + 1, part.b + 1};
-    }
-    addEqualLines(equal, linesAroundChange, 0, lines);
-    return oldText.isCut || newText.isCut || lines.size() > mostDiffLines ? shortened(lines) : lines;
-}
-
 DiffView::DiffView(const Theme& theme, QWidget* parent)
-    : QPlainTextEdit(parent)
+    : SideBySide(theme, {}, parent)
 {
-    setReadOnly(true);
-    setTabChangesFocus(true);
-    setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setAccessibleName(tr("Difference"));
-    new DiffColours(theme, document());
+    setContextMenuPolicy(Qt::ActionsContextMenu);
+    addAction(tr("Copy this version"), QKeySequence::Copy, this, [this] {
+        const qsizetype version = currentIndex().isValid() ? currentIndex().column() : m_values.size() - 1;
+        const QByteArray value = m_values.value(version).value_or(QByteArray());
+        QGuiApplication::clipboard()->setText(value.isValidUtf8() ? textFromUtf8(value)
+                                                                  : QString::fromLatin1(value.toHex()));
+    })->setShortcutContext(Qt::WidgetShortcut);
 }
 
-void DiffView::setValues(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after)
+void DiffView::setValues(const QStringList& titles, const QList<PartContent>& values)
 {
-    setPlainText(differenceOf(before, after).join(u'\n'));
+    if (titles == m_titles && values == m_values)
+        return;
+    m_titles = titles;
+    m_values = values;
+    QByteArrayList present;
+    for (const PartContent& value : values) {
+        if (value)
+            present.append(*value);
+    }
+    QList<MergePart> parts = present.isEmpty() ? QList<MergePart>() : differenceOf(present);
+    for (MergePart& part : parts) {
+        for (qsizetype version = 0; version < values.size(); ++version) {
+            if (values.at(version))
+                continue;
+            part.versions.insert(version, std::nullopt);
+            part.state = MergePart::State::Changed;
+        }
+    }
+    setParts(titles, withinBounds(parts));
 }
 
 } // namespace ringmaster

@@ -1,27 +1,25 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Shows how a value differs from an earlier one: JSON by its fields and items, as the merge compares it, and
-// anything else line by line. Bytes that are no text are compared as hex. Long runs of equal lines are left
-// out.
+// Shows how a value differs from the values that it replaces: JSON by its fields and items, as the merge
+// compares it, and anything else line by line. Bytes that are no text are compared as hex.
 #pragma once
 
-#include <QPlainTextEdit>
-
-#include <optional>
+#include "ui/widgets/values/side_by_side.h"
 
 namespace ringmaster {
 
-class Theme;
-
-// Each line begins with "- ", "+ " or two blanks. A missing value is an absent key.
-QStringList differenceOf(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after);
-
-class DiffView : public QPlainTextEdit {
+class DiffView : public SideBySide {
     Q_OBJECT
 public:
     // theme: must outlive the view.
     explicit DiffView(const Theme& theme, QWidget* parent = nullptr);
 
-    void setValues(const std::optional<QByteArray>& before, const std::optional<QByteArray>& after);
+    // values: one for each title, and the new one last. A missing value is an absent key.
+    // The same values again keep their open folds and the place.
+    void setValues(const QStringList& titles, const QList<PartContent>& values);
+
+private:
+    QStringList m_titles;
+    QList<PartContent> m_values;
 };
 
 } // namespace ringmaster
