@@ -37,14 +37,18 @@ public:
 
     [[nodiscard]] bool open(const QString& url, const QStringList& options = {})
     {
-        m_process.start(program(),
-                        options + QStringList{QStringLiteral("--headless=new"),
-                                              QStringLiteral("--no-sandbox"), QStringLiteral("--disable-gpu"),
-                                              QStringLiteral("--disable-dev-shm-usage"),
-                                              QStringLiteral("--remote-debugging-port=0"),
-                                              QStringLiteral("--remote-allow-origins=*"),
-                                              QStringLiteral("--window-size=1100,900"),
-                                              QStringLiteral("--user-data-dir=") + m_profile.path(), url});
+        m_process.start(
+            program(),
+            options + QStringList{QStringLiteral("--headless=new"), QStringLiteral("--no-sandbox"),
+                                  QStringLiteral("--disable-gpu"), QStringLiteral("--disable-dev-shm-usage"),
+                                  QStringLiteral("--disable-quic"), QStringLiteral("--no-first-run"),
+                                  QStringLiteral("--disable-background-networking"),
+                                  QStringLiteral("--disable-component-update"),
+                                  QStringLiteral("--disable-sync"),
+                                  QStringLiteral("--remote-debugging-port=0"),
+                                  QStringLiteral("--remote-allow-origins=*"),
+                                  QStringLiteral("--window-size=1100,900"),
+                                  QStringLiteral("--user-data-dir=") + m_profile.path(), url});
         QObject::connect(&m_socket, &QWebSocket::textMessageReceived, &m_socket, [this](const QString& text) {
             const QJsonObject message = QJsonDocument::fromJson(text.toUtf8()).object();
             if (message.contains(QStringLiteral("id")))
