@@ -73,6 +73,7 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     QVERIFY(shows(u"READY"_s));
     submit(u"write"_s, u"key: 'page', value: 'CANARY from the page'"_s);
     QVERIFY(shows(u"CANARY from the page"_s));
+    QVERIFY(shows(u"W = 1 of N = 1: n1 answered"_s));
     picture(u"signedIn"_s);
 
     browser.evaluate(u"document.getElementById('sign-out').click()"_s);
@@ -87,6 +88,21 @@ void ClosedNodeTest::theWebPageAsksToSignIn()
     submit(u"sign-in"_s, u"user: 'rea', secret: 'CANARY password'"_s);
     QVERIFY(shows(u"rea may not write this"_s));
     QVERIFY(browser.evaluate(u"write.querySelector('button').disabled"_s).toBool());
+
+    // Another node, so that the audit log of the first does not change.
+    const QTemporaryDir folder;
+    RingnodeProcess other(RingnodeProcess::alone(u"n2"_s, folder.path()) +
+                          TestPki::nodeArguments(m_pki.node(u"n2"_s)) + u"--replicas 1"_s.split(u' '));
+    QVERIFY2(other.waitUntilServing(), qPrintable(other.log()));
+    TlsCaller root{other.listening(u"http"_s), m_pki.clientConfiguration(m_root), {}};
+    QCOMPARE(root.call("PUT /api/v1/users/gus", R"({"password":"CANARY password"})").status, 200);
+    QCOMPARE(root.call("PUT /api/v1/users/gus/grants/gus", R"({"role":"writer"})").status, 200);
+    browser.call(u"Page.navigate"_s, {{u"url"_s, u"https://%1/"_s.arg(other.listening(u"http"_s))}});
+    QVERIFY(shows(u"serves only its users"_s));
+    submit(u"sign-in"_s, u"user: 'gus', secret: 'CANARY password'"_s);
+    QVERIFY(shows(u"You may use the keys of your grants"_s));
+    submit(u"write"_s, u"key: 'gus/1', value: 'CANARY of a grant'"_s);
+    QVERIFY(shows(u"CANARY of a grant"_s));
 }
 
 void ClosedNodeTest::leaveCanaries()

@@ -146,10 +146,9 @@ const std::vector<Tool> bulkTools{
 
 // These need the browser or Node.js.
 const std::vector<Tool> outsideTools{
-    {.name = "web page: read, new value", .send = in(&WebPage::readAndEdit), .arrives = becomes::edited,
-     .refuses = {{Binary, "not UTF-8"}}},
+    {.name = "web page: read, new value", .send = in(&WebPage::readAndEdit), .arrives = becomes::edited},
     {.name = "web page: name and expiry", .send = in(&WebPage::nameAndExpiry), .arrives = becomes::expiring,
-     .refuses = {{Siblings, "siblings"}, {Binary, "not UTF-8"}}},
+     .refuses = {{Siblings, "siblings"}, {Absence, "Type a value"}}},
     {.name = "web page: only the name",   .send = in(&WebPage::nameOnly), .onlyWithout = Absence},
     {.name = "web page: name and value",  .send = in(&WebPage::nameAndValue),
      .refuses = {{Strictness, "is a strict key"}}, .onlyWith = Strictness},

@@ -40,7 +40,7 @@ WebGui::WebGui(QtRouter& router)
     // The policy permits this one script by its hash; 'self' would also permit values that clients have
     // stored. The script is part of the page, because a load balancer may pass a second request to a node of
     // another version.
-    const QByteArray script = webFile("page.js");
+    const QByteArray script = webFile("page.js") + webFile("results.js") + webFile("forms.js");
     const QByteArray hash =
         "sha256-" + QCryptographicHash::hash(script, QCryptographicHash::Sha256).toBase64();
     m_fields =
