@@ -69,15 +69,6 @@ class KeptExpiry(Usage):
         self.said(0, "resolve", "--prefix", "p/", "--rule", "newest", "--yes")
         self.assertEqual({key: self.expiries(node, key) for key in ends}, ends)
 
-    def test_the_route_of_the_web_page_keeps_the_expiry(self) -> None:
-        node = self.cluster()[0]
-        node.write(b"k", b"old", query="?ttl_s=900&w=3")
-        read = node.call("GET", "/node/read_key?key=k&facts=true").json
-        facts, = read["facts"].values()
-        write = {"key": "k", "value": "new", "vector_clock": read["response"], "facts": {"ttl_s": facts["ttl_s"]}}
-        self.assertEqual(node.call("POST", "/node/write_key", write, {"X-Ring-Expires-Ms": str(facts["expires_ms"])}).status, 200)
-        self.assertEqual(self.expiries(node, "k"), [facts["expires_ms"]])
-
     def test_an_expiry_that_is_no_number_is_refused(self) -> None:
         node = self.serve()
         self.assertEqual(node.call("PUT", "/api/v1/kv/k?ttl_s=9", b"v", {"X-Ring-Expires-Ms": "soon"}).status, 400)

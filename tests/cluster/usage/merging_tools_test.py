@@ -322,7 +322,7 @@ class Changes(Kinds):
         keys = ["ordinary/set", "unjoined/set"]
         with self.split(nodes):
             one.api("ttl/ordinary/set?ttl_s=9000&w=1", "PUT")
-            write_on_page(one, keys[1], rails_read(one, keys[1]), one.read(keys[1].encode())["siblings"][0]["value"])
+            rails_assign(one, keys[1], rails_read(one, keys[1]), one.read(keys[1].encode())["siblings"][0]["value"])
             for key in keys:
                 update(other, key, LATER, "w=1")
         for key in keys:
@@ -352,7 +352,7 @@ def rails_read(node: Node, key: str) -> Any:
     return node.call("GET", f"/node/read_key?key={key}").json["response"]
 
 
-def write_on_page(node: Node, key: str, clock: Any, value: str) -> None:
+def rails_assign(node: Node, key: str, clock: Any, value: str) -> None:
     answer = node.call("POST", "/node/write_key", {"key": key, "value": value, "vector_clock": clock, "write_quorum": "1",
                                                    "facts": {"content_type": content_type(key)}})
     assert "facts" in answer.json, answer.body
@@ -404,12 +404,12 @@ class Dialects(Kinds):
                         self.assertEqual([json.loads(value) for value in values], [BOTH[type_of(key)]])
                     self.assertEqual(held(node, [key]), {key: [("", "new", False)]})
 
-    def test_the_web_page_removes_only_the_members_that_it_has_shown(self) -> None:
+    def test_an_assignment_by_rails_removes_only_the_members_that_it_has_read(self) -> None:
         node, key = self.serve(), "a/set"
         update(node, key, FIRST)
         read = rails_read(node, key)
         update(node, key, SECOND)
-        write_on_page(node, key, read, '["bread"]')
+        rails_assign(node, key, read, '["bread"]')
         self.assertEqual(held(node, [key])[key], [(content_type(key), ["bread", "tea"], False)])
 
 

@@ -105,8 +105,6 @@ QJsonObject factsOf(const SiblingSet& set, const std::vector<ActorId>& replicas)
         if (const Ttl left = timeLeft(sibling, set); left != noTtl)
             facts.insert(QStringLiteral("ttl_s"),
                          qint64{std::chrono::ceil<std::chrono::seconds>(left).count()});
-        if (const std::optional<WallTime> expiry = expiryOf(sibling))
-            facts.insert(QStringLiteral("expires_ms"), expiry->msSinceEpoch);
         if (const QByteArray type = contentTypeIn(sibling.metadata); !type.isEmpty())
             facts.insert(QStringLiteral("content_type"), QString::fromLatin1(type));
         entries.insert(entryName(raisedTo(crdt::wholeClockOf(sibling, set), zeros)), facts);

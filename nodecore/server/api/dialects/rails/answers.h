@@ -26,8 +26,8 @@ HttpAnswer errorAnswer(const HttpRefusal& error);
 // Conflict if a value is no UTF-8: JSON cannot show it.
 [[nodiscard]] Result<QJsonObject> siblingsOf(const SiblingSet& set, const std::vector<ActorId>& replicas);
 
-// {NAME: {"written_ms": T, "ttl_s": S, "expires_ms": E, "content_type": "T"}, ...}, for the living siblings.
-// A sibling without an expiry or a type lacks that field.
+// {NAME: {"written_ms": T, "ttl_s": S, "content_type": "T"}, ...}, for the living siblings. A sibling without
+// an expiry or a type lacks that field.
 QJsonObject factsOf(const SiblingSet& set, const std::vector<ActorId>& replicas);
 
 } // namespace ringmaster::rails

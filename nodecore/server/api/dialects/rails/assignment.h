@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A write of a whole counter, set or map with a clock, as the web page makes it.
+// A write of a whole counter, set or map with a clock.
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"

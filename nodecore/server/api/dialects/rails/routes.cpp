@@ -6,7 +6,6 @@
 #include "nodecore/server/api/dialects/rails/calls.h"
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 #include "nodecore/server/api/dialects/rails/listing.h"
-#include "nodecore/server/api/expiry_field.h"
 
 #include <QJsonDocument>
 
@@ -80,10 +79,6 @@ void writeKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& r
     PutRequest write{call->key, std::move(call->value), {}, optionsOf(request, *call)};
     write.replaces = std::move(call->replaces);
     write.ttl = call->ttl;
-    const Result<std::optional<WallTime>> end = expiryFieldOf(request.http);
-    if (!end)
-        return reply.fail(end.error());
-    write.endsAt = *end;
     write.contentType = call->contentType;
     // A writer that minds the facts must have seen the value that it replaces.
     if (call->hasFacts && write.replaces.empty() && ports.keys.traitsOf(call->key).contextIsCondition)
