@@ -78,7 +78,7 @@ void RingctlKillTest::aStartInTheForegroundReportsTheEndAndDoesNotRestartTheNode
     QTRY_VERIFY(said.append(foreground.readAll()).contains("Press Ctrl-C"));
 
     QCOMPARE(cluster(u"kill n2"_s).exitCode, 0);
-    QTRY_VERIFY(said.append(foreground.readAll()).contains("it crashed or was killed"));
+    QTRY_VERIFY(said.append(foreground.readAll()).contains("n2 was killed."));
     QCOMPARE(pidOf(1), 0);
 
     // The command in the foreground also stops the node that another command has started again.

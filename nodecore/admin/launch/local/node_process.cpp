@@ -32,6 +32,11 @@ constexpr std::chrono::seconds stopTimeout{10};
 constexpr std::chrono::milliseconds lockRetryInterval{100};
 constexpr std::chrono::milliseconds signalDelay{500};
 
+QString killedWords(const QString& node)
+{
+    return u"%1 was killed. Everything that it had acknowledged is on its disk: start it again."_s.arg(node);
+}
+
 } // namespace
 
 class NodeProcess::Impl {
@@ -148,8 +153,10 @@ void NodeProcess::Impl::reportUnwatchedEnd()
     const auto self = identityOf(QCoreApplication::applicationPid());
     if (state == State::Stopped && pidFile && !pidFile->stopping && self &&
         pidFile->process.boot == self->boot)
-        fail(u"%1 has ended without being stopped. Its data is kept: start it again."_s.arg(spec.name) +
-                 logEnding(logFile()),
+        fail(pidFile->isKilled
+                 ? killedWords(spec.name)
+                 : u"%1 has ended without being stopped. Its data is kept: start it again."_s.arg(spec.name) +
+                       logEnding(logFile()),
              obstacleOf(spec, logFile()));
 }
 
@@ -251,19 +258,18 @@ void NodeProcess::Impl::launch(const QStringList& onceArguments)
 void NodeProcess::Impl::ended()
 {
     const auto pidFile = PidFile::read(file(u"node.pid"_s));
-    const bool stoppedByOther = watch && pidFile && pidFile->process == watch->process() && pidFile->stopping;
+    const PidFile told = watch && pidFile && pidFile->process == watch->process() ? *pidFile : PidFile();
     suspended = false;
     probe.stop();
     stopTimer.stop();
     if (watch)
         watch.release()->deleteLater(); // its signal is calling this function
 
-    if (requested == Requested::Stop || stoppedByOther) {
+    if (requested == Requested::Stop || told.stopping) {
         problem.clear();
         setState(State::Stopped);
-    } else if (requested == Requested::Kill) {
-        fail(u"%1 was killed. Everything that it had acknowledged is on its disk: start it again."_s.arg(
-            spec.name));
+    } else if (requested == Requested::Kill || told.isKilled) {
+        fail(killedWords(spec.name));
     } else {
         fail(hasServed ? whyEnded(spec, logFile()) : whyNotStarted(spec, logFile()),
              obstacleOf(spec, logFile()));
@@ -292,8 +298,13 @@ void NodeProcess::Impl::kill()
 {
     if (!watch)
         return;
-    if (requested == Requested::Nothing)
+    if (requested == Requested::Nothing) {
         requested = Requested::Kill;
+        // Otherwise a window would take the end for a crash, and start the node again.
+        std::ignore =
+            PidFile{.process = watch->process(), .stopping = state == State::Stopping, .isKilled = true}
+                .write(file(u"node.pid"_s));
+    }
     watch->signal(SIGKILL);
 }
 

@@ -39,6 +39,7 @@ std::optional<PidFile> PidFile::read(const QString& path)
     file.process.startTicks = words.at(2).toULongLong();
     file.process.boot = QString::fromLatin1(words.at(3));
     file.stopping = words.contains("stopping");
+    file.isKilled = words.contains("killed");
     const auto mark = std::find_if(words.begin(), words.end(),
                                    [](const QByteArray& word) { return word.startsWith("folder="); });
     const bool isCopied = mark != words.end() && *mark != folderMark(path).toLatin1();
@@ -49,8 +50,16 @@ Result<void> PidFile::write(const QString& path) const
 {
     const QString line = u"ringnode %1 %2 %3 %4%5\n"_s.arg(process.pid)
                              .arg(process.startTicks)
-                             .arg(process.boot, folderMark(path), stopping ? u" stopping"_s : QString());
+                             .arg(process.boot, folderMark(path),
+                                  stopping   ? u" stopping"_s
+                                  : isKilled ? u" killed"_s
+                                             : QString());
     return writeDurably(path, line.toLatin1());
+}
+
+bool wasKilledIn(const QString& nodeFolder)
+{
+    return PidFile::read(nodeFolder + u"/node.pid"_s).value_or(PidFile()).isKilled;
 }
 
 } // namespace ringmaster

@@ -10,6 +10,7 @@ namespace ringmaster {
 struct PidFile {
     ProcessIdentity process;
     bool stopping = false; // a program has asked the process to stop, so its end is expected
+    bool isKilled = false; // a program has killed the process on purpose
 
     // nullopt if the file is missing or invalid, or was copied together with its folder: then it names the
     // process of the original folder.
@@ -17,5 +18,8 @@ struct PidFile {
     // Replaces the file atomically.
     [[nodiscard]] Result<void> write(const QString& path) const;
 };
+
+// True if the last process of the node in this folder was killed on purpose.
+bool wasKilledIn(const QString& nodeFolder);
 
 } // namespace ringmaster
