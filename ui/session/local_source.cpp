@@ -7,6 +7,7 @@
 #include "nodecore/admin/servers/local_settings.h"
 #include "nodecore/admin/servers/record_copies.h"
 #include "nodecore/io/os/process_table.h"
+#include "ui/session/crash_restarts.h"
 #include "ui/session/free_ports.h"
 
 #include <QDir>
@@ -126,9 +127,21 @@ void LocalSource::watch(NodeProcess* node)
             m_followOthers.start(followOthersEvery);
         takeProcess(*node);
     });
+    connect(new CrashRestarts(*node, [this, node] { return mayRestart(*node); }), &CrashRestarts::said, this,
+            &LocalSource::crashTold);
     if (m_survey)
         m_survey->addSeeds(m_cluster->urls());
     Q_EMIT changed();
+}
+
+// False also while a job works on the cluster, and if another program has stopped the cluster since the
+// crash.
+bool LocalSource::mayRestart(const NodeProcess& node) const
+{
+    return m_phase != Phase::Stopping && m_phase != Phase::Stopped && !m_cluster->isRemoved(node) &&
+           lockClusterFolder(m_spec.folder).has_value() &&
+           (m_cluster->anyRunning() ||
+            !std::ranges::contains(m_cluster->nodes(), NodeProcess::State::Stopped, &NodeProcess::state));
 }
 
 // This program knows it before the other nodes notice.
@@ -177,8 +190,10 @@ void LocalSource::stopNode(const QString& name)
 
 void LocalSource::killNode(const QString& name)
 {
-    if (NodeProcess* node = nodeNamed(name))
+    if (NodeProcess* node = nodeNamed(name)) {
+        node->findChild<CrashRestarts*>()->expectEnd();
         node->kill();
+    }
 }
 
 void LocalSource::restartNode(const QString& name)

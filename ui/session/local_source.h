@@ -50,10 +50,15 @@ public:
     // deleted. A later failure keeps all data too, and ends in the phase Failed.
     [[nodiscard]] Result<void> reset();
 
+Q_SIGNALS:
+    // A node has crashed, or runs again after a crash.
+    void crashTold(const QString& message);
+
 private:
     QUrl addressOf(const QString& member) const override;
     bool open();
     void watch(NodeProcess* node);
+    bool mayRestart(const NodeProcess& node) const;
     void takeProcess(const NodeProcess& node);
     void follow();
     void setPhase(Phase phase, const QString& problem = {});

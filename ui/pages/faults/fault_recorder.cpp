@@ -67,7 +67,8 @@ FaultRecorder::State FaultRecorder::stateOf(const QList<Fault>& faults, const QS
         case Fault::Kind::Paused:
             add({{u"pause "_s + node}, u"resume "_s + node, words, tr("%1 is resumed").arg(fault.node)});
             break;
-        case Fault::Kind::Split: // recorded link by link, because a script can heal only those by themselves
+        case Fault::Kind::Killed: // among those that have ended
+        case Fault::Kind::Split:  // recorded link by link, because a script can heal only those by themselves
             break;
         }
     }

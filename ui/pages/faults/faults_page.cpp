@@ -207,7 +207,7 @@ void FaultsPage::hideEvent(QHideEvent* event)
 
 void FaultsPage::showNow()
 {
-    const QList<Fault> faults = m_watch.board().summary();
+    const QList<Fault> faults = m_watch.board().summary() + m_watch.kills();
     setBadge(faults.isEmpty() ? PageBadge{} : PageBadge{tr("%1 on").arg(faults.size()), Health::Warning});
     m_faults->setFaults(faults, QDateTime::currentMSecsSinceEpoch());
     if (!isVisible())
@@ -288,6 +288,10 @@ void FaultsPage::healRow(int row)
 
 void FaultsPage::healAll()
 {
+    if (!m_scenarios->isPlaying()) { // a scenario starts the nodes that it has killed
+        for (const Fault& kill : QList(m_watch.kills()))
+            m_watch.heal(kill);
+    }
     m_scenarios->stop();
     m_watch.healAll();
 }

@@ -101,6 +101,8 @@ QString faultWords(const Fault& fault)
         return faultText("%1: clock is %2").arg(fault.node, clockOffsetWords(fault.ms));
     case Fault::Kind::Paused:
         return faultText("%1 is paused").arg(fault.node);
+    case Fault::Kind::Killed:
+        return faultText("%1 is killed").arg(fault.node);
     case Fault::Kind::Split:
         return splitFaultWords(fault.sides);
     }
@@ -235,6 +237,7 @@ QList<FaultOrder> FaultBoard::toHeal(const Fault& fault) const
     case Fault::Kind::Split:
         return toJoin(fault.sides);
     case Fault::Kind::Paused:
+    case Fault::Kind::Killed:
         break;
     }
     return {};

@@ -27,7 +27,7 @@ struct LinkTrouble {
 
 // One entry in the list of what is broken.
 struct Fault {
-    enum class Kind { Link, FullDisk, SlowDisk, Clock, Paused, Split };
+    enum class Kind { Link, FullDisk, SlowDisk, Clock, Paused, Split, Killed };
     Kind kind = Kind::Link;
     QString node;                  // for a link: the sender
     QString peer = {};             // for a link: the receiver

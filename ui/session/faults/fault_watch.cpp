@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/faults/fault_watch.h"
 
+#include "nodecore/admin/launch/local/pid_file.h"
 #include "nodecore/protocol/route.h"
 #include "ui/session/access/cluster_access.h"
 #include "ui/session/session.h"
@@ -55,6 +56,7 @@ void FaultWatch::takeFacts()
 {
     QStringList members;
     QStringList paused;
+    const QList<Fault> killsBefore = std::exchange(m_kills, {});
     const ClusterFacts& facts = m_session.facts();
     for (const NodeRow& node : facts.nodes) {
         if (members.size() < mostMembers) {
@@ -64,12 +66,15 @@ void FaultWatch::takeFacts()
         }
         if (node.state == NodeState::Paused)
             paused.append(node.name);
+        if (node.state == NodeState::Down && node.obstacle == NodeObstacle::None &&
+            m_session.source().isLocal() && wasKilledIn(m_session.source().place() + u'/' + node.name))
+            m_kills.append({Fault::Kind::Killed, node.name});
     }
     const FaultBoard before = m_board;
     m_board.keep(members);
     m_board.setPaused(paused);
     m_known.removeIf([&](const auto& known) { return !members.contains(known.key()); });
-    const bool isOther = members != m_members || before != m_board;
+    const bool isOther = members != m_members || before != m_board || killsBefore != m_kills;
     m_members = members;
     for (const QString& member : members) {
         const bool isReachable = facts.member(member)->reachable;
@@ -260,6 +265,8 @@ void FaultWatch::heal(const Fault& fault)
 {
     if (fault.kind == Fault::Kind::Paused)
         m_session.source().setPaused(fault.node, false);
+    else if (fault.kind == Fault::Kind::Killed)
+        m_session.source().restartNode(fault.node);
     else
         send(m_board.toHeal(fault));
 }

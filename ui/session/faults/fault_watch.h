@@ -29,6 +29,9 @@ public:
     // Names of the followed members, as in the session's facts.
     const QStringList& members() const { return m_members; }
     const FaultBoard& board() const { return m_board; }
+    // The local nodes that are down because somebody has killed them. They are not on the board, and
+    // healAll() leaves them down, so a window that closes starts no node.
+    const QList<Fault>& kills() const { return m_kills; }
     Injection injection(const QString& member) const { return m_known.value(member).injection; }
     bool anyMemberHas(Injection injection) const;
     // Null if the member has not reported the link.
@@ -84,6 +87,7 @@ private:
     QStringList m_members;
     QMap<QString, Known> m_known; // by member
     FaultBoard m_board;
+    QList<Fault> m_kills;
     int m_sending = 0;
     bool m_isHealAllDue = false; // when m_sending is 0
     QTimer m_next;
