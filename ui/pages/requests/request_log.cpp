@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/requests/request_log.h"
 
+#include "ui/session/failed_traces.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -46,13 +48,16 @@ void addRequests(QList<RequestRow>& rows, const QList<ClientTrace>& traces)
     }
     std::stable_sort(rows.begin(), rows.end(),
                      [](const RequestRow& a, const RequestRow& b) { return a.beganMs > b.beganMs; });
-    if (rows.size() > RequestLog::mostKept)
-        rows.resize(RequestLog::mostKept);
+    const auto older = std::ranges::remove_if(
+        rows.begin() + std::min(rows.size(), RequestLog::mostKept), rows.end(),
+        [](const RequestRow& row) { return row.outcome != RequestTrace::Outcome::Failed; });
+    rows.resize(std::min(rows.size() - std::ssize(older), RequestLog::mostKept + FailedTraces::mostKept));
 }
 
 RequestLog::RequestLog(Session& session, QObject* parent)
     : QObject(parent)
     , m_session(session)
+    , m_failed(FailedTraces::of(session))
 {
     m_next.setSingleShot(true);
     connect(&m_next, &QTimer::timeout, this, &RequestLog::ask);
@@ -82,6 +87,7 @@ void RequestLog::take(const MemberAnswers<QList<ClientTrace>>& answers)
     m_call.reset();
     for (const QList<ClientTrace>& traces : successesOf(answers))
         addRequests(m_rows, traces);
+    addRequests(m_rows, m_failed.all());
     const auto members = m_session.facts().snapshot.members.size();
     m_next.start(std::max<std::chrono::milliseconds>(roundEvery, perMember * members));
     Q_EMIT changed();

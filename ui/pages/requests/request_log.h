@@ -9,6 +9,8 @@
 
 namespace ringmaster {
 
+class FailedTraces;
+
 struct RequestRow {
     QString id;
     QString node; // that took it
@@ -28,7 +30,7 @@ void addRequests(QList<RequestRow>& rows, const QList<ClientTrace>& traces);
 class RequestLog : public QObject {
     Q_OBJECT
 public:
-    static constexpr qsizetype mostKept = 2000;
+    static constexpr qsizetype mostKept = 2000; // and older ones that have failed
 
     // session must outlive the log.
     explicit RequestLog(Session& session, QObject* parent = nullptr);
@@ -45,6 +47,7 @@ private:
     void take(const MemberAnswers<QList<ClientTrace>>& answers);
 
     Session& m_session;
+    const FailedTraces& m_failed;
     QList<RequestRow> m_rows;
     QTimer m_next;
     std::unique_ptr<QObject> m_call; // of the present round; deleted: its answers are ignored

@@ -4,6 +4,7 @@
 #include "nodecore/client/timeline/shiviz_log.h"
 #include "nodecore/io/files/durable_file.h"
 #include "ui/pages/requests/redecide_card.h"
+#include "ui/session/failed_traces.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/sort_header.h"
@@ -314,6 +315,7 @@ void RequestsPage::lookUp(const QString& id)
             .trace(id, m_asking.get(), [this, copies](const ClientResult<ClientTrace>& trace) {
                 --m_awaited;
                 if (trace) {
+                    copies->removeIf([&](const ClientTrace& kept) { return kept.node == trace->node; });
                     copies->append(*trace);
                     take(*copies);
                 } else if (!m_timeline) {
@@ -321,9 +323,12 @@ void RequestsPage::lookUp(const QString& id)
                 }
             });
     }
+    const QList<ClientTrace>& failed = FailedTraces::of(m_context.session).all();
+    if (const auto kept = std::ranges::find(failed, id, &ClientTrace::id); kept != failed.end())
+        copies->append(*kept);
     if (!isOther)
         return;
-    m_timeline.reset();
+    m_timeline = copies->isEmpty() ? std::nullopt : std::optional(timelineOf(*copies));
     showTimeline();
 }
 
