@@ -33,15 +33,15 @@ QList<TourStep> tourSteps(const QString& key)
         {FailoverTour::tr("The client writes %1 again…").arg(key),
          FailoverTour::tr("The write has succeeded. Another node keeps the copy for {A} as a hint."),
          "put \"milk, tea\" via B\nsleep 1800ms"},
-        {FailoverTour::tr("More clients write…"),
-         FailoverTour::tr("They have written about 100 other keys, and the hints for {A} have piled up."),
-         "load start\nwait 100 more writes succeed\nload stop\nsleep 500ms"},
+        {FailoverTour::tr("Other clients keep writing…"),
+         FailoverTour::tr("The hints for {A} pile up. The score shows what the clients have got."),
+         "sleep 3s"},
         {FailoverTour::tr("{A} starts again…"),
          FailoverTour::tr("The hints have flown home, and {A} has the writes that it missed."),
          "restart A\nwait no hints are left\nsleep 2s"},
-        {FailoverTour::tr("The tour reads all its keys back, and removes them…"),
+        {FailoverTour::tr("The tour reads the last writes back, and removes its keys…"),
          {},
-         "expect no write is lost"},
+         "wait all nodes are up"},
     };
 }
 
@@ -55,20 +55,36 @@ scenario::Script tourScript()
 
 } // namespace
 
-FailoverTour::FailoverTour(Session& session)
+FailoverTour::FailoverTour(Session& session, Traffic& traffic)
     : m_session(session)
+    , m_traffic(traffic)
     , m_cluster(session.source())
 {
     m_runner.setPace(filmPace);
     connect(&m_runner, &scenario::Runner::changed, this, &FailoverTour::follow);
     connect(&m_runner, &scenario::Runner::finished, this, [this] {
-        const scenario::Run& run = m_runner.run();
-        const bool hasPassed = run.outcome == scenario::Run::Outcome::Passed;
-        Q_EMIT ended(hasPassed ? tr("No acknowledged write was lost, and the tour has removed its keys. Now "
-                                    "kill a node yourself.")
-                               : runWords(run).text,
-                     run.leftovers);
+        if (m_ownsTraffic)
+            m_traffic.setRate(0);
+        endIfOver();
     });
+    connect(&m_traffic, &Traffic::changed, this, &FailoverTour::endIfOver);
+}
+
+// A traffic that ends reads its last writes back first.
+void FailoverTour::endIfOver()
+{
+    const scenario::Run& run = m_runner.run();
+    if (!m_isRunning || run.isActive() || (m_traffic.rate() == 0 && !m_traffic.isIdle()))
+        return;
+    m_isRunning = false;
+    const WriteCounts& writes = m_traffic.score().writes;
+    const bool isClean = writes.readBack > 0 && writes.lost + writes.missing == 0;
+    Q_EMIT ended(run.outcome != scenario::Run::Outcome::Passed ? runWords(run).text
+                 : isClean ? tr("No acknowledged write was lost: %1 were read back. The tour has removed its "
+                                "keys. Now kill a node yourself.")
+                                 .arg(grouped(writes.readBack))
+                           : tr("The tour has ended, but not all writes of the traffic were found again."),
+                 run.leftovers);
 }
 
 QString FailoverTour::whyNot() const
@@ -94,6 +110,10 @@ void FailoverTour::start(Pace pace)
     if (isRunning() || !whyNot().isEmpty())
         return;
     m_pace = pace;
+    m_ownsTraffic = m_traffic.rate() == 0;
+    if (m_ownsTraffic)
+        m_traffic.setRate(Traffic::usualRate);
+    m_isRunning = true;
     m_runner.start(tourScript(), m_cluster);
     m_runner.step();
 }

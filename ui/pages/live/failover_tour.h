@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/lab/scenario/runner.h"
+#include "ui/flows/samples/traffic.h"
 #include "ui/flows/scenarios/open_cluster.h"
 #include "ui/session/session.h"
 
@@ -12,8 +13,8 @@ namespace ringmaster {
 class FailoverTour : public QObject {
     Q_OBJECT
 public:
-    // session: must outlive the tour.
-    explicit FailoverTour(Session& session);
+    // session and traffic: must outlive the tour. It turns the traffic on while it runs, for the score.
+    FailoverTour(Session& session, Traffic& traffic);
 
     // Empty if the tour can start.
     QString whyNot() const;
@@ -25,7 +26,7 @@ public:
     void goOn();
     // Starts the killed node again and removes the keys; ended() follows.
     void stop() { m_runner.stop(); }
-    bool isRunning() const { return m_runner.run().isActive(); }
+    bool isRunning() const { return m_isRunning; }
     // What the present step does, or has done; empty unless the tour runs.
     QString narration() const;
 
@@ -36,11 +37,15 @@ Q_SIGNALS:
 
 private:
     void follow();
+    void endIfOver();
 
     Session& m_session;
+    Traffic& m_traffic;
     OpenCluster m_cluster;
     scenario::Runner m_runner;
     Pace m_pace = Pace::Waits;
+    bool m_isRunning = false;
+    bool m_ownsTraffic = false;
     bool m_showsKey = false;
 };
 

@@ -15,11 +15,6 @@
 #include <QMenu>
 
 namespace ringmaster {
-namespace {
-
-constexpr int usualTraffic = 20; // requests a second
-
-} // namespace
 
 LiveActs::LiveActs(const PageContext& context, Page& page)
     : m_context(context)
@@ -27,7 +22,7 @@ LiveActs::LiveActs(const PageContext& context, Page& page)
     , m_page(page)
     , m_samples(context.session)
     , m_traffic(context.session)
-    , m_tour(context.session)
+    , m_tour(context.session, m_traffic)
     , m_split(addAct(QStringLiteral("splitNetwork"), tr("Split the network…"), tr("Ctrl+Shift+X"),
                      [this] {
                          SplitDialog::ask(runningNodes(), &m_page,
@@ -44,7 +39,7 @@ LiveActs::LiveActs(const PageContext& context, Page& page)
                   [this] { m_samples.add(); });
           }))
     , m_toggleTraffic(addAct(QStringLiteral("toggleTraffic"), {}, tr("Ctrl+Shift+T"),
-                             [this] { setTraffic(m_traffic.rate() > 0 ? 0 : usualTraffic); }))
+                             [this] { setTraffic(m_traffic.rate() > 0 ? 0 : Traffic::usualRate); }))
     , m_showTour(addAct(QStringLiteral("showFailover"), tr("Show me failover"), {},
                         [this] { m_tour.start(FailoverTour::Pace::Waits); }))
     , m_offer(new QAction(this))
@@ -92,7 +87,7 @@ QMenu* LiveActs::makeTrafficMenu(QWidget* parent)
 {
     auto* menu = new QMenu(parent);
     auto* rates = new QActionGroup(menu);
-    for (const int rate : {0, 2, usualTraffic, 200, 1000}) {
+    for (const int rate : {0, 2, Traffic::usualRate, 200, 1000}) {
         QAction* choice = menu->addAction(rate == 0 ? tr("Off, and remove its keys")
                                                     : tr("%1 requests a second").arg(grouped(rate)),
                                           this, [this, rate] { setTraffic(rate); });

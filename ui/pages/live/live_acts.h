@@ -26,6 +26,7 @@ public:
     QAction* tourAction() const { return m_showTour; }
     // The rates of the traffic.
     QMenu* makeTrafficMenu(QWidget* parent);
+    const Traffic& traffic() const { return m_traffic; }
     int trafficRate() const { return m_traffic.rate(); }
 
     // The thing to try next in the present state of the cluster; empty if there is none.

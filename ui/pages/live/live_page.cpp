@@ -6,8 +6,10 @@
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/pages/live/live_presentation.h"
 #include "ui/pages/live/scene_buttons.h"
+#include "ui/pages/live/score_card.h"
 #include "ui/pages/live/time_bar.h"
 #include "ui/pages/live/zoom_buttons.h"
+#include "ui/session/local_source.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -61,11 +63,14 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     , m_acts(m_context, *this)
     , m_addition(context.session)
     , m_density(context.session)
+    , m_score(new ScoreCard(m_context, m_acts.traffic(), this))
 {
     m_view->setObjectName(QStringLiteral("livePicture"));
     m_view->setMinimumHeight(200); // in a low window it gives way to a long sentence
     auto* below = new QVBoxLayout;
     below->setContentsMargins(16, 0, 16, 8);
+    below->setSpacing(4);
+    below->addWidget(m_score);
     below->addWidget(m_time);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -73,7 +78,7 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     layout->addWidget(m_view, 1);
     layout->addLayout(below);
     forwardFocus(this, m_view);
-    addActions(m_time->actions() + m_zoom->actions());
+    addActions(m_time->actions() + m_zoom->actions() + m_score->actions());
     buildFirstMinute();
     buildTools();
     connectPicture();
@@ -82,6 +87,11 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
             [this](const QString& sentence) { m_view->player().mark({}, {sentence}); });
     connect(m_time, &TimeBar::offerTaken, &m_acts, &LiveActs::takeOffer);
     connect(m_time, &TimeBar::nextAsked, &m_acts.tour(), &FailoverTour::goOn);
+    if (const auto* local = qobject_cast<const LocalSource*>(&m_session.source()))
+        connect(local, &LocalSource::crashTold, this, [this](const QString& message) {
+            m_context.say(message);
+            m_view->player().mark(tr("crash"), {message, Health::Warning});
+        });
     showActs();
 }
 
@@ -90,6 +100,7 @@ LivePage::~LivePage()
 {
     m_view->disconnect(this);
     delete m_presentation;
+    delete m_score;
     delete m_time;
     delete m_view;
 }

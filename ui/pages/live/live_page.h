@@ -15,6 +15,7 @@ class QPushButton;
 namespace ringmaster {
 
 class SceneView;
+class ScoreCard;
 class TimeBar;
 
 PageSpec livePage();
@@ -62,6 +63,7 @@ private:
     LiveActs m_acts;
     NodeAddition m_addition;
     KeyDensity m_density;
+    ScoreCard* m_score;
     QPointer<QWidget> m_presentation;
 };
 
