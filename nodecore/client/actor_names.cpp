@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/actor_names.h"
 
+#include "nodecore/client/clock_notation.h"
 #include "nodecore/engine/version/spare_actors.h"
 
 namespace ringmaster {
@@ -88,10 +89,10 @@ QString ActorNames::dotText(const QString& dot) const
 
 QString ActorNames::clockText(const QList<QPair<QString, quint64>>& clock) const
 {
-    QStringList entries;
-    for (const auto& [actor, counter] : clock)
-        entries.append(nameOf(actor).text + u':' + QString::number(counter));
-    return entries.join(u' ');
+    NamesByActor names;
+    for (const auto& entry : clock)
+        names.insert(entry.first, nameOf(entry.first).text);
+    return clockNotation(names, clock);
 }
 
 } // namespace ringmaster

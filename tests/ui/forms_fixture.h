@@ -56,10 +56,6 @@ inline ClusterFacts factsWithoutN3()
     return sample::facts(snapshot);
 }
 
-inline const QString row1 = QStringLiteral(R"("a000000000000001=4;a000000000000002=0;a000000000000003=0;")");
-inline const QString json1 = QStringLiteral(
-    R"({"a000000000000001":"4","a000000000000002":"0","a000000000000003":"0","value":"milk"})");
-
 class FormsFixture {
 protected:
     template <class T>

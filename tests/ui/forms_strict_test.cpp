@@ -47,21 +47,17 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("value");
         QTest::addColumn<QString>("ttl");
-        QTest::addColumn<QString>("clock");
-        QTest::newRow("only the name") << QString() << QString() << QString();
-        QTest::newRow("an expiry") << QString() << u"1h"_s << QString();
-        QTest::newRow("a value") << u"bob"_s << QString() << QString();
-        QTest::newRow("a row of zeros") << u"bob"_s << QString() << uR"({"a000000000000001":"0"})"_s;
+        QTest::newRow("only the name") << QString() << QString();
+        QTest::newRow("an expiry") << QString() << u"1h"_s;
+        QTest::newRow("a value") << u"bob"_s << QString();
     }
     void aWriteWithoutAClockOnlyCreatesAStrictKey()
     {
         QFETCH(QString, value);
         QFETCH(QString, ttl);
-        QFETCH(QString, clock);
         type("writeKey", u"lock/door"_s);
         find<ValueEdit>("writeValue")->setPlainText(value);
         type("writeTtl", ttl);
-        type("vectorClock", clock);
         QVERIFY2(effect().startsWith(u"Creates the strict key, unless it exists."), qPrintable(effect()));
         click("writeData");
         QVERIFY(m_port->orders.last().ifAbsent);

@@ -74,7 +74,7 @@ void FormsTest::aWriteSendsWhatStandsInTheFields()
     find<ValueEdit>("writeValue")->selectAll();
     QTest::keyClicks(find<ValueEdit>("writeValue"), QStringLiteral("{\"milk\":1}"));
     QTest::keyClicks(find<QLineEdit>("writeQuorum"), QStringLiteral("3"));
-    type("vectorClock", row1 + QStringLiteral(": ") + json1);
+    type("vectorClock", QStringLiteral("4 0 0"));
     click("writeData");
     QCOMPARE(m_port->orders.size(), 1);
     const WriteOrder& order = m_port->orders.first();
@@ -91,7 +91,7 @@ void FormsTest::aWriteShowsItsQuorumAndARowForEachSibling()
     click("writeData");
     m_port->writes.first().answer(valueWith({sibling("milk", 1, 4)}));
     QCOMPARE(find<QLabel>("outcome")->text(), QStringLiteral("Written · W 2 of 2 in 2.8 ms"));
-    QCOMPARE(find<SiblingList>("writeSiblings")->texts(), QStringList{row1 + QLatin1Char(':') + json1});
+    QCOMPARE(find<SiblingList>("writeSiblings")->texts(), QStringList{QStringLiteral("n1:4 milk")});
     QCOMPARE(shown.count(), 1);
 }
 
@@ -104,7 +104,7 @@ void FormsTest::aReadShowsARowForEachSibling()
     m_port->reads.first().answer(valueWith({sibling("milk", 1, 4), sibling("tea", 2, 1)}));
     const QStringList rows = find<SiblingList>("readSiblings")->texts();
     QCOMPARE(rows.size(), 2);
-    QCOMPARE(rows.first(), row1 + QStringLiteral("  ===>  ") + json1);
+    QCOMPARE(rows.first(), QStringLiteral("n1:4 milk"));
     const auto* clock =
         find<SiblingList>("readSiblings")->findChild<ElidedLabel*>(QStringLiteral("siblingClock"));
     QCOMPARE(clock->whole(), QStringLiteral("n1:4"));
@@ -254,9 +254,9 @@ void FormsTest::theClockFieldNamesOnlyNodes()
     ClientSibling stored = sibling("milk", 1, 4);
     stored.clock.prepend({sample::actor(0), 1}); // a spare actor of n1
     readOne(QStringLiteral("k"), stored);
-    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n1:4+1"));
+    QCOMPARE(find<QLineEdit>("vectorClock")->text(), QStringLiteral("n1:4 n1':1"));
     readOne(QStringLiteral("k"), sibling("tea", 2, 1));
-    type("vectorClock", QStringLiteral("n1:4+1"));
+    type("vectorClock", QStringLiteral("n1:4 n1':1"));
     click("writeData");
     QCOMPARE(m_port->orders.size(), 1);
 }
@@ -352,7 +352,7 @@ void FormsTest::aMalformedClockIsSaidAtTheFieldAndNothingIsSent()
 void FormsTest::aClockOfNoAnswerIsSaidAtTheFieldAndNothingIsSent()
 {
     type("writeKey", QStringLiteral("k"));
-    type("vectorClock", json1);
+    type("vectorClock", QStringLiteral("n1:4"));
     click("writeData");
     QVERIFY(m_port->orders.isEmpty());
     QVERIFY(errorAt("vectorClock").contains(QStringLiteral("No answer shown here")));

@@ -301,9 +301,8 @@ private:
         for (const FamilyTree::Version& version : std::get<FamilyTree>(steps.last().board).versions)
             clocks.append(
                 u"%1: %2 <%3"_s.arg(version.value, spokenClock(version.clock)).arg(version.parents.size()));
-        QCOMPARE(clocks, (QStringList{u"D1: n1 1, n2 0, n3 0 <0"_s, u"D2: n1 2, n2 0, n3 0 <1"_s,
-                                      u"D3: n1 2, n2 1, n3 0 <1"_s, u"D4: n1 2, n2 0, n3 1 <1"_s,
-                                      u"D5: n1 3, n2 1, n3 1 <2"_s}));
+        QCOMPARE(clocks, (QStringList{u"D1: n1:1 <0"_s, u"D2: n1:2 <1"_s, u"D3: n1:2 n2:1 <1"_s,
+                                      u"D4: n1:2 n3:1 <1"_s, u"D5: n1:3 n2:1 n3:1 <2"_s}));
         const Slide& question = steps.at(steps.size() - 2);
         QVERIFY(question.isQuestion && !slideWords(question).contains(u"D5"));
     }

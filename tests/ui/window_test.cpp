@@ -70,7 +70,7 @@ private:
     void type(const char* field, const QString& text);
     void write(const QString& key, const QString& value);
     QStringList read(const QString& key);
-    QStringList jsonShown(const char* list) const;
+    QStringList rowsShown(const char* list) const;
     QString nodeWords(const char* name) const;
     bool misses(const char* observer, const char* member);
     void shoot(const QString& name) { keepScreenshots(*m_window, *m_theme, name); }
@@ -129,12 +129,12 @@ QStringList WindowTest::read(const QString& key)
     press("readTab");
     type("readKey", key);
     press("getData");
-    if (!QTest::qWaitFor([&] { return !jsonShown("readSiblings").isEmpty(); }, patienceMs))
+    if (!QTest::qWaitFor([&] { return !rowsShown("readSiblings").isEmpty(); }, patienceMs))
         return {};
-    return jsonShown("readSiblings");
+    return rowsShown("readSiblings");
 }
 
-QStringList WindowTest::jsonShown(const char* list) const
+QStringList WindowTest::rowsShown(const char* list) const
 {
     return part<SiblingList>(list)->texts();
 }
@@ -175,9 +175,8 @@ void WindowTest::threeNodesComeUpAndEveryKeyCanBeReadAndWritten()
 void WindowTest::aWriteIsTypedAndClickedAndShowsItsRow()
 {
     write(QStringLiteral("cart:4711"), QStringLiteral("{\"milk\":1,\"tea\":2}"));
-    QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 1, patienceMs);
-    QVERIFY(
-        jsonShown("writeSiblings").first().contains(QStringLiteral(R"("value":"{\"milk\":1,\"tea\":2}"})")));
+    QTRY_COMPARE_WITH_TIMEOUT(rowsShown("writeSiblings").size(), 1, patienceMs);
+    QVERIFY(rowsShown("writeSiblings").first().contains(QStringLiteral(R"(:1 {"milk":1,"tea":2})")));
     QVERIFY(part<QLabel>("outcome")->text().contains(
         QRegularExpression(QStringLiteral("W 2( of 2|, 3 answers)"))));
     QTRY_COMPARE(part<QLabel>("inspectedKey")->text(), QStringLiteral("cart:4711"));
@@ -188,9 +187,7 @@ void WindowTest::aReadShowsTheSameRow()
 {
     const QStringList rows = read(QStringLiteral("cart:4711"));
     QCOMPARE(rows.size(), 1);
-    QString asWritten = jsonShown("writeSiblings").first();
-    QString asRead = rows.first();
-    QCOMPARE(asRead.replace(QStringLiteral("  ===>  "), QStringLiteral(":")), asWritten);
+    QCOMPARE(rows, rowsShown("writeSiblings"));
 }
 
 void WindowTest::aSecondWriteWithoutAClockMakesASibling()
@@ -200,7 +197,7 @@ void WindowTest::aSecondWriteWithoutAClockMakesASibling()
     type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
     part<QLineEdit>("vectorClock")->clear();
     press("writeData");
-    QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 2, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(rowsShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
     shoot(QStringLiteral("key"));
 }
@@ -217,7 +214,7 @@ void WindowTest::aWriteWithAllClocksLeavesOneValue()
     QVERIFY(!part<QLineEdit>("vectorClock")->text().isEmpty());
     type("writeValue", QStringLiteral("{\"milk\":1,\"tea\":2,\"jam\":1}"));
     press("writeData");
-    QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 1, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(rowsShown("writeSiblings").size(), 1, patienceMs);
     QTRY_COMPARE(part<QLabel>("writeEffect")->text(), QStringLiteral("Keeps the value."));
 }
 
@@ -234,7 +231,7 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     press("writeTab");
     type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
     press("writeAsSecondClient");
-    QTRY_COMPARE_WITH_TIMEOUT(jsonShown("writeSiblings").size(), 2, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(rowsShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
     QTRY_VERIFY_WITH_TIMEOUT(
         nodeWords("n3").contains(QRegularExpression(QStringLiteral("Down ([2-9]|\\d\\d) s"))), patienceMs);

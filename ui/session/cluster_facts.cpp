@@ -84,14 +84,6 @@ QList<int> primariesOf(const ClusterFacts& facts, const Key& key)
     return facts.ring.primaries(slotOf(positionIn(facts, key)));
 }
 
-QStringList replicaActors(const ClusterFacts& facts, const Key& key)
-{
-    QStringList actors;
-    for (const int member : primariesOf(facts, key))
-        actors.append(facts.snapshot.members.at(member).actor.toString());
-    return actors;
-}
-
 QString clockWords(const ClusterFacts& facts, const QList<QPair<QString, quint64>>& clock)
 {
     return facts.actors.clockText(clock);

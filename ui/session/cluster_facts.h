@@ -36,9 +36,6 @@ Position positionIn(const ClusterFacts& facts, const Key& key);
 // Returns the key's preference list as indices into snapshot.members.
 QList<int> primariesOf(const ClusterFacts& facts, const Key& key);
 
-// Returns the actors of these members as 16 hexadecimal digits.
-QStringList replicaActors(const ClusterFacts& facts, const Key& key);
-
 // Formats a clock: "n1:4 n2':2".
 QString clockWords(const ClusterFacts& facts, const QList<QPair<QString, quint64>>& clock);
 // The same for a dot in the API's format, "<actor>:<counter>".

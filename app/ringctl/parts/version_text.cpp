@@ -5,6 +5,7 @@
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/client/client_ttl.h"
+#include "nodecore/client/clock_notation.h"
 #include "nodecore/protocol/content_type.h"
 
 #include <QRegularExpression>
@@ -46,16 +47,8 @@ ClockNames::ClockNames(const Invocation& in, const QStringList& dots)
     const ActorNames known = actorNamesFor(in, dots);
     for (const QString& dot : dots)
         m_names.insert(actorOfDot(dot), known.nameOf(actorOfDot(dot)).text);
-    if (!in.isBrief())
-        return;
-    QStringList actors = m_names.keys();
-    std::ranges::sort(actors, {}, [this](const QString& actor) { return m_names.value(actor); });
-    QHash<QString, qsizetype> named; // by node
-    for (const QString& actor : actors) {
-        const QString node = known.nameOf(actor).node;
-        if (!node.isEmpty())
-            m_names.insert(actor, node + QString(named[node]++, u'\''));
-    }
+    if (in.isBrief())
+        m_names = briefActorNames(known, m_names.keys());
 }
 
 QString ClockNames::dotText(const QString& dot) const
@@ -65,10 +58,7 @@ QString ClockNames::dotText(const QString& dot) const
 
 QString ClockNames::clockText(const QList<QPair<QString, quint64>>& clock) const
 {
-    QStringList entries;
-    for (const auto& [actor, counter] : clock)
-        entries.append(m_names.value(actor) + u':' + QString::number(counter));
-    return entries.join(u' ');
+    return clockNotation(m_names, clock);
 }
 
 QString withNamedDots(const Invocation& in, const QString& text)

@@ -84,7 +84,8 @@ void StoryBoards::learnVersions(const scenario::RunKey& key)
         return;
     const QStringList primaries =
         scenario::walkFrom(key.position, m_sight.cluster).mid(0, m_sight.cluster.replicas);
-    versions.clocks = KeyClocks({.history = versions.all, .primaries = primaries}, m_sight.actors, m_hues);
+    versions.clocks = KeyClocks({.history = versions.all, .primaries = primaries, .countsFromOne = true},
+                                m_sight.actors, m_hues);
 }
 
 void StoryBoards::fill(Slide& slide) const

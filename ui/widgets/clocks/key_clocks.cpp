@@ -1,72 +1,146 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/clocks/key_clocks.h"
 
-#include "ui/widgets/clocks/write_lanes.h"
+#include "nodecore/client/clock_notation.h"
 
 #include <algorithm>
-#include <tuple>
 
 namespace ringmaster {
 namespace {
 
 constexpr qsizetype mostPrimariesInFull = 5;
 constexpr qsizetype mostHeadCharacters = 4;
-constexpr qsizetype mostDigitsInFull = 3;
 constexpr QChar ellipsis(0x2026);
 
-QList<WriteLanes::Lane> columnsOf(const WriteLanes& writes, const QStringList& primaries)
+using Counters = QMap<QString, quint64>; // by actor
+
+struct VersionClock {
+    Counters counters = {};
+    bool isHeld = false;
+};
+using VersionClocks = QMap<QString, VersionClock>; // by dot
+
+std::pair<QString, quint64> partsOfDot(const QString& dot)
 {
-    QList<WriteLanes::Lane> columns = writes.lanes;
-    for (const QString& node : primaries.size() <= mostPrimariesInFull ? primaries : QStringList()) {
-        if (std::ranges::count(columns, node, &WriteLanes::Lane::node) == 0)
-            columns.append({node, QList<quint64>(writes.dots.size())});
+    return {dot.section(u':', 0, 0), dot.section(u':', 1).toULongLong()};
+}
+
+bool hasDot(const Counters& counters, const QString& dot)
+{
+    const auto [actor, counter] = partsOfDot(dot);
+    return counters.value(actor) >= counter;
+}
+
+Counters withDot(Counters counters, const QString& dot)
+{
+    const auto [actor, counter] = partsOfDot(dot);
+    counters[actor] = std::max(counters.value(actor), counter);
+    return counters;
+}
+
+Counters replacedIn(const QList<ClientSibling>& copy)
+{
+    Counters past;
+    for (const auto& [actor, counter] : copy.value(0).clock)
+        past.insert(actor, counter);
+    for (const ClientSibling& sibling : copy) {
+        const auto [actor, counter] = partsOfDot(sibling.dot);
+        past[actor] = std::min(past.value(actor), std::max<quint64>(counter, 1) - 1);
     }
-    // So n2 stands before n10, and unknown nodes at the end.
-    std::ranges::stable_sort(columns, {}, [](const WriteLanes::Lane& lane) {
-        return std::tuple(lane.node.isEmpty(), lane.node.size(), lane.node);
-    });
-    return columns;
+    return past;
+}
+
+// A context may be trimmed, but who has read a version includes what its writer had read.
+Counters pastOf(const ClientVersion& version, QList<ClientVersion> others)
+{
+    Counters past = version.seen.value_or(Counters());
+    const auto isRead = [&](const ClientVersion& other) { return hasDot(past, other.dot); };
+    for (auto read = std::ranges::find_if(others, isRead); read != others.end();
+         read = std::ranges::find_if(others, isRead)) {
+        const Counters seen = read->seen.value_or(Counters());
+        for (auto entry = seen.cbegin(); entry != seen.cend(); ++entry)
+            past[entry.key()] = std::max(past.value(entry.key()), *entry);
+        std::iter_swap(read, others.end() - 1);
+        others.removeLast();
+    }
+    return past;
+}
+
+// Copies that differ name different upper bounds for a version's past. The least one is the best.
+Counters narrowed(Counters past, const QString& dot, const QList<QList<ClientSibling>>& copies)
+{
+    for (const QList<ClientSibling>& copy : copies) {
+        const Counters replaced = replacedIn(copy);
+        if (!hasDot(replaced, dot) && std::ranges::count(copy, dot, &ClientSibling::dot) == 0)
+            continue;
+        for (auto entry = past.begin(); entry != past.end(); ++entry)
+            *entry = std::min(*entry, replaced.value(entry.key()));
+    }
+    return past;
+}
+
+VersionClocks versionClocks(const KeyClocks::Sources& sources)
+{
+    VersionClocks versions;
+    for (const QList<ClientSibling>& copy : sources.copies) {
+        const Counters replaced = replacedIn(copy);
+        for (const ClientSibling& each : copy) {
+            if (!versions.contains(each.dot))
+                versions[each.dot] = {withDot(narrowed(replaced, each.dot, sources.copies), each.dot), true};
+        }
+    }
+    for (const ClientVersion& each : sources.history) {
+        if (each.seen && !versions.contains(each.dot))
+            versions[each.dot] = {withDot(pastOf(each, sources.history), each.dot),
+                                  sources.copies.isEmpty() && !each.supersededMs};
+    }
+    return versions;
+}
+
+void countFromOne(VersionClocks& versions)
+{
+    const QStringList dots = versions.keys();
+    for (VersionClock& version : versions) {
+        Counters counts;
+        for (const QString& dot : dots)
+            counts[partsOfDot(dot).first] += hasDot(version.counters, dot) ? 1 : 0;
+        version.counters = counts;
+    }
+}
+
+// The actors of the copies are named first, because a read names only these.
+NamesByActor namesOfActors(const VersionClocks& versions, const ActorNames& known)
+{
+    QStringList ofCopies;
+    QStringList all;
+    for (const VersionClock& version : versions) {
+        for (auto entry = version.counters.cbegin(); entry != version.counters.cend(); ++entry) {
+            if (*entry > 0)
+                (version.isHeld ? ofCopies : all).append(entry.key());
+        }
+    }
+    return briefActorNames(known, all, briefActorNames(known, ofCopies));
 }
 
 // Long names of nodes mostly differ at their ends.
-ClockCell emptyCell(const QString& node, qsizetype lane, const NodeHues& hues)
+ClockCell emptyCell(const QString& name, const QString& node, const NodeHues& hues)
 {
-    const QString whole = node.isEmpty() ? QStringLiteral("?") : node;
-    const QString brief =
-        whole.size() > mostHeadCharacters ? QString(ellipsis + whole.right(mostHeadCharacters - 1)) : whole;
-    const QString letter =
-        lane < 26 ? QString(QLatin1Char(static_cast<char>('a' + lane))) : QString::number(lane + 1);
-    const QString suffix = lane == 0 ? QString() : QString(QChar(0xB7) + letter);
-    return {.name = whole + suffix,
-            .head = brief + suffix,
+    const bool isLong = (node.isEmpty() ? name : node).size() > mostHeadCharacters;
+    const qsizetype primes = node.isEmpty() ? 0 : name.size() - node.size();
+    return {.name = name,
+            .head = isLong ? QString(ellipsis + name.right(mostHeadCharacters - 1 + primes)) : name,
             .hue = node.isEmpty() ? std::nullopt : std::optional(hues.hueOf(node))};
 }
 
-// Returns the number of leading digits that all counts above 0 share, if they are long.
-qsizetype sharedDigits(QList<quint64> counts)
+void appendColumn(QList<ShownClock>& clocks, const ClockCell& empty, const QString& actor,
+                  const VersionClocks& versions)
 {
-    counts.removeAll(0);
-    if (counts.isEmpty())
-        return 0;
-    const QString least = QString::number(std::ranges::min(counts));
-    const QString most = QString::number(std::ranges::max(counts));
-    if (least.size() != most.size() || most.size() <= mostDigitsInFull)
-        return 0;
-    const qsizetype shared =
-        std::min<qsizetype>(std::ranges::mismatch(least, most).in1 - least.begin(), most.size() - 2);
-    return shared > 1 ? shared : 0;
-}
-
-void appendColumn(QList<ShownClock>& clocks, const ClockCell& empty, const QList<quint64>& counts)
-{
-    const qsizetype shared = sharedDigits(counts);
     qsizetype widest = 1;
-    for (qsizetype at = 0; at < clocks.size(); ++at) {
-        ClockCell& cell = clocks[at].emplaceBack(empty);
-        cell.count = counts.at(at);
+    auto version = versions.cbegin();
+    for (ShownClock& clock : clocks) {
+        ClockCell& cell = clock.emplaceBack(empty);
+        cell.count = (version++)->counters.value(actor);
         cell.text = QString::number(cell.count);
-        if (shared > 0 && cell.count > 0)
-            cell.text.replace(0, shared, ellipsis);
         widest = std::max(widest, cell.text.size());
     }
     for (ShownClock& clock : clocks)
@@ -102,14 +176,26 @@ KeyClocks::KeyClocks(const Sources& sources, const ActorNames& actors, const Nod
     const auto isTooLarge = [](const auto& versions) { return versions.size() > mostVersions; };
     if (isTooLarge(sources.history) || std::ranges::any_of(sources.copies, isTooLarge))
         return;
-    const WriteLanes writes = writeLanes(sources, actors);
-    QList<ShownClock> clocks(writes.dots.size());
-    QHash<QString, qsizetype> lanes; // so far, by node
-    for (const WriteLanes::Lane& column : columnsOf(writes, sources.primaries))
-        appendColumn(clocks, emptyCell(column.node, lanes[column.node]++, hues), column.counts);
-    markAhead(clocks, writes.areHeld);
-    for (qsizetype at = 0; at < clocks.size(); ++at)
-        m_clocks.insert(writes.dots.at(at), clocks.at(at));
+    VersionClocks versions = versionClocks(sources);
+    if (sources.countsFromOne)
+        countFromOne(versions);
+    const NamesByActor names = namesOfActors(versions, actors);
+    QList<std::pair<ClockCell, QString>> columns; // with their actors
+    for (auto name = names.cbegin(); name != names.cend(); ++name)
+        columns.emplaceBack(emptyCell(*name, actors.nameOf(name.key()).node, hues), name.key());
+    for (const QString& node : sources.primaries) {
+        if (sources.primaries.size() <= mostPrimariesInFull && names.key(node).isEmpty())
+            columns.emplaceBack(emptyCell(node, node, hues), QString());
+    }
+    std::ranges::sort(columns, isEntryBefore, [](const auto& column) { return column.first.name; });
+    QList<ShownClock> clocks(versions.size());
+    for (const auto& [empty, actor] : columns)
+        appendColumn(clocks, empty, actor, versions);
+    QList<bool> areHeld;
+    std::ranges::transform(versions, std::back_inserter(areHeld), &VersionClock::isHeld);
+    markAhead(clocks, areHeld);
+    for (auto version = versions.cbegin(); version != versions.cend(); ++version)
+        m_clocks.insert(version.key(), clocks.at(m_clocks.size()));
 }
 
 ShownClock KeyClocks::joined(const QStringList& dots) const

@@ -1,13 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The vector clocks of a key's versions, made readable. An immutable value.
+// The vector clocks of a key's versions as rows of cells. An immutable value.
 //
-// A real clock has a counter for each actor. A node has many actors, and its counters begin where those of
-// reaped keys have ended, so neither says much to a person. Here a column belongs to a node, and counts the
-// writes through it. A column holds only writes of which each version includes a leading part. So two clocks
-// compare cell by cell exactly as the real ones do, and a node with concurrent writes gets further columns.
-//
-// Where the history does not say what a writer had read, its version counts all writes that its copy has
-// replaced, and the real counters stand for the number of earlier writes.
+// A column belongs to an actor, and has the name and the counters that "ringctl get" shows. As there, the
+// clock of a version that a copy holds has its own dot, and all writes that the copy has replaced. A replaced
+// version has what its writer had read.
 #pragma once
 
 #include "nodecore/client/actor_names.h"
@@ -26,6 +22,8 @@ public:
         QList<ClientVersion> history = {};       // as mergedHistory() returns it
         QList<QList<ClientSibling>> copies = {}; // the siblings of each replica, or of a read
         QStringList primaries = {};              // if they are few, each has a column even without a write
+        // For a story, whose history is complete: counts from the key's first write, as a new cluster does.
+        bool countsFromOne = false;
     };
 
     KeyClocks() = default;

@@ -17,9 +17,11 @@ struct ClockText {
 QString spokenClock(const ShownClock& clock)
 {
     QStringList cells;
-    for (const ClockCell& cell : clock)
-        cells.append(cell.name + u' ' + QString::number(cell.count));
-    return cells.join(QStringLiteral(", "));
+    for (const ClockCell& cell : clock) {
+        if (cell.count > 0)
+            cells.append(cell.name + u':' + QString::number(cell.count));
+    }
+    return cells.join(u' ');
 }
 
 QString aheadWords(const ShownClock& clock)
@@ -36,9 +38,10 @@ QString aheadWords(const ShownClock& clock)
 QString clockLegend()
 {
     return ClockText::tr(
-        "Each cell counts the writes through one node that a version includes. A version replaces another "
-        "only if none of its cells is behind. If a node has taken two writes whose clients had not read each "
-        "other's, it gets a second cell, such as n2·b.");
+        "Each write raises the counter of the node that takes it. A version replaces another only if none "
+        "of its cells is behind. A node may have a second counter, such as n2', for example for a write "
+        "whose "
+        "client had not read the node's earlier one.");
 }
 
 } // namespace ringmaster

@@ -11,11 +11,11 @@
 namespace ringmaster {
 
 struct ClockCell {
-    QString name;                // of the column, such as "n2", or "n2·b" for the node's second one
+    QString name;                // of the column, such as "n2", or "n2'" for the node's second one
     QString head;                // the same in a few characters
     std::optional<int> hue = {}; // nothing: no member is known to have taken these writes
     quint64 count = 0;
-    QString text = {};    // the count, without leading digits that the whole column shares
+    QString text = {};    // the count
     qsizetype widest = 1; // characters of the longest text in the column
     bool isAhead = false; // of all other siblings
     friend bool operator==(const ClockCell&, const ClockCell&) = default;
@@ -23,7 +23,7 @@ struct ClockCell {
 
 using ShownClock = QList<ClockCell>;
 
-// "n1 2, n2 1, n3 0", for screen readers and tool tips.
+// "n1:2 n2:1", as the forms and ringctl write it.
 QString spokenClock(const ShownClock& clock);
 // "ahead at n2"; empty if no cell is ahead.
 QString aheadWords(const ShownClock& clock);

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/form_checks.h"
 
-#include "ui/widgets/forms/clock_parser.h"
-
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -67,15 +65,7 @@ Result<QByteArray> checkClock(const QString& text, const Key& key, const SeenCon
         return QByteArray();
     if (looksLikeToken(text.trimmed()))
         return text.trimmed().toLatin1();
-    if (std::optional<QByteArray> token = seen.find(key, text.simplified(), facts))
-        return std::move(*token);
-    const bool isRow = text.contains(QLatin1Char('{'));
-    const Result<VersionVector> clock = isRow ? parseClock(text) : VersionVector();
-    if (!clock)
-        return std::unexpected(clock.error());
-    if (isRow && clock->isEmpty())
-        return QByteArray();
-    if (std::optional<QByteArray> token = isRow ? seen.find(key, *clock) : std::nullopt)
+    if (std::optional<QByteArray> token = seen.find(key, text, facts))
         return std::move(*token);
     return failure(ErrorCode::Absent, checkText("No answer shown here had this clock. Read the key, or "
                                                 "paste the context of a read."));

@@ -19,8 +19,7 @@ namespace ringmaster {
 // replicas.
 [[nodiscard]] Result<std::optional<int>> checkQuorum(const QString& text, int replicas);
 
-// Returns the context token for writing the key. text: the clock of an answer in `seen`, as words
-// ("n1:4 n2:2") or as a Rails row, or a token. Blank
+// Returns the context token for writing the key. text: the clock of an answer in `seen`, or a token. Blank
 // text returns an empty token. Returns Absent if no answer had this clock, because only a node can create a
 // token.
 [[nodiscard]] Result<QByteArray> checkClock(const QString& text, const Key& key, const SeenContexts& seen,

@@ -11,7 +11,6 @@ ReadForm::ReadForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
                    .verb = tr("Read"),
                    .letter = QLatin1Char('R'),
                    .quorum = &ClusterSnapshot::readQuorum,
-                   .separator = QStringLiteral("  ===>  "),
                    .cancelled = tr("Cancelled.")},
                   parent)
     , m_port(port)

@@ -40,7 +40,7 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     , m_grid(std::make_unique<FormGrid>(new QGridLayout(this), this))
     , m_messages(new MessageArea(this))
     , m_advice(makeLabel({}, QStringLiteral("warning"), this))
-    , m_siblings(new SiblingList(m_kind.separator, this))
+    , m_siblings(new SiblingList(this))
     , m_outcome(new OutcomeView(m_siblings, this))
 {
     m_siblings->setObjectName(m_kind.name + QStringLiteral("Siblings"));
@@ -362,7 +362,7 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
         return takeFailure(key, result.error());
     }
     m_outcome->showDone(m_kind.verb, m_kind.letter, *result, otherKey);
-    m_siblings->setRows(railsRows(newestFirst(result->siblings), replicaActors(m_facts, key), m_facts));
+    m_siblings->setRows(siblingRows(newestFirst(result->siblings), m_facts));
     take(m_shown.emplace(KeyAnswer{key, *result}));
     Q_EMIT answered(key, *result);
 }

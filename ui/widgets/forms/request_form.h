@@ -12,7 +12,7 @@
 #include "ui/session/key_value_port.h"
 #include "ui/widgets/forms/form_grid.h"
 #include "ui/widgets/forms/key_answer.h"
-#include "ui/widgets/forms/rails_text.h"
+#include "ui/widgets/forms/sibling_row.h"
 
 #include <QWidget>
 
@@ -62,7 +62,6 @@ protected:
         QString verb;                 // "Read"; begins the result
         QChar letter;                 // of the quorum: R or W
         int ClusterSnapshot::*quorum; // the default for an empty quorum field
-        QString separator;            // displayed in each row between the clock's name and the object
         QString cancelled;            // the message after the request was cancelled
     };
     // Sends the request. The callback receives the answer.

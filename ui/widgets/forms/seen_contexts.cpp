@@ -1,26 +1,41 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/seen_contexts.h"
 
+#include "ui/widgets/clocks/copy_clocks.h"
+
 #include <algorithm>
 
 namespace ringmaster {
 
 namespace {
 
-VersionVector clockOf(const QList<QPair<QString, quint64>>& entries)
+QStringList entriesIn(QString text)
 {
-    VersionVector clock;
-    for (const auto& [actor, count] : entries)
-        clock.raise(ActorId{actor.toULongLong(nullptr, 16)}, count);
-    return clock;
+    return text.replace(u',', u' ').simplified().split(u' ');
 }
 
-SiblingClock entriesOf(const VersionVector& clock)
+QStringList withoutZeros(QStringList entries)
 {
-    SiblingClock entries;
-    for (const VersionVector::Entry& entry : clock.entries())
-        entries.append({entry.actor.toString(), entry.counter});
+    entries.removeIf([](const QString& entry) { return entry.endsWith(u":0"); });
+    entries.sort();
     return entries;
+}
+
+// The numbers of the clock's cells, among those of the whole answer.
+QStringList cellsOf(const Key& key, const SiblingClock& clock, const SiblingClock& whole,
+                    const ClusterFacts& facts)
+{
+    const QStringList entries = entriesIn(clockInAnswer(facts, clock, whole));
+    ClientSibling all;
+    all.clock = whole;
+    all.dot = whole.value(0).first + u':' + QString::number(whole.value(0).second);
+    QStringList numbers;
+    for (const ClockCell& cell : clocksOnCluster(key, {.copies = {{all}}}, facts).of(all.dot)) {
+        const auto isOfCell = [&cell](const QString& entry) { return entry.startsWith(cell.name + u':'); };
+        const auto entry = std::ranges::find_if(entries, isOfCell);
+        numbers.append(entry == entries.end() ? QStringLiteral("0") : entry->section(u':', -1));
+    }
+    return numbers;
 }
 
 } // namespace
@@ -28,18 +43,15 @@ SiblingClock entriesOf(const VersionVector& clock)
 void SeenContexts::remember(const Key& key, const ClientValue& answer)
 {
     Answer seen{key, {}, {}};
-    VersionVector all;
     for (const ClientSibling& sibling : answer.siblings) {
-        const VersionVector clock = clockOf(sibling.clock);
-        all.merge(clock);
         seen.dots.append(sibling.dot);
         if (!sibling.context.isEmpty())
-            seen.contexts.push_back({clock, sibling.context});
+            seen.contexts.push_back({sibling.clock, sibling.context});
     }
     // First, because the whole answer's context is preferable for a single sibling, or for several with the
     // same clock.
     if (!answer.siblings.isEmpty())
-        seen.contexts.insert(seen.contexts.begin(), {all, answer.context});
+        seen.contexts.insert(seen.contexts.begin(), {mergedClock(answer.siblings), answer.context});
     m_answers.push_front(std::move(seen));
     if (m_answers.size() > maxAnswers)
         m_answers.pop_back();
@@ -51,31 +63,12 @@ bool SeenContexts::hasDot(const Key& key, const QString& dot) const
         m_answers, [&](const Answer& each) { return each.key == key && each.dots.contains(dot); });
 }
 
-const SeenContexts::Named* SeenContexts::entryFor(const Key& key, const VersionVector& clock) const
-{
-    for (const Answer& answer : m_answers) {
-        if (answer.key != key)
-            continue;
-        for (const Named& each : answer.contexts) {
-            if (each.clock == clock)
-                return &each;
-        }
-    }
-    return nullptr;
-}
-
-std::optional<QByteArray> SeenContexts::find(const Key& key, const VersionVector& clock) const
-{
-    const Named* found = entryFor(key, clock);
-    return found ? std::optional(found->token) : std::nullopt;
-}
-
 std::optional<SiblingClock> SeenContexts::clockOfToken(const Key& key, const QByteArray& token) const
 {
     for (const Answer& answer : m_answers) {
         for (const Named& each : answer.contexts) {
             if (answer.key == key && each.token == token)
-                return entriesOf(each.clock);
+                return each.clock;
         }
     }
     return std::nullopt;
@@ -84,15 +77,19 @@ std::optional<SiblingClock> SeenContexts::clockOfToken(const Key& key, const QBy
 std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& words,
                                              const ClusterFacts& facts) const
 {
+    const QStringList typed = entriesIn(words);
     const Named* found = nullptr;
     for (const Answer& answer : m_answers) {
         if (answer.key != key)
             continue;
         for (const Named& named : answer.contexts) {
-            const SiblingClock clock = entriesOf(named.clock);
-            const bool isOfWholeAnswer = &named == &answer.contexts.front();
-            if (clockWords(facts, clock) != words &&
-                !(isOfWholeAnswer && shortClockWords(facts, clock) == words))
+            const SiblingClock& whole = answer.contexts.front().clock;
+            const auto isTyped = [&](const QString& shown) {
+                return withoutZeros(entriesIn(shown)) == withoutZeros(typed);
+            };
+            if (words.contains(u':') ? !isTyped(clockInAnswer(facts, named.clock, whole)) &&
+                                           !isTyped(clockWords(facts, named.clock))
+                                     : typed != cellsOf(key, named.clock, whole, facts))
                 continue;
             if (found && found->clock != named.clock)
                 return std::nullopt;

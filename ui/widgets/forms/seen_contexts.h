@@ -4,8 +4,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
-#include "nodecore/engine/version/version_vector.h"
-#include "ui/widgets/forms/rails_text.h"
+#include "ui/widgets/forms/sibling_row.h"
 
 #include <deque>
 #include <optional>
@@ -18,10 +17,8 @@ public:
 
     void remember(const Key& key, const ClientValue& answer);
     // Returns the token from the latest answer about the key in which one row, or all rows merged, had this
-    // clock.
-    std::optional<QByteArray> find(const Key& key, const VersionVector& clock) const;
-    // The same for a clock in the words of the window, "n1:4 n2:2". Returns nothing if several clocks of the
-    // key have these words.
+    // clock: "n1:4 n3:2" in any order, or the numbers of the cells, "4 0 2". Returns nothing if several
+    // clocks of the key look like that.
     std::optional<QByteArray> find(const Key& key, const QString& words, const ClusterFacts& facts) const;
     // Returns the clock that belongs to a token; nothing if no answer had the token.
     std::optional<SiblingClock> clockOfToken(const Key& key, const QByteArray& token) const;
@@ -29,15 +26,14 @@ public:
 
 private:
     struct Named {
-        VersionVector clock; // without times
+        SiblingClock clock;
         QByteArray token;
     };
     struct Answer {
         Key key;
-        std::vector<Named> contexts;
+        std::vector<Named> contexts; // the first is that of the whole answer
         QStringList dots;
     };
-    const Named* entryFor(const Key& key, const VersionVector& clock) const;
 
     std::deque<Answer> m_answers; // newest first
 };

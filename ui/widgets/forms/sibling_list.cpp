@@ -16,18 +16,9 @@
 #include <algorithm>
 
 namespace ringmaster {
-namespace {
 
-QString rowText(const RailsRow& row, const QString& separator)
-{
-    return QLatin1Char('"') + row.name + QLatin1Char('"') + separator + row.json;
-}
-
-} // namespace
-
-SiblingList::SiblingList(const QString& separator, QWidget* parent)
+SiblingList::SiblingList(QWidget* parent)
     : QWidget(parent)
-    , m_separator(separator)
 {
     m_layout = new QVBoxLayout(this);
     m_layout->setContentsMargins(0, 0, 0, 0);
@@ -35,15 +26,9 @@ SiblingList::SiblingList(const QString& separator, QWidget* parent)
     m_layout->setAlignment(Qt::AlignTop);
 }
 
-void SiblingList::setRows(const QList<RailsRow>& rows)
+void SiblingList::setRows(const QList<SiblingRow>& rows)
 {
     m_rows = rows;
-    build();
-}
-
-void SiblingList::setOriginal(bool isOriginal)
-{
-    m_isOriginal = isOriginal;
     build();
 }
 
@@ -60,21 +45,19 @@ void SiblingList::build()
     // The link that merges several siblings stands first, where it needs no scrolling.
     if (m_rows.size() > 1)
         addLinks();
-    for (const RailsRow& row : m_rows.mid(0, maxShown))
+    for (const SiblingRow& row : m_rows.mid(0, maxShown))
         addRow(row);
-    if (m_rows.size() == 1)
-        addLinks();
 }
 
 QStringList SiblingList::texts() const
 {
     QStringList texts;
-    for (const RailsRow& row : m_rows)
-        texts.append(rowText(row, m_separator));
+    for (const SiblingRow& row : m_rows)
+        texts.append(row.words + u' ' + row.value);
     return texts;
 }
 
-void SiblingList::addRow(const RailsRow& row)
+void SiblingList::addRow(const SiblingRow& row)
 {
     auto* frame = new QFrame(this);
     frame->setProperty("card", QStringLiteral("true"));
@@ -83,16 +66,13 @@ void SiblingList::addRow(const RailsRow& row)
     auto* layout = new QHBoxLayout(frame);
     layout->setContentsMargins(10, 0, 6, 0);
     layout->setSpacing(0);
-    if (m_isOriginal)
-        addOriginal(frame, row);
-    else
-        addWords(frame, row);
+    addWords(frame, row);
     layout->addSpacing(8);
     if (!row.clock.isEmpty()) {
         // Concurrent writes through one node have counters in a row, so the later clock covers the earlier
         // one.
         const auto replaced = std::ranges::count_if(
-            m_rows, [&row](const RailsRow& each) { return covers(row.clock, each.clock); });
+            m_rows, [&row](const SiblingRow& each) { return covers(row.clock, each.clock); });
         auto* use = new QPushButton(
             replaced > 1 ? tr("use this clock (replaces %1)").arg(replaced) : tr("use this clock"), frame);
         use->setProperty("kind", QStringLiteral("link"));
@@ -103,15 +83,15 @@ void SiblingList::addRow(const RailsRow& row)
         connect(use, &QPushButton::clicked, this, [this, clock = row.clock] { Q_EMIT clockTaken(clock); });
         layout->addWidget(use);
     }
-    auto* copy = new QAction(tr("Copy this row"), frame);
+    auto* copy = new QAction(tr("Copy the clock"), frame);
     connect(copy, &QAction::triggered, this,
-            [text = rowText(row, m_separator)] { QGuiApplication::clipboard()->setText(text); });
+            [text = row.words] { QGuiApplication::clipboard()->setText(text); });
     frame->addAction(copy);
     frame->setContextMenuPolicy(Qt::ActionsContextMenu);
     m_layout->addWidget(frame);
 }
 
-void SiblingList::addWords(QWidget* frame, const RailsRow& row) const
+void SiblingList::addWords(QWidget* frame, const SiblingRow& row) const
 {
     auto* layout = static_cast<QHBoxLayout*>(frame->layout());
     if (row.clock.isEmpty()) {
@@ -141,49 +121,24 @@ void SiblingList::addWords(QWidget* frame, const RailsRow& row) const
     layout->addWidget(ttl);
 }
 
-void SiblingList::addOriginal(QWidget* frame, const RailsRow& row) const
-{
-    auto* layout = static_cast<QHBoxLayout*>(frame->layout());
-    auto* name = new ElidedLabel(QStringLiteral("mono"), frame);
-    auto* json = new ElidedLabel(QStringLiteral("mono"), frame);
-    name->setWhole(QLatin1Char('"') + row.name + QLatin1Char('"'));
-    json->setWhole(row.json, Qt::ElideMiddle);
-    layout->addWidget(name, 2);
-    layout->addWidget(makeLabel(m_separator, QStringLiteral("mono"), frame));
-    layout->addWidget(json, 5);
-}
-
 void SiblingList::addLinks()
 {
     auto* links = new QWidget(this);
     auto* layout = new QHBoxLayout(links);
     layout->setContentsMargins(0, 0, 0, 0);
-    if (m_rows.size() > 1) {
-        QString words = counted(m_rows.size(), tr("sibling"), tr("siblings"));
-        if (m_rows.size() > maxShown)
-            words += tr(", of which %1 are shown").arg(maxShown);
-        auto* count = new ElidedLabel(QStringLiteral("secondary"), links);
-        count->setWhole(words, Qt::ElideRight);
-        layout->addWidget(count);
-    }
+    QString words = counted(m_rows.size(), tr("sibling"), tr("siblings"));
+    if (m_rows.size() > maxShown)
+        words += tr(", of which %1 are shown").arg(maxShown);
+    auto* count = new ElidedLabel(QStringLiteral("secondary"), links);
+    count->setWhole(words, Qt::ElideRight);
+    layout->addWidget(count);
     layout->addStretch(1);
-    const auto addLink = [&](const QString& text, const QString& name) {
-        auto* link = new QPushButton(text, links);
-        link->setProperty("kind", QStringLiteral("link"));
-        link->setObjectName(name);
-        layout->addWidget(link);
-        return link;
-    };
-    auto* format =
-        addLink(m_isOriginal ? tr("as words") : tr("as Rails rows"), QStringLiteral("siblingFormat"));
-    format->setToolTip(
-        plainToolTip(tr("Rails rows are those of the original web page. They can be pasted as a clock.")));
-    connect(format, &QPushButton::clicked, this, [this] { setOriginal(!m_isOriginal); });
-    if (m_rows.size() > 1) {
-        auto* all = addLink(tr("use all clocks"), QStringLiteral("useAllClocks"));
-        all->setToolTip(plainToolTip(tr("The next write replaces every sibling.")));
-        connect(all, &QPushButton::clicked, this, [this] { Q_EMIT clockTaken(mergedClock(m_rows)); });
-    }
+    auto* all = new QPushButton(tr("use all clocks"), links);
+    all->setProperty("kind", QStringLiteral("link"));
+    all->setObjectName(QStringLiteral("useAllClocks"));
+    all->setToolTip(plainToolTip(tr("The next write replaces every sibling.")));
+    connect(all, &QPushButton::clicked, this, [this] { Q_EMIT clockTaken(mergedClock(m_rows)); });
+    layout->addWidget(all);
     m_layout->addWidget(links);
 }
 

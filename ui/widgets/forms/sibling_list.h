@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The siblings in a result: a row with clock and value for each, with a button to use its clock. On demand
-// the rows are in the format of the original web GUI.
+// The siblings in a result: a row with clock and value for each, with a button to use its clock.
 #pragma once
 
-#include "ui/widgets/forms/rails_text.h"
+#include "ui/widgets/forms/sibling_row.h"
 
 #include <QWidget>
 
@@ -14,13 +13,12 @@ namespace ringmaster {
 class SiblingList : public QWidget {
     Q_OBJECT
 public:
-    // separator: the text between the NAME and the object, ":" for a write and "===>" for a read.
-    explicit SiblingList(const QString& separator, QWidget* parent = nullptr);
+    explicit SiblingList(QWidget* parent = nullptr);
 
     // Shows at most maxShown rows, and the number of the others.
-    void setRows(const QList<RailsRow>& rows);
+    void setRows(const QList<SiblingRow>& rows);
     void clear() { setRows({}); }
-    // The rows in the original's format, as a row's menu copies them: "NAME"  ===>  {...}.
+    // The clock and the value of each row.
     QStringList texts() const;
 
     static constexpr int maxShown = 50;
@@ -30,15 +28,11 @@ Q_SIGNALS:
 
 private:
     void build();
-    void addRow(const RailsRow& row);
-    void addWords(QWidget* frame, const RailsRow& row) const;
-    void addOriginal(QWidget* frame, const RailsRow& row) const;
+    void addRow(const SiblingRow& row);
+    void addWords(QWidget* frame, const SiblingRow& row) const;
     void addLinks();
-    void setOriginal(bool isOriginal);
 
-    QString m_separator;
-    QList<RailsRow> m_rows;
-    bool m_isOriginal = false; // the format of the original web GUI
+    QList<SiblingRow> m_rows;
     QVBoxLayout* m_layout;
 };
 

@@ -34,7 +34,6 @@ UpdateForm::UpdateForm(const Theme& theme, QWidget* parent)
                    .verb = tr("Updated"),
                    .letter = u'W',
                    .quorum = &ClusterSnapshot::writeQuorum,
-                   .separator = u":"_s,
                    .cancelled = tr("No longer waiting. The update may still take effect, so sending an "
                                    "increment again may count twice.")},
                   parent)

@@ -2,7 +2,7 @@
 // Says what a write will do to the versions that a key is known to have. Pure.
 #pragma once
 
-#include "ui/widgets/forms/rails_text.h"
+#include "ui/widgets/forms/sibling_row.h"
 
 #include <optional>
 

@@ -30,7 +30,7 @@ void WriteFields::fill(const KeyAnswer& answer, const SiblingClock& clock, const
 
     const auto row = std::ranges::find(all, clock, &ClientSibling::clock);
     const bool isPart = covered.size() < all.size() && row != all.end();
-    m_filled.carried = {.words = isPart ? clockWords(facts, clock) : shortClockWords(facts, clock),
+    m_filled.carried = {.words = clockInAnswer(facts, clock, mergedClock(all)),
                         .clock = clock,
                         .context = isPart ? row->context : answer.value.context,
                         .answer = answer,

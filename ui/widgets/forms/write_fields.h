@@ -4,7 +4,7 @@
 #pragma once
 
 #include "ui/widgets/forms/key_answer.h"
-#include "ui/widgets/forms/rails_text.h"
+#include "ui/widgets/forms/sibling_row.h"
 #include "ui/widgets/forms/value_edit.h"
 
 #include <optional>

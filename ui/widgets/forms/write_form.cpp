@@ -11,7 +11,6 @@
 #include "ui/theme/elided_label.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/confirm/draft_guard.h"
-#include "ui/widgets/forms/clock_parser.h"
 #include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/outcome_view.h"
 #include "ui/widgets/forms/request_button.h"
@@ -27,6 +26,7 @@ namespace ringmaster {
 namespace {
 
 constexpr std::chrono::milliseconds typingPause{300};
+constexpr int mostClockLetters = 4 * 1024 * 1024; // a pasted context may be long
 constexpr int effectHeight = 16;
 constexpr int typeWidth = 92; // the clock beside it needs the room
 
@@ -37,7 +37,6 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
                    .verb = tr("Written"),
                    .letter = QLatin1Char('W'),
                    .quorum = &ClusterSnapshot::writeQuorum,
-                   .separator = QStringLiteral(":"),
                    .cancelled = tr(
                        "No longer waiting. The write may still be carried out: read the key to find out.")},
                   parent)
@@ -52,7 +51,7 @@ WriteForm::WriteForm(KeyValuePort& port, const Theme& theme, QWidget* parent)
     grid().addBelowLabel(fileLink);
     m_ttl = addLineBeside(addQuorum(tr("Write quorum")), tr("Expires"), QStringLiteral("writeTtl"));
     m_clock = addLine(tr("Vector clock"), QStringLiteral("vectorClock"), true);
-    m_clock->setMaxLength(maxClockText);
+    m_clock->setMaxLength(mostClockLetters);
     m_clock->setPlaceholderText(tr("from a read"));
     m_type = addLineBeside(m_clock, tr("Type"), QStringLiteral("writeType"));
     m_type->setPlaceholderText(tr("none"));

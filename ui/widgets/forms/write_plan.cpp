@@ -57,6 +57,15 @@ std::optional<crdt::Type> WritePlan::keptKind() const
                : commonCrdtType(carried->answer->value.siblings);
 }
 
+// The picture and the inspector show the clocks of the latest answer, also if no form has.
+SeenContexts WritePlan::shownClocks() const
+{
+    SeenContexts shown = seen;
+    if (known)
+        shown.remember(key, known->value);
+    return shown;
+}
+
 Result<QByteArray> WritePlan::context() const
 {
     // The context of an ordinary key without a value replaces only its tombstones.
@@ -65,7 +74,7 @@ Result<QByteArray> WritePlan::context() const
                                                                               : QByteArray();
     if (const WriteFields::Carried* carried = fields.carried())
         return carried->context;
-    return checkClock(fields.clockText(), key, seen, facts);
+    return checkClock(fields.clockText(), key, shownClocks(), facts);
 }
 
 std::optional<QList<WholeValue>> WritePlan::replaced() const
@@ -96,7 +105,7 @@ PlannedWrite WritePlan::write() const
     if (const WriteFields::Carried* carried = fields.carried())
         planned.clock = carried->clock;
     else if (const Result<QByteArray> token = context(); token && !token->isEmpty())
-        planned.clock = seen.clockOfToken(key, *token);
+        planned.clock = shownClocks().clockOfToken(key, *token);
     return planned;
 }
 

@@ -42,6 +42,7 @@ struct WritePlan {
     WriteEffect effect() const;
 
 private:
+    SeenContexts shownClocks() const;
     PlannedWrite write() const;
 
     Q_DECLARE_TR_FUNCTIONS(WritePlan)
