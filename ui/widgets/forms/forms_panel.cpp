@@ -112,6 +112,8 @@ void FormsPanel::follow(Session& session)
             m_write->offerValue(*answers.key(), *answers.value());
         else
             m_write->withdrawOffer();
+        if (!answers.key())
+            m_write->dropOfferedKey();
     });
 }
 

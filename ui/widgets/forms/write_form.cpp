@@ -155,7 +155,7 @@ void WriteForm::changeKey()
     const QString owner = std::exchange(m_owner, {});
     m_known.reset();
     m_lookUp.reset();
-    m_isUnchosen = m_wantsSide = false;
+    m_isUnchosen = m_wantsSide = m_isOffered = false;
     if (!owner.isEmpty()) {
         grid().clearErrors();
         m_strict->dropCondition();
@@ -174,6 +174,7 @@ void WriteForm::changeKey()
     }
     if (const std::optional<KeyAnswer> selected = m_selected; selected && holdsKey(selected->key)) {
         m_known = selected;
+        m_isOffered = true;
         if (!m_fields->holdsInput())
             carryAll(*selected);
     }
@@ -215,6 +216,7 @@ void WriteForm::takeRead(const Key& key, const ClientValue& value)
     m_selected.reset(); // is older, or about to be replaced
     if (holdsKey(key))
         carryAll({key, value});
+    m_isOffered = m_isOffered && !holdsKey(key);
 }
 
 void WriteForm::offerValue(const Key& key, const ClientValue& value)
@@ -226,8 +228,18 @@ void WriteForm::offerValue(const Key& key, const ClientValue& value)
     if (!holdsKey(key) || isWaiting() || (m_known && m_known->value.context == value.context))
         return;
     m_known = answer;
+    m_isOffered = true;
     if (!m_fields->holdsInput())
         carryAll(answer);
+    announce();
+}
+
+void WriteForm::dropOfferedKey()
+{
+    if (!std::exchange(m_isOffered, false) || shownKey() == keyField()->text())
+        return;
+    m_known.reset();
+    offerKey({});
     announce();
 }
 

@@ -44,6 +44,9 @@ public:
     // clock unless it holds input.
     void offerValue(const Key& key, const ClientValue& value);
     void withdrawOffer() { m_selected.reset(); }
+    // Nothing tells the form any more what a key holds that only the selection has brought. The form gives up
+    // that key, unless it holds input.
+    void dropOfferedKey();
     void focusValue();
     // Returns the keys for which the user has typed input and not sent it. A key without a name is empty.
     QStringList unsentKeys() const
@@ -90,6 +93,7 @@ private:
     QString m_owner;                     // the key that the fields belong to; empty: none yet
     std::optional<KeyAnswer> m_known;    // the latest answer about the key in the field
     std::optional<KeyAnswer> m_selected; // the latest offer
+    bool m_isOffered = false;            // m_known has come from an offer
     bool m_isUnchosen = false;           // the clock covers several values, and the user has not chosen it
     Act m_act = Act::Write;              // while a request is prepared
     bool m_isKeyChosen = false;          // the window is setting the key
