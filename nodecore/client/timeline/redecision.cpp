@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/timeline/redecision.h"
 
+#include "nodecore/engine/request/operation.h"
 #include "nodecore/engine/request/quorum_tally.h"
 #include "nodecore/engine/request/shortage.h"
 
@@ -16,9 +17,10 @@ using Verdict = Redecision::Verdict;
 
 class Judge {
 public:
-    Judge(const Timeline& timeline, const QuorumRules& rules)
+    Judge(const Timeline& timeline, const QuorumRules& rules, RingSize ring)
         : m_timeline(timeline)
         , m_rules(rules)
+        , m_ring(ring)
         , m_tally(rules.quorum, rules.sloppy ? 0 : rules.quorum)
     {
         for (const ClientTraceStep& step : timeline.request.steps)
@@ -46,6 +48,12 @@ public:
             if (isImpossible && !refusedMs && m_nodes.size() >= m_rules.quorum)
                 refusedMs = step.ms; // go on: the words name all replicas that answer
         }
+        const QString& coordinator = m_timeline.coordinator;
+        if (m_rules.quorum == 1 && m_timeline.request.error.contains(
+                                       u' ' + coordinator + u' ' + describeMissing(MissingReason::NotAsked)))
+            return {Verdict::Answered, 0, {coordinator}, u"by %1 itself"_s.arg(coordinator)};
+        if (mayOthersHaveAnswered())
+            return {Verdict::Unknown, 0, m_by, u"Nodes that were not asked might have answered."_s};
         if (m_tally.verdict() == QuorumTally::Verdict::Met)
             return {Verdict::Refused, m_timeline.request.ms, m_by,
                     u"No value was found, and too few primaries answered to prove that there is none."_s};
@@ -59,6 +67,16 @@ public:
 
 private:
     NodeId idOf(const QString& node) const { return NodeId{static_cast<quint64>(m_nodes.indexOf(node)) + 1}; }
+
+    // A request asks no fallback that it does not need, and nobody once its quorum is out of reach.
+    bool mayOthersHaveAnswered() const
+    {
+        const ClientTrace& request = m_timeline.request;
+        const bool wasNoHarder =
+            request.outcome != RequestTrace::Outcome::Ok && request.needed <= m_rules.quorum;
+        const qsizetype unasked = (m_rules.sloppy ? m_ring.members : m_ring.replicas) - m_nodes.size();
+        return !wasNoHarder && unasked > 0 && m_by.size() + unasked >= m_rules.quorum;
+    }
 
     // Only primaries can prove that a key has no value.
     bool lacksProof() const
@@ -133,6 +151,7 @@ private:
 
     const Timeline& m_timeline;
     const QuorumRules& m_rules;
+    RingSize m_ring;
     QuorumTally m_tally;
     QStringList m_nodes; // candidates; a node's id is its place here
     QStringList m_by;
@@ -141,9 +160,9 @@ private:
 
 } // namespace
 
-Redecision redecide(const Timeline& timeline, const QuorumRules& rules)
+Redecision redecide(const Timeline& timeline, const QuorumRules& rules, RingSize ring)
 {
-    return Judge(timeline, rules).judge();
+    return Judge(timeline, rules, ring).judge();
 }
 
 } // namespace ringmaster

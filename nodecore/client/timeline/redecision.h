@@ -22,11 +22,17 @@ struct Redecision {
         Unknown, // the recorded replies do not tell; see why
     };
     Verdict verdict = Verdict::Unknown;
-    double ms = 0;  // until the answer or the refusal
+    double ms = 0;  // until the answer or the refusal; 0 if it was not measured
     QStringList by; // whose replies count
     QString why;    // a sentence
 };
 
-Redecision redecide(const Timeline& timeline, const QuorumRules& rules);
+// Tells how many nodes the request has left unasked. They might have answered under other rules.
+struct RingSize {
+    int members = 0;
+    int replicas = 0;
+};
+
+Redecision redecide(const Timeline& timeline, const QuorumRules& rules, RingSize ring = {});
 
 } // namespace ringmaster

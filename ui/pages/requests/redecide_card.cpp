@@ -48,7 +48,9 @@ QString redecisionWords(const Redecision& decision)
     const QString after = latencyWords(decision.ms);
     switch (decision.verdict) {
     case Redecision::Verdict::Answered:
-        return RedecideCard::tr("✓ Would have answered after %1, %2.").arg(after, decision.why);
+        return decision.ms <= 0
+                   ? RedecideCard::tr("✓ Would have been answered %1.").arg(decision.why)
+                   : RedecideCard::tr("✓ Would have answered after %1, %2.").arg(after, decision.why);
     case Redecision::Verdict::AnsweredOld:
         return RedecideCard::tr("▲ Would have answered after %1 with an older value, by %2")
             .arg(after, decision.why);
@@ -88,10 +90,11 @@ RedecideCard::RedecideCard(QWidget* parent)
 
 RedecideCard::~RedecideCard() = default;
 
-void RedecideCard::setTimeline(const std::optional<Timeline>& timeline, int replicas)
+void RedecideCard::setTimeline(const std::optional<Timeline>& timeline, RingSize ring)
 {
     const bool isSame = timeline && m_timeline && timeline->request.id == m_timeline->request.id;
     m_timeline = timeline;
+    m_ring = ring;
     setHidden(timeline && hasRounds(timeline->request)); // a strict key has no other rules
     if (!timeline)
         return;
@@ -99,13 +102,13 @@ void RedecideCard::setTimeline(const std::optional<Timeline>& timeline, int repl
     if (!isSame || !m_isChosen) {
         m_isChosen = false;
         m_rules = {qMax(1, timeline->request.needed), true, {}};
-        offerRules(replicas);
+        offerRules();
     }
     decide();
-    showOthers(replicas);
+    showOthers();
 }
 
-void RedecideCard::offerRules(int replicas)
+void RedecideCard::offerRules()
 {
     clear(m_choices);
     const auto addButton = [this](const QString& text, bool isOn, const std::function<void(bool)>& set) {
@@ -123,7 +126,7 @@ void RedecideCard::offerRules(int replicas)
     };
     const QString letter = m_timeline->request.op == RequestTrace::Kind::Get ? tr("R") : tr("W");
     m_quorums = std::make_unique<QButtonGroup>();
-    for (int quorum = 1; quorum <= qMin(mostQuorums, qMax(replicas, m_rules.quorum)); ++quorum) {
+    for (int quorum = 1; quorum <= qMin(mostQuorums, qMax(m_ring.replicas, m_rules.quorum)); ++quorum) {
         m_quorums->addButton(addButton(tr("%1 = %2").arg(letter).arg(quorum), quorum == m_rules.quorum,
                                        [this, quorum](bool on) {
                                            if (on)
@@ -152,19 +155,19 @@ void RedecideCard::offerRules(int replicas)
 
 void RedecideCard::decide()
 {
-    const Redecision decision = redecide(*m_timeline, m_rules);
+    const Redecision decision = redecide(*m_timeline, m_rules, m_ring);
     m_answer->setText(redecisionWords(decision));
     setLook(m_answer, "role", lookOf(decision));
 }
 
 // Every quorum at a glance, with and without stand-ins.
-void RedecideCard::showOthers(int replicas)
+void RedecideCard::showOthers()
 {
     clear(m_others);
     const QString letter = m_timeline->request.op == RequestTrace::Kind::Get ? tr("R") : tr("W");
     int row = 0;
-    for (int quorum = 1; quorum <= qMin(mostQuorums, replicas); ++quorum) {
-        const Redecision decision = redecide(*m_timeline, {quorum, true, {}});
+    for (int quorum = 1; quorum <= qMin(mostQuorums, m_ring.replicas); ++quorum) {
+        const Redecision decision = redecide(*m_timeline, {quorum, true, {}}, m_ring);
         m_others->addWidget(
             makeLabel(tr("%1 = %2").arg(letter).arg(quorum), QStringLiteral("secondary"), this), row, 0);
         auto* words = makeLabel(redecisionWords(decision), lookOf(decision), this);

@@ -24,15 +24,15 @@ public:
     explicit RedecideCard(QWidget* parent = nullptr);
     ~RedecideCard() override;
 
-    // replicas: the cluster's N.
-    void setTimeline(const std::optional<Timeline>& timeline, int replicas);
+    void setTimeline(const std::optional<Timeline>& timeline, RingSize ring);
 
 private:
-    void offerRules(int replicas);
+    void offerRules();
     void decide();
-    void showOthers(int replicas);
+    void showOthers();
 
     std::optional<Timeline> m_timeline;
+    RingSize m_ring;
     QuorumRules m_rules;
     bool m_isChosen = false; // the person has pressed a button
     std::unique_ptr<QButtonGroup> m_quorums;

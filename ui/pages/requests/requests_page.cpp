@@ -347,7 +347,7 @@ void RequestsPage::showTimeline()
     m_lower->setVisible(!m_id.isEmpty());
     m_view->setVisible(m_timeline.has_value());
     m_redecide->setVisible(m_timeline.has_value());
-    m_redecide->setTimeline(m_timeline, facts.snapshot.replicas);
+    m_redecide->setTimeline(m_timeline, {facts.availability.membersTotal, facts.snapshot.replicas});
     if (!m_timeline) {
         m_title->setText(m_id.isEmpty() ? tr("Choose a request to see how it reached its quorum.")
                          : m_awaited > 0
