@@ -63,7 +63,8 @@ QString ofKey(const QString& key, const QString& words)
 
 void OutcomeView::showDone(const QString& verb, QChar letter, const ClientValue& value, const QString& key)
 {
-    const QuorumText text = quorumText(letter, value.quorum, value.tookMs);
+    // The picture and the page Requests show the time that the node has measured.
+    const QuorumText text = quorumText(letter, value.quorum, value.trace ? value.trace->ms : value.tookMs);
     const qsizetype siblings = std::max<qsizetype>(value.siblingCount, value.siblings.size());
     if (siblings > 1)
         say(QStringLiteral("warning"), ofKey(key, tr("%1 · Conflict: %2 siblings").arg(verb).arg(siblings)),
