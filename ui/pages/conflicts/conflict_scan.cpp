@@ -2,6 +2,8 @@
 #include "ui/pages/conflicts/conflict_scan.h"
 
 #include "nodecore/lab/check/scratch_keys.h"
+#include "nodecore/protocol/words/event_type.h"
+#include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
 
@@ -25,6 +27,35 @@ ConflictScan::ConflictScan(Session& session, QObject* parent)
         if (!m_hasScanned && !m_call && m_session.facts().snapshot.connected)
             scanNow();
     });
+    connect(&m_session, &Session::selectionChanged, this, &ConflictScan::takeSelectedKey);
+    // After a split or an outage, the hints bring concurrent versions together.
+    connect(&m_session.source(), &ClusterSource::eventReceived, this, [this](const QJsonObject& event) {
+        const auto soon = std::max<std::chrono::milliseconds>(shortestRest, m_lastTook * restFactor);
+        if (valueOf<EventType>(event.value(field::type).toString()) == EventType::Hints &&
+            m_rest.remainingTimeAsDuration() > soon)
+            m_rest.start(soon);
+    });
+}
+
+// While nobody watches, the next scan may be a minute away, and the inspector knows better.
+void ConflictScan::takeSelectedKey()
+{
+    const KeyProbe& probe = m_session.keyAnswers();
+    if (m_isWatched || !probe.key() || !probe.value() || !probe.isSettled() ||
+        probe.key()->bytes().startsWith(check::commonPrefix))
+        return;
+    const QByteArray key = probe.key()->bytes();
+    const auto siblings =
+        static_cast<int>(std::ranges::count(probe.value()->siblings, false, &ClientSibling::overwritten));
+    if ((siblings > 1) == m_conflicts.contains(key))
+        return;
+    for (QMap<QByteArray, int>* keys : {&m_conflicts, &m_found}) {
+        if (siblings > 1)
+            keys->insert(key, siblings);
+        else
+            keys->remove(key);
+    }
+    Q_EMIT changed();
 }
 
 void ConflictScan::setWatched(bool isWatched)

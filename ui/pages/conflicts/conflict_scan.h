@@ -41,6 +41,7 @@ private:
     void take(const ClientResult<ClientConflictsPage>& page);
     void endScan();
     void rest();
+    void takeSelectedKey();
 
     Session& m_session;
     QMap<QByteArray, int> m_conflicts;
