@@ -48,6 +48,16 @@ private Q_SLOTS:
         }
     }
 
+    void aSuccessDoesNotBearTheSignOfTheCluster()
+    {
+        split(3);
+        QVERIFY(line()->sign() && line()->sign() != Health::Good);
+        line()->say(u"Wrote acct."_s);
+        QVERIFY(!line()->sign());
+        line()->refuse(u"Nothing was written."_s);
+        QVERIFY(line()->sign() == Health::Bad);
+    }
+
     void moreShowsWhatALongMessageLeavesOut()
     {
         m_window->resize(960, 540);

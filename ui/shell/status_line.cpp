@@ -91,8 +91,6 @@ void StatusLine::setFacts(const ClusterFacts& facts, const QList<Finding>& findi
     if (m_health != before &&
         m_messageRole != u"bad") // a remark about the state before must not hide the new one
         m_message.clear();
-    if (m_health != before)
-        update();
     m_isSplit = facts.sides.size() > 1;
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
@@ -150,12 +148,20 @@ QString StatusLine::sentence() const
     return m_sentence;
 }
 
+std::optional<Health> StatusLine::sign() const
+{
+    if (m_message.isEmpty())
+        return m_health;
+    return m_messageRole == u"bad" ? std::optional(Health::Bad) : std::nullopt;
+}
+
 void StatusLine::paintEvent(QPaintEvent* event)
 {
     QWidget::paintEvent(event);
     QPainter painter(this);
-    drawHealth(painter, QRectF(16, (height() - healthSize) / 2.0, healthSize, healthSize), m_health,
-               m_theme.palette());
+    if (const std::optional<Health> health = sign())
+        drawHealth(painter, QRectF(16, (height() - healthSize) / 2.0, healthSize, healthSize), *health,
+                   m_theme.palette());
 }
 
 void StatusLine::resizeEvent(QResizeEvent* event)
@@ -179,6 +185,7 @@ void StatusLine::showWords()
         m_words->fontMetrics().horizontalAdvance(text) + gap + m_figures->sizeHint().width() < room);
     if (text != m_fitted || room != m_fittedRoom)
         fitWords(text, room);
+    update();
 }
 
 void StatusLine::fitWords(const QString& text, int room)

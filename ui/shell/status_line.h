@@ -33,6 +33,8 @@ public:
     void refuse(const QString& message);      // something could not be done
     QString sentence() const;
     Health health() const { return m_health; }
+    // Stands before the words. A message has none, unless it is a refusal.
+    std::optional<Health> sign() const;
     NodeMarks* marks() const { return m_marks; }
 
 Q_SIGNALS:
