@@ -117,12 +117,28 @@ private Q_SLOTS:
             u"Warning: The last good backup is 2 days old, for 1 d [Back up now…]|Warning: n2 is paused, just now [Resume n2]"_s);
         QCOMPARE(part<QWidget>("healthSectionButton")->accessibleName(), u"Health, 2"_s);
         const auto* status = m_window->findChild<StatusLine*>();
-        QVERIFY(status->sentence().endsWith(u"The last good backup is 2 days old."_s));
+        QCOMPARE(part<QLabel>("statusWords")->text(), u"Some requests fail."_s);
+        part<QPushButton>("statusMore")->click();
+        QVERIFY(part<QLabel>("statusWholeText")->text().contains(u"The last good backup is 2 days old."_s));
+        delete part<QLabel>("statusWholeText")->window();
         QCOMPARE(status->health(), Health::Warning);
         QVERIFY(tell({}));
         QCOMPARE(shown(), QString());
         QCOMPARE(part<QWidget>("healthSectionButton")->accessibleName(), u"Health"_s);
         QCOMPARE(status->health(), Health::Good);
+    }
+
+    void aCalmVerdictEndsWithANodeAndALateOneKeepsAMessage()
+    {
+        QVERIFY(tell({}));
+        m_source->nowSnapshot.members[1].reachable = false;
+        m_source->tell();
+        auto* status = m_window->findChild<StatusLine*>();
+        QCOMPARE(part<ElidedLabel>("verdict")->whole(), u"Checking…"_s);
+        QVERIFY(status->health() != Health::Good);
+        status->say(u"Wrote cart."_s);
+        QVERIFY(tell({deadServers()}));
+        QCOMPARE(part<QLabel>("statusWords")->text(), u"Wrote cart."_s);
     }
 
     void aButtonActsOnItsNode()
@@ -154,8 +170,6 @@ private Q_SLOTS:
                            .title = u"No server answers"_s,
                            .remedy = {.action = RemedyAction::Rebuild}};
         QVERIFY(tell({lost}));
-        QCOMPARE(m_window->findChild<StatusLine*>()->sentence(),
-                 u"No server answers. See the page Health."_s);
         buttonOf(lost)->click();
         QCOMPARE(part<QLineEdit>("jobCluster")->text(), m_servers.record.name);
         QCOMPARE(part<QWidget>("jobDialog")->focusWidget(), part<QWidget>("jobServers"));

@@ -252,11 +252,11 @@ void MainWindowTest::aNodeThatCouldNotBeAddedIsSaidAndNotGreen()
     const QString problem = QStringLiteral("Port 8104 is in use by another program, so n4 cannot start.");
     m_source->nowProcesses.append({QStringLiteral("n4"), NodeProcess::State::Died, 0,
                                    QStringLiteral("127.0.0.1:8104"), QString(), problem});
+    m_source->nowHealth.verdict = QStringLiteral("All is well");
     open();
     const auto* status = m_window->findChild<StatusLine*>();
-    QVERIFY(status->sentence().contains(QStringLiteral("Every key can be read and written")));
-    QVERIFY2(status->sentence().endsWith(QStringLiteral("n4 is not running: ") + problem),
-             qPrintable(status->sentence()));
+    QTRY_COMPARE(status->sentence(), QStringLiteral("The cluster serves, but needs attention."));
+    QVERIFY(status->findChild<QLabel*>(QStringLiteral("statusWords"))->toolTip().contains(problem));
     QCOMPARE(status->health(), Health::Warning);
     m_window->openPage(QStringLiteral("servers"));
     const QAbstractItemModel* rows =

@@ -163,8 +163,8 @@ void WindowTest::threeNodesComeUpAndEveryKeyCanBeReadAndWritten()
     QTRY_COMPARE_WITH_TIMEOUT(m_source->phase(), ClusterSource::Phase::Running, patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(
         part<QLabel>("statusWords")
-            ->text()
-            .startsWith(QStringLiteral("3 of 3 nodes up. Every key can be read and written.")),
+            ->toolTip()
+            .contains(QStringLiteral("3 of 3 nodes up. Every key can be read and written.")),
         patienceMs);
     for (const char* name : {"n1", "n2", "n3"})
         QTRY_VERIFY_WITH_TIMEOUT(nodeWords(name).contains(QStringLiteral("Up")), patienceMs);
@@ -226,7 +226,7 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     const auto* ring = m_window->findChild<RingWidget*>(QStringLiteral("livePicture"));
     QTRY_VERIFY_WITH_TIMEOUT(ring->picture().members.value(2).down, patienceMs);
     QTRY_VERIFY(ring->accessibleDescription().contains(QStringLiteral("n3 is down")));
-    QTRY_VERIFY(part<QLabel>("statusWords")->text().startsWith(QStringLiteral("2 of 3 nodes up.")));
+    QTRY_VERIFY(part<QLabel>("statusWords")->toolTip().contains(QStringLiteral("2 of 3 nodes up.")));
     QVERIFY(!read(QStringLiteral("cart:4711")).isEmpty());
     press("writeTab");
     type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
@@ -296,7 +296,7 @@ void WindowTest::theKilledNodeStartsAgain()
     for (const char* node : {"n2", "n3"}) // n2 has just been restarted, too
         QTRY_VERIFY_WITH_TIMEOUT(nodeWords(node).contains(QStringLiteral("Up")), patienceMs);
     QTRY_VERIFY_WITH_TIMEOUT(
-        part<QLabel>("statusWords")->text().startsWith(QStringLiteral("3 of 3 nodes up.")), patienceMs);
+        part<QLabel>("statusWords")->toolTip().contains(QStringLiteral("3 of 3 nodes up.")), patienceMs);
 }
 
 void WindowTest::aPausedNodeIsOwedHintsUntilItGoesOn()

@@ -22,6 +22,7 @@ constexpr int statusHeight = 32;
 constexpr int usualStatusLines = 2;
 constexpr int mostStatusLines = 4; // for a first sentence that needs them
 constexpr qsizetype mostStatusLetters = 4000;
+constexpr qsizetype mostFindingsInMore = 5;
 constexpr int healthSize = 9;
 constexpr int messageMs = 8000;
 
@@ -68,9 +69,9 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     });
 }
 
-void StatusLine::setFacts(const ClusterFacts& facts, const QList<Finding>& findings)
+void StatusLine::setFacts(const ClusterFacts& facts, const ClusterHealth& health)
 {
-    const Health before = std::exchange(m_health, healthOf(facts.availability));
+    m_health = healthOf(facts.availability);
     m_sentence = facts.availability.sentence;
     qint64 hints = 0;
     for (const NodeRow& row : facts.nodes)
@@ -79,36 +80,31 @@ void StatusLine::setFacts(const ClusterFacts& facts, const QList<Finding>& findi
         m_sentence += hints == 1 ? tr(" 1 hint waits.") : tr(" %1 hints wait.").arg(grouped(hints));
     if (m_health == Health::Good && facts.availability.membersUp < facts.availability.membersTotal)
         m_health = Health::Warning;
-    // A node that was started here but never joined is not in the snapshot.
-    const auto failed = std::find_if(facts.nodes.begin(), facts.nodes.end(), [](const NodeRow& row) {
-        return row.state == NodeState::Down && !row.inRing && !row.problem.isEmpty();
-    });
-    if (failed != facts.nodes.end()) {
-        m_sentence += tr(" %1 is not running: %2").arg(failed->name, problemWords(*failed));
-        m_health = m_health == Health::Good ? Health::Warning : m_health;
-    }
-    addGravest(findings);
-    if (m_health != before &&
-        m_messageRole != u"bad") // a remark about the state before must not hide the new one
+    // A remark about the state before must not hide the new one.
+    if (std::exchange(m_availability, m_health) != m_health && m_messageRole != u"bad")
         m_message.clear();
-    m_isSplit = facts.sides.size() > 1;
+    takeVerdict(health);
     m_nodes = facts.nodes;
     m_figures->setText(figureWords(facts.snapshot));
     showWords();
 }
 
-// If the sentence tells of trouble already, that is the cause of most findings.
-void StatusLine::addGravest(const QList<Finding>& findings)
+void StatusLine::takeVerdict(const ClusterHealth& health)
 {
-    const auto gravest = std::ranges::max_element(findings, {}, &Finding::severity);
-    if (gravest == findings.end() || gravest->severity == FindingSeverity::Notice)
+    m_reasons.clear();
+    if (health.verdict.isEmpty())
         return;
-    if (gravest->code == FindingCode::ClusterLost) // the error of each address adds nothing to this
-        m_sentence = tr("%1. See the page Health.").arg(visibleText(gravest->title));
-    else if (m_health == Health::Good)
-        m_sentence += tr(" %1.").arg(visibleText(gravest->title));
-    if (m_health != Health::Bad)
-        m_health = signOf(gravest->severity);
+    for (const Finding& finding : health.findings.mid(0, mostFindingsInMore))
+        m_reasons +=
+            tr("\n%1. %2").arg(visibleText(finding.title), visibleText(finding.effect.section(u'\n', 0, 0)));
+    if (health.findings.size() > mostFindingsInMore)
+        m_reasons += tr("\nThe page Health has all %1 findings.").arg(health.findings.size());
+    // "Every key can be read" speaks only of stored keys, and would contradict a critical finding.
+    if (health.severity() != FindingSeverity::Critical)
+        m_reasons += u'\n' + m_sentence;
+    m_sentence = tr("%1.").arg(visibleText(health.verdict));
+    const FindingSeverity severity = health.severity().value_or(FindingSeverity::Notice);
+    m_health = severity == FindingSeverity::Notice ? Health::Good : signOf(severity);
 }
 
 void StatusLine::say(const QString& message)
@@ -181,30 +177,33 @@ void StatusLine::showWords()
         m_undo->hide();
     const int taken = m_marks->width() + gap + (m_undo->isHidden() ? 0 : m_undo->sizeHint().width() + gap);
     const int room = rect().marginsRemoved(layout()->contentsMargins()).width() - taken;
+    const QString whole = m_message.isEmpty() ? text + m_reasons : text;
+    const int more = whole == text ? 0 : m_more->sizeHint().width() + gap;
     m_figures->setVisible(
-        m_words->fontMetrics().horizontalAdvance(text) + gap + m_figures->sizeHint().width() < room);
-    if (text != m_fitted || room != m_fittedRoom)
-        fitWords(text, room);
+        m_words->fontMetrics().horizontalAdvance(text) + gap + m_figures->sizeHint().width() + more < room);
+    if (whole != m_fitted || room != m_fittedRoom) {
+        m_fitted = whole;
+        m_fittedRoom = room;
+        fitWords(text);
+    }
     update();
 }
 
-void StatusLine::fitWords(const QString& text, int room)
+void StatusLine::fitWords(const QString& text)
 {
-    m_fitted = text;
-    m_fittedRoom = room;
+    const int room = m_fittedRoom;
     const QFontMetrics metrics = m_words->fontMetrics();
     const int besideMore = room - m_more->sizeHint().width() - layout()->spacing();
-    // The picture says what each side of a split can do, so that is not worth a second line.
-    const int wantedLines = m_isSplit && m_message.isEmpty() ? 1 : usualStatusLines;
+    const int wantedLines = m_message.isEmpty() ? 1 : usualStatusLines;
     QString shown = sentencesThatFit(text, metrics, room, wantedLines);
-    if (shown != text)
+    if (shown != m_fitted)
         shown.clear();
     for (int lines = wantedLines; shown.isEmpty() && lines <= mostStatusLines; ++lines)
         shown = sentencesThatFit(text, metrics, besideMore, lines);
-    const bool isWhole = shown == text;
+    const bool isWhole = shown == m_fitted;
     m_words->setText(isWhole || !shown.isEmpty() ? shown : tr("There is a long message."));
     m_words->setAccessibleName(text);
-    m_words->setToolTip(isWhole ? QString() : plainToolTip(text));
+    m_words->setToolTip(isWhole ? QString() : plainToolTip(m_fitted));
     m_more->setVisible(!isWhole);
     setFixedHeight(std::max(statusHeight, m_words->heightForWidth(isWhole ? room : besideMore)));
 }

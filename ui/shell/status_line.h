@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The line at the bottom: whether every key can be read and written, the rate and latency of requests if
-// there is room, and the nodes as marks. say() temporarily replaces the sentence by a message.
-// Sentences that find no room are left out whole, and the button More shows them.
+// The line at the bottom: the cluster's verdict, the rate and latency of requests if there is room, and the
+// nodes as marks. say() temporarily replaces the verdict by a message. The button More shows the reasons for
+// the verdict, or the sentences of a message that find no room.
 #pragma once
 
 #include "nodecore/protocol/health/finding.h"
@@ -24,8 +24,8 @@ public:
     // theme: must outlive the line.
     explicit StatusLine(const Theme& theme, QWidget* parent = nullptr);
 
-    // The facts tell at once what can be read and written; the findings add what else is wrong.
-    void setFacts(const ClusterFacts& facts, const QList<Finding>& findings = {});
+    // Until there is a verdict, the line says what the facts tell.
+    void setFacts(const ClusterFacts& facts, const ClusterHealth& health);
     // Both for a few seconds, in place of the sentence.
     void say(const QString& message);
     void sayWithUndo(const QString& message); // beside a button that emits undoAsked()
@@ -45,20 +45,21 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
-    void addGravest(const QList<Finding>& findings);
+    void takeVerdict(const ClusterHealth& health);
     void showMessage(const QString& message, const QString& role);
     void showWords();
-    void fitWords(const QString& text, int room);
+    void fitWords(const QString& text);
     void showWholeText();
 
     const Theme& m_theme;
     QString m_sentence;
+    QString m_reasons;     // for the verdict; each begins with a line break
     QString m_message;     // shown instead of the sentence for now
     QString m_messageRole; // see makeLabel()
     Health m_health = Health::Unknown;
-    bool m_isSplit = false;
+    Health m_availability = Health::Unknown; // by the facts, which change before the verdict does
     QTimer m_messageTime;
-    QString m_fitted; // the text of the last fitWords()
+    QString m_fitted; // all that More shows
     int m_fittedRoom = 0;
     QLabel* m_words;
     QPushButton* m_more;

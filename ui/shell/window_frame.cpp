@@ -127,7 +127,7 @@ void WindowFrame::showFacts()
     const ClusterMark mark = m_session.mark();
     m_top->setFacts(facts, mark, m_source.place());
     window()->setWindowTitle(mark.name.isEmpty() ? tr("Ringmaster") : tr("%1 – Ringmaster").arg(mark.name));
-    m_status->setFacts(facts, m_session.health().health().findings);
+    m_status->setFacts(facts, m_session.health().health());
     showPhase();
 }
 

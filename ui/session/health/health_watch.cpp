@@ -6,6 +6,7 @@
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/session.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace ringmaster {
@@ -22,6 +23,37 @@ bool canBeChecked(ClusterSource& source)
     const bool awaitsUser =
         source.access() != nullptr && source.access()->state() == ClusterAccess::State::Asking;
     return !awaitsUser && (phase == ClusterSource::Phase::Running || phase == ClusterSource::Phase::Failed);
+}
+
+bool isCalm(const ClusterHealth& health)
+{
+    return health.severity().value_or(FindingSeverity::Notice) == FindingSeverity::Notice;
+}
+
+// A check takes a while, especially with a paused node. Until it ends, the cluster must not be called well.
+bool isOvertaken(const ClusterHealth& health, const ClusterFacts& facts)
+{
+    const Availability& now = facts.availability;
+    return isCalm(health) && (now.membersUp < now.membersTotal || !now.isWhole() || facts.sides.size() > 1);
+}
+
+// A node that was started here but has never joined is unknown to the members.
+void addFailedNewcomers(ClusterHealth& health, const ClusterFacts& facts, const QList<Finding>& earlier)
+{
+    for (const NodeRow& row : facts.nodes) {
+        const auto namesIt = [&row](const Finding& finding) { return finding.subjects.contains(row.name); };
+        if (row.state != NodeState::Down || row.inRing || row.problem.isEmpty() || health.verdict.isEmpty() ||
+            std::ranges::any_of(health.findings, namesIt))
+            continue;
+        if (isCalm(health))
+            health.verdict = HealthWatch::tr("The cluster serves, but needs attention");
+        const auto known = std::ranges::find_if(earlier, namesIt);
+        health.findings.append({.code = FindingCode::NodeDown,
+                                .subjects = {row.name},
+                                .since = known != earlier.end() ? known->since : health.time,
+                                .title = HealthWatch::tr("%1 is not running").arg(row.name),
+                                .effect = row.problem});
+    }
 }
 
 } // namespace
@@ -47,13 +79,18 @@ void HealthWatch::checkSoon()
 void HealthWatch::followFacts()
 {
     const ClusterFacts& facts = m_session.facts();
-    QString states = facts.availability.headline + QString::number(int(canBeChecked(m_session.source())));
+    QString states = facts.availability.headline + QString::number(facts.sides.size()) +
+                     QString::number(int(canBeChecked(m_session.source())));
     for (const NodeRow& row : facts.nodes)
         states += QString::number(static_cast<int>(row.state));
     if (states == m_nodeStates)
         return;
     m_nodeStates = states;
     checkSoon();
+    if (isOvertaken(m_health, facts) && !std::exchange(m_health.verdict, {}).isEmpty()) {
+        m_health.inOrder.clear();
+        Q_EMIT changed();
+    }
 }
 
 void HealthWatch::check()
@@ -74,7 +111,9 @@ void HealthWatch::take(ClusterHealth health)
 {
     m_isChecking = false;
     m_next.start(m_isOutdated ? afterChange : betweenChecks);
-    m_isOutdated = false;
+    if (std::exchange(m_isOutdated, false) && isOvertaken(health, m_session.facts()))
+        return;
+    addFailedNewcomers(health, m_session.facts(), m_health.findings);
     const bool isSame = health.verdict == m_health.verdict && health.findings == m_health.findings &&
                         health.inOrder == m_health.inOrder;
     m_health = std::move(health);
