@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Faults page on a cluster of real ringnode processes, by mouse and keyboard.
+#include "nodecore/lab/scenario/stories.h"
 #include "tests/cluster/ringnode_process.h"
 #include "tests/support/paths/paths.h"
 #include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
 #include "ui/pages/faults/faults_page.h"
+#include "ui/pages/faults/scenario_box.h"
 #include "ui/session/local_source.h"
 #include "ui/session/remote_source.h"
 #include "ui/shell/main_window.h"
@@ -36,7 +38,7 @@ private Q_SLOTS:
     void nodesAreBrokenAndAllIsHealed();
     void aClockIsTurnedAndRecorded();
     void aFaultOfAnotherProgramGetsABadge();
-    void aSwizzleCutsNodesOffUntilAllIsHealed();
+    void aScenarioCutsNodesOffUntilAllIsHealed();
     void anotherWindowFindsTheFaults();
     void aProductionClusterIsBrokenOnlyAfterAQuestion();
     void aClusterWithoutInjectionSaysHowToHaveIt();
@@ -200,14 +202,15 @@ void FaultsOnNodesTest::aFaultOfAnotherProgramGetsABadge()
     QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
 }
 
-void FaultsOnNodesTest::aSwizzleCutsNodesOffUntilAllIsHealed()
+void FaultsOnNodesTest::aScenarioCutsNodesOffUntilAllIsHealed()
 {
-    press("swizzle");
+    QVERIFY(!part<QPushButton>("stopScenario")->isVisible());
+    m_window->findChild<ScenarioBox*>()->play(scenario::storyNamed(u"swizzle"_s)->script);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().faults().board().toHealCuts().isEmpty() && broken() == 1,
                              patienceMs);
-    press("swizzle");
+    press("stopScenario");
     QTRY_COMPARE_WITH_TIMEOUT(broken(), 0, patienceMs);
-    QTRY_COMPARE_WITH_TIMEOUT(part<QPushButton>("swizzle")->text(), u"Swizzle"_s, patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(!part<QPushButton>("stopScenario")->isVisible(), patienceMs);
 }
 
 // Also if its Faults have never been shown.

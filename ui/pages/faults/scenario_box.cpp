@@ -3,7 +3,6 @@
 
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/lab/scenario/parser.h"
-#include "nodecore/lab/scenario/stories.h"
 #include "ui/flows/scenarios/run_words.h"
 #include "ui/flows/scenarios/script_dialog.h"
 #include "ui/session/access/permissions.h"
@@ -26,17 +25,14 @@ ScenarioBox::ScenarioBox(const PageContext& context, const FaultWatch& watch, As
     , m_record(makeButton({}, QStringLiteral("recordScenario"), &ScenarioBox::recordOrSave))
     , m_discard(makeButton(tr("Discard"), QStringLiteral("discardScenario"), &ScenarioBox::discard))
     , m_play(makeButton(tr("Play a file…"), QStringLiteral("playScenario"), &ScenarioBox::playFile))
-    , m_swizzle(makeButton({}, QStringLiteral("swizzle"), &ScenarioBox::swizzleOrStop))
+    , m_stop(makeButton(tr("Stop and heal"), QStringLiteral("stopScenario"), &ScenarioBox::stop))
     , m_status(makeLabel({}, QStringLiteral("secondary"), this))
 {
     m_status->setObjectName(QStringLiteral("scenarioStatus"));
     m_status->setWordWrap(true);
     m_record->setToolTip(plainToolTip(tr("Records what is broken and healed, as a .ring file.")));
-    m_swizzle->setToolTip(
-        plainToolTip(tr("Cuts nodes off in random order and lets them back in another, while it "
-                        "writes keys of its own. Then checks that no write is lost.")));
     auto* files = new QHBoxLayout;
-    for (QPushButton* button : {m_record, m_discard, m_play, m_swizzle})
+    for (QPushButton* button : {m_record, m_discard, m_play, m_stop})
         files->addWidget(button);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
@@ -117,19 +113,13 @@ void ScenarioBox::playFile()
     });
 }
 
-void ScenarioBox::swizzleOrStop()
-{
-    if (isPlaying())
-        return stop();
-    play(scenario::storyNamed(QStringLiteral("swizzle"))->script);
-}
-
 void ScenarioBox::play(const scenario::Script& script)
 {
     m_askFirst(tr("Play “%1” on this cluster?").arg(script.title), [this, script] {
-        m_swizzle->setFocus(); // it stops the scenario
         m_runner.start(script, m_cluster);
         m_runner.play();
+        showNow();
+        m_stop->setFocus();
     });
 }
 
@@ -140,8 +130,7 @@ void ScenarioBox::showNow()
     m_play->setVisible(!m_recorder);
     ClusterSource& source = m_context.session.source();
     setAllowed(m_play, whyNotWrite(source, storyKeyPrefix), !isPlaying());
-    setAllowed(m_swizzle, isPlaying() ? QString() : whyNot(source, UserRole::Admin));
-    m_swizzle->setText(isPlaying() ? tr("Stop and heal") : tr("Swizzle"));
+    m_stop->setVisible(isPlaying());
     RunWords words = runWords(m_runner.run());
     if (!words.text.isEmpty())
         words.text = tr("%1: %2").arg(m_runner.run().script.title, words.text);

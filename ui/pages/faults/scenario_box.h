@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The scenarios of the Faults page: records what is done by hand into a .ring file, plays such a file, and
-// plays the built-in swizzle.
+// The scenarios of the Faults page: records what is done by hand into a .ring file, and plays such a file.
 #pragma once
 
 #include "nodecore/lab/scenario/runner.h"
@@ -25,6 +24,7 @@ public:
     // watch: must outlive the box.
     ScenarioBox(const PageContext& context, const FaultWatch& watch, AskFirst askFirst, QWidget* parent);
 
+    void play(const scenario::Script& script); // asks first
     // True until a scenario has cleaned up.
     bool isPlaying() const { return m_runner.run().isActive(); }
     // What the latest scenario could not clean up, for people; empty if nothing.
@@ -41,8 +41,6 @@ private:
     void save(const QString& path);
     void discard();
     void playFile();
-    void swizzleOrStop();
-    void play(const scenario::Script& script);
     void showNow();
 
     const PageContext m_context;
@@ -56,7 +54,7 @@ private:
     QPushButton* m_record;
     QPushButton* m_discard;
     QPushButton* m_play;
-    QPushButton* m_swizzle;
+    QPushButton* m_stop;
     QLabel* m_status;
 };
 
