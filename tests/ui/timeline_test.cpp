@@ -71,6 +71,26 @@ private Q_SLOTS:
                                        u"A GET of 99 failed. So did at least 99 requests before it."_s}));
     }
 
+    void hintsAndFailuresAreOneLineEachUntilSomethingElseHappens()
+    {
+        const auto returnHints = [this](const QString& node, qint64 atMs) {
+            m_log->takeMessage(
+                {{u"type"_s, u"hints"_s}, {u"node"_s, node}, {u"owner"_s, u"n3"_s}, {u"returned"_s, 5}},
+                atMs);
+        };
+        for (qint64 atMs = 10'000; atMs <= 60'000; atMs += 10'000) {
+            returnHints(u"n1"_s, atMs);
+            failRequest(u"cart"_s, atMs);
+            returnHints(u"n2"_s, atMs);
+        }
+        m_snapshot.members[1].reachable = false;
+        look(60'001);
+        returnHints(u"n1"_s, 60'002);
+        QCOMPARE(lines(), (QStringList{u"n3 got 60 hints back."_s,
+                                       u"A GET of cart failed. So did at least 5 requests before it."_s,
+                                       u"n2 went down."_s, u"n3 got 5 hints back."_s}));
+    }
+
     void logLinesStandBetweenTheEventsOnDemand()
     {
         failRequest(u"cart"_s, 20);

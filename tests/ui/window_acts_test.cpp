@@ -220,7 +220,9 @@ void WindowActsTest::aFailedRequestLeadsToItsKey()
     m_window->openPage(QStringLiteral("events"));
     auto* list = part<QListView>("logList");
     list->setCurrentIndex(list->model()->index(list->model()->rowCount() - 1, 0));
+    QVERIFY(!part<QWidget>("writeKey")->isVisible());
     part<QAction>("showEventKey")->trigger();
+    QVERIFY(part<QWidget>("livePicture")->isVisible());
     QCOMPARE(m_source->fakePort.readKeys, QList<QByteArray>{"cart"});
 }
 

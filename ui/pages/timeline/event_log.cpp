@@ -12,7 +12,7 @@ namespace ringmaster {
 
 namespace {
 
-// For so long after a line has begun, the events that belong to it rewrite the line.
+// For so long after the last one, the events that belong to it rewrite the line.
 constexpr qint64 lineIsOpenMs = 20'000;
 
 QString eventText(const char* text)
@@ -40,22 +40,28 @@ QString ringStepWords(const NodeRow* before, const NodeRow& now)
 
 } // namespace
 
-void EventLog::add(qint64 nowMs, const QString& words, const QString& node, LogEvent event)
+LogRecord EventLog::add(qint64 nowMs, const QString& words, const QString& node, LogEvent event)
 {
-    const bool followsFailure = !event.key.isEmpty() && m_latest.event && !m_latest.event->key.isEmpty();
-    const bool isRepeat = (followsFailure || words == m_latest.text) && nowMs - m_latest.atMs < lineIsOpenMs;
-    event.number = isRepeat ? m_lastNumber : ++m_lastNumber;
-    if (!isRepeat) {
-        m_latest = {.atMs = nowMs, .node = node, .text = words, .event = event};
-        m_repeats = 0;
-        return m_timeline.add({m_latest});
-    }
-    ++m_repeats;
-    const QString text =
-        followsFailure ? eventText("%1 So did at least %2 before it.")
-                             .arg(words, counted(m_repeats, eventText("request"), eventText("requests")))
-                       : eventText("%1 (%2 times)").arg(words, grouped(m_repeats + 1));
-    m_timeline.replaceEvent({.atMs = m_latest.atMs, .node = node, .text = text, .event = event});
+    if (!m_tallies.contains(words))
+        m_tallies.clear();
+    return tally(words, 1, {.atMs = nowMs, .node = node, .text = {}, .event = event}, [&](qint64 times) {
+        return times == 1 ? words : eventText("%1 (%2 times)").arg(words, grouped(times));
+    });
+}
+
+LogRecord EventLog::tally(const QString& subject, qint64 count, LogRecord line,
+                          const std::function<QString(qint64)>& words)
+{
+    Tally& sofar = m_tallies[subject];
+    const bool isRepeat = sofar.number > 0 && line.atMs - sofar.lastMs < lineIsOpenMs;
+    if (!isRepeat)
+        sofar = {.beganMs = line.atMs, .number = ++m_lastNumber};
+    sofar.lastMs = std::exchange(line.atMs, sofar.beganMs);
+    sofar.sum += count;
+    line.text = words(sofar.sum);
+    line.event->number = sofar.number;
+    isRepeat ? m_timeline.replaceEvent(line) : m_timeline.add({line});
+    return line;
 }
 
 void EventLog::takeFacts(const ClusterFacts& facts, qint64 nowMs)
@@ -133,8 +139,7 @@ void EventLog::compareNetwork(const ClusterFacts& facts, qint64 nowMs)
         m_split->event->health = health;
         m_timeline.replaceEvent(*m_split);
     } else if (isWorse) {
-        add(nowMs, facts.availability.sentence, {}, {.health = health});
-        m_split = m_latest;
+        m_split = add(nowMs, facts.availability.sentence, {}, {.health = health});
     }
 }
 
@@ -174,19 +179,28 @@ void EventLog::takeMessage(const QJsonObject& message, qint64 nowMs)
     const auto text = [&](QLatin1StringView name) { return message.value(name).toString(); };
     const QString type = text(field::type);
     if (type == u"hints") {
-        const QString hints =
-            counted(message.value(u"returned").toInteger(), eventText("hint"), eventText("hints"));
-        add(nowMs, eventText("%1 returned %2 to %3.").arg(text(field::node), hints, text(field::owner)),
-            text(field::owner), {.health = Health::Good});
+        const QString owner = text(field::owner);
+        tally(u' ' + owner, message.value(u"returned").toInteger(),
+              {.atMs = nowMs, .node = owner, .text = {}, .event = LogEvent{.health = Health::Good}},
+              [&](qint64 hints) {
+                  return eventText("%1 got %2 back.")
+                      .arg(owner, counted(hints, eventText("hint"), eventText("hints")));
+              });
     } else if (type == u"removal") {
         const QString member = message.value(u"member").toString();
         add(nowMs,
             eventText("%1 has begun to remove %2, which was down too long.").arg(text(field::node), member),
             member, {.health = Health::Warning});
     } else if (type == u"request" && !message.value(u"ok").toBool(true)) {
-        add(nowMs,
-            eventText("A %1 of %2 failed.").arg(text(field::op).toUpper(), visibleText(text(field::key))), {},
-            {.health = Health::Bad, .trace = text(field::trace), .key = text(field::key)});
+        const QString words =
+            eventText("A %1 of %2 failed.").arg(text(field::op).toUpper(), visibleText(text(field::key)));
+        const LogEvent event{.health = Health::Bad, .trace = text(field::trace), .key = text(field::key)};
+        tally(type, 1, {.atMs = nowMs, .node = {}, .text = {}, .event = event}, [&](qint64 failed) {
+            return failed == 1
+                       ? words
+                       : eventText("%1 So did at least %2 before it.")
+                             .arg(words, counted(failed - 1, eventText("request"), eventText("requests")));
+        });
     }
 }
 

@@ -41,6 +41,7 @@ PageSpec timelinePage()
         .id = u"events"_s,
         .name = TimelinePage::tr("Timeline"),
         .shortcut = QKeySequence(TimelinePage::tr("Ctrl+5")),
+        .width = PageWidth::Whole,
         .make = [](const PageContext& context, QWidget* parent) { return new TimelinePage(context, parent); },
         .parts = {{u"logs"_s, TimelinePage::tr("Timeline with all logs"),
                    QKeySequence(TimelinePage::tr("Ctrl+9"))}},
@@ -164,7 +165,7 @@ void TimelinePage::addCommands()
     m_list->addAction(tr("Copy the selected lines"), QKeySequence::Copy, this, &TimelinePage::copyLines);
     const auto showKey = [this] {
         if (const Result<Key> key = Key::fromBytes(currentRecord().event.value_or(LogEvent()).key.toUtf8()))
-            m_context.session.select(*key);
+            showOnLive(*key);
         else
             m_context.say(tr("Choose an event that names a key."));
     };
@@ -275,7 +276,13 @@ void TimelinePage::goToSubject()
     if (record.event && !record.event->trace.isEmpty())
         m_context.openPage(u"requests"_s, record.event->trace);
     else if (!record.node.isEmpty())
-        m_context.session.select(SelectedNode{record.node});
+        showOnLive(SelectedNode{record.node});
+}
+
+void TimelinePage::showOnLive(const Selection& selection)
+{
+    m_context.openPage(u"live"_s, {});
+    m_context.session.select(selection);
 }
 
 void TimelinePage::showLine()

@@ -54,6 +54,7 @@ private:
     void showLine();
     void copyLines();
     void goToSubject();
+    void showOnLive(const Selection& selection);
 
     const PageContext m_context;
     LogFeed* m_feed;
