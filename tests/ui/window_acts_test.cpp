@@ -157,6 +157,7 @@ void WindowActsTest::aNodeOffersTheChangesThatFitItsState()
     m_window->session().select(SelectedNode{QStringLiteral("n2")});
     QVERIFY(part<QWidget>("leaveRingButton")->isVisible());
     QVERIFY(!part<QWidget>("replaceNodeButton")->isVisible());
+    QVERIFY(!part<QWidget>("retireNodeButton")->isVisible());
     m_source->nowProcesses[1].state = NodeProcess::State::Died;
     m_source->tell();
     QVERIFY(!part<QWidget>("leaveRingButton")->isVisible());

@@ -153,8 +153,9 @@ void NodeActs::addJobActs()
     const ServerFacts* servers = m_session.source().serverFacts();
     const auto isManaged = [servers](const NodeRow& row) {
         const NodeRecord* node = servers != nullptr ? servers->record.node(row.name) : nullptr;
+        // A local node on the ring leaves it by a plan.
         return node != nullptr ? node->phase != NodeRecord::Phase::Retired
-                               : servers == nullptr && row.hasProcess && !row.isFormer;
+                               : servers == nullptr && row.hasProcess && !row.isFormer && !row.inRing;
     };
     if (servers != nullptr)
         addJob(

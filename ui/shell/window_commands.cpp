@@ -153,7 +153,10 @@ void WindowCommands::fillClusterMenu(QMenu& menu)
     if (m_session.source().isOnServers())
         act(menu, tr("&Add a server…"), tr("Ctrl+N"), [this] { m_area.openJob({.kind = JobKind::Add}); });
     else
-        act(menu, tr("&Add a node…"), tr("Ctrl+N"), [this] { m_area.openPage(u"plan"_s, u"join"_s); });
+        act(menu, tr("&Add a node"), tr("Ctrl+N"), [this] {
+            const bool isPlanning = m_area.deck().current().spec.id == u"plan";
+            isPlanning ? m_area.openPage(u"plan"_s, u"join"_s) : m_area.openPage(u"live"_s, u":add"_s);
+        });
     menu.addActions(m_acts.clusterActions());
     if (qobject_cast<LocalSource*>(&m_session.source()) != nullptr) {
         QAction* reset = act(menu, tr("R&eset the cluster…"), {}, [this] { Q_EMIT resetAsked(); });

@@ -144,10 +144,9 @@ void LivePage::buildTools()
 
 void LivePage::buildAddNode()
 {
-    m_addNow = addAction(tr("Add a node now"), this,
+    m_addNow = addAction(tr("Add a node"), this,
                          [this] { m_context.openPage(livePage().id, QStringLiteral(":add")); });
     m_addNow->setObjectName(QStringLiteral("addNodeNow"));
-    m_addNow->setProperty("clusterMenu", true);
     m_add = new QPushButton(m_tools);
     m_add->setObjectName(QStringLiteral("addNode"));
     m_tools->layout()->addWidget(m_add);
@@ -262,9 +261,8 @@ void LivePage::showActs()
     m_add->setText(m_session.source().isOnServers() ? tr("Add server…")
                    : isOneClick                     ? tr("Add node")
                                                     : tr("Add node…"));
-    m_add->setToolTip(isOneClick
-                          ? tr("Starts another node, which joins the ring. Ctrl+N shows the plan first.")
-                          : tr("Plans another node for the cluster (Ctrl+N)"));
+    m_add->setToolTip(isOneClick ? tr("Starts another node, which joins the ring (Ctrl+N)")
+                                 : tr("Plans another node for the cluster (Ctrl+N)"));
     m_addNow->setVisible(isOneClick);
     m_addNow->setEnabled(isOneClick && !m_addition.isRunning());
     m_time->setOffer(m_acts.offer());
