@@ -76,6 +76,26 @@ private Q_SLOTS:
         }
     }
 
+    void theShortcutsAreGroupedBySubject()
+    {
+        m_window->resize(1366, 768);
+        enter(u"keyboard shortcuts"_s);
+        auto* sheet = m_window->findChild<QWidget*>(u"shortcutSheet"_s);
+        QVERIFY(sheet != nullptr);
+        QMap<QString, QString> subjects; // by keys
+        QString subject;
+        for (const QLabel* label : sheet->findChildren<QLabel*>()) {
+            if (label->property("role") == u"strong"_s)
+                subject = label->text();
+            subjects.insert(label->text(), subject);
+        }
+        QCOMPARE(subjects.value(u"Ctrl+1"_s), u"Pages"_s);
+        QCOMPARE(subjects.value(u"Ctrl+N"_s), u"Keys and cluster"_s);
+        QCOMPARE(subjects.value(u"Ctrl+L"_s), u"The selected node"_s);
+        QCOMPARE(subjects.value(u"Ctrl+Q"_s), u"Window"_s);
+        keepScreenshot(*sheet, u"shortcuts"_s);
+    }
+
     void wholeWordsOfACommandRunIt()
     {
         for (const MemberSnapshot& member : std::as_const(m_source.nowSnapshot.members))

@@ -158,12 +158,12 @@ void ReplayWindow::showRun(const SharedRun& run)
 
 void ReplayWindow::showKeys()
 {
-    QMap<QString, QString> keys;
+    ShortcutGroup group{tr("Replay")};
     for (const QAction* action : findChildren<QAction*>()) {
         if (!action->shortcut().isEmpty())
-            keys.insert(action->text(), action->shortcut().toString(QKeySequence::NativeText));
+            group.keys.emplaceBack(action->text(), action->shortcut().toString(QKeySequence::NativeText));
     }
-    showShortcuts(keys, this);
+    showShortcuts({group}, this);
 }
 
 } // namespace ringmaster

@@ -12,6 +12,9 @@
 #include <QPushButton>
 #include <QScrollArea>
 
+#include <algorithm>
+#include <array>
+
 namespace ringmaster {
 namespace {
 
@@ -35,18 +38,31 @@ void openSheet(const char* name, const QString& title, QWidget* content, QWidget
 
 } // namespace
 
-void showShortcuts(const QMap<QString, QString>& keys, QWidget* parent)
+void showShortcuts(const QList<ShortcutGroup>& groups, QWidget* parent)
 {
     auto* content = new QWidget;
-    auto* grid = new QGridLayout(content);
-    grid->setContentsMargins(0, 0, 0, 0);
-    grid->setHorizontalSpacing(20);
-    const int rows = static_cast<int>(keys.size() + 1) / 2;
-    int at = 0;
-    for (auto each = keys.cbegin(); each != keys.cend(); ++each, ++at) {
-        const int column = at / rows * 2;
-        grid->addWidget(makeLabel(each.value(), QStringLiteral("mono"), content), at % rows, column);
-        grid->addWidget(makeLabel(each.key(), QStringLiteral("body"), content), at % rows, column + 1);
+    auto* columns = new QHBoxLayout(content);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(32);
+    const std::array grids{new QGridLayout, new QGridLayout};
+    for (const ShortcutGroup& group : groups) {
+        if (group.keys.isEmpty())
+            continue;
+        QGridLayout* grid = std::ranges::min(grids, {}, &QGridLayout::rowCount);
+        QLabel* subject = makeLabel(group.subject, QStringLiteral("strong"), content);
+        subject->setContentsMargins(0, grid->isEmpty() ? 0 : 12, 0, 0);
+        grid->addWidget(subject, grid->rowCount(), 0, 1, 2);
+        for (const auto& [what, keys] : group.keys) {
+            const int row = grid->rowCount();
+            grid->addWidget(makeLabel(keys, QStringLiteral("mono"), content), row, 0);
+            grid->addWidget(makeLabel(what, QStringLiteral("body"), content), row, 1);
+        }
+    }
+    for (QGridLayout* grid : grids) {
+        grid->setHorizontalSpacing(20);
+        grid->setVerticalSpacing(4);
+        grid->setRowStretch(grid->rowCount(), 1);
+        columns->addLayout(grid);
     }
     openSheet("shortcutSheet", QDialog::tr("Keyboard shortcuts"), content, parent);
 }

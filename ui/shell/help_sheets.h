@@ -2,15 +2,19 @@
 // The sheets of the menu Help. Each opens itself, blocks nothing, and deletes itself.
 #pragma once
 
-#include <QMap>
+#include <QList>
 #include <QString>
 
 class QWidget;
 
 namespace ringmaster {
 
-// keys: by what they do.
-void showShortcuts(const QMap<QString, QString>& keys, QWidget* parent);
+struct ShortcutGroup {
+    QString subject;
+    QList<std::pair<QString, QString>> keys = {}; // what they do, and the keys
+};
+
+void showShortcuts(const QList<ShortcutGroup>& groups, QWidget* parent);
 void showAbout(QWidget* parent);
 
 } // namespace ringmaster

@@ -198,18 +198,27 @@ QAction* WindowCommands::act(QMenu& menu, const QString& text, const QString& ke
 
 void WindowCommands::showKeys()
 {
-    QMap<QString, QString> keys{{withoutMnemonic(*m_find), keysOf(*m_find)}};
-    for (const QAction* action : windowActions() + m_area.deck().current().page->actions()) {
-        if (!action->shortcut().isEmpty())
-            keys.insert(withoutMnemonic(*action), keysOf(*action));
+    const auto group = [](const QString& subject, const QList<QAction*>& actions) {
+        ShortcutGroup found{subject};
+        for (const QAction* action : actions) {
+            if (!action->shortcut().isEmpty())
+                found.keys.emplaceBack(withoutMnemonic(*action), keysOf(*action));
+        }
+        return found;
+    };
+    ShortcutGroup pages{tr("Pages")};
+    for (const PagePart& page : m_area.deck().destinations()) {
+        if (!page.shortcut.isEmpty())
+            pages.keys.emplaceBack(page.name, page.shortcut.toString(QKeySequence::NativeText));
     }
-    for (const QAction* action : m_acts.actions()) {
-        if (!action->shortcut().isEmpty())
-            keys.insert(tr("Selected node: %1").arg(action->text()), keysOf(*action));
-    }
-    for (const PagePart& page : m_area.deck().destinations())
-        keys.insert(tr("Page %1").arg(page.name), page.shortcut.toString(QKeySequence::NativeText));
-    showShortcuts(keys, m_frame.window());
+    const PageDeck::Entry& shown = m_area.deck().current();
+    QList<QAction*> ofPage = shown.page->actions();
+    ofPage.removeIf([this](QAction* action) { return m_area.actions().contains(action); });
+    showShortcuts({group(tr("Keys and cluster"), m_area.actions()), pages,
+                   group(tr("On the page %1").arg(shown.spec.name), ofPage),
+                   group(tr("The selected node"), m_acts.actions()),
+                   group(tr("Window"), QList{m_find} + m_frame.actions())},
+                  m_frame.window());
 }
 
 // The page area's actions work only while it is shown.
