@@ -57,6 +57,7 @@ void ClustersWindowTest::aNewClusterNeedsOneClick()
     m_folder = asked.first().first().toString();
     QVERIFY(m_folder.startsWith(m_home.path()));
     QTRY_VERIFY_WITH_TIMEOUT(cardWords().startsWith(QStringLiteral("Stopped")), patienceMs);
+    QVERIFY(part<QLineEdit>("newFolder")->parentWidget()->parentWidget()->isHidden()); // a rare option
     QVERIFY(part<QLineEdit>("newFolder")->text() != m_folder); // the next click makes another one
 }
 

@@ -10,13 +10,13 @@ class DetailsLink : public QPushButton {
     Q_OBJECT
 public:
     // accessibleName: says whose details these are.
-    DetailsLink(const QString& accessibleName, QWidget* parent)
+    DetailsLink(const QString& accessibleName, QWidget* parent, const QString& text = tr("Details"))
         : QPushButton(parent)
     {
         setAccessibleName(accessibleName);
         setProperty("kind", QStringLiteral("bare"));
         setCheckable(true);
-        const auto showState = [this] { setText(isChecked() ? tr("Details ▴") : tr("Details ▾")); };
+        const auto showState = [this, text] { setText((isChecked() ? tr("%1 ▴") : tr("%1 ▾")).arg(text)); };
         connect(this, &QPushButton::toggled, this, showState);
         showState();
     }

@@ -2,6 +2,7 @@
 #include "ui/flows/bulk/import_choices.h"
 
 #include "ui/session/words.h"
+#include "ui/theme/details_link.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -30,8 +31,22 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
     , m_path(std::move(path))
     , m_file(new QFormLayout)
     , m_table(new QFormLayout)
+    , m_more(new DetailsLink(tr("More options"), this, tr("More options")))
 {
-    auto* columns = new QHBoxLayout(this);
+    auto* rare = new QWidget(this);
+    rare->hide();
+    m_more->setObjectName(u"importMore"_s);
+    connect(m_more, &DetailsLink::toggled, rare, &QWidget::setVisible);
+    auto* usual = new QFormLayout;
+    auto* rows = new QVBoxLayout(this);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->addLayout(usual);
+    rows->addWidget(m_more, 0, Qt::AlignLeft);
+    rows->addWidget(rare);
+    m_key = addChoice(usual, tr("Key"), u"importKeyColumn"_s);
+    m_value = addChoice(usual, tr("Value"), u"importValueColumn"_s);
+    setTabOrder(m_value, m_more);
+    auto* columns = new QHBoxLayout(rare);
     columns->setContentsMargins(0, 0, 0, 0);
     columns->setSpacing(24);
     for (QFormLayout* form : {m_file, m_table}) {
@@ -66,8 +81,6 @@ ImportChoices::ImportChoices(QString path, QWidget* parent)
     connect(m_skipped, &QLineEdit::textChanged, this, &ImportChoices::changed);
     m_header = addChoice(m_table, tr("First row"), u"importHeader"_s,
                          {{tr("A header"), u"--header"_s}, {tr("A record"), u"--no-header"_s}});
-    m_key = addChoice(m_table, tr("Key"), u"importKeyColumn"_s);
-    m_value = addChoice(m_table, tr("Value"), u"importValueColumn"_s);
     m_ttl = addChoice(m_table, tr("Expiry"), u"importTtlColumn"_s);
     m_base64 = addChoice(m_table, tr("Base64"), u"importBase64"_s,
                          {{tr("Decode nothing"), u"none"_s},
@@ -133,6 +146,8 @@ void ImportChoices::showFindings(const FileFindings& findings)
     offer(m_value, columns + Items{{tr("The whole row, as JSON"), wholeRow}},
           detected(m_value, findings.valueColumn));
     offer(m_ttl, columns + Items{{tr("None"), u"none"_s}});
+    if (findings.refusal && !findings.refusal->option.isEmpty())
+        m_more->setChecked(true); // the user must choose
     Items sheets;
     for (const QString& sheet : findings.sheets)
         sheets.emplaceBack(visibleText(sheet), sheet);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The controls that overrule what an import detects in a file. Shows only those that apply to its format.
+// The controls that overrule what an import detects in a file. Shows only those that apply to its format,
+// and all but the key and the value only on demand.
 #pragma once
 
 #include "nodecore/admin/bulk/files/read_options.h"
@@ -12,6 +13,8 @@ class QFormLayout;
 class QLineEdit;
 
 namespace ringmaster {
+
+class DetailsLink;
 
 class ImportChoices : public QWidget {
     Q_OBJECT
@@ -35,6 +38,7 @@ private:
     QString m_path;
     QFormLayout* m_file;
     QFormLayout* m_table;
+    DetailsLink* m_more;
     QComboBox* m_format;
     QComboBox* m_encoding;
     QComboBox* m_separator;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/clusters/new_cluster_form.h"
 
+#include "ui/theme/details_link.h"
 #include "ui/theme/focus.h"
 #include "ui/theme/style_sheet.h"
 #include "ui/widgets/forms/form_grid.h"
@@ -49,6 +50,12 @@ NewClusterForm::NewClusterForm(QWidget* parent)
     auto* fields = new QWidget(this);
     m_grid = std::make_unique<FormGrid>(new QGridLayout(fields), fields);
     addFields();
+    auto* more = new DetailsLink(tr("More options of the new cluster"), this, tr("More options"));
+    more->setObjectName(QStringLiteral("newMore"));
+    auto* rare = new QWidget(this);
+    rare->hide();
+    connect(more, &DetailsLink::toggled, rare, &QWidget::setVisible);
+    addRareFields(rare);
     m_problem = makeLabel({}, QStringLiteral("bad"), this);
     m_problem->setObjectName(QStringLiteral("newClusterProblem"));
     m_problem->setWordWrap(true);
@@ -62,6 +69,8 @@ NewClusterForm::NewClusterForm(QWidget* parent)
     layout->setSpacing(8);
     layout->addWidget(makeLabel(tr("New local cluster"), QStringLiteral("headline"), this));
     layout->addWidget(fields);
+    layout->addWidget(more, 0, Qt::AlignLeft);
+    layout->addWidget(rare);
     layout->addWidget(m_problem);
     auto* buttons = new QHBoxLayout;
     buttons->addWidget(m_create);
@@ -81,14 +90,19 @@ void NewClusterForm::addFields()
     m_name = m_grid->addLine(tr("Name"), QStringLiteral("newName"), false);
     m_grid->addField(tr("Nodes"), QStringLiteral("newNodes"), makeNodeChoice());
     m_grid->addField(tr("Copies"), QStringLiteral("newCopies"), makeCopies());
-    m_basePort = m_grid->addLine(tr("Base port"), QStringLiteral("newBasePort"), false);
-    m_basePort->setPlaceholderText(tr("any free ports"));
-    m_grid->addField(tr("Folder"), QStringLiteral("newFolderRow"), makeFolder());
-    m_grid->addField(tr("Partitioner"), QStringLiteral("newPartitioner"), makePartitioners());
     connect(m_name, &QLineEdit::textEdited, this, &NewClusterForm::showDefaults);
     connect(m_nodes, &QButtonGroup::idClicked, this, &NewClusterForm::showDefaults);
     for (QLineEdit* edit : {m_replicas, m_readQuorum, m_writeQuorum})
         connect(edit, &QLineEdit::textChanged, this, &NewClusterForm::showMeaning);
+}
+
+void NewClusterForm::addRareFields(QWidget* rare)
+{
+    FormGrid rareGrid(new QGridLayout(rare), rare);
+    m_basePort = rareGrid.addLine(tr("Base port"), QStringLiteral("newBasePort"), false);
+    m_basePort->setPlaceholderText(tr("any free ports"));
+    rareGrid.addField(tr("Folder"), QStringLiteral("newFolderRow"), makeFolder());
+    rareGrid.addField(tr("Partitioner"), QStringLiteral("newPartitioner"), makePartitioners());
 }
 
 QWidget* NewClusterForm::makeSettings()

@@ -33,6 +33,7 @@ Q_SIGNALS:
 
 private:
     void addFields();
+    void addRareFields(QWidget* rare);
     QWidget* makeSettings();
     QWidget* makeNodeChoice();
     QWidget* makeCopies();
