@@ -148,19 +148,17 @@ private Q_SLOTS:
         QCOMPARE(m_source->asked.last(), u"resume n3"_s);
     }
 
-    void aLossIsSaidBeforeTheJobIsOffered()
+    void aLossIsSaidInTheOnlyDialogOfItsJob()
     {
         QVERIFY(tell({deadServers()}));
         buttonOf(deadServers())->click();
-        auto* prompt = m_window->findChild<DangerPrompt*>();
-        QVERIFY(prompt != nullptr);
-        QVERIFY(std::ranges::any_of(prompt->findChildren<QLabel*>(), [](const QLabel* label) {
+        QVERIFY(m_window->findChild<DangerPrompt*>() == nullptr);
+        auto* dialog = m_window->findChild<JobDialog*>();
+        QVERIFY(dialog != nullptr);
+        QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel*>(), [](const QLabel* label) {
             return label->text().contains(deadServers().remedy.advice);
         }));
-        QVERIFY(m_window->findChild<JobDialog*>() == nullptr);
-        keepScreenshot(*prompt, u"overview-loss"_s);
-        prompt->accept();
-        QTRY_VERIFY(m_window->findChild<JobDialog*>() != nullptr);
+        keepScreenshot(*dialog, u"overview-loss"_s);
     }
 
     void aLostClusterIsRebuiltUnderItsName()

@@ -1,14 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/servers/ask_job.h"
 
+#include "nodecore/admin/health/remedies.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
 #include "ui/flows/servers/job_dialog.h"
 #include "ui/flows/servers/ssh_banner_dialog.h"
 #include "ui/flows/servers/ssh_question_dialog.h"
 #include "ui/session/backup_folders.h"
+#include "ui/session/health/health_watch.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/servers/server_facts.h"
 #include "ui/session/session.h"
+#include "ui/session/words.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QFileInfo>
@@ -57,6 +60,19 @@ void fillFromFolder(JobSetup& setup)
         return; // the job's plan says why
     if (setup.request.kind == JobKind::Destroy)
         setup.request.cluster = file->cluster;
+}
+
+void warnOfLoss(JobSetup& setup, const QList<Finding>& findings)
+{
+    for (const Finding& finding : findings) {
+        const std::optional<JobRequest> job = jobFor(finding.remedy);
+        if (!finding.remedy.losesData || !job || job->kind != setup.request.kind ||
+            job->nodes != setup.request.nodes || job->rebuilds != setup.request.rebuilds)
+            continue;
+        setup.losesData = true;
+        setup.warning = JobDialog::tr("This job gives up data. %1. %2")
+                            .arg(visibleText(finding.title), visibleText(finding.remedy.advice));
+    }
 }
 
 void askForWayBack(Session& session, const Theme& theme, QWidget* window)
@@ -108,6 +124,7 @@ Result<void> askJob(JobRequest request, Session& session, const Theme& theme, QW
         fillFromServers(setup, *facts);
     else
         fillFromFolder(setup);
+    warnOfLoss(setup, session.health().health().findings);
     const JobKind kind = setup.request.kind;
     if (kind == JobKind::Destroy)
         setup.nameToType = setup.request.cluster;

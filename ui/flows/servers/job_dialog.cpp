@@ -79,7 +79,7 @@ void JobDialog::buildLayout()
     explanation->setWordWrap(true);
     explanation->setFixedWidth(jobDialogWidth);
     auto* warning = new LongText("jobWarning", mostWarningHeight, this);
-    warning->setText(m_setup.warning, u"body"_s);
+    warning->setText(m_setup.warning, m_setup.losesData ? u"bad"_s : u"body"_s);
     m_name->setObjectName(u"clusterName"_s);
     m_name->setAccessibleName(tr("The cluster's name"));
     auto* naming = new QHBoxLayout(m_naming);
@@ -186,7 +186,7 @@ void JobDialog::showState()
     // A cluster that is complete already is still opened.
     const bool isIdle = isPlanned && m_run->plan().steps.isEmpty() && m_setup.keeper != nullptr;
     const bool needsName = isPlanned && !isIdle && !m_setup.nameToType.isEmpty();
-    const bool isHarmful = isPlanned && words.isHarmful;
+    const bool isHarmful = isPlanned && (words.isHarmful || m_setup.losesData);
     m_plan->showRun(m_run.get());
     m_naming->setVisible(needsName);
     if (m_form != nullptr)

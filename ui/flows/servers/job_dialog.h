@@ -29,6 +29,7 @@ struct JobSetup {
     NodeSettings settings = {}; // that the nodes have now
     bool hasFields = true;      // false: the request is complete
     QString warning = {};       // stands below the explanation
+    bool losesData = false;     // as the warning says; Return then does not start the job
     QString nameToType = {};    // before the job may start
     // Takes the job when it starts, and the dialog closes. Null: the job runs in the dialog.
     JobKeeper* keeper = nullptr;

@@ -29,9 +29,10 @@ std::optional<NodeCommand> nodeCommandFor(const Remedy& remedy)
     return std::nullopt;
 }
 
+// A job's own dialog tells of the loss.
 bool needsConsent(const Remedy& remedy)
 {
-    return remedy.losesData || remedy.action == RemedyAction::AcceptLoss;
+    return (remedy.losesData && !jobFor(remedy)) || remedy.action == RemedyAction::AcceptLoss;
 }
 
 // Each member that has lost writes must be told. The others have nothing to accept, and agree.
@@ -95,7 +96,7 @@ void followRemedy(const Finding& finding, const PageContext& context, QWidget* p
                         .consequence = remedyText("%1. %2\n\n%3")
                                            .arg(visibleText(finding.title), visibleText(finding.effect),
                                                 visibleText(remedy.advice)),
-                        .act = jobFor(remedy) ? remedyText("%1…").arg(label) : label};
+                        .act = label};
     DangerPrompt::ask(danger, context.session.mark(), parent,
                       [remedy, context, parent] { runRemedy(remedy, context, parent); });
 }
