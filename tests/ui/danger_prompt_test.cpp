@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "ui/theme/theme.h"
 #include "ui/widgets/confirm/danger_prompt.h"
 
 #include <QLineEdit>
@@ -10,7 +11,7 @@ using namespace ringmaster;
 class DangerPromptTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void returnCancels();
+    void theButtonIsRedAndReturnCancels();
     void agreeingActs();
     void aProductionClusterWantsItsName();
 
@@ -35,10 +36,13 @@ private:
     bool m_acted = false;
 };
 
-void DangerPromptTest::returnCancels()
+void DangerPromptTest::theButtonIsRedAndReturnCancels()
 {
     QDialog* prompt = ask(false);
     QVERIFY(QTest::qWaitForWindowExposed(prompt));
+    const Theme theme(ThemeMode::Light);
+    theme.applyTo(prompt);
+    QCOMPARE(agree(prompt)->grab().toImage().pixelColor(6, 12), theme.palette().badText);
     QTest::keyClick(prompt, Qt::Key_Return);
     QTRY_VERIFY(!m_window.findChild<QDialog*>());
     QVERIFY(!m_acted);

@@ -53,6 +53,9 @@ QPushButton:disabled { color: $faint; background: $background; }
 QPushButton[kind="primary"] { background: $accent; color: $onAccent; border-color: $accent; font-weight: 600; }
 QPushButton[kind="primary"]:hover { background: $accentHover; }
 QPushButton[kind="primary"]:focus { border: 2px solid $text; }
+QPushButton[tone="bad"]:enabled { color: $badText; }
+QPushButton[kind="primary"][tone="bad"]:enabled { background: $badText; color: $panel; border-color: $badText; }
+QPushButton[kind="primary"][tone="bad"]:enabled:focus { border-color: $text; }
 QPushButton[kind="good"] { background: $goodFill; color: $onGood; border-color: $goodFill; font-weight: 600; }
 QPushButton[kind="good"]:hover { background: $goodHover; }
 QPushButton[kind="good"]:focus { border: 2px solid $text; }

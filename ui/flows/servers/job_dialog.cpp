@@ -202,6 +202,7 @@ void JobDialog::showState()
         m_proceed->setText(m_run ? tr("Check again") : tr("Check and plan"));
     m_proceed->setEnabled(!isBusy && !isIdle && (!needsName || m_name->text() == m_setup.nameToType));
     m_proceed->setDefault(!isHarmful);
+    setLook(m_proceed, "tone", isHarmful ? u"bad"_s : QString());
 }
 
 } // namespace ringmaster

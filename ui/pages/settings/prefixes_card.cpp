@@ -37,6 +37,7 @@ PrefixesCard::PrefixesCard(const PageContext& context, QWidget* parent)
     , m_addIndex(makeButton(tr("Add index"), "addIndex"))
     , m_removeIndex(makeButton(tr("Remove index…"), "removeIndex"))
 {
+    m_removeIndex->setProperty("tone", QStringLiteral("bad"));
     build();
     m_askAgain.setSingleShot(true);
     connect(&m_askAgain, &QTimer::timeout, this, &PrefixesCard::askForIndexes);

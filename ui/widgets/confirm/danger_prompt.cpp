@@ -34,6 +34,7 @@ DangerPrompt::DangerPrompt(const Danger& danger, const ClusterMark& cluster, QWi
     auto* buttons = new DialogButtons(this);
     QPushButton* cancel = buttons->cancelButton();
     m_agree = buttons->addAccept(danger.act, QStringLiteral("agree"));
+    m_agree->setProperty("tone", QStringLiteral("bad"));
     // The Return key cancels, so that nobody destroys anything by accident, unless it follows the cluster's
     // name.
     buttons->pressOnReturn(cancel);

@@ -114,6 +114,7 @@ QWidget* UsersPanel::makeUsers()
     m_changeUser = card->makeButton(tr("Change…"), "changeUser");
     m_signInAs = card->makeButton(tr("Sign in as this user…"), "signInAsUser");
     m_removeUser = card->makeButton(tr("Remove…"), "removeUser");
+    m_removeUser->setProperty("tone", QStringLiteral("bad"));
     card->addControls({m_addUser, m_changeUser, m_signInAs, m_removeUser});
     connect(m_addUser, &QPushButton::clicked, &m_acts, &AccountActs::addUser);
     connect(m_changeUser, &QPushButton::clicked, this, [this] { m_acts.changeUser(*chosenUser()); });
@@ -134,6 +135,7 @@ QWidget* UsersPanel::makeTokens()
     m_tokens->setObjectName(u"tokenTable"_s);
     m_addToken = card->makeButton(tr("Make an access token…"), "addToken");
     m_revoke = card->makeButton(tr("Revoke…"), "revokeToken");
+    m_revoke->setProperty("tone", QStringLiteral("bad"));
     card->addControls({m_addToken, m_revoke});
     connect(m_addToken, &QPushButton::clicked, this,
             [this] { m_acts.addToken(chosenUser() ? chosenUser()->user : QString()); });
