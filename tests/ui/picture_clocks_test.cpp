@@ -47,10 +47,10 @@ public:
     VersionVector read(int node) const { return m_sets.at(node).context(); }
     void copy(int from, int to) { m_sets.at(to).merge(m_sets.at(from)); }
 
-    void write(int node, const VersionVector& context)
+    void write(int node, const VersionVector& context, bool maySpare = true)
     {
         SiblingSet& set = m_sets.at(node);
-        const auto spare = m_spares.at(node)->take(set, context, {});
+        const auto spare = maySpare ? m_spares.at(node)->take(set, context, {}) : std::nullopt;
         const Dot dot =
             set.write(m_key, context, QByteArray("v"), spare ? spare->actor : m_members.at(node).actor, {},
                       spare ? spare->counterFloor : m_floor);
@@ -127,7 +127,7 @@ private:
     quint64 m_highest = 0;
 };
 
-ClockWorld randomClockWorld(quint32 seed)
+ClockWorld randomClockWorld(quint32 seed, bool sharesActors = true)
 {
     QRandomGenerator random(seed);
     ClockWorld world;
@@ -137,7 +137,7 @@ ClockWorld randomClockWorld(quint32 seed)
         VersionVector& context = contexts.at(random.bounded(3));
         const int act = random.bounded(100);
         if (act < 30) {
-            world.write(node, context);
+            world.write(node, context, !sharesActors || random.bounded(2) == 0);
         } else if (act < 55) {
             context = world.read(node);
         } else if (act < 85) {
@@ -182,10 +182,7 @@ private Q_SLOTS:
             for (const ClientVersion& later : world.written()) {
                 for (const ClientVersion& earlier : world.written()) {
                     const bool isReal = later.dot == earlier.dot || hadSeen(later, earlier);
-                    // A dot covers the earlier dots of its actor, whatever its writer had read.
-                    const bool hasOneActor = later.dot.section(u':', 0, 0) == earlier.dot.section(u':', 0, 0);
-                    QVERIFY2(includes(clocks.of(later.dot), clocks.of(earlier.dot)) == isReal ||
-                                 (hasOneActor && !isReal),
+                    QVERIFY2(includes(clocks.of(later.dot), clocks.of(earlier.dot)) == isReal,
                              qPrintable(u"seed %1: %2 and %3"_s.arg(seed).arg(later.dot, earlier.dot)));
                     concurrentPairs += !isReal && !hadSeen(earlier, later) ? 1 : 0;
                 }
@@ -213,13 +210,7 @@ private Q_SLOTS:
                 if (std::count_if(all.begin(), all.end(), coversIt) == 1)
                     newest.insert(clock.key());
             }
-            QSet<QString> actors;
-            for (const QString& dot : world.survivors())
-                actors.insert(dot.section(u':', 0, 0));
-            // Many blind writes through one node share an actor, and then look as if they followed each
-            // other.
-            QVERIFY2(newest == world.survivors() || actors.size() < world.survivors().size(),
-                     qPrintable(u"seed %1"_s.arg(seed)));
+            QVERIFY2(newest == world.survivors(), qPrintable(u"seed %1"_s.arg(seed)));
         }
     }
 
@@ -235,8 +226,18 @@ private Q_SLOTS:
 
     void theCellsOfACopyAreTheClocksOfItsRead()
     {
+        int compared = 0;
         for (quint32 seed = 1; seed <= 400; ++seed) {
-            ClockWorld world = randomClockWorld(seed);
+            ClockWorld world = randomClockWorld(seed, false);
+            const auto isApart = [&world](const ClientVersion& later) {
+                return std::ranges::any_of(world.written(), [&later](const ClientVersion& other) {
+                    return other.dot.section(u':', 0, 0) == later.dot.section(u':', 0, 0) &&
+                           other.dot != later.dot && !hadSeen(later, other) && !hadSeen(other, later);
+                });
+            };
+            if (std::ranges::any_of(world.written(), isApart))
+                continue; // such a write has a column that ringctl lacks
+            ++compared;
             for (int step = 0; step < 2 * ClockWorld::nodes; ++step)
                 world.copy(step % ClockWorld::nodes, (step + 1) % ClockWorld::nodes);
             const KeyClocks clocks = world.clocks(100);
@@ -247,6 +248,7 @@ private Q_SLOTS:
                 QCOMPARE(spokenClock(clocks.of(sibling.dot)),
                          clockInAnswer(facts, sibling.clock, mergedClock(read)));
         }
+        QVERIFY2(compared > 200, QByteArray::number(compared));
     }
 
     void twoWritesThroughOneNodeGetTwoCells()

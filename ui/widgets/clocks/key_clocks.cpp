@@ -4,6 +4,7 @@
 #include "nodecore/client/clock_notation.h"
 
 #include <algorithm>
+#include <set>
 
 namespace ringmaster {
 namespace {
@@ -12,7 +13,7 @@ constexpr qsizetype mostPrimariesInFull = 5;
 constexpr qsizetype mostHeadCharacters = 4;
 constexpr QChar ellipsis(0x2026);
 
-using Counters = QMap<QString, quint64>; // by actor
+using Counters = QMap<QString, quint64>; // by actor, or by a dot that has a column of its own
 
 struct VersionClock {
     Counters counters = {};
@@ -79,47 +80,81 @@ Counters narrowed(Counters past, const QString& dot, const QList<QList<ClientSib
     return past;
 }
 
-VersionClocks versionClocks(const KeyClocks::Sources& sources)
+VersionClocks pastsOfVersions(const KeyClocks::Sources& sources)
 {
     VersionClocks versions;
     for (const QList<ClientSibling>& copy : sources.copies) {
         const Counters replaced = replacedIn(copy);
         for (const ClientSibling& each : copy) {
             if (!versions.contains(each.dot))
-                versions[each.dot] = {withDot(narrowed(replaced, each.dot, sources.copies), each.dot), true};
+                versions[each.dot] = {narrowed(replaced, each.dot, sources.copies), true};
         }
     }
     for (const ClientVersion& each : sources.history) {
         if (each.seen && !versions.contains(each.dot))
-            versions[each.dot] = {withDot(pastOf(each, sources.history), each.dot),
+            versions[each.dot] = {pastOf(each, sources.history),
                                   sources.copies.isEmpty() && !each.supersededMs};
     }
     return versions;
 }
 
-void countFromOne(VersionClocks& versions)
+// A write whose client had not read an earlier one of the same actor would look as if it had replaced that
+// one. So its dot gets a column of its own. Returns such dots.
+QStringList addOwnDots(VersionClocks& versions)
+{
+    QMap<QString, std::set<quint64>> written; // by actor
+    for (const QString& dot : versions.keys())
+        written[partsOfDot(dot).first].insert(partsOfDot(dot).second);
+    QStringList apart;
+    for (const auto& [dot, version] : versions.asKeyValueRange()) {
+        const auto [actor, counter] = partsOfDot(dot);
+        const auto unread = written[actor].upper_bound(version.counters.value(actor));
+        if (unread != written[actor].end() && *unread < counter)
+            apart.append(dot);
+    }
+    for (const auto& [own, version] : versions.asKeyValueRange()) {
+        for (const QString& dot : std::as_const(apart)) {
+            if (dot == own || hasDot(version.counters, dot))
+                version.counters[dot] = partsOfDot(dot).second;
+        }
+        if (!apart.contains(own))
+            version.counters = withDot(version.counters, own);
+    }
+    return apart;
+}
+
+void countFromOne(VersionClocks& versions, const QStringList& apart)
 {
     const QStringList dots = versions.keys();
     for (VersionClock& version : versions) {
         Counters counts;
-        for (const QString& dot : dots)
-            counts[partsOfDot(dot).first] += hasDot(version.counters, dot) ? 1 : 0;
+        for (const QString& dot : dots) {
+            const QString column = apart.contains(dot) ? dot : partsOfDot(dot).first;
+            counts[column] += version.counters.value(column) >= partsOfDot(dot).second ? 1 : 0;
+        }
         version.counters = counts;
     }
 }
 
 // The actors of the copies are named first, because a read names only these.
-NamesByActor namesOfActors(const VersionClocks& versions, const ActorNames& known)
+NamesByActor namesOfColumns(const VersionClocks& versions, const QStringList& apart, const ActorNames& known)
 {
     QStringList ofCopies;
     QStringList all;
     for (const VersionClock& version : versions) {
         for (auto entry = version.counters.cbegin(); entry != version.counters.cend(); ++entry) {
-            if (*entry > 0)
+            if (*entry > 0 && !apart.contains(entry.key()))
                 (version.isHeld ? ofCopies : all).append(entry.key());
         }
     }
-    return briefActorNames(known, all, briefActorNames(known, ofCopies));
+    NamesByActor names = briefActorNames(known, all, briefActorNames(known, ofCopies));
+    for (const QString& dot : apart) {
+        QString name = names.value(partsOfDot(dot).first);
+        while (!names.key(name).isEmpty())
+            name += u'\'';
+        names.insert(dot, name);
+    }
+    return names;
 }
 
 // Long names of nodes mostly differ at their ends.
@@ -176,13 +211,15 @@ KeyClocks::KeyClocks(const Sources& sources, const ActorNames& actors, const Nod
     const auto isTooLarge = [](const auto& versions) { return versions.size() > mostVersions; };
     if (isTooLarge(sources.history) || std::ranges::any_of(sources.copies, isTooLarge))
         return;
-    VersionClocks versions = versionClocks(sources);
+    VersionClocks versions = pastsOfVersions(sources);
+    const QStringList apart = addOwnDots(versions);
     if (sources.countsFromOne)
-        countFromOne(versions);
-    const NamesByActor names = namesOfActors(versions, actors);
+        countFromOne(versions, apart);
+    const NamesByActor names = namesOfColumns(versions, apart, actors);
     QList<std::pair<ClockCell, QString>> columns; // with their actors
     for (auto name = names.cbegin(); name != names.cend(); ++name)
-        columns.emplaceBack(emptyCell(*name, actors.nameOf(name.key()).node, hues), name.key());
+        columns.emplaceBack(emptyCell(*name, actors.nameOf(partsOfDot(name.key()).first).node, hues),
+                            name.key());
     for (const QString& node : sources.primaries) {
         if (sources.primaries.size() <= mostPrimariesInFull && names.key(node).isEmpty())
             columns.emplaceBack(emptyCell(node, node, hues), QString());
