@@ -9,6 +9,7 @@
 #include "ui/pages/faults/faults_page.h"
 #include "ui/pages/live/key_in_split.h"
 #include "ui/pages/live/score_card.h"
+#include "ui/session/crash_restarts.h"
 #include "ui/session/failed_traces.h"
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/local_source.h"
@@ -153,6 +154,25 @@ private Q_SLOTS:
         part<QAction>("healAllAction")->trigger();
         COMES_TRUE(isWhole() && session().faults().kills().isEmpty());
         QCOMPARE(told.size(), 0);
+    }
+
+    void aCrashedNodeStaysDownOnceItIsStopped()
+    {
+        QVERIFY(open(1));
+        const QString pidFile = m_source->place() + u"/n1/node.pid"_s;
+        const qint64 pid = PidFile::read(pidFile).value_or(PidFile()).process.pid;
+        QVERIFY(pid > 0);
+        QTimer afterRestart; // timers fire in their order
+        afterRestart.setSingleShot(true);
+        const QSignalSpy due(&afterRestart, &QTimer::timeout);
+        connect(m_source.get(), &LocalSource::crashTold, &afterRestart, [&] {
+            QProcess::execute(programPath("ringctl"),
+                              {u"cluster"_s, u"stop"_s, u"--dir"_s, m_source->place()});
+            afterRestart.start(2 * CrashRestarts::firstDelay);
+        });
+        ::kill(static_cast<pid_t>(pid), SIGKILL);
+        COMES_TRUE(due.size() == 1);
+        QCOMPARE(PidFile::read(pidFile).value_or(PidFile()).process.pid, pid);
     }
 
 private:

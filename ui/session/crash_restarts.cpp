@@ -16,7 +16,9 @@ CrashRestarts::CrashRestarts(NodeProcess& node, std::function<bool()> mayStart)
 {
     m_restart.setSingleShot(true);
     connect(&m_restart, &QTimer::timeout, this, [this, mayStart = std::move(mayStart)] {
-        if (mayStart())
+        if (!hasCrashed())
+            expectEnd();
+        else if (mayStart())
             m_node.start();
         else
             m_restart.start();
@@ -33,8 +35,10 @@ void CrashRestarts::expectEnd()
 
 bool CrashRestarts::hasCrashed() const
 {
+    const PidFile told =
+        PidFile::read(m_node.spec().folder + QStringLiteral("/node.pid")).value_or(PidFile());
     return m_node.state() == NodeProcess::State::Died && m_node.obstacle() == NodeObstacle::None &&
-           !wasKilledIn(m_node.spec().folder) && exitCodeAtEnd(m_node.logFile()) != NodeExitCode::Ok;
+           !told.isKilled && !told.stopping && exitCodeAtEnd(m_node.logFile()) != NodeExitCode::Ok;
 }
 
 void CrashRestarts::follow()

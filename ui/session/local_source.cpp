@@ -134,14 +134,11 @@ void LocalSource::watch(NodeProcess* node)
     Q_EMIT changed();
 }
 
-// False also while a job works on the cluster, and if another program has stopped the cluster since the
-// crash.
+// False also while a job works on the cluster.
 bool LocalSource::mayRestart(const NodeProcess& node) const
 {
     return m_phase != Phase::Stopping && m_phase != Phase::Stopped && !m_cluster->isRemoved(node) &&
-           lockClusterFolder(m_spec.folder).has_value() &&
-           (m_cluster->anyRunning() ||
-            !std::ranges::contains(m_cluster->nodes(), NodeProcess::State::Stopped, &NodeProcess::state));
+           lockClusterFolder(m_spec.folder).has_value();
 }
 
 // This program knows it before the other nodes notice.

@@ -280,7 +280,14 @@ void NodeProcess::Impl::ended()
 
 void NodeProcess::Impl::terminate()
 {
-    if (!watch || state == State::Stopping)
+    if (!watch) {
+        // A window may be about to start this node again, because it has crashed.
+        const auto ended = PidFile::read(file(u"node.pid"_s));
+        if (ended && !ended->stopping && !ended->isKilled)
+            std::ignore = PidFile{.process = ended->process, .stopping = true}.write(file(u"node.pid"_s));
+        return;
+    }
+    if (state == State::Stopping)
         return;
     requested = Requested::Stop;
     suspended = false;
