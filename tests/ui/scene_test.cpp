@@ -150,6 +150,14 @@ private Q_SLOTS:
         QCOMPARE(scene.sides.at(1).statement.first().text, u"Writes: no key at W=2"_s);
     }
 
+    void twoDeadNodesPromiseOnlyStoredKeys()
+    {
+        ClusterSnapshot cluster = clusterOf(5);
+        cluster.members[0].reachable = cluster.members[1].reachable = false;
+        QCOMPARE(sceneOf(sample::facts(cluster)).ring.lines.first().text,
+                 u"Stored keys are served, but reads of absent keys may fail."_s);
+    }
+
     void theLensMakesThePreferenceListReadable()
     {
         constexpr double least = 0.02;

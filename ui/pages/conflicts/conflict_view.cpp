@@ -329,6 +329,7 @@ void ConflictView::showFoot()
     m_write->setText(m_isBusy             ? tr("Writing…")
                      : draft.deletesKey() ? tr("Delete the key")
                                           : tr("Write the merge"));
+    setLook(m_write, "tone", draft.deletesKey() ? QStringLiteral("bad") : QString());
     m_write->setAccessibleDescription(m_foot->text());
 }
 

@@ -63,6 +63,10 @@ void LiveFeed::showFacts()
     if (m_session.facts().snapshot.members.size() > FaultWatch::mostMembers)
         scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
+    if (scene.ring.lines.size() == 1 && scene.ring.lines.first().tone == Health::Unknown &&
+        !m_session.selectedKey())
+        scene.ring.lines.append(
+            {tr("Each key has a place on this ring, and each colour marks the places of one node.")});
     addCopies(scene.nodes);
     m_shownNodes = scene.nodes;
     if (m_session.source().phase() == ClusterSource::Phase::Running) {

@@ -284,16 +284,15 @@ void LivePage::showActs()
 
 void LivePage::placeOverlays()
 {
-    const RingLayout& layout = m_view->places().layout;
+    const SceneGeometry& places = m_view->places();
     const bool isOffered = m_acts.isFirstMinute();
     if (!isOffered && m_firstMinute->isAncestorOf(focusWidget()))
         m_view->setFocus();
     m_firstMinute->setVisible(isOffered);
     QRect box({}, m_firstMinute->sizeHint());
-    const bool fitsInTheMiddle = m_view->scene().nodes.size() > 2 && layout.ring.inner >= 200;
-    if (fitsInTheMiddle)
-        box.moveCenter(layout.ring.centre.toPoint());
-    else
+    box.moveCenter(places.layout.ring.centre.toPoint());
+    const auto isCovered = [&](const ShownNode& node) { return places.boxOf(node.name, 8).intersects(box); };
+    if (std::ranges::any_of(m_view->scene().nodes, isCovered))
         box.moveBottomRight(m_view->rect().bottomRight() - QPoint(16, 8));
     m_firstMinute->setGeometry(box);
     m_zoom->setVisible(!m_view->view().isWhole());

@@ -163,7 +163,11 @@ void describe(ClusterScene& scene, const ClusterFacts& facts)
     }
     const Availability& can = facts.sides.isEmpty() ? facts.availability : facts.sides.first().availability;
     ring.lines = availabilityLines(can, facts.snapshot); // the first says who is up
-    const RingLine follows{can.headline, healthOf(can) == Health::Bad ? Health::Bad : Health::Unknown};
+    const RingLine follows =
+        can.isWhole() && can.unlistableSlots > 0
+            ? RingLine{SceneText::tr("Stored keys are served, but reads of absent keys may fail"),
+                       Health::Warning}
+            : RingLine{can.headline, healthOf(can) == Health::Bad ? Health::Bad : Health::Unknown};
     const QString allUp = std::exchange(ring.lines.first(), follows).text;
     const QString change = changeHeadline(scene);
     ring.headline = !away.isEmpty() ? awayWords : change.isEmpty() ? allUp : change;
