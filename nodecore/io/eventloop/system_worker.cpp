@@ -7,7 +7,8 @@ namespace ringmaster {
 
 namespace {
 
-constexpr int workerNiceness = 10; // on a single processor, clients and peers have priority
+// Half the weight of other threads: clients and peers have priority, but a login also waits for its hash.
+constexpr int workerNiceness = 3;
 
 } // namespace
 
