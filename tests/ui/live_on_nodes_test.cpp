@@ -271,14 +271,22 @@ void LiveOnNodesTest::eachCopyShowsItsClockWithoutAHistory()
         return QTest::qWaitFor([&] { return written.has_value(); }, patienceMs) ? *written : QByteArray();
     };
     const QByteArray first = writeThrough(primaries.at(0), {});
-    SOON(scene().node(primaries.at(2))->clocks.size() == 1);
-    const ShownClock before = scene().node(primaries.at(2))->clocks.first();
+    const auto clocksOn = [this](const QString& node) {
+        QList<ShownClock> clocks;
+        for (const ShownCopy& copy : scene().node(node)->copies)
+            clocks.append(copy.clock);
+        clocks.removeAll(ShownClock());
+        return clocks;
+    };
+    SOON(clocksOn(primaries.at(2)).size() == 1 &&
+         scene().node(primaries.at(2))->copies.first().value == u"v");
+    const ShownClock before = clocksOn(primaries.at(2)).first();
     writeThrough(primaries.at(1), first);
     writeThrough(primaries.at(2), first);
     for (const QString& node : std::as_const(primaries)) {
-        SOON(scene().node(node)->clocks.size() == 2);
+        SOON(clocksOn(node).size() == 2);
         QStringList ahead;
-        for (const ShownClock& clock : scene().node(node)->clocks) {
+        for (const ShownClock& clock : clocksOn(node)) {
             QCOMPARE(clock.first().count, before.first().count);
             ahead.append(aheadWords(clock));
         }

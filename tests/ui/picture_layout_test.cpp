@@ -179,7 +179,7 @@ private Q_SLOTS:
                 const QString name = u"cards-%1-%2"_s.arg(picture.height()).arg(round);
                 if (!flaws.isEmpty())
                     keepScreenshot(view, name);
-                QVERIFY2(flaws.isEmpty(), qPrintable(name + u": " + flaws.join(u"; ")));
+                QVERIFY2(flaws.isEmpty(), qPrintable(name + u": "_s + flaws.join(u"; ")));
             }
         }
     }
