@@ -181,9 +181,9 @@ void BulkTest::aDroppedFileIsPreviewedAndImported()
     QTRY_VERIFY(part<QPushButton>("importNow")->isEnabled());
     QCOMPARE(part<QTreeWidget>("importRecords")->topLevelItem(0)->text(1), u"team"_s);
     keepScreenshot(*m_window->findChild<ImportPrompt*>(), u"bulk-import"_s);
-    QVERIFY(!part<QCheckBox>("importCounters")->isVisible());
+    QVERIFY(part<QCheckBox>("importCounters")->isVisible()); // the ambiguous file has unfolded the options
     part<QPushButton>("importMore")->click();
-    QVERIFY(part<QCheckBox>("importCounters")->isVisible());
+    QVERIFY(!part<QCheckBox>("importCounters")->isVisible());
     part<QCheckBox>("importCounters")->setChecked(true); // "team" is no number
     QTRY_VERIFY(label("importCount").startsWith(u"0 records"));
     part<QCheckBox>("importCounters")->setChecked(false);

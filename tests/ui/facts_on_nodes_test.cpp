@@ -40,7 +40,7 @@ private Q_SLOTS:
         LocalClusterSpec spec;
         spec.folder = m_folder.filePath(u"cluster"_s);
         spec.nodes = ring.members;
-        spec.extraArguments = {u"--reap-after=0"_s, u"--reap-quiet=1"_s};
+        spec.extraArguments = {u"--reap-after=1"_s, u"--reap-quiet=1"_s};
         spec.basePort = 0;
         spec.peerBasePort = 0;
         spec.program = programPath("ringnode");

@@ -81,6 +81,7 @@ ClusterScene randomScene(int nodes, QRandomGenerator& random)
                       .widest = count.size(),
                       .isAhead = column == 1});
     }
+    int holders = 5; // three primaries and two fallbacks
     for (int index = 0; index < nodes; ++index) {
         ShownNode& node = scene.nodes[index];
         for (int owners = random.bounded(3); owners > 0; --owners)
@@ -88,7 +89,7 @@ ClusterScene randomScene(int nodes, QRandomGenerator& random)
         if (random.bounded(6) == 0) {
             node.state = NodeState::Down;
             node.caption = {u"Down 12 s, and its disk is full"_s, Health::Bad};
-        } else if (random.bounded(nodes) < 4) {
+        } else if (random.bounded(nodes) < 4 && holders-- > 0) {
             node.role = u"fallback"_s;
             for (int siblings = 1 + random.bounded(4); siblings > 0; --siblings)
                 node.copies.append(

@@ -63,8 +63,8 @@ void LiveFeed::showFacts()
     if (m_session.facts().snapshot.members.size() > FaultWatch::mostMembers)
         scene.ring.lines.append({tr("Hints, links and requests are those of a few nodes.")});
     addStreams(scene);
-    if (scene.ring.lines.size() == 1 && scene.ring.lines.first().tone == Health::Unknown &&
-        !m_session.selectedKey())
+    if (m_session.facts().availability.isWhole() && scene.ring.lines.size() <= 2 &&
+        std::ranges::all_of(scene.nodes, &ShownNode::isRunning) && !m_session.selectedKey())
         scene.ring.lines.append(
             {tr("Each key has a place on this ring, and each colour marks the places of one node.")});
     addCopies(scene.nodes);
