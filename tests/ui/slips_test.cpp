@@ -129,6 +129,7 @@ private Q_SLOTS:
         QVERIFY(edit("ada", m_map));
         deleteFirstItem();
         QVERIFY(says(u"Removed “city”"_s) && part("statusUndo")->isVisible());
+        QCOMPARE(part("statusUndo")->focusPolicy(), Qt::NoFocus); // a stray Space must not undo
         deleteFirstItem();
         QVERIFY(says(u"Removed “visits”"_s) && holds("ada", {}));
         QVERIFY(undoes() && undoes() && holds("ada", {m_map}));
@@ -190,6 +191,32 @@ private Q_SLOTS:
             [&](const auto& answer) { history = answer.value_or(ClientKeyHistory()); });
         QVERIFY(comesTrue([&] { return history.has_value(); }) && history->versions.size() > 2);
         QVERIFY2(commonAncestor(history->versions) == nullptr, "a merge would undo the changes of both");
+    }
+
+    void siblingsThatAnUndoBringsBackKeepTheirAncestor()
+    {
+        QList<ClientVersion> history; // the latest first
+        const auto write = [&history](const QByteArray& value, quint64 seen) {
+            ClientVersion version;
+            version.dot = u"a:%1"_s.arg(history.size() + 1);
+            version.value = value;
+            version.seen = QMap<QString, quint64>{{u"a"_s, seen}};
+            for (ClientVersion& earlier : history)
+                earlier.supersededMs = hadSeen(version, earlier) ? 1 : earlier.supersededMs;
+            history.prepend(version);
+        };
+        write("milk secret", 0);
+        write("milk", 1);
+        write("milk secret tea", 1);
+        for (const QByteArray merge : {"milk tea", "milk"}) {
+            write(merge, history.size());
+            write("milk", history.size());
+            write("milk secret tea", 0);
+            QVERIFY(commonAncestor(history) != nullptr);
+            QCOMPARE(commonAncestor(history)->value, "milk secret");
+        }
+        write("milk", 0);
+        QVERIFY(commonAncestor(history) == nullptr);
     }
 
     void anUndoThatHasFailedHalfwayAddsTheRest()

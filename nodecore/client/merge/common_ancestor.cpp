@@ -2,6 +2,7 @@
 #include "nodecore/client/merge/common_ancestor.h"
 
 #include "nodecore/client/node_client.h"
+#include "nodecore/client/undo.h"
 
 #include <algorithm>
 
@@ -28,9 +29,7 @@ QList<int> readersAmong(const QList<ClientSibling>& siblings, const ClientVersio
     return readers;
 }
 
-} // namespace
-
-const ClientVersion* commonAncestor(const QList<ClientVersion>& versions)
+const ClientVersion* latestReadByAll(const QList<ClientVersion>& versions)
 {
     const ClientVersion* latest = nullptr;
     for (const ClientVersion& version : versions) {
@@ -40,8 +39,54 @@ const ClientVersion* commonAncestor(const QList<ClientVersion>& versions)
     return latest;
 }
 
-QList<MergeFork> forksOf(const QList<ClientSibling>& siblings, const QList<ClientVersion>& versions)
+// Gives each sibling the past of the original with its content. Returns nothing unless they pair up.
+std::optional<QList<ClientVersion>> withPastsOf(QList<ClientVersion> originals, QList<ClientVersion> versions)
 {
+    for (ClientVersion& sibling : versions) {
+        if (sibling.supersededMs)
+            continue;
+        const auto original = std::ranges::find_if(originals, [&](const ClientVersion& each) {
+            return each.deleted == sibling.deleted && each.value == sibling.value;
+        });
+        if (original == originals.end())
+            return std::nullopt;
+        sibling.seen = original->seen;
+        originals.erase(original);
+    }
+    return originals.isEmpty() ? std::optional(versions) : std::nullopt;
+}
+
+// The undo of a merge writes the siblings anew, all but one without a context. They still descend from what
+// their first writers had read.
+QList<ClientVersion> withFirstPasts(const QList<ClientVersion>& versions)
+{
+    const auto isNew = [&](const ClientVersion& version) {
+        return !version.supersededMs &&
+               std::ranges::count(versions, version.value, &ClientVersion::value) < 2;
+    };
+    if (latestReadByAll(versions) != nullptr || std::ranges::any_of(versions, isNew))
+        return versions;
+    for (const ClientVersion& merge : versions) {
+        const QList<ClientVersion> originals = parentsOf(merge, versions);
+        const auto restored = originals.size() > 1 ? withPastsOf(originals, versions) : std::nullopt;
+        if (restored && latestReadByAll(*restored) != nullptr)
+            return *restored;
+    }
+    return versions;
+}
+
+} // namespace
+
+const ClientVersion* commonAncestor(const QList<ClientVersion>& versions)
+{
+    const QList<ClientVersion> first = withFirstPasts(versions);
+    const ClientVersion* ancestor = latestReadByAll(first);
+    return ancestor == nullptr ? nullptr : &versions.at(ancestor - first.constData());
+}
+
+QList<MergeFork> forksOf(const QList<ClientSibling>& siblings, const QList<ClientVersion>& history)
+{
+    const QList<ClientVersion> versions = withFirstPasts(history);
     QList<ClientSibling> values = siblings;
     values.removeIf([](const ClientSibling& sibling) { return sibling.deleted; });
     QList<QList<int>> readers;

@@ -7,13 +7,14 @@
 
 namespace ringmaster {
 
-// Returns the latest version that the writers of all siblings had read; null if none is known.
+// Returns the latest version that the writers of all siblings had read; null if none is known. Siblings that
+// the undo of a merge has brought back count as those that were merged.
 const ClientVersion* commonAncestor(const QList<ClientVersion>& versions);
 
 struct ClientSibling;
 
 // Returns the latest version of each group of writers that had read more than the common ancestor. The
 // readers are indexes into the siblings without their deletes.
-QList<MergeFork> forksOf(const QList<ClientSibling>& siblings, const QList<ClientVersion>& versions);
+QList<MergeFork> forksOf(const QList<ClientSibling>& siblings, const QList<ClientVersion>& history);
 
 } // namespace ringmaster
