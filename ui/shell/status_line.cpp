@@ -50,6 +50,7 @@ StatusLine::StatusLine(const Theme& theme, QWidget* parent)
     m_undo->setObjectName(QStringLiteral("statusUndo"));
     m_undo->setProperty("kind", QStringLiteral("link"));
     m_undo->setToolTip(tr("Takes back this write (Ctrl+Alt+Z)"));
+    m_undo->setFocusPolicy(Qt::NoFocus); // or a page that hides hands it the focus, and Space undoes a write
     m_undo->hide();
     connect(m_undo, &QPushButton::clicked, this, &StatusLine::undoAsked);
 
