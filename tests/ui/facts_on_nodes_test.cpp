@@ -148,6 +148,25 @@ private:
     Session& session() const { return m_window->session(); }
     const ClusterHealth& health() const { return session().health().health(); }
     QString clockField() const { return part<QLineEdit>("vectorClock")->text(); }
+    // Without conflicts, the badge is empty or estimates the keys, as in "≈4".
+    int conflictsOnRail() const
+    {
+        return part<QWidget>("dataSectionButton")->accessibleName().section(u", "_s, 1).toInt();
+    }
+    // The pictures give concurrent writes of one actor further cells, which the rows do not have. No node has
+    // restarted, so each has one actor.
+    static QString byActor(const ShownClock& drawn)
+    {
+        ShownClock cells;
+        for (const ClockCell& cell : drawn) {
+            if (!cell.name.endsWith(u'\''))
+                cells.append(cell);
+            else if (cell.count > cells.last().count)
+                cells.last() = {
+                    .name = cells.last().name, .head = {}, .count = cell.count, .text = cell.text};
+        }
+        return spokenClock(cells);
+    }
     static Key keyNamed(const char* name, int number)
     {
         return Key::fromBytes(name + QByteArray::number(number)).value();
@@ -189,19 +208,17 @@ private:
         const QString onTerminal =
             uR"(script -qec '"$RINGCTL" get %1' /dev/null)"_s.arg(QString::fromUtf8(key.bytes()));
         const QString printed = QString::fromUtf8(ringctlInShell(onTerminal, url).output);
+        QVERIFY(comesTrue([this] { return !part<SiblingList>("readSiblings")->texts().isEmpty(); }));
+        const QStringList rows = part<SiblingList>("readSiblings")->texts();
         QStringList dots;
         for (const ClientSibling& sibling : siblings) {
-            QVERIFY(part<SiblingList>("readSiblings")
-                        ->texts()
-                        .contains(spokenClock(cells.of(sibling.dot)) + u" v"_s));
-            QVERIFY2(siblings.size() == 1 ||
-                         printed.contains(u" %1 "_s.arg(spokenClock(cells.of(sibling.dot)))),
-                     qPrintable(printed));
+            const QString clock = byActor(cells.of(sibling.dot));
+            QVERIFY2(rows.contains(clock + u" v"_s), qPrintable(clock + u" | "_s + rows.join(u", "_s)));
+            QVERIFY2(siblings.size() == 1 || printed.contains(u" %1 "_s.arg(clock)), qPrintable(printed));
             dots.append(sibling.dot);
         }
-        QCOMPARE(clockField(), spokenClock(cells.joined(dots)));
-        QCOMPARE(part<QWidget>("dataSectionButton")->accessibleName(),
-                 siblings.size() > 1 ? u"Data, 1"_s : u"Data"_s);
+        QCOMPARE(clockField(), byActor(cells.joined(dots)));
+        QCOMPARE(conflictsOnRail(), siblings.size() > 1 ? 1 : 0);
         keepScreenshot(*m_window, u"facts-"_s + QString::fromUtf8(key.bytes()));
 
         QStringList numbers;
@@ -213,8 +230,7 @@ private:
         QCOMPARE(part<QLabel>("vectorClockError")->text(), QString());
         QVERIFY(comesTrue([this] { return !part<SiblingList>("writeSiblings")->texts().isEmpty(); }));
         QCOMPARE(part<SiblingList>("writeSiblings")->texts(), QStringList{clockField() + u" merged"_s});
-        QVERIFY(
-            comesTrue([this] { return part<QWidget>("dataSectionButton")->accessibleName() == u"Data"; }));
+        QVERIFY(comesTrue([this] { return conflictsOnRail() == 0; }));
     }
 
     // Returns when all other nodes have noticed it.

@@ -3,6 +3,7 @@
 
 #include "ui/session/session.h"
 #include "ui/theme/tab_button.h"
+#include "ui/widgets/clocks/copy_clocks.h"
 #include "ui/widgets/forms/through_button.h"
 
 #include <QBoxLayout>
@@ -112,7 +113,9 @@ void FormsPanel::follow(Session& session)
             m_write->offerValue(*answers.key(), *answers.value());
         else
             m_write->withdrawOffer();
-        if (!answers.key())
+        if (answers.key())
+            m_write->acceptDrawnClocks(*answers.key(), probedClocks(answers, session.facts()));
+        else
             m_write->dropOfferedKey();
     });
 }

@@ -46,12 +46,13 @@ void SeenContexts::remember(const Key& key, const ClientValue& answer)
     for (const ClientSibling& sibling : answer.siblings) {
         seen.dots.append(sibling.dot);
         if (!sibling.context.isEmpty())
-            seen.contexts.push_back({sibling.clock, sibling.context});
+            seen.contexts.push_back({sibling.clock, sibling.context, {sibling.dot}});
     }
     // First, because the whole answer's context is preferable for a single sibling, or for several with the
     // same clock.
     if (!answer.siblings.isEmpty())
-        seen.contexts.insert(seen.contexts.begin(), {mergedClock(answer.siblings), answer.context});
+        seen.contexts.insert(seen.contexts.begin(),
+                             {mergedClock(answer.siblings), answer.context, seen.dots});
     m_answers.push_front(std::move(seen));
     if (m_answers.size() > maxAnswers)
         m_answers.pop_back();
@@ -69,6 +70,21 @@ std::optional<SiblingClock> SeenContexts::clockOfToken(const Key& key, const QBy
         for (const Named& each : answer.contexts) {
             if (answer.key == key && each.token == token)
                 return each.clock;
+        }
+    }
+    return std::nullopt;
+}
+
+std::optional<QByteArray> SeenContexts::findDrawn(const Key& key, const QStringList& typed) const
+{
+    if (!m_drawn || m_drawn->first != key)
+        return std::nullopt;
+    for (const Answer& answer : m_answers) {
+        for (const Named& named : answer.contexts) {
+            const ShownClock cells = answer.key == key ? m_drawn->second.joined(named.dots) : ShownClock();
+            if (!cells.isEmpty() && (std::ranges::equal(typed, cells, {}, {}, &ClockCell::text) ||
+                                     withoutZeros(typed) == withoutZeros(entriesIn(spokenClock(cells)))))
+                return named.token;
         }
     }
     return std::nullopt;
@@ -96,7 +112,7 @@ std::optional<QByteArray> SeenContexts::find(const Key& key, const QString& word
             found = found ? found : &named;
         }
     }
-    return found ? std::optional(found->token) : std::nullopt;
+    return found ? std::optional(found->token) : findDrawn(key, typed);
 }
 
 } // namespace ringmaster

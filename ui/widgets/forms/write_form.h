@@ -43,6 +43,7 @@ public:
     // The window has learned what the selected key holds. If that is this form's key, the form takes the
     // clock unless it holds input.
     void offerValue(const Key& key, const ClientValue& value);
+    void acceptDrawnClocks(const Key& key, const KeyClocks& clocks) { m_seen.setDrawn(key, clocks); }
     void withdrawOffer() { m_selected.reset(); }
     // Nothing tells the form any more what a key holds that only the selection has brought. The form gives up
     // that key, unless it holds input.
