@@ -254,7 +254,7 @@ class Limits(Kinds):
             body = [str(number) for number in range(members)]
             answers = [node.call("PUT", "/api/v1/kv/set?overwrite=true&timeout_ms=60000", body,
                                  {"Content-Type": content_type("set") + more}) for more in ("", "; copy=true")]
-            self.assertEqual([answer.status for answer in answers], statuses)
+            self.assertEqual([answer.status for answer in answers], statuses, answers[-1].body[:300])
         self.assertEqual([large.call("POST", "/api/v1/set/set", {"add": [member]}).status for member in "7x"], [200, 413])
         put = "ringctl", "put", "typed", json.dumps([str(number) for number in range(1000)]), "--url", small.url
         done = [self.box.run(*put, "--content-type", content_type("set") + more) for more in ("", "; copy=true")]
