@@ -148,6 +148,9 @@ private Q_SLOTS:
         QCOMPARE(scene.sides.at(0).statement.first().text, u"Writes: every key"_s);
         QCOMPARE(scene.sides.at(1).members, QStringList{u"n1"_s});
         QCOMPARE(scene.sides.at(1).statement.first().text, u"Writes: no key at W=2"_s);
+        QCOMPARE(scene.sides.at(0).statement.at(1).text, u"Reads: every key"_s);
+        QCOMPARE(sceneOf(sample::facts(clusterOf(5, 0, 2))).sides.at(0).statement.at(1).text,
+                 u"Reads: every stored key"_s);
     }
 
     void twoDeadNodesPromiseOnlyStoredKeys()

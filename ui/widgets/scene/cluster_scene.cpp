@@ -80,6 +80,8 @@ SceneSide sceneSideOf(const ClusterSide& side, const ClusterSnapshot& cluster)
                                QStringLiteral("W=%1").arg(cluster.writeQuorum)),
                      shareLine(SceneText::tr("Reads: %1"), can.unreadableSlots,
                                QStringLiteral("R=%1").arg(cluster.readQuorum))}};
+    if (can.unreadableSlots == 0 && can.unlistableSlots > 0) // the side cannot prove every absence
+        shown.statement.last() = {SceneText::tr("Reads: every stored key")};
     if (can.strictSlots)
         shown.statement.append(strictLine(can));
     else if (can.unreadableSlots < slotCount)
