@@ -35,8 +35,8 @@ private Q_SLOTS:
     void removingOneselfOrTheLastAdminIsExplained();
     void nodesThatDifferGetRowsOfTheirOwn();
 
-    void rootAddsAUserWithAGrantAndAToken();
     void aLoneNodeIsFinalizedAfterAQuestion();
+    void rootAddsAUserWithAGrantAndAToken();
     void aNewUserIsSignedInAtOnce();
     void aUserChangesThePasswordOnlyWithThePresentOne();
     void aUserMakesATokenWithThePassword();
@@ -148,12 +148,24 @@ void AdminPagesTest::nodesThatDifferGetRowsOfTheirOwn()
     QCOMPARE(rows.at(3).cells.at(2).text, u"cannot deliver to t: no broker"_s);
 }
 
-void AdminPagesTest::rootAddsAUserWithAGrantAndAToken()
+// Before the first user, because a lone node that has data finalizes itself.
+void AdminPagesTest::aLoneNodeIsFinalizedAfterAQuestion()
 {
     open(std::make_unique<RemoteSource>(QUrl(m_nodes->url())));
     WAIT_FOR(part("signInPage"));
     m_source->access()->signIn({.files = {m_nodes->authority(), m_nodes->file(u"root.crt"_s), {}}});
     WAIT_FOR(m_window->session().facts().snapshot.connected);
+    m_window->openPage(u"settings"_s);
+    WAIT_FOR(shown("upgradeWords").startsWith(u"The only node"));
+    click("finalizeUpgrade");
+    QVERIFY(part("dangerPrompt"));
+    m_window->findChildren<DangerPrompt*>().last()->accept();
+    WAIT_FOR(shown("upgradeWords").startsWith(u"No upgrade"));
+    QVERIFY(!part("finalizeUpgrade")->isEnabled());
+}
+
+void AdminPagesTest::rootAddsAUserWithAGrantAndAToken()
+{
     m_window->openPage(u"users"_s);
     WAIT_FOR(table("certificateTable").count(u'\n') == 3); // of the node, the authority and root
     QVERIFY(!part("changePassword")->isEnabled());
@@ -184,18 +196,6 @@ void AdminPagesTest::rootAddsAUserWithAGrantAndAToken()
     click("removeUser");
     click("agree");
     WAIT_FOR(table("userTable").isEmpty());
-}
-
-void AdminPagesTest::aLoneNodeIsFinalizedAfterAQuestion()
-{
-    m_window->openPage(u"settings"_s);
-    WAIT_FOR(shown("upgradeWords").startsWith(u"The only node"));
-    click("finalizeUpgrade");
-    QVERIFY(part("dangerPrompt"));
-    m_window->findChildren<DangerPrompt*>().last()->accept();
-    WAIT_FOR(shown("upgradeWords").startsWith(u"No upgrade"));
-    QVERIFY(!part("finalizeUpgrade")->isEnabled());
-    m_window->openPage(u"users"_s);
 }
 
 void AdminPagesTest::aNewUserIsSignedInAtOnce()

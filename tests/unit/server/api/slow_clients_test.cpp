@@ -176,9 +176,8 @@ void ClientMemoryTest::pingsOfOneWhoReadsNothing()
             client.socket().write(pings);
         return clients("held_bytes") > 0 && client.socket().bytesToWrite() >= 4 * pings.size();
     };
-    QTRY_VERIFY(isStuck());
     for (int i = 0; i < 20; ++i) {
-        QVERIFY(isStuck());
+        QTRY_VERIFY(isStuck()); // the system's buffers may still grow, and take some more
         QVERIFY(clients("held_bytes") < 512 * 1024);
     }
 }
