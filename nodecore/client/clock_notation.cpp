@@ -5,6 +5,7 @@
 
 #include <QList>
 #include <QPair>
+#include <QRegularExpression>
 #include <QSet>
 #include <QString>
 #include <QStringList>
@@ -49,6 +50,35 @@ QString clockNotation(const NamesByActor& names, QList<QPair<QString, quint64>> 
     for (const auto& [actor, counter] : std::as_const(clock))
         entries.append(names.value(actor) + u':' + QString::number(counter));
     return entries.join(u' ');
+}
+
+QString counterWithGap(quint64 readUpTo, quint64 counter)
+{
+    return QString::number(readUpTo) + u'&' + QString::number(counter);
+}
+
+QString siblingNotation(const NamesByActor& names, const ClientSibling& sibling,
+                        const QList<ClientSibling>& all)
+{
+    const QString actor = sibling.dot.section(u':', 0, 0);
+    const quint64 own = sibling.dot.section(u':', 1).toULongLong();
+    quint64 earliest = own;
+    for (const ClientSibling& other : all) {
+        if (other.dot.section(u':', 0, 0) == actor)
+            earliest = std::min(earliest, other.dot.section(u':', 1).toULongLong());
+    }
+    QStringList entries = clockNotation(names, sibling.clock).split(u' ');
+    const QString name = names.value(actor) + u':';
+    if (earliest < own)
+        std::ranges::replace(entries, QString(name + QString::number(own)),
+                             QString(name + counterWithGap(earliest - 1, own)));
+    return entries.join(u' ');
+}
+
+QString withoutGaps(QString notation)
+{
+    static const QRegularExpression gap(QStringLiteral(R"(\d+&(?=\d))"));
+    return notation.remove(gap);
 }
 
 } // namespace ringmaster

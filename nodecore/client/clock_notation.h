@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/client/actor_names.h"
+#include "nodecore/client/node_client.h"
 
 #include <QHash>
 #include <QList>
@@ -22,5 +23,14 @@ NamesByActor briefActorNames(const ActorNames& known, QStringList actors, NamesB
 bool isEntryBefore(const QString& name, const QString& other);
 
 QString clockNotation(const NamesByActor& names, QList<QPair<QString, quint64>> clock);
+
+// Writes a counter whose writer had not read the actor's writes after `readUpTo`, such as "1&3".
+QString counterWithGap(quint64 readUpTo, quint64 counter);
+// The clock of one of these siblings. If it has left an earlier sibling of its actor in place, that entry has
+// a gap.
+QString siblingNotation(const NamesByActor& names, const ClientSibling& sibling,
+                        const QList<ClientSibling>& all);
+// Returns the clock that a write sends for this text, which covers the gaps too.
+QString withoutGaps(QString notation);
 
 } // namespace ringmaster

@@ -32,7 +32,7 @@ function withLineEndsOf(original, text) {
 
 // Returns { context, replaced, hasExpired } for the clock in the field; nothing if no result has shown that clock.
 function clockOfWrite() {
-  const text = inOrder(write.vector_clock.value.split(/[\s,]+/).filter(entry => entry && !entry.endsWith(':0')));
+  const text = inOrder(write.vector_clock.value.replaceAll(/\d+&/g, '').split(/[\s,]+/).filter(entry => entry && !entry.endsWith(':0')));
   if (!text) // the context of an absent key covers only tombstones
     return { context: held?.siblings.length === 0 ? held.context : '', replaced: [] };
   const shown = shownClocks.get(`${text}\n${write.key.value}`);

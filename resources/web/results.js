@@ -98,6 +98,14 @@ function rememberClock(key, clock, context, names) {
   return text;
 }
 
+// A sibling that has left an earlier one of its actor in place includes, for example, the writes "1&3", but not 2.
+function withGap(text, { dot }, siblings, names) {
+  const [actor, own] = dot.split(':');
+  const earliest = Math.min(...siblings.map(each => each.dot.split(':')).filter(([other]) => other === actor).map(([, count]) => count));
+  const name = names.get(actor);
+  return text.split(' ').map(entry => entry === `${name}:${own}` && earliest < own ? `${name}:${earliest - 1}&${own}` : entry).join(' ');
+}
+
 // ---- requests for a key, and their results --------------------------------------------------------------
 
 // Returns the node's answer, or an error of the same form.
@@ -132,8 +140,10 @@ function foundIn(key, answer) {
   for (const [actor, count] of siblings.flatMap(sibling => Object.entries(sibling.clock)))
     clock[actor] = Math.max(clock[actor] ?? 0, count);
   const names = briefNames(Object.keys(clock));
-  for (const sibling of siblings)
-    sibling.clockText = rememberClock(key, sibling.clock, sibling.context ?? answer.context, names);
+  for (const sibling of siblings) {
+    const text = rememberClock(key, sibling.clock, sibling.context ?? answer.context, names);
+    sibling.clockText = withGap(text, sibling, siblings, names);
+  }
   return { key, siblings, context: answer.context, isStrict: 'version' in answer,
            clockText: rememberClock(key, clock, answer.context, names) };
 }

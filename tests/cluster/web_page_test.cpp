@@ -197,7 +197,7 @@ void WebPageTest::resolvesOneOfTwoSiblings()
     type("write", u"value: 'eggs'"_s);
     js("element('second-client').click()");
     VERIFY_SAYS(resultOf("write"), u"Conflict: the key has 2 siblings.");
-    QCOMPARE(textOf("#write .clock"), u"n1:1|n1:2"_s);
+    QCOMPARE(textOf("#write .clock"), u"n1:0&2|n1:1"_s);
     VERIFY_SAYS(submit("write"), u"Nothing was written. Choose or type the value");
 
     submit("write", u"value: 'oat milk', vector_clock: 'n1:1'"_s);

@@ -153,20 +153,6 @@ private:
     {
         return part<QWidget>("dataSectionButton")->accessibleName().section(u", "_s, 1).toInt();
     }
-    // The pictures give concurrent writes of one actor further cells, which the rows do not have. No node has
-    // restarted, so each has one actor.
-    static QString byActor(const ShownClock& drawn)
-    {
-        ShownClock cells;
-        for (const ClockCell& cell : drawn) {
-            if (!cell.name.endsWith(u'\''))
-                cells.append(cell);
-            else if (cell.count > cells.last().count)
-                cells.last() = {
-                    .name = cells.last().name, .head = {}, .count = cell.count, .text = cell.text};
-        }
-        return spokenClock(cells);
-    }
     static Key keyNamed(const char* name, int number)
     {
         return Key::fromBytes(name + QByteArray::number(number)).value();
@@ -212,12 +198,12 @@ private:
         const QStringList rows = part<SiblingList>("readSiblings")->texts();
         QStringList dots;
         for (const ClientSibling& sibling : siblings) {
-            const QString clock = byActor(cells.of(sibling.dot));
+            const QString clock = spokenClock(cells.of(sibling.dot));
             QVERIFY2(rows.contains(clock + u" v"_s), qPrintable(clock + u" | "_s + rows.join(u", "_s)));
             QVERIFY2(siblings.size() == 1 || printed.contains(u" %1 "_s.arg(clock)), qPrintable(printed));
             dots.append(sibling.dot);
         }
-        QCOMPARE(clockField(), byActor(cells.joined(dots)));
+        QCOMPARE(clockField(), spokenClock(cells.joined(dots)));
         QCOMPARE(conflictsOnRail(), siblings.size() > 1 ? 1 : 0);
         keepScreenshot(*m_window, u"facts-"_s + QString::fromUtf8(key.bytes()));
 

@@ -127,7 +127,7 @@ private:
     quint64 m_highest = 0;
 };
 
-ClockWorld randomClockWorld(quint32 seed, bool sharesActors = true)
+ClockWorld randomClockWorld(quint32 seed)
 {
     QRandomGenerator random(seed);
     ClockWorld world;
@@ -137,7 +137,7 @@ ClockWorld randomClockWorld(quint32 seed, bool sharesActors = true)
         VersionVector& context = contexts.at(random.bounded(3));
         const int act = random.bounded(100);
         if (act < 30) {
-            world.write(node, context, !sharesActors || random.bounded(2) == 0);
+            world.write(node, context, random.bounded(2) == 0);
         } else if (act < 55) {
             context = world.read(node);
         } else if (act < 85) {
@@ -226,29 +226,29 @@ private Q_SLOTS:
 
     void theCellsOfACopyAreTheClocksOfItsRead()
     {
-        int compared = 0;
         for (quint32 seed = 1; seed <= 400; ++seed) {
-            ClockWorld world = randomClockWorld(seed, false);
-            const auto isApart = [&world](const ClientVersion& later) {
-                return std::ranges::any_of(world.written(), [&later](const ClientVersion& other) {
-                    return other.dot.section(u':', 0, 0) == later.dot.section(u':', 0, 0) &&
-                           other.dot != later.dot && !hadSeen(later, other) && !hadSeen(other, later);
-                });
-            };
-            if (std::ranges::any_of(world.written(), isApart))
-                continue; // such a write has a column that ringctl lacks
-            ++compared;
+            ClockWorld world = randomClockWorld(seed);
             for (int step = 0; step < 2 * ClockWorld::nodes; ++step)
                 world.copy(step % ClockWorld::nodes, (step + 1) % ClockWorld::nodes);
             const KeyClocks clocks = world.clocks(100);
             const QList<ClientSibling> read = world.siblingsOn(0);
             ClusterFacts facts;
             facts.actors = world.names();
-            for (const ClientSibling& sibling : read)
-                QCOMPARE(spokenClock(clocks.of(sibling.dot)),
-                         clockInAnswer(facts, sibling.clock, mergedClock(read)));
+            const QList<SiblingRow> rows = siblingRows(read, facts);
+            for (qsizetype at = 0; at < read.size(); ++at)
+                QCOMPARE(spokenClock(clocks.of(read.at(at).dot)), rows.at(at).words);
         }
-        QVERIFY2(compared > 200, QByteArray::number(compared));
+    }
+
+    void theLaterOfTwoWritesOfOneActorHasAGap()
+    {
+        ClockWorld world;
+        world.write(0, {});
+        const VersionVector first = world.read(0);
+        world.write(0, first, false);
+        world.write(0, first, false);
+        for (const bool isStory : {false, true})
+            QCOMPARE(drawnClocks(world, isStory), (QStringList{u"1 0 0"_s, u"[2] 0 0"_s, u"[1&3] 0 0"_s}));
     }
 
     void twoWritesThroughOneNodeGetTwoCells()

@@ -26,8 +26,8 @@ QString actorOfDot(const QString& dot)
     return dot.section(u':', 0, 0);
 }
 
-// Two siblings of one actor look as if the higher number had replaced the lower. Returns a line that explains
-// the first such pair, or nothing. An actor's siblings follow each other, the latest first.
+// Returns a line that explains the gap in the clock of the first two siblings of one actor, or nothing. An
+// actor's siblings follow each other, the latest first.
 QString noteOnSharedActor(const QList<ClientSibling>& siblings, const ClockNames& names)
 {
     const auto later = std::adjacent_find(siblings.begin(), siblings.end(),
@@ -56,9 +56,9 @@ QString ClockNames::dotText(const QString& dot) const
     return m_names.value(actorOfDot(dot)) + u':' + dot.section(u':', 1);
 }
 
-QString ClockNames::clockText(const QList<QPair<QString, quint64>>& clock) const
+QString ClockNames::clockText(const ClientSibling& sibling, const QList<ClientSibling>& all) const
 {
-    return clockNotation(m_names, clock);
+    return siblingNotation(m_names, sibling, all);
 }
 
 QString withNamedDots(const Invocation& in, const QString& text)
@@ -122,7 +122,7 @@ QString siblingsText(const Invocation& in, const QList<ClientSibling>& siblings)
     QList<QStringList> rows;
     for (const ClientSibling& sibling : siblings) {
         const QString number = QString::number(rows.size() + 1);
-        const QString clock = names.clockText(sibling.clock);
+        const QString clock = names.clockText(sibling, in.isBrief() ? siblings : QList<ClientSibling>());
         const QString written =
             timeText(sibling.writtenMs) + (sibling.overwritten ? u" (overwritten)"_s : QString());
         const QString bytes = sibling.deleted ? u"-"_s : QString::number(sibling.value.size());

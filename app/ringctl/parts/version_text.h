@@ -18,8 +18,8 @@ public:
 
     // "n1:4" for a dot in the API's format.
     QString dotText(const QString& dot) const;
-    // "n1:4 n2':2".
-    QString clockText(const QList<QPair<QString, quint64>>& clock) const;
+    // "n1:4 n2':2"; see siblingNotation().
+    QString clockText(const ClientSibling& sibling, const QList<ClientSibling>& all) const;
 
 private:
     QHash<QString, QString> m_names; // by actor

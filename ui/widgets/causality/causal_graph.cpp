@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/causality/causal_graph.h"
 
+#include "nodecore/engine/version/strict_prefixes.h"
 #include "ui/session/words.h"
 
 #include <QCoreApplication>
@@ -60,6 +61,8 @@ QString writerOf(const ClusterFacts& facts, const QString& dot)
 QString through(const ClientVersion& version, const ClusterFacts& facts)
 {
     const QString writer = writerOf(facts, version.dot);
+    if (isMajorityActor(ActorId{version.dot.section(u':', 0, 0).toULongLong(nullptr, 16)}))
+        return graphText("through a majority");
     return writer.isEmpty() ? graphText("through an unknown node") : graphText("through %1").arg(writer);
 }
 

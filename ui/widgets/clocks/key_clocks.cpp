@@ -13,11 +13,12 @@ constexpr qsizetype mostPrimariesInFull = 5;
 constexpr qsizetype mostHeadCharacters = 4;
 constexpr QChar ellipsis(0x2026);
 
-using Counters = QMap<QString, quint64>; // by actor, or by a dot that has a column of its own
+using Counters = QMap<QString, quint64>; // by actor
 
 struct VersionClock {
     Counters counters = {};
     bool isHeld = false;
+    std::optional<quint64> readUpTo = {}; // of its own actor, if a later write of that actor was not read
 };
 using VersionClocks = QMap<QString, VersionClock>; // by dot
 
@@ -99,62 +100,55 @@ VersionClocks pastsOfVersions(const KeyClocks::Sources& sources)
 }
 
 // A write whose client had not read an earlier one of the same actor would look as if it had replaced that
-// one. So its dot gets a column of its own. Returns such dots.
-QStringList addOwnDots(VersionClocks& versions)
+// one.
+void addOwnDots(VersionClocks& versions)
 {
     QMap<QString, std::set<quint64>> written; // by actor
     for (const QString& dot : versions.keys())
         written[partsOfDot(dot).first].insert(partsOfDot(dot).second);
-    QStringList apart;
     for (const auto& [dot, version] : versions.asKeyValueRange()) {
         const auto [actor, counter] = partsOfDot(dot);
         const auto unread = written[actor].upper_bound(version.counters.value(actor));
         if (unread != written[actor].end() && *unread < counter)
-            apart.append(dot);
+            version.readUpTo = version.counters.value(actor);
+        version.counters = withDot(version.counters, dot);
     }
-    for (const auto& [own, version] : versions.asKeyValueRange()) {
-        for (const QString& dot : std::as_const(apart)) {
-            if (dot == own || hasDot(version.counters, dot))
-                version.counters[dot] = partsOfDot(dot).second;
-        }
-        if (!apart.contains(own))
-            version.counters = withDot(version.counters, own);
-    }
-    return apart;
 }
 
-void countFromOne(VersionClocks& versions, const QStringList& apart)
+void countFromOne(VersionClocks& versions)
 {
     const QStringList dots = versions.keys();
-    for (VersionClock& version : versions) {
-        Counters counts;
-        for (const QString& dot : dots) {
-            const QString column = apart.contains(dot) ? dot : partsOfDot(dot).first;
-            counts[column] += version.counters.value(column) >= partsOfDot(dot).second ? 1 : 0;
-        }
-        version.counters = counts;
+    const auto writesUpTo = [&dots](const QString& actor, quint64 counter) {
+        return static_cast<quint64>(std::ranges::count_if(dots, [&](const QString& dot) {
+            return hasDot({{actor, counter}}, dot);
+        }));
+    };
+    for (const auto& [dot, version] : versions.asKeyValueRange()) {
+        for (const auto& [actor, counter] : version.counters.asKeyValueRange())
+            counter = writesUpTo(actor, counter);
+        if (version.readUpTo)
+            version.readUpTo = writesUpTo(partsOfDot(dot).first, version.readUpTo.value_or(0));
     }
 }
 
 // The actors of the copies are named first, because a read names only these.
-NamesByActor namesOfColumns(const VersionClocks& versions, const QStringList& apart, const ActorNames& known)
+NamesByActor namesOfColumns(const VersionClocks& versions, const ActorNames& known)
 {
     QStringList ofCopies;
     QStringList all;
     for (const VersionClock& version : versions) {
         for (auto entry = version.counters.cbegin(); entry != version.counters.cend(); ++entry) {
-            if (*entry > 0 && !apart.contains(entry.key()))
+            if (*entry > 0)
                 (version.isHeld ? ofCopies : all).append(entry.key());
         }
     }
-    NamesByActor names = briefActorNames(known, all, briefActorNames(known, ofCopies));
-    for (const QString& dot : apart) {
-        QString name = names.value(partsOfDot(dot).first);
-        while (!names.key(name).isEmpty())
-            name += u'\'';
-        names.insert(dot, name);
-    }
-    return names;
+    return briefActorNames(known, all, briefActorNames(known, ofCopies));
+}
+
+bool cellIncludes(const ClockCell& later, const ClockCell& earlier)
+{
+    return earlier.count <= later.readUpTo.value_or(later.count) ||
+           (earlier.count == later.count && earlier.readUpTo);
 }
 
 // Long names of nodes mostly differ at their ends.
@@ -174,8 +168,11 @@ void appendColumn(QList<ShownClock>& clocks, const ClockCell& empty, const QStri
     auto version = versions.cbegin();
     for (ShownClock& clock : clocks) {
         ClockCell& cell = clock.emplaceBack(empty);
-        cell.count = (version++)->counters.value(actor);
-        cell.text = QString::number(cell.count);
+        cell.count = version->counters.value(actor);
+        cell.readUpTo = partsOfDot(version.key()).first == actor ? version->readUpTo : std::nullopt;
+        cell.text = cell.readUpTo ? counterWithGap(cell.readUpTo.value_or(0), cell.count)
+                                  : QString::number(cell.count);
+        ++version;
         widest = std::max(widest, cell.text.size());
     }
     for (ShownClock& clock : clocks)
@@ -195,9 +192,8 @@ void markAhead(QList<ShownClock>& clocks, const QList<bool>& areHeld)
     }
     for (const qsizetype at : siblings.size() > 1 ? siblings : QList<qsizetype>()) {
         for (qsizetype column = 0; column < clocks.at(at).size(); ++column) {
-            const quint64 count = clocks.at(at).at(column).count;
             const bool isAhead = std::ranges::all_of(siblings, [&](qsizetype other) {
-                return other == at || clocks.at(other).at(column).count < count;
+                return other == at || !cellIncludes(clocks.at(other).at(column), clocks.at(at).at(column));
             });
             clocks[at][column].isAhead = isAhead;
         }
@@ -212,14 +208,13 @@ KeyClocks::KeyClocks(const Sources& sources, const ActorNames& actors, const Nod
     if (isTooLarge(sources.history) || std::ranges::any_of(sources.copies, isTooLarge))
         return;
     VersionClocks versions = pastsOfVersions(sources);
-    const QStringList apart = addOwnDots(versions);
+    addOwnDots(versions);
     if (sources.countsFromOne)
-        countFromOne(versions, apart);
-    const NamesByActor names = namesOfColumns(versions, apart, actors);
+        countFromOne(versions);
+    const NamesByActor names = namesOfColumns(versions, actors);
     QList<std::pair<ClockCell, QString>> columns; // with their actors
     for (auto name = names.cbegin(); name != names.cend(); ++name)
-        columns.emplaceBack(emptyCell(*name, actors.nameOf(partsOfDot(name.key()).first).node, hues),
-                            name.key());
+        columns.emplaceBack(emptyCell(*name, actors.nameOf(name.key()).node, hues), name.key());
     for (const QString& node : sources.primaries) {
         if (sources.primaries.size() <= mostPrimariesInFull && names.key(node).isEmpty())
             columns.emplaceBack(emptyCell(node, node, hues), QString());
@@ -246,6 +241,8 @@ ShownClock KeyClocks::joined(const QStringList& dots) const
             if (clock.at(column).count > largest.at(column).count)
                 largest[column] = clock.at(column);
             largest[column].isAhead = false;
+            largest[column].readUpTo.reset();
+            largest[column].text = QString::number(largest.at(column).count);
         }
     }
     return largest;
@@ -253,8 +250,7 @@ ShownClock KeyClocks::joined(const QStringList& dots) const
 
 bool includes(const ShownClock& later, const ShownClock& earlier)
 {
-    return !later.isEmpty() &&
-           std::ranges::equal(later, earlier, std::greater_equal(), &ClockCell::count, &ClockCell::count);
+    return !later.isEmpty() && std::ranges::equal(later, earlier, cellIncludes);
 }
 
 } // namespace ringmaster

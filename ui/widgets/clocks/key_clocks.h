@@ -3,8 +3,8 @@
 //
 // A column belongs to an actor, and has the name and the counters that "ringctl get" shows. As there, the
 // clock of a version that a copy holds has its own dot, and all writes that the copy has replaced. A replaced
-// version has what its writer had read. Concurrent writes of one actor, which a dialect or a great many
-// siblings can cause, get further columns; so two clocks always compare cell by cell as the real ones do.
+// version has what its writer had read. If that leaves out an earlier write of its own actor, the cell has a
+// gap; so two clocks always compare cell by cell as the real ones do.
 #pragma once
 
 #include "nodecore/client/actor_names.h"

@@ -19,7 +19,7 @@ QString spokenClock(const ShownClock& clock)
     QStringList cells;
     for (const ClockCell& cell : clock) {
         if (cell.count > 0)
-            cells.append(cell.name + u':' + QString::number(cell.count));
+            cells.append(cell.name + u':' + cell.text);
     }
     return cells.join(u' ');
 }
@@ -39,9 +39,8 @@ QString clockLegend()
 {
     return ClockText::tr(
         "Each write raises the counter of the node that takes it. A version replaces another only if none "
-        "of its cells is behind. A node may have a second counter, such as n2', for example for a write "
-        "whose "
-        "client had not read the node's earlier one.");
+        "of its cells is behind. A node may have a second counter, such as n2'. A cell such as 1&3 includes "
+        "the writes 1 and 3, but not 2, which its client had not read.");
 }
 
 } // namespace ringmaster

@@ -15,9 +15,10 @@ struct ClockCell {
     QString head;                // the same in a few characters
     std::optional<int> hue = {}; // nothing: no member is known to have taken these writes
     quint64 count = 0;
-    QString text = {};    // the count
-    qsizetype widest = 1; // characters of the longest text in the column
-    bool isAhead = false; // of all other siblings
+    std::optional<quint64> readUpTo = {}; // if the version includes no write between this one and `count`
+    QString text = {};                    // the count, or both numbers
+    qsizetype widest = 1;                 // characters of the longest text in the column
+    bool isAhead = false;                 // of all other siblings
     friend bool operator==(const ClockCell&, const ClockCell&) = default;
 };
 

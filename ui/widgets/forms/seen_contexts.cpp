@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/seen_contexts.h"
 
+#include "nodecore/client/clock_notation.h"
 #include "ui/widgets/clocks/copy_clocks.h"
 
 #include <algorithm>
@@ -9,9 +10,9 @@ namespace ringmaster {
 
 namespace {
 
-QStringList entriesIn(QString text)
+QStringList entriesIn(const QString& text)
 {
-    return text.replace(u',', u' ').simplified().split(u' ');
+    return withoutGaps(text).replace(u',', u' ').simplified().split(u' ');
 }
 
 QStringList withoutZeros(QStringList entries)

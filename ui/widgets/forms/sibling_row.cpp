@@ -32,6 +32,14 @@ SiblingClock mergedClockOf(const QList<Row>& rows)
     return merged;
 }
 
+NamesByActor namesInAnswer(const ClusterFacts& facts, const SiblingClock& whole)
+{
+    QStringList actors;
+    for (const auto& entry : whole)
+        actors.append(entry.first);
+    return briefActorNames(facts.actors, actors);
+}
+
 } // namespace
 
 bool covers(const SiblingClock& clock, const SiblingClock& other)
@@ -44,19 +52,16 @@ bool covers(const SiblingClock& clock, const SiblingClock& other)
 
 QString clockInAnswer(const ClusterFacts& facts, const SiblingClock& clock, const SiblingClock& whole)
 {
-    QStringList actors;
-    for (const auto& entry : whole)
-        actors.append(entry.first);
-    return clockNotation(briefActorNames(facts.actors, actors), clock);
+    return clockNotation(namesInAnswer(facts, whole), clock);
 }
 
 QList<SiblingRow> siblingRows(const QList<ClientSibling>& siblings, const ClusterFacts& facts)
 {
-    const SiblingClock whole = mergedClock(siblings);
+    const NamesByActor names = namesInAnswer(facts, mergedClock(siblings));
     QList<SiblingRow> rows(siblings.isEmpty() ? 1 : 0);
     for (const ClientSibling& sibling : siblings)
         rows.append({.clock = sibling.clock,
-                     .words = clockInAnswer(facts, sibling.clock, whole),
+                     .words = siblingNotation(names, sibling, siblings),
                      .value = visibleBytes(sibling.value.left(mostOfRowValue)),
                      .isDeleted = sibling.deleted,
                      .ttl = sibling.ttl,
