@@ -313,6 +313,8 @@ private:
                     return false;
             } else if (!terms.isStrict && takeWord(u"strict")) {
                 terms.isStrict = true;
+            } else if (!terms.isUnchecked && takeWord(u"unchecked")) {
+                terms.isUnchecked = true;
             } else if (terms.quorum || !takeQuorum(quorumLetter)) {
                 return true;
             }

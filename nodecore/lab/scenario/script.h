@@ -112,6 +112,7 @@ struct RequestTerms {
     std::optional<int> quorum = {}; // R or W
     bool isStrict = false;          // sloppy=false
     bool mayFail = false;           // the next statement expects a refusal
+    bool isUnchecked = false;       // the run goes on after any answer
 };
 
 struct Statement {

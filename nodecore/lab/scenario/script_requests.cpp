@@ -87,7 +87,7 @@ void ScriptRequests::request(Statement statement, const Done& done)
     if (statement.verb == Verb::PutNewest)
         statement.values = {*newestValue(m_answer)};
     const RunKey key = m_cluster.keyOf(statement);
-    const bool mayFail = statement.request.mayFail;
+    const bool mayFail = statement.request.mayFail || statement.request.isUnchecked;
     const Task attempt = [=, this](const Done& attempted) {
         m_scriptClients.send(m_cluster.client(m_via), statement, key, [=, this](const Answer& answer) {
             m_answer = answer;
@@ -155,6 +155,8 @@ void ScriptRequests::rememberRequest(const Statement& statement)
                  .outcome = requestOutcome(m_answer),
                  .token = m_answer ? static_cast<quint64>(m_answer->version.value_or(0)) : 0};
     m_request.values = isRead(statement.verb) ? answeredItems() : statement.values;
+    for (const ClientSibling& sibling : m_answer.value_or(ClientValue()).siblings)
+        m_request.dots.append(sibling.dot);
     if (!quorum.trace.isEmpty())
         rememberTrace(quorum.trace, quorum.coordinator);
 }

@@ -52,7 +52,8 @@ struct RequestSight {
     QString trace = {};         // its id; may be empty
     QByteArrayList values = {}; // that were written or read; see itemsOf()
     Outcome outcome = Outcome::Succeeded;
-    quint64 token = 0; // of a granted lock
+    quint64 token = 0;     // of a granted lock
+    QStringList dots = {}; // of the versions that were read
 };
 
 struct Sight {

@@ -192,10 +192,10 @@ void ScriptTest::anErrorNamesLineAndColumn_data()
     row("cut A A", "t:1:7: expected another node or '->', but found 'A'.");
     row("put red", "t:1:5: expected a value in quotes or 'newest', but found 'red'.");
     row("put \"red", "t:1:5: this quote is not closed.");
-    row("get w=2",
-        "t:1:5: expected 'via', 'as', 'on', 'strict', a quorum such as r=2 or the end of the line,");
+    row("get w=2", "t:1:5: expected 'via', 'as', 'on', 'strict', 'unchecked', a quorum such as r=2 or the "
+                   "end of the line,");
     row("get r=1 r=2",
-        "t:1:9: expected 'via', 'as', 'on', 'strict' or the end of the line, but found 'r=2'.");
+        "t:1:9: expected 'via', 'as', 'on', 'strict', 'unchecked' or the end of the line, but found 'r=2'.");
     row("delay A -> B 61s", "t:1:14: expected a time of at most 60s, such as 80ms, but found '61s'.");
     row("lose A -> B 101%", "t:1:13: expected a share from 0% to 100%");
     row("expect all nodes are up within 1s", "t:1:25: expected the end of the line");
