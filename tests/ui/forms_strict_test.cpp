@@ -126,7 +126,7 @@ private Q_SLOTS:
     void aSecondClientReplacesNoStrictKey()
     {
         readOne(u"lock/door"_s, sibling("alice", 1, 4));
-        auto* link = find<QPushButton>("writeAsSecondClient");
+        auto* link = find<QPushButton>("writeWithoutClock");
         QVERIFY(link->isHidden());
         link->click();
         QVERIFY(m_port->orders.last().ifAbsent);

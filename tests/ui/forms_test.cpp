@@ -218,7 +218,7 @@ void FormsTest::aConflictIsAWarningAndEndsOnlyByChoice()
 {
     readOne(QStringLiteral("k"), sibling("milk", 1, 4));
     find<ValueEdit>("writeValue")->setPlainText(QStringLiteral("tea"));
-    find<QPushButton>("writeAsSecondClient")->click();
+    find<QPushButton>("writeWithoutClock")->click();
     QCOMPARE(m_port->orders.last().context, QByteArray());
     ClientSibling newer = sibling("tea", 2, 1);
     newer.writtenMs = 1;

@@ -40,8 +40,8 @@ public:
             typeOver(part<QLineEdit>("vectorClock"), {});
             return {QStringLiteral("clears the clock")};
         }
-        return dice < 15 && part<QPushButton>("writeAsSecondClient")->isVisibleTo(m_forms.writeForm())
-                   ? writeAsSecondClient()
+        return dice < 15 && part<QPushButton>("writeWithoutClock")->isVisibleTo(m_forms.writeForm())
+                   ? writeWithoutClock()
                    : write();
     }
 
@@ -149,10 +149,10 @@ private:
         return {QStringLiteral("presses %1, and has the key %2").arg(name, key())};
     }
 
-    Announced writeAsSecondClient()
+    Announced writeWithoutClock()
     {
         const QString written = key();
-        part<QPushButton>("writeAsSecondClient")->click();
+        part<QPushButton>("writeWithoutClock")->click();
         awaitAnswer("writeData");
         const bool hasFailed = roleOfOutcome(m_forms.writeForm()) == u"bad";
         const bool mayAddNothing = std::exchange(m_mayExist, hasFailed) || hasFailed;

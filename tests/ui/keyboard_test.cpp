@@ -128,7 +128,7 @@ void KeyboardTest::theFormWritesAKeyTwice()
         QVERIFY(tabTo(part("writeValue")));
         press(QKeySequence::SelectAll);
         type(value);
-        QVERIFY(tabTo(part(siblings == 0 ? "writeData" : "writeAsSecondClient")));
+        QVERIFY(tabTo(part(siblings == 0 ? "writeData" : "writeWithoutClock")));
         press("Space");
         ++siblings;
         QTRY_COMPARE_WITH_TIMEOUT(shown("outcomeDetails"), 1, patienceMs);

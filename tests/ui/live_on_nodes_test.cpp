@@ -476,7 +476,7 @@ void LiveOnNodesTest::aConflictOfOnesOwnKey()
     press(Qt::Key_S, Qt::ControlModifier);
     press(Qt::Key_Tab);
     QTest::keyClicks(QApplication::focusWidget(), u"again"_s);
-    click(u"writeAsSecondClient"_s);
+    click(u"writeWithoutClock"_s);
     SOON(versions() == 2 && says(u"Only one side has"_s));
     press(Qt::Key_Period, Qt::ControlModifier);
     writeValue(u"right"_s);
@@ -574,7 +574,7 @@ void LiveOnNodesTest::theClusterIsPresentedMessageByMessage()
     SOON(shown && QApplication::activeWindow() == shown);
     const SlideDeck& deck = shown->deck();
     QTest::keyClick(shown.data(), Qt::Key_W);
-    SOON(slideWords(deck.slides().last()).contains(u"You: write of sample:cart:"));
+    SOON(slideWords(deck.slides().last()).contains(u"Alice: write of sample:cart:"));
     QCOMPARE(deck.index(), 1); // the first slide has come by itself, and the others wait
     QTest::keyClick(shown.data(), Qt::Key_Space);
     QCOMPARE(deck.index(), 2);

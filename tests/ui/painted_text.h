@@ -40,7 +40,7 @@ public:
             if (!QRectF(rect()).contains(line.box))
                 found.append(line.text + QStringLiteral(" leaves the picture"));
             for (auto node = nodes.centres.begin(); node != nodes.centres.end(); ++node) {
-                const QRectF card = nodes.boxOf(node.key());
+                const QRectF card = onto.mapRect(nodes.boxOf(node.key()));
                 if (nodes.hasCards() ? card.intersects(line.box) && !card.contains(line.box)
                                      : line.text != node.key() &&
                                            Disc{onto.map(*node), nodes.radius * onto.m11()}.touches(line.box))
@@ -92,6 +92,22 @@ private:
     QList<Line> m_lines;
 };
 
+// Returns the clients that have no card, or whose way to their node crosses a tear.
+inline QStringList clientsOnWrongSide(const QList<ShownClient>& clients, const QMap<QString, QRectF>& cards,
+                                      const SceneGeometry& nodes)
+{
+    QStringList wrong;
+    for (const ShownClient& client : clients) {
+        const QLineF way(cards.value(client.name).center(), nodes.centres.value(client.near));
+        const auto isCrossed = [&](const QLineF& tear) {
+            return !client.near.isEmpty() && way.intersects(tear) == QLineF::BoundedIntersection;
+        };
+        if (!cards.contains(client.name) || std::ranges::any_of(nodes.tears, isCrossed))
+            wrong.append(client.name + QStringLiteral(" does not stand on the side of ") + client.near);
+    }
+    return wrong;
+}
+
 // Returns what is wrong with the slide on a screen of this size; empty if nothing is covered, cut or left
 // out.
 inline QString flawsOfSlide(const Slide& slide, QSize screen, const Theme& theme,
@@ -106,10 +122,10 @@ inline QString flawsOfSlide(const Slide& slide, QSize screen, const Theme& theme
         for (const HeldRow& row : slide.holdings.value(node.name))
             wanted += row.values;
     }
-    for (const SlideClient& client : slide.clients)
+    for (const ShownClient& client : slide.clients)
         wanted.append(client.told.value(client.told.size() - 1).text);
     return (text.collisions(layout.geometry, SlideLayout::onto(screen, layout.frame.canvas)) +
-            text.lacks(wanted))
+            clientsOnWrongSide(slide.clients, layout.clients, layout.geometry) + text.lacks(wanted))
         .join(u'\n');
 }
 

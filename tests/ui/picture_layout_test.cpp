@@ -6,6 +6,7 @@
 #include "tests/ui/painted_text.h"
 #include "tests/ui/sample_scenes.h"
 #include "tests/ui/screenshots.h"
+#include "ui/pages/plan/plan_scene.h"
 #include "ui/shell/main_window.h"
 #include "ui/widgets/scene/scene_view.h"
 #include "ui/widgets/slides/request_slides.h"
@@ -96,6 +97,11 @@ ClusterScene randomScene(int nodes, QRandomGenerator& random)
                     {QChar(u'a' + index % 26) + u"milk, "_s.repeated(random.bounded(7)), clock});
         }
     }
+    for (const QString& name : QStringList{u"Alice"_s, u"Bob"_s}.first(1 + random.bounded(2)))
+        scene.clients.append({.name = name,
+                              .near = nodeName(random.bounded(nodes), nodes),
+                              .told = {{u"Written: 2 siblings"_s, Health::Good}},
+                              .holds = scene.nodes.at(random.bounded(nodes)).copies});
     return scene;
 }
 
@@ -115,7 +121,11 @@ QStringList flawsOfCards(const SceneView& view, const PaintedText& text)
         if (!node.copies.isEmpty() && !(lines.contains(node.name) && std::ranges::any_of(lines, isOwnValue)))
             flaws.append(u"the card of %1 has only: %2"_s.arg(node.name, lines.join(u'|')));
     }
-    return flaws;
+    QMap<QString, QRectF> clients;
+    const SceneLabels labels = view.labels();
+    for (auto client = labels.clients.begin(); client != labels.clients.end(); ++client)
+        clients.insert(client.key(), client->text.box());
+    return flaws + clientsOnWrongSide(view.scene().clients, clients, view.places());
 }
 
 } // namespace
@@ -230,6 +240,28 @@ private Q_SLOTS:
         view.resize(screen);
         view.deck().restart(slide);
         keepScreenshot(view, u"layout-slide-"_s + QLatin1String(QTest::currentDataTag()));
+    }
+
+    void aNodeHasOneDirectionInEveryPicture()
+    {
+        for (int nodes = 2; nodes <= 30; ++nodes) {
+            Slide slide;
+            const ClusterFacts facts = sample::facts(sample::clusterOf(nodes, nodes % 4 == 2 ? 3 : 0));
+            slide.scene = sceneOf(facts);
+            const SceneGeometry live = SceneGeometry::of(slide.scene, RingLayout::fitting({0, 0, 880, 560}));
+            const ClusterScene planned = planScene(forecastOf(facts, {}, {}), u"new"_s).cluster;
+            for (const SceneGeometry& other :
+                 {SlideLayout::of(slide, {}, m_theme).geometry,
+                  SlideLayout::of(slide, {}, m_theme, SlideShape::Upright).geometry,
+                  SceneLayout::fitting({0, 0, 840, 450}, planned).seats}) {
+                for (const ShownNode& node : std::as_const(slide.scene.nodes)) {
+                    const double apart = live.layout.ring.placeAt(live.centres.value(node.name)) -
+                                         other.layout.ring.placeAt(other.centres.value(node.name));
+                    QVERIFY2(std::abs(apart - std::round(apart)) < 0.08,
+                             qPrintable(u"%1 of %2"_s.arg(node.name).arg(nodes)));
+                }
+            }
+        }
     }
 
     void theCheckFindsWhatIsCoveredOrCut()

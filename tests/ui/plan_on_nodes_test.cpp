@@ -459,7 +459,7 @@ void PlanOnNodesTest::aMoveThatWaitsForAMemberIsAskedAbout()
     m_window->openPage(u"plan"_s, u"join"_s);
     Q_EMIT page().findChild<PositionsField*>()->chosen(u"n1"_s, {Slot{7}});
     QTRY_VERIFY_WITH_TIMEOUT(page().editor().isPlanned(), patienceMs);
-    QCOMPARE(draftReport(page().editor()).centre.tone, Health::Warning);
+    QCOMPARE(draftReport(page().editor()).summary.tone, Health::Warning);
     shoot(u"step-risk"_s);
     press(Qt::Key_Return, Qt::ControlModifier);
     const PlanRun* run = page().run();

@@ -82,7 +82,7 @@ private:
     void open(const ClusterSnapshot& snapshot = sample::snapshot());
     const PlanDraft& draft() const { return m_window->findChild<PlanPage*>()->editor().draft(); }
     PlanRing* ring() const { return m_window->findChild<PlanRing*>(); }
-    NodeDisc disc(const QString& node) const;
+    QPointF card(const QString& node) const;
     void drag(QPointF from, QPointF to);
 
     FakeSource m_source;
@@ -99,13 +99,10 @@ void PlanTest::open(const ClusterSnapshot& snapshot)
     QVERIFY(QTest::qWaitForWindowExposed(m_window.get()));
 }
 
-NodeDisc PlanTest::disc(const QString& node) const
+QPointF PlanTest::card(const QString& node) const
 {
-    for (const NodeDisc& each : ring()->discs()) {
-        if (each.node.name == node)
-            return each;
-    }
-    return {};
+    const SceneLayout layout = ring()->sceneLayout();
+    return layout.seats.centres.value(node, layout.ghost.center());
 }
 
 void PlanTest::drag(QPointF from, QPointF to)
@@ -214,8 +211,8 @@ void PlanTest::aDeadNodeIsMarked()
     snapshot.members[2].reachable = false;
     const PlanScene scene = planScene(forecastOf(sample::facts(snapshot), {}, {}), u"n4"_s);
     QCOMPARE(scene.nodes.size(), 4);
-    for (const SceneNode& node : scene.nodes)
-        QCOMPARE(node.isDown, node.name == u"n3");
+    for (const ShownNode& node : scene.cluster.nodes)
+        QCOMPARE(!node.isRunning(), node.name == u"n3");
 }
 
 void PlanTest::aNameIsNotCapitalised()
@@ -355,21 +352,21 @@ void PlanTest::aLossIsSupposedOnTheRing()
 void PlanTest::theGhostIsDraggedIn()
 {
     open();
-    drag(disc(u"n4"_s).centre, disc(u"n4"_s).centre + QPointF(12, -12));
+    drag(card(u"n4"_s), card(u"n4"_s) + QPointF(12, 12));
     QVERIFY(draft().isEmpty()); // it was not dropped on the ring
-    drag(disc(u"n4"_s).centre, ring()->sceneLayout().discBeside(Slot{9000}));
+    drag(card(u"n4"_s), ring()->rect().center());
     QCOMPARE(titlesOf(draft()), u"add n4"_s);
-    QCOMPARE(disc(u"n5"_s).node.role, SceneNode::Role::Ghost);
+    QCOMPARE(ring()->scene().node(u"n5"_s)->role, SceneNode::Role::Ghost);
     QCOMPARE(m_source.asked.filter(u"new node"_s), QStringList());
 }
 
 void PlanTest::aMemberIsDraggedOffAndBack()
 {
     open();
-    drag(disc(u"n2"_s).centre, QPointF(1, 1));
+    drag(card(u"n2"_s), QPointF(1, 1));
     QCOMPARE(titlesOf(draft()), u"take n2 out"_s);
-    QCOMPARE(disc(u"n2"_s).node.role, SceneNode::Role::Departs);
-    drag(disc(u"n2"_s).centre, ring()->rect().center());
+    QCOMPARE(ring()->scene().node(u"n2"_s)->role, SceneNode::Role::Departs);
+    drag(card(u"n2"_s), ring()->rect().center());
     QVERIFY(draft().isEmpty());
 }
 

@@ -10,6 +10,7 @@
 #include "ui/flows/present/story_presentation.h"
 #include "ui/widgets/slides/request_slides.h"
 
+#include <QPainter>
 #include <QPointer>
 #include <QProcess>
 #include <QSignalSpy>
@@ -132,6 +133,7 @@ private Q_SLOTS:
         QCOMPARE(deck.stepEnds().size(), script.steps.size());
         for (const Slide& slide : deck.slides()) {
             QVERIFY(!slide.caption.text.isEmpty() && !slideWords(slide).contains(u"ringmaster-story"));
+            keepSlide(slide, u"%1-%2"_s.arg(name).arg(slide.step));
             QCOMPARE(flawsOfSlide(slide, {960, 540}, m_theme), QString());
             QCOMPARE(flawsOfSlide(slide, {390, 660}, m_theme, SlideShape::Upright), QString());
         }
@@ -171,6 +173,21 @@ private Q_SLOTS:
             QCOMPARE(slideWords(decks[1].stepEnds().at(step)), slideWords(steps.at(step)));
             QCOMPARE(decks[1].stepEnds().at(step).scene.ring, steps.at(step).scene.ring);
         }
+    }
+
+    void aClientGoesToTheSideOfItsNextRequest()
+    {
+        SlideDeck deck;
+        StoryRecording recording(
+            scriptOf(
+                "> Both ask one node.\nput \"a\" via A as ann w=3\nget via A as bob\n> A split.\nsplit A B\n"
+                "> Bob writes on the other side.\nput \"b\" via C as bob"),
+            deck);
+        QVERIFY(QSignalSpy(&recording, &StoryRecording::finished).wait(patienceMs));
+        QCOMPARE(deck.stepEnds().at(0).clients.last().near, u"n1"_s);
+        QCOMPARE(deck.stepEnds().at(1).clients.last().near, u"n3"_s);
+        for (const Slide& slide : deck.slides())
+            QCOMPARE(flawsOfSlide(slide, {1366, 768}, m_theme), QString());
     }
 
     void manySiblingsInAScriptWithoutAFontFitAndAreSaved()
@@ -269,6 +286,18 @@ private Q_SLOTS:
     }
 
 private:
+    void keepSlide(const Slide& slide, const QString& name) const
+    {
+        const QString folder = qEnvironmentVariable("RINGMASTER_SCREENSHOTS");
+        for (const SlideShape shape :
+             folder.isEmpty() ? QList<SlideShape>() : QList{SlideShape::Wide, SlideShape::Upright}) {
+            QImage image(SlideFrame::canvasOf(shape).toSize(), QImage::Format_RGB32);
+            QPainter painter(&image);
+            paintSlide(painter, image.size(), slide, SlideLayout::of(slide, {}, m_theme, shape), m_theme);
+            image.save(u"%1/slide-%2-%3.bmp"_s.arg(folder, name).arg(image.width()));
+        }
+    }
+
     QStringList clusterFolders() const { return QDir(m_folder.path()).entryList({u"ringmaster-story-*"_s}); }
 
     static void checkCartAndLock(const QList<Slide>& steps)
@@ -303,6 +332,8 @@ private:
                 u"%1: %2 <%3"_s.arg(version.value, spokenClock(version.clock)).arg(version.parents.size()));
         QCOMPARE(clocks, (QStringList{u"D1: n1:1 <0"_s, u"D2: n1:2 <1"_s, u"D3: n1:2 n2:1 <1"_s,
                                       u"D4: n1:2 n3:1 <1"_s, u"D5: n1:3 n2:1 n3:1 <2"_s}));
+        QCOMPARE(spokenClock(steps.at(3).clients.first().holds.value(0).clock), u"n1:2 n2:1"_s);
+        QCOMPARE(spokenClock(steps.at(3).clients.last().holds.value(0).clock), u"n1:2"_s);
         const Slide& question = steps.at(steps.size() - 2);
         QVERIFY(question.isQuestion && !slideWords(question).contains(u"D5"));
     }

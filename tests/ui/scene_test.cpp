@@ -309,7 +309,7 @@ private Q_SLOTS:
         ScenePlay play = playOf(failoverWrite(), ScenePlay::Weight::Whole);
         SceneHistory history;
         history.add(play, 0);
-        play.isUsers = true;
+        play.client = u"Alice"_s;
         history.add(play, 10);
         history.add(play, 20);
         QCOMPARE(history.marks().at(1).atMs, 10);
@@ -321,7 +321,7 @@ private Q_SLOTS:
         const ClusterScene scene = sceneOf(sample::facts(clusterOf(5)));
         const SceneGeometry places = SceneGeometry::of(scene, RingLayout::fitting(laptop));
         for (const ShownNode& node : scene.nodes) {
-            const SceneWay way = places.way({}, node.name).value_or(SceneWay());
+            const SceneWay way = places.way({}, node.name, places.layout.client).value_or(SceneWay());
             QVERIFY(way.line.length() > 0);
             for (int step = 0; step <= 100; ++step)
                 QCOMPARE(places.nodeAt(way.at(step / 100.0)), QString());

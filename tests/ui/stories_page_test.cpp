@@ -5,6 +5,8 @@
 #include "tests/support/paths/paths.h"
 #include "tests/support/patience.h"
 #include "tests/ui/screenshots.h"
+#include "ui/pages/stories/own_stories.h"
+#include "ui/pages/stories/script_editor.h"
 #include "ui/pages/stories/script_text.h"
 #include "ui/session/local_source.h"
 #include "ui/shell/main_window.h"
@@ -16,6 +18,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListView>
+#include <QListWidget>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QTemporaryDir>
@@ -36,6 +39,7 @@ private Q_SLOTS:
     void aFileIsOpenedAndItsFalseCheckIsShown();
     void aCopyIsEditedAndSaved();
     void anUnsavedScriptIsNotDroppedUnasked();
+    void ownStoriesAreListedWithTheDraftOfAWindowThatHasEnded();
     void aProductionClusterIsNotTouched();
     void faultsAreRecordedAndPlayedAgain();
     void theWindowHealsBeforeItCloses();
@@ -73,6 +77,7 @@ private:
 void StoriesPageTest::initTestCase()
 {
     qputenv("PATH", QFile::encodeName(programFolder()) + ':' + qgetenv("PATH")); // for the page's own cluster
+    qputenv("XDG_DATA_HOME", QFile::encodeName(m_folder.filePath(u"data"_s)));
     LocalClusterSpec spec;
     spec.folder = m_folder.filePath(u"cluster"_s);
     spec.cluster = u"demo"_s;
@@ -320,6 +325,28 @@ void StoriesPageTest::anUnsavedScriptIsNotDroppedUnasked()
     QVERIFY(script()->toPlainText().startsWith(u"title My story"));
     key(Qt::Key_F5);
     QVERIFY(statusBecomes(u"Passed: 2 checks held."_s));
+}
+
+void StoriesPageTest::ownStoriesAreListedWithTheDraftOfAWindowThatHasEnded()
+{
+    const auto drafts = [] { return ownStories().filter(u"Draft of"_s).size(); };
+    const qsizetype before = drafts();
+    {
+        ScriptEditor ended(m_theme, nullptr);
+        ended.startNew();
+        ended.findChild<ScriptText*>()->setPlainText(u"title Half written\nget"_s);
+        QTRY_COMPARE(drafts(), before + 1);
+    }
+    m_window->openPage(u"live"_s);
+    key(Qt::Key_F1);
+    QVERIFY(showGallery());
+    QStringList titles;
+    const auto* gallery = part<QListWidget>("storyList");
+    for (int row = int(scenario::stories().size()); row < gallery->count(); ++row)
+        titles.append(gallery->item(row)->text());
+    QVERIFY2(titles.contains(u"Half written"_s) && titles.contains(u"mine.ring"_s),
+             qPrintable(titles.join(u", "_s)));
+    shoot(u"stories-own"_s);
 }
 
 void StoriesPageTest::aProductionClusterIsNotTouched()

@@ -230,7 +230,7 @@ void WindowTest::aKilledNodeIsSaidInTheListAndOnTheRing()
     QVERIFY(!read(QStringLiteral("cart:4711")).isEmpty());
     press("writeTab");
     type("writeValue", QStringLiteral("{\"milk\":1,\"jam\":1}"));
-    press("writeAsSecondClient");
+    press("writeWithoutClock");
     QTRY_COMPARE_WITH_TIMEOUT(rowsShown("writeSiblings").size(), 2, patienceMs);
     QCOMPARE(read(QStringLiteral("cart:4711")).size(), 2);
     QTRY_VERIFY_WITH_TIMEOUT(

@@ -92,6 +92,8 @@ struct PageContext {
     std::function<void(const QString& node, QPoint at)> showNodeMenu;
     // Opens the dialog of a job, with the request's values in its fields.
     std::function<void(const JobRequest& request)> askJob = {};
+    // Lets the acting client read the typed or selected key, or opens its Write form with that key.
+    std::function<void(bool reads)> useSelectedKey = {};
 };
 
 enum class PageWidth {

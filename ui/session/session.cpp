@@ -3,6 +3,7 @@
 
 #include "ui/session/faults/fault_watch.h"
 #include "ui/session/health/health_watch.h"
+#include "ui/session/journal.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/writes/key_writer.h"
 
@@ -12,8 +13,9 @@ Session::Session(ClusterSource& source, QObject* parent)
     : QObject(parent)
     , m_source(source)
     , m_probe(source, m_facts)
+    , m_journal(std::make_unique<Journal>())
     , m_writer(std::make_unique<KeyWriter>(*this))
-    , m_port(source, *m_writer)
+    , m_clients(*this)
     , m_jobs(std::make_unique<JobKeeper>(source))
 {
     connect(&m_source, &ClusterSource::changed, this, &Session::takeFacts);
@@ -28,6 +30,24 @@ Session::Session(ClusterSource& source, QObject* parent)
     takeFacts();
     m_faults = std::make_unique<FaultWatch>(*this, nullptr);
     m_health = std::make_unique<HealthWatch>(*this);
+    connect(m_faults.get(), &FaultWatch::changed, this, &Session::noteFaults);
+    connect(this, &Session::factsChanged, this, &Session::noteFaults);
+    connect(&m_probe, &KeyProbe::changed, this, [this] {
+        if (m_probe.value())
+            m_journal->noteShown(m_probe.value()->context);
+    });
+}
+
+void Session::noteFaults()
+{
+    if (m_source.phase() != ClusterSource::Phase::Running || m_faults->isSending())
+        return;
+    QList<Fault> faults = m_faults->board().summary();
+    for (const NodeRow& row : std::as_const(m_facts.nodes)) {
+        if (row.inRing && (row.state == NodeState::Down || row.state == NodeState::Stopped))
+            faults.append({Fault::Kind::Killed, row.name});
+    }
+    m_journal->setFaults(faults);
 }
 
 Session::~Session() = default;
@@ -61,6 +81,8 @@ void Session::select(const Selection& selection)
     const bool returnsToKey = isNothing && selectedKey() && !std::holds_alternative<Key>(m_selection);
     m_selection = returnsToKey ? Selection(*selectedKey()) : selection;
     const Key* key = std::get_if<Key>(&m_selection);
+    if (isNothing || key)
+        m_typedKey.reset();
     if (isNothing && !returnsToKey)
         m_probe.clear();
     else if (key && m_probe.key() != *key)
@@ -77,7 +99,14 @@ void Session::clearSelection()
 void Session::selectRead(const Key& key, const ClientValue& value)
 {
     m_selection = key;
+    m_typedKey.reset();
     m_probe.inspect(key, value);
+}
+
+void Session::typeKey(const std::optional<Key>& key)
+{
+    m_typedKey = key == selectedKey() ? std::nullopt : key;
+    Q_EMIT keyTyped();
 }
 
 void Session::takeFacts()

@@ -8,7 +8,7 @@
 #include "ui/session/cluster_source.h"
 #include "ui/session/key_probe.h"
 #include "ui/session/selection.h"
-#include "ui/session/user_port.h"
+#include "ui/session/user_clients.h"
 
 #include <QTimer>
 
@@ -17,6 +17,7 @@ namespace ringmaster {
 class FaultWatch;
 class HealthWatch;
 class JobKeeper;
+class Journal;
 class KeyWriter;
 
 class Session : public QObject {
@@ -31,8 +32,12 @@ public:
     const Selection& selection() const { return m_selection; }
     // The key stays selected while a node or a range is looked at.
     const std::optional<Key>& selectedKey() const { return m_probe.key(); }
-    // For the reads and writes that a person makes.
-    UserPort& port() { return m_port; }
+    // A key that is being typed, and is not the selected one.
+    const std::optional<Key>& typedKey() const { return m_typedKey; }
+    // For the reads and writes that a person makes: the port of the acting client.
+    UserPort& port() { return m_clients.acting(); }
+    UserClients& clients() { return m_clients; }
+    Journal& journal() const { return *m_journal; }
     // For every write of a key. The writes of port() go through it too.
     KeyWriter& writer() const { return *m_writer; }
     // What is broken on purpose; also breaks and heals.
@@ -52,6 +57,8 @@ public:
     // Selecting another key also reads it. Selecting nothing goes back from a node or a range to the key.
     void select(const Selection& selection);
     void clearSelection(); // also of the key
+    // Lasts until a key is selected.
+    void typeKey(const std::optional<Key>& key);
     // Selects a key whose value a request has just returned, so that it is not read again.
     void selectRead(const Key& key, const ClientValue& value);
 
@@ -61,9 +68,11 @@ Q_SIGNALS:
     void factsChanged();
     // The selection has changed, or there is new data about the selected key.
     void selectionChanged();
+    void keyTyped();
 
 private:
     void takeFacts();
+    void noteFaults();
 
     ClusterSource& m_source;
     ClusterFacts m_facts;
@@ -71,8 +80,10 @@ private:
     Selection m_selection;
     ClusterMark m_mark;
     KeyProbe m_probe;
+    std::optional<Key> m_typedKey;
+    std::unique_ptr<Journal> m_journal;
     std::unique_ptr<KeyWriter> m_writer;
-    UserPort m_port;
+    UserClients m_clients;
     std::unique_ptr<FaultWatch> m_faults;
     std::unique_ptr<JobKeeper> m_jobs;
     std::unique_ptr<HealthWatch> m_health;

@@ -8,6 +8,7 @@
 #include "ui/flows/manual/manual_window.h"
 #include "ui/pages/backups/backups_page.h"
 #include "ui/pages/settings/users/open_cluster_card.h"
+#include "ui/session/journal.h"
 #include "ui/session/local_source.h"
 #include "ui/session/servers/job_keeper.h"
 #include "ui/session/trial_source.h"
@@ -232,7 +233,9 @@ void MainWindow::resetCluster(LocalSource& source)
     const int columnWidth = m_frame->area().columnWidth();
     m_frame->hide();
     m_session.clearSelection();
+    m_session.clients().removeSecond();
     m_session.port().setThrough({});
+    m_session.journal() = {};
     m_session.jobs().dismiss();
     m_session.writer().forgetUndos();
     deleteParts();

@@ -44,7 +44,8 @@ PageArea::PageArea(Session& session, const Theme& theme, NodeActs& acts, StatusL
 PageArea::~PageArea()
 {
     m_session.disconnect(this);
-    m_session.port().disconnect(this);
+    m_session.disconnect(m_forms);
+    m_session.clients().disconnect(m_forms);
 }
 
 void PageArea::build()
@@ -94,6 +95,7 @@ void PageArea::addPages(const QList<PageSpec>& pages, NodeActs& acts)
         .commandNode = [&acts](NodeCommand command, const QString& node) { acts.command(command, node); },
         .showNodeMenu = [&acts](const QString& node, QPoint at) { acts.showMenu(node, at); },
         .askJob = [this](const JobRequest& request) { openJob(request); },
+        .useSelectedKey = [this](bool reads) { useSelectedKey(reads); },
     };
     connect(m_deck, &PageDeck::opened, this,
             [this] { m_forms->setVisible(m_deck->current().spec.width == PageWidth::BesideInspector); });
@@ -115,13 +117,7 @@ void PageArea::connectInspector()
 
 void PageArea::connectForms()
 {
-    UserPort& port = m_session.port();
     m_forms->follow(m_session);
-    connect(m_forms, &FormsPanel::throughAsked, &port, &UserPort::setThrough);
-    const auto showFacts = [this] { m_forms->setFacts(m_session.facts(), m_session.port().through()); };
-    connect(&port, &UserPort::throughChanged, this, showFacts);
-    connect(&m_session, &Session::factsChanged, this, showFacts);
-    showFacts();
     connect(m_forms, &FormsPanel::keyShown, this, [this](const Key& key, const ClientValue& value) {
         m_selection = key; // the form stays in front
         m_session.selectRead(key, value);
@@ -162,6 +158,19 @@ void PageArea::enterForm(FormsPanel::Tab form)
         m_forms->readForm()->focusKey();
     else
         m_forms->updateForm()->focusKey();
+}
+
+void PageArea::useSelectedKey(bool reads)
+{
+    const std::optional<Key> key = m_session.typedKey() ? m_session.typedKey() : m_session.selectedKey();
+    if (!key || !isUtf8(key->bytes()))
+        return enterForm(reads ? FormsPanel::Tab::Read : FormsPanel::Tab::Write);
+    showColumn();
+    if (!reads)
+        return m_forms->beginChange(textFromUtf8(key->bytes()));
+    m_forms->showTab(FormsPanel::Tab::Read);
+    m_forms->readForm()->setKey(textFromUtf8(key->bytes()));
+    m_forms->readForm()->submit();
 }
 
 void PageArea::enterPage(const QString& id, const QString& subject)

@@ -49,6 +49,7 @@ private:
     void addPages(const QList<PageSpec>& pages, NodeActs& acts);
     void connectInspector();
     void connectForms();
+    void useSelectedKey(bool reads);
     void showSelection();
 
     Session& m_session;

@@ -103,13 +103,15 @@ void TextCard::addAround(const TextCard& part, QPointF centre)
 
 void TextCard::paint(QPainter& painter) const
 {
+    const QTransform outside = painter.transform();
+    painter.translate(m_topLeft);
+    painter.scale(m_scale, m_scale);
     if (m_ground.frame.style() != Qt::NoPen || m_ground.fill.style() != Qt::NoBrush) {
         painter.setPen(m_ground.frame);
         painter.setBrush(m_ground.fill);
-        painter.drawRoundedRect(box(), m_ground.corner, m_ground.corner);
+        painter.drawRoundedRect(QRectF({}, size() / m_scale), m_ground.corner, m_ground.corner);
     }
-    const QTransform outside = painter.transform();
-    painter.translate(m_topLeft + QPointF(m_padding.width(), m_padding.height()));
+    painter.translate(m_padding.width(), m_padding.height());
     for (const auto& [path, pen] : m_strokes)
         painter.strokePath(path, pen);
     for (const Line& line : m_lines) {

@@ -53,9 +53,11 @@ public:
     void addStroke(const QPainterPath& path, const QPen& pen) { m_strokes.append({path, pen}); }
     void growTo(QSizeF content) { m_content = m_content.expandedTo(content); }
     void setGround(const Ground& ground) { m_ground = ground; }
+    // Magnifies the whole card. Only size() and box() include the scale.
+    void setScale(double scale) { m_scale = scale; }
 
     QSizeF contentSize() const { return m_content; }
-    QSizeF size() const { return m_content + 2 * m_padding; }
+    QSizeF size() const { return (m_content + 2 * m_padding) * m_scale; }
     QRectF box() const { return {m_topLeft, size()}; }
     void moveTo(QPointF topLeft) { m_topLeft = topLeft; }
 
@@ -72,6 +74,7 @@ private:
     QSizeF m_padding;
     QSizeF m_content{0, 0};
     QPointF m_topLeft;
+    double m_scale = 1;
     Ground m_ground;
     QList<Line> m_lines;
     QList<std::pair<QPainterPath, QPen>> m_strokes;

@@ -81,7 +81,7 @@ public:
         const auto forms = openForms(cell);
         read(*forms, cell);
         typeOver(partOf<QPlainTextEdit>(*forms, "writeValue"), QString::fromLatin1(typedBytes));
-        return press(*forms, "writeAsSecondClient");
+        return press(*forms, "writeWithoutClock");
     }
 
     // The editor

@@ -101,6 +101,16 @@ void StoryBoards::fill(Slide& slide) const
     }
 }
 
+// The answer to a write does not name its version, but the story learns of one version at a time.
+ShownClock StoryBoards::clockAfter(const scenario::Statement& request) const
+{
+    const Versions versions = m_versions.value(request.key);
+    if (versions.all.isEmpty() || std::holds_alternative<KeyWalk>(board()))
+        return {};
+    return isRead(request.verb) ? versions.clocks.joined(m_sight.request.dots)
+                                : versions.clocks.of(versions.all.last().dot);
+}
+
 SlideBoard StoryBoards::board() const
 {
     if (m_shown == Verb::ShowMoves)

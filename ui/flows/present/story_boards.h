@@ -20,6 +20,9 @@ public:
     void learn(const scenario::Sight& sight, const NodeHues& hues);
     // Gives the slide the board and the clocks, as of the latest learn().
     void fill(Slide& slide) const;
+    // Returns the clock that the client of the latest request holds now; empty if the slides show none.
+    // REQUIRES: the request has succeeded.
+    ShownClock clockAfter(const scenario::Statement& request) const;
 
 private:
     struct Versions {

@@ -8,6 +8,7 @@
 #include <QCoreApplication>
 
 #include <algorithm>
+#include <ranges>
 
 namespace ringmaster {
 namespace {
@@ -30,7 +31,7 @@ void showLoad(Slide& slide, const scenario::Sight& sight)
 {
     if (sight.loadAcknowledged + sight.loadFailed == 0)
         return;
-    SlideClient& writer = slide.client(StepText::tr("Writer"), {});
+    ShownClient& writer = slide.client(StepText::tr("Writer"), {});
     writer.told = {
         {counted(sight.loadAcknowledged, StepText::tr("write"), StepText::tr("writes")), Health::Good}};
     if (sight.loadFailed > 0)
@@ -85,7 +86,7 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
         if (statement.subject == scenario::Subject::Request)
             addRequest(statement, record.sights.at(i));
         else if (!fault.isEmpty())
-            addFault(fault, record.sights.at(i));
+            addFault(fault, record.sights.at(i), statement.line, run.cast);
         m_sight = record.sights.at(i);
         if (statement.subject == scenario::Subject::Picture) {
             m_boards.choose(statement);
@@ -113,7 +114,8 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
 }
 
 // A fault changes no copy and no hint at once, although the nodes may have done so before the story looked.
-void StorySlides::addFault(const QString& sentence, const scenario::Sight& after)
+void StorySlides::addFault(const QString& sentence, const scenario::Sight& after, int line,
+                           const scenario::Cast& cast)
 {
     catchUp();
     scenario::Sight atOnce = after;
@@ -127,6 +129,13 @@ void StorySlides::addFault(const QString& sentence, const scenario::Sight& after
         m_slide.hold(node.key(),
                      copiesIn(m_slide.holdings.value(node.key())) + node->mid(copiesIn(*node).size()));
     m_slide.scene = sceneOf(after, m_hues);
+    // Each client goes to the side of its next request, which is met last.
+    for (const scenario::Statement& later : m_script.statements() | std::views::reverse) {
+        const QString name = clientName(later.request.client);
+        if (later.subject == scenario::Subject::Request && later.line > line &&
+            std::ranges::contains(m_slide.clients, name, &ShownClient::name))
+            m_slide.client(name, cast.filled(later.request.via));
+    }
     m_slide.messages.clear();
     addSlide({sentence});
 }
@@ -141,7 +150,7 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
         !after.requests.isEmpty() && after.requests.last().request.id == after.request.trace;
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
     QByteArrayList& seen = m_seen[{statement.key, statement.request.client}];
-    const ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
+    ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
     if (after.request.outcome == scenario::RequestSight::Outcome::Succeeded)
         seen = after.request.values;
     markKey(statement.key);
@@ -151,6 +160,13 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
         m_slide.writeQuorum = statement.request.quorum.value_or(after.cluster.writeQuorum);
     // A new version comes onto the board when the first node has stored it.
     m_boards.learn(after, m_hues);
+    if (const ShownClock clock =
+            told.told.tone == Health::Good ? m_boards.clockAfter(statement) : ShownClock();
+        !clock.isEmpty())
+        told.holds = {
+            {.value = {},
+             .clock = clock,
+             .key = after.keys.size() > 1 ? m_slide.key.value_or(MarkedKey()).label : StepText::tr("clock")}};
     for (Slide slide :
          requestSlides(m_slide, holdingsOf(after, m_script, m_slide.holdings), told, timeline)) {
         if (slide.holdings != m_slide.holdings)

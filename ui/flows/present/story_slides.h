@@ -23,7 +23,8 @@ public:
     QList<Slide> takeStep(const scenario::Run& run);
 
 private:
-    void addFault(const QString& sentence, const scenario::Sight& after);
+    void addFault(const QString& sentence, const scenario::Sight& after, int line,
+                  const scenario::Cast& cast);
     void addRequest(const scenario::Statement& statement, const scenario::Sight& after);
     void addReturnedHints();
     void markKey(const QByteArray& name);

@@ -4,6 +4,7 @@
 #include "nodecore/lab/check/continuity.h"
 #include "ui/session/failed_traces.h"
 #include "ui/session/faults/fault_watch.h"
+#include "ui/session/journal.h"
 
 #include <QDateTime>
 #include <QRandomGenerator>
@@ -82,6 +83,7 @@ void Traffic::setRate(int perSecond)
 {
     if (std::exchange(m_rate, perSecond) == perSecond)
         return;
+    m_session.journal().setTraffic(perSecond > 0);
     if (m_phase == Phase::Idle) {
         m_ledger.resetCounts();
         m_score = {.writes = {}, .seconds = {TrafficScore::Second()}};

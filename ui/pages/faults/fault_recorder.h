@@ -14,7 +14,7 @@ class FaultRecorder {
 public:
     // Adds a step if anything differs from the last call; the first call starts from a whole cluster.
     // ended: the nodes whose processes do not run.
-    void take(const QList<Fault>& faults, const QStringList& ended, qint64 nowMs);
+    void take(QList<Fault> faults, const QStringList& ended, qint64 nowMs);
 
     int steps() const { return m_steps; }
     // True once a change did not fit into a script; it and all later ones are not recorded.
@@ -23,19 +23,9 @@ public:
     QByteArray script(qint64 nowMs) const;
 
 private:
-    // A link, disk, clock or process that is broken.
-    struct Broken {
-        QStringList statements;
-        QString cure;
-        QString words;
-        QString curedWords;
-    };
-    using State = QMap<QString, Broken>; // by cure
-
-    static State stateOf(const QList<Fault>& faults, const QStringList& ended);
     QString pauseUntil(qint64 nowMs) const;
 
-    State m_state;
+    QList<Fault> m_faults;
     QString m_text;
     qsizetype m_statements = 0;
     int m_steps = 0;

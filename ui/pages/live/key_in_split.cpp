@@ -61,20 +61,27 @@ std::optional<crdt::Type> mergingKindOf(const KeyProbe& key)
     return key.value() ? commonCrdtType(key.value()->siblings) : std::nullopt;
 }
 
+QString valueWords(const ClientSibling& version)
+{
+    constexpr qsizetype mostCountedBytes = 64 * 1024; // this runs after each answer
+    if (version.deleted)
+        return QCoreApplication::translate("KeyInSplit", "tombstone");
+    return version.crdtType() && version.value.size() <= mostCountedBytes ? UpdateWords::amount(version)
+                                                                          : slideValue(version.value);
+}
+
 // A placement has only the dots of the copies; the values come from the reads.
 QString copyWords(const ClientSibling& copy, const KeyProbe& key)
 {
-    constexpr qsizetype mostCountedBytes = 64 * 1024; // this runs after each answer
     if (copy.deleted)
-        return QCoreApplication::translate("KeyInSplit", "tombstone");
+        return valueWords(copy);
     QList<ClientSibling> known = key.value().value_or(ClientValue()).siblings + key.oldCopies();
     for (const LetteredVersion& version : key.sideVersions())
         known.append(version.sibling);
     const auto found = std::ranges::find(known, versionIdOf(copy), versionIdOf);
     if (found == known.end())
         return QCoreApplication::translate("KeyInSplit", "another version");
-    return found->crdtType() && found->value.size() <= mostCountedBytes ? UpdateWords::amount(*found)
-                                                                        : slideValue(found->value);
+    return valueWords(*found);
 }
 
 void SplitGuide::follow(const Session& session)

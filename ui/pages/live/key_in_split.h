@@ -14,7 +14,9 @@ QList<int> sidesWithNews(const Session& session);
 
 // Returns nothing unless the key holds only a counter, a set or a map.
 std::optional<crdt::Type> mergingKindOf(const KeyProbe& key);
-// The value of a version that a node holds, on one line: "milk", "3 members" or "tombstone".
+// The value of a version on one line: "milk", "3 members" or "tombstone".
+QString valueWords(const ClientSibling& version);
+// The same for a version that a node holds.
 QString copyWords(const ClientSibling& copy, const KeyProbe& key);
 
 // Leads to two versions of the selected key with one ancestor: names the side to write on next.

@@ -156,12 +156,21 @@ LiveActs::Offer LiveActs::offerWriteOn(int side)
     const std::optional<Key>& key = m_session.selectedKey();
     if (!key)
         return {};
-    const QString node = m_session.facts().sides.at(side).members.first();
+    const QStringList members = m_session.facts().sides.at(side).members;
+    const QList<UserPort*> clients = m_session.clients().all();
+    qsizetype there = -1; // one of two clients that stands on this side already
+    for (qsizetype at = 0; clients.size() > 1 && at < clients.size(); ++at)
+        there = members.contains(clients.at(at)->through()) ? at : there;
+    const QString node = there >= 0 ? clients.at(there)->through() : members.first();
     const bool merges = mergingKindOf(m_session.keyAnswers()).has_value();
     const QString text = merges ? tr("Update the key through %1…") : tr("Write the key through %1…");
-    return {text.arg(node), [this, node, merges, chosen = *key] {
-                m_session.port().setThrough(node);
-                m_guidedThrough = node;
+    return {text.arg(node), [this, node, there, merges, chosen = *key] {
+                if (there >= 0) {
+                    m_session.clients().actAs(there);
+                } else {
+                    m_session.port().setThrough(node);
+                    m_guidedThrough = node;
+                }
                 m_context.writeKey(chosen);
                 m_context.say(merges ? tr("Type a change, and press Send update.")
                                      : tr("Change the value, and press Write data."));

@@ -33,6 +33,8 @@ LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
 {
     connect(&session, &Session::factsChanged, this, &LiveFeed::showFacts);
     connect(&session, &Session::selectionChanged, this, &LiveFeed::tellOfKey);
+    connect(&session, &Session::keyTyped, this, &LiveFeed::tellOfKey);
+    connect(&session.clients(), &UserClients::changed, this, &LiveFeed::showFacts);
     connect(&session.faults(), &FaultWatch::changed, this, &LiveFeed::showFacts);
     connect(&session.source(), &ClusterSource::eventReceived, this, &LiveFeed::takeEvent);
     connect(&m_transfers, &TransferWatch::changed, this, &LiveFeed::showFacts);
@@ -40,10 +42,10 @@ LiveFeed::LiveFeed(Session& session, ScenePlayer& player)
         // Only the user's requests wait for their turn: a late play may be drawn over a changed cluster.
         const bool mustWait =
             play.weight == ScenePlay::Weight::Whole && m_player.history().busyUntilMs() > m_player.nowMs();
-        if (mustWait && !play.isUsers)
+        if (mustWait && !play.isUsers())
             return;
         m_player.play(play);
-        if (play.isUsers && !m_keyNews.isEmpty() && m_session.keyAnswers().differsBetweenSides())
+        if (play.isUsers() && !m_keyNews.isEmpty() && m_session.keyAnswers().differsBetweenSides())
             m_player.markAfterPlays({}, {m_keyNews, Health::Warning});
     });
     showFacts();
@@ -69,6 +71,7 @@ void LiveFeed::showFacts()
             {tr("Each key has a place on this ring, and each colour marks the places of one node.")});
     addCopies(scene.nodes);
     m_shownNodes = scene.nodes;
+    m_shownClients = scene.clients = clients();
     if (m_session.source().phase() == ClusterSource::Phase::Running) {
         for (const ShownNode& node : std::as_const(scene.nodes)) {
             const ShownNode* before = m_latest.node(node.name);
@@ -140,11 +143,15 @@ void LiveFeed::addCopies(QList<ShownNode>& nodes) const
     const KeyProbe& key = m_session.keyAnswers();
     const KeyClocks clocks = probedClocks(key, m_session.facts());
     const QList<ClientPlacement::Replica> replicas = key.placement().value_or(ClientPlacement()).replicas;
+    QStringList typedPrimaries;
+    const std::optional<Key>& typed = m_session.typedKey();
+    for (const int member : typed ? primariesOf(m_session.facts(), *typed) : QList<int>())
+        typedPrimaries.append(m_session.facts().snapshot.members.at(member).name);
     for (ShownNode& node : nodes) {
-        node.role.clear();
+        node.role = typedPrimaries.contains(node.name) ? tr("primary") : QString();
         node.copies.clear();
         const auto replica = std::ranges::find(replicas, node.name, &ClientPlacement::Replica::node);
-        if (replica == replicas.end())
+        if (typed || replica == replicas.end())
             continue;
         node.role = replica->role == ReplicaRole::Fallback ? tr("fallback") : tr("primary");
         if (!node.isRunning() || !replica->siblings)
@@ -154,6 +161,31 @@ void LiveFeed::addCopies(QList<ShownNode>& nodes) const
         if (node.copies.isEmpty())
             node.copies.append({.value = tr("no copy")});
     }
+}
+
+QList<ShownClient> LiveFeed::clients() const
+{
+    const ClusterFacts& facts = m_session.facts();
+    const QByteArray selected = m_session.selectedKey() ? m_session.selectedKey()->bytes() : QByteArray();
+    QList<ShownClient> shown;
+    for (const UserPort* port : m_session.clients().all()) {
+        ShownClient& client = shown.emplaceBack(ShownClient{port->name(), port->through()});
+        if (client.near.isEmpty() && facts.sides.size() > 1)
+            client.near = facts.sides.first().members.first();
+        client.isActing = port == &m_session.port();
+        const UserPort::Held& held = port->held();
+        if (const Result<Key> key = Key::fromBytes(held.key)) {
+            const KeyClocks clocks = clocksOnCluster(*key, {.copies = {held.versions}}, facts);
+            for (const ClientSibling& version : held.versions)
+                client.holds.append(
+                    {valueWords(version), clocks.of(version.dot),
+                     held.key == selected && !m_session.typedKey() ? QString() : briefBytes(held.key)});
+        }
+        if (const UserPort::Told& told = port->told();
+            !told.key.isEmpty() && told.key == (held.versions.isEmpty() ? selected : held.key))
+            client.tell({told.words, told.tone});
+    }
+    return shown;
 }
 
 void LiveFeed::tellOfJoin(const QString& key, crdt::Type kind)
@@ -182,7 +214,7 @@ void LiveFeed::tellOfKey()
     const KeyProbe& answers = m_session.keyAnswers();
     QList<ShownNode> nodes = m_shownNodes;
     addCopies(nodes);
-    if (nodes != m_shownNodes)
+    if (nodes != m_shownNodes || clients() != m_shownClients)
         showFacts();
     const QString key = answers.key() ? visibleBytes(answers.key()->bytes()) : QString();
     if (const std::optional<crdt::Type> kind = mergingKindOf(answers))

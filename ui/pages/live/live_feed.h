@@ -32,6 +32,7 @@ private:
     void followCause();
     void addStreams(ClusterScene& scene);
     void addCopies(QList<ShownNode>& nodes) const;
+    QList<ShownClient> clients() const;
     void tellOfKey();
     void tellOfJoin(const QString& key, crdt::Type kind);
     void tellOfHints();
@@ -44,6 +45,7 @@ private:
     QList<double> m_density;
     ClusterScene m_latest;
     QList<ShownNode> m_shownNodes;
+    QList<ShownClient> m_shownClients;
     QString m_keyNews;     // the last sentence about the selected key
     QString m_joiningKey;  // a merging value that has differed between the sides
     QString m_conflictKey; // the selected key, while it has several versions

@@ -4,6 +4,7 @@
 #include "nodecore/admin/servers/job_request.h"
 #include "ui/flows/present/picture_files.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/pages/live/client_buttons.h"
 #include "ui/pages/live/live_presentation.h"
 #include "ui/pages/live/scene_buttons.h"
 #include "ui/pages/live/score_card.h"
@@ -86,6 +87,11 @@ LivePage::LivePage(const PageContext& context, QWidget* parent)
     connect(&m_acts, &LiveActs::tourEnded, this,
             [this](const QString& sentence) { m_view->player().mark({}, {sentence}); });
     connect(m_time, &TimeBar::offerTaken, &m_acts, &LiveActs::takeOffer);
+    // Queued, because the page Stories takes the place of this one.
+    connect(
+        m_time, &TimeBar::storyAsked, this,
+        [this] { m_context.openPage(QStringLiteral("stories"), QStringLiteral(":recent")); },
+        Qt::QueuedConnection);
     connect(m_time, &TimeBar::nextAsked, &m_acts.tour(), &FailoverTour::goOn);
     if (const auto* local = qobject_cast<const LocalSource*>(&m_session.source()))
         connect(local, &LocalSource::crashTold, this, [this](const QString& message) {
@@ -108,6 +114,7 @@ LivePage::~LivePage()
 void LivePage::connectPicture()
 {
     new SceneButtons(*m_view, m_context);
+    new ClientButtons(*m_view, m_context);
     connect(m_view, &SceneView::nodeAsked, this,
             [this](const QString& name) { m_session.select(SelectedNode{name}); });
     connect(m_view, &SceneView::rangeAsked, this,
@@ -119,6 +126,7 @@ void LivePage::connectPicture()
     connect(m_view, &SceneView::viewChanged, this, [this] { m_density.setOn(!m_view->view().isWhole()); });
     connect(&m_density, &KeyDensity::counted, &m_feed, &LiveFeed::setDensity);
     connect(&m_session, &Session::selectionChanged, this, &LivePage::showSelection);
+    connect(&m_session, &Session::keyTyped, this, &LivePage::showSelection);
     connect(&m_session, &Session::factsChanged, this, &LivePage::showSelection);
 }
 
@@ -242,7 +250,7 @@ void LivePage::hideEvent(QHideEvent* event)
 void LivePage::showSelection()
 {
     RingMarks marks;
-    if (const std::optional<Key>& key = m_session.selectedKey())
+    if (const std::optional<Key>& key = m_session.typedKey() ? m_session.typedKey() : m_session.selectedKey())
         marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key)};
     if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
         marks.node = node->name;

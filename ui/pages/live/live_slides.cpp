@@ -56,7 +56,7 @@ ToldRequest liveRequest(const ScenePlay& play, const ClusterSnapshot& cluster)
     const ClientTrace& request = play.timeline->request;
     const bool isOk = request.outcome == RequestTrace::Outcome::Ok;
     const QString what = LiveSlides::tr("%1 of %2").arg(requestNoun(request), keyOnSlide(request.key));
-    return {.client = play.isUsers ? LiveSlides::tr("You") : LiveSlides::tr("Client"),
+    return {.client = play.isUsers() ? play.client : LiveSlides::tr("Client"),
             .via = request.node,
             .question = {requestNoun(request), LiveSlides::tr("%1 gets a %2.").arg(request.node, what)},
             .answer = {isOk ? LiveSlides::tr("done") : LiveSlides::tr("failed"),
@@ -97,6 +97,8 @@ Slide LiveSlides::slideNow() const
     hints.removeIf([&](const SlideArrow& arrow) { return isCutOff(arrow, slide.scene); });
     if (!hints.isEmpty())
         slide.messages = {{tr("hints"), hints}};
+    for (const ShownClient& client : std::as_const(slide.scene.clients))
+        slide.client(client.name, client.near).holds = client.holds;
     slide.title = slide.scene.ring.headline;
     slide.holdings = liveHoldings(slide.scene, m_session.keyAnswers());
     slide.clocks = probedClocks(m_session.keyAnswers(), m_session.facts()).byDot();
@@ -154,7 +156,7 @@ void LiveSlides::takePlay(const ScenePlay& play)
         if (!m_hints.contains(arrow))
             m_hints.append(arrow);
     }
-    if (play.timeline && (play.isUsers || m_deck.slidesAhead() <= mostSlidesBehind))
+    if (play.timeline && (play.isUsers() || m_deck.slidesAhead() <= mostSlidesBehind))
         takeRequest(play);
 }
 
@@ -166,7 +168,6 @@ void LiveSlides::takeRequest(const ScenePlay& play)
     if (!m_hasJustChanged.hasExpired())
         before.holdings = m_heldBefore;
     const ToldRequest told = liveRequest(play, m_session.facts().snapshot);
-    before.client(told.client, told.via).near = told.via;
     m_retell = [before, told, play](const Slide& after) {
         Slide whole = before;
         whole.clocks = after.clocks;

@@ -17,7 +17,8 @@ constexpr int mostAttempts = 3;
 constexpr int mostSampling = 8;
 constexpr size_t rememberedIds = 32;
 
-void rememberId(std::deque<QString>& ids, const QString& id)
+template <class Id>
+void rememberId(std::deque<Id>& ids, const Id& id)
 {
     ids.push_back(id);
     if (ids.size() > rememberedIds)
@@ -30,17 +31,18 @@ RequestFollower::RequestFollower(Session& session)
     : m_session(session)
 {
     connect(&session.source(), &ClusterSource::eventReceived, this, &RequestFollower::takeEvent);
-    connect(&session.port(), &UserPort::traced, this, [this](const QString& id) {
-        rememberId(m_users, id);
-        m_userHasActed.setRemainingTime(betweenPlaysOfKey);
-        QStringList nodes{m_session.port().through()};
-        for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
-            if (member.hasAnswered && m_session.port().through().isEmpty()) // any of them may have taken it
-                nodes.append(member.name);
-        }
-        if (!isKnown(id))
-            follow(id, nodes, 0);
-    });
+    connect(&session.clients(), &UserClients::traced, this,
+            [this](const QString& id, const UserPort& client) {
+                rememberId(m_users, std::pair(id, client.name()));
+                m_userHasActed.setRemainingTime(betweenPlaysOfKey);
+                QStringList nodes{client.through()};
+                for (const MemberSnapshot& member : m_session.facts().snapshot.members) {
+                    if (member.hasAnswered && client.through().isEmpty()) // any of them may have taken it
+                        nodes.append(member.name);
+                }
+                if (!isKnown(id))
+                    follow(id, nodes, 0);
+            });
 }
 
 bool RequestFollower::isKnown(const QString& id) const
@@ -103,15 +105,16 @@ void RequestFollower::take(const QList<ClientTrace>& copies, int attempt)
         return;
     const Timeline timeline = timelineOf(copies);
     const QString& id = timeline.request.id;
-    const bool isUsers = std::ranges::count(m_users, id) > 0;
+    const auto own = std::ranges::find(m_users, id, &std::pair<QString, QString>::first);
+    const bool isUsers = own != m_users.end();
     if (!isUsers && m_session.source().backgroundReads().mayHaveMade(timeline.request))
         return; // the event of a read may come before its answer
     const bool hasCoordinator = std::ranges::count(copies, timeline.coordinator, &ClientTrace::node) > 0;
     if ((!hasCoordinator || !isComplete(timeline)) && attempt + 1 < mostAttempts)
         return follow(id, {timeline.request.node, timeline.coordinator}, attempt + 1);
     ScenePlay play = playOf(timeline, ScenePlay::Weight::Whole);
-    play.isUsers = isUsers;
-    if (play.isUsers || m_userHasActed.hasExpired())
+    play.client = isUsers ? own->second : QString();
+    if (isUsers || m_userHasActed.hasExpired())
         Q_EMIT played(play);
 }
 

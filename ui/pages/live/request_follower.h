@@ -33,8 +33,8 @@ private:
 
     Session& m_session;
     bool m_isWatched = false;
-    std::deque<QString> m_users;    // ids of the user's latest requests
-    std::deque<QString> m_followed; // ids of the latest whole plays
+    std::deque<std::pair<QString, QString>> m_users; // ids of the user's latest requests, with their clients
+    std::deque<QString> m_followed;                  // ids of the latest whole plays
     QDeadlineTimer m_nextSample;
     QDeadlineTimer m_userHasActed; // until then, other requests for the key are not drawn whole
     QDeadlineTimer m_nextReadOfKey;

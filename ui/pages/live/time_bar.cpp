@@ -63,6 +63,12 @@ TimeBar::TimeBar(ScenePlayer& player, const Theme& theme, QWidget* parent)
     controls->addWidget(makeSpeed(), 0, Qt::AlignTop);
     controls->addWidget(new TimeSlider(player, theme, this), 1);
     controls->addWidget(m_live, 0, Qt::AlignTop);
+    auto* story = new QPushButton(tr("Save as a story"), this);
+    story->setObjectName(QStringLiteral("saveAsStory"));
+    story->setProperty("kind", QStringLiteral("link"));
+    story->setToolTip(tr("Turns your requests and faults of the last ten minutes into a script that plays"));
+    connect(story, &QPushButton::clicked, this, &TimeBar::storyAsked);
+    controls->addWidget(story, 0, Qt::AlignTop);
     auto* layout = new QVBoxLayout(this);
     layout->setContentsMargins(8, 4, 8, 0);
     layout->setSpacing(2);

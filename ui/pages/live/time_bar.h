@@ -34,6 +34,7 @@ public:
 Q_SIGNALS:
     void offerTaken();
     void nextAsked();
+    void storyAsked();
 
 protected:
     bool eventFilter(QObject* watched, QEvent* event) override;

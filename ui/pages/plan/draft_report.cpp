@@ -143,34 +143,34 @@ QString movedWords(const PlanForecast& forecast)
     return planText("%1 of the data").arg(ringShareWords(double(forecast.slotsMoved()) / copies));
 }
 
-CentreWords draftCentre(const PlanForecast& forecast)
+PlanSummary draftSummary(const PlanForecast& forecast)
 {
-    CentreWords centre;
+    PlanSummary summary;
     const RingOrder& first = forecast.orders.first();
     const ClientPlan::Node* joiner = forecast.plan.node(first.node);
     if (forecast.orders.size() == 1 && first.kind == ChangeWish::Kind::Join && joiner != nullptr) {
-        centre.above = planText("%1 would own").arg(first.node);
-        centre.headline = planText("%1 of the ring").arg(ringShareWords(joiner->after.primarySlots));
+        summary.above = planText("%1 would own").arg(first.node);
+        summary.headline = planText("%1 of the ring").arg(ringShareWords(joiner->after.primarySlots));
     } else {
-        centre.above = planText("The plan moves");
-        centre.headline = movedWords(forecast);
+        summary.above = planText("The plan moves");
+        summary.headline = movedWords(forecast);
     }
     const ClientPlan& plan = forecast.plan;
-    centre.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
+    summary.tone = plan.risk.isEmpty() && plan.consequence.isEmpty() ? Health::Good : toneOf(plan);
     const bool failsRequests = !forecast.after.availability.isWhole();
-    if (centre.tone == Health::Good && (failsRequests || !stepWarnings(forecast).isEmpty()))
-        centre.tone = Health::Warning;
-    centre.below =
-        centre.tone == Health::Good ? planText("No key loses its quorum") : planText("See the risks");
-    return centre;
+    if (summary.tone == Health::Good && (failsRequests || !stepWarnings(forecast).isEmpty()))
+        summary.tone = Health::Warning;
+    summary.below =
+        summary.tone == Health::Good ? planText("No key loses its quorum") : planText("See the risks");
+    return summary;
 }
 
 PlanReport emptyReport(const PlanForecast& forecast)
 {
     PlanReport report;
     report.lead = planText("Try out a change: nothing moves until you commit.");
-    report.centre.headline = planText("No change yet");
-    report.centre.below = planText("Drag a node in or off");
+    report.summary.headline = planText("No change yet");
+    report.summary.below = planText("Drag a node in or off");
     report.loads = draftLoads(forecast);
     report.heading = planText("Nothing is planned");
     report.verdicts = {
@@ -189,7 +189,7 @@ PlanReport emptyReport(const PlanForecast& forecast)
 void addForecast(PlanReport& report, const PlanForecast& forecast)
 {
     const ClientPlan& plan = forecast.plan;
-    report.centre = draftCentre(forecast);
+    report.summary = draftSummary(forecast);
     report.lead = planText("This plan moves %1 (%2).").arg(movedWords(forecast), sizeWords(plan.bytes()));
     report.flows = draftFlows(forecast);
     report.risks = draftRisks(forecast);
@@ -235,7 +235,7 @@ PlanReport draftReport(const PlanEditor& editor)
     } else {
         report.lead = obstacle.isEmpty() ? planText("The cluster is computing the plan.")
                                          : planText("This change cannot be planned.");
-        report.centre.headline = obstacle.isEmpty() ? planText("Planning…") : planText("No plan");
+        report.summary.headline = obstacle.isEmpty() ? planText("Planning…") : planText("No plan");
     }
     const bool isSingle = forecast.orders.size() == 1;
     report.proceed = isSingle ? planText("Commit") : planText("Commit all");

@@ -222,13 +222,13 @@ void PlanPage::showNow()
     m_panel->setReport(report);
     const bool isAhead = m_run ? !m_run->isOver() : !forecast.orders.isEmpty();
     m_whatIf->setFacts(facts, isAhead ? &forecast.after : nullptr);
-    showRing(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()), report.centre);
+    showRing(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()), report.summary);
     m_proceed->setEnabled(report.canProceed);
     m_throwAway->setEnabled(!m_run && isAhead);
     showTools();
 }
 
-void PlanPage::showRing(PlanScene scene, CentreWords words)
+void PlanPage::showRing(PlanScene scene, PlanSummary words)
 {
     const bool showsProgress = m_run && !m_run->isOver();
     if (const std::optional<SupposedRing>& supposed = m_whatIf->supposedRing(); supposed && !showsProgress) {

@@ -19,7 +19,7 @@ class PlanPanel;
 class PlanRing;
 class PositionsField;
 class WhatIfPanel;
-struct CentreWords;
+struct PlanSummary;
 struct PlanScene;
 
 PageSpec planPage();
@@ -57,7 +57,7 @@ private:
     void focusRing();
     void closeQuestion();
     void showNow();
-    void showRing(PlanScene scene, CentreWords words);
+    void showRing(PlanScene scene, PlanSummary words);
     void showTools();
     void showDetails();
     void proceed();

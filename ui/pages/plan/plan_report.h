@@ -15,7 +15,7 @@ namespace ringmaster {
 struct PlanReport {
     QString lead; // the one sentence above the ring
     PageBadge badge;
-    CentreWords centre;
+    PlanSummary summary;
     LoadChart loads;
 
     // The right column, from top to bottom. Empty parts are not shown.

@@ -3,6 +3,7 @@
 
 #include "ui/pages/plan/scene_painter.h"
 #include "ui/session/words.h"
+#include "ui/widgets/scene/node_card.h"
 
 #include <QApplication>
 #include <QKeyEvent>
@@ -34,7 +35,7 @@ void PlanRing::setScene(const PlanScene& scene)
     describe();
 }
 
-void PlanRing::setWords(const CentreWords& words)
+void PlanRing::setWords(const PlanSummary& words)
 {
     if (std::exchange(m_words, words) == words)
         return;
@@ -93,15 +94,17 @@ void PlanRing::paintEvent(QPaintEvent*)
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.drawPixmap(0, 0, m_rings);
-    drawCentreWords(painter, places, wordsNow(), m_theme);
+    drawPlanSummary(painter, places, wordsNow(), m_theme);
     const Palette& palette = m_theme.palette();
+    const QString node = m_isEditable && chosen() != nullptr ? m_choice.node : QString();
+    if (const std::optional<Slot> token = shownToken(m_scene, node, m_choice))
+        drawChosenToken(painter, places, m_scene, node, *token, hasFocus() ? palette.accent : palette.faint);
+    drawSceneNodes(painter, places, m_scene, node, m_theme);
     const bool isDragging = m_drag && m_drag->hasMoved;
-    for (const NodeDisc& disc : discs()) {
-        if (isDragging && disc.node.name == m_drag->disc.node.name)
-            continue;
-        drawNodeDisc(painter, places, disc, m_theme);
-        if (m_isEditable && chosen() != nullptr && disc.node.name == m_choice.node)
-            drawChosenDisc(painter, places, m_scene, disc, hasFocus() ? palette.accent : palette.faint);
+    if (!m_scene.ghost.name.isEmpty() && !(isDragging && m_drag->node.name == m_scene.ghost.name)) {
+        TextCard ghost = nodeCard(m_scene.ghost, m_scene.cluster, places.ghostFormat, m_theme);
+        ghost.moveTo(places.ghost.topLeft());
+        ghost.paint(painter);
     }
     if (isDragging)
         paintDrag(painter, *m_drag);
@@ -112,24 +115,23 @@ void PlanRing::paintEvent(QPaintEvent*)
 void PlanRing::paintDrag(QPainter& painter, const Drag& drag) const
 {
     const SceneLayout places = sceneLayout();
-    NodeDisc disc{drag.disc.node, drag.pointer, std::nullopt};
     if (dropOf(drag) == Drop::MoveToken) {
-        disc.token = slotOf(drag);
-        disc.centre = places.discBeside(*disc.token);
-        const double from = (drag.disc.token->value + 1.0) / slotCount;
-        const double length =
-            static_cast<qint16>(disc.token->value - drag.disc.token->value) / double(slotCount);
-        painter.strokePath(places.after.arc({from, length}, places.after.outer + 4),
-                           QPen(m_theme.palette().accent, 2));
+        const double from = (drag.token->value + 1.0) / slotCount;
+        const double length = static_cast<qint16>(slotOf(drag).value - drag.token->value) / double(slotCount);
+        return painter.strokePath(places.after.arc({from, length}, places.after.outer + 5),
+                                  QPen(m_theme.palette().accent, 4));
     }
-    drawNodeDisc(painter, places, disc, m_theme);
+    const ShownNode* member = m_scene.cluster.node(drag.node.name);
+    TextCard card = nodeCard(member ? *member : m_scene.ghost, m_scene.cluster, places.ghostFormat, m_theme);
+    card.moveTo(boxAround(drag.pointer, card.size()).topLeft());
+    card.paint(painter);
 }
 
-CentreWords PlanRing::wordsNow() const
+PlanSummary PlanRing::wordsNow() const
 {
     if (!m_drag || !m_drag->hasMoved)
         return m_words;
-    const SceneNode& node = m_drag->disc.node;
+    const SceneNode& node = m_drag->node;
     switch (dropOf(*m_drag)) {
     case Drop::Add:
         return {tr("Release to"), tr("add %1").arg(node.name), tr("It chooses its own tokens")};
@@ -137,43 +139,39 @@ CentreWords PlanRing::wordsNow() const
         return {tr("Release to"),
                 (node.role == SceneNode::Role::Departs ? tr("keep %1") : tr("take %1 out")).arg(node.name)};
     case Drop::MoveToken:
-        return {
-            tr("Release to"), tr("move a token of %1").arg(node.name),
-            tr("from slot %1 to %2").arg(grouped(m_drag->disc.token->value), grouped(slotOf(*m_drag).value))};
+        return {tr("Release to"), tr("move a token of %1").arg(node.name),
+                tr("from slot %1 to %2").arg(grouped(m_drag->token->value), grouped(slotOf(*m_drag).value))};
     case Drop::Nothing:
         break;
     }
     return m_words;
 }
 
-// A range of the outer ring is picked up as the disc of its token.
-std::optional<NodeDisc> PlanRing::discAt(QPointF point) const
+std::optional<PlanRing::Drag> PlanRing::dragFrom(QPointF point) const
 {
-    if (!m_isEditable)
-        return std::nullopt;
-    for (const NodeDisc& disc : discs()) {
-        if (QLineF(disc.centre, point).length() <= SceneLayout::discRadius)
-            return disc;
+    const SceneLayout places = sceneLayout();
+    QString name = places.ghost.contains(point) ? m_scene.ghost.name : places.seats.nodeAt(point);
+    std::optional<Slot> token;
+    if (const std::optional<Slot> slot = places.after.slotAt(point); slot && !m_scene.after.isEmpty()) {
+        const RingSpan& span = m_scene.after.spans.at(m_scene.after.spanAt(*slot));
+        name = m_scene.after.members.at(span.member).name;
+        token = span.range.last;
     }
-    const std::optional<Slot> slot = sceneLayout().after.slotAt(point);
-    if (!slot || m_scene.after.isEmpty())
-        return std::nullopt;
-    const RingSpan& span = m_scene.after.spans.at(m_scene.after.spanAt(*slot));
-    const SceneNode* owner = m_scene.node(m_scene.after.members.at(span.member).name);
-    return owner ? std::optional(NodeDisc{*owner, point, span.range.last}) : std::nullopt;
+    const SceneNode* node = m_isEditable ? m_scene.node(name) : nullptr;
+    return node ? std::optional(Drag{*node, token, point, point}) : std::nullopt;
 }
 
 PlanRing::Drop PlanRing::dropOf(const Drag& drag) const
 {
-    const bool isGhost = drag.disc.node.role == SceneNode::Role::Ghost;
+    const bool isGhost = drag.node.role == SceneNode::Role::Ghost;
     if (!drag.hasMoved)
         return isGhost ? Drop::Add : Drop::Nothing;
     const bool isOff = sceneLayout().isOffRing(drag.pointer);
-    if (drag.disc.token)
+    if (drag.token)
         return isOff ? Drop::Toggle : Drop::MoveToken;
-    if (isOff)
-        return Drop::Nothing;
-    return isGhost ? Drop::Add : Drop::Toggle;
+    if (isGhost)
+        return isOff ? Drop::Nothing : Drop::Add;
+    return isOff == (drag.node.role == SceneNode::Role::Departs) ? Drop::Nothing : Drop::Toggle;
 }
 
 Slot PlanRing::slotOf(const Drag& drag) const
@@ -183,18 +181,18 @@ Slot PlanRing::slotOf(const Drag& drag) const
 
 void PlanRing::mousePressEvent(QMouseEvent* event)
 {
-    const std::optional<NodeDisc> disc = discAt(event->position());
-    if (event->button() != Qt::LeftButton || !disc)
+    const std::optional<Drag> drag = dragFrom(event->position());
+    if (event->button() != Qt::LeftButton || !drag)
         return;
-    m_drag = Drag{*disc, event->position(), event->position()};
-    if (disc->node.role != SceneNode::Role::Ghost)
-        setChoice({disc->node.name, disc->token});
+    m_drag = drag;
+    if (drag->node.role != SceneNode::Role::Ghost)
+        setChoice({drag->node.name, drag->token});
 }
 
 void PlanRing::mouseMoveEvent(QMouseEvent* event)
 {
     if (!m_drag)
-        return setCursor(discAt(event->position()) ? Qt::OpenHandCursor : Qt::ArrowCursor);
+        return setCursor(dragFrom(event->position()) ? Qt::OpenHandCursor : Qt::ArrowCursor);
     m_drag->pointer = event->position();
     m_drag->hasMoved |=
         (m_drag->pointer - m_drag->start).manhattanLength() >= QApplication::startDragDistance();
@@ -208,7 +206,7 @@ void PlanRing::mouseReleaseEvent(QMouseEvent* event)
         return;
     mouseMoveEvent(event);
     const Drag drag = *std::exchange(m_drag, std::nullopt);
-    const QString& node = drag.disc.node.name;
+    const QString& node = drag.node.name;
     unsetCursor();
     switch (dropOf(drag)) {
     case Drop::Add:
@@ -218,7 +216,7 @@ void PlanRing::mouseReleaseEvent(QMouseEvent* event)
         return Q_EMIT toggleAsked(node);
     case Drop::MoveToken:
         m_choice.near = slotOf(drag);
-        return Q_EMIT tokenMoveAsked(node, *drag.disc.token, *m_choice.near);
+        return Q_EMIT tokenMoveAsked(node, *drag.token, *m_choice.near);
     case Drop::Nothing:
         break;
     }

@@ -3,8 +3,8 @@
 // scene.
 //
 //   add a node       drag the ghost onto the ring        Insert or +
-//   take a node off  drag its disc or range away         Left and Right choose the node; Delete or -
-//   move a token     drag its disc or range along        Up and Down choose the token; Shift+Left,
+//   take a node off  drag its card or range away         Left and Right choose the node; Delete or -
+//   move a token     drag its range along                Up and Down choose the token; Shift+Left,
 //   Shift+Right
 #pragma once
 
@@ -27,15 +27,14 @@ public:
 
     void setScene(const PlanScene& scene);
     const PlanScene& scene() const { return m_scene; }
-    void setWords(const CentreWords& words);
+    void setWords(const PlanSummary& words);
     // A ring that is not editable ignores the mouse and the keyboard.
     void setEditable(bool isEditable);
     void choose(const QString& node); // emits no signal
     // Returns null if no node of the scene is chosen.
     const SceneNode* chosen() const;
 
-    SceneLayout sceneLayout() const { return SceneLayout::fitting(rect()); }
-    QList<NodeDisc> discs() const { return sceneLayout().discs(m_scene, m_choice); }
+    SceneLayout sceneLayout() const { return SceneLayout::fitting(rect(), m_scene.cluster); }
 
 Q_SIGNALS:
     void nodeChosen(const QString& node);
@@ -52,17 +51,18 @@ protected:
 
 private:
     struct Drag {
-        NodeDisc disc; // as it was picked up
+        SceneNode node;
+        std::optional<Slot> token; // of the range that was picked up; nothing: a card
         QPointF start;
         QPointF pointer;
         bool hasMoved = false; // otherwise it is still a click
     };
     enum class Drop { Nothing, Add, Toggle, MoveToken };
 
-    std::optional<NodeDisc> discAt(QPointF point) const;
+    std::optional<Drag> dragFrom(QPointF point) const;
     Drop dropOf(const Drag& drag) const;
     Slot slotOf(const Drag& drag) const;
-    CentreWords wordsNow() const;
+    PlanSummary wordsNow() const;
     void paintDrag(QPainter& painter, const Drag& drag) const;
     void setChoice(const SceneChoice& choice);
     void chooseNextNode(int direction);
@@ -72,7 +72,7 @@ private:
 
     const Theme& m_theme;
     PlanScene m_scene;
-    CentreWords m_words;
+    PlanSummary m_words;
     SceneChoice m_choice;
     bool m_isEditable = true;
     std::optional<Drag> m_drag;

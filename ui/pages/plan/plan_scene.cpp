@@ -3,6 +3,7 @@
 
 #include "nodecore/engine/ring/common_ranges.h"
 
+#include <QCoreApplication>
 #include <QLineF>
 
 #include <algorithm>
@@ -11,9 +12,7 @@ namespace ringmaster {
 
 namespace {
 
-constexpr double discDistance = 24; // from the outer ring to the centre of a disc
-constexpr double sceneMargin = discDistance + SceneLayout::discRadius + 4;
-constexpr double offRingDistance = 52;
+constexpr double offRingDistance = 20;
 
 int slotsBetween(Slot a, Slot b)
 {
@@ -50,10 +49,29 @@ QList<SceneNode> sceneNodes(const PlanForecast& forecast)
         if (!isOnRing && !isNew && tokens.at(i).isEmpty())
             continue;
         const Role role = !isOnRing ? Role::Joins : tokens.at(i).isEmpty() ? Role::Departs : Role::Stays;
-        const bool isDown = !isNew && !forecast.now.snapshot.members.at(i).reachable;
-        nodes.append({name, forecast.after.hues.hueOf(name), role, tokens.at(i), isDown});
+        nodes.append({name, role, tokens.at(i)});
     }
     return nodes;
+}
+
+ClusterScene clusterInPlan(const PlanForecast& forecast, const QList<SceneNode>& nodes)
+{
+    ClusterScene cluster = sceneOf(forecast.now);
+    for (const SceneNode& node : nodes) {
+        if (node.role == SceneNode::Role::Stays)
+            continue;
+        auto shown = std::ranges::find(cluster.nodes, node.name, &ShownNode::name);
+        if (shown == cluster.nodes.end())
+            shown = cluster.nodes.insert(cluster.nodes.size(), {.name = node.name,
+                                                                .hue = forecast.after.hues.hueOf(node.name),
+                                                                .state = NodeState::Joining});
+        shown->isChanged = true;
+        shown->caption =
+            node.role == SceneNode::Role::Joins
+                ? RingLine{QCoreApplication::translate("PlanScene", "Joins"), Health::Good}
+                : RingLine{QCoreApplication::translate("PlanScene", "Goes out"), Health::Warning};
+    }
+    return cluster;
 }
 
 } // namespace
@@ -81,10 +99,15 @@ PlanScene planScene(const PlanForecast& forecast, const QString& ghost)
         scene.moves.append({move.range, forecast.after.hues.hueOf(forecast.nameOf(move.from))});
     scene.newOwners = newOwnersIn(forecast);
     scene.nodes = sceneNodes(forecast);
+    scene.cluster = clusterInPlan(forecast, scene.nodes);
     if (!ghost.isEmpty()) {
         NodeHues hues = forecast.after.hues;
         hues.assignHues({ghost});
-        scene.nodes.append({ghost, hues.hueOf(ghost), SceneNode::Role::Ghost});
+        scene.nodes.append({ghost, SceneNode::Role::Ghost});
+        scene.ghost = {.name = ghost,
+                       .hue = hues.hueOf(ghost),
+                       .state = NodeState::Standby,
+                       .caption = {QCoreApplication::translate("PlanScene", "Drag it in")}};
     }
     return scene;
 }
@@ -94,55 +117,25 @@ std::optional<Slot> shownToken(const PlanScene& scene, const QString& node, cons
     const SceneNode* found = scene.node(node);
     if (found == nullptr || found->tokens.isEmpty())
         return std::nullopt;
-    const qsizetype spread = scene.nodes.size() - (scene.nodes.last().role == SceneNode::Role::Ghost ? 1 : 0);
-    const double evenTurn = double(found - scene.nodes.data()) / double(spread);
-    const Slot wished = node == choice.node && choice.near ? *choice.near : slotAtTurn(evenTurn);
+    const Slot wished = node == choice.node && choice.near ? *choice.near : found->tokens.first();
     return std::ranges::min(found->tokens, {}, [wished](Slot token) { return slotsBetween(token, wished); });
 }
 
-SceneLayout SceneLayout::fitting(const QRectF& area)
+SceneLayout SceneLayout::fitting(const QRectF& area, const ClusterScene& cluster)
 {
-    const double radius = std::max(60.0, std::min(area.width(), area.height()) / 2 - sceneMargin);
-    const double band = std::clamp(radius * 0.065, 6.0, 14.0);
+    RingLayout whole = RingLayout::fitting(area);
+    const double radius = whole.ring.outer + 16; // no key is marked beside it
+    const double band = std::clamp(radius * 0.045, 6.0, 14.0);
     const auto ring = [&](double bandsInside) {
         const double outer = radius - bandsInside * band;
-        return RingGeometry{.centre = area.center(), .outer = outer, .inner = outer - band};
+        return RingGeometry{.centre = whole.ring.centre, .outer = outer, .inner = outer - band};
     };
-    return {ring(3), ring(1.5), ring(0)};
-}
-
-QPointF SceneLayout::discBeside(Slot token) const
-{
-    return after.at((token.value + 1.0) / slotCount, after.outer + discDistance);
-}
-
-QList<NodeDisc> SceneLayout::discs(const PlanScene& scene, const SceneChoice& choice) const
-{
-    using Role = SceneNode::Role;
-    const double far = after.outer + discDistance;
-    QList<QPointF> freeCorners{{-far, far}, {far, far}, {-far, -far}};
-    QList<NodeDisc> placed;
-    const auto place = [&](const SceneNode& node) {
-        NodeDisc disc{node, after.centre + QPointF(far, -far), shownToken(scene, node.name, choice)};
-        if (disc.token)
-            disc.centre = discBeside(*disc.token);
-        else if (node.role == Role::Departs && !freeCorners.isEmpty())
-            disc.centre = after.centre + freeCorners.takeFirst();
-        else if (node.role != Role::Ghost)
-            return;
-        const auto covers = [&](const NodeDisc& other) {
-            return QLineF(other.centre, disc.centre).length() < 2 * discRadius;
-        };
-        if (std::ranges::none_of(placed, covers))
-            placed.append(disc);
-    };
-    if (const SceneNode* chosen = scene.node(choice.node))
-        place(*chosen);
-    for (const SceneNode& node : scene.nodes) {
-        if (node.name != choice.node && (node.role != Role::Stays || scene.nodes.size() <= mostDiscs + 1))
-            place(node);
-    }
-    return placed;
+    whole.ring = ring(2.6);
+    SceneLayout layout{
+        .now = ring(2.6), .moves = ring(1.3), .after = ring(0), .seats = SceneGeometry::of(cluster, whole)};
+    layout.ghost.setSize(layout.ghostFormat.size());
+    layout.ghost.moveBottomRight(area.bottomRight() - QPointF(4, 4));
+    return layout;
 }
 
 bool SceneLayout::isOffRing(QPointF point) const

@@ -1,20 +1,21 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The picture of a plan and its geometry: the ring now inside, the ring after the plan outside, the ranges
-// that move in between, and a disc to drag for each node. Values and arithmetic, without widgets and colours.
+// that move in between, and the nodes' cards at the seats that they have on the page Live. Values and
+// arithmetic, without widgets and colours.
 #pragma once
 
 #include "ui/flows/changes/plan_forecast.h"
 #include "ui/widgets/ring/ring_geometry.h"
-#include "ui/widgets/ring/ring_picture.h"
+#include "ui/widgets/scene/scene_geometry.h"
 
 namespace ringmaster {
 
-struct CentreWords {
+struct PlanSummary {
     QString above{};
     QString headline{};
     QString below{};
     Health tone = Health::Unknown; // of `below`
-    friend bool operator==(const CentreWords&, const CentreWords&) = default;
+    friend bool operator==(const PlanSummary&, const PlanSummary&) = default;
 };
 
 struct HuedRange {
@@ -31,10 +32,8 @@ struct SceneNode {
         Departs,
     };
     QString name;
-    int hue = 0;
     Role role = Role::Stays;
     QList<Slot> tokens{}; // after the plan, ascending; a joiner has none until the cluster has chosen them
-    bool isDown = false;
     friend bool operator==(const SceneNode&, const SceneNode&) = default;
 };
 
@@ -44,6 +43,8 @@ struct PlanScene {
     QList<HuedRange> moves;     // in the giver's hue
     QList<HuedRange> newOwners; // ranges whose owner changes, in the new owner's hue
     QList<SceneNode> nodes;     // the ghost is the last
+    ClusterScene cluster;       // with the nodes that join
+    ShownNode ghost;            // without a name if there is none
 
     const SceneNode* node(const QString& name) const; // null if there is none
     // Returns the first slot without a token, from `slot` on. direction: 1 clockwise, -1 counter-clockwise.
@@ -60,28 +61,18 @@ struct SceneChoice {
     std::optional<Slot> near{}; // the node's token that is nearest to this slot; nothing: its usual one
 };
 
-// Returns the token at which the node's disc stands: the chosen one, or one that spreads the discs evenly.
+// Returns the node's token that the keyboard moves: the chosen one, or else its first.
 std::optional<Slot> shownToken(const PlanScene& scene, const QString& node, const SceneChoice& choice);
 
-struct NodeDisc {
-    SceneNode node;
-    QPointF centre;
-    std::optional<Slot> token; // nothing: the disc lies in a corner, off the ring
-};
-
 struct SceneLayout {
-    static constexpr double discRadius = 15;
-    // On a larger ring, only the chosen node and the nodes that join or depart have discs.
-    static constexpr qsizetype mostDiscs = 12;
-
     RingGeometry now;
     RingGeometry moves;
     RingGeometry after;
+    SceneGeometry seats; // inside `now`
+    CardFormat ghostFormat{.width = 96, .lines = 1};
+    QRectF ghost = {};
 
-    static SceneLayout fitting(const QRectF& area);
-    // The discs do not overlap; the chosen node's is always among them.
-    QList<NodeDisc> discs(const PlanScene& scene, const SceneChoice& choice) const;
-    QPointF discBeside(Slot token) const;
+    static SceneLayout fitting(const QRectF& area, const ClusterScene& cluster);
     bool isOffRing(QPointF point) const;
     Slot slotToward(QPointF point) const;
 };

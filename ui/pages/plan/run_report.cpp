@@ -126,17 +126,17 @@ void addRunning(PlanReport& report, const PlanRun& run, const ClusterSnapshot& s
                                     : double(run.step()) / double(steps);
     report.lead = planText("The plan is under way, and the cluster keeps serving.");
     report.badge = {planText("%1 of %2").arg(step).arg(steps)};
-    report.centre.above = planText("Step %1 of %2").arg(step).arg(steps);
-    report.centre.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
+    report.summary.above = planText("Step %1 of %2").arg(step).arg(steps);
+    report.summary.headline = planText("%1 % arrived").arg(static_cast<int>(100 * *report.progress));
     if (const std::optional<double> leftMs = run.change().leftMs())
-        report.centre.below = (steps > 1 ? planText("this step: about %1 left") : planText("about %1 left"))
-                                  .arg(durationWords(std::llround(*leftMs)));
+        report.summary.below = (steps > 1 ? planText("this step: about %1 left") : planText("about %1 left"))
+                                   .arg(durationWords(std::llround(*leftMs)));
     if (const QStringList awaited = stillAwaited(run, snapshot); !awaited.isEmpty())
         report.verdicts = {{planText("This step cannot end while %1 cannot be reached.")
                                 .arg(listed(awaited, planText("and"))),
                             Health::Warning}};
     if (const QStringList full = fullMembers(snapshot.members); !full.isEmpty()) {
-        report.centre.below.clear();
+        report.summary.below.clear();
         report.verdicts.append(
             {planText("No writes are taken on %1: if data must go there, this step waits until that ends.")
                  .arg(listed(full, planText("and"))),
@@ -168,12 +168,12 @@ void addOver(PlanReport& report, const PlanRun& run)
     if (run.phase() == PlanRun::Phase::Done) {
         report.lead = planText("The plan is done, and all data is where it belongs.");
         report.badge = {planText("done")};
-        report.centre.headline = planText("Done");
+        report.summary.headline = planText("Done");
         report.verdicts = doneVerdicts(run);
     } else {
         report.lead = planText("The plan was stopped; the picture shows the planned ring.");
         report.badge = {planText("stopped")};
-        report.centre.headline = planText("Stopped");
+        report.summary.headline = planText("Stopped");
         report.verdicts = {{planText("The plan was stopped after %1 of %2 steps.")
                                 .arg(run.completeSteps())
                                 .arg(run.forecast().orders.size()),

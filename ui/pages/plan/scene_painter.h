@@ -11,12 +11,13 @@ namespace ringmaster {
 
 // The three rings. What the plan does not change is pale.
 void drawSceneRings(QPainter& painter, const SceneLayout& layout, const PlanScene& scene, const Theme& theme);
-// The disc with the node's name, and a line to its token.
-void drawNodeDisc(QPainter& painter, const SceneLayout& layout, const NodeDisc& disc, const Theme& theme);
-// Frames the disc, and the range of its token.
-void drawChosenDisc(QPainter& painter, const SceneLayout& layout, const PlanScene& scene,
-                    const NodeDisc& disc, const QColor& colour);
-void drawCentreWords(QPainter& painter, const SceneLayout& layout, const CentreWords& words,
+// The nodes at their seats, as the page Live has them. chosen: may be empty.
+void drawSceneNodes(QPainter& painter, const SceneLayout& layout, const PlanScene& scene,
+                    const QString& chosen, const Theme& theme);
+// Frames the range of the token, and ties it to its node.
+void drawChosenToken(QPainter& painter, const SceneLayout& layout, const PlanScene& scene,
+                     const QString& node, Slot token, const QColor& colour);
+void drawPlanSummary(QPainter& painter, const SceneLayout& layout, const PlanSummary& words,
                      const Theme& theme);
 
 } // namespace ringmaster

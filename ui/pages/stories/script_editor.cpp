@@ -4,6 +4,7 @@
 #include "nodecore/io/files/durable_file.h"
 #include "nodecore/lab/scenario/parser.h"
 #include "ui/flows/scenarios/script_dialog.h"
+#include "ui/pages/stories/own_stories.h"
 #include "ui/pages/stories/script_text.h"
 #include "ui/session/words.h"
 #include "ui/theme/elided_label.h"
@@ -44,7 +45,8 @@ QByteArray scriptBytesOf(const QString& path)
 ScriptEditor::ScriptEditor(const Theme& theme, QWidget* parent)
     : QWidget(parent)
     , m_guard(new DraftGuard({.unsaved = [this] { return draftName(); },
-                              .save = [this](const DraftGuard::Proceed& saved) { save(saved); }},
+                              .save = [this](const DraftGuard::Proceed& saved) { save(saved); },
+                              .discarded = [this] { dropDraft(); }},
                              this))
     , m_heading(new ElidedLabel(QStringLiteral("strong"), this))
     , m_state(makeLabel({}, QStringLiteral("secondary"), this))
@@ -97,8 +99,12 @@ void ScriptEditor::start(const QString& name, const QString& text)
 
 void ScriptEditor::askAndOpen()
 {
-    chooseScriptFile(this, QFileDialog::AcceptOpen,
-                     [this](const QString& path) { m_guard->whenDropped([this, path] { open(path); }); });
+    chooseScriptFile(this, QFileDialog::AcceptOpen, [this](const QString& path) { openFile(path); });
+}
+
+void ScriptEditor::openFile(const QString& path)
+{
+    m_guard->whenDropped([this, path] { open(path); });
 }
 
 // A file with a syntax error is opened, so that the user can correct it.
@@ -112,11 +118,13 @@ void ScriptEditor::open(const QString& path)
         return Q_EMIT said(tr("%1 was not opened: it is not UTF-8.").arg(path));
     m_path = path;
     m_fileBytes = bytes;
+    rememberOwnStory(path);
     load(QFileInfo(path).fileName(), QString::fromUtf8(bytes));
 }
 
 void ScriptEditor::load(const QString& name, const QString& text)
 {
+    dropDraft();
     m_name = name;
     m_script = {};
     m_script.title = name;
@@ -142,7 +150,7 @@ void ScriptEditor::saveAs(const std::function<void()>& saved)
 {
     chooseScriptFile(
         this, QFileDialog::AcceptSave, [this, saved](const QString& path) { write(path, saved); },
-        m_path.isEmpty() ? m_name : m_path);
+        m_path.isEmpty() ? newStoryPath(QFileInfo(m_name).completeBaseName()) : m_path);
 }
 
 void ScriptEditor::write(const QString& path, const std::function<void()>& saved)
@@ -156,6 +164,8 @@ void ScriptEditor::write(const QString& path, const std::function<void()>& saved
     m_name = QFileInfo(path).fileName();
     m_fileBytes = bytes;
     m_savedText = text();
+    rememberOwnStory(path);
+    dropDraft();
     showState();
     Q_EMIT written();
     Q_EMIT said(tr("Saved %1.").arg(m_name));
@@ -190,7 +200,32 @@ void ScriptEditor::finishTyping()
     if (text() == m_checkedText)
         return;
     check();
+    keepDraft();
     Q_EMIT edited();
+}
+
+void ScriptEditor::keepDraft()
+{
+    if (!hasUnsavedChanges())
+        return dropDraft();
+    if (!ownsDraft())
+        m_draftPath = newStoryPath(tr("Draft of %1").arg(QFileInfo(m_name).completeBaseName()));
+    if (const Result<void> done = writeDurably(m_draftPath, text().toUtf8(), Readers::OwnerOnly); !done)
+        return Q_EMIT said(tr("No draft of the script was kept. %1").arg(done.error().message));
+    m_draftBytes = text().toUtf8();
+}
+
+// This editor or another one may have saved a script under the draft's name.
+bool ScriptEditor::ownsDraft() const
+{
+    return !m_draftPath.isEmpty() && m_draftPath != m_path && scriptBytesOf(m_draftPath) == m_draftBytes;
+}
+
+void ScriptEditor::dropDraft()
+{
+    if (ownsDraft())
+        QFile::remove(m_draftPath);
+    m_draftPath.clear();
 }
 
 void ScriptEditor::check()

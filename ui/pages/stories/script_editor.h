@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Edits one .ring script: opens it, checks it while the user types, and saves it. It asks before it drops
-// changes that are not saved. GUI thread.
+// changes that are not saved, and keeps them as a draft among the user's stories, which a crash leaves there.
+// GUI thread.
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -31,6 +32,7 @@ public:
     // name: of the file to offer when the script is saved.
     void start(const QString& name, const QString& text);
     void askAndOpen();
+    void openFile(const QString& path);
 
     // Asks for a file if the script has none. Calls `saved` when the file is written.
     void save(const std::function<void()>& saved = {});
@@ -43,6 +45,7 @@ public:
     // The latest valid state of the text; without steps if there was none.
     const scenario::Script& script() const { return m_script; }
     const QString& name() const { return m_name; }
+    bool hasFile(const QString& path) const { return path == m_path || path == m_draftPath; }
 
     // Marks the line at which a run has failed, until the text changes or the next run starts.
     void showFailure(int line, const QString& problem);
@@ -63,6 +66,9 @@ private:
     void write(const QString& path, const std::function<void()>& saved);
     QString text() const;
     QString draftName() const;
+    void keepDraft();
+    bool ownsDraft() const;
+    void dropDraft();
     void takeTyping();
     void check();
     void showState();
@@ -75,7 +81,9 @@ private:
     QLabel* m_verdict;
     QTimer m_typingPause;
     QString m_name;
-    QString m_path;         // empty: the script has no file yet
+    QString m_path;      // empty: the script has no file yet
+    QString m_draftPath; // empty: none
+    QByteArray m_draftBytes;
     QByteArray m_fileBytes; // as last read or written
     QString m_savedText;    // as last loaded or written
     QString m_checkedText;

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/pages/stories/stories_page.h"
 
+#include "nodecore/lab/scenario/parser.h"
 #include "nodecore/lab/scenario/stories.h"
 #include "ui/flows/present/story_words.h"
 #include "ui/flows/scenarios/run_words.h"
+#include "ui/pages/stories/own_stories.h"
 #include "ui/pages/stories/script_editor.h"
 #include "ui/pages/stories/step_list.h"
 #include "ui/pages/stories/story_acts.h"
@@ -18,6 +20,7 @@
 #include <QAction>
 #include <QBoxLayout>
 #include <QCheckBox>
+#include <QFileInfo>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QListView>
@@ -32,6 +35,7 @@ using scenario::Run;
 namespace {
 
 constexpr int leastStepsWidth = 220;
+constexpr qsizetype mostOwnStories = 60;
 
 QWidget* makeToolRow(QWidget* parent)
 {
@@ -94,13 +98,14 @@ StoriesPage::StoriesPage(const PageContext& context, QWidget* parent)
     installEventFilter(this);
     m_tools->installEventFilter(this);
     connect(m_stories, &QListWidget::currentRowChanged, this, &StoriesPage::choose);
-    connect(m_stories, &StoryGallery::opened, this, &StoriesPage::showStory);
+    connect(m_stories, &StoryGallery::opened, this, &StoriesPage::openChosen);
     connect(m_editor, &ScriptEditor::replaced, this, &StoriesPage::takeOwnScript);
     connect(m_editor, &ScriptEditor::edited, this, &StoriesPage::takeEdit);
     connect(m_editor, &ScriptEditor::written, this, &StoriesPage::showOwnScriptInGallery);
     connect(m_editor, &ScriptEditor::said, this, context.say);
     for (const scenario::Story& story : scenario::stories())
         m_stories->setStory(m_stories->count(), story.script, story.name, storyText(story.script.about));
+    showOwnScriptInGallery();
     m_stories->setCurrentRow(0);
     connect(&m_runner, &scenario::Runner::changed, this, &StoriesPage::showNow);
     connect(&m_runner, &scenario::Runner::finished, this, &StoriesPage::takeEnd);
@@ -192,6 +197,7 @@ void StoriesPage::buildTools()
 void StoriesPage::showEvent(QShowEvent* event)
 {
     Page::showEvent(event);
+    listOwnStories();
     focusView();
     m_place->askForInjection();
 }
@@ -215,6 +221,8 @@ bool StoriesPage::eventFilter(QObject* watched, QEvent* event)
 
 void StoriesPage::showSubject(const QString& subject)
 {
+    if (subject == u":recent")
+        return saveRecent();
     const scenario::Story* story = scenario::storyNamed(subject.section(u':', 0, 0));
     if (story == nullptr || m_runner.run().isActive())
         return;
@@ -258,6 +266,49 @@ void StoriesPage::showOwnScriptInGallery()
         m_editor->hasUnsavedChanges() ? tr("Your script %1, with unsaved changes.") : tr("Your script %1.");
     m_stories->setStory(int(scenario::stories().size()), m_editor->script(), {},
                         about.arg(visibleText(m_editor->name())));
+    m_stories->setRowHidden(int(scenario::stories().size()), m_editor->name().isEmpty());
+}
+
+void StoriesPage::listOwnStories()
+{
+    if (m_runner.run().isActive() || (!chosenFile().isEmpty() && m_views->currentWidget() != m_stories))
+        return;
+    const int first = int(scenario::stories().size()) + 1;
+    if (m_stories->currentRow() >= first)
+        m_stories->setCurrentRow(0);
+    while (m_stories->count() > first)
+        delete m_stories->item(m_stories->count() - 1);
+    m_files.clear();
+    for (const QString& path : ownStories().mid(0, mostOwnStories)) {
+        if (m_editor->hasFile(path))
+            continue;
+        const QString name = QFileInfo(path).fileName();
+        m_files.append({path, scenario::readScript(path).value_or(
+                                  scenario::Script{.title = name, .about = {}, .keys = {}, .steps = {}})});
+        m_stories->setStory(m_stories->count(), m_files.last().second, {},
+                            tr("Your script %1.").arg(visibleText(name)));
+    }
+}
+
+QString StoriesPage::chosenFile() const
+{
+    return m_files.value(m_stories->currentRow() - scenario::stories().size() - 1).first;
+}
+
+void StoriesPage::openChosen()
+{
+    chosenFile().isEmpty() ? showStory() : m_editor->openFile(chosenFile());
+}
+
+void StoriesPage::saveRecent()
+{
+    const Result<QString> path = saveJournalAsStory(m_context.session);
+    m_context.say(path ? tr("Saved to %1.").arg(*path) : path.error().message);
+    if (!path)
+        return QTimer::singleShot(0, this, [this] { m_context.openPage(QStringLiteral("live"), {}); });
+    m_place->preferOwn();
+    if (!m_runner.run().isActive())
+        m_editor->openFile(*path);
 }
 
 void StoriesPage::takeOwnScript()
@@ -265,7 +316,7 @@ void StoriesPage::takeOwnScript()
     takeEdit();
     if (m_runner.run().isActive()) // a repetition has begun while the user chose a file
         return;
-    m_stories->setCurrentRow(m_stories->count() - 1);
+    m_stories->setCurrentRow(int(scenario::stories().size()));
     m_edit->setChecked(true);
     showStory();
 }
@@ -274,7 +325,7 @@ void StoriesPage::takeOwnScript()
 void StoriesPage::takeEdit()
 {
     showOwnScriptInGallery();
-    m_stories->setPassed(m_stories->count() - 1, std::nullopt);
+    m_stories->setPassed(int(scenario::stories().size()), std::nullopt);
     if (isOwnScriptChosen() && !m_runner.run().isActive())
         choose(m_stories->currentRow());
 }
@@ -283,6 +334,8 @@ void StoriesPage::edit()
 {
     if (isOwnScriptChosen())
         return showStory();
+    if (!chosenFile().isEmpty())
+        return openChosen();
     const scenario::Story& story = scenario::stories().at(m_stories->currentRow());
     m_editor->start(story.name + QStringLiteral(".ring"), QString::fromUtf8(story.source));
 }
@@ -291,6 +344,10 @@ void StoriesPage::edit()
 bool StoriesPage::checkScript()
 {
     m_editor->finishTyping();
+    if (!chosenFile().isEmpty())
+        openChosen();
+    if (!chosenFile().isEmpty()) // it cannot be opened, or the editor asks about its own script first
+        return false;
     if (!isOwnScriptChosen() || m_editor->isValid())
         return true;
     m_context.openPage(storiesPage().id, {});
@@ -304,7 +361,10 @@ void StoriesPage::choose(int row)
 {
     if (row < 0)
         return;
-    m_chosen.script = isOwnScriptChosen() ? m_editor->script() : scenario::stories().at(row).script;
+    const qsizetype own = row - scenario::stories().size();
+    m_chosen.script = own < 0    ? scenario::stories().at(row).script
+                      : own == 0 ? m_editor->script()
+                                 : m_files.at(own - 1).second;
     m_showsRunner = false;
     m_picture->deck().restart(titleSlide(m_chosen.script));
     showNow();
@@ -314,6 +374,7 @@ void StoriesPage::showGallery()
 {
     m_editor->finishTyping();
     m_views->setCurrentWidget(m_stories);
+    listOwnStories();
     focusView();
     choose(m_stories->currentRow());
 }

@@ -33,7 +33,7 @@ public:
     StoriesPage(const PageContext& context, QWidget* parent);
 
     // subject: the name of a story, which is opened. "read-repair:3" also plays its first three steps, on a
-    // cluster of its own.
+    // cluster of its own. ":recent" saves the session's journal as a story, and opens that.
     void showSubject(const QString& subject) override;
     // A story on the open cluster cleans up before the window closes.
     bool mayClose(const std::function<void()>& proceed) override;
@@ -51,6 +51,10 @@ private:
 
     bool isOwnScriptChosen() const;
     void showOwnScriptInGallery();
+    void listOwnStories();
+    QString chosenFile() const; // empty unless it is one of m_files
+    void openChosen();
+    void saveRecent();
     void takeOwnScript();
     void takeEdit();
     void edit();
@@ -90,8 +94,9 @@ private:
     std::chrono::milliseconds m_pace{0}; // the time to read the sentence of a step
     std::function<void()> m_closeWhenClean;
 
+    QList<std::pair<QString, scenario::Script>> m_files; // the user's other stories, with their paths
     StepList* m_steps;
-    StoryGallery* m_stories; // the built-in ones, and then the editor's script
+    StoryGallery* m_stories; // the built-in ones, the editor's script, and m_files
     ScriptEditor* m_editor;
     QStackedWidget* m_views; // the gallery, and the chosen story
     StoryControls* m_controls;

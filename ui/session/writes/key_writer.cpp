@@ -6,6 +6,7 @@
 #include "nodecore/client/merging_value.h"
 #include "nodecore/client/rewrite.h"
 #include "nodecore/engine/version/kinds.h"
+#include "ui/session/journal.h"
 #include "ui/session/session.h"
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
@@ -65,6 +66,27 @@ QList<UndoStep> undoStepsOfEdit(const KeyEdit& edit, const KeyEditOutcome& outco
     if (outcome.kind == KeyEditOutcome::Kind::Saved)
         steps += undoStepsOf(KeyReplacement{edit.key, before});
     return steps + undoStepsOf(creation);
+}
+
+// Notes the write in the journal when it has ended. client: null for a write of an editor or a merge.
+ClientCallback<ClientValue> journaling(Session& session, const UserPort* client, const KeyReplacement& change,
+                                       const QByteArray& context, std::optional<int> quorum,
+                                       ClientCallback<ClientValue> done)
+{
+    Journal::Request write{.kind =
+                               change.after ? Journal::Request::Kind::Put : Journal::Request::Kind::Delete,
+                           .key = change.key,
+                           .client = client ? client->name() : QStringLiteral("Editor"),
+                           .via = client ? client->through() : QString(),
+                           .quorum = quorum,
+                           .context = context,
+                           .value = change.after.value_or(WholeValue()).bytes};
+    for (const WholeValue& value : change.before.value_or(QList<WholeValue>()))
+        write.before.append(value.bytes);
+    return [&session, write, done = std::move(done)](const ClientResult<ClientValue>& answer) {
+        session.journal().add(write, answer);
+        done(answer);
+    };
 }
 
 template <class T>
@@ -133,7 +155,8 @@ void KeyWriter::replace(const KeyReplacement& change, QObject* context, const Se
         WriteWords::question(change), context, [send, take] { send(take); }, failing(done));
 }
 
-PendingCall KeyWriter::write(KeyValuePort& port, const WriteOrder& order, ClientCallback<ClientValue> done)
+PendingCall KeyWriter::write(KeyValuePort& port, const WriteOrder& order, ClientCallback<ClientValue> done,
+                             const UserPort* client)
 {
     // Without a context a write replaces nothing, unless it joins a counter, a set or a map.
     const bool onlyAdds =
@@ -143,7 +166,8 @@ PendingCall KeyWriter::write(KeyValuePort& port, const WriteOrder& order, Client
     const auto send = [&port, order, owner = call.get()](const ClientCallback<ClientValue>& take) {
         port.write(order, take).release()->setParent(owner);
     };
-    replace(change, call.get(), send, std::move(done));
+    replace(change, call.get(), send,
+            journaling(m_session, client, change, order.context, order.quorum, std::move(done)));
     return call;
 }
 
@@ -154,7 +178,9 @@ PendingCall KeyWriter::remove(const WriteOrder& order, ClientCallback<ClientValu
         clientOf(order.key).remove(order.key, order.context, {.idempotencyId = order.idempotencyId}, owner,
                                    take);
     };
-    replace({order.key, order.replaced}, call.get(), send, std::move(done));
+    const KeyReplacement change{order.key, order.replaced};
+    replace(change, call.get(), send,
+            journaling(m_session, nullptr, change, order.context, {}, std::move(done)));
     return call;
 }
 
@@ -164,7 +190,9 @@ void KeyWriter::restore(const Key& key, const KeyPast& past, const ClientVersion
     const auto send = [=, this](const ClientCallback<ClientValue>& take) {
         writeUndo(clientOf(key), key, past, earlier, {.idempotencyId = newWriteName()}, context, take);
     };
-    replace({key, wholeValuesOf(past.present.siblings), earlier.whole()}, context, send, std::move(done));
+    const KeyReplacement change{key, wholeValuesOf(past.present.siblings), earlier.whole()};
+    replace(change, context, send,
+            journaling(m_session, nullptr, change, Journal::unknownContext, {}, std::move(done)));
 }
 
 void KeyWriter::save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEditOutcome> done)
@@ -173,6 +201,10 @@ void KeyWriter::save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEd
         using Kind = KeyEditOutcome::Kind;
         if (outcome && (outcome->kind == Kind::Saved || outcome->kind == Kind::OldKeyLeft))
             remember(WriteWords::report(edit, *outcome), undoStepsOfEdit(edit, *outcome), outcome->value);
+        if (outcome && outcome->kind == Kind::Saved && !edit.newName)
+            journaling(m_session, nullptr,
+                       {edit.key, wholeValuesOf(edit.opened.siblings), WholeValue{edit.value}},
+                       edit.opened.context, {}, [](auto) {})(outcome->value);
         done(outcome);
     };
     const auto send = [=, this] { saveKeyEdit(clientOf(edit.key), edit, context, take); };
@@ -182,6 +214,22 @@ void KeyWriter::save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEd
 void KeyWriter::update(NodeClient& client, const UpdateOrder& order, QObject* context,
                        ClientCallback<ClientValue> done)
 {
+    const UserPort& acting = m_session.port();
+    const bool isThrough =
+        !acting.through().isEmpty() && &client == &m_session.source().clientOf(acting.through());
+    Journal::Request noted{.kind = Journal::Request::Kind::Update,
+                           .key = order.key,
+                           .client = acting.name(),
+                           .via = isThrough ? acting.through() : QString(),
+                           .quorum = order.quorum,
+                           .update = order.update};
+    if (const KeyProbe& shown = m_session.keyAnswers();
+        shown.key() == order.key && shown.value() && commonCrdtType(shown.value()->siblings))
+        noted.before = {shown.value()->siblings.first().value};
+    done = [this, noted, answered = std::move(done)](const ClientResult<ClientValue>& result) {
+        m_session.journal().add(noted, result);
+        answered(result);
+    };
     const std::vector<crdt::Change>& changes = order.update.changes;
     const bool onlyCounts = std::ranges::count(changes, crdt::Change::Verb::Increment, &crdt::Change::verb) ==
                             std::ssize(changes);
@@ -226,13 +274,16 @@ void KeyWriter::sendUpdate(NodeClient& client, const KeyUpdate& change, QObject*
 void KeyWriter::increment(NodeClient& client, const Key& key, qint64 by, std::chrono::seconds ttl,
                           const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done)
 {
-    client.increment(key, by, ttl, options, context,
-                     [this, key, by, done = std::move(done)](const ClientResult<ClientValue>& sum) {
-                         if (sum)
-                             remember(WriteWords::reportOfIncrement(key, by),
-                                      undoStepsOfIncrement(key, by, *sum), *sum);
-                         done(sum);
-                     });
+    client.increment(
+        key, by, ttl, options, context,
+        [this, key, by, done = std::move(done)](const ClientResult<ClientValue>& sum) {
+            if (sum)
+                remember(WriteWords::reportOfIncrement(key, by), undoStepsOfIncrement(key, by, *sum), *sum);
+            if (sum && !sum->siblings.isEmpty())
+                return journaling(m_session, &m_session.port(), {key, {}, sum->siblings.first().whole()},
+                                  Journal::unknownContext, {}, done)(sum);
+            done(sum);
+        });
 }
 
 void KeyWriter::remember(const QString& report, const QList<UndoStep>& steps, const ClientValue& answer)

@@ -21,6 +21,7 @@
 namespace ringmaster {
 
 class Session;
+class UserPort;
 
 class KeyWriter : public QObject {
     Q_OBJECT
@@ -30,8 +31,9 @@ public:
     // session: must outlive the writer.
     explicit KeyWriter(Session& session);
 
+    // client: whose write it is, for the journal; may be null.
     [[nodiscard]] PendingCall write(KeyValuePort& port, const WriteOrder& order,
-                                    ClientCallback<ClientValue> done);
+                                    ClientCallback<ClientValue> done, const UserPort* client = nullptr);
     // Deletes what the order's context covers.
     [[nodiscard]] PendingCall remove(const WriteOrder& order, ClientCallback<ClientValue> done);
     void save(const KeyEdit& edit, QObject* context, ClientCallback<KeyEditOutcome> done);

@@ -23,6 +23,8 @@ bool DraftGuard::mayDrop(const Proceed& proceed)
     const bool canSave = m_draft.save && (!m_draft.canSave || m_draft.canSave());
     auto* question = new UnsavedPrompt(name, canSave, m_editor->window());
     connect(question, &UnsavedPrompt::saveAsked, this, [this, proceed] { m_draft.save(proceed); });
+    if (m_draft.discarded)
+        connect(question, &UnsavedPrompt::discardAsked, this, m_draft.discarded);
     connect(question, &UnsavedPrompt::discardAsked, this, proceed);
     m_question = question;
     question->open();

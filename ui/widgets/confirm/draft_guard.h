@@ -31,6 +31,8 @@ public:
         std::function<void(const Proceed&)> save = {};
         // Optional. Returns false while the draft is invalid.
         std::function<bool()> canSave = {};
+        // Optional. Called when the user has chosen Discard.
+        std::function<void()> discarded = {};
     };
 
     DraftGuard(Draft draft, QWidget* editor);

@@ -1,13 +1,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/forms/forms_panel.h"
 
+#include "nodecore/base/utf8.h"
 #include "ui/session/session.h"
+#include "ui/session/words.h"
 #include "ui/theme/tab_button.h"
 #include "ui/widgets/clocks/copy_clocks.h"
+#include "ui/widgets/forms/form_checks.h"
 #include "ui/widgets/forms/through_button.h"
 
 #include <QBoxLayout>
 #include <QFrame>
+#include <QScopedValueRollback>
 
 #include <algorithm>
 
@@ -22,9 +26,7 @@ constexpr int leastInspectorHeight = 250;
 
 FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspector, QWidget* parent)
     : QWidget(parent)
-    , m_write(new WriteForm(port, theme, this))
-    , m_read(new ReadForm(port, theme, this))
-    , m_update(new UpdateForm(theme, this))
+    , m_theme(theme)
     , m_through(new ThroughButton(theme, this))
     , m_rule(new QFrame(this))
     , m_inspector(inspector)
@@ -38,12 +40,10 @@ FormsPanel::FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspecto
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(makeBar(theme));
-    layout->addWidget(m_write);
-    layout->addWidget(m_read);
-    layout->addWidget(m_update);
     layout->addWidget(m_rule);
     layout->addWidget(m_inspector, 1);
-    connectForms();
+    addForms(port);
+    connect(m_through, &ThroughButton::nodeAsked, this, &FormsPanel::throughAsked);
     arrange();
 }
 
@@ -72,59 +72,112 @@ QWidget* FormsPanel::makeBar(const Theme& theme)
     return bar;
 }
 
-void FormsPanel::connectForms()
+void FormsPanel::addForms(KeyValuePort& port)
 {
-    connect(m_through, &ThroughButton::nodeAsked, this, &FormsPanel::throughAsked);
-    connect(m_write, &WriteForm::answered, this, &FormsPanel::keyShown);
-    connect(m_read, &ReadForm::answered, m_write, &WriteForm::takeRead);
-    connect(m_read, &ReadForm::answered, this, &FormsPanel::keyShown);
-    connect(m_update, &UpdateForm::answered, this, &FormsPanel::keyShown);
-    for (RequestForm* form : std::initializer_list<RequestForm*>{m_write, m_read, m_update})
-        connect(form, &RequestForm::missedQuorum, this, &FormsPanel::keyMissed);
-    // Each form takes over the other one's key when a request is sent. When the answer arrives, the user may
+    const Forms forms{new WriteForm(port, m_theme, this), new ReadForm(port, m_theme, this),
+                      new UpdateForm(m_theme, this)};
+    m_forms.append(forms);
+    auto* column = static_cast<QVBoxLayout*>(layout());
+    // Each form takes over the others' key when a request is sent. When the answer arrives, the user may
     // already have typed something else.
-    connect(m_write, &WriteForm::asked, m_read, &ReadForm::setKey);
-    connect(m_read, &ReadForm::asked, m_write, &WriteForm::offerKey);
-    connect(m_update, &UpdateForm::asked, this, &FormsPanel::offerKey);
-    connect(m_write, &WriteForm::asked, m_update, &UpdateForm::offerKey);
-    connect(m_read, &ReadForm::asked, m_update, &UpdateForm::offerKey);
-    const auto useClock = [this](const KeyAnswer& answer, const SiblingClock& clock) {
+    connect(forms.write, &WriteForm::asked, forms.read, &ReadForm::setKey);
+    connect(forms.read, &ReadForm::answered, forms.write, &WriteForm::takeRead);
+    for (RequestForm* form : forms.all()) {
+        column->insertWidget(column->indexOf(m_rule), form);
+        connect(form, &RequestForm::answered, this, &FormsPanel::keyShown);
+        connect(form, &RequestForm::missedQuorum, this, &FormsPanel::keyMissed);
+        for (RequestForm* other : forms.all())
+            connect(form, &RequestForm::asked, other, &RequestForm::offerKey);
+    }
+    const auto useClock = [this, forms](const KeyAnswer& answer, const SiblingClock& clock) {
         showTab(Tab::Write);
-        m_write->useClock(answer, clock);
+        forms.write->useClock(answer, clock);
     };
-    connect(m_read, &ReadForm::clockTaken, this, useClock);
-    connect(m_update, &UpdateForm::clockTaken, this, useClock);
+    connect(forms.read, &ReadForm::clockTaken, this, useClock);
+    connect(forms.update, &UpdateForm::clockTaken, this, useClock);
+}
+
+void FormsPanel::connectToClient(const Forms& forms, UserPort& client, Session& session)
+{
+    connect(forms.write, &WriteForm::heldChanged, &client, &UserPort::setHeld);
+    for (RequestForm* form : forms.all()) {
+        form->setSession(session);
+        connect(form, &RequestForm::updateTraced, &client, &UserPort::traced);
+        connect(form, &RequestForm::ended, &client, &UserPort::setTold);
+        connect(form, &RequestForm::keyTyped, &session, [&session](const QString& text) {
+            const Result<Key> key = checkKey(text);
+            session.typeKey(key ? std::optional(*key) : std::nullopt);
+        });
+    }
 }
 
 void FormsPanel::follow(Session& session)
 {
-    m_write->setSession(session);
-    m_read->setSession(session);
-    m_update->setSession(session);
-    connect(m_write, &WriteForm::updateTraced, &session.port(), &UserPort::traced);
-    connect(m_update, &UpdateForm::updateTraced, &session.port(), &UserPort::traced);
-    connect(&session, &Session::selectionChanged, this, [this, &session] {
-        const KeyProbe& answers = session.keyAnswers();
+    UserClients& clients = session.clients();
+    connectToClient(m_forms.first(), *clients.all().first(), session);
+    connect(this, &FormsPanel::throughAsked, &clients,
+            [&clients](const QString& node) { clients.acting().setThrough(node); });
+    connect(m_through, &ThroughButton::clientAsked, &clients, &UserClients::actAs);
+    connect(m_through, &ThroughButton::secondClientDismissed, &clients, &UserClients::removeSecond);
+    connect(&clients, &UserClients::changed, this, [this, &session] { showClients(session); });
+    connect(&session, &Session::factsChanged, this, [this, &session] { showClients(session); });
+    connect(&session, &Session::selectionChanged, this, [this, &session] { showSelectedKey(session); });
+    showClients(session);
+}
+
+void FormsPanel::showClients(Session& session)
+{
+    if (m_isShowingClients) // a form that gets facts tells its client what it holds
+        return;
+    const QScopedValueRollback during(m_isShowingClients, true);
+    const QList<UserPort*> clients = session.clients().all();
+    QStringList names;
+    for (qsizetype at = 0; at < clients.size(); ++at) {
+        if (at == m_forms.size()) {
+            addForms(*clients.at(at));
+            connectToClient(m_forms.last(), *clients.at(at), session);
+        }
+        names.append(clients.at(at)->name());
+        m_forms.at(at).write->setKeepsToOwnClocks(clients.size() > 1);
+        for (RequestForm* form :
+             clients.at(at) == &session.port() ? QList<RequestForm*>() : m_forms.at(at).all())
+            form->setFacts(session.facts(), clients.at(at)->through());
+    }
+    const qsizetype before = std::exchange(m_acting, clients.indexOf(&session.port()));
+    m_through->setClients(names, session.port().name());
+    setFacts(session.facts(), session.port().through());
+    if (before == m_acting)
+        return;
+    if (const std::optional<Key>& key = session.selectedKey();
+        key && !writeForm()->hasKey() && isUtf8(key->bytes()))
+        offerKey(textFromUtf8(key->bytes()));
+    showSelectedKey(session);
+    arrange();
+}
+
+void FormsPanel::showSelectedKey(const Session& session)
+{
+    const KeyProbe& answers = session.keyAnswers();
+    for (const Forms& forms : std::as_const(m_forms)) {
         if (answers.key() && answers.value())
-            m_update->offerValue(*answers.key(), *answers.value());
+            forms.update->offerValue(*answers.key(), *answers.value());
         // What the sides of a split hold together has no context. A strict key has one value on all sides.
         if (answers.key() && answers.value() && !answers.value()->context.isEmpty() &&
             (session.facts().sides.size() <= 1 || answers.value()->isStrict()))
-            m_write->offerValue(*answers.key(), *answers.value());
+            forms.write->offerValue(*answers.key(), *answers.value());
         else
-            m_write->withdrawOffer();
+            forms.write->withdrawOffer();
         if (answers.key())
-            m_write->acceptDrawnClocks(*answers.key(), probedClocks(answers, session.facts()));
+            forms.write->acceptDrawnClocks(*answers.key(), probedClocks(answers, session.facts()));
         else
-            m_write->dropOfferedKey();
-    });
+            forms.write->dropOfferedKey();
+    }
 }
 
 void FormsPanel::setFacts(const ClusterFacts& facts, const QString& through)
 {
-    m_write->setFacts(facts, through);
-    m_read->setFacts(facts, through);
-    m_update->setFacts(facts, through);
+    for (RequestForm* form : acting().all())
+        form->setFacts(facts, through);
     m_through->setChoice(through, facts);
     if (const bool isSplit = facts.sides.size() > 1; std::exchange(m_isSplit, isSplit) != isSplit)
         arrange();
@@ -132,23 +185,21 @@ void FormsPanel::setFacts(const ClusterFacts& facts, const QString& through)
 
 void FormsPanel::setKey(const QString& key)
 {
-    m_write->setKey(key);
-    m_read->setKey(key);
-    m_update->setKey(key);
+    for (RequestForm* form : acting().all())
+        form->setKey(key);
 }
 
 void FormsPanel::beginChange(const QString& key)
 {
     setKey(key);
-    showTab(m_update->knowsKind() ? Tab::Update : Tab::Write);
-    m_update->knowsKind() ? m_update->focusChange() : m_write->focusValue();
+    showTab(updateForm()->knowsKind() ? Tab::Update : Tab::Write);
+    updateForm()->knowsKind() ? updateForm()->focusChange() : writeForm()->focusValue();
 }
 
 void FormsPanel::offerKey(const QString& key)
 {
-    m_write->offerKey(key);
-    m_read->offerKey(key);
-    m_update->offerKey(key);
+    for (RequestForm* form : acting().all())
+        form->offerKey(key);
 }
 
 void FormsPanel::showTab(Tab tab)
@@ -160,7 +211,7 @@ void FormsPanel::showTab(Tab tab)
 
 QSize FormsPanel::minimumSizeHint() const
 {
-    return {std::max({leastFormWidth, m_write->minimumSizeHint().width(),
+    return {std::max({leastFormWidth, writeForm()->minimumSizeHint().width(),
                       m_through->parentWidget()->minimumSizeHint().width()}),
             TabButton::rowHeight + leastFormHeight};
 }
@@ -185,12 +236,15 @@ void FormsPanel::arrange()
     m_tabs.last()->setVisible(isLow());
     m_through->setBrief(isLow());
     // The inspector shows the value, unless it is out of sight or combines the sides of a split.
-    m_write->setRowsPinned(isLow());
-    m_update->setRowsPinned(isLow());
-    m_read->setRowsPinned(isLow() || m_isSplit);
-    m_write->setVisible(m_tab == Tab::Write);
-    m_read->setVisible(m_tab == Tab::Read);
-    m_update->setVisible(m_tab == Tab::Update);
+    for (const Forms& forms : std::as_const(m_forms)) {
+        const bool isActing = &forms == &acting();
+        forms.write->setRowsPinned(isLow());
+        forms.update->setRowsPinned(isLow());
+        forms.read->setRowsPinned(isLow() || m_isSplit);
+        forms.write->setVisible(isActing && m_tab == Tab::Write);
+        forms.read->setVisible(isActing && m_tab == Tab::Read);
+        forms.update->setVisible(isActing && m_tab == Tab::Update);
+    }
     m_rule->setVisible(!isLow());
     m_inspector->setVisible(!isLow() || m_tab == Tab::Inspector);
 }

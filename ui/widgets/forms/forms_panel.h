@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The Write, Read and Update forms as tabs, with the choice of the node that takes their requests, above
 // another widget such as the inspector. If the panel is too low for both, that widget becomes a tab too.
+//
+// Each client of the session has forms of its own, and those of the acting one are shown.
 #pragma once
 
 #include "ui/widgets/forms/read_form.h"
@@ -23,12 +25,13 @@ public:
     // port and theme: must outlive the panel. Takes ownership of `inspector`.
     FormsPanel(KeyValuePort& port, const Theme& theme, QWidget* inspector, QWidget* parent = nullptr);
 
-    WriteForm* writeForm() const { return m_write; }
-    ReadForm* readForm() const { return m_read; }
-    UpdateForm* updateForm() const { return m_update; }
+    WriteForm* writeForm() const { return acting().write; }
+    ReadForm* readForm() const { return acting().read; }
+    UpdateForm* updateForm() const { return acting().update; }
     // through: the node that takes the requests of the port; empty for any node.
     void setFacts(const ClusterFacts& facts, const QString& through = {});
-    // Tells the forms the user's rights and what the selected key holds. session: must outlive the panel.
+    // Gives the forms the session's facts and clients, the user's rights, and what the selected key holds.
+    // session: must outlive the panel.
     void follow(Session& session);
     void setKey(const QString& key);
     // Shows the key in the form that suits its kind, with the cursor in the value.
@@ -49,14 +52,27 @@ protected:
     void resizeEvent(QResizeEvent* event) override;
 
 private:
+    struct Forms {
+        WriteForm* write;
+        ReadForm* read;
+        UpdateForm* update;
+
+        QList<RequestForm*> all() const { return {write, read, update}; }
+    };
+
+    const Forms& acting() const { return m_forms.at(m_acting); }
     QWidget* makeBar(const Theme& theme);
-    void connectForms();
+    void addForms(KeyValuePort& port);
+    void connectToClient(const Forms& forms, UserPort& client, Session& session);
+    void showClients(Session& session);
+    void showSelectedKey(const Session& session);
     bool isLow() const;
     void arrange();
 
-    WriteForm* m_write;
-    ReadForm* m_read;
-    UpdateForm* m_update;
+    const Theme& m_theme;
+    QList<Forms> m_forms; // of each client that has been present
+    qsizetype m_acting = 0;
+    bool m_isShowingClients = false;
     ThroughButton* m_through;
     QFrame* m_rule;
     QWidget* m_inspector;

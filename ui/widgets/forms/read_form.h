@@ -13,6 +13,8 @@ public:
     // port and theme: must outlive the form.
     ReadForm(KeyValuePort& port, const Theme& theme, QWidget* parent = nullptr);
 
+    using RequestForm::submit;
+
 private:
     Send prepare(const Key& key, std::optional<int> quorum) override;
     QString command(const Key& key, const QStringList& options) const override;

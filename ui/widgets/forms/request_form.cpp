@@ -52,6 +52,7 @@ RequestForm::RequestForm(Kind kind, QWidget* parent)
     connect(m_key, &QLineEdit::textChanged, this, &RequestForm::forgetOtherKey);
     connect(m_key, &QLineEdit::textChanged, this,
             [this] { showQuorum(m_hasChosenSmallSide && m_wasStrict); });
+    connect(m_key, &QLineEdit::textEdited, this, &RequestForm::keyTyped);
     connect(m_siblings, &SiblingList::clockTaken, this, [this](const SiblingClock& clock) {
         if (const std::optional<KeyAnswer> shown = m_shown)
             Q_EMIT clockTaken(*shown, clock);
@@ -290,6 +291,11 @@ void RequestForm::focusKey()
     m_key->selectAll();
 }
 
+bool RequestForm::hasKey() const
+{
+    return !m_key->text().isEmpty();
+}
+
 void RequestForm::forgetOtherKey()
 {
     m_grid->setError(m_key, {});
@@ -357,6 +363,8 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
     const QString otherKey = holdsKey(key) ? QString() : m_shownKey;
     if (!result) {
         m_outcome->showFailed(result.error(), otherKey);
+        Q_EMIT ended({key.bytes(), result.error().mayExist ? tr("Not confirmed") : tr("Failed"),
+                      result.error().mayExist ? Health::Warning : Health::Bad});
         if (result.error().status >= 500)
             Q_EMIT missedQuorum(key);
         return takeFailure(key, result.error());
@@ -364,6 +372,12 @@ void RequestForm::showAnswer(const Key& key, const ClientResult<ClientValue>& re
     m_outcome->showDone(m_kind.verb, m_kind.letter, *result, otherKey);
     m_siblings->setRows(siblingRows(newestFirst(result->siblings), m_facts));
     take(m_shown.emplace(KeyAnswer{key, *result}));
+    const qsizetype siblings = result->siblings.size();
+    Q_EMIT ended({key.bytes(),
+                  siblings > 1    ? tr("%1: %2 siblings").arg(m_kind.verb).arg(siblings)
+                  : siblings == 0 ? tr("No value")
+                                  : m_kind.verb,
+                  Health::Good});
     Q_EMIT answered(key, *result);
 }
 

@@ -9,7 +9,7 @@
 #pragma once
 
 #include "ui/session/cluster_facts.h"
-#include "ui/session/key_value_port.h"
+#include "ui/session/user_port.h"
 #include "ui/widgets/forms/form_grid.h"
 #include "ui/widgets/forms/key_answer.h"
 #include "ui/widgets/forms/sibling_row.h"
@@ -45,12 +45,15 @@ public:
     // Takes over the key, unless the form holds something that the user has typed and not sent.
     void offerKey(const QString& key);
     void focusKey();
+    bool hasKey() const;
     // Shows the rows also while the details are folded: for when nothing else shows the answer.
     void setRowsPinned(bool arePinned);
 
 Q_SIGNALS:
     void asked(const QString& key); // A request was sent.
     void answered(const ringmaster::Key& key, const ringmaster::ClientValue& value);
+    void ended(const ringmaster::UserPort::Told& outcome);
+    void keyTyped(const QString& key);
     void missedQuorum(const ringmaster::Key& key);
     void updateTraced(const QString& id); // see UserPort::traced()
                                           // The user wants to write with the clock of this row.

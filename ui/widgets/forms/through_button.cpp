@@ -29,6 +29,13 @@ void ThroughButton::setChoice(const QString& node, const ClusterFacts& facts)
     showText();
 }
 
+void ThroughButton::setClients(const QStringList& names, const QString& acting)
+{
+    m_clients = names;
+    m_acting = acting;
+    showText();
+}
+
 void ThroughButton::setBrief(bool isBrief)
 {
     m_isBrief = isBrief;
@@ -41,7 +48,11 @@ void ThroughButton::showText()
     const QString name =
         QFontMetrics(m_theme.font(FontRole::Secondary)).elidedText(m_node, Qt::ElideMiddle, widestName);
     const QString ofAny = m_isBrief ? tr("through ▾") : tr("through any node ▾");
-    setText(m_node.isEmpty() ? ofAny : tr("through %1 ▾").arg(name));
+    if (m_clients.size() > 1)
+        setText(m_node.isEmpty() || m_isBrief ? tr("as %1 ▾").arg(m_acting)
+                                              : tr("%1, through %2 ▾").arg(m_acting, name));
+    else
+        setText(m_node.isEmpty() ? ofAny : tr("through %1 ▾").arg(name));
 }
 
 void ThroughButton::showChoices()
@@ -67,7 +78,22 @@ void ThroughButton::showChoices()
             addChoice(*menu, row.name,
                       row.state == NodeState::Up ? row.name : tr("%1 · %2").arg(row.name, stateWords(row)));
     }
+    addClients(*menu);
     menu->popup(mapToGlobal(QPoint(width() - menu->sizeHint().width(), height())));
+}
+
+void ThroughButton::addClients(QMenu& menu)
+{
+    if (!m_clients.isEmpty())
+        menu.addSeparator();
+    if (m_clients.size() == 1)
+        menu.addAction(tr("Add a second client"), this, [this] { Q_EMIT clientAsked(1); });
+    if (m_clients.size() < 2)
+        return;
+    const qsizetype other = 1 - m_clients.indexOf(m_acting);
+    menu.addAction(tr("Act as %1").arg(m_clients.at(other)), this,
+                   [this, other] { Q_EMIT clientAsked(other); });
+    menu.addAction(tr("Remove %1").arg(m_clients.last()), this, &ThroughButton::secondClientDismissed);
 }
 
 void ThroughButton::addChoice(QMenu& menu, const QString& node, const QString& text)

@@ -91,9 +91,9 @@ QString WriteForm::draftName() const
 
 void WriteForm::addActs()
 {
-    m_asSecondClient = makeLink(tr("Write as a second client"), "writeAsSecondClient",
-                                tr("Writes without the clock, like a client that has not read the key. The "
-                                   "write replaces nothing, and so makes a conflict."));
+    m_withoutClock = makeLink(tr("Write without the clock"), "writeWithoutClock",
+                              tr("Writes like a client that has not read the key. The "
+                                 "write replaces nothing, and so makes a conflict."));
     m_useKeysClock = makeLink(tr("Use the key's clock"), "useKeysClock",
                               tr("The next write then replaces what the key holds."));
     const auto commandOfIncrement = [this] {
@@ -102,7 +102,7 @@ void WriteForm::addActs()
     };
     m_strict = new StrictActs(commandOfIncrement, this);
     grid().adopt(tr("Increment by"), QStringLiteral("incrementStep"), m_strict->stepField());
-    addButton(m_write, tr("Siblings after the write"), {m_asSecondClient, m_useKeysClock}, m_strict);
+    addButton(m_write, tr("Siblings after the write"), {m_withoutClock, m_useKeysClock}, m_strict);
 }
 
 void WriteForm::submitAs(Act act)
@@ -127,7 +127,7 @@ void WriteForm::connectFields()
         m_clock->setToolTip(clock.isEmpty() ? QString() : plainToolTip(clock)); // a long clock does not fit
     });
     connect(this, &RequestForm::clockTaken, this, &WriteForm::useClock);
-    connect(m_asSecondClient, &QPushButton::clicked, this, [this] { submitAs(Act::WriteAsSecondClient); });
+    connect(m_withoutClock, &QPushButton::clicked, this, [this] { submitAs(Act::WriteWithoutClock); });
     connect(m_strict, &StrictActs::incrementAsked, this, [this] { submitAs(Act::Increment); });
     connect(m_strict, &StrictActs::conditionChanged, this, &WriteForm::announce);
     connect(m_useKeysClock, &QPushButton::clicked, this, [this] {
@@ -175,7 +175,7 @@ void WriteForm::changeKey()
     if (const std::optional<KeyAnswer> selected = m_selected; selected && holdsKey(selected->key)) {
         m_known = selected;
         m_isOffered = true;
-        if (!m_fields->holdsInput())
+        if (!m_fields->holdsInput() && !m_keepsToOwnClocks)
             carryAll(*selected);
     }
     m_wantsSide = std::exchange(m_isKeyChosen, false) && facts().sides.size() > 1 && !m_fields->holdsInput();
@@ -229,7 +229,7 @@ void WriteForm::offerValue(const Key& key, const ClientValue& value)
         return;
     m_known = answer;
     m_isOffered = true;
-    if (!m_fields->holdsInput())
+    if (!m_fields->holdsInput() && !m_keepsToOwnClocks)
         carryAll(answer);
     announce();
 }
@@ -371,7 +371,7 @@ WritePlan WriteForm::planFor(const Key& key) const
             .seen = m_seen,
             .ancestors = m_ancestors,
             .facts = facts(),
-            .ignoresClock = m_act == Act::WriteAsSecondClient || isOnlyIfAbsent(),
+            .ignoresClock = m_act == Act::WriteWithoutClock || isOnlyIfAbsent(),
             .isUnchosen = m_isUnchosen,
             .mayRead = source() != nullptr && !isOnlyIfAbsent(),
             .awaitsSide = awaitsSide()};
@@ -390,13 +390,18 @@ void WriteForm::announce()
         setLook(m_effect, "role", role);
     setDescription(m_write, effect.sentence);
     setAllowed(m_write, reason);
-    setAllowed(m_asSecondClient, reason);
+    setAllowed(m_withoutClock, reason);
     m_strict->setKey(strictKey(), reason);
     const bool offersClock = key && planFor(*key).offersKeysClock();
     m_useKeysClock->setVisible(offersClock && reason.isEmpty());
-    // A strict key has no conflicts, so a second client has nothing to show there.
-    m_asSecondClient->setVisible(!m_fields->clockText().isEmpty() && !offersClock && !strictKey());
+    // A strict key has no conflicts, so a write without its clock has nothing to show there.
+    m_withoutClock->setVisible(!m_fields->clockText().isEmpty() && !offersClock && !strictKey());
     m_clock->setEnabled(!isOnlyIfAbsent());
+    UserPort::Held held;
+    if (const WriteFields::Carried* carried = m_fields->carried(); carried && carried->answer)
+        held = {carried->answer->key.bytes(),
+                coveredSiblings(carried->answer->value.siblings, carried->clock)};
+    Q_EMIT heldChanged(held);
 }
 
 RequestForm::Send WriteForm::refuse(QWidget* field, const QString& message)

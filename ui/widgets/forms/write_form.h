@@ -41,8 +41,10 @@ public:
     // The Read form has displayed this answer. If it is about this form's key, the form takes its clock.
     void takeRead(const Key& key, const ClientValue& value);
     // The window has learned what the selected key holds. If that is this form's key, the form takes the
-    // clock unless it holds input.
+    // clock unless it holds input, or keeps to its own.
     void offerValue(const Key& key, const ClientValue& value);
+    // One of two clients has only the clocks of its own reads and writes.
+    void setKeepsToOwnClocks(bool keeps) { m_keepsToOwnClocks = keeps; }
     void acceptDrawnClocks(const Key& key, const KeyClocks& clocks) { m_seen.setDrawn(key, clocks); }
     void withdrawOffer() { m_selected.reset(); }
     // Nothing tells the form any more what a key holds that only the selection has brought. The form gives up
@@ -55,8 +57,11 @@ public:
         return (holdsInput() ? QStringList{keyField()->text()} : QStringList()) + m_fields->keysSetAside();
     }
 
+Q_SIGNALS:
+    void heldChanged(const ringmaster::UserPort::Held& held); // also if it has not
+
 private:
-    enum class Act { Write, WriteAsSecondClient, Increment };
+    enum class Act { Write, WriteWithoutClock, Increment };
 
     QString draftName() const;
     void addActs();
@@ -95,10 +100,11 @@ private:
     std::optional<KeyAnswer> m_known;    // the latest answer about the key in the field
     std::optional<KeyAnswer> m_selected; // the latest offer
     bool m_isOffered = false;            // m_known has come from an offer
-    bool m_isUnchosen = false;           // the clock covers several values, and the user has not chosen it
-    Act m_act = Act::Write;              // while a request is prepared
-    bool m_isKeyChosen = false;          // the window is setting the key
-    bool m_wantsSide = false;            // the next answer of the chosen side fills the fields
+    bool m_keepsToOwnClocks = false;
+    bool m_isUnchosen = false;  // the clock covers several values, and the user has not chosen it
+    Act m_act = Act::Write;     // while a request is prepared
+    bool m_isKeyChosen = false; // the window is setting the key
+    bool m_wantsSide = false;   // the next answer of the chosen side fills the fields
     UnansweredWrite m_unanswered;
     WriteFields::Input m_sent; // the fields at the last write
     QString m_sentThrough;     // the chosen node at that write
@@ -110,7 +116,7 @@ private:
     QLineEdit* m_type;
     ElidedLabel* m_effect;
     RequestButton* m_write;
-    QPushButton* m_asSecondClient;
+    QPushButton* m_withoutClock;
     QPushButton* m_useKeysClock;
     StrictActs* m_strict;
 };

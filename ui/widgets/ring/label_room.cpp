@@ -43,12 +43,11 @@ QList<LabelSpot> spotsAround(const Disc& disc, QSizeF size, QPointF direction, d
     return spots;
 }
 
-bool LabelRoom::isFree(const QRectF& box) const
+bool LabelRoom::touches(const QRectF& box) const
 {
     const QRectF spaced = box.adjusted(-1, -1, 1, 1);
-    return m_area.contains(box) &&
-           std::ranges::none_of(m_boxes, [&](const QRectF& other) { return other.intersects(spaced); }) &&
-           std::ranges::none_of(m_discs, [&](const Disc& disc) { return disc.touches(box); });
+    return std::ranges::any_of(m_boxes, [&](const QRectF& other) { return other.intersects(spaced); }) ||
+           std::ranges::any_of(m_discs, [&](const Disc& disc) { return disc.touches(box); });
 }
 
 std::optional<QRectF> LabelRoom::place(const QList<LabelSpot>& spots)

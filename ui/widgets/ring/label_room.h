@@ -42,10 +42,10 @@ public:
 
     // Reserves and returns the cheapest free spot; nothing if none is free.
     std::optional<QRectF> place(const QList<LabelSpot>& spots);
+    bool touches(const QRectF& box) const; // anything that is reserved
+    bool isFree(const QRectF& box) const { return m_area.contains(box) && !touches(box); }
 
 private:
-    bool isFree(const QRectF& box) const;
-
     QRectF m_area;
     QList<QRectF> m_boxes;
     QList<Disc> m_discs;

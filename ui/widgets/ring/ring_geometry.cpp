@@ -17,7 +17,7 @@ constexpr double wordsLeft = 20;
 constexpr double leastWords = 112;
 constexpr double mostWords = 220;
 constexpr double wordsAbove = 48; // their height, if they are not beside the ring
-constexpr QSizeF clientSize{68, 32};
+constexpr QSizeF clientSize{68, 26};
 constexpr double gap = 8;
 constexpr double leastOuter = 60;
 constexpr double band = 0.10; // width of the ring relative to its outer radius
@@ -110,20 +110,17 @@ RingLayout RingLayout::fitting(const QRectF& area)
     const double width = area.width() / 2 - besideAt * ring.outer - wordsLeft - gap;
     layout.areWordsBeside = width >= leastWords;
     layout.client.setSize(clientSize);
+    layout.client.moveBottomLeft(area.bottomLeft() + QPointF(gap, -gap / 2));
     if (layout.areWordsBeside) {
         const double below = width > mostWords + (1 - besideAt) * ring.outer ? 0.2 : 0.54;
         layout.words = {area.left() + wordsLeft, area.top() + gap, std::min(width, mostWords),
                         area.height() / 2 - below * ring.outer - gap};
-        layout.client.moveCenter(
-            {std::max(area.left() + gap + clientSize.width() / 2, ring.centre.x() - ring.outer - 92),
-             ring.centre.y() + 0.2 * ring.outer});
     } else {
         layout.words = {area.left() + wordsLeft, area.top() + gap, area.width() - 2 * wordsLeft,
                         wordsAbove - gap};
         ring.centre.ry() += wordsAbove / 2;
         ring.outer =
             std::max(leastOuter, std::min(area.width(), area.height() - wordsAbove) / 2 - aroundRing);
-        layout.client.moveBottomLeft(area.bottomLeft() + QPointF(gap / 2, -gap / 2));
     }
     ring.inner = ring.outer - std::clamp(ring.outer * 0.07, 10.0, 24.0);
     return layout;

@@ -48,7 +48,7 @@ struct RingLayout {
     RingGeometry ring;
     QRectF area;
     QRectF words;  // the text about the cluster: in the top left corner, or above the ring
-    QRectF client; // where requests come from
+    QRectF client; // where the requests of other programs come from
     bool areWordsBeside = false;
 
     static constexpr QSizeF leastArea{320, 260};

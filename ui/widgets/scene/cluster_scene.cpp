@@ -196,6 +196,21 @@ qint64 ShownNode::keptHints() const
     return std::accumulate(hints.begin(), hints.end(), qint64{0});
 }
 
+void ShownClient::tell(const RingLine& answer)
+{
+    constexpr qsizetype mostTold = 3;
+    told.append(answer);
+    if (told.size() > mostTold)
+        told.removeFirst();
+}
+
+bool ClusterScene::areApart(const QString& one, const QString& other) const
+{
+    return std::ranges::any_of(sides, [&](const SceneSide& side) {
+        return side.members.contains(one) != side.members.contains(other);
+    });
+}
+
 const ShownNode* ClusterScene::node(const QString& name) const
 {
     const auto found = std::ranges::find(nodes, name, &ShownNode::name);

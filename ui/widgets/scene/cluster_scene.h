@@ -11,10 +11,11 @@
 
 namespace ringmaster {
 
-// One version of the selected key.
+// One version of a key.
 struct ShownCopy {
     QString value;         // on one line
     ShownClock clock = {}; // empty for a strict key and a merging value
+    QString key = {};      // stands before the value; empty where the picture is about one key
     friend bool operator==(const ShownCopy&, const ShownCopy&) = default;
 };
 
@@ -30,10 +31,24 @@ struct ShownNode {
     bool hasRanges = true; // see NodeRow
     QString role = {};     // for the selected key: "primary" or "fallback"
     QList<ShownCopy> copies = {};
+    QList<RingLine> remarks = {}; // stand below the copies
+    bool isChanged = false;       // its card stands out
 
     bool isRunning() const;
     qint64 keptHints() const;
     friend bool operator==(const ShownNode&, const ShownNode&) = default;
+};
+
+struct ShownClient {
+    QString name;
+    QString near;                // the client stands on the side of this node; may be empty
+    QList<RingLine> told = {};   // its latest answers, the oldest first
+    QList<ShownCopy> holds = {}; // what its next write replaces
+    bool isActing = false;
+
+    // Adds an answer, and forgets those for which no card has room.
+    void tell(const RingLine& answer);
+    friend bool operator==(const ShownClient&, const ShownClient&) = default;
 };
 
 struct SceneSide {
@@ -61,13 +76,16 @@ struct ClusterScene {
     QList<SceneSide> sides;    // empty unless the network is split; the largest first
     QList<SceneLink> cutLinks; // inside a side
     QList<SceneStream> streams;
-    bool canCut = false; // and heal
+    QList<ShownClient> clients; // those of the person at the window
+    bool canCut = false;        // and heal
 
     const ShownNode* node(const QString& name) const; // null if there is none
+    // True if a split lies between these nodes.
+    bool areApart(const QString& one, const QString& other) const;
     friend bool operator==(const ClusterScene&, const ClusterScene&) = default;
 };
 
-// Leaves streams and canCut to the caller.
+// Leaves streams, clients and canCut to the caller.
 ClusterScene sceneOf(const ClusterFacts& facts);
 
 // True unless a node, a link or the ring has changed its state.

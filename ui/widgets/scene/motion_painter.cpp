@@ -68,7 +68,7 @@ public:
             if (playing.ms < flight.beginsMs || playing.ms >= flight.endsMs ||
                 flight.kind == Flight::Kind::Missing)
                 continue;
-            if (const std::optional<SceneWay> way = wayOf(flight)) {
+            if (const std::optional<SceneWay> way = wayOf(flight, *playing.play)) {
                 QColor colour = colourOf(flight);
                 colour.setAlphaF(flight.kind == Flight::Kind::Failure ? 0.9F : 0.5F);
                 m_painter.setBrush(colour);
@@ -85,7 +85,7 @@ public:
         if (play.weight == ScenePlay::Weight::Whole && !isStill && !play.stays)
             m_painter.setOpacity(std::min(1.0, (play.lengthMs() - ms) / fadeMs));
         for (const Flight& flight : play.flights) {
-            const std::optional<SceneWay> way = wayOf(flight);
+            const std::optional<SceneWay> way = wayOf(flight, play);
             if (!way || ms < flight.beginsMs)
                 continue;
             if (flight.kind == Flight::Kind::Hint)
@@ -95,9 +95,6 @@ public:
         }
         if (play.weight == ScenePlay::Weight::Whole)
             paintCards(m_painter, m_moment.labels);
-        if (play.isUsers)
-            paintClient(m_painter, m_geometry.layout.client,
-                        QCoreApplication::translate("MotionPainter", "You"), m_palette.text, m_theme);
         quorum(play, ms);
         notes(play, ms);
         if (isStill)
@@ -129,13 +126,12 @@ private:
     }
 
     // Messages keep to their right, so both directions can be seen.
-    std::optional<SceneWay> wayOf(const Flight& flight) const
+    std::optional<SceneWay> wayOf(const Flight& flight, const ScenePlay& play) const
     {
-        std::optional<SceneWay> way = m_geometry.way(flight.from, flight.to);
-        if (!way)
-            return way;
-        way->line.translate(way->across() * (flight.kind == Flight::Kind::Repair ? 10 : 3.5));
-        return way;
+        const auto client = m_moment.labels.clients.find(play.client);
+        const bool isShown = client != m_moment.labels.clients.end();
+        return m_geometry.way(flight.from, flight.to, isShown ? client->text.box() : m_geometry.layout.client,
+                              flight.kind == Flight::Kind::Repair ? 10 : 3.5);
     }
 
     void message(const Flight& flight, const SceneWay& way, double share)
@@ -182,7 +178,7 @@ private:
     {
         for (int i = 0; i < play.flights.size(); ++i) {
             const Flight& flight = play.flights.at(i);
-            const std::optional<SceneWay> way = wayOf(flight);
+            const std::optional<SceneWay> way = wayOf(flight, play);
             if (!way || flight.kind == Flight::Kind::Hint)
                 continue;
             if (const auto box = m_room.place(way->spotsOn({18, 18})))

@@ -13,5 +13,7 @@ namespace ringmaster {
 // The card has the size of the format. scene: gives the hints the hues of their owners.
 TextCard nodeCard(const ShownNode& node, const ClusterScene& scene, const CardFormat& format,
                   const Theme& theme);
+// Returns the lines that a card of this width needs to shorten no value.
+qsizetype linesWanted(const ShownNode& node, double width, const Theme& theme);
 
 } // namespace ringmaster

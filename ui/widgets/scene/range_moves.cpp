@@ -79,7 +79,7 @@ void paintTie(QPainter& painter, const SceneGeometry& geometry, const RangeMove&
         if (!geometry.centres.contains(node))
             return onRing;
         const QLineF toRing(geometry.centres.value(node), onRing);
-        return toRing.pointAt(geometry.shareInside({toRing}, 4));
+        return toRing.pointAt(geometry.shareInside(toRing.p1(), {toRing}, 4));
     };
     const QPointF end = QLineF(edgeOf(move.from), edgeOf(move.to)).pointAt(share);
     painter.setPen(QPen(colour, 1.2));

@@ -28,13 +28,18 @@ Groups zonesOf(const ClusterScene& scene)
     return groups;
 }
 
+// Returns the place of a seat. The first one is just after the bottom.
+double placeOfSeat(qsizetype seat, qsizetype seats)
+{
+    return 0.5 + (static_cast<double>(seat) + 0.5) / static_cast<double>(seats);
+}
+
 // Returns where these nodes stand on average while the cluster is whole.
 double meanPlace(const QStringList& nodes, const QStringList& order)
 {
     QPointF sum(0, 1e-6);
     for (const QString& node : nodes) {
-        const double angle =
-            wholeAngle * static_cast<double>(order.indexOf(node)) / static_cast<double>(order.size());
+        const double angle = wholeAngle * placeOfSeat(order.indexOf(node), order.size());
         sum += QPointF(std::sin(angle), std::cos(angle));
     }
     return wrapped(std::atan2(sum.x(), sum.y()) / wholeAngle);
@@ -94,6 +99,14 @@ QPointF seatAt(const RingGeometry& ring, double place, const CardFormat& format)
            QPointF(0, half.height() - format.size().height() / 2);
 }
 
+// Cards are wider than high, so the oval is broad at its top and bottom.
+QPointF seatAt(const RingGeometry& ring, double place, QSizeF reach)
+{
+    const QPointF outwards = ring.at(place, 1) - ring.centre;
+    const double across = std::copysign(std::pow(std::abs(outwards.x()), 0.6), outwards.x());
+    return ring.centre + QPointF(across * reach.width(), outwards.y() * reach.height());
+}
+
 // Depends only on the number of nodes, so that no fault and no value moves a card.
 CardFormat largestFormat(const RingGeometry& ring, qsizetype nodes)
 {
@@ -105,9 +118,8 @@ CardFormat largestFormat(const RingGeometry& ring, qsizetype nodes)
          {Choice{{176, 3}, 56}, Choice{{148, 2}, 20}, Choice{{120, 2}, 8}, Choice{{80, 1}, 6}}) {
         QList<QRectF> seats;
         for (qsizetype seat = 0; seat < nodes; ++seat) {
-            const QRectF box =
-                boxAround(seatAt(ring, static_cast<double>(seat) / static_cast<double>(nodes), format),
-                          format.sizeWithNote() + QSizeF(gap, gap));
+            const QRectF box = boxAround(seatAt(ring, placeOfSeat(seat, nodes), format),
+                                         format.sizeWithNote() + QSizeF(gap, gap));
             if (std::ranges::any_of(seats, [&box](const QRectF& other) { return other.intersects(box); }))
                 break;
             seats.append(box);
@@ -134,23 +146,21 @@ Orbits fitNodes(SceneGeometry& geometry, double pitch)
     return orbits;
 }
 
-Orbits fitLargeNodes(SceneGeometry& geometry, double pitch)
-{
-    const double inner = geometry.layout.ring.inner;
-    geometry.radius = inner * std::min(0.15, 0.58 * std::sin(std::numbers::pi * std::min(pitch, 0.5)));
-    geometry.mostNamePixels = geometry.radius;
-    return {inner * 0.93 - geometry.radius};
-}
-
 // Two sides are parted by a straight line if it passes all nodes. Otherwise the lines come from the middle.
-QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing)
+QList<QLineF> tearsOf(const SceneGeometry& geometry, const Spacing& spacing, double leastReach)
 {
     const RingGeometry& ring = geometry.layout.ring;
-    const double reach = ring.outer + 18;
+    const double reach = std::max(ring.outer, leastReach) + 18;
     QList<QLineF> tears;
     for (const SceneGeometry::Group& group : geometry.groups) {
         const double half = static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
-        tears.append({ring.centre, ring.at(group.place + half + spacing.gap / 2, reach)});
+        double place = group.place + half + spacing.gap / 2;
+        if (geometry.hasCards() && geometry.centres.size() > 2) { // half way between the two neighbours
+            const auto& next = geometry.groups.at((tears.size() + 1) % geometry.groups.size());
+            place = ring.placeAt(geometry.centres.value(group.members.last()) / 2 +
+                                 geometry.centres.value(next.members.first()) / 2);
+        }
+        tears.append({ring.centre, ring.at(place, reach)});
     }
     const QPointF along = ring.at(geometry.groups.last().place, 1) - ring.centre;
     const auto distance = [&](const QString& node) {
@@ -189,6 +199,13 @@ double bendPastNodes(const SceneGeometry& geometry, const QLineF& line)
 
 } // namespace
 
+QPointF edgeToward(const QRectF& box, QPointF point)
+{
+    const QPointF apart = point - box.center();
+    return box.center() + apart / std::max({std::abs(apart.x()) * 2 / box.width(),
+                                            std::abs(apart.y()) * 2 / box.height(), 1.0});
+}
+
 QPointF SceneWay::across() const
 {
     return QPointF(-line.dy(), line.dx()) / std::max(line.length(), 1.0);
@@ -215,7 +232,8 @@ QList<LabelSpot> SceneWay::spotsOn(QSizeF size) const
     return spots;
 }
 
-SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& layout, Viewer viewer)
+SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& layout,
+                                const std::optional<Seating>& seating)
 {
     SceneGeometry geometry;
     geometry.layout = layout;
@@ -231,25 +249,27 @@ SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& lay
     if (isSplit)
         groups = sides;
     const auto seats = static_cast<double>(order.size());
-    if (viewer == Viewer::AtDesk && order.size() <= mostCards)
+    if (seating)
+        geometry.card = seating->card;
+    else if (order.size() <= mostCards)
         geometry.card = largestFormat(layout.ring, order.size());
     const Spacing spacing = spacingOf(order.size(), geometry.hasCards() ? 1 : groups.size(), isSplit);
-    const bool isLarge = viewer == Viewer::InHall && order.size() <= mostToPass;
-    const Orbits orbits = (isLarge ? fitLargeNodes : fitNodes)(geometry, spacing.pitch);
+    const Orbits orbits = fitNodes(geometry, spacing.pitch);
     const auto halfOf = [&](const Group& group) {
         return static_cast<double>(group.members.size() - 1) * spacing.pitch / 2;
     };
     // The smallest side stays where its nodes were.
-    double place = isSplit ? groups.last().place + halfOf(groups.last()) + spacing.gap : 0;
-    if (isLarge)
-        place += 0.5 + 0.5 / seats;
+    const double first = placeOfSeat(0, order.size());
+    double place = isSplit ? groups.last().place + halfOf(groups.last()) + spacing.gap : first;
     if (geometry.hasCards()) {
-        place = std::round(place * seats) / seats;
+        place = first + std::round((place - first) * seats) / seats;
         geometry.radius = geometry.card.size().height() / 2;
     }
     const auto centreAt = [&](double at, int row) {
         if (order.size() == 1)
             return layout.ring.centre;
+        if (seating)
+            return seatAt(layout.ring, at, seating->reach);
         return geometry.hasCards() ? seatAt(layout.ring, at, geometry.card)
                                    : layout.ring.at(at, orbits.outer - row * orbits.step);
     };
@@ -263,7 +283,7 @@ SceneGeometry SceneGeometry::of(const ClusterScene& scene, const RingLayout& lay
     if (groups.size() > 1)
         geometry.groups = groups;
     if (isSplit)
-        geometry.tears = tearsOf(geometry, spacing);
+        geometry.tears = tearsOf(geometry, spacing, seating ? seating->reach.height() : 0);
     return geometry;
 }
 
@@ -297,16 +317,16 @@ bool SceneGeometry::covers(QPointF centre, QPointF point, double margin) const
     const QPointF apart = point - centre;
     if (!hasCards())
         return QPointF::dotProduct(apart, apart) <= (radius + margin) * (radius + margin);
-    return std::abs(apart.x()) <= card.width / 2 + margin && std::abs(apart.y()) <= radius + margin;
+    return std::abs(apart.x()) <= card.size().width() / 2 + margin && std::abs(apart.y()) <= radius + margin;
 }
 
-double SceneGeometry::shareInside(const SceneWay& way, double margin) const
+double SceneGeometry::shareInside(QPointF centre, const SceneWay& way, double margin) const
 {
     double inside = 0;
     double outside = way.line.length() > 0 ? 1 : 0;
     while (outside - inside > 0.001) {
         const double middle = (inside + outside) / 2;
-        (covers(way.line.p1(), way.at(middle), margin) ? inside : outside) = middle;
+        (covers(centre, way.at(middle), margin) ? inside : outside) = middle;
     }
     return outside;
 }
@@ -320,24 +340,23 @@ QString SceneGeometry::nodeAt(QPointF point) const
     return {};
 }
 
-std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to) const
-{
-    return way(from, to, {layout.client.right(), layout.client.center().y()});
-}
-
-std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to, QPointF client) const
+std::optional<SceneWay> SceneGeometry::way(const QString& from, const QString& to, const QRectF& client,
+                                           double aside) const
 {
     const auto isKnown = [this](const QString& name) { return name.isEmpty() || centres.contains(name); };
     if (from == to || !isKnown(from) || !isKnown(to))
         return std::nullopt;
     if (to < from) { // both directions pass a node on the same side
-        const SceneWay back = way(to, from, client).value_or(SceneWay());
+        const SceneWay back = way(to, from, client, -aside).value_or(SceneWay());
         return SceneWay{{back.line.p2(), back.line.p1()}, -back.bend};
     }
-    const QLineF line(centres.value(from, client), centres.value(to, client));
-    const SceneWay whole{line, centres.size() <= mostToPass ? bendPastNodes(*this, line) : 0};
-    const double begins = from.isEmpty() ? 0 : std::min(0.5, shareInside(whole, 4));
-    const double ends = std::max(begins, 1 - shareInside({{line.p2(), line.p1()}, -whole.bend}, 4));
+    const QPointF end = centres.value(to);
+    const QLineF line(centres.value(from, edgeToward(client.adjusted(-4, -4, 4, 4), end)), end);
+    const SceneWay whole{line.translated(SceneWay{line}.across() * aside),
+                         centres.size() <= mostToPass ? bendPastNodes(*this, line) : 0};
+    const double begins = from.isEmpty() ? 0 : std::min(0.5, shareInside(line.p1(), whole, 4));
+    const double ends =
+        std::max(begins, 1 - shareInside(end, {{whole.line.p2(), whole.line.p1()}, -whole.bend}, 4));
     return SceneWay{{whole.at(begins), whole.at(ends)}, whole.bend * (ends - begins) * (ends - begins)};
 }
 

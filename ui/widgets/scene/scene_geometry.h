@@ -2,8 +2,9 @@
 // Where the nodes of a scene stand inside the ring. Without widgets and colours; lengths are logical pixels.
 //
 // A node is a card of the largest format for which all have room. Cards stand at fixed seats along the ring,
-// and change them only so that the nodes of a zone or of a side stand together. Nodes that are too many for
-// cards are discs, on up to three circles, with a gap between such groups.
+// the first half of them at the left, and change them only so that the nodes of a zone or of a side stand
+// together. Nodes that are too many for cards are discs, on up to three circles, with a gap between such
+// groups.
 #pragma once
 
 #include "ui/widgets/ring/ring_geometry.h"
@@ -27,17 +28,23 @@ struct SceneWay {
     QList<LabelSpot> spotsOn(QSizeF size) const;
 };
 
+// Returns where the line from the middle of the box to the point leaves the box.
+QPointF edgeToward(const QRectF& box, QPointF point);
+
 struct CardFormat {
     static constexpr double headHeight = 22;
+    static constexpr double headMiddle = 13;
     static constexpr double lineHeight = 17;
     static constexpr double noteHeight = 17;
 
     double width = 0;
-    int lines = 0; // below the name
+    qsizetype lines = 0; // below the name
+    double scale = 1;    // magnifies the card, and all lengths above
 
     // The foot of the card has room for what the node does in a request.
     bool hasNote() const { return lines > 1; }
-    QSizeF size() const { return {width, headHeight + lines * lineHeight + 4}; }
+    double plainHeight() const { return headHeight + static_cast<double>(lines) * lineHeight + 4; }
+    QSizeF size() const { return QSizeF(width, plainHeight()) * scale; }
     QSizeF sizeWithNote() const { return size() + QSizeF(0, hasNote() ? noteHeight : 0); }
 };
 
@@ -49,19 +56,22 @@ struct SceneGeometry {
         friend bool operator==(const Group&, const Group&) = default;
     };
 
-    // For a hall the nodes are large discs, and stand near the ring. The first half of them is at the left.
-    enum class Viewer { AtDesk, InHall };
+    // Cards that are read from afar have no room inside the ring. They keep their directions from its centre,
+    // and move outwards.
+    struct Seating {
+        CardFormat card;
+        QSizeF reach; // of their centres, from that of the ring
+    };
 
     RingLayout layout;
     QHash<QString, QPointF> centres; // by node
     CardFormat card;                 // without a width if the nodes are discs
     double radius = 0;               // of a disc; half the height of a card
-    double mostNamePixels = 18;
-    QList<Group> groups; // the sides in their order, or else the zones; empty if there is one
-    QList<QLineF> tears; // between the sides
+    QList<Group> groups;             // the sides in their order, or else the zones; empty if there is one
+    QList<QLineF> tears;             // between the sides
 
     static SceneGeometry of(const ClusterScene& scene, const RingLayout& layout,
-                            Viewer viewer = Viewer::AtDesk);
+                            const std::optional<Seating>& seating = {});
     // Returns the geometry on its way to this one. share: 0 to 1.
     SceneGeometry comingFrom(const SceneGeometry& before, double share) const;
 
@@ -70,15 +80,14 @@ struct SceneGeometry {
     QRectF boxOf(const QString& node, double margin = 0) const;
     QPainterPath outlineOf(const QString& node, double margin = 0) const;
     bool covers(QPointF centre, QPointF point, double margin = 0) const;
-    // Returns the share of the way, from its beginning at a node's centre, that lies inside that node.
-    double shareInside(const SceneWay& way, double margin) const;
+    // Returns the share of the way, from its beginning, that lies inside the node at this centre.
+    double shareInside(QPointF centre, const SceneWay& way, double margin) const;
 
     QString nodeAt(QPointF point) const; // empty: none
     // Returns the way of a message from edge to edge; nothing if a node is not in the scene. An empty name is
-    // the client.
-    std::optional<SceneWay> way(const QString& from, const QString& to) const;
-    // The same for a client that stands at this point.
-    std::optional<SceneWay> way(const QString& from, const QString& to, QPointF client) const;
+    // the client, which has this box. aside: moves the way to its right.
+    std::optional<SceneWay> way(const QString& from, const QString& to, const QRectF& client = {},
+                                double aside = 0) const;
 };
 
 // Returns the running nodes on the smaller side of the line, extended in both directions; none if the line

@@ -48,7 +48,7 @@ void SceneHistory::add(ScenePlay play, qint64 nowMs)
 {
     if (play.weight != ScenePlay::Weight::Whole)
         return insertAndForget(m_plays, {nowMs, std::move(play)});
-    const bool overtakes = play.isUsers && !m_wholePlays.empty() && !m_wholePlays.back().value.isUsers;
+    const bool overtakes = play.isUsers() && !m_wholePlays.empty() && !m_wholePlays.back().value.isUsers();
     const qint64 beginsMs = overtakes ? nowMs : std::clamp(m_busyUntilMs, nowMs, nowMs + longestWaitMs);
     m_busyUntilMs = beginsMs + play.lastFlightMs() + betweenPlaysMs;
     if (!play.sentence.text.isEmpty())

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/scene/scene_labels.h"
 
+#include "ui/widgets/scene/client_card.h"
 #include "ui/widgets/scene/node_card.h"
 
 #include <QFontMetricsF>
@@ -12,6 +13,8 @@ namespace ringmaster {
 namespace {
 
 constexpr CardFormat asideFormat{.width = 148, .lines = 2};
+constexpr CardFormat clientFormat{.width = 164, .lines = 3};
+constexpr CardFormat nameOnly{.width = 68, .lines = 0};
 constexpr QSizeF sceneButton{64, 30};
 constexpr qsizetype mostWithButtons = 12; // nodes
 
@@ -81,7 +84,7 @@ SceneLabels::Card cardAt(QPointF topLeft, const ShownNode& node, const ClusterSc
 {
     TextCard text = nodeCard(node, scene, format, theme);
     text.moveTo(topLeft);
-    const QRectF note(text.box().bottomLeft(), QSizeF(format.width, CardFormat::noteHeight));
+    const QRectF note(text.box().bottomLeft(), QSizeF(format.size().width(), CardFormat::noteHeight));
     return {.node = node.name, .text = text, .note = format.hasNote() ? note : QRectF()};
 }
 
@@ -91,7 +94,7 @@ QList<LabelSpot> asideSpots(QPointF node, const SceneGeometry& geometry)
     constexpr double costOfInside = 1000;
     const RingGeometry& ring = geometry.layout.ring;
     QList<LabelSpot> spots =
-        spotsAround({ring.centre, ring.outer + 12}, asideFormat.sizeWithNote(), {1, 0}, 48);
+        spotsAround({ring.centre, ring.outer + 12}, asideFormat.sizeWithNote(), {1, 0}, 160);
     for (LabelSpot& spot : spots)
         spot.cost = QLineF(node, nearestIn(spot.box, node)).length();
     for (const LabelSpot& spot :
@@ -100,30 +103,53 @@ QList<LabelSpot> asideSpots(QPointF node, const SceneGeometry& geometry)
     return spots;
 }
 
-} // namespace
-
-QRectF SceneLabels::noteRoomOf(const QString& node) const
+// A client stands near the middle of an edge, so that the corners stay free. Only a card with just a name may
+// touch the ring.
+void placeClients(SceneLabels& labels, const ClusterScene& scene, const SceneGeometry& geometry,
+                  bool mayBeWhole, const Theme& theme)
 {
-    const auto card = std::ranges::find_if(
-        cards, [&node](const Card& each) { return each.node == node && !each.note.isNull(); });
-    return card == cards.end() ? QRectF() : card->note;
+    const RingLayout& layout = geometry.layout;
+    const Disc ring{layout.ring.centre, layout.ring.outer + 2};
+    const auto place = [&](const ShownClient& client, TextCard text, bool isWhole) {
+        QList<LabelSpot> spots =
+            clientSpots(client, text.size(), layout.area.adjusted(8, 4, -8, -4), geometry);
+        spots.removeIf([&](const LabelSpot& spot) {
+            return isWhole && (spot.box.intersects(layout.words) || ring.touches(spot.box));
+        });
+        for (auto& [box, cost] : spots)
+            cost += 2 * std::abs(box.center().y() - ring.centre.y()) +
+                    (box.intersects(layout.words) ? 9000 : 0) + (ring.touches(box) ? 1000 : 0);
+        const std::optional<QRectF> box = labels.room.place(spots);
+        if (box) {
+            text.moveTo(box->topLeft());
+            labels.clients.insert(client.name, {text, isWhole});
+        }
+        return box.has_value();
+    };
+    for (const ShownClient& client : scene.clients) {
+        if (!mayBeWhole ||
+            !place(client, clientCard(client, clientFormat, theme, SceneLabels::clientFoot), true))
+            place(client,
+                  clientCard({.name = client.name, .near = {}, .isActing = client.isActing}, nameOnly, theme),
+                  false);
+    }
+    if (scene.clients.size() == 1) {
+        constexpr QSizeF button(132, 30);
+        const double x = layout.area.right() - 8 - button.width() / 2;
+        const QRectF box = boxAround({x, layout.ring.centre.y()}, button);
+        if (!ring.touches(box))
+            labels.invitation = labels.room.place({{box}}).value_or(QRectF());
+    }
 }
 
-SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
-                            const Theme& theme)
+SceneLabels placeAll(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
+                     bool hasWholeClients, const Theme& theme)
 {
     SceneLabels labels;
     LabelRoom& room = labels.room = LabelRoom(geometry.layout.area);
     room.reserve(geometry.layout.client);
-    for (const ShownNode& node : scene.nodes) {
-        if (!geometry.hasCards()) {
-            room.reserve(Disc{geometry.centres.value(node.name), geometry.radius + 3});
-            continue;
-        }
-        const QPointF topLeft = geometry.boxOf(node.name).topLeft();
-        labels.cards.append(cardAt(topLeft, node, scene, geometry.card, theme));
-        room.reserve(QRectF(topLeft, geometry.card.sizeWithNote()));
-    }
+    labels.placeCards(scene, geometry, theme);
+    placeClients(labels, scene, geometry, hasWholeClients, theme);
     labels.ring = RingLabels::of(geometry.layout, scene.ring, marks, theme, room);
     labels.heal = reserveButtons(scene, geometry, room);
     labels.groups.resize(geometry.groups.size());
@@ -135,13 +161,52 @@ SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geom
                            : statementSpots(scene.sides.at(i), group.place, geometry.layout, theme))
                 .value_or(QRectF());
     }
+    labels.placeCardsAside(scene, geometry, marks.node, theme);
+    return labels;
+}
+
+} // namespace
+
+QRectF SceneLabels::noteRoomOf(const QString& node) const
+{
+    const auto card = std::ranges::find_if(
+        cards, [&node](const Card& each) { return each.node == node && !each.note.isNull(); });
+    return card == cards.end() ? QRectF() : card->note;
+}
+
+void SceneLabels::placeCards(const ClusterScene& scene, const SceneGeometry& geometry, const Theme& theme)
+{
+    for (const ShownNode& node : scene.nodes) {
+        if (!geometry.hasCards()) {
+            room.reserve(Disc{geometry.centres.value(node.name), geometry.radius + 3});
+            continue;
+        }
+        const QPointF topLeft = geometry.boxOf(node.name).topLeft();
+        cards.append(cardAt(topLeft, node, scene, geometry.card, theme));
+        room.reserve(QRectF(topLeft, geometry.card.sizeWithNote()));
+    }
+}
+
+void SceneLabels::placeCardsAside(const ClusterScene& scene, const SceneGeometry& geometry,
+                                  const QString& selected, const Theme& theme)
+{
     for (const ShownNode& node : geometry.card.hasNote() ? QList<ShownNode>() : scene.nodes) {
-        if (node.name != marks.node && node.copies.isEmpty())
+        if (node.name != selected && node.copies.isEmpty())
             continue;
         if (const auto box = room.place(asideSpots(geometry.centres.value(node.name), geometry)))
-            labels.cards.emplaceBack(cardAt(box->topLeft(), node, scene, asideFormat, theme)).isAside = true;
+            cards.emplaceBack(cardAt(box->topLeft(), node, scene, asideFormat, theme)).isAside = true;
     }
-    return labels;
+}
+
+// The copies of the key matter more than the clients' cards.
+SceneLabels SceneLabels::of(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
+                            const Theme& theme)
+{
+    const SceneLabels labels = placeAll(scene, geometry, marks, true, theme);
+    const bool lacksCard = std::ranges::any_of(scene.nodes, [&labels](const ShownNode& node) {
+        return !node.copies.isEmpty() && labels.noteRoomOf(node.name).isNull();
+    });
+    return lacksCard && !scene.clients.isEmpty() ? placeAll(scene, geometry, marks, false, theme) : labels;
 }
 
 } // namespace ringmaster

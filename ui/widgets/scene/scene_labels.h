@@ -22,15 +22,28 @@ struct SceneLabels {
         bool isAside = false;
     };
 
+    static constexpr double clientFoot = 34; // for its buttons
+
+    struct Client {
+        TextCard text;
+        bool isWhole = false; // otherwise it has only its name
+    };
+
     RingLabels ring;
     QList<QRectF>
         groups; // for each group of the geometry, its statement or its zone; null if there is no room
     QList<Card> cards;
-    QPointF heal;   // the middle of that button
-    LabelRoom room; // what is left for the words of messages
+    QMap<QString, Client> clients; // by name
+    QRectF invitation;             // the room for a button that adds a client; null if there is none
+    QPointF heal;                  // the middle of that button
+    LabelRoom room;                // what is left for the words of messages
 
     static SceneLabels of(const ClusterScene& scene, const SceneGeometry& geometry, const RingMarks& marks,
                           const Theme& theme);
+    // Only the cards at the nodes' seats, and then those aside. selected: may be empty.
+    void placeCards(const ClusterScene& scene, const SceneGeometry& geometry, const Theme& theme);
+    void placeCardsAside(const ClusterScene& scene, const SceneGeometry& geometry, const QString& selected,
+                         const Theme& theme);
     QRectF noteRoomOf(const QString& node) const; // null if no card of the node has one
 };
 

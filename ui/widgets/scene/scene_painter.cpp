@@ -2,6 +2,7 @@
 #include "ui/widgets/scene/scene_painter.h"
 
 #include "ui/widgets/ring/ring_words.h"
+#include "ui/widgets/scene/client_card.h"
 #include "ui/widgets/scene/scene_signs.h"
 
 #include <QCoreApplication>
@@ -74,9 +75,8 @@ public:
         const std::optional<SceneWay> way = m_geometry.way(link.from, link.to);
         if (!way)
             return;
-        m_painter.strokePath(way->until(1),
-                             QPen(m_palette.bad, std::max(1.2, m_geometry.radius / 20), Qt::DashLine));
-        drawCross(m_painter, way->at(0.5), std::max(5.0, m_geometry.radius / 4.5), m_palette.bad);
+        m_painter.strokePath(way->until(1), QPen(m_palette.bad, 1.6, Qt::DashLine));
+        drawCross(m_painter, way->at(0.5), std::clamp(m_geometry.radius / 4.5, 5.0, 9.0), m_palette.bad);
     }
 
     void node(const ShownNode& node, bool isSelected)
@@ -185,7 +185,7 @@ private:
     {
         constexpr double leastPixels = 8;
         const double room = 2 * m_geometry.radius - 4;
-        const double wished = std::min(m_geometry.radius * 0.55 + 2, m_geometry.mostNamePixels);
+        const double wished = std::min(m_geometry.radius * 0.55 + 2, 18.0);
         const double width = QFontMetricsF(sized(FontRole::Strong, wished)).horizontalAdvance(node.name);
         m_painter.setFont(
             sized(FontRole::Strong, std::max(leastPixels, std::min(wished, wished * (room - 2) / width))));
@@ -242,35 +242,36 @@ void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometr
     if (scene.nodes.isEmpty())
         return;
     paintNodes(painter, scene, geometry, selected, theme);
-    paintClient(painter, geometry.layout.client, QCoreApplication::translate("ScenePainter", "Clients"),
-                theme.palette().faint, theme);
+    TextCard others =
+        clientCard({.name = scene.clients.isEmpty() ? QCoreApplication::translate("ScenePainter", "Clients")
+                                                    : QCoreApplication::translate("ScenePainter", "Others"),
+                    .near = {}},
+                   {.width = geometry.layout.client.width()}, theme);
+    others.moveTo(geometry.layout.client.topLeft());
+    others.paint(painter);
+    for (const SceneLabels::Client& client : labels.clients)
+        client.text.paint(painter);
     StillPainter still(painter, scene, geometry, theme);
     still.envelopes();
     for (qsizetype group = 0; group < labels.groups.size(); ++group)
         still.groupLabel(group, labels.groups.at(group));
+    paintLeaders(painter, geometry, labels, theme);
+    paintCards(painter, labels);
+}
+
+void paintLeaders(QPainter& painter, const SceneGeometry& geometry, const SceneLabels& labels,
+                  const Theme& theme)
+{
     for (const SceneLabels::Card& card : labels.cards) {
         if (card.isAside)
             drawLeader(painter, geometry, card.node, card.text.box(), theme.palette());
     }
-    paintCards(painter, labels);
 }
 
 void paintCards(QPainter& painter, const SceneLabels& labels)
 {
     for (const SceneLabels::Card& card : labels.cards)
         card.text.paint(painter);
-}
-
-void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,
-                 const Theme& theme)
-{
-    painter.setPen(QPen(frame, 1.4));
-    painter.setBrush(theme.palette().panel);
-    painter.drawRoundedRect(box, 6, 6);
-    painter.setFont(theme.font(FontRole::Strong));
-    painter.setPen(theme.palette().text);
-    painter.drawText(box, Qt::AlignCenter,
-                     QFontMetricsF(painter.font()).elidedText(name, Qt::ElideRight, box.width() - 6));
 }
 
 } // namespace ringmaster

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Paints what stands still in a scene, over its ring: zones or sides, tears, cut links, the client, and the
+// Paints what stands still in a scene, over its ring: zones or sides, tears, cut links, the clients, and the
 // nodes with their hints.
 #pragma once
 
@@ -18,11 +18,10 @@ void paintScene(QPainter& painter, const ClusterScene& scene, const SceneGeometr
 void paintNodes(QPainter& painter, const ClusterScene& scene, const SceneGeometry& geometry,
                 const QString& selected, const Theme& theme);
 
-// Paints the nodes' cards once more, over whatever crosses them.
+// Paints the lines from nodes to their cards that stand aside.
+void paintLeaders(QPainter& painter, const SceneGeometry& geometry, const SceneLabels& labels,
+                  const Theme& theme);
+// Paints the nodes' cards, also once more over whatever crosses them.
 void paintCards(QPainter& painter, const SceneLabels& labels);
-
-// Paints the box from which requests come, with this name.
-void paintClient(QPainter& painter, const QRectF& box, const QString& name, const QColor& frame,
-                 const Theme& theme);
 
 } // namespace ringmaster

@@ -64,13 +64,14 @@ struct ScenePlay {
     // Only for a request.
     QString trace;
     std::shared_ptr<const Timeline> timeline; // null for a faint play
-    bool isUsers = false;                     // the person at the window has sent it
+    QString client; // of the person at the window; empty if somebody else has sent it
     QString coordinator;
     int needed = 0;       // R or W
     QList<int> answersMs; // when each replica's answer counts
     int failsMs = -1;     // when the quorum is given up; -1: it is met
     int validAnswers = 0; // after the failure: how many answers were of the kind that it needed
 
+    bool isUsers() const { return !client.isEmpty(); }
     int lastFlightMs() const;
     // The play is drawn until then.
     int lengthMs() const;

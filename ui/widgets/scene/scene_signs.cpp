@@ -60,7 +60,7 @@ void drawLeader(QPainter& painter, const SceneGeometry& geometry, const QString&
     if (geometry.covers(centre, line.p2(), besideNode))
         return;
     painter.setPen(QPen(palette.secondary, 1, Qt::DotLine));
-    painter.drawLine(line.pointAt(geometry.shareInside({line}, 0)), line.p2());
+    painter.drawLine(line.pointAt(geometry.shareInside(centre, {line}, 0)), line.p2());
 }
 
 bool drawNote(QPainter& painter, const QRectF& room, const RingLine& words, const Theme& theme)

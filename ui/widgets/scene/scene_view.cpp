@@ -71,6 +71,7 @@ void SceneView::setScene(const ClusterScene& scene)
 void SceneView::redraw()
 {
     m_isStillCurrent = false;
+    m_labelsAtPlaces.reset();
     update();
     Q_EMIT arranged();
 }
@@ -94,6 +95,9 @@ QString SceneView::description() const
         if (m_scene.nodes.size() <= mostDescribed || node.name == marks().node)
             words.append(nodeWords(node));
     }
+    for (const ShownClient& client : m_scene.clients)
+        words.append(
+            nodeWords({.name = client.name, .caption = client.told.value(0), .copies = client.holds}));
     return words.join(QStringLiteral(". "));
 }
 
@@ -109,10 +113,15 @@ SceneLabels SceneView::labelsAt(SceneGeometry places) const
     return SceneLabels::of(m_scene, places, marks(), m_theme);
 }
 
+const SceneLabels& SceneView::labels() const
+{
+    return m_labelsAtPlaces ? *m_labelsAtPlaces : m_labelsAtPlaces.emplace(labelsAt(m_places));
+}
+
 void SceneView::paintStanding(QPainter& painter)
 {
     const SceneGeometry places = placesNow();
-    m_labels = labelsAt(places);
+    m_labels = m_easing.state() == QAbstractAnimation::Running ? labelsAt(places) : labels();
     paintRing(painter, m_labels.ring,
               [&] { paintScene(painter, m_scene, places, m_labels, marks().node, m_theme); });
 }
@@ -217,6 +226,7 @@ void SceneView::showEvent(QShowEvent* event)
 {
     RingWidget::showEvent(event);
     m_player.setWatched(true);
+    Q_EMIT arranged();
 }
 
 void SceneView::hideEvent(QHideEvent* event)

@@ -24,7 +24,7 @@ public:
     const ClusterScene& scene() const { return m_scene; }
     // Where the nodes are once they have stopped moving.
     const SceneGeometry& places() const { return m_places; }
-    SceneLabels labels() const { return labelsAt(m_places); }
+    const SceneLabels& labels() const;
     // Paints the present picture without the cached pixels, for a file.
     void paintTo(QPainter& painter);
     const QString& hoveredNode() const { return m_hovered; } // empty: none
@@ -69,6 +69,7 @@ private:
     ScenePlayer m_player;
     ClusterScene m_scene;
     SceneGeometry m_places;
+    mutable std::optional<SceneLabels> m_labelsAtPlaces;
     QString m_hovered;
     std::optional<QLineF> m_cut; // while the mouse draws it
 

@@ -227,7 +227,7 @@ QList<Slide> requestSlides(Slide before, const Holdings& after, const ToldReques
             return reached.intersects(endsReached(earlier.arrows, earlier.client));
         }))
         slide.messages.clear();
-    slide.client(told.client, told.via);
+    slide.client(told.client, told.via).near = told.via;
     slide.isLastMessageNew = true;
     QList<Slide> slides;
     for (const Hop& hop : hops) {
@@ -236,8 +236,11 @@ QList<Slide> requestSlides(Slide before, const Holdings& after, const ToldReques
         slide.caption = {words.caption};
         for (const QString& node : nodesStoring(hop, isRead))
             slide.hold(node, after.value(node));
-        if (hop.phase == Hop::Phase::Answer)
-            slide.client(told.client, told.via).tell(told.told);
+        if (hop.phase == Hop::Phase::Answer) {
+            ShownClient& client = slide.client(told.client, told.via);
+            client.tell(told.told);
+            client.holds = told.holds.value_or(client.holds);
+        }
         slides.append(slide);
     }
     return slides;

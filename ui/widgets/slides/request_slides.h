@@ -19,6 +19,7 @@ struct ToldRequest {
     Part answer;
     RingLine told;  // stays on the client's card; Health::Good if the request has succeeded
     int voters = 0; // N for a strict key, otherwise 0
+    std::optional<QList<ShownCopy>> holds = {}; // after the answer; nothing: as before
 };
 
 // Returns a slide for each message, in the order of the trace. A node keeps its holdings of `before` until

@@ -10,36 +10,48 @@
 
 namespace ringmaster {
 
-void SlideClient::tell(const RingLine& answer)
-{
-    constexpr qsizetype mostTold = 3;
-    told.append(answer);
-    if (told.size() > mostTold)
-        told.removeFirst();
-}
-
 void Slide::hold(const QString& node, const QList<HeldRow>& held)
 {
     if (std::exchange(holdings[node], held) != held && !changed.contains(node))
         changed.append(node);
 }
 
-SlideClient& Slide::client(const QString& name, const QString& near)
+ShownClient& Slide::client(const QString& name, const QString& near)
 {
-    if (const auto known = std::ranges::find(clients, name, &SlideClient::name); known != clients.end())
+    if (const auto known = std::ranges::find(clients, name, &ShownClient::name); known != clients.end()) {
+        if (known->near.isEmpty() || (!near.isEmpty() && scene.areApart(known->near, near)))
+            known->near = near;
         return *known;
+    }
     if (clients.size() == mostClients)
         clients.removeLast();
-    return clients.emplaceBack(SlideClient{name, near});
+    return clients.emplaceBack(ShownClient{name, near});
+}
+
+ClusterScene Slide::sceneWithHoldings() const
+{
+    ClusterScene shown = scene;
+    for (ShownNode& node : shown.nodes) {
+        node.caption = {};
+        node.hints.clear();
+        node.copies.clear();
+        node.isChanged = changed.contains(node.name);
+        for (const HeldRow& row : holdings.value(node.name)) {
+            if (row.name.isEmpty() || row.tone != Health::Unknown) {
+                node.remarks.append({(QStringList{row.name} + row.values).join(u' ').trimmed(), row.tone});
+                continue;
+            }
+            for (qsizetype at = 0; at < row.values.size(); ++at)
+                node.copies.append({row.values.at(at), clocks.value(row.versions.value(at)), row.name});
+        }
+    }
+    return shown;
 }
 
 bool isCutOff(const SlideArrow& arrow, const ClusterScene& scene)
 {
-    const auto hasOneEnd = [&](const SceneSide& side) {
-        return side.members.contains(arrow.from) != side.members.contains(arrow.to);
-    };
     const ShownNode* receiver = scene.node(arrow.to);
-    return (receiver != nullptr && !receiver->isRunning()) || std::ranges::any_of(scene.sides, hasOneEnd) ||
+    return (receiver != nullptr && !receiver->isRunning()) || scene.areApart(arrow.from, arrow.to) ||
            scene.cutLinks.contains(SceneLink{arrow.from, arrow.to}) ||
            scene.cutLinks.contains(SceneLink{arrow.to, arrow.from});
 }
@@ -73,7 +85,12 @@ QString slideWords(const Slide& slide)
                 QStringLiteral("%1 %2: %3.").arg(node.name, held.name, values.join(QStringLiteral("; "))));
         }
     }
-    for (const SlideClient& client : slide.clients) {
+    for (const ShownClient& client : slide.clients) {
+        for (const ShownCopy& copy : client.holds) {
+            if (!copy.clock.isEmpty())
+                words.append(QCoreApplication::translate("Slide", "%1 has the clock %2.")
+                                 .arg(client.name, spokenClock(copy.clock)));
+        }
         for (const RingLine& answer : client.told)
             words.append(QStringLiteral("%1: %2.").arg(client.name, answer.text));
     }

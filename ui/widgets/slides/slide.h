@@ -20,16 +20,6 @@ struct HeldRow {
 };
 using Holdings = QMap<QString, QList<HeldRow>>; // by node
 
-struct SlideClient {
-    QString name;
-    QString near;              // the client stands on the side of this node
-    QList<RingLine> told = {}; // its latest answers, the oldest first
-
-    // Adds an answer, and forgets those for which the card has no room.
-    void tell(const RingLine& answer);
-    friend bool operator==(const SlideClient&, const SlideClient&) = default;
-};
-
 // An empty name stands for the client.
 struct SlideArrow {
     Flight::Kind kind = Flight::Kind::Request;
@@ -61,7 +51,7 @@ struct Slide {
     std::optional<MarkedKey> key;
     Holdings holdings;
     QStringList changed; // the nodes whose holdings stand out as new
-    QList<SlideClient> clients;
+    QList<ShownClient> clients;
     QList<SlideMessage> messages;
     bool isLastMessageNew = false; // the caption is about that message
     RingLine caption;
@@ -69,8 +59,11 @@ struct Slide {
 
     // Replaces a node's holdings, and notes if they have changed.
     void hold(const QString& node, const QList<HeldRow>& held);
-    // Adds the client if it is new. Beyond mostClients it replaces the last one.
-    SlideClient& client(const QString& name, const QString& near);
+    // Adds the client if it is new. Beyond mostClients it replaces the last one. A known client moves only if
+    // a split parts it from `near`.
+    ShownClient& client(const QString& name, const QString& near);
+    // Returns the scene, with the holdings on the nodes' cards.
+    ClusterScene sceneWithHoldings() const;
     friend bool operator==(const Slide&, const Slide&) = default;
 };
 

@@ -21,8 +21,6 @@ public:
     TextCard sentence(const RingLine& line, int mostPixels, QSizeF room, Qt::Alignment alignment) const;
     TextCard question(const RingLine& line, QSizeF room) const;
     TextCard aside(const QString& text, int pixels) const;
-    TextCard client(const SlideClient& client, const Slide& slide, QSizeF room) const;
-    TextCard holdings(const ShownNode& node, const Slide& slide) const;
     // For an arrow or the key.
     TextCard tag(const QString& text, const QColor& ink, const QColor& fill) const;
 
@@ -34,7 +32,6 @@ public:
     const Palette& palette() const { return m_theme.palette(); }
 
 private:
-    TextCard heldValues(const HeldRow& row, const Slide& slide, const QColor& ink) const;
     QColor inkOf(Health tone) const;
 
     const Theme& m_theme;

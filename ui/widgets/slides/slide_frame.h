@@ -2,7 +2,8 @@
 // The areas of a slide on its canvas. Pure arithmetic.
 #pragma once
 
-#include "ui/widgets/ring/ring_geometry.h"
+#include "ui/widgets/scene/scene_geometry.h"
+#include "ui/widgets/slides/board.h"
 
 namespace ringmaster {
 
@@ -10,15 +11,12 @@ namespace ringmaster {
 enum class SlideShape { Wide, Upright };
 
 struct SlideFrame {
-    enum class Clients { OnBothSides, AtLeft, Above };
-
     QSizeF canvas;
     double margin = 0;
     RingLayout picture;
-    Clients clients = Clients::OnBothSides;
-    QSizeF clientRoom;
-    QRectF board = {};   // null without a board
-    QRectF caption = {}; // null on an upright slide
+    SceneGeometry::Seating seating; // the cards have the least number of lines
+    QRectF board = {};              // null without a board
+    QRectF caption = {};            // null on an upright slide
     double dotsY = 0;
     double footerY = 0;
 
@@ -26,7 +24,7 @@ struct SlideFrame {
     {
         return shape == SlideShape::Wide ? QSizeF(1366, 768) : QSizeF(640, 1080);
     }
-    static SlideFrame of(SlideShape shape, bool hasBoard, qsizetype clients);
+    static SlideFrame of(SlideShape shape, const SlideBoard& board, qsizetype nodes);
 };
 
 } // namespace ringmaster

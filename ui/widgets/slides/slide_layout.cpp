@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/widgets/slides/slide_layout.h"
 
+#include "ui/widgets/scene/client_card.h"
+#include "ui/widgets/scene/node_card.h"
 #include "ui/widgets/slides/board_card.h"
 
 #include <QCoreApplication>
@@ -68,33 +70,27 @@ public:
     SlideSetter(const Slide& slide, const SlideFrame& frame, const Theme& theme, double scale)
         : m_slide(slide)
         , m_frame(frame)
+        , m_scene(slide.sceneWithHoldings())
+        , m_theme(theme)
         , m_palette(theme.palette())
         , m_cards(theme, scale)
-        , m_room(frame.picture.area)
+        , m_room(m_layout.nodes.room = LabelRoom(frame.picture.area))
     {
         m_layout.frame = frame;
-        m_layout.geometry = SceneGeometry::of(slide.scene, frame.picture, SceneGeometry::Viewer::InHall);
     }
 
     SlideLayout set(const QString& footer)
     {
         setHead();
         setCaption(footer);
-        for (const QPointF centre : std::as_const(geometry().centres))
-            m_room.reserve(Disc{centre, geometry().radius + 5});
+        setNodes();
         for (const QLineF& tear : geometry().tears)
             avoid({tear}, 8);
         setClients();
         const QList<QList<SlideLayout::Arrow>> arrows = setArrows();
-        // Unless the board is about its place, the key matters least, and gives way.
-        const bool isAboutKey = std::holds_alternative<KeyWalk>(m_slide.board);
-        if (isAboutKey)
-            setKey();
+        setKey();
         setTokens();
-        for (const ShownNode& node : m_slide.scene.nodes)
-            setHoldings(node);
-        if (!isAboutKey)
-            setKey();
+        m_layout.nodes.placeCardsAside(m_scene, geometry(), {}, m_theme);
         for (int i = 0; i < bandPoints; ++i)
             m_room.avoid(ring().at(static_cast<double>(i) / bandPoints, (ring().inner + ring().outer) / 2),
                          4);
@@ -167,57 +163,53 @@ private:
         putAround(m_cards.aside(footer, 14), {area.center().x(), m_frame.footerY});
     }
 
+    // The seats are the same on all slides of a story. Many nodes stand as they do on the page Live.
+    void setNodes()
+    {
+        constexpr qsizetype mostWithArrowRoom = 6;
+        constexpr qsizetype mostSeated = 12;
+        constexpr qsizetype mostLines = 8;
+        const bool areFew = m_scene.nodes.size() <= mostWithArrowRoom;
+        SceneGeometry::Seating seating = m_frame.seating;
+        CardFormat& card = seating.card;
+        card.scale = m_cards.scaled(card.scale);
+        for (const ShownNode& node : m_scene.nodes.mid(0, mostSeated))
+            card.lines = std::clamp(linesWanted(node, card.width, m_theme), card.lines, mostLines);
+        const QSizeF most = (m_frame.picture.area.size() - card.size()) / 2 - QSizeF(2, 14);
+        seating.reach = (areFew ? seating.reach : seating.reach * 1.5).boundedTo(most);
+        m_layout.geometry =
+            SceneGeometry::of(m_scene, m_frame.picture,
+                              m_scene.nodes.size() <= mostSeated ? std::optional(seating) : std::nullopt);
+        LabelRoom apart;
+        for (const ShownNode& node : m_scene.nodes.mid(0, mostSeated)) {
+            const QRectF box = geometry().boxOf(node.name, areFew ? 22 : 0);
+            m_isWhole = m_isWhole && m_room.isFree(geometry().boxOf(node.name)) && !apart.touches(box);
+            apart.reserve(box);
+        }
+        m_layout.nodes.placeCards(m_scene, geometry(), m_theme);
+    }
+
+    // The room of a card does not depend on its answers, unless one needs more, so its neighbours stay put.
     void setClients()
     {
-        if (m_frame.clients == SlideFrame::Clients::Above)
-            return setClientRow();
-        if (m_frame.clients == SlideFrame::Clients::AtLeft)
-            return setColumn(m_slide.clients, -1);
-        QList<SlideClient> left;
-        QList<SlideClient> right;
-        for (const SlideClient& client : m_slide.clients) {
-            const bool wantsLeft = geometry().centres.value(client.near).x() <= ring().centre.x() + 1;
-            const bool isFull = (wantsLeft ? left : right).size() == Slide::mostClients / 2;
-            (wantsLeft != isFull ? left : right).append(client);
-        }
-        setColumn(left, -1);
-        setColumn(right, 1);
-    }
-
-    // The room of a card does not depend on its answers, so its neighbours stay put.
-    void setClient(const SlideClient& client, QPointF centre, QPointF towardsRing)
-    {
-        const QSizeF room = m_frame.clientRoom;
-        putAround(m_cards.client(client, m_slide, room - QSizeF(0, 8)), centre);
-        m_room.reserve(boxAround(centre, room));
-        m_clients.insert(client.name, centre + QPointF(towardsRing.x() * (room.width() / 2 + 8),
-                                                       towardsRing.y() * room.height() / 2));
-    }
-
-    // side: -1 is the left one.
-    void setColumn(QList<SlideClient> clients, int side)
-    {
-        const QSizeF room = m_frame.clientRoom;
-        std::ranges::stable_sort(
-            clients, {}, [this](const SlideClient& each) { return geometry().centres.value(each.near).y(); });
-        const double x = m_frame.margin + room.width() / 2;
-        QPointF centre(side < 0 ? x : m_frame.canvas.width() - x,
-                       ring().centre.y() - room.height() / 2 * static_cast<double>(clients.size() - 1));
-        for (const SlideClient& client : std::as_const(clients)) {
-            setClient(client, centre, QPointF(-side, 0));
-            centre.ry() += room.height();
-        }
-    }
-
-    void setClientRow()
-    {
-        constexpr double top = 62;
-        const double pitch = m_frame.clientRoom.width() + 6;
-        QPointF centre(ring().centre.x() - pitch / 2 * static_cast<double>(m_slide.clients.size() - 1),
-                       top + m_frame.clientRoom.height() / 2);
-        for (const SlideClient& client : m_slide.clients) {
-            setClient(client, centre, {0, 1});
-            centre.rx() += pitch;
+        constexpr double belowHead = 56;
+        const bool isUpright = m_frame.caption.isNull();
+        CardFormat format{.width = isUpright                ? 132.0
+                                   : m_frame.board.isNull() ? 156.0
+                                                            : 138.0,
+                          .lines = isUpright ? 2 : 4,
+                          .scale = m_cards.scaled(m_frame.seating.card.scale)};
+        for (const ShownClient& client : m_slide.clients)
+            format.lines = std::max(format.lines, linesWanted(client, format.width, m_theme));
+        const double inset = m_frame.board.isNull() ? 8 : 2;
+        const QRectF area = m_frame.picture.area.adjusted(inset, belowHead, -inset, 0);
+        for (ShownClient client : m_slide.clients) {
+            client.isActing = !m_slide.messages.isEmpty() && m_slide.messages.last().client == client.name;
+            const auto box = place(clientCard(client, format, m_theme),
+                                   clientSpots(client, format.size(), area, geometry()));
+            m_isWhole = m_isWhole && box;
+            if (box)
+                m_layout.clients.insert(client.name, *box);
         }
     }
 
@@ -239,38 +231,6 @@ private:
                       (token.slot.value + 1.0) / slotCount);
         }
         label(m_cards.aside(QStringLiteral("0 →"), 17), 0);
-    }
-
-    void setHoldings(const ShownNode& node)
-    {
-        if (m_slide.holdings.value(node.name).isEmpty())
-            return;
-        const QPointF centre = geometry().centres.value(node.name);
-        const TextCard card = m_cards.holdings(node, m_slide);
-        QList<LabelSpot> spots = spotsAround({centre, geometry().radius + 8}, card.size(),
-                                             centre - ring().centre + QPointF(0, 1), 136);
-        for (LabelSpot& spot : spots)
-            spot.cost += costOfCardAt(spot.box);
-        const std::optional<QRectF> box = place(card, spots);
-        m_isWhole = m_isWhole && box;
-        if (!box)
-            return;
-        const QLineF line(centre, nearestIn(box->adjusted(4, 4, -4, -4), centre));
-        m_layout.leaders.append(
-            {{line.pointAt(geometry().radius / line.length()), line.p2()}, m_palette.node(node.hue)});
-    }
-
-    // The inside of the ring and the way to the clients are for arrows.
-    double costOfCardAt(const QRectF& box) const
-    {
-        const QSizeF area = m_frame.picture.area.size() * 2;
-        const bool areAbove = m_frame.clients == SlideFrame::Clients::Above;
-        const QRectF corridor =
-            areAbove ? QRectF(ring().centre - QPointF(110, area.height()), QSizeF(220, area.height()))
-                     : boxAround(ring().centre, {area.width(), ring().outer * 0.74});
-        return (Disc{ring().centre, ring().outer + 2}.touches(box) ? 70 : 0) +
-               (Disc{ring().centre, ring().inner * 0.6}.touches(box) ? 70 : 0) +
-               (corridor.intersects(box) ? 50 : 0);
     }
 
     void setKey()
@@ -297,12 +257,12 @@ private:
     // Messages keep to their right, each in a lane of its own.
     std::optional<SceneWay> laneFor(const SlideArrow& arrow, const QString& client)
     {
-        std::optional<SceneWay> way = geometry().way(arrow.from, arrow.to, m_clients.value(client));
-        if (!way)
-            return way;
         const int lane = m_lanes[{arrow.from, arrow.to}]++;
-        const double offset = geometry().radius * std::min(0.3 + 0.35 * lane, 1.0);
-        way->line.translate(way->across() * offset);
+        const double aside = std::min(geometry().radius, 44.0) * std::min(0.34 + 0.35 * lane, 1.0);
+        std::optional<SceneWay> way =
+            geometry().way(arrow.from, arrow.to, m_layout.clients.value(client), aside);
+        if (!way || ((arrow.from.isEmpty() || arrow.to.isEmpty()) && !m_layout.clients.contains(client)))
+            return std::nullopt;
         way->bend = way->bend * 1.25 + lane * laneWidth;
         return arrow.kind == Flight::Kind::Missing ? untilLost(*way, geometry().tears) : way;
     }
@@ -380,11 +340,12 @@ private:
 
     const Slide& m_slide;
     const SlideFrame& m_frame;
+    const ClusterScene m_scene;
+    const Theme& m_theme;
     const Palette& m_palette;
     const SlideCards m_cards;
     SlideLayout m_layout;
-    LabelRoom m_room;
-    QHash<QString, QPointF> m_clients;              // where their arrows begin
+    LabelRoom& m_room;
     QMap<std::pair<QString, QString>, int> m_lanes; // in use, by sender and receiver
     bool m_isWhole = true;
 };
@@ -393,16 +354,15 @@ private:
 
 SlideLayout SlideLayout::of(const Slide& slide, const QString& footer, const Theme& theme, SlideShape shape)
 {
-    const bool hasBoard = !std::holds_alternative<std::monostate>(slide.board);
-    const SlideFrame frame = SlideFrame::of(shape, hasBoard, slide.clients.size());
+    const SlideFrame frame = SlideFrame::of(shape, slide.board, slide.scene.nodes.size());
     SlideLayout layout;
-    for (const double scale : {1.0, 0.85, 0.7, 0.55}) {
+    for (const double scale : {1.0, 0.9, 0.8, 0.7, 0.55}) {
         SlideSetter setter(slide, frame, theme, scale);
         layout = setter.set(footer);
         if (setter.isWhole())
             break;
     }
-    if (hasBoard)
+    if (!frame.board.isNull())
         layout.cards.emplaceBack(boardCard(slide.board, frame.board.size(), theme))
             .moveTo(frame.board.topLeft());
     return layout;

@@ -8,7 +8,7 @@
 
 #include "ui/theme/text_card.h"
 #include "ui/theme/theme.h"
-#include "ui/widgets/scene/scene_geometry.h"
+#include "ui/widgets/scene/scene_labels.h"
 #include "ui/widgets/slides/slide.h"
 #include "ui/widgets/slides/slide_frame.h"
 
@@ -26,15 +26,12 @@ struct SlideLayout {
         bool isNew = false;
         bool isOutermost = false; // of the arrows from its sender to its receiver
     };
-    struct Leader {
-        QLineF line;
-        QColor colour;
-    };
 
     SlideFrame frame;
     SceneGeometry geometry;
     std::optional<QPointF> keyDot;
-    QList<Leader> leaders; // from nodes to their cards
+    SceneLabels nodes;             // only their cards
+    QMap<QString, QRectF> clients; // by name; their cards are among the others
     QList<Arrow> arrows;
     QList<TextCard> cards;
 

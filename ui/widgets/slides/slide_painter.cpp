@@ -77,12 +77,10 @@ void paintSlide(QPainter& painter, QSizeF area, const Slide& slide, const SlideL
         paintSlideRing(painter, slide, layout, theme);
         paintNodes(painter, slide.scene, layout.geometry, {}, theme);
     }
-    for (const SlideLayout::Leader& leader : layout.leaders) {
-        painter.setPen(QPen(leader.colour, 2));
-        painter.drawLine(leader.line);
-    }
+    paintLeaders(painter, layout.geometry, layout.nodes, theme);
     for (const SlideLayout::Arrow& arrow : layout.arrows)
         paintSlideArrow(painter, arrow, travelled);
+    paintCards(painter, layout.nodes);
     for (const TextCard& card : layout.cards)
         card.paint(painter);
     paintStepDots(painter, slide, layout.frame, theme.palette());
