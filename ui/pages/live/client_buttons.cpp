@@ -76,7 +76,6 @@ void ClientButtons::addButtonsOf(UserPort& client)
 void ClientButtons::arrange()
 {
     constexpr int margin = 8;
-    constexpr int height = 24;
     if (!m_view.isVisible())
         return;
     const QList<UserPort*> clients = m_context.session.clients().all();
@@ -99,15 +98,15 @@ void ClientButtons::arrange()
         }
         const QRect box = card.text.box().toRect();
         buttons.through->setChoice(clients.at(at)->through(), m_context.session.facts());
-        const QSize link = buttons.through->sizeHint().boundedTo({box.width() - 40, height});
+        const QSize link = buttons.through->sizeHint();
         showIn(buttons.through, {QPoint(box.right() - 1 - link.width(), box.top() + 1), link});
-        const QRect foot(box.left() + margin, box.bottom() - margin - height, box.width() - 2 * margin,
-                         height);
-        const int spare =
-            foot.width() - buttons.read->sizeHint().width() - buttons.write->sizeHint().width() - 4;
-        const int widthOfRead = buttons.read->sizeHint().width() + spare / 2;
-        showIn(buttons.read, {foot.topLeft(), QSize(widthOfRead, height)});
-        showIn(buttons.write, foot.adjusted(widthOfRead + 4, 0, 0, 0));
+        const QSize half((box.width() - 2 * margin) / 2 - 2, 0);
+        QRect read({}, buttons.read->sizeHint().expandedTo(half));
+        QRect write({}, buttons.write->sizeHint().expandedTo(half));
+        read.moveBottomLeft(box.bottomLeft() + QPoint(margin, -margin));
+        write.moveBottomLeft(read.bottomRight() + QPoint(5, 0));
+        showIn(buttons.read, read);
+        showIn(buttons.write, write);
     }
 }
 
