@@ -62,7 +62,12 @@ private:
     {
         return part(name) ? part(name)->property("text").toString() : QString();
     }
-    void click(const char* name) const { part<QPushButton>(name)->click(); }
+    // A button is disabled while the request before it is under way, and would ignore the click.
+    void click(const char* name) const
+    {
+        WAIT_FOR(part(name) && part(name)->isEnabled());
+        part<QPushButton>(name)->click();
+    }
     void type(const char* name, const QString& text) const { part<QLineEdit>(name)->setText(text); }
     QString table(const char* name) const;
     void open(std::unique_ptr<ClusterSource> source);
