@@ -150,7 +150,7 @@ function showCluster(cluster, ring) {
   const hues = new Map(cluster.members.map((member, index) => [member.name, hueOf(member.name, index)]));
   document.title = `${cluster.cluster}: Ringmaster`;
   element('title').textContent = `${cluster.cluster}, seen from ${cluster.self}`;
-  setText(element('availability'), cluster.availability);
+  setText(element('availability'), cluster.availability.split(/(?<=\.) /)[0]); // who is up; the verdict says what follows
   learnActors(cluster.members);
   element('members').tBodies[0].replaceChildren(
     ...cluster.members.map(member => rowOf(member, hues.get(member.name))));
