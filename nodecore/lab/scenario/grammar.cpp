@@ -315,6 +315,14 @@ private:
                 terms.isStrict = true;
             } else if (!terms.isUnchecked && takeWord(u"unchecked")) {
                 terms.isUnchecked = true;
+            } else if (m_statement.verb == Verb::Put && !terms.ifAbsent && takeWord(u"if")) {
+                terms.ifAbsent = true;
+                if (!takeWord(u"absent"))
+                    return false;
+            } else if (m_statement.verb == Verb::Put && !terms.over && takeWord(u"over")) {
+                if (!takeValue())
+                    return false;
+                terms.over = m_statement.values.takeLast();
             } else if (terms.quorum || !takeQuorum(quorumLetter)) {
                 return true;
             }

@@ -112,7 +112,9 @@ struct RequestTerms {
     std::optional<int> quorum = {}; // R or W
     bool isStrict = false;          // sloppy=false
     bool mayFail = false;           // the next statement expects a refusal
-    bool isUnchecked = false;       // the run goes on after any answer
+    bool ifAbsent = false;
+    std::optional<QByteArray> over = {}; // sends only the context of this sibling of the client's last answer
+    bool isUnchecked = false;            // the run goes on after any answer
 };
 
 struct Statement {

@@ -20,6 +20,18 @@ ClientOptions optionsFor(const Statement& statement, const RunKey& key)
     return options;
 }
 
+QByteArray contextFor(const RequestTerms& terms, const ClientValue& last)
+{
+    if (terms.ifAbsent)
+        return {};
+    if (!terms.over)
+        return last.context;
+    const auto sibling = std::ranges::find(last.siblings, terms.over, &ClientSibling::value);
+    return sibling == last.siblings.end() ? QByteArray()
+           : last.siblings.size() == 1    ? last.context
+                                          : sibling->context;
+}
+
 crdt::Update updateFor(const Statement& statement, KeyKind kind)
 {
     using Change = crdt::Change;
@@ -53,7 +65,7 @@ void ScriptClients::send(NodeClient& node, const Statement& statement, const Run
     const bool keepsContext = key.kind == KeyKind::Lock ? !isRead(statement.verb) : !key.mergesItself();
     const auto take = [this, id, keepsContext, done](const ClientResult<ClientValue>& answer) {
         if (answer && keepsContext)
-            m_contexts.insert(id, answer->context);
+            m_answers.insert(id, *answer);
         done(answer);
     };
     ClientOptions options = optionsFor(statement, key);
@@ -61,7 +73,8 @@ void ScriptClients::send(NodeClient& node, const Statement& statement, const Run
         return node.get(key.stored, options, this, take);
     if (!m_written.contains(key.stored))
         m_written.append(key.stored);
-    const QByteArray context = m_contexts.value(id);
+    const QByteArray context = contextFor(statement.request, m_answers.value(id));
+    options.ifAbsent = statement.request.ifAbsent;
     switch (statement.verb) {
     case Verb::Put:
     case Verb::PutNewest:

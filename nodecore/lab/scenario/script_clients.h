@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The clients of a script: sends their requests, and remembers the context that each has for each key.
+// The clients of a script: sends their requests, and remembers the answer that each has last got for each
+// key.
 #pragma once
 
 #include "nodecore/lab/scenario/run_keys.h"
@@ -19,7 +20,7 @@ public:
     std::optional<QByteArray> contextToDelete(const Key& key, const ClientValue& read) const;
 
 private:
-    QMap<std::pair<QByteArray, QString>, QByteArray> m_contexts; // by the names of the key and the client
+    QMap<std::pair<QByteArray, QString>, ClientValue> m_answers; // by the names of the key and the client
     QList<Key> m_written;
     QMap<QByteArray, QByteArrayList> m_values; // that were put, by the key in the store
 };
