@@ -131,6 +131,11 @@ private Q_SLOTS:
     void whatWasDonePlaysAsAStory()
     {
         part<QPushButton>(u"writeAsAlice"_s)->click();
+        const QList<ShownCopy> siblings = view().scene().clients.first().holds;
+        inForm<QLineEdit>("vectorClock")
+            ->setText(spokenClock(std::ranges::find(siblings, u"tea"_s, &ShownCopy::value)->clock));
+        QVERIFY(comesTrue([this] { return held(0) == u"tea"; }));
+        write(u"pears"_s);
         write(u"a line\n"_s.repeated(3000));
         part<QPushButton>(u"saveAsStory"_s)->click();
         QVERIFY(comesTrue([] { return ownStories().size() == 1; }));
@@ -149,7 +154,19 @@ private Q_SLOTS:
             if (!onFirstReplica.endsWith(values))
                 onFirstReplica.append(values);
         }
-        QCOMPARE(onFirstReplica.join(u'|'), u"no copy|100|70|70 90|60|tea|jam tea|No. 1 (3000 lines)"_s);
+        QCOMPARE(onFirstReplica.join(u'|'),
+                 u"no copy|100|70|70 90|60|tea|jam tea|jam pears|No. 1 (3000 lines)"_s);
+    }
+
+    void aClientSaysThatItsNodeIsDead()
+    {
+        m_window->openPage(u"live"_s);
+        const QString node = session().port().through();
+        m_source->killNode(node);
+        QVERIFY(comesTrue([&] { return !view().scene().node(node)->isRunning(); }));
+        write(u"never"_s);
+        QVERIFY(
+            comesTrue([this] { return view().scene().clients.first().told.value(0).tone == Health::Bad; }));
     }
 
     void everyJournalMakesAValidScript()

@@ -188,7 +188,7 @@ void PageModelsTest::aGraphShowsWhoHadReadWhat()
     const CausalGraph graph = causalGraph(twoSiblings(), sample::facts(sample::snapshot()));
     QCOMPARE(graph.vertices.size(), 3);
     QCOMPARE(graph.columns, 2);
-    QCOMPARE(graph.vertices.first().name, QStringLiteral("through n1"));
+    QCOMPARE(graph.vertices.first().name, QStringLiteral("counted by n1"));
     QCOMPARE(graph.edges, (QList<QPair<int, int>>{{0, 1}, {0, 2}}));
     QVERIFY(!graph.vertices.first().isPresent);
     QVERIFY(!graph.vertices.first().hasOlder);
@@ -199,10 +199,11 @@ void PageModelsTest::theReasonNamesTheAncestorAndTheNodes()
     const ClusterFacts facts = sample::facts(sample::snapshot());
     const QMap<QString, QString> names{{twoSiblings().at(1).dot, QStringLiteral("A")},
                                        {twoSiblings().at(0).dot, QStringLiteral("B")}};
-    QCOMPARE(whySiblings(twoSiblings(), names, facts),
-             QStringLiteral(
-                 "Two clients read the same version. One wrote A through n1; 800 ms later the other wrote B "
-                 "through n2. Neither had read the other's write, so both are kept."));
+    QCOMPARE(
+        whySiblings(twoSiblings(), names, facts),
+        QStringLiteral(
+            "Two clients read the same version. One wrote A, counted by n1; 800 ms later the other wrote B, "
+            "counted by n2. Neither had read the other's write, so both are kept."));
     const QList<ClientVersion> blind{version(1, 1, 1000, {}, true), version(1, 2, 1500, {}, true)};
     QVERIFY(whySiblings(blind, {}, facts).contains(QStringLiteral("had not read the key")));
     QCOMPARE(whySiblings({version(1, 1, 1000, {}, true)}, {}, facts), QString());

@@ -15,9 +15,9 @@ namespace ringmaster {
 void Journal::add(Request request, const ClientResult<ClientValue>& answer)
 {
     constexpr qsizetype mostOfMergingValue = qsizetype{64} * 1024;
-    // A script repeats only what the cluster has decided, and has no "only if absent".
+    // A script repeats only what the cluster has decided.
     if (!answer && !answer.error().mayExist && answer.error().status < 500 &&
-        (answer.error().word != ErrorWord::PreconditionFailed || request.context.isEmpty()))
+        answer.error().word != ErrorWord::PreconditionFailed)
         return;
     const ClientValue found = answer.value_or(ClientValue());
     const std::optional<crdt::Type> type = commonCrdtType(found.siblings);
@@ -40,6 +40,11 @@ void Journal::add(Request request, const ClientResult<ClientValue>& answer)
     else
         std::ranges::transform(request.before, request.before.begin(),
                                std::bind_front(&Journal::brief, this));
+    for (const ClientSibling& version : std::exchange(request.shown, {})) {
+        request.replaced = request.replaced.value_or(QByteArrayList());
+        if (!std::ranges::contains(found.siblings, version.dot, &ClientSibling::dot))
+            request.replaced->append(brief(version.value));
+    }
     request.value = brief(request.value);
     for (crdt::Change& change : request.update.changes)
         change.item = {

@@ -25,6 +25,7 @@ class Journal {
 public:
     static constexpr std::chrono::minutes keptFor{10};
     static constexpr qsizetype mostEntries = 120;
+    static constexpr const char* editor = "Editor";    // the client of all writes that come from no form
     static constexpr const char* unknownContext = "?"; // is none that a node has sealed
 
     struct Request {
@@ -35,11 +36,13 @@ public:
         QString client = {};
         QString via = {}; // empty: any node
         std::optional<int> quorum = {};
-        QByteArray context = {};    // that a write has sent
-        QByteArray value = {};      // of a put
-        crdt::Update update = {};   // its type is also that of a merging value that a read has found
-        QByteArrayList before = {}; // the values that the key had, as far as they are known
-        // add() sets the rest.
+        QByteArray context = {};         // that a write has sent
+        QByteArray value = {};           // of a put
+        crdt::Update update = {};        // its type is also that of a merging value that a read has found
+        QByteArrayList before = {};      // the values that the key had, as far as they are known
+        QList<ClientSibling> shown = {}; // the key's versions in the window when a write was sent
+        // add() drops `shown`, and sets the rest.
+        std::optional<QByteArrayList> replaced = {}; // the values among `shown` that are gone
         bool merges = false;
         bool hasFailed = false;
         bool leftOthers = false;  // the write has left other versions in place

@@ -10,6 +10,7 @@
 #include "ui/flows/bulk/import_prompt.h"
 #include "ui/flows/bulk/redis_prompt.h"
 #include "ui/session/access/permissions.h"
+#include "ui/session/journal.h"
 #include "ui/session/session.h"
 #include "ui/session/words.h"
 #include "ui/session/writes/key_writer.h"
@@ -173,7 +174,13 @@ void BulkActs::confirmDelete(const KeyChoice& choice, const ChosenKeys& keys, co
         const auto receipt = std::make_shared<QByteArray>();
         connect(job, &DeleteJob::receiptGrew, this,
                 [receipt](const QByteArray& line) { receipt->append(line); });
-        connect(job, &BulkJob::finished, this, [this, receipt, hasUndo] {
+        connect(job, &BulkJob::finished, this, [this, keys, receipt, hasUndo] {
+            if (keys.count() == 1 && !receipt->isEmpty())
+                m_session.journal().add({.kind = Journal::Request::Kind::Delete,
+                                         .key = Key::fromBytes(ChosenKeys(keys).next()).value(),
+                                         .client = QLatin1String(Journal::editor),
+                                         .context = Journal::unknownContext},
+                                        ClientValue());
             if (!receipt->isEmpty())
                 m_session.writer().reportJob(deletedWords(*receipt),
                                              keepReceipt(hasUndo ? *receipt : QByteArray()));

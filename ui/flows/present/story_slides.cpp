@@ -150,6 +150,8 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
         !after.requests.isEmpty() && after.requests.last().request.id == after.request.trace;
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
     QByteArrayList& seen = m_seen[{statement.key, statement.request.client}];
+    if (statement.request.ifAbsent || statement.request.over)
+        seen.removeIf([&statement](const QByteArray& value) { return statement.request.over != value; });
     ToldRequest told = toldRequest(statement, after, seen, timeline.request.needed);
     if (after.request.outcome == scenario::RequestSight::Outcome::Succeeded)
         seen = after.request.values;

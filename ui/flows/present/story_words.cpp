@@ -162,6 +162,9 @@ private:
             return {ToldText::tr("taken"),
                     ToldText::tr("%1 is refused: a majority says that %2 is taken.").arg(m_who, lock()),
                     ToldText::tr("%1 is taken").arg(lock())};
+        if (m_statement.request.ifAbsent)
+            return {ToldText::tr("exists"), ToldText::tr("%1 is refused: %2 has a value.").arg(m_who, m_name),
+                    ToldText::tr("%1 exists").arg(m_name)};
         return {ToldText::tr("outdated"),
                 ToldText::tr("%1 is refused: %2 has changed since the last read.").arg(m_who, m_name),
                 ToldText::tr("%1 has changed").arg(m_name)};

@@ -88,7 +88,7 @@ void SampleData::writeKeyOf(const QString& node)
         through && !through->reachable)
         m_session.port().setThrough({});
     readThen(*key, [this, key](const ClientValue& read) {
-        write(cartOrder(*key, read, cartValue(++m_changes)), [] {});
+        write(m_session.port(), cartOrder(*key, read, cartValue(++m_changes)), [] {});
     });
 }
 
@@ -104,14 +104,20 @@ void SampleData::writeOnBothSides()
                                           const ClientValue& read, const std::function<void()>& then) {
         WriteOrder order = cartOrder(*key, read, cartValue(1, item));
         order.quorum = quorumFor(side, m_session.facts());
-        m_session.port().setThrough(side.members.first());
-        write(order, then);
-    };
-    const QString chosen = m_session.port().through();
-    readThen(*key, [=, this](const ClientValue& read) {
-        writeThrough(sides.at(0), "tea", read, [=, this] {
-            writeThrough(sides.at(1), "jam", read, [this, chosen] { m_session.port().setThrough(chosen); });
+        const QList<UserPort*> clients = m_session.clients().all();
+        const auto there = std::ranges::find_if(
+            clients, [&side](const UserPort* each) { return side.members.contains(each->through()); });
+        UserPort& client = there == clients.end() ? m_session.port() : **there;
+        const QString chosen = client.through();
+        if (there == clients.end())
+            client.setThrough(side.members.first());
+        write(client, order, [&client, chosen, then] {
+            client.setThrough(chosen);
+            then();
         });
+    };
+    readThen(*key, [=](const ClientValue& read) {
+        writeThrough(sides.at(0), "tea", read, [=] { writeThrough(sides.at(1), "jam", read, [] {}); });
     });
 }
 
@@ -129,18 +135,17 @@ void SampleData::readThen(const Key& key, const Then& then)
     Q_EMIT changed();
 }
 
-void SampleData::write(const WriteOrder& order, const std::function<void()>& then)
+void SampleData::write(UserPort& client, const WriteOrder& order, const std::function<void()>& then)
 {
-    m_call =
-        m_session.port().write(order, [this, key = order.key, then](const ClientResult<ClientValue>& result) {
-            finish(m_call);
-            if (result)
-                m_session.selectRead(key, *result);
-            else
-                Q_EMIT said(result.error().message);
-            then();
-            Q_EMIT changed();
-        });
+    m_call = client.write(order, [this, key = order.key, then](const ClientResult<ClientValue>& result) {
+        finish(m_call);
+        if (result)
+            m_session.selectRead(key, *result);
+        else
+            Q_EMIT said(result.error().message);
+        then();
+        Q_EMIT changed();
+    });
 }
 
 } // namespace ringmaster

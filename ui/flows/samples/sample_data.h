@@ -40,7 +40,7 @@ private:
     using Then = std::function<void(const ClientValue& read)>;
     std::optional<Key> cartOrAny(const QStringList& nodes) const;
     void readThen(const Key& key, const Then& then);
-    void write(const WriteOrder& order, const std::function<void()>& then);
+    void write(UserPort& client, const WriteOrder& order, const std::function<void()>& then);
 
     Session& m_session;
     int m_adding = 0;

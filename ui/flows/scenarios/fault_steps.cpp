@@ -147,7 +147,7 @@ ScriptStep faultStep(const QList<Fault>& before, const QList<Fault>& after)
         if (!later.contains(thing.cure))
             words.append(thing.curedWords);
     }
-    if (later.isEmpty() && statements.size() > 1)
+    if (later.isEmpty() && statements.filter(u"heal "_s).size() > 1)
         statements = {u"heal"_s};
     for (const BrokenThing& thing : later) {
         if (earlier.value(thing.cure).statements != thing.statements) {

@@ -307,10 +307,10 @@ private:
     }
 
     // The window also hands a client contexts that it has not asked for. The script's client must read them.
-    void addMissingRead(const Request& write, const StoryKey& key, const Held& held)
+    void addMissingRead(const Request& write, const StoryKey& key, qsizetype earliest)
     {
         const auto place = std::ranges::find_if(
-            m_places.begin() + held.place, m_places.end() - 1,
+            m_places.begin() + earliest, m_places.end() - 1,
             [&write](const Place& each) { return write.seenAt >= 0 && each.number >= write.seenAt; });
         Request read{.key = write.key, .client = write.client, .via = write.via};
         if (!place->damage.faults.isEmpty())
@@ -329,21 +329,31 @@ private:
         const bool lacksContext =
             !isRead && !key.mergesItself() && !request.context.isEmpty() &&
             (request.context != held.context || request.context == Journal::unknownContext);
-        // A client of a script always sends the context of its last request, and a read would give it all
-        // versions. So a write that has spared some of them, or had no context, goes to a new client.
-        const bool hasSpared = lacksContext && request.leftOthers &&
+        // A client of a script sends the context of its last request, and a read gives it all versions. So a
+        // write that has spared some names the one that it has replaced, or else goes to a new client.
+        const bool isPut = request.kind == Request::Kind::Put;
+        const bool hasSpared = isPut && lacksContext && request.leftOthers &&
                                request.seenAt < std::max<qint64>(0, m_places.at(held.place).number);
-        const bool isBlind = request.kind == Request::Kind::Put &&
+        const QByteArrayList replaced = request.replaced.value_or(QByteArrayList());
+        const bool isOver = hasSpared && replaced.size() == 1;
+        const bool creates = isPut && key.isStrict() && request.context.isEmpty();
+        const bool isBlind = isPut && !isOver && !creates &&
                              (hasSpared || (request.context.isEmpty() && !held.context.isEmpty()));
         if (lacksContext && !isBlind)
-            addMissingRead(request, key, held);
-        const QString rest =
-            (isBlind ? stranger() : u" as "_s + request.client.toLower()) + terms(request, key, m_damage);
+            addMissingRead(request, key, hasSpared ? m_places.size() - 1 : held.place);
+        const QString rest = (isOver    ? u" over "_s + quotedInScript(replaced.first())
+                              : creates ? u" if absent"_s
+                                        : QString()) +
+                             (isBlind ? stranger() : u" as "_s + request.client.toLower()) +
+                             terms(request, key, m_damage);
         const QString who = isBlind ? tr("A client that has not read the key") : request.client;
         const QString name = inSentence(key.name);
         ScriptStep step = readStep(request, key, m_damage);
         if (request.kind == Request::Kind::Put) {
-            step = {tr("%1 has written “%2” to %3.").arg(who, inSentence(request.value), name),
+            const bool merges = replaced.size() > 1 && !request.leftOthers;
+            step = {(merges ? tr("%1 has merged the versions of %3 into “%2”.")
+                            : tr("%1 has written “%2” to %3."))
+                        .arg(who, inSentence(request.value), name),
                     {u"put "_s + quotedInScript(request.value) + rest}};
         } else if (request.kind == Request::Kind::Delete) {
             step = {tr("%1 has deleted %2.").arg(who, name), {u"delete"_s + rest}};

@@ -209,7 +209,7 @@ void ScriptEditor::keepDraft()
     if (!hasUnsavedChanges())
         return dropDraft();
     if (!ownsDraft())
-        m_draftPath = newStoryPath(tr("Draft of %1").arg(QFileInfo(m_name).completeBaseName()));
+        m_draftPath = newStoryPath(draftNameOf(QFileInfo(m_name).completeBaseName()));
     if (const Result<void> done = writeDurably(m_draftPath, text().toUtf8(), Readers::OwnerOnly); !done)
         return Q_EMIT said(tr("No draft of the script was kept. %1").arg(done.error().message));
     m_draftBytes = text().toUtf8();

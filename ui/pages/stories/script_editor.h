@@ -45,6 +45,7 @@ public:
     // The latest valid state of the text; without steps if there was none.
     const scenario::Script& script() const { return m_script; }
     const QString& name() const { return m_name; }
+    static QString draftNameOf(const QString& script) { return tr("Draft of %1").arg(script); }
     bool hasFile(const QString& path) const { return path == m_path || path == m_draftPath; }
 
     // Marks the line at which a run has failed, until the text changes or the next run starts.

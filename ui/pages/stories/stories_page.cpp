@@ -283,6 +283,8 @@ void StoriesPage::listOwnStories()
         if (m_editor->hasFile(path))
             continue;
         const QString name = QFileInfo(path).fileName();
+        if (m_files.isEmpty() && name.startsWith(ScriptEditor::draftNameOf({})))
+            m_context.say(tr("%1 was not saved. It follows the built-in stories.").arg(visibleText(name)));
         m_files.append({path, scenario::readScript(path).value_or(
                                   scenario::Script{.title = name, .about = {}, .keys = {}, .steps = {}})});
         m_stories->setStory(m_stories->count(), m_files.last().second, {},

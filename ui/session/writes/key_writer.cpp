@@ -76,11 +76,13 @@ ClientCallback<ClientValue> journaling(Session& session, const UserPort* client,
     Journal::Request write{.kind =
                                change.after ? Journal::Request::Kind::Put : Journal::Request::Kind::Delete,
                            .key = change.key,
-                           .client = client ? client->name() : QStringLiteral("Editor"),
+                           .client = client ? client->name() : QLatin1String(Journal::editor),
                            .via = client ? client->through() : QString(),
                            .quorum = quorum,
                            .context = context,
                            .value = change.after.value_or(WholeValue()).bytes};
+    if (const KeyProbe& probe = session.keyAnswers(); probe.key() == change.key && probe.value())
+        write.shown = probe.value()->siblings;
     for (const WholeValue& value : change.before.value_or(QList<WholeValue>()))
         write.before.append(value.bytes);
     return [&session, write, done = std::move(done)](const ClientResult<ClientValue>& answer) {

@@ -58,19 +58,20 @@ QString writerOf(const ClusterFacts& facts, const QString& dot)
     return facts.actors.nameOf(dot.section(QLatin1Char(':'), 0, 0)).node;
 }
 
-QString through(const ClientVersion& version, const ClusterFacts& facts)
+QString countedBy(const ClientVersion& version, const ClusterFacts& facts)
 {
     const QString writer = writerOf(facts, version.dot);
     if (isMajorityActor(ActorId{version.dot.section(u':', 0, 0).toULongLong(nullptr, 16)}))
-        return graphText("through a majority");
-    return writer.isEmpty() ? graphText("through an unknown node") : graphText("through %1").arg(writer);
+        return graphText("counted by a majority");
+    return writer.isEmpty() ? graphText("counted by an unknown node")
+                            : graphText("counted by %1").arg(writer);
 }
 
 CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
 {
     CausalVertex vertex;
     vertex.dot = version.dot;
-    vertex.name = through(version, facts);
+    vertex.name = countedBy(version, facts);
     vertex.node = writerOf(facts, version.dot);
     if (!vertex.node.isEmpty())
         vertex.hue = facts.hues.hueOf(vertex.node);
@@ -89,18 +90,18 @@ QString whyTwo(const QList<ClientVersion>& versions, const QMap<QString, QString
     const QString later =
         gapMs >= 1 ? graphText("%1 later").arg(latencyWords(gapMs)) : graphText("at the same moment");
     QString text =
-        graphText("%1 was written %2; %3 %4 followed %5. Its writer had not read the first one, so both "
+        graphText("%1 came first, %2; %3 %4 followed, %5. Its writer had not read the first one, so both "
                   "are kept.");
     if (commonAncestor(versions) != nullptr)
-        text =
-            graphText("Two clients read the same version. One wrote %1 %2; %3 the other wrote %4 %5. Neither "
-                      "had read the other's write, so both are kept.");
+        text = graphText(
+            "Two clients read the same version. One wrote %1, %2; %3 the other wrote %4, %5. Neither "
+            "had read the other's write, so both are kept.");
     else if (second.seen && second.seen->isEmpty())
         text =
-            graphText("%1 was written %2. %4 came %3, %5, from a client that had not read the key, so both "
+            graphText("%1 came first, %2. %4 came %3, %5, from a client that had not read the key, so both "
                       "are kept.");
-    return text.arg(names.value(first.dot), through(first, facts), later, names.value(second.dot),
-                    through(second, facts));
+    return text.arg(names.value(first.dot), countedBy(first, facts), later, names.value(second.dot),
+                    countedBy(second, facts));
 }
 
 } // namespace

@@ -28,6 +28,10 @@ QString aheadWords(const ShownClock& clock)
 {
     QStringList names;
     for (const ClockCell& cell : clock) {
+        if (cell.isAhead && cell.readUpTo)
+            return ClockText::tr("skips what %1 counted after %2")
+                .arg(cell.name)
+                .arg(cell.readUpTo.value_or(0));
         if (cell.isAhead)
             names.append(cell.name);
     }
@@ -38,7 +42,8 @@ QString aheadWords(const ShownClock& clock)
 QString clockLegend()
 {
     return ClockText::tr(
-        "Each write raises the counter of the node that takes it. A version replaces another only if none "
+        "Each write raises the counter of the node that coordinates it. A clock also counts the writes that "
+        "the key has already replaced. A version replaces another only if none "
         "of its cells is behind. A node may have a second counter, such as n2'. A cell such as 1&3 includes "
         "the writes 1 and 3, but not 2, which its client had not read.");
 }

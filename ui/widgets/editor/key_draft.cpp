@@ -7,6 +7,7 @@
 #include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/widgets/forms/form_checks.h"
+#include "ui/widgets/forms/sibling_row.h"
 #include "ui/widgets/updates/update_words.h"
 #include "ui/widgets/values/picture_type.h"
 
@@ -122,8 +123,8 @@ QString KeyDraft::announcement(const ClusterFacts& facts) const
     if (planned->newName && isStrict(facts, planned->key) && !isStrict(facts, *planned->newName))
         return tr("A strict key cannot get a name that is not strict. Duplicate makes an ordinary copy.");
     QStringList dots;
-    for (const ClientSibling& sibling : opened->siblings)
-        dots += dotWords(facts, sibling.dot);
+    for (const SiblingRow& row : exists() ? siblingRows(opened->siblings, facts) : QList<SiblingRow>())
+        dots += row.words;
     const QString versions = listed(dots, tr("and"));
     QStringList sentences;
     if (planned->newName)

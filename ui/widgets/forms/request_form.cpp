@@ -336,6 +336,7 @@ void RequestForm::submit()
     if (const QString problem = problemOfNode(); !problem.isEmpty()) {
         ClientError error;
         error.message = problem;
+        Q_EMIT ended({key->bytes(), tr("Not sent"), Health::Bad});
         return m_outcome->showFailed(error, {});
     }
     m_button->setBusy(true);

@@ -77,6 +77,8 @@ WriteEffect effectOnValues(const PlannedWrite& write, const QList<ClientSibling>
     if (!write.current)
         return {EffectWords::tr("Creates the key, or makes a conflict if it exists.")};
     const qsizetype kept = write.current->size() - replaced.size();
+    if (write.isAbsent && !write.clock->isEmpty())
+        return {EffectWords::tr("Makes a conflict if the key was deleted since."), true};
     if (write.current->isEmpty())
         return {write.isSplit ? EffectWords::tr("Creates the key on this side.")
                               : EffectWords::tr("Creates the key.")};

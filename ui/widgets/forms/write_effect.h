@@ -22,6 +22,7 @@ struct PlannedWrite {
     bool isSplit = false;                        // `current` is what one side of the network has
     bool clockIsCondition = false;               // then no clock means "if absent"
     bool hidesTypes = false;                     // see ClientValue::hidesContentTypes
+    bool isAbsent = false;                       // the latest read has found no version at all
 };
 
 struct WriteEffect {

@@ -397,11 +397,7 @@ void WriteForm::announce()
     // A strict key has no conflicts, so a write without its clock has nothing to show there.
     m_withoutClock->setVisible(!m_fields->clockText().isEmpty() && !offersClock && !strictKey());
     m_clock->setEnabled(!isOnlyIfAbsent());
-    UserPort::Held held;
-    if (const WriteFields::Carried* carried = m_fields->carried(); carried && carried->answer)
-        held = {carried->answer->key.bytes(),
-                coveredSiblings(carried->answer->value.siblings, carried->clock)};
-    Q_EMIT heldChanged(held);
+    Q_EMIT heldChanged(key ? UserPort::Held{key->bytes(), planFor(*key).held()} : UserPort::Held());
 }
 
 RequestForm::Send WriteForm::refuse(QWidget* field, const QString& message)

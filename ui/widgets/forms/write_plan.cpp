@@ -88,6 +88,14 @@ std::optional<QList<WholeValue>> WritePlan::replaced() const
     return wholeValuesOf(coveredSiblings(live, carried->clock));
 }
 
+QList<ClientSibling> WritePlan::held() const
+{
+    if (const WriteFields::Carried* carried = fields.carried(); carried && carried->answer)
+        return coveredSiblings(carried->answer->value.siblings, carried->clock);
+    return known ? coveredSiblings(known->value.siblings, write().clock.value_or(SiblingClock()))
+                 : QList<ClientSibling>();
+}
+
 PlannedWrite WritePlan::write() const
 {
     PlannedWrite planned{.value = {.bytes = fields.input().value,
@@ -97,7 +105,8 @@ PlannedWrite WritePlan::write() const
                          .current = {},
                          .isSplit = facts.sides.size() > 1,
                          .clockIsCondition = traitsOfKey(facts, key).contextIsCondition,
-                         .hidesTypes = known && known->value.hidesContentTypes};
+                         .hidesTypes = known && known->value.hidesContentTypes,
+                         .isAbsent = known && known->value.siblings.isEmpty()};
     if (known)
         planned.current = liveSiblings(known->value.siblings, known->age());
     if (ignoresClock || fields.clockText().isEmpty())

@@ -39,6 +39,8 @@ struct WritePlan {
     [[nodiscard]] Result<QByteArray> context() const;
     // Returns the values that context() covers; nothing if the form has not seen them.
     std::optional<QList<WholeValue>> replaced() const;
+    // Returns the versions that the clock in the form stands for.
+    QList<ClientSibling> held() const;
     WriteEffect effect() const;
 
 private:

@@ -97,14 +97,14 @@ QString cardFacts(const VersionCard& card)
     return facts.join(QStringLiteral(" · "));
 }
 
-// For example "A · written through n2 at 18:32:05".
+// For example "A · written at 18:32:05, counted by n2".
 QString cardCaption(const VersionCard& card, bool namesDot)
 {
     QStringList words{card.deleted ? KeyPane::tr("deleted") : KeyPane::tr("written")};
-    if (!card.writer.isEmpty())
-        words.append(KeyPane::tr("through %1").arg(card.writer));
     if (card.writtenMs > 0)
         words.append(whenWords(card.writtenMs));
+    if (!card.writer.isEmpty())
+        words.last() += KeyPane::tr(", counted by %1").arg(card.writer);
     QStringList parts{card.letter, namesDot ? card.name : QString()};
     parts.removeAll(QString());
     if (!card.oldCopyOn.isEmpty())

@@ -29,7 +29,7 @@ TextCard familyMember(const FamilyTree::Version& version, double mostWidth, cons
     return card;
 }
 
-// A generation that is too wide continues in further rows.
+// A generation of more than three that is too wide continues in further rows.
 QList<QList<qsizetype>> familyRows(const FamilyTree& family, double width, const SlideCards& cards)
 {
     QMap<int, QList<qsizetype>> generations;
@@ -38,7 +38,7 @@ QList<QList<qsizetype>> familyRows(const FamilyTree& family, double width, const
     const ShownClock clock = family.versions.value(0).clock;
     const double least =
         std::max(cards.clockPen(28).cells(clock).size().width(), cards.scaled(90)) + cards.scaled(32);
-    const auto inRow = std::max<qsizetype>(1, static_cast<qsizetype>((width + cards.scaled(12)) / least));
+    const auto inRow = std::max<qsizetype>(3, static_cast<qsizetype>((width + cards.scaled(12)) / least));
     QList<QList<qsizetype>> rows;
     for (const QList<qsizetype>& members : std::as_const(generations)) {
         for (qsizetype from = 0; from < members.size(); from += inRow)

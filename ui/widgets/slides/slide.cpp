@@ -30,6 +30,13 @@ ShownClient& Slide::client(const QString& name, const QString& near)
 
 ClusterScene Slide::sceneWithHoldings() const
 {
+    constexpr qsizetype mostKeys = 3; // of more, the cards show only the one in play
+    const auto isOfKey = [](const HeldRow& row) {
+        return !row.name.isEmpty() && row.tone == Health::Unknown;
+    };
+    const bool areMany = std::ranges::any_of(holdings, [&](const QList<HeldRow>& rows) {
+        return std::ranges::count_if(rows, isOfKey) > mostKeys;
+    });
     ClusterScene shown = scene;
     for (ShownNode& node : shown.nodes) {
         node.caption = {};
@@ -37,10 +44,12 @@ ClusterScene Slide::sceneWithHoldings() const
         node.copies.clear();
         node.isChanged = changed.contains(node.name);
         for (const HeldRow& row : holdings.value(node.name)) {
-            if (row.name.isEmpty() || row.tone != Health::Unknown) {
+            if (!isOfKey(row)) {
                 node.remarks.append({(QStringList{row.name} + row.values).join(u' ').trimmed(), row.tone});
                 continue;
             }
+            if (areMany && key && row.name != key->label)
+                continue;
             for (qsizetype at = 0; at < row.values.size(); ++at)
                 node.copies.append({row.values.at(at), clocks.value(row.versions.value(at)), row.name});
         }
