@@ -367,7 +367,9 @@ void AdminPagesTest::aStrictPrefixIsAddedAndRemoved()
     WAIT_FOR(m_source->snapshot().strict.covers("lock/a") && part("removeStrictPrefix")->isEnabled());
     click("removeStrictPrefix");
     m_window->findChildren<DangerPrompt*>().last()->accept();
-    WAIT_FOR(m_source->snapshot().strict.isEmpty());
+    type("newPrefix", u"next/"_s);
+    WAIT_FOR(m_source->snapshot().strict.isEmpty() && part("addStrictPrefix")->isEnabled());
+    QCOMPARE(shown("newPrefix"), u"next/"_s);
 }
 
 void AdminPagesTest::aWildcardInAPrefixIsAddedOnlyAfterAQuestion()

@@ -122,7 +122,7 @@ QStringList flawsOfCards(const SceneView& view, const PaintedText& text)
             flaws.append(u"the card of %1 has only: %2"_s.arg(node.name, lines.join(u'|')));
     }
     QMap<QString, QRectF> clients;
-    const SceneLabels labels = view.labels();
+    const SceneLabels& labels = view.labels();
     for (auto client = labels.clients.begin(); client != labels.clients.end(); ++client)
         clients.insert(client.key(), client->text.box());
     return flaws + clientsOnWrongSide(view.scene().clients, clients, view.places());

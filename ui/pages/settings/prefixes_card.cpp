@@ -249,7 +249,8 @@ void PrefixesCard::endChange(const QByteArray& prefix, const QString& problem)
     m_isChanging = false;
     m_outcome->setHidden(problem.isEmpty());
     if (problem.isEmpty()) {
-        m_prefix->clear();
+        if (m_prefix->text().toUtf8() == prefix) // the user may have typed the next one meanwhile
+            m_prefix->clear();
         m_table->choose(PrefixRows::idOf(prefix));
     } else {
         m_outcome->setText(tr("✕ %1").arg(visibleText(problem)));
