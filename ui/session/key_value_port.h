@@ -3,6 +3,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
+#include "nodecore/protocol/words/field.h"
 
 #include <memory>
 #include <optional>
@@ -59,7 +60,10 @@ private:
 // Returns the id of the request's trace; empty if the answer does not name one.
 inline QString traceIdOf(const ClientResult<ClientValue>& result)
 {
-    return result ? result->quorum.trace : result.error().quorum.value_or(ClientQuorum()).trace;
+    if (result)
+        return result->quorum.trace;
+    const ClientError& error = result.error();
+    return error.quorum ? error.quorum->trace : error.body[field::trace][field::id].toString();
 }
 
 // Ends a call from within its own callback. Deleting it at once would destroy the running callback.
