@@ -66,8 +66,8 @@ void FolderCluster::act(ProcessAct act, const QString& node)
 int TemporaryCluster::nodesFor(const Script& script)
 {
     const QStringList named = script.nodes();
-    int nodes = mostNodes;
-    while (nodes > leastNodes && !named.contains(u"n%1"_s.arg(nodes)))
+    int nodes = Script::mostNodes;
+    while (nodes > script.leastNodes && !named.contains(u"n%1"_s.arg(nodes)))
         --nodes;
     return std::max(nodes, nodesForRoles(script));
 }
@@ -120,8 +120,9 @@ void TemporaryCluster::act(ProcessAct act, const QString& node)
 
 Result<MemberSnapshot> TemporaryCluster::addNode()
 {
-    if (m_cluster->nodes().size() >= mostNodes)
-        return failure(ErrorCode::TooLarge, u"a temporary cluster has at most %1 nodes"_s.arg(mostNodes));
+    if (m_cluster->nodes().size() >= Script::mostNodes)
+        return failure(ErrorCode::TooLarge,
+                       u"a temporary cluster has at most %1 nodes"_s.arg(Script::mostNodes));
     m_tokens.append(joinerTokens(m_tokens));
     return m_cluster->addNode(tokenArguments(m_tokens.last())).transform([](const NodeProcess* process) {
         MemberSnapshot member;

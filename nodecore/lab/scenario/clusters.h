@@ -38,16 +38,13 @@ private:
 // folder.
 class TemporaryCluster final : public ClusterPort {
 public:
-    static constexpr int leastNodes = 4; // three replicas and a fallback
-    static constexpr int mostNodes = 12;
-
     // program: the path of ringnode; empty: next to this program, or in PATH.
     explicit TemporaryCluster(QString program = {})
         : m_program(std::move(program))
     {}
     ~TemporaryCluster() override { discard(); }
 
-    // Enough nodes for the script's roles, and for names from n1 to n12.
+    // Enough nodes for the script's heading and roles, and for names from n1 to n12.
     static int nodesFor(const Script& script);
 
     Control control() const override { return Control::Members; }

@@ -57,6 +57,8 @@ public:
         const QString word = content.simplified().section(u' ', 0, 0);
         if (word == u"title" || word == u"about")
             return addHeading(word == u"title" ? m_script.title : m_script.about, word, content);
+        if (word == u"nodes")
+            return setNodes(content);
         if (word == u"key")
             return addKey(line);
         auto statement = statementFrom(line);
@@ -82,6 +84,17 @@ private:
             return here(u"'%1' may stand once, before the first step"_s.arg(word));
         into = content.mid(word.size()).trimmed();
         return into.isEmpty() ? Objection(here(u"'%1' needs a text"_s.arg(word))) : std::nullopt;
+    }
+
+    Objection setNodes(const QString& content)
+    {
+        if (const Objection objection = addHeading(m_nodes, u"nodes"_s, content))
+            return objection;
+        m_script.leastNodes = m_nodes.section(u'#', 0, 0).toInt();
+        if (m_script.leastNodes >= Script::fewestNodes && m_script.leastNodes <= Script::mostNodes)
+            return std::nullopt;
+        return here(
+            u"'nodes' needs a number from %1 to %2"_s.arg(Script::fewestNodes).arg(Script::mostNodes));
     }
 
     Objection addKey(const QString& line)
@@ -151,6 +164,7 @@ private:
     }
 
     Script m_script;
+    QString m_nodes; // as the heading has it
     KeyTable m_keys;
     bool m_hasSentenceEnded = false; // by an empty line
     qsizetype m_statements = 0;

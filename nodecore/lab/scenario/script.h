@@ -145,6 +145,10 @@ struct Script {
     QString about;
     QList<ScriptKey> keys; // at least one; the first one gives the roles
     QList<Step> steps;     // at least one
+    int leastNodes = 4;    // of a temporary cluster: by default three replicas and a fallback
+
+    static constexpr int fewestNodes = 3;
+    static constexpr int mostNodes = 12;
 
     QList<Statement> statements() const;
     bool has(Verb verb) const;

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/flows/scenarios/journal_story.h"
 
-#include "nodecore/lab/scenario/clusters.h"
 #include "nodecore/lab/scenario/grammar.h"
 #include "nodecore/lab/scenario/key_table.h"
 #include "nodecore/lab/scenario/run_keys.h"
@@ -75,8 +74,9 @@ public:
         }
         if (m_steps.isEmpty())
             return {};
-        QString text = u"title %1\nabout %2\n\n"_s.arg(
-            title, tr("What happened in the window, played again on real nodes."));
+        QString text = u"title %1\nabout %2\nnodes %3\n\n"_s.arg(
+            title, tr("What happened in the window, played again on real nodes."),
+            QString::number(std::max<qsizetype>(m_roles.size(), scenario::Script::fewestNodes)));
         for (const StoryKey& key : std::as_const(m_keys))
             text += u"key %1 %2\n"_s.arg(quotedInScript(key.name), scenario::kindWord(key.kind));
         text += opening().text();
@@ -169,16 +169,16 @@ private:
             if (row.inRing && !nodes.contains(row.name))
                 nodes.append(row.name);
         }
-        for (const QString& node : nodes.mid(0, scenario::TemporaryCluster::mostNodes))
+        for (const QString& node : nodes.mid(0, scenario::Script::mostNodes))
             m_roles.insert(node,
                            scenario::walkRoles().value(m_roles.size(), u"n%1"_s.arg(m_roles.size() + 1)));
     }
 
-    // A temporary cluster has at least four nodes, and those that this cluster lacks must not stand in.
+    // A temporary cluster has at least three nodes, and those that this cluster lacks must not stand in.
     QStringList killsOfSpares() const
     {
         QStringList kills;
-        for (qsizetype spare = m_roles.size(); spare < scenario::TemporaryCluster::leastNodes; ++spare)
+        for (qsizetype spare = m_roles.size(); spare < scenario::Script::fewestNodes; ++spare)
             kills.append(u"kill "_s + nodeInStatement(scenario::walkRoles().at(spare)));
         return kills;
     }
