@@ -207,6 +207,20 @@ void PageModelsTest::theReasonNamesTheAncestorAndTheNodes()
     const QList<ClientVersion> blind{version(1, 1, 1000, {}, true), version(1, 2, 1500, {}, true)};
     QVERIFY(whySiblings(blind, {}, facts).contains(QStringLiteral("had not read the key")));
     QCOMPARE(whySiblings({version(1, 1, 1000, {}, true)}, {}, facts), QString());
+
+    // Two siblings, their merge, and its undo, whose second write has no context.
+    const QString n1 = sample::actor(1);
+    QList<ClientVersion> undone{version(1, 1, 1000, {}, false),        version(1, 2, 2000, {{n1, 1}}, false),
+                                version(1, 3, 3000, {{n1, 1}}, false), version(1, 4, 4000, {{n1, 3}}, false),
+                                version(2, 1, 5000, {{n1, 4}}, true),  version(1, 5, 5005, {}, true)};
+    const QByteArray values = "oabmab";
+    for (qsizetype at = 0; at < undone.size(); ++at)
+        undone[at].value = values.mid(at, 1);
+    QVERIFY(whySiblings(undone, {}, facts).contains(u"as an undo does"));
+    undone[4].supersededMs = undone[5].supersededMs = 6000;
+    undone.append(version(1, 6, 6000, {{n1, 5}, {sample::actor(2), 1}}, true));
+    const QList<CausalVertex> drawn = causalGraph(undone, facts).vertices;
+    QCOMPARE(std::ranges::find(drawn, undone.at(5).dot, &CausalVertex::dot)->column, 3);
 }
 
 void PageModelsTest::siblingsStandApart()

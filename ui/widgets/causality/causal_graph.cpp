@@ -92,7 +92,13 @@ QString whyTwo(const QList<ClientVersion>& versions, const QMap<QString, QString
     QString text =
         graphText("%1 came first, %2; %3 %4 followed, %5. Its writer had not read the first one, so both "
                   "are kept.");
-    if (commonAncestor(versions) != nullptr)
+    const ClientVersion* ancestor = commonAncestor(versions);
+    if (ancestor != nullptr && !(hadSeen(first, *ancestor) && hadSeen(second, *ancestor)))
+        return graphText(
+                   "%1 and %2 were siblings before, and were merged. Both have been written again, as an "
+                   "undo does, and neither replaces the other.")
+            .arg(names.value(first.dot), names.value(second.dot));
+    if (ancestor != nullptr)
         text = graphText(
             "Two clients read the same version. One wrote %1, %2; %3 the other wrote %4, %5. Neither "
             "had read the other's write, so both are kept.");
@@ -130,10 +136,18 @@ CausalGraph causalGraph(const QList<ClientVersion>& versions, const ClusterFacts
         }
         graph.columns = qMax(graph.columns, vertex.column + 1);
     }
+    // A write without a parent stands just before the first version that has replaced it.
+    QHash<int, int> firstReplaced;
+    for (const auto& [earlier, later] : std::as_const(graph.edges))
+        firstReplaced[earlier] =
+            std::min(firstReplaced.value(earlier, graph.columns), graph.vertices.at(later).column);
     QHash<int, int> rows;
-    for (CausalVertex& vertex : graph.vertices) {
+    for (int at = 0; at < graph.vertices.size(); ++at) {
+        CausalVertex& vertex = graph.vertices[at];
         if (vertex.isPresent) // the siblings stand side by side, whatever they come from
             vertex.column = graph.columns - 1;
+        else if (vertex.column == 0)
+            vertex.column = firstReplaced.value(at, 1) - 1;
         vertex.row = rows[vertex.column]++;
     }
     return graph;

@@ -154,8 +154,8 @@ bool cellIncludes(const ClockCell& later, const ClockCell& earlier)
 // Long names of nodes mostly differ at their ends.
 ClockCell emptyCell(const QString& name, const QString& node, const NodeHues& hues)
 {
-    const bool isLong = (node.isEmpty() ? name : node).size() > mostHeadCharacters;
-    const qsizetype primes = node.isEmpty() ? 0 : name.size() - node.size();
+    const bool isLong = node.size() > mostHeadCharacters;
+    const qsizetype primes = name.size() - node.size();
     return {.name = name,
             .head = isLong ? QString(ellipsis + name.right(mostHeadCharacters - 1 + primes)) : name,
             .hue = node.isEmpty() ? std::nullopt : std::optional(hues.hueOf(node))};
