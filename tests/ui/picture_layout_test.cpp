@@ -249,7 +249,7 @@ private Q_SLOTS:
             const ClusterFacts facts = sample::facts(sample::clusterOf(nodes, nodes % 4 == 2 ? 3 : 0));
             slide.scene = sceneOf(facts);
             const SceneGeometry live = SceneGeometry::of(slide.scene, RingLayout::fitting({0, 0, 880, 560}));
-            const ClusterScene planned = planScene(forecastOf(facts, {}, {}), u"new"_s).cluster;
+            const ClusterScene planned = planScene(forecastOf(facts, {}, {}), facts, u"new"_s).cluster;
             for (const SceneGeometry& other :
                  {SlideLayout::of(slide, {}, m_theme).geometry,
                   SlideLayout::of(slide, {}, m_theme, SlideShape::Upright).geometry,

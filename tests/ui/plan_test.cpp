@@ -209,7 +209,11 @@ void PlanTest::aDeadNodeIsMarked()
 {
     ClusterSnapshot snapshot = sample::snapshot(3, 1);
     snapshot.members[2].reachable = false;
-    const PlanScene scene = planScene(forecastOf(sample::facts(snapshot), {}, {}), u"n4"_s);
+    const PlanForecast forecast = forecastOf(sample::facts(snapshot), {}, {});
+    snapshot.members.first().keys += 5;
+    const PlanScene scene = planScene(forecast, sample::facts(snapshot), u"n4"_s);
+    QVERIFY(scene.cluster.nodes == sceneOf(sample::facts(snapshot)).nodes);
+    QVERIFY(scene.cluster.nodes != sceneOf(forecast.now).nodes);
     QCOMPARE(scene.nodes.size(), 4);
     for (const ShownNode& node : scene.cluster.nodes)
         QCOMPARE(!node.isRunning(), node.name == u"n3");

@@ -222,7 +222,7 @@ void PlanPage::showNow()
     m_panel->setReport(report);
     const bool isAhead = m_run ? !m_run->isOver() : !forecast.orders.isEmpty();
     m_whatIf->setFacts(facts, isAhead ? &forecast.after : nullptr);
-    showRing(planScene(forecast, m_run ? QString() : m_editor.nextJoiner()), report.summary);
+    showRing(planScene(forecast, facts, m_run ? QString() : m_editor.nextJoiner()), report.summary);
     m_proceed->setEnabled(report.canProceed);
     m_throwAway->setEnabled(!m_run && isAhead);
     showTools();

@@ -54,17 +54,20 @@ QList<SceneNode> sceneNodes(const PlanForecast& forecast)
     return nodes;
 }
 
-ClusterScene clusterInPlan(const PlanForecast& forecast, const QList<SceneNode>& nodes)
+ClusterScene clusterInPlan(const PlanForecast& forecast, const ClusterFacts& present,
+                           const QList<SceneNode>& nodes)
 {
-    ClusterScene cluster = sceneOf(forecast.now);
+    ClusterScene cluster = sceneOf(present);
     for (const SceneNode& node : nodes) {
         if (node.role == SceneNode::Role::Stays)
             continue;
         auto shown = std::ranges::find(cluster.nodes, node.name, &ShownNode::name);
         if (shown == cluster.nodes.end())
-            shown = cluster.nodes.insert(cluster.nodes.size(), {.name = node.name,
-                                                                .hue = forecast.after.hues.hueOf(node.name),
-                                                                .state = NodeState::Joining});
+            shown = cluster.nodes.insert(
+                cluster.nodes.size(),
+                {.name = node.name,
+                 .hue = forecast.after.hues.hueOf(node.name),
+                 .state = node.role == SceneNode::Role::Joins ? NodeState::Joining : NodeState::Stopped});
         shown->isChanged = true;
         shown->caption =
             node.role == SceneNode::Role::Joins
@@ -90,7 +93,7 @@ Slot PlanScene::freeSlotFrom(Slot slot, int direction) const
     return slot;
 }
 
-PlanScene planScene(const PlanForecast& forecast, const QString& ghost)
+PlanScene planScene(const PlanForecast& forecast, const ClusterFacts& present, const QString& ghost)
 {
     PlanScene scene;
     scene.now = ringPicture(forecast.now);
@@ -99,7 +102,7 @@ PlanScene planScene(const PlanForecast& forecast, const QString& ghost)
         scene.moves.append({move.range, forecast.after.hues.hueOf(forecast.nameOf(move.from))});
     scene.newOwners = newOwnersIn(forecast);
     scene.nodes = sceneNodes(forecast);
-    scene.cluster = clusterInPlan(forecast, scene.nodes);
+    scene.cluster = clusterInPlan(forecast, present, scene.nodes);
     if (!ghost.isEmpty()) {
         NodeHues hues = forecast.after.hues;
         hues.assignHues({ghost});

@@ -52,8 +52,9 @@ struct PlanScene {
     friend bool operator==(const PlanScene&, const PlanScene&) = default;
 };
 
-// ghost: the name of the node that can be dragged in; empty: none.
-PlanScene planScene(const PlanForecast& forecast, const QString& ghost);
+// present: for the nodes' cards, since a forecast outlasts many facts. ghost: the name of the node that can
+// be dragged in; empty: none.
+PlanScene planScene(const PlanForecast& forecast, const ClusterFacts& present, const QString& ghost);
 
 // The node and the token that the keyboard acts on.
 struct SceneChoice {
