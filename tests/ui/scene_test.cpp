@@ -174,6 +174,9 @@ private Q_SLOTS:
             const QList<KeyStop> stops = keyStops(picture, key);
             QCOMPARE(stops.size(), 4);
             QCOMPARE(std::ranges::count(stops, 0, &KeyStop::place), 1);
+            const MarkedKey strict{
+                .label = {}, .position = Position{quint64{key.value} << 48}, .isStrict = true};
+            QCOMPARE(keyStops(picture, strict).size(), 3);
             for (const KeyStop& stop : stops) {
                 const TurnSpan places = lens.placesOf(turnsOf(picture.spans.at(stop.span).range)).first();
                 QVERIFY(places.length > least * 0.999);

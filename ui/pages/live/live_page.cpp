@@ -11,6 +11,7 @@
 #include "ui/pages/live/time_bar.h"
 #include "ui/pages/live/zoom_buttons.h"
 #include "ui/session/local_source.h"
+#include "ui/session/strict_sides.h"
 #include "ui/session/words.h"
 #include "ui/theme/focus.h"
 #include "ui/widgets/confirm/leftover_prompt.h"
@@ -251,7 +252,8 @@ void LivePage::showSelection()
 {
     RingMarks marks;
     if (const std::optional<Key>& key = m_session.typedKey() ? m_session.typedKey() : m_session.selectedKey())
-        marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key)};
+        marks.key = MarkedKey{visibleBytes(key->bytes()), positionIn(m_session.facts(), *key),
+                              isStrict(m_session.facts(), *key)};
     if (const auto* node = std::get_if<SelectedNode>(&m_session.selection()))
         marks.node = node->name;
     else if (const auto* range = std::get_if<SelectedRange>(&m_session.selection()))

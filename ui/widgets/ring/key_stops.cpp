@@ -34,6 +34,13 @@ QList<KeyStop> keyStops(const RingPicture& picture, Slot key)
     return stops;
 }
 
+QList<KeyStop> keyStops(const RingPicture& picture, const MarkedKey& key)
+{
+    QList<KeyStop> stops = keyStops(picture, slotOf(key.position));
+    stops.removeIf([&key](const KeyStop& stop) { return key.isStrict && stop.place == 0; });
+    return stops;
+}
+
 RingViewport lensFor(const RingPicture& picture, Slot key, double leastPlaces)
 {
     const QList<KeyStop> stops = keyStops(picture, key);

@@ -3,6 +3,7 @@
 // Pure.
 #pragma once
 
+#include "ui/widgets/ring/ring_marks.h"
 #include "ui/widgets/ring/ring_picture.h"
 
 namespace ringmaster {
@@ -15,6 +16,7 @@ struct KeyStop {
 
 // Returns the primaries, and a fallback for each of them that is down, in clockwise order.
 QList<KeyStop> keyStops(const RingPicture& picture, Slot key);
+QList<KeyStop> keyStops(const RingPicture& picture, const MarkedKey& key);
 
 // Returns a whole view in which each stop has at least `leastPlaces`, and the ranges between them can be
 // seen.

@@ -50,7 +50,7 @@ RingLabels RingLabels::of(const RingLayout& layout, const RingPicture& picture, 
     }
     if (!marks.key)
         return labels;
-    labels.stops = keyStops(picture, slotOf(marks.key->position));
+    labels.stops = keyStops(picture, *marks.key);
     const std::optional<double> place = layout.ring.view.placeOf(turnOf(marks.key->position));
     if (labels.stops.isEmpty() || !place)
         return labels;

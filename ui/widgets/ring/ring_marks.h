@@ -13,6 +13,7 @@ namespace ringmaster {
 struct MarkedKey {
     QString label; // safe to display
     Position position;
+    bool isStrict = false; // no fallback stands in
     friend bool operator==(const MarkedKey&, const MarkedKey&) = default;
 };
 

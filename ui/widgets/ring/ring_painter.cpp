@@ -64,12 +64,12 @@ QPainterPath sectorOfSpan(const RingGeometry& ring, const RingSpan& span, double
     return path;
 }
 
-// Colours the ranges of the chosen node on a quiet ring.
-void drawLit(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, const RingMarks& marks,
+// Colours the ranges of one member on a quiet ring.
+void drawLit(QPainter& painter, const RingGeometry& ring, const RingPicture& picture, int lit,
              const Palette& palette)
 {
-    const bool hovers = marks.hovered >= 0 && marks.hovered < picture.spans.size();
-    const int lit = hovers ? picture.spans.at(marks.hovered).member : picture.memberNamed(marks.node);
+    if (!picture.isQuiet(ring.view))
+        return;
     for (const RingSpan& span : picture.spans) {
         if (span.member == lit)
             painter.fillPath(sectorOfSpan(ring, span), palette.node(picture.members.at(lit).hue));
@@ -94,12 +94,10 @@ void drawMemberArcs(QPainter& painter, const RingGeometry& ring, const RingPictu
 void drawPicked(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
                 const RingMarks& marks, const Palette& palette)
 {
-    if (picture.isQuiet(ring.view))
-        drawLit(painter, ring, picture, marks, palette);
-    if (const int member = picture.memberNamed(marks.node); member >= 0)
+    if (const int member = picture.memberNamed(marks.node); member >= 0) {
+        drawLit(painter, ring, picture, member, palette);
         drawMemberArcs(painter, ring, picture, member, palette);
-    if (marks.hovered >= 0 && marks.hovered < picture.spans.size() && marks.hovered != marks.span)
-        painter.strokePath(sectorOfSpan(ring, picture.spans.at(marks.hovered), 1.5), QPen(palette.text, 1.5));
+    }
     if (marks.span >= 0 && marks.span < picture.spans.size())
         painter.strokePath(sectorOfSpan(ring, picture.spans.at(marks.span), 3), QPen(palette.accent, 2.5));
 }
@@ -125,6 +123,15 @@ void drawBadge(QPainter& painter, QPointF at, const KeyStop& stop, const RingLoo
                      stop.place > 0
                          ? QString::number(stop.place)
                          : QCoreApplication::translate("RingPainter", "H", "a fallback keeps a hint"));
+}
+
+void drawBadges(QPainter& painter, const RingPicture& picture, const RingLabels& labels, const Theme& theme)
+{
+    for (qsizetype i = 0; i < labels.badges.size(); ++i) {
+        const KeyStop& stop = labels.stops.at(i);
+        drawBadge(painter, labels.badges.at(i), stop, picture.members.at(picture.spans.at(stop.span).member),
+                  theme);
+    }
 }
 
 void drawKeyLabel(QPainter& painter, const KeyLabel& label, const MarkedKey& key, const Theme& theme)
@@ -193,11 +200,20 @@ void RingPainter::paint(QPainter& painter, const RingLayout& layout, const RingP
         drawScale(painter, ring, labels.key, m_theme);
     if (labels.key)
         drawKeyLabel(painter, *labels.key, *marks.key, m_theme);
-    for (qsizetype i = 0; i < labels.badges.size(); ++i) {
-        const KeyStop& stop = labels.stops.at(i);
-        drawBadge(painter, labels.badges.at(i), stop, picture.members.at(picture.spans.at(stop.span).member),
-                  m_theme);
-    }
+    drawBadges(painter, picture, labels, m_theme);
+}
+
+void RingPainter::paintHover(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
+                             const RingMarks& marks, const RingLabels& labels) const
+{
+    if (marks.hovered < 0 || marks.hovered >= picture.spans.size())
+        return;
+    const RingSpan& span = picture.spans.at(marks.hovered);
+    painter.setRenderHint(QPainter::Antialiasing);
+    drawLit(painter, ring, picture, span.member, m_theme.palette());
+    if (marks.hovered != marks.span)
+        painter.strokePath(sectorOfSpan(ring, span, 1.5), QPen(m_theme.palette().text, 1.5));
+    drawBadges(painter, picture, labels, m_theme);
 }
 
 } // namespace ringmaster

@@ -26,6 +26,9 @@ public:
     void paint(QPainter& painter, const RingLayout& layout, const RingPicture& picture,
                const RingMarks& marks, const RingLabels& labels,
                const std::function<void()>& paintInside = {});
+    // Goes over what paint() has painted, so that a moving pointer does not repaint that.
+    void paintHover(QPainter& painter, const RingGeometry& ring, const RingPicture& picture,
+                    const RingMarks& marks, const RingLabels& labels) const;
 
 private:
     void paintBand(QPainter& painter, const RingLayout& layout, const RingPicture& picture,

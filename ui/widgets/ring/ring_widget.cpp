@@ -132,7 +132,14 @@ void RingWidget::paintEvent(QPaintEvent*)
 {
     QPainter painter(this);
     LabelRoom room(rect());
-    paintRing(painter, RingLabels::of(layoutNow(), m_picture, m_marks, m_theme, room));
+    const RingLabels labels = RingLabels::of(layoutNow(), m_picture, m_marks, m_theme, room);
+    paintRing(painter, labels);
+    paintHover(painter, labels);
+}
+
+void RingWidget::paintHover(QPainter& painter, const RingLabels& labels) const
+{
+    m_painter.paintHover(painter, geometryNow(), m_picture, m_marks, labels);
 }
 
 void RingWidget::paintRing(QPainter& painter, const RingLabels& labels,
@@ -264,7 +271,7 @@ void RingWidget::hover(int span)
         return;
     m_marks.hovered = span;
     setCursor(span < 0 ? Qt::ArrowCursor : Qt::PointingHandCursor);
-    redraw();
+    update();
 }
 
 QStringList RingWidget::nodeNames() const

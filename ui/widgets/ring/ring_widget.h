@@ -45,6 +45,7 @@ Q_SIGNALS:
 protected:
     void paintRing(QPainter& painter, const RingLabels& labels,
                    const std::function<void()>& paintInside = {});
+    void paintHover(QPainter& painter, const RingLabels& labels) const;
     // Called whenever paintRing() would paint something else.
     virtual void redraw() { update(); }
     // The nodes that Left and Right go through.

@@ -170,6 +170,7 @@ void SceneView::paintEvent(QPaintEvent*)
         painter.drawPixmap(0, 0, m_stillBefore);
         painter.setOpacity(1);
     }
+    paintHover(painter, m_labels.ring);
     m_paintedMs = m_player.shownMs();
     paintMoving(painter);
     if (isCutting())

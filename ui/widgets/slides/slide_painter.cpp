@@ -21,7 +21,7 @@ void paintSlideRing(QPainter& painter, const Slide& slide, const SlideLayout& la
     QList<int> strong;
     const auto* walk = std::get_if<KeyWalk>(&slide.board);
     const bool showsStops = slide.key && (walk == nullptr || walk->stage == KeyWalk::Stage::Nodes);
-    for (const KeyStop& stop : showsStops ? keyStops(ring, slotOf(slide.key->position)) : QList<KeyStop>())
+    for (const KeyStop& stop : showsStops ? keyStops(ring, *slide.key) : QList<KeyStop>())
         strong.append(stop.span);
     drawRingBand(painter, layout.geometry.layout.ring, ring, theme, strong);
     if (const auto* moves = std::get_if<RingMoves>(&slide.board)) {
