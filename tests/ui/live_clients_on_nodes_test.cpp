@@ -137,6 +137,9 @@ private Q_SLOTS:
         QVERIFY(comesTrue([this] { return held(0) == u"tea"; }));
         write(u"pears"_s);
         write(u"a line\n"_s.repeated(3000));
+        const QSignalSpy undone(&session().writer(), &KeyWriter::wrote);
+        session().writer().undo();
+        QVERIFY(comesTrue([&] { return !undone.isEmpty(); }));
         part<QPushButton>(u"saveAsStory"_s)->click();
         QVERIFY(comesTrue([] { return ownStories().size() == 1; }));
         QVERIFY(part<QWidget>(u"scriptText"_s)->isVisible());
@@ -147,6 +150,7 @@ private Q_SLOTS:
         const StoryRecording recording(*script, deck);
         QVERIFY(comesTrue([&] { return recording.isFinished(); }));
         QCOMPARE(recording.problem(), QString());
+        QCOMPARE(deck.slides().last().holdings.value(u"n1"_s).value(0).values.size(), 2);
         QStringList onFirstReplica;
         for (const Slide& slide : deck.slides()) {
             QCOMPARE(flawsOfSlide(slide, {390, 660}, m_theme, SlideShape::Upright), QString());
@@ -154,13 +158,72 @@ private Q_SLOTS:
             if (!onFirstReplica.endsWith(values))
                 onFirstReplica.append(values);
         }
-        QCOMPARE(onFirstReplica.join(u'|'),
+        QCOMPARE(onFirstReplica.last(), u"jam pears"_s);
+        QCOMPARE(onFirstReplica.mid(0, 9).join(u'|'),
                  u"no copy|100|70|70 90|60|tea|jam tea|jam pears|No. 1 (3000 lines)"_s);
+    }
+
+    void aStoryOfThreeNodesShowsEachKeyThatAHealChanges()
+    {
+        Journal journal;
+        const auto put = [&journal](const QByteArray& key, const QString& via) {
+            journal.add({.kind = Journal::Request::Kind::Put,
+                         .key = keyNamed(key),
+                         .client = via == u"n3" ? u"Bob"_s : u"Alice"_s,
+                         .via = via,
+                         .quorum = 1,
+                         .value = via.toUtf8()},
+                        ClientValue());
+        };
+        journal.setFaults(
+            {{.kind = Fault::Kind::Split, .node = {}, .sides = {{u"n1"_s, u"n2"_s}, {u"n3"_s}}}});
+        put("cart", u"n3"_s);
+        for (const char* key : {"cart", "b", "c", "d"})
+            put(key, u"n1"_s);
+        journal.setFaults({});
+        const QString text = storyOfJournal(journal.recent(), sample::facts(sample::clusterOf(3)), u"Mine"_s);
+        const Result<scenario::Script> script = scenario::parseScript(text.toUtf8(), u"mine"_s);
+        QVERIFY(script && !script->has(scenario::Subject::Process));
+        SlideDeck deck;
+        const StoryRecording recording(*script, deck);
+        QVERIFY(comesTrue([&] { return recording.isFinished(); }));
+        QCOMPARE(recording.problem(), QString());
+        QCOMPARE(deck.slides().last().scene.nodes.size(), 3);
+        QVERIFY(std::ranges::any_of(deck.slides(), [](const Slide& slide) {
+            const QList<ShownCopy> copies = slide.sceneWithHoldings().nodes.value(0).copies;
+            return std::ranges::count(copies, u"cart"_s, &ShownCopy::key) == 2;
+        }));
+        for (const char* wrong : {"nodes 2\n> a", "nodes many\n> a", "nodes 3\nnodes 3\n> a"})
+            QVERIFY(!scenario::parseScript(wrong, u"mine"_s));
+    }
+
+    void aClientThatIsPickedOnASmallSideGetsItsQuorum()
+    {
+        m_window->openPage(u"live"_s);
+        inForm<QLineEdit>("writeQuorum")->clear();
+        session().faults().split({session().port().through()});
+        QVERIFY(comesTrue([this] { return session().facts().sides.size() == 2; }));
+        QCOMPARE(inForm<QLineEdit>("writeQuorum")->text(), QString());
+        part<QPushButton>(u"writeAsAlice"_s)->click();
+        QCOMPARE(inForm<QLineEdit>("writeQuorum")->text(), u"1"_s);
+        session().faults().healCuts();
+        QVERIFY(comesTrue([this] { return isWhole(); }));
+    }
+
+    void aRefusedWriteIsKnownAsItsClients()
+    {
+        const QSignalSpy traced(&session().port(), &UserPort::traced);
+        std::optional<ClientResult<ClientValue>> answer;
+        const WriteOrder order{.key = keyNamed("cart"), .value = {}, .ifAbsent = true};
+        const PendingCall call =
+            session().port().write(order, [&answer](const auto& result) { answer = result; });
+        QVERIFY(comesTrue([&] { return answer.has_value(); }));
+        QVERIFY(answer && !*answer && answer->error().word == ErrorWord::PreconditionFailed);
+        QCOMPARE(traced.size(), 1);
     }
 
     void aClientSaysThatItsNodeIsDead()
     {
-        m_window->openPage(u"live"_s);
         const QString node = session().port().through();
         m_source->killNode(node);
         QVERIFY(comesTrue([&] { return !view().scene().node(node)->isRunning(); }));

@@ -40,6 +40,7 @@ void UserClients::actAs(qsizetype client)
         m_second.setThrough(nodes.value(isLastTaken ? 0 : nodes.size() - 1));
     }
     Q_EMIT changed();
+    Q_EMIT picked();
 }
 
 void UserClients::removeSecond()

@@ -29,6 +29,7 @@ public:
 
 Q_SIGNALS:
     void changed(); // anything above, or anything of a client
+    void picked();  // actAs() was called, also for the client that was acting already
     // A read or write has succeeded or failed, and the nodes keep a trace with this id.
     void traced(const QString& id, const ringmaster::UserPort& client);
 

@@ -107,6 +107,7 @@ QList<Slide> StorySlides::takeStep(const scenario::Run& run)
         if (!m_made.isEmpty() && m_made.last().messages.isEmpty() &&
             m_made.last().holdings == m_slide.holdings)
             m_made.removeLast(); // the step's sentence says the same about the same picture
+        addChangesOfHiddenKeys();
         m_slide.isQuestion = step.isQuestion();
         addSlide({run.cast.filled(storyText(step.sentence))});
     }
@@ -146,6 +147,7 @@ void StorySlides::addRequest(const scenario::Statement& statement, const scenari
     if (const QStringList nodes = catchUp(); !nodes.isEmpty())
         addSlide({StepText::tr("In the background, the other replicas bring %1 up to date.")
                       .arg(groupWords(nodes))});
+    addChangesOfHiddenKeys();
     const bool isTraced =
         !after.requests.isEmpty() && after.requests.last().request.id == after.request.trace;
     const Timeline timeline = isTraced ? after.requests.last() : Timeline();
@@ -208,11 +210,27 @@ void StorySlides::addReturnedHints()
     m_made.last().isLastMessageNew = true;
 }
 
+void StorySlides::addChangesOfHiddenKeys()
+{
+    const Slide inPlay = m_slide;
+    m_slide.messages.clear();
+    for (const scenario::RunKey& key : std::as_const(m_sight.keys)) {
+        m_slide.changed = m_changedUnseen.take(shownName(key));
+        if (m_slide.changed.isEmpty())
+            continue;
+        m_slide.changed.removeDuplicates();
+        markKey(key.name);
+        addSlide({StepText::tr("Meanwhile, %1 has changed on %2.")
+                      .arg(shownName(key), groupWords(m_slide.changed))});
+    }
+    m_slide = inPlay;
+}
+
 void StorySlides::markKey(const QByteArray& name)
 {
     const auto key = std::ranges::find(std::as_const(m_sight.keys), name, &scenario::ScriptKey::name);
     if (key != m_sight.keys.cend())
-        m_slide.key = {shownName(*key), key->position};
+        m_slide.key = {shownName(*key), key->position, key->isStrict()};
 }
 
 void StorySlides::addSlide(const RingLine& caption)
@@ -226,8 +244,14 @@ QStringList StorySlides::catchUp()
     QStringList changed;
     const Holdings holdings = holdingsOf(m_sight, m_script, m_slide.holdings);
     for (auto node = holdings.begin(); node != holdings.end(); ++node) {
-        if (copiesIn(*node) != copiesIn(m_slide.holdings.value(node.key())))
+        const QList<HeldRow> before = copiesIn(m_slide.holdings.value(node.key()));
+        if (copiesIn(*node) != before)
             changed.append(node.key());
+        for (const HeldRow& row : copiesIn(*node)) {
+            if (m_slide.step > 0 && m_slide.showsOneKey() && !before.contains(row) &&
+                row.name != m_slide.key.value_or(MarkedKey()).label)
+                m_changedUnseen[row.name].append(node.key());
+        }
         m_slide.hold(node.key(), *node);
     }
     QStringList names;

@@ -27,6 +27,7 @@ private:
                   const scenario::Cast& cast);
     void addRequest(const scenario::Statement& statement, const scenario::Sight& after);
     void addReturnedHints();
+    void addChangesOfHiddenKeys();
     void markKey(const QByteArray& name);
     void addSlide(const RingLine& caption);
     // Shows m_sight, and returns the nodes whose copies have changed without a message that the story knows.
@@ -40,6 +41,7 @@ private:
     StoryBoards m_boards;
     QMap<std::pair<QByteArray, QString>, QByteArrayList> m_seen; // by the script's key and client
     QSet<QString> m_returnedHints;
+    QMap<QString, QStringList> m_changedUnseen; // the nodes, by the name of a key that no card has shown
 };
 
 } // namespace ringmaster

@@ -91,6 +91,28 @@ ClientCallback<ClientValue> journaling(Session& session, const UserPort* client,
     };
 }
 
+// An undo has deleted the key, or has replaced it by its first sibling and added the others blindly.
+void noteUndo(Journal& journal, const Key& key, ClientValue restored)
+{
+    if (commonCrdtType(restored.siblings))
+        return;
+    QList<ClientSibling> values = std::exchange(restored.siblings, {});
+    values.removeIf([](const ClientSibling& sibling) { return sibling.deleted; });
+    Journal::Request write{.kind = Journal::Request::Kind::Delete,
+                           .key = key,
+                           .client = QLatin1String(Journal::editor),
+                           .context = Journal::unknownContext};
+    if (values.isEmpty())
+        journal.add(write, restored);
+    write.kind = Journal::Request::Kind::Put;
+    for (const ClientSibling& value : std::as_const(values)) {
+        write.value = value.value;
+        restored.siblings.append(value);
+        journal.add(write, restored);
+        write.context.clear();
+    }
+}
+
 template <class T>
 std::function<void(const ClientError&)> failing(const ClientCallback<T>& done)
 {
@@ -363,6 +385,8 @@ void KeyWriter::continueUndo(Undo undo)
     NodeClient& client = clientOf(undo);
     const auto take = [this, undo = std::move(undo)](const ClientResult<ClientValue>& answer) {
         const Key key = undo.steps.first().key;
+        if (answer && std::ranges::count(undo.steps, key, &UndoStep::key) == 1) // an earlier one only checks
+            noteUndo(m_session.journal(), key, *answer);
         Q_EMIT keyRestored(key);
         if (answer && undo.steps.size() > 1)
             return continueUndo({.report = undo.report,

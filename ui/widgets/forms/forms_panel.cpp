@@ -120,6 +120,8 @@ void FormsPanel::follow(Session& session)
     connect(m_through, &ThroughButton::clientAsked, &clients, &UserClients::actAs);
     connect(m_through, &ThroughButton::secondClientDismissed, &clients, &UserClients::removeSecond);
     connect(&clients, &UserClients::changed, this, [this, &session] { showClients(session); });
+    connect(&clients, &UserClients::picked, this,
+            [this] { std::ranges::for_each(acting().all(), &RequestForm::chooseSide); });
     connect(&session, &Session::factsChanged, this, [this, &session] { showClients(session); });
     connect(&session, &Session::selectionChanged, this, [this, &session] { showSelectedKey(session); });
     showClients(session);

@@ -143,6 +143,12 @@ void RequestForm::setFacts(const ClusterFacts& facts, const QString& through)
     followFacts(isChoice);
 }
 
+void RequestForm::chooseSide()
+{
+    m_hasChosenSmallSide = sizeOfSmallSide() > 0;
+    showQuorum(true);
+}
+
 void RequestForm::setSession(Session& session)
 {
     m_source = &session.source();

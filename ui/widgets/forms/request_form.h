@@ -38,6 +38,8 @@ public:
     // through: the node that takes the requests; empty for any node. While its side of a split is too small
     // for the default quorum, an empty quorum field gets the size of the side, unless the key is strict.
     void setFacts(const ClusterFacts& facts, const QString& through);
+    // The user wants to act on the side of the form's node, also if that is too small for the usual quorum.
+    void chooseSide();
     // Lets the form send updates, and show its ringctl command and the user's rights. session: must outlive
     // the form.
     void setSession(Session& session);

@@ -9,6 +9,14 @@
 #include <algorithm>
 
 namespace ringmaster {
+namespace {
+
+bool isOfKey(const HeldRow& row)
+{
+    return !row.name.isEmpty() && row.tone == Health::Unknown;
+}
+
+} // namespace
 
 void Slide::hold(const QString& node, const QList<HeldRow>& held)
 {
@@ -28,15 +36,16 @@ ShownClient& Slide::client(const QString& name, const QString& near)
     return clients.emplaceBack(ShownClient{name, near});
 }
 
+bool Slide::showsOneKey() const
+{
+    constexpr qsizetype mostKeys = 3;
+    return std::ranges::any_of(
+        holdings, [](const QList<HeldRow>& rows) { return std::ranges::count_if(rows, isOfKey) > mostKeys; });
+}
+
 ClusterScene Slide::sceneWithHoldings() const
 {
-    constexpr qsizetype mostKeys = 3; // of more, the cards show only the one in play
-    const auto isOfKey = [](const HeldRow& row) {
-        return !row.name.isEmpty() && row.tone == Health::Unknown;
-    };
-    const bool areMany = std::ranges::any_of(holdings, [&](const QList<HeldRow>& rows) {
-        return std::ranges::count_if(rows, isOfKey) > mostKeys;
-    });
+    const bool areMany = showsOneKey();
     ClusterScene shown = scene;
     for (ShownNode& node : shown.nodes) {
         node.caption = {};

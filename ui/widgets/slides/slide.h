@@ -62,6 +62,8 @@ struct Slide {
     // Adds the client if it is new. Beyond mostClients it replaces the last one. A known client moves only if
     // a split parts it from `near`.
     ShownClient& client(const QString& name, const QString& near);
+    // True if the keys are so many that the cards show only the one in play.
+    bool showsOneKey() const;
     // Returns the scene, with the holdings on the nodes' cards.
     ClusterScene sceneWithHoldings() const;
     friend bool operator==(const Slide&, const Slide&) = default;
