@@ -35,7 +35,7 @@ NodeState memberState(const MemberSnapshot& member)
 }
 
 // Sorts numbers by value. QCollator does not do this in the C locale.
-std::tuple<QString, qulonglong, QString> orderOf(const QString& name)
+std::tuple<QStringView, qulonglong, QStringView> orderOf(QStringView name)
 {
     qsizetype stem = name.size();
     while (stem > 0 && name.at(stem - 1).isDigit())
