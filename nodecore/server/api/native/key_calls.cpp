@@ -221,13 +221,6 @@ int beginFailure(JsonWriter& json, const RequestFailure& failure, const Key* wri
     if (written && failure.present)
         writeVersionIfStrict(json, *failure.present, *written, ports);
     writeTraceIfWanted(json, failure.quorum, with, ports);
-    if (word == ErrorWord::PreconditionFailed && !with.trace && failure.quorum.trace != TraceId{}) {
-        json.name(field::trace); // other answers have the id in their quorum
-        json.beginObject();
-        json.name(field::id);
-        json.hex(failure.quorum.trace.value);
-        json.endObject();
-    }
     return httpStatusOf(word);
 }
 
