@@ -188,7 +188,7 @@ void PageModelsTest::aGraphShowsWhoHadReadWhat()
     const CausalGraph graph = causalGraph(twoSiblings(), sample::facts(sample::snapshot()));
     QCOMPARE(graph.vertices.size(), 3);
     QCOMPARE(graph.columns, 2);
-    QCOMPARE(graph.vertices.first().name, QStringLiteral("counted by n1"));
+    QCOMPARE(graph.vertices.first().name, QStringLiteral("by n1"));
     QCOMPARE(graph.edges, (QList<QPair<int, int>>{{0, 1}, {0, 2}}));
     QVERIFY(!graph.vertices.first().isPresent);
     QVERIFY(!graph.vertices.first().hasOlder);

@@ -58,20 +58,19 @@ QString writerOf(const ClusterFacts& facts, const QString& dot)
     return facts.actors.nameOf(dot.section(QLatin1Char(':'), 0, 0)).node;
 }
 
-QString countedBy(const ClientVersion& version, const ClusterFacts& facts)
+QString byWhom(const ClientVersion& version, const ClusterFacts& facts)
 {
     const QString writer = writerOf(facts, version.dot);
     if (isMajorityActor(ActorId{version.dot.section(u':', 0, 0).toULongLong(nullptr, 16)}))
-        return graphText("counted by a majority");
-    return writer.isEmpty() ? graphText("counted by an unknown node")
-                            : graphText("counted by %1").arg(writer);
+        return graphText("by a majority");
+    return writer.isEmpty() ? graphText("by an unknown node") : graphText("by %1").arg(writer);
 }
 
 CausalVertex vertexOf(const ClientVersion& version, const ClusterFacts& facts)
 {
     CausalVertex vertex;
     vertex.dot = version.dot;
-    vertex.name = countedBy(version, facts);
+    vertex.name = byWhom(version, facts);
     vertex.node = writerOf(facts, version.dot);
     if (!vertex.node.isEmpty())
         vertex.hue = facts.hues.hueOf(vertex.node);
@@ -89,9 +88,8 @@ QString whyTwo(const QList<ClientVersion>& versions, const QMap<QString, QString
     const double gapMs = static_cast<double>(second.writtenMs - first.writtenMs);
     const QString later =
         gapMs >= 1 ? graphText("%1 later").arg(latencyWords(gapMs)) : graphText("at the same moment");
-    QString text =
-        graphText("%1 came first, %2; %3 %4 followed, %5. Its writer had not read the first one, so both "
-                  "are kept.");
+    QString text = graphText("%1 came first, counted %2; %3 %4 followed, counted %5. Its writer had not read "
+                             "the first one, so both are kept.");
     const ClientVersion* ancestor = commonAncestor(versions);
     if (ancestor != nullptr && !(hadSeen(first, *ancestor) && hadSeen(second, *ancestor)))
         return graphText(
@@ -99,15 +97,13 @@ QString whyTwo(const QList<ClientVersion>& versions, const QMap<QString, QString
                    "undo does, and neither replaces the other.")
             .arg(names.value(first.dot), names.value(second.dot));
     if (ancestor != nullptr)
-        text = graphText(
-            "Two clients read the same version. One wrote %1, %2; %3 the other wrote %4, %5. Neither "
-            "had read the other's write, so both are kept.");
+        text = graphText("Two clients read the same version. One wrote %1, counted %2; %3 the other wrote "
+                         "%4, counted %5. Neither had read the other's write, so both are kept.");
     else if (second.seen && second.seen->isEmpty())
-        text =
-            graphText("%1 came first, %2. %4 came %3, %5, from a client that had not read the key, so both "
-                      "are kept.");
-    return text.arg(names.value(first.dot), countedBy(first, facts), later, names.value(second.dot),
-                    countedBy(second, facts));
+        text = graphText("%1 came first, counted %2. %4 came %3, counted %5, from a client that had not read "
+                         "the key, so both are kept.");
+    return text.arg(names.value(first.dot), byWhom(first, facts), later, names.value(second.dot),
+                    byWhom(second, facts));
 }
 
 } // namespace
