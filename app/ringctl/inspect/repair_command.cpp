@@ -10,6 +10,7 @@
 #include <QJsonArray>
 
 #include <algorithm>
+#include <utility>
 
 namespace ringmaster::ctl {
 
@@ -225,15 +226,19 @@ ExitCode repair(const Invocation& in)
     QElapsedTimer clock;
     clock.start();
     RepairRun run(*members, *slot);
-    // The second pass finds what the first one left. If nothing is left, it is cheap.
+    // Each pass counts what the one before has left. Hints that are being delivered can outlast a pass, so
+    // the passes go on while that number falls.
     bool isIdle = true;
-    for (int pass = 0; pass < 2 && isIdle; ++pass) {
+    RepairSum sum;
+    for (int pass = 0; isIdle; ++pass) {
         run.begin();
         if (pass == 1)
             run.noteObstacles();
         isIdle = run.waitUntilIdle(clock, qint64{1000} * *seconds);
+        const qint64 before = std::exchange(sum, sumOf(run.nodes())).divergentSlots;
+        if ((pass > 0 && sum.divergentSlots == 0) || (pass > 1 && sum.divergentSlots >= before))
+            break;
     }
-    const RepairSum sum = sumOf(run.nodes());
     if (in.json)
         printJson(repairJson(run.nodes(), sum, isIdle));
     else

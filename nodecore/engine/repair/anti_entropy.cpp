@@ -70,6 +70,7 @@ int AntiEntropy::requestComparison(std::optional<Slot> slot)
     for (const NodeId peer : peers) {
         if (slot && m_ports.peers.rings().holds(peer, *slot))
             m_requestedSlots.emplace(peer, *slot);
+        m_deferred.erase(peer); // the caller reads the counters as soon as isBusy() is false
         compareSoon(peer);
     }
     return static_cast<int>(peers.size());

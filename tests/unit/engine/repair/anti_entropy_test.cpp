@@ -22,6 +22,7 @@ private Q_SLOTS:
     void oneRoundCopiesSlotsThatDidNotFitIntoAListing();
     void emptyNodeContinuesIfBothStartRounds();
     void deferredNodeGetsItsTurn();
+    void deferredNodeComparesWhenAsked();
     void bothNodesKeepTheBandwidthLimit();
     void busyNodeStillSendsItsOwnRequests();
     void bothNodesReportATransferInProgress();
@@ -140,6 +141,21 @@ void AntiEntropyTest::deferredNodeGetsItsTurn()
     }
     QCOMPARE(cluster.store(second).totals().objects, quint64{0});
     QCOMPARE(cluster.store(first).totals().objects, quint64{1});
+}
+
+void AntiEntropyTest::deferredNodeComparesWhenAsked()
+{
+    VirtualCluster cluster(twoNodes());
+    QVERIFY(fillFirstOnly(cluster, 2000));
+    QVERIFY(cluster.runUntil([&] { return cluster.node(1).status().isServing(); }));
+    const auto repair = [&](int node) { return cluster.node(node).status().stats().repair; };
+    for (int pass = 0; pass < 2; ++pass) {
+        cluster.node(0).repair().repairNow(std::nullopt);
+        cluster.node(1).repair().repairNow(std::nullopt);
+        QVERIFY(cluster.runUntil([&] { return !repair(0).busy && !repair(1).busy; }));
+    }
+    QVERIFY(allEqual(cluster));
+    QCOMPARE(repair(0).divergentSlots + repair(1).divergentSlots, 0U);
 }
 
 void AntiEntropyTest::bothNodesKeepTheBandwidthLimit()
