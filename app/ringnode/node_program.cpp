@@ -27,33 +27,18 @@ constexpr std::chrono::seconds logInterval{10};
 // How long systemd waits for the node to serve before the node counts as started anyway.
 constexpr std::chrono::seconds readyWithin{5};
 
-// Returns the latest store schema that every release with this peer protocol reads.
-quint32 schemaReadBy(quint16 protocol)
+// Logs each tenth of the upgrade of a store.
+std::function<bool(int)> upgradeLogger(Log& log)
 {
-    if (protocol >= 12)
-        return schemaWithAllSegments;
-    if (protocol >= 11)
-        return schemaWithIndexSegments;
-    return protocol >= 10 ? schemaWithSegments : firstSchemaVersion;
-}
-
-bool hasObjectsToMigrate(const SqliteStore& store)
-{
-    return !store.manifest()->coversAllObjects() && store.totals().objects > 0;
-}
-
-// Logs how far the migration has come. Logs its end too, even if it has begun since the last call.
-void logMigration(const SqliteStore& store, bool hadObjectsToMigrate, Log& log)
-{
-    const auto manifest = store.manifest();
-    const bool isMigrating = manifest->boundary && !manifest->coversAllObjects();
-    if (isMigrating || (hadObjectsToMigrate && manifest->coversAllObjects())) {
-        log.write(
-            {Severity::Info,
-             isMigrating ? "store-migrating" : "store-migrated",
-             QStringLiteral("the store has moved {percent} % of the slots into segments"),
-             {{"percent", 100 * manifest->boundary.value_or(segments::Bound()).place().area / slotCount}}});
-    }
+    return [&log, logged = -1](int percent) mutable {
+        if (std::exchange(logged, percent / 10) != percent / 10) {
+            log.write({Severity::Info,
+                       percent < 100 ? "store-migrating" : "store-migrated",
+                       QStringLiteral("the store has moved {percent} % of the slots into segments"),
+                       {{"percent", percent}}});
+        }
+        return true;
+    };
 }
 
 void warnOfNetworkFileSystem(const QString& folder, Log& log)
@@ -76,6 +61,7 @@ NodeProgram::NodeProgram(cli::NodeOptions options, QStringList arguments, cli::E
     , m_log(std::move(log))
     , m_telemetry(telemetry)
 {
+    m_options.store.upgrading = upgradeLogger(m_log);
     m_refusalTimer.setSingleShot(true);
     m_refusalTimer.setInterval(refusalPatience);
     connect(&m_refusalTimer, &QTimer::timeout, this, &NodeProgram::giveUpIfStillRefused);
@@ -122,10 +108,6 @@ NodeExitCode NodeProgram::runUntilStopped()
         return *failed;
     QTimer logTimer;
     connect(&logTimer, &QTimer::timeout, this, [this] { m_log.writeDueRepeats(); });
-    connect(&logTimer, &QTimer::timeout, this, [this, hadObjects = hasObjectsToMigrate(*m_store)]() mutable {
-        if (m_store)
-            logMigration(*m_store, std::exchange(hadObjects, hasObjectsToMigrate(*m_store)), m_log);
-    });
     logTimer.start(logInterval);
     cli::ServiceNotifier service([this] { return serviceStatusOf(m_host.get()); }, readyWithin);
     connect(&signals_, &StopSignals::stopAsked, this, [&service] { service.reportStopping(); });
@@ -227,8 +209,6 @@ void NodeProgram::watch()
     connect(m_host.get(), &NodeHost::serving, this, [this] {
         m_log.write({Severity::Info, "serving", {}, {{"http", m_host->httpAddress()}}});
     });
-    connect(m_host.get(), &NodeHost::protocolSettled, this,
-            [this](quint16 version) { m_store->allowSchema(schemaReadBy(version)); });
     connect(m_host.get(), &NodeHost::removed, this, &NodeProgram::onRemoved);
     connect(m_host.get(), &NodeHost::storeRejected, this, &NodeProgram::followStoreVerdict,
             Qt::QueuedConnection);

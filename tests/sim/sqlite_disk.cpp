@@ -138,8 +138,6 @@ private:
         options.foldStep = 16;
         options.sheets = {.count = 24, .mostBacklog = 6, .createAtBytes = 2000};
         options.stepBytes = 2000;
-        // or it migrates after a restart
-        options.allowedSchema = m_random() % 2 == 0 ? ourSchemaVersion : firstSchemaVersion;
         options.tableStripeBytes = 600;
         options.cacheBytes = m_memory == Memory::Scarce ? 1'000 : 8'000;
         options.checkpointBytes = 256'000;

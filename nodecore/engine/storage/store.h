@@ -136,7 +136,7 @@ struct SidePage {
 };
 
 struct SideRange {
-    SideTable table = SideTable::Meta;
+    SideTable table = SideTable::Index;
     KeyInterval names;
     KeyOrder order = KeyOrder::Ascending;
     int max = 1;
@@ -199,8 +199,8 @@ public:
     // Like sideScan(), for a table that loses many entries. A page also ends when the store has passed many
     // removed ones, so it may be empty without being the last. max: at least 1.
     [[nodiscard]] virtual Result<SidePage> sidePage(SideTable table, const QByteArray& after, int max);
-    // Like sidePage(), within bounds and in either order, for small entries. It costs about as much as the
-    // read of a single record, so preload it only while the store is slow.
+    // Like sidePage(), within bounds and in either order, for the small entries of a large table. It costs
+    // about as much as the read of a single record, so preload it only while the store is slow.
     [[nodiscard]] virtual Result<SidePage> sideRange(const SideRange& wanted) = 0;
 };
 

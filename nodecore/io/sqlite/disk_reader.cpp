@@ -10,6 +10,9 @@ namespace ringmaster {
 Result<std::unique_ptr<DiskReader>> DiskReader::on(std::unique_ptr<Connection> connection)
 {
     Connection& shared = *connection;
+    // Only the few inner pages of the B-tree are read repeatedly. A small cache is faster, because it reuses
+    // buffers that the processor's cache still holds.
+    std::ignore = shared.execute(QStringLiteral("PRAGMA cache_size=48")); // pages; any size is correct
     Result<std::unique_ptr<KeyedReader>> rows = KeyedReader::on(std::move(connection));
     if (!rows)
         return std::unexpected(rows.error());
@@ -23,8 +26,7 @@ Result<std::unique_ptr<DiskReader>> DiskReader::on(std::unique_ptr<Connection> c
 
 Result<Value> DiskReader::read(Area area, const QByteArray& name)
 {
-    return m_manifest->read(area,
-                            [&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
+    return m_manifest->read([&](const segments::Manifest& manifest) { return readIn(manifest, area, name); });
 }
 
 Result<std::vector<Row>> DiskReader::read(const SideRange& range)
@@ -32,11 +34,8 @@ Result<std::vector<Row>> DiskReader::read(const SideRange& range)
     if (const LoadedRange* const loaded = m_loaded.find(range))
         return loaded->rows;
     const WaitWatch watch;
-    Result<std::vector<Row>> rows =
-        m_manifest->read(areaOf(range.table), [&](const segments::Manifest& manifest) {
-            return readRange({.rows = *m_rows, .blobs = m_blobs, .manifest = manifest, .cache = &m_ranged},
-                             range);
-        });
+    Result<std::vector<Row>> rows = m_manifest->read(
+        [&](const segments::Manifest& manifest) { return readRange(m_blobs, m_ranged, manifest, range); });
     m_gauge.add(watch.waited());
     return rows;
 }
@@ -51,7 +50,7 @@ Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, 
     if (std::optional<Value> loaded = m_loaded.find(place))
         return std::move(*loaded);
     const WaitWatch watch;
-    Result<Value> value = manifest.covers(place)
+    Result<Value> value = segments::isInSegments(area)
                               ? segments::find(m_blobs, manifest.stripeAt(place), place, &m_searched)
                               : m_rows->read(area, name);
     if (!value)
@@ -62,8 +61,8 @@ Result<Value> DiskReader::readIn(const segments::Manifest& manifest, Area area, 
 
 bool DiskReader::mayHold(const segments::Manifest& manifest, segments::Place place) const
 {
-    return manifest.covers(place) ? segments::mayHold(manifest.stripeAt(place), place)
-                                  : m_names.mayContain(place.area, place.name);
+    return segments::isInSegments(place.area) ? segments::mayHold(manifest.stripeAt(place), place)
+                                              : m_names.mayContain(place.area, place.name);
 }
 
 std::optional<Value> DiskReader::peek(Area area, const QByteArray& name) const
@@ -99,37 +98,8 @@ void DiskReader::noteWritten(Area area, QByteArrayView name)
 {
     // Nearly all votes go before their fold, and each name would cost its key's next vote a read. The others
     // are added with their fold.
-    if (area == areaOf(SideTable::Votes))
-        return;
-    if (isSlot(area) ? m_filtersObjects : m_filtersCompanions || !isCompanion(area))
+    if (area != areaOf(SideTable::Votes))
         m_names.add(area, name);
-}
-
-bool DiskReader::isFilterOutdated(quint64 objects) const
-{
-    if (m_filtersCompanions && m_manifest->current()->coversAllOf(companionAreasEnd - 1))
-        return true;
-    if (!m_filtersObjects)
-        return m_names.isOutdated(0);
-    return m_names.isOutdated(objects) || m_manifest->current()->coversAllObjects();
-}
-
-void DiskReader::restartFilter(const std::vector<SlotSummary>& slots)
-{
-    m_filtersObjects = !m_manifest->current()->coversAllObjects();
-    m_filtersCompanions = !m_manifest->current()->coversAllOf(companionAreasEnd - 1);
-    m_names.restart(m_filtersObjects ? slots : std::span<const SlotSummary>());
-    if (!m_filtersObjects)
-        shrinkPageCache();
-}
-
-// With segments, only the few inner pages of the B-tree are read repeatedly. A small cache is faster, because
-// it reuses buffers that the processor's cache still holds.
-void DiskReader::shrinkPageCache()
-{
-    constexpr int pages = 48;
-    std::ignore =
-        m_connection.execute(QStringLiteral("PRAGMA cache_size=%1").arg(pages)); // any size is correct
 }
 
 StoreCounters DiskReader::counters() const

@@ -19,20 +19,14 @@ public:
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
     [[nodiscard]] Result<std::vector<Row>> read(const SideRange& range);
-    // Returns the Result of attempt(DiskView), which may be repeated. last: the last area that it reads.
+    // Returns the Result of attempt(DiskView), which may be repeated.
     template <class Attempt>
-    auto view(const std::vector<SlotSummary>& slots, Area last, Attempt attempt)
+    auto view(const std::vector<SlotSummary>& slots, Attempt attempt)
     {
         return m_manifest->read(
-            last, [&](const segments::Manifest& manifest) { return attempt(viewOf(manifest, slots)); });
+            [&](const segments::Manifest& manifest) { return attempt(viewOf(manifest, slots)); });
     }
     DiskView viewOf(const segments::Manifest& manifest, const std::vector<SlotSummary>& slots);
-
-    // A damaged page of the keyed table would stop a fold, so a write to the companions there looks first.
-    bool isWrittenBlindly(Area area) const
-    {
-        return isLargeTable(area) && !(isCompanion(area) && m_filtersCompanions);
-    }
 
     // For Preloads. peek() returns what read() would, if that needs no disk.
     std::optional<Value> peek(Area area, const QByteArray& name) const;
@@ -43,9 +37,6 @@ public:
 
     // The filter of the keyed table; see StoredNames.
     void noteWritten(Area area, QByteArrayView name);
-    bool isFilterOutdated(quint64 objects) const;
-    // Also shrinks SQLite's page cache once all objects are in segments.
-    void restartFilter(const std::vector<SlotSummary>& slots);
     [[nodiscard]] bool fillFilter(const Memtable& memtable) { return m_names.fillSome(memtable, *m_rows); }
     StoredNames& storedNames() { return m_names; }
 
@@ -56,16 +47,13 @@ public:
 private:
     DiskReader(std::unique_ptr<KeyedReader> rows, Connection& connection)
         : m_rows(std::move(rows))
-        , m_connection(connection)
         , m_blobs(connection)
     {}
     Result<Value> readIn(const segments::Manifest& manifest, Area area, const QByteArray& name);
     bool mayHold(const segments::Manifest& manifest, segments::Place place) const;
     void count(const Value& value, DiskGauge::Wait waited);
-    void shrinkPageCache();
 
     std::unique_ptr<KeyedReader> m_rows; // owns the connection
-    Connection& m_connection;
     segments::BlobTables m_blobs;
     std::shared_ptr<segments::SharedManifest> m_manifest;
     // A block spans many slots, and scans often go slot by slot.
@@ -76,9 +64,6 @@ private:
     // A page of the index reads a block of each run, and the next page goes on in the same blocks.
     segments::BlockCache m_ranged{64};
     StoredNames m_names;
-    // The keyed table could have such records when m_names was restarted.
-    bool m_filtersObjects = true;
-    bool m_filtersCompanions = true;
     LoadedRanges m_loaded;
     DiskGauge m_gauge;
     StoreCounters m_counters;

@@ -67,15 +67,12 @@ Result<std::optional<Row>> DiskScan::next()
         m_isOnDisk = true;
         chooseStripes();
     }
+    if (segments::isInSegments(m_last))
+        return nextInSegments().transform_error([](const Error& error) {
+            return Error{ErrorCode::Damaged, error.message};
+        });
     if (!m_isInRows) {
-        Result<std::optional<Row>> row = nextInSegments();
-        if (!row)
-            return failure(ErrorCode::Damaged, row.error().message);
-        if (*row || m_disk.manifest.coversAllOf(m_last))
-            return row;
-        if (Result<void> begun =
-                m_disk.rows.beginScan(m_first, m_after ? &*m_after : nullptr, m_last, m_prefix);
-            !begun)
+        if (const Result<void> begun = m_disk.rows.beginScan(m_last, m_after.value_or(QByteArray())); !begun)
             return std::unexpected(begun.error());
         m_isInRows = true;
     }
@@ -87,7 +84,6 @@ void DiskScan::pauseAfter(const Row& last)
     if (!std::exchange(m_isInRows, false))
         return;
     m_disk.rows.endScan();
-    m_first = last.area;
     m_after = last.name;
 }
 
@@ -95,7 +91,7 @@ void DiskScan::chooseStripes()
 {
     const segments::Manifest& manifest = m_disk.manifest;
     m_stripe = m_endStripe = 0;
-    if (m_first > m_last || !manifest.hasStripesOf(m_first))
+    if (m_first > m_last || !segments::isInSegments(m_first))
         return;
     m_stripe = manifest.stripeOf({m_first, m_after ? QByteArrayView(*m_after) : QByteArrayView()});
     m_endStripe = manifest.stripeOf({m_last, segments::afterAllNames()}) + 1;

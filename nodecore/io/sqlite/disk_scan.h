@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Scans the records on the disk in order: first those in segments, then the rows of the keyed table. It
-// begins with loaded ranges, as far as they reach. Nothing else may use the reader during a scan.
+// Scans the records of some slots, or of one side table, on the disk and in order. It begins with loaded
+// ranges, as far as they reach. Nothing else may use the reader during a scan.
 #pragma once
 
 #include "nodecore/io/sqlite/loaded_ranges.h"
@@ -29,7 +29,8 @@ public:
     ~DiskScan();
     Q_DISABLE_COPY_MOVE(DiskScan)
 
-    // See KeyedReader::beginScan. Call this once, before next().
+    // Begins after (area, after), or at the beginning of the area, and ends with the area `last`. prefix:
+    // skips the objects whose keys do not begin with it. Call this once, before next().
     void begin(Area area, const QByteArray* after, Area last, const QByteArray& prefix);
     // Returns nothing at the end.
     [[nodiscard]] Result<std::optional<Row>> next();

@@ -37,7 +37,7 @@ private:
             disk.cache = nullptr;
         return disk;
     }
-    // See KeyedReader::beginScan. Call this once, before next().
+    // See DiskScan::begin. Call this once, before next().
     [[nodiscard]] Result<void> begin(Area area, const QByteArray* after, Area last,
                                      const QByteArray& prefix = {});
     [[nodiscard]] Result<void> begin(SideTable table, const QByteArray& after);

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/name_filter.h"
 
-#include "nodecore/base/mutant.h"
 #include "nodecore/io/sqlite/segments/key_filter.h"
 
 #include <algorithm>
@@ -48,10 +47,7 @@ void NameFilter::add(Area area, QByteArrayView name)
 
 bool NameFilter::mayContain(Area area, QByteArrayView name) const
 {
-    const quint64 hash = segments::filterHashOf({area, name});
-    if (isMutant(Mutant::FilterForgetsKeys) && isSlot(area) && hash % 8 == 0)
-        return false;
-    return contains(hash);
+    return contains(segments::filterHashOf({area, name}));
 }
 
 size_t NameFilter::bytes() const

@@ -61,7 +61,7 @@ Result<void> checkExistingDatabase(const StorePaths& paths)
         QFile::remove(paths.rebuilt);
     QFile verdict(paths.condemned);
     if (!verdict.open(QIODevice::ReadOnly))
-        return checkHeader(paths.database);
+        return checkHeader(paths.database).transform([](quint32) {});
     constexpr qint64 longestReason = 1000;
     return failure(ErrorCode::Damaged,
                    QStringLiteral("An earlier start has found damage, says \"%1\": %2")

@@ -3,8 +3,8 @@
 
 #include "nodecore/io/sqlite/segments/interval_cursor.h"
 
-#include <algorithm>
 #include <iterator>
+#include <utility>
 
 namespace ringmaster {
 
@@ -18,45 +18,26 @@ bool isWholeRead(const std::vector<Row>& rows, const SideRange& range)
     return std::ssize(rows) >= range.max || (!rows.empty() && !rows.back().value.present);
 }
 
-Result<void> appendFromSegments(const DiskView& disk, const SideRange& range, std::vector<Row>& rows)
-{
-    if (!disk.manifest.hasStripesOf(areaOf(range.table)))
-        return {};
-    segments::IntervalCursor cursor(disk.blobs, *disk.cache, disk.manifest, range);
-    for (int markers = 0; !isWholeRead(rows, range);) {
-        const Result<const segments::Entry*> entry = cursor.next();
-        if (!entry || *entry == nullptr)
-            return entry.transform([](const segments::Entry*) {});
-        if (!(*entry)->present && ++markers < mostMarkersInRange)
-            continue;
-        Result<Value> value = disk.blobs.valueOf(**entry);
-        if (!value)
-            return std::unexpected(value.error());
-        rows.push_back({areaOf(range.table), (*entry)->place.name.toByteArray(), *std::move(value)});
-    }
-    return {};
-}
-
-Result<void> appendFromKeyedTable(const DiskView& disk, SideRange range, std::vector<Row>& rows)
-{
-    if (disk.manifest.coversAllOf(areaOf(range.table)) || isWholeRead(rows, range))
-        return {};
-    range.max -= static_cast<int>(rows.size());
-    return disk.rows.read(range).transform(
-        [&rows](std::vector<Row> further) { std::ranges::move(further, std::back_inserter(rows)); });
-}
-
 } // namespace
 
-Result<std::vector<Row>> readRange(const DiskView& disk, const SideRange& range)
+Result<std::vector<Row>> readRange(segments::BlobTables& blobs, segments::BlockCache& cache,
+                                   const segments::Manifest& manifest, const SideRange& range)
 {
     std::vector<Row> rows;
-    const auto fromSegments = [&] { return appendFromSegments(disk, range, rows); };
-    const auto fromKeyedTable = [&] { return appendFromKeyedTable(disk, range, rows); };
-    const Result<void> read = range.order == KeyOrder::Ascending ? fromSegments().and_then(fromKeyedTable)
-                                                                 : fromKeyedTable().and_then(fromSegments);
-    if (!read)
-        return failure(ErrorCode::Damaged, read.error().message);
+    segments::IntervalCursor cursor(blobs, cache, manifest, range);
+    for (int markers = 0; !isWholeRead(rows, range);) {
+        const Result<const segments::Entry*> entry = cursor.next();
+        if (!entry)
+            return failure(ErrorCode::Damaged, entry.error().message);
+        if (*entry == nullptr)
+            break;
+        if (!(*entry)->present && ++markers < mostMarkersInRange)
+            continue;
+        Result<Value> value = blobs.valueOf(**entry);
+        if (!value)
+            return failure(ErrorCode::Damaged, value.error().message);
+        rows.push_back({areaOf(range.table), (*entry)->place.name.toByteArray(), *std::move(value)});
+    }
     return rows;
 }
 

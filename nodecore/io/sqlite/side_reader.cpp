@@ -46,8 +46,8 @@ std::optional<Value> SideReader::read(Area area, const QByteArray& name)
 {
     if (keyedTable() == nullptr)
         return std::nullopt;
-    Result<Value> value = m_source.manifest->read(area, [&](const segments::Manifest& manifest) {
-        if (!manifest.covers({area, name}))
+    Result<Value> value = m_source.manifest->read([&](const segments::Manifest& manifest) {
+        if (!segments::isInSegments(area))
             return m_rows->read(area, name);
         return segments::find(*m_blobs, manifest.stripeAt({area, name}), {area, name}, &m_cache);
     });
@@ -61,7 +61,7 @@ std::optional<LoadedRange> SideReader::read(const RangeLoad& load)
     if (load.range.side)
         return readSide(load.range);
     LoadedRange loaded;
-    std::ignore = m_source.manifest->read(load.range.last, [&](const segments::Manifest& manifest) {
+    std::ignore = m_source.manifest->read([&](const segments::Manifest& manifest) {
         loaded = {.range = load.range};
         return scan(manifest, load, loaded);
     });
@@ -70,11 +70,9 @@ std::optional<LoadedRange> SideReader::read(const RangeLoad& load)
 
 std::optional<LoadedRange> SideReader::readSide(const DiskRange& range)
 {
-    Result<std::vector<Row>> rows =
-        m_source.manifest->read(areaOf(range.side->table), [&](const segments::Manifest& manifest) {
-            return readRange({.rows = *m_rows, .blobs = *m_blobs, .manifest = manifest, .cache = &m_cache},
-                             *range.side);
-        });
+    Result<std::vector<Row>> rows = m_source.manifest->read([&](const segments::Manifest& manifest) {
+        return readRange(*m_blobs, m_cache, manifest, *range.side);
+    });
     if (!rows)
         return std::nullopt;
     LoadedRange loaded{.range = range, .rows = *std::move(rows), .isComplete = true};

@@ -4,7 +4,6 @@
 #include "nodecore/io/sqlite/merged_range.h"
 #include "nodecore/io/sqlite/tables/own_entries.h"
 #include "nodecore/io/sqlite/tables/prefetch.h"
-#include "nodecore/io/sqlite/upkeep/migration.h"
 
 #include <QSysInfo>
 #include <QTimer>
@@ -71,20 +70,9 @@ Result<Memtable::Entry*> SqliteStore::entryOf(Area area, const QByteArray& name)
     return &m_memtable.addClean(area, name, std::move(*value));
 }
 
-void SqliteStore::allowSchema(quint32 schema)
-{
-    const std::optional<segments::Migration> next =
-        m_writer ? segments::nextMigration(*manifest()) : std::nullopt;
-    if (!next)
-        return;
-    m_writer->allowSchema(schema);
-    if (!next->hasBegun && next->schema <= schema)
-        submit({}); // wakes the writer
-}
-
 void SqliteStore::restartFilter()
 {
-    m_reader->restartFilter(m_slots);
+    m_reader->storedNames().restart();
     fillFilter();
 }
 
@@ -253,7 +241,7 @@ Result<void> SqliteStore::admit(PendingBatch& pending)
     }
     // First all steps that can fail, then those that change something.
     for (PendingChange& change : pending.changes) {
-        if (m_reader->isWrittenBlindly(change.change.area))
+        if (isLargeTable(change.change.area))
             continue;
         Result<Memtable::Entry*> entry = entryOf(change.change.area, change.change.name);
         if (!entry)
@@ -326,7 +314,7 @@ Result<void> SqliteStore::recountFor(PendingChange& change)
     const Area area = change.change.area;
     if (!change.replacesDamaged || change.entry->isPending() || m_recounted.contains(area))
         return {};
-    const Result<SlotSummary> others = m_reader->view(m_slots, area, [&](const DiskView& disk) {
+    const Result<SlotSummary> others = m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Durable)
             .summaryWithout(area, change.change.name);
     });
@@ -358,7 +346,7 @@ void SqliteStore::deliver()
 {
     for (WriterEvent& event : m_mailbox.takeEvents())
         handle(event);
-    if (m_reader && m_reader->isFilterOutdated(m_totals.objects))
+    if (m_reader && m_reader->storedNames().isOutdated())
         restartFilter();
 }
 
@@ -439,9 +427,8 @@ void SqliteStore::refuse(const std::vector<PendingBatch>& batches, const Error& 
 
 Result<ObjectPage> SqliteStore::pageOf(MergedScan::Version version, const PrefixScan& wanted)
 {
-    return noted(m_reader->view(m_slots, areaOf(wanted.last), [&](const DiskView& disk) {
-        return MergedScan(disk, m_memtable, version).page(wanted);
-    }));
+    return noted(m_reader->view(
+        m_slots, [&](const DiskView& disk) { return MergedScan(disk, m_memtable, version).page(wanted); }));
 }
 
 Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByteArray& after, int max)
@@ -451,7 +438,7 @@ Result<std::vector<SideEntry>> SqliteStore::sideScan(SideTable table, const QByt
 
 Result<SidePage> SqliteStore::sidePage(SideTable table, const QByteArray& after, int max)
 {
-    return noted(m_reader->view(m_slots, areaOf(table), [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, MergedScan::Version::Latest).sidePage(table, after, max);
     }));
 }
@@ -471,7 +458,7 @@ Result<std::vector<SideEntry>> SqliteStore::durableSide(SideTable table)
 Result<std::vector<SideEntry>> SqliteStore::sideEntries(SideTable table, const QByteArray& after, int max,
                                                         MergedScan::Version version)
 {
-    return noted(m_reader->view(m_slots, areaOf(table), [&](const DiskView& disk) {
+    return noted(m_reader->view(m_slots, [&](const DiskView& disk) {
         return MergedScan(disk, m_memtable, version).sideEntries(table, after, max);
     }));
 }

@@ -33,10 +33,10 @@ namespace ringmaster {
 
 class SqliteStore final : public Store, public Prefetcher {
 public:
-    // Opens the store in the folder, or creates one. Errors, after which nothing has changed: Unavailable if
-    // the folder cannot be used, Conflict if another store uses it, Damaged if the file is damaged or no
-    // database, Foreign if it belongs to another program, Newer if a later version has written it, ReadOnly
-    // if the disk is full.
+    // Opens the store in the folder, or creates one. Upgrades that of an earlier release first. Errors, after
+    // which its content is the same: Unavailable if the folder cannot be used, Conflict if another store uses
+    // it, Damaged if the file is damaged or no database, Foreign if it belongs to another program, Newer if a
+    // later version has written it, ReadOnly if the disk is full.
     [[nodiscard]] static Result<std::unique_ptr<SqliteStore>> open(const SqliteStoreOptions& options);
     // Commits pending batches and closes the store. Callbacks that have not run yet never run.
     ~SqliteStore() override;
@@ -45,9 +45,6 @@ public:
     // the destructor may be called.
     void close();
 
-    // Lets the store migrate up to this schema, in the background; see tables/schema.h. Afterwards no release
-    // that knows only earlier ones can open it.
-    void allowSchema(quint32 schema);
     // What is in segments now.
     std::shared_ptr<const segments::Manifest> manifest() const { return m_reader->manifest()->current(); }
 
@@ -82,7 +79,7 @@ public:
     {
         return pageOf(MergedScan::Version::Durable, wanted);
     }
-    bool writesBlindly(SideTable table) const override { return m_reader->isWrittenBlindly(areaOf(table)); }
+    bool writesBlindly(SideTable table) const override { return isLargeTable(areaOf(table)); }
     quint64 hashOf(Slot slot, const Key& key, const QByteArray& bytes) override;
     void preload(Preload request) override;
     bool isSlow() const override { return m_preloads && m_preloads->isSlow(); }

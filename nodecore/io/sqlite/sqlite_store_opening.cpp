@@ -4,6 +4,7 @@
 #include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/io/sqlite/sqlite_store.h"
 #include "nodecore/io/sqlite/tables/own_entries.h"
+#include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 
 #include <QDeadlineTimer>
 #include <QFile>
@@ -40,7 +41,9 @@ Result<std::unique_ptr<SqliteStore>> SqliteStore::open(const SqliteStoreOptions&
         return std::unexpected(opened.error());
     store->m_lock = std::move(opened->lock);
     store->m_reserve = std::move(opened->reserve);
-    Result<std::unique_ptr<DiskReader>> reader = DiskReader::on(std::move(opened->connection));
+    Result<std::unique_ptr<DiskReader>> reader = upgradeDatabase(*opened->connection, options).and_then([&] {
+        return DiskReader::on(std::move(opened->connection));
+    });
     if (!reader)
         return std::unexpected(reader.error());
     store->m_reader = std::move(*reader);
@@ -134,7 +137,6 @@ Result<void> SqliteStore::startWriter(const SqliteStoreOptions& options, Writer:
     m_room = std::make_unique<VolumeRoom>(paths.database, std::move(freeBytes), options.reserveBytes / 4,
                                           *m_reserve);
     m_writer = std::make_unique<Writer>(options, std::move(start), m_mailbox, *m_room, *m_commitMark);
-    m_writer->allowSchema(options.allowedSchema);
     Result<void> started = m_writer->start();
     if (!started)
         m_writer.reset();

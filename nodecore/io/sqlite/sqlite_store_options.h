@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodecore/io/sqlite/sheets/sheet_options.h"
-#include "nodecore/io/sqlite/tables/schema.h"
 
 #include <QByteArray>
 #include <QString>
@@ -21,23 +20,24 @@ enum class Durability {
 struct SqliteStoreOptions {
     QString directory; // created if it does not exist
     Durability durability = Durability::Fsync;
-    // As if SqliteStore::allowSchema() were called at once.
-    quint32 allowedSchema = firstSchemaVersion;
+    // Called while the opening upgrades the store of an earlier release, at last with 100. Returning false
+    // ends the opening; the next one goes on.
+    std::function<bool(int percent)> upgrading = [](int) { return true; };
     // Maximum size of the cache of clean records. It grows only with use; see Memtable.
     qsizetype cacheBytes = qsizetype{64} << 20;
-    // The journal is folded when it reaches this size, or up to three times as much
+    // The journal is folded when it reaches this size, or up to twice as much
     // (FoldScheduler::foldSize()). A larger value means fewer writes in total, but more memory, and a slower
     // start after a crash.
     qsizetype foldBytes = qsizetype{8} << 20;
     sheets::SheetOptions sheets;
-    // A transaction of a fold, a merge or the migration handles about this many bytes, and a fold changes at
+    // A transaction of a fold, a merge or an upgrade handles about this many bytes, and a fold changes at
     // most foldStep rows of the keyed table in it. A commit may have to wait for such a transaction.
     qint64 stepBytes = qint64{256} << 10;
     size_t foldStep = 512;
     // A stripe of a large table is split when its oldest run has this size. Smaller stripes have shorter
     // merges, but a fold of scattered keys writes a segment for each.
     qint64 tableStripeBytes = qint64{16} << 20;
-    // Folds, merges and the migration keep pace with the writes. They hurry if nothing was written for this
+    // Folds and merges keep pace with the writes. They hurry if nothing was written for this
     // long. It must outlast most checkpoints: while clients wait for one node's, the others get no writes. If
     // they hurried then, their own checkpoints would hold up the clients next.
     std::chrono::milliseconds idleBeforeUpkeep{20};

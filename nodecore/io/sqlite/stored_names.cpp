@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/stored_names.h"
 
+#include "nodecore/io/sqlite/segments/manifest.h"
+
 #include <algorithm>
 
 namespace ringmaster {
@@ -8,8 +10,7 @@ namespace ringmaster {
 namespace {
 
 constexpr int namesAtOnce = 1000;
-// Room for side tables and for growth. Each further part of the filter adds to its errors and to the time of
-// a look-up.
+// Each further part of the filter adds to its errors and to the time of a look-up.
 constexpr size_t spareNames = size_t{128} * 1024;
 
 bool isNameBefore(const KeyedReader::Name& a, const KeyedReader::Name& b)
@@ -19,27 +20,23 @@ bool isNameBefore(const KeyedReader::Name& a, const KeyedReader::Name& b)
 
 } // namespace
 
-void StoredNames::restart(std::span<const SlotSummary> slots)
+void StoredNames::restart()
 {
-    size_t names = spareNames;
-    for (const SlotSummary& slot : slots)
-        names += std::min<quint64>(slot.objects, 1024); // a damaged count must not exhaust the memory
-    m_filter = NameFilter(names);
+    m_filter = NameFilter(spareNames);
     ++m_steps;
     m_state = State::ReadingMemtable;
-    m_readUpTo = {slots.empty() ? firstSideArea - 1 : 0, {}};
+    m_readUpTo = {firstSideArea, {}};
 }
 
-bool StoredNames::isOutdated(quint64 objects) const
+bool StoredNames::isOutdated() const
 {
-    // The entries of side tables are counted only by a filling.
-    const quint64 needed = std::max<quint64>(objects, m_namesWhenComplete);
-    return m_state == State::Complete && m_filter.names() / 2 > needed + spareNames / 4;
+    // Only a filling counts the entries.
+    return m_state == State::Complete && m_filter.names() / 2 > m_namesWhenComplete + spareNames / 4;
 }
 
 void StoredNames::add(Area area, QByteArrayView name)
 {
-    if (m_state != State::Damaged && !isReadOnlyInRanges(area))
+    if (m_state != State::Damaged && !segments::isInSegments(area))
         m_filter.add(area, name);
 }
 
@@ -100,8 +97,6 @@ bool StoredNames::finish(const TableStep& step)
         add(each.area, each.name);
     if (std::ssize(*names) == namesAtOnce) {
         m_readUpTo = (*names)[namesAtOnce - 2];
-        if (isReadOnlyInRanges(m_readUpTo.area))
-            m_readUpTo = {m_readUpTo.area + 1, {}};
     } else {
         m_state = State::Complete;
         m_namesWhenComplete = m_filter.names();

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Keeps a NameFilter in step with a store, so that the store can answer "there is no such record" without the
-// disk.
+// Keeps a NameFilter in step with the keyed table, so that the store can answer "there is no such record"
+// without the disk.
 //
 // The filter is filled in steps while the store works, first from the memtable and then from the keyed table.
 // A record leaves the memtable only after the table has it, so this order misses none. Until the filter is
@@ -14,15 +14,12 @@
 #include "nodecore/io/sqlite/name_filter.h"
 #include "nodecore/io/sqlite/tables/keyed_reader.h"
 
-#include <span>
-
 namespace ringmaster {
 
 class StoredNames {
 public:
-    // Begins with an empty filter of the right size for these slots; without slots, only for the other areas.
-    // Call fillSome() next.
-    void restart(std::span<const SlotSummary> slots);
+    // Begins with an empty filter. Call fillSome() next.
+    void restart();
     // Reads a thousand names. Returns true if it has to be called again.
     [[nodiscard]] bool fillSome(const Memtable& memtable, KeyedReader& table);
     // A step of fillSome() that reads the table, in three parts, so that another thread can run the second.
@@ -36,15 +33,15 @@ public:
     std::optional<TableStep> nextTableStep() const;
     // Returns as fillSome(); false if another step or a restart has come between.
     [[nodiscard]] bool finish(const TableStep& step);
-    // True if restart() is due. objects: how many the store has now.
-    bool isOutdated(quint64 objects) const;
+    // True if restart() is due.
+    bool isOutdated() const;
 
     // Call this for each record that is written, at the latest before it leaves the memtable.
     void add(Area area, QByteArrayView name);
     // False if there certainly is no such record.
     bool mayContain(Area area, QByteArrayView name) const
     {
-        return m_state != State::Complete || isReadOnlyInRanges(area) || m_filter.mayContain(area, name);
+        return m_state != State::Complete || m_filter.mayContain(area, name);
     }
 
     size_t bytes() const { return m_filter.bytes(); }

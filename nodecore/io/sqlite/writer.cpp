@@ -170,10 +170,9 @@ Result<void> Writer::appendToJournal(const QByteArray& row, bool isSynced)
     return set ? m_workspace->tables->appendJournal(m_nextSeq, row) : set;
 }
 
-// Until there is a boundary, a release that knows no sheets may open the store.
 void Writer::delegateCommits()
 {
-    if (!m_workspace->editor->manifest().boundary || room() != Room::Ample)
+    if (room() != Room::Ample)
         return;
     if (const auto delegated = m_sheets->delegate(m_nextSeq, m_options.now()); !delegated)
         pauseOrFail(delegated.error());

@@ -16,7 +16,6 @@
 
 #include "nodecore/io/sqlite/opening.h"
 #include "nodecore/io/sqlite/sheets/supervisor.h"
-#include "nodecore/io/sqlite/tables/schema.h"
 #include "nodecore/io/sqlite/upkeep/fold_scheduler.h"
 #include "nodecore/io/sqlite/upkeep/merge_scheduler.h"
 
@@ -45,8 +44,6 @@ public:
 
     // Starts the thread. Returns when the database is open for writing, or the error if that failed.
     [[nodiscard]] Result<void> start();
-    // Lets the store migrate up to this schema. Takes effect with the next group.
-    void allowSchema(quint32 schema) { m_allowedSchema = std::max<quint32>(m_allowedSchema, schema); }
     quint64 sheetsWritten() const { return m_sheetsWritten; }
     // See StoreHealth.
     bool isNearlyFull() const { return m_isNearlyFull; }
@@ -109,7 +106,6 @@ private:
     Mailbox& m_mailbox;
     VolumeRoom& m_volume;
     CommitMark& m_commitMark;
-    std::atomic<quint32> m_allowedSchema = firstSchemaVersion; // only the owner writes it
     std::atomic<quint64> m_sheetsWritten = 0;
     std::atomic<bool> m_isNearlyFull = false;
     std::atomic<bool> m_isReserveLow = false;

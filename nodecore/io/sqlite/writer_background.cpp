@@ -119,7 +119,6 @@ Result<void> Writer::stepFold()
 
 void Writer::mergeWhatIsDue()
 {
-    m_merges->allowSchema(m_allowedSchema);
     if (m_state == State::Full)
         m_merges->review(room());
     for (int steps = 0; m_state != State::Failed && m_merges->isDue(steps, m_lastGroup, room()); ++steps) {

@@ -42,7 +42,6 @@ std::unique_ptr<SqliteStore> openStore(const QString& folder, qsizetype foldByte
 {
     SqliteStoreOptions options;
     options.directory = folder;
-    options.allowedSchema = ourSchemaVersion;
     options.foldBytes = foldBytes > 0 ? foldBytes : options.foldBytes;
     auto store = SqliteStore::open(options);
     if (!store)

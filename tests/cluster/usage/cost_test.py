@@ -1,8 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """What pipelines, scans and a single node cost, counted in commits, calls and layouts instead of time."""
 
-import contextlib
-import sqlite3
 import unittest
 
 from resp import Resp
@@ -55,15 +53,6 @@ class Cost(Usage):
             cursor, more = client("SCAN", cursor, "MATCH", "many/*", "COUNT", 1000)
             keys += more
         self.assertCountEqual(keys, [b"many/%d" % n for n in range(12_000)])
-
-    def test_a_new_single_node_takes_the_newest_layout(self):
-        node, client = self.alone()
-        client("SET", "k", "v")
-
-        def schema():
-            with contextlib.closing(sqlite3.connect(f"file:{node.data}/ringmaster.db?mode=ro", uri=True)) as database:
-                return database.execute("PRAGMA user_version").fetchone()[0]
-        wait_for("the store has schema 4", lambda: schema() == 4)
 
 
 if __name__ == "__main__":

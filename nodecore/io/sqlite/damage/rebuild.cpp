@@ -25,14 +25,13 @@ struct DamagedSource {
     LoadedStore loaded;
     Examination examination;
     segments::Manifest manifest;
-    quint32 schema = firstSchemaVersion;
 };
 
 Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading)
 {
     DamagedSource source;
     return checkHeader(paths.database)
-        .and_then([&] { return Connection::open(paths.database, Connection::Access::ReadOnly); })
+        .and_then([&](quint32) { return Connection::open(paths.database, Connection::Access::ReadOnly); })
         .and_then([&](std::unique_ptr<Connection> connection) {
             source.connection = std::move(connection);
             // Otherwise SQLite reads nothing of a file that is shorter than its header says.
@@ -52,17 +51,13 @@ Result<DamagedSource> openDamagedSource(const StorePaths& paths, Loading loading
         })
         .transform([&](segments::Manifest manifest) {
             source.manifest = std::move(manifest);
-            source.schema = source.connection->value(u"PRAGMA user_version"_s).value_or(QVariant()).toUInt();
             return std::move(source);
         });
 }
 
-// The copy gets no later schema, so that a node can still go back to an earlier release. It gets no earlier
-// one, which would need more room.
-SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& paths, quint32 schema)
+SqliteStoreOptions optionsOfCopy(SqliteStoreOptions options, const StorePaths& paths)
 {
     options.directory = paths.rebuilding;
-    options.allowedSchema = schema;
     options.durability = Durability::Relaxed; // closing syncs it
     options.hasThread = false;
     options.sheets.createAtBytes = std::numeric_limits<qsizetype>::max();
@@ -139,7 +134,7 @@ Result<RebuiltStore> buildCopy(const SqliteStoreOptions& options, const RebuildR
     if (!rules.isForced && !source->examination.provenTotals)
         return mayBeOutdated();
     const Result<std::unique_ptr<SqliteStore>> copy = checkRoomToRebuild(options).and_then(
-        [&] { return SqliteStore::open(optionsOfCopy(options, paths, source->schema)); });
+        [&] { return SqliteStore::open(optionsOfCopy(options, paths)); });
     if (!copy)
         return std::unexpected(copy.error());
     const Result<RebuiltStore> rebuilt = fillCopy(**copy, *source, rules);

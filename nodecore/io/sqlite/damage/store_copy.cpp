@@ -79,7 +79,7 @@ void copyStripe(segments::BlobTables& blobs, const segments::Stripe& stripe, Rec
 
 // After an unreadable page, the scan goes on with the next area. Returns true if it has met none, except in
 // the index.
-bool copyKeyedTable(Connection& source, const segments::Manifest& manifest, RecordSink& sink)
+bool copyKeyedTable(Connection& source, RecordSink& sink)
 {
     bool isWhole = true;
     for (Area area = 0; area < areaCount; ++area) {
@@ -88,8 +88,7 @@ bool copyKeyedTable(Connection& source, const segments::Manifest& manifest, Reco
         const Result<void> read = source.forEachRow(sql, [&](const QSqlQuery& row) {
             const Area found = row.value(0).toUInt();
             const QByteArray name = row.value(1).toByteArray();
-            if (!manifest.covers({found, name}))
-                sink.add(found, name, {true, row.value(2).toBool(), row.value(3).toByteArray()});
+            sink.add(found, name, {true, row.value(2).toBool(), row.value(3).toByteArray()});
             if (found < areaCount)
                 area = std::max(area, found);
             return Result<void>();
@@ -107,12 +106,13 @@ Result<StoreCopy> copyReadableRecords(Connection& source, const segments::Manife
                                       const LoadedStore& loaded, SqliteStore& target)
 {
     RecordSink sink(target);
+    // The rows come first, so that one with a damaged name replaces no record of the segments.
+    const StoreCopy copy{.lacksRows = !copyKeyedTable(source, sink)};
     segments::BlobTables blobs(source);
     for (const auto& stripe : manifest.stripes) {
         if (stripe->after.place().area != indexArea)
             copyStripe(blobs, *stripe, sink);
     }
-    const StoreCopy copy{.lacksRows = !copyKeyedTable(source, manifest, sink)};
     for (const LoadedStore::JournalRow& row : loaded.journal) {
         for (const Change& change : row.changes)
             sink.add(change.area, change.name, change.next);

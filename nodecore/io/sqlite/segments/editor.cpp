@@ -3,7 +3,6 @@
 
 #include "nodecore/io/sqlite/segments/lookup.h"
 #include "nodecore/io/sqlite/segments/packing.h"
-#include "nodecore/io/sqlite/tables/schema.h"
 
 namespace ringmaster::segments {
 
@@ -14,10 +13,6 @@ Result<std::unique_ptr<Editor>> Editor::on(Connection& connection, KeyedTables& 
     const Result<RowId> large = made->m_tables.largeValues.lastId();
     if (!block || !large)
         return std::unexpected(block ? large.error() : block.error());
-    const Result<QVariant> schema = connection.value(QStringLiteral("PRAGMA user_version"));
-    if (!schema)
-        return std::unexpected(schema.error());
-    made->m_schema = schema->toUInt();
     made->m_lastBlockId = *block;
     made->m_lastLargeId = *large;
     return made;
@@ -72,24 +67,6 @@ void Editor::replaceStripes(size_t first, size_t count, std::vector<Stripe> othe
     m_isChanged = true;
 }
 
-void Editor::setBoundary(Place boundary)
-{
-    m_draft.boundary.emplace(boundary);
-    m_isChanged = true;
-}
-
-void Editor::setCompanionBoundary(Place boundary)
-{
-    if (!m_draft.companionBoundary) {
-        std::vector<Stripe> empty;
-        for (Area area = firstCompanionArea; area < companionAreasEnd; ++area)
-            empty.push_back({.runs = {}, .after = Bound({area})});
-        replaceStripes(stripeCount, 0, std::move(empty));
-    }
-    m_draft.companionBoundary.emplace(boundary);
-    m_isChanged = true;
-}
-
 // A change from the journal of an earlier process may have been folded already. Writing it again would be
 // correct, but nobody has reserved the space.
 Result<Value> Editor::storedBefore(const Change& change)
@@ -116,8 +93,7 @@ Result<void> Editor::put(const Change& change)
                                         (entry.present ? 0 : entry.weight());
     }
     // A range passes many rows of the index, and their copies are small.
-    const bool mayPack = m_schema >= schemaWithAllSegments && !isReadOnlyInRanges(change.area);
-    const QByteArray smaller = mayPack ? packed(change.next.bytes) : QByteArray();
+    const QByteArray smaller = isReadOnlyInRanges(change.area) ? QByteArray() : packed(change.next.bytes);
     entry.isPacked = !smaller.isEmpty();
     const QByteArray& bytes = entry.isPacked ? smaller : change.next.bytes;
     entry.bytes = bytes;
@@ -137,7 +113,7 @@ Result<void> Editor::put(const Change& change)
 }
 
 // A segment continues the newest run if it can. So the steps of one fold make one run, and records that
-// arrive in order, as in a transfer or the migration, need no merge.
+// arrive in order, as in a transfer, need no merge.
 Result<void> Editor::endSegment()
 {
     if (!m_open)

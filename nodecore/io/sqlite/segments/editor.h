@@ -23,9 +23,6 @@ public:
 
     // Includes the changes of the running transaction.
     const Manifest& manifest() const { return m_draft; }
-    // Of the database file. It decides whether values are packed.
-    quint32 schema() const { return m_schema; }
-    void setSchema(quint32 schema) { m_schema = schema; }
     BlobTables& tables() { return m_tables; }
     KeyedTables& keyed() { return m_keyed; }
 
@@ -33,9 +30,7 @@ public:
     Stripe& editStripe(size_t stripe);
     // Puts other stripes of a table in the place of `count` neighbours. Not after put() in one transaction.
     void replaceStripes(size_t first, size_t count, std::vector<Stripe> others);
-    void setBoundary(Place boundary);
-    void setCompanionBoundary(Place boundary); // not after put() either
-    // Stores the newest version of a record that the manifest covers. Changes must come in ascending order.
+    // Stores the newest version of a record that belongs into segments. Changes must come in ascending order.
     [[nodiscard]] Result<void> put(const Change& change);
 
     // For merges. Only one segment may be under construction at a time.
@@ -63,7 +58,6 @@ private:
     BlobTables m_tables;
     KeyedTables& m_keyed;
     SharedManifest& m_shared;
-    quint32 m_schema = 0;
     RowId m_lastBlockId = 0;
     RowId m_lastLargeId = 0;
     bool m_hasMetDamage = false; // in storedBefore(), which then looks nothing up any more

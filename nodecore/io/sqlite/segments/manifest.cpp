@@ -10,16 +10,9 @@ namespace ringmaster::segments {
 
 namespace {
 
-constexpr RowId boundaryRow = 1 + stripeCount;
-
 RowId rowOfStripe(size_t stripe)
 {
     return stripe + (stripe < stripeCount ? 1 : 2);
-}
-
-size_t storedStripes(const Manifest& manifest)
-{
-    return manifest.hasStripesOf(indexArea) ? manifest.stripes.size() : manifest.boundary ? stripeCount : 0;
 }
 
 template <class Part>
@@ -53,14 +46,13 @@ QByteArray encodeStripe(size_t number, const Stripe& stripe)
     return to.take();
 }
 
-QByteArray encodeBoundaries(const Manifest& manifest)
+// The two places tell other releases that no object and no row of a large table is in the keyed table.
+QByteArray encodeHead(const Manifest& manifest)
 {
     ByteWriter to;
-    writePlace(to, manifest.boundary->place());
-    if (manifest.hasStripesOf(indexArea))
-        to.varint(manifest.stripes.size() - stripeCount);
-    if (manifest.companionBoundary)
-        writePlace(to, manifest.companionBoundary->place());
+    writePlace(to, {indexArea + 1});
+    to.varint(manifest.stripes.size() - stripeCount);
+    writePlace(to, {companionAreasEnd});
     return to.take();
 }
 
@@ -130,10 +122,15 @@ qint64 Stripe::bytes() const
     return bytesOfAll(runs);
 }
 
-Manifest::Manifest()
-    : stripes(stripeCount, std::make_shared<const Stripe>())
+Manifest emptyManifest()
 {
-    stripes.push_back(std::make_shared<const Stripe>(Stripe{.runs = {}, .after = Bound({indexArea})}));
+    Manifest manifest{std::vector(stripeCount, std::make_shared<const Stripe>())};
+    for (Area area = firstSideArea; area < areaCount; ++area) {
+        if (isLargeTable(area))
+            manifest.stripes.push_back(
+                std::make_shared<const Stripe>(Stripe{.runs = {}, .after = Bound({area})}));
+    }
+    return manifest;
 }
 
 // The empty name stands before all rows of its table, and belongs to the table's first stripe.
@@ -153,11 +150,11 @@ Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
     if (tables.manifest.lastId() == RowId{0} && tables.blocks.lastId() == RowId{0})
         return manifest;
     quint64 tableStripes = 0;
-    Result<void> loaded = decodeRow(tables.manifest, boundaryRow, [&](ByteReader& from) {
-        manifest.boundary.emplace(readPlace(from));
-        tableStripes = manifest.hasStripesOf(indexArea) ? from.varint() : 0;
+    Result<void> loaded = decodeRow(tables.manifest, headRow, [&](ByteReader& from) {
+        readPlace(from);
+        tableStripes = from.remaining() > 0 ? from.varint() : 0;
         if (from.remaining() > 0)
-            manifest.companionBoundary.emplace(readPlace(from));
+            readPlace(from);
         return Result<void>();
     });
     const size_t stripes = stripeCount + tableStripes;
@@ -170,10 +167,18 @@ Result<Manifest> loadManifest(BlobTables& tables, Loading loading)
         });
         if (loading == Loading::WhatIsLeft)
             loaded = {}; // the stripe stays empty
-        manifest.stripes.resize(std::max(manifest.stripes.size(), i + 1));
-        manifest.stripes[i] = std::move(stripe);
+        manifest.stripes.push_back(std::move(stripe));
     }
     return loaded.transform([&] { return std::move(manifest); });
+}
+
+Result<void> createManifest(Connection& connection, const Manifest& manifest)
+{
+    BlobTables tables(connection);
+    return tables.manifest.createIfMissing()
+        .and_then([&] { return tables.blocks.createIfMissing(); })
+        .and_then([&] { return tables.largeValues.createIfMissing(); })
+        .and_then([&] { return storeManifest(tables, {}, manifest); });
 }
 
 // Empty stripes have rows too, so that a missing row is known to be damage.
@@ -182,18 +187,17 @@ Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Man
     const auto put = [&](RowId id, const QByteArray& content) {
         return tables.manifest.replace(id, sealed(content, id));
     };
-    const size_t before = storedStripes(stored);
-    const size_t after = storedStripes(next);
+    const size_t before = stored.stripes.size();
+    const size_t after = next.stripes.size();
     for (size_t i = 0; i < after; ++i) {
         if (i < before && stored.stripes[i] == next.stripes[i])
             continue;
         if (Result<void> done = put(rowOfStripe(i), encodeStripe(i, *next.stripes[i])); !done)
             return done;
     }
-    const QByteArray boundaries = encodeBoundaries(next);
-    if (stored.boundary && boundaries == encodeBoundaries(stored))
+    if (after == before)
         return {};
-    return put(boundaryRow, boundaries).and_then([&] {
+    return put(headRow, encodeHead(next)).and_then([&] {
         return after < before ? tables.manifest.remove(rowOfStripe(after), rowOfStripe(before))
                               : Result<void>();
     });

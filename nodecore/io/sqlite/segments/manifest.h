@@ -7,7 +7,7 @@
 //
 //   stripe      = dead bytes:var, [after:place, [id of a segment:var]]
 //   row 1 to 64 = stripe                                                      sealed
-//   row 65      = boundary:place, {stripes of tables:var, {place}}            sealed
+//   row 65      = place, stripes of tables:var, place                         sealed
 //   from row 66 = after:place, stripe                                         of a table; sealed
 #pragma once
 
@@ -21,8 +21,10 @@
 namespace ringmaster::segments {
 
 inline constexpr size_t stripeCount = 64; // of objects
+inline constexpr RowId headRow = 1 + stripeCount;
 
-constexpr bool mayBeInSegments(Area area)
+// False for the areas of the keyed table.
+constexpr bool isInSegments(Area area)
 {
     return isSlot(area) || isLargeTable(area);
 }
@@ -49,48 +51,26 @@ struct Stripe {
 };
 
 struct Manifest {
-    // Without segments.
-    Manifest();
-
-    // True if the record belongs into segments, false if it belongs into the keyed table.
-    bool covers(Place place) const
-    {
-        const std::optional<Bound>& reached = boundaryFor(place.area);
-        return reached && mayBeInSegments(place.area) && place <= reached->place();
-    }
-    // True if no record of the area belongs into the keyed table.
-    bool coversAllOf(Area area) const
-    {
-        const std::optional<Bound>& reached = boundaryFor(area);
-        return reached && mayBeInSegments(area) && area < reached->place().area;
-    }
-    bool coversAllObjects() const { return coversAllOf(slotCount - 1); }
-    bool hasStripesOf(Area area) const { return covers({area}); }
-
-    // Returns the number of the place's stripe. REQUIRES: hasStripesOf(place.area), or it is a slot.
+    // Returns the number of the place's stripe. REQUIRES: isInSegments(place.area).
     size_t stripeOf(Place place) const
     {
         return isSlot(place.area) ? place.area / (slotCount / stripeCount) : tableStripeOf(place);
     }
+    size_t tableStripeOf(Place place) const;
     const Stripe& stripeAt(Place place) const { return *stripes[stripeOf(place)]; }
 
     // Those of the objects, then those of the tables in their order. No stripe has rows of two tables.
     std::vector<std::shared_ptr<const Stripe>> stripes;
-    // How far the migrations have come; nothing: it has not begun.
-    std::optional<Bound> boundary; // through the objects, and then the index
-    std::optional<Bound> companionBoundary;
-
-private:
-    const std::optional<Bound>& boundaryFor(Area area) const
-    {
-        return isCompanion(area) ? companionBoundary : boundary;
-    }
-    size_t tableStripeOf(Place place) const;
 };
 
+// Returns all stripes, without segments.
+Manifest emptyManifest();
+
 // Reads the manifest and all indexes. Returns Damaged if one of them cannot be read. With WhatIsLeft, a
-// stripe that cannot be read is empty and has no bound.
+// stripe that cannot be read is empty and has no bound. A database that is not upgraded may lack stripes.
 [[nodiscard]] Result<Manifest> loadManifest(BlobTables& tables, Loading loading = Loading::Whole);
+// Creates the tables of segments if they are missing, and writes all rows of the manifest.
+[[nodiscard]] Result<void> createManifest(Connection& connection, const Manifest& manifest);
 // Writes the rows in which `next` differs from `stored`.
 [[nodiscard]] Result<void> storeManifest(BlobTables& tables, const Manifest& stored, const Manifest& next);
 

@@ -3,8 +3,7 @@
 //
 // A merge may delete a block that a reader is about to read. Ids are not used twice while the store is open,
 // so such a read fails; it cannot return other records. It is then repeated, at last while the writer is kept
-// from committing a manifest. A row that the migration has deleted would look absent instead, so a read of
-// rows is also repeated if the manifest has changed meanwhile.
+// from committing a manifest.
 #pragma once
 
 #include "nodecore/io/sqlite/segments/manifest.h"
@@ -25,15 +24,15 @@ public:
         return m_current;
     }
 
-    // Returns the Result of attempt(manifest), which may be repeated. last: the last area that it reads.
+    // Returns the Result of attempt(manifest), which may be repeated.
     template <class Attempt>
-    auto read(Area last, Attempt attempt) const
+    auto read(Attempt attempt) const
     {
         constexpr int attemptsBesideWriter = 3;
         for (int attempts = 1;; ++attempts) {
             const auto manifest = current();
             auto result = attempt(*manifest);
-            if (result && (!mayBeInSegments(last) || manifest->coversAllOf(last)))
+            if (result)
                 return result;
             const std::scoped_lock lock(m_commitMutex);
             if (current() == manifest)

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/tables/keyed_reader.h"
 
-#include "nodecore/base/key.h"
-
 #include <QSqlError>
 
 namespace ringmaster {
@@ -22,24 +20,12 @@ Result<std::unique_ptr<KeyedReader>> KeyedReader::on(std::unique_ptr<Connection>
     std::unique_ptr<KeyedReader> made(new KeyedReader(std::move(connection)));
     const std::pair<QSqlQuery*, QString> statements[] = {
         {&made->m_read, QStringLiteral("SELECT live, bytes FROM records WHERE area = ? AND name = ?")},
-        {&made->m_upwards,
-         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? AND name >= ? ORDER BY name")},
-        {&made->m_downwards,
-         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? AND name < ? ORDER BY name DESC")},
-        {&made->m_fromTop,
-         QStringLiteral("SELECT name, bytes FROM records WHERE area = ? ORDER BY name DESC")},
         {&made->m_names,
          QStringLiteral(
              "SELECT area, name FROM records WHERE (area, name) > (?, ?) ORDER BY area, name LIMIT ?")},
-        {&made->m_scanFrom,
-         QStringLiteral("SELECT area, name, live, bytes FROM records WHERE area >= ? AND area <= ? "
-                        "ORDER BY area, name")},
-        {&made->m_scanAfter,
-         QStringLiteral("SELECT area, name, live, bytes FROM records WHERE (area, name) > (?, ?) "
-                        "AND area <= ? ORDER BY area, name")},
-        {&made->m_scanPrefix,
-         QStringLiteral("SELECT area, name, live, bytes FROM records WHERE (area, name) > (?, ?) "
-                        "AND area <= ? AND +name BETWEEN ? AND ? ORDER BY area, name")},
+        {&made->m_scan,
+         QStringLiteral(
+             "SELECT area, name, live, bytes FROM records WHERE area = ? AND name > ? ORDER BY name")},
     };
     for (const auto& [query, sql] : statements) {
         Result<QSqlQuery> prepared = made->m_connection->prepare(sql);
@@ -64,38 +50,6 @@ Result<Value> KeyedReader::read(Area area, const QByteArray& name)
     return value;
 }
 
-// A damaged name may seem to lie beyond the range, and would hide the sound rows after it. So the row that
-// ends the range must be in order with the next one.
-Result<std::vector<Row>> KeyedReader::read(const SideRange& range)
-{
-    const bool isAscending = range.order == KeyOrder::Ascending;
-    QSqlQuery& query = isAscending ? m_upwards : range.names.end ? m_downwards : m_fromTop;
-    query.bindValue(0, areaOf(range.table));
-    if (&query != &m_fromTop)
-        query.bindValue(1, blob(isAscending ? range.names.start : *range.names.end));
-    std::vector<Row> rows;
-    std::optional<QByteArray> previous;
-    bool isSorted = true;
-    for (bool goesOn = query.exec(), hasEnded = false; goesOn && query.next();) {
-        const QByteArray name = query.value(0).toByteArray();
-        const bool isWithin = range.names.contains(name);
-        isSorted = !previous || (comesBefore(range.order, *previous, name) && !(hasEnded && isWithin));
-        if (isWithin)
-            rows.push_back({areaOf(range.table), name, {true, false, query.value(1).toByteArray()}});
-        goesOn = isSorted && !hasEnded && std::ssize(rows) < range.max;
-        hasEnded = !isWithin;
-        previous = name;
-    }
-    const QSqlError error = query.lastError();
-    query.finish();
-    if (error.isValid())
-        return unreadable(m_connection->path(), error);
-    if (!isSorted)
-        return failure(ErrorCode::Damaged,
-                       QStringLiteral("%1 has rows that are out of order.").arg(m_connection->path()));
-    return rows;
-}
-
 Result<std::vector<KeyedReader::Name>> KeyedReader::namesAfter(const Name& after, int most)
 {
     m_names.bindValue(0, after.area);
@@ -113,41 +67,31 @@ Result<std::vector<KeyedReader::Name>> KeyedReader::namesAfter(const Name& after
     return names;
 }
 
-Result<void> KeyedReader::beginScan(Area area, const QByteArray* after, Area last, const QByteArray& prefix)
+Result<void> KeyedReader::beginScan(Area area, const QByteArray& after)
 {
-    int at = 0;
-    m_scan = after != nullptr ? &m_scanAfter : &m_scanFrom;
-    if (!prefix.isEmpty())
-        m_scan = &m_scanPrefix;
-    m_scan->bindValue(at++, area);
-    if (m_scan != &m_scanFrom)
-        m_scan->bindValue(at++, blob(after != nullptr ? *after : QByteArray())); // no key is empty
-    m_scan->bindValue(at++, last);
-    if (m_scan == &m_scanPrefix) {
-        m_scan->bindValue(at++, blob(prefix));
-        m_scan->bindValue(at, blob(prefix.leftJustified(Key::maxBytes, '\xFF')));
-    }
-    if (m_scan->exec())
+    m_scan.bindValue(0, area);
+    m_scan.bindValue(1, blob(after));
+    if (m_scan.exec())
         return {};
-    const QSqlError error = m_scan->lastError();
+    const QSqlError error = m_scan.lastError();
     endScan();
     return unreadable(m_connection->path(), error);
 }
 
 Result<std::optional<Row>> KeyedReader::nextRow()
 {
-    if (m_scan->next()) {
-        return Row{m_scan->value(0).toUInt(), m_scan->value(1).toByteArray(),
-                   Value{true, m_scan->value(2).toBool(), m_scan->value(3).toByteArray()}};
+    if (m_scan.next()) {
+        return Row{m_scan.value(0).toUInt(), m_scan.value(1).toByteArray(),
+                   Value{true, m_scan.value(2).toBool(), m_scan.value(3).toByteArray()}};
     }
-    if (m_scan->lastError().isValid())
-        return unreadable(m_connection->path(), m_scan->lastError());
+    if (m_scan.lastError().isValid())
+        return unreadable(m_connection->path(), m_scan.lastError());
     return std::optional<Row>();
 }
 
 void KeyedReader::endScan()
 {
-    m_scan->finish();
+    m_scan.finish();
 }
 
 } // namespace ringmaster

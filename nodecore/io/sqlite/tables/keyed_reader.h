@@ -17,9 +17,6 @@ public:
     // Returns a Value with present = false if there is no record, and Damaged if it cannot be read.
     [[nodiscard]] Result<Value> read(Area area, const QByteArray& name);
 
-    // Returns the first rows of the range, in its order. Returns Damaged if they are out of order.
-    [[nodiscard]] Result<std::vector<Row>> read(const SideRange& range);
-
     struct Name {
         Area area = 0;
         QByteArray name;
@@ -27,10 +24,8 @@ public:
     // Returns the names of the next `most` records after that one, in order.
     [[nodiscard]] Result<std::vector<Name>> namesAfter(const Name& after, int most);
 
-    // Starts a scan of the rows after (area, after), or from the beginning of the area, to the end of area
-    // `last`. prefix: skips the rows whose names do not begin with it; only for areas of keys.
-    [[nodiscard]] Result<void> beginScan(Area area, const QByteArray* after, Area last,
-                                         const QByteArray& prefix = {});
+    // Starts a scan of the area's rows after that name; of all its rows if the name is empty.
+    [[nodiscard]] Result<void> beginScan(Area area, const QByteArray& after);
     [[nodiscard]] Result<std::optional<Row>> nextRow();
     void endScan();
 
@@ -42,14 +37,8 @@ private:
     // Declared first, because the queries must be destroyed before it.
     std::unique_ptr<Connection> m_connection;
     QSqlQuery m_read;
-    QSqlQuery m_upwards;
-    QSqlQuery m_downwards;
-    QSqlQuery m_fromTop;
     QSqlQuery m_names;
-    QSqlQuery m_scanFrom;
-    QSqlQuery m_scanAfter;
-    QSqlQuery m_scanPrefix;
-    QSqlQuery* m_scan = nullptr;
+    QSqlQuery m_scan;
 };
 
 } // namespace ringmaster

@@ -2,6 +2,7 @@
 #include "nodecore/io/sqlite/tables/schema.h"
 
 #include "nodecore/io/files/durable_file.h"
+#include "nodecore/io/sqlite/segments/manifest.h"
 
 #include <QFile>
 #include <QtEndian>
@@ -25,14 +26,13 @@ QStringList creation()
         QStringLiteral("PRAGMA auto_vacuum=2"),
         QStringLiteral("BEGIN"),
         QStringLiteral("PRAGMA application_id=%1").arg(ourApplicationId),
-        QStringLiteral("PRAGMA user_version=%1").arg(firstSchemaVersion),
+        QStringLiteral("PRAGMA user_version=%1").arg(ourSchemaVersion),
         QStringLiteral(
             "CREATE TABLE records(area INTEGER NOT NULL, name BLOB NOT NULL, live INTEGER NOT NULL, "
             "bytes BLOB NOT NULL, PRIMARY KEY(area, name)) WITHOUT ROWID"),
         QStringLiteral("CREATE TABLE slots(slotgroup INTEGER PRIMARY KEY, seq INTEGER NOT NULL, "
                        "summaries BLOB NOT NULL)"),
         QStringLiteral("CREATE TABLE journal(seq INTEGER PRIMARY KEY, changes BLOB NOT NULL)"),
-        QStringLiteral("COMMIT"),
     };
 }
 
@@ -48,6 +48,12 @@ Result<void> makeTables(const QString& path, int maxPages)
         if (Result<void> done = (*connection)->execute(statement); !done)
             return done;
     }
+    const Result<void> committed =
+        segments::createManifest(**connection, segments::emptyManifest()).and_then([&] {
+            return (*connection)->execute(QStringLiteral("COMMIT"));
+        });
+    if (!committed)
+        return committed;
     // This must be last, because it writes the file's header outside of any transaction. If it fails, SQLite
     // reports no error, but returns the present mode.
     const Result<QVariant> mode = (*connection)->value(QStringLiteral("PRAGMA journal_mode=WAL"));
@@ -63,7 +69,7 @@ Result<void> makeTables(const QString& path, int maxPages)
     return {};
 }
 
-Result<void> damagedFile(const QString& path, const QString& what)
+std::unexpected<Error> damagedFile(const QString& path, const QString& what)
 {
     return failure(ErrorCode::Damaged, QStringLiteral("\"%1\" %2.").arg(path, what));
 }
@@ -88,7 +94,7 @@ Result<void> createDatabase(const QString& path, int maxPages)
     return made;
 }
 
-Result<void> checkHeader(const QString& path)
+Result<quint32> checkHeader(const QString& path)
 {
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly)) {
@@ -112,14 +118,14 @@ Result<void> checkHeader(const QString& path)
         return damagedFile(path, QStringLiteral("has schema version 0, which Ringmaster has never used"));
     if (static_cast<quint8>(header[writeVersionAt]) > 2) // SQLite would open the file read-only
         return damagedFile(path, QStringLiteral("has a file format that SQLite does not know"));
-    if (version > ourSchemaVersion) {
+    if (version > ourSchemaVersion && version != schemaInUpgrade) {
         return failure(
             ErrorCode::Newer,
             QStringLiteral("\"%1\" was written by a newer Ringmaster (schema %2; this version reads up to "
                            "%3). It was not changed. Start the newer version, or choose another data folder.")
                 .arg(path, QString::number(version), QString::number(ourSchemaVersion)));
     }
-    return {};
+    return version;
 }
 
 Result<void> checkPages(Connection& connection)

@@ -6,7 +6,6 @@
 
 #include <algorithm>
 #include <numeric>
-#include <span>
 
 namespace ringmaster {
 
@@ -37,23 +36,14 @@ size_t usedBuckets(const FoldBuffer& buffer)
         std::ranges::count_if(buffer.buckets, [](const auto& bucket) { return !bucket.empty(); }));
 }
 
-qint64 objectsIn(std::span<const SlotSummary> slots)
-{
-    // A damaged count must not overflow the estimates.
-    return std::accumulate(slots.begin(), slots.end(), qint64{0}, [](qint64 sum, const SlotSummary& slot) {
-        return sum + static_cast<quint32>(slot.objects);
-    });
-}
-
 } // namespace
 
 Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
     : m_buffer(std::move(buffer))
     , m_slots(slots)
     , m_file(file)
-    , m_bytesPerObject(file.databaseBytes / (objectsIn(slots) + 1))
     , m_allChanges(m_buffer.changes())
-    , m_allSideRecords(std::ssize(m_buffer.side))
+    , m_allSideRecords(std::max<qint64>(std::ssize(m_buffer.side), 1))
     // Each byte is handled twice: it is written as a record, and deleted from the journal.
     , m_allRows(1 + m_allChanges + usedBuckets(m_buffer) +
                 static_cast<size_t>(2 * m_buffer.bytes / bytesPerRow))
@@ -63,36 +53,20 @@ Fold::Fold(FoldBuffer buffer, std::vector<SlotSummary>& slots, FileSize file)
         m_groups.push_back(0);
 }
 
-qint64 Fold::storedBytesOf(size_t bucket) const
-{
-    return m_bytesPerObject * objectsIn(std::span(m_slots).subspan(bucket * slotsPerGroup, slotsPerGroup));
-}
-
 void Fold::sortNextBucket()
 {
     while (m_buffer.buckets[m_nextBucket].empty())
         ++m_nextBucket;
     std::vector<Change> changes = std::exchange(m_buffer.buckets[m_nextBucket], {});
     m_buffer.objectChanges -= changes.size();
-    const qint64 storedBytes = storedBytesOf(m_nextBucket);
     m_groups.push_back(m_nextBucket);
     for (const Change& change : changes) {
         prefetch(change.name);
         prefetch(change.next.bytes);
         add(m_slots[change.area], change.delta);
     }
-    const std::vector<Change*> newest = newestInKeyOrder(changes);
-    // Few records change a page each. Many records together change all pages of the bucket once.
-    const qint64 shareOfPages = std::min(m_file.pageBytes, storedBytes / std::ssize(newest));
-    for (Change* const change : newest)
-        m_sorted.push_back({std::move(*change), shareOfPages});
-}
-
-void Fold::takeNextSideRecord()
-{
-    // The size of a side table is unknown, but it is smaller than the file.
-    m_sorted.push_back(
-        {m_buffer.side.takeFirst(), std::min(m_file.pageBytes, m_file.databaseBytes / m_allSideRecords)});
+    for (Change* const change : newestInKeyOrder(changes))
+        m_sorted.push_back(std::move(*change));
 }
 
 qsizetype Fold::bytesLeft() const
@@ -126,6 +100,8 @@ Result<Fold::Work> Fold::step(segments::Editor& editor, const MarkFolded& markFo
 
 Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
 {
+    // What a row changes in the keyed table, whose size is unknown, but smaller than the file's.
+    const qint64 shareOfPages = std::min(m_file.pageBytes, m_file.databaseBytes / m_allSideRecords);
     for (size_t& next = step.reached.record; step.hasRoom(); ++next) {
         if (next == m_sorted.size()) {
             if (m_buffer.changes() == 0)
@@ -133,11 +109,11 @@ Result<void> Fold::putRecords(segments::Editor& editor, Step& step)
             if (m_buffer.objectChanges > 0)
                 sortNextBucket();
             else
-                takeNextSideRecord();
+                m_sorted.push_back(m_buffer.side.takeFirst());
         }
-        const auto& [change, shareOfPages] = m_sorted[next];
+        const Change& change = m_sorted[next];
         const segments::Place place{change.area, change.name};
-        const bool isInSegment = editor.manifest().covers(place);
+        const bool isInSegment = segments::isInSegments(change.area);
         // Large tables may have any number of stripes, and each has a row in the manifest.
         if (isInSegment && !isSlot(place.area)) {
             const size_t stripe = editor.manifest().stripeOf(place);

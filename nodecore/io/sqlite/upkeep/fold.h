@@ -67,13 +67,7 @@ private:
                    (done.rows - done.rowsInSegments < limit.rows && done.logBytes < limit.logBytes);
         }
     };
-    struct Record {
-        Change change;
-        qint64 shareOfPages = 0; // that it changes in the keyed table
-    };
     void sortNextBucket();
-    void takeNextSideRecord();
-    qint64 storedBytesOf(size_t bucket) const;
     Result<void> putRecords(segments::Editor& editor, Step& step);
     Result<void> putSlots(KeyedTables& tables, Step& step) const;
     Result<void> removeRows(KeyedTables& tables, const MarkFolded& markFolded, Step& step) const;
@@ -81,12 +75,11 @@ private:
     FoldBuffer m_buffer; // without the buckets that were sorted
     std::vector<SlotSummary>& m_slots;
     const FileSize m_file;
-    const qint64 m_bytesPerObject; // in the file, on average
     const size_t m_allChanges;
     const qint64 m_allSideRecords;
     const size_t m_allRows;       // an estimate of what all steps process together
     size_t m_nextBucket = 0;      // those before it were sorted
-    std::deque<Record> m_sorted;  // newest versions that are not stored yet, in key order
+    std::deque<Change> m_sorted;  // newest versions that are not stored yet, in key order
     std::vector<size_t> m_groups; // groups of slots that have changed, ascending
     Progress m_progress;
 };

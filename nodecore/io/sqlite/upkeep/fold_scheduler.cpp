@@ -54,14 +54,11 @@ bool FoldScheduler::isDue(Room room) const
            (room == Room::Full && m_buffer.bytes + m_bytesToFree >= m_options.reserveBytes / 64);
 }
 
-// In a large table nearly every record of a fold is on a page of its own. A longer journal lets more records
-// share a page. In segments it saves merges and summaries at any size, which is worth less memory.
+// A longer journal saves merges and summaries, and costs memory.
 qsizetype FoldScheduler::foldSize(Room room) const
 {
-    const bool isInSegments = m_workspace.editor->manifest().coversAllObjects();
-    const qsizetype most = (isInSegments ? 2 : 3) * m_options.foldBytes;
-    const qsizetype least = isInSegments && room == Room::Ample ? most : m_options.foldBytes;
-    return std::clamp<qsizetype>(m_databaseBytes / 8, least, most);
+    const qsizetype most = 2 * m_options.foldBytes;
+    return room == Room::Ample ? most : std::clamp<qsizetype>(m_databaseBytes / 8, m_options.foldBytes, most);
 }
 
 bool FoldScheduler::isWorthWaking() const

@@ -11,7 +11,7 @@
 
 namespace ringmaster::segments {
 
-// What a step of a merge or of the migration has done.
+// What a step of a merge or of a regrouping has done.
 struct StepCost {
     qint64 readBytes = 0;
     qint64 writtenBytes = 0; // to the log; an estimate

@@ -6,8 +6,7 @@ namespace ringmaster {
 MergeScheduler::MergeScheduler(const SqliteStoreOptions& options, Workspace& workspace)
     : m_options(options)
     , m_workspace(workspace)
-    , m_upkeep(*workspace.connection, *workspace.editor, workspace.log,
-               {options.stepBytes, options.tableStripeBytes})
+    , m_upkeep(*workspace.editor, workspace.log, {options.stepBytes, options.tableStripeBytes})
 {
     m_load.assumeHeavy(options.now()); // a node that starts has to catch up
 }
@@ -37,25 +36,17 @@ bool MergeScheduler::isDue(int stepsInThisTurn, Time lastCommit, Room room) cons
 
 Result<void> MergeScheduler::step(Room room)
 {
-    if (m_upkeep.mayGrow() && !m_workspace.volume.hold(4 * m_options.stepBytes, *m_workspace.freePages))
-        return putOff(1);
     const Result<void> done = m_upkeep.step();
     if (done) {
         if (!hasWork())
             m_workspace.freePages->recount(room == Room::Full);
         return {};
     }
-    if (done.error().code == ErrorCode::ReadOnly) {
+    if (done.error().code == ErrorCode::ReadOnly)
         m_workspace.log.noteLackOfRoom();
-        return putOff(1);
-    }
-    // A reader of another program has held up the commits, so that is tried less often.
-    return done.error().code == ErrorCode::Unavailable ? putOff(60) : done;
-}
-
-Result<void> MergeScheduler::putOff(int recoveryIntervals)
-{
-    m_noStepBefore = m_options.now() + recoveryIntervals * m_options.recoveryInterval;
+    else if (done.error().code != ErrorCode::Unavailable) // which means that another program has the lock
+        return done;
+    m_noStepBefore = m_options.now() + m_options.recoveryInterval;
     return {};
 }
 

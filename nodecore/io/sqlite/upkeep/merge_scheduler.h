@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides when the steps of merges and of the migration run, and runs them.
+// Decides when the steps of merges run, and runs them.
 //
 // While clients write, the steps keep pace with them, and a heavy load may leave more dead bytes unmerged.
 // When the clients pause or the disk is full, each turn of the writer takes a step. A step that finds no
@@ -19,8 +19,6 @@ public:
     // options.now must be set. The options and the workspace must outlive this object.
     MergeScheduler(const SqliteStoreOptions& options, Workspace& workspace);
 
-    // Lets the migrations up to this schema begin. One that has begun goes on without this.
-    void allowSchema(quint32 schema) { m_upkeep.allowSchema(schema); }
     // A journal row of `bytes` was committed. Merging its changes will free bytesToFree.
     void addLoad(qsizetype bytes, qint64 bytesToFree);
     // Looks for a merge that is due. Call this when runs were added or the room has changed.
@@ -37,12 +35,10 @@ public:
     bool isDue(int stepsInThisTurn, Time lastCommit, Room room) const;
     // Runs one transaction, or puts the work off. An error is final. REQUIRES: canWork().
     [[nodiscard]] Result<void> step(Room room);
-    // Returns the damage that has ended a merge or the migration since the last call.
+    // Returns the damage that has ended a merge or a regrouping since the last call.
     std::optional<Error> takeDamage() { return m_upkeep.takeDamage(); }
 
 private:
-    Result<void> putOff(int recoveryIntervals);
-
     const SqliteStoreOptions& m_options;
     Workspace& m_workspace;
     segments::Upkeep m_upkeep;

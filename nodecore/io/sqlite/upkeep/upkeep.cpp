@@ -15,12 +15,6 @@ constexpr qint64 bytesPerTransaction = 32 * 1024;
 
 } // namespace
 
-bool Upkeep::isMigrating() const
-{
-    const std::optional<Migration> next = nextMigration(m_editor.manifest());
-    return next && (next->hasBegun || next->schema <= m_allowedSchema) && m_mayMigrate;
-}
-
 void Upkeep::review(Space space)
 {
     m_space = space;
@@ -51,9 +45,7 @@ bool Upkeep::isDue(int stepsSinceCommit) const
 Result<void> Upkeep::step()
 {
     return m_log.setSync(WriteAheadLog::Sync::AtCheckpoints)
-        .and_then([this] { return m_merge        ? merge()
-                                  : m_regrouping ? regroup()
-                                                 : migrate(); })
+        .and_then([this] { return m_merge ? merge() : regroup(); })
         .transform([this] { review(m_space); });
 }
 
@@ -82,33 +74,12 @@ Result<void> Upkeep::merge()
 
 Result<void> Upkeep::regroup()
 {
-    return untilDamage(transact([this] { return stepRegrouping(m_editor, *m_regrouping); }), m_mayRegroup);
-}
-
-Result<void> Upkeep::untilDamage(const Result<void>& done, bool& mayGoOn)
-{
+    Result<void> done = transact([this] { return stepRegrouping(m_editor, *m_regrouping); });
     if (done || done.error().code != ErrorCode::Damaged)
         return done;
     m_damage = done.error();
-    mayGoOn = false;
+    m_mayRegroup = false;
     return {};
-}
-
-Result<void> Upkeep::migrate()
-{
-    if (const Migration next = *nextMigration(m_editor.manifest()); !next.hasBegun) {
-        // At once as far as allowed, so that the first migration packs the values that it moves.
-        const quint32 schema = std::max(m_allowedSchema, m_editor.schema());
-        const Result<bool> isRaised = raiseSchema(m_connection, m_editor, m_log, schema);
-        if (!isRaised)
-            return std::unexpected(isRaised.error());
-        if (!*isRaised)
-            return failure(ErrorCode::Unavailable,
-                           QStringLiteral("Another program is reading the database."));
-        m_editor.setSchema(schema);
-    }
-    return untilDamage(transact([this] { return stepMigration(m_connection, m_editor, m_stepBytes); }),
-                       m_mayMigrate);
 }
 
 } // namespace ringmaster::segments

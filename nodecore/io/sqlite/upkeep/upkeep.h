@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The writer's background work on segments: one merge at a time, between merges a regrouping of a table,
-// and a migration while neither is due.
+// The writer's background work on segments: one merge at a time, and between merges a regrouping of a table.
 //
 // Under load the work keeps pace with the writes, so that its cost is spread evenly over all commits. Damage
-// ends only the merge or the migration that meets it. Used by the writer's thread.
+// ends only the work that meets it. Used by the writer's thread.
 #pragma once
 
-#include "nodecore/io/sqlite/upkeep/migration.h"
+#include "nodecore/io/sqlite/tables/write_ahead_log.h"
+#include "nodecore/io/sqlite/upkeep/merge.h"
 #include "nodecore/io/sqlite/upkeep/regrouping.h"
 #include "nodecore/io/sqlite/upkeep/upkeep_pacer.h"
 
@@ -20,43 +20,34 @@ public:
     };
 
     // All references must outlive this object.
-    Upkeep(Connection& connection, Editor& editor, WriteAheadLog& log, Sizes sizes)
-        : m_connection(connection)
-        , m_editor(editor)
+    Upkeep(Editor& editor, WriteAheadLog& log, Sizes sizes)
+        : m_editor(editor)
         , m_log(log)
         , m_stepBytes(sizes.stepBytes)
         , m_tableStripeBytes(sizes.tableStripeBytes)
         , m_pacer(sizes.stepBytes)
     {}
 
-    // Lets the migrations up to this schema begin. One that has begun goes on without this.
-    void allowSchema(quint32 schema) { m_allowedSchema = schema; }
     // Looks for a merge that is due. Call this when runs were added or the space has changed.
     void review(Space space);
     // One commit has written or deleted this much.
     void addLoad(qint64 bytes);
 
-    bool hasWork() const { return m_merge || m_regrouping || isMigrating(); }
+    bool hasWork() const { return m_merge || m_regrouping; }
     // True if the last review may have put off a merge.
     bool hasSlack() const { return m_space.slackBytes > 0; }
     // True if the work has fallen behind the load.
     bool isDue(int stepsSinceCommit) const;
-    // True if the next step is one of the migration, which may need more space than it frees.
-    bool mayGrow() const { return !m_merge && !m_regrouping; }
     // Runs one transaction; hasWork() must be true. After an error nothing has changed.
     [[nodiscard]] Result<void> step();
-    // Returns the damage that has ended a merge or the migration since the last call.
+    // Returns the damage that has ended a merge or a regrouping since the last call.
     std::optional<Error> takeDamage() { return std::exchange(m_damage, std::nullopt); }
 
 private:
-    bool isMigrating() const;
     Result<void> merge();
     Result<void> regroup();
-    Result<void> migrate();
-    Result<void> untilDamage(const Result<void>& done, bool& mayGoOn);
     Result<void> transact(const std::function<Result<StepCost>()>& work);
 
-    Connection& m_connection;
     Editor& m_editor;
     WriteAheadLog& m_log;
     const qint64 m_stepBytes;
@@ -66,10 +57,7 @@ private:
     std::optional<Regrouping> m_regrouping; // never beside a merge
     Space m_space;
     std::optional<Error> m_damage;
-    quint32 m_allowedSchema = firstSchemaVersion;
-    // Until they meet damage:
-    bool m_mayMigrate = true;
-    bool m_mayRegroup = true;
+    bool m_mayRegroup = true; // until that meets damage
 };
 
 } // namespace ringmaster::segments

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Decides when the writer takes a step of a merge or of the migration under load.
+// Decides when the writer takes a step of a merge under load.
 //
 // Each committed row adds to a debt of bytes to read, and each step pays a part of it. A commit waits for a
 // few steps at most, unless the debt has outgrown a credit.

@@ -5,9 +5,9 @@
 #include "nodecore/engine/strict/promises.h"
 #include "nodecore/engine/strict/register.h"
 #include "nodecore/engine/strict/version_skip.h"
-#include "nodecore/engine/version/crdt/folding.h"
 #include "nodecore/engine/version/crdt/overlap.h"
 #include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 #include "nodecore/server/api/side_by_side.h"
 #include "nodecore/server/host/stores/counter_check.h"
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
@@ -28,6 +28,16 @@ constexpr qsizetype sourceCacheBytes = qsizetype{1024} * 1024;
 constexpr size_t strictKeysAtOnce = 32;
 constexpr size_t countersAtOnce = 8;
 
+SqliteStoreOptions sourceOptions(const QString& folder)
+{
+    SqliteStoreOptions options;
+    options.directory = folder;
+    options.cacheBytes = sourceCacheBytes;
+    options.checkUpToBytes = 0; // the check would block the node; each set is verified anyway
+    options.reserveBytes = 0;
+    return options;
+}
+
 } // namespace
 
 Result<void> SetAsideMerge::start(const SetAsideStore& folder)
@@ -45,23 +55,39 @@ Result<void> SetAsideMerge::start(const SetAsideStore& folder)
         return std::unexpected(disputed ? taken.error() : disputed.error());
     m_disputed = std::move(*disputed);
     m_taken = std::move(*taken);
-    SqliteStoreOptions options;
-    options.directory = folder.path;
-    options.cacheBytes = sourceCacheBytes;
-    options.checkUpToBytes = 0; // the check would block the node; each set is verified anyway
-    options.reserveBytes = 0;
-    Result<std::unique_ptr<SqliteStore>> opened = SqliteStore::open(options);
-    if (!opened)
-        return std::unexpected(opened.error());
-    m_source = std::move(*opened);
     m_path = folder.path;
+    const bool isOld = needsUpgrade(StorePaths(m_path).database);
+    if (const Result<void> opened = isOld ? Result<void>() : openSource(); !opened)
+        return opened;
     m_progress = {};
     m_progress.folder = folder.name;
     m_progress.isRunning = true;
-    m_reader.emplace(*m_source);
-    identifySource();
-    continueLater();
+    if (isOld)
+        upgradeSource();
     return {};
+}
+
+void SetAsideMerge::upgradeSource()
+{
+    m_upgrade = std::jthread([this, options = sourceOptions(m_path)](const std::stop_token& stop) mutable {
+        options.hasThread = false;
+        options.upgrading = [stop](int) { return !stop.stop_requested(); };
+        const Result<void> upgraded = SqliteStore::open(options).transform([](const auto&) {});
+        QMetaObject::invokeMethod(&m_timers, [this, upgraded] {
+            if (const Result<void> opened = upgraded.and_then([this] { return openSource(); }); !opened)
+                finish(opened);
+        });
+    });
+}
+
+Result<void> SetAsideMerge::openSource()
+{
+    return SqliteStore::open(sourceOptions(m_path)).transform([this](std::unique_ptr<SqliteStore> opened) {
+        m_source = std::move(opened);
+        m_reader.emplace(*m_source);
+        identifySource();
+        continueLater();
+    });
 }
 
 // The keys of a store can be merged even if its own records are damaged.
@@ -164,12 +190,10 @@ void SetAsideMerge::skipTooNew()
 {
     std::erase_if(m_sets, [this](const ReceivedSet& saved) {
         const SiblingSet set = SiblingSet::decode(saved.key, saved.set).value_or(SiblingSet());
-        const quint16 inUse = m_protocol.inUse();
-        const bool isTooNew = set.lastRenewal() != 0 || (inUse < firstVersionWithCrdts && set.hasStates()) ||
-                              (inUse < crdt::firstVersionWithSeals && crdt::hasSeal(set));
+        const bool isTooNew = set.lastRenewal() != 0;
         if (isTooNew)
             count(saved.key,
-                  KeyMerge{QStringLiteral("Counters, sets, maps and renewed values need a finalized cluster. "
+                  KeyMerge{QStringLiteral("Renewed values need a finalized cluster. "
                                           "Upgrade all nodes, then run \"ringctl cluster finalize\".")});
         return isTooNew;
     });

@@ -18,6 +18,8 @@
 
 #include <QObject>
 
+#include <thread>
+
 namespace ringmaster {
 
 class ClusterProtocol;
@@ -53,6 +55,8 @@ public:
     const Progress& progress() const { return m_progress; }
 
 private:
+    void upgradeSource();
+    Result<void> openSource();
     void identifySource();
     void continueLater();
     void mergeNext();
@@ -84,6 +88,7 @@ private:
     std::vector<ReceivedSet> m_sets;                // read, but not merged yet
     std::vector<ReceivedSet> m_strictSets;          // likewise, for mergeStrictKey()
     QObject m_timers;
+    std::jthread m_upgrade; // of an earlier release's store, which would block the node
 };
 
 } // namespace ringmaster

@@ -57,13 +57,6 @@ void damageALeaf(const QString& path)
     QFAIL("no leaf found");
 }
 
-void bothLayouts()
-{
-    QTest::addColumn<bool>("inSegments");
-    QTest::newRow("rows") << false;
-    QTest::newRow("segments") << true;
-}
-
 using Harm = void (*)(const QString& path);
 
 } // namespace
@@ -151,12 +144,9 @@ private Q_SLOTS:
         QVERIFY(!QFileInfo::exists(harness.databasePath()));
     }
 
-    void damageInALargeDatabaseShowsWhereItIsRead_data() { bothLayouts(); }
     void damageInALargeDatabaseShowsWhereItIsRead()
     {
-        QFETCH(bool, inSegments);
         SqliteHarness harness;
-        harness.options().allowedSchema = inSegments ? schemaWithSegments : firstSchemaVersion;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());
@@ -173,12 +163,9 @@ private Q_SLOTS:
         QVERIFY(damaged > 0 && damaged < 300);
     }
 
-    void aWriteOverADamagedRecordIsRefusedInItsTurn_data() { bothLayouts(); }
     void aWriteOverADamagedRecordIsRefusedInItsTurn()
     {
-        QFETCH(bool, inSegments);
         SqliteHarness harness;
-        harness.options().allowedSchema = inSegments ? schemaWithSegments : firstSchemaVersion;
         harness.options().checkUpToBytes = 0;
         fill(harness);
         damageALeaf(harness.databasePath());

@@ -2,7 +2,7 @@
 // A byte of a value that changes in the database file while the node is stopped. SQLite does not notice.
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/io/sqlite/tables/connection.h"
-#include "tests/unit/io/sqlite/sqlite_harness.h"
+#include "tests/unit/io/sqlite/earlier_schemas.h"
 
 #include <QFile>
 
@@ -35,11 +35,6 @@ private Q_SLOTS:
     void init()
     {
         m_harness = std::make_unique<SqliteHarness>();
-        // In segments the label has a checksum.
-        m_harness->options().allowedSchema =
-            QByteArrayView(QTest::currentTestFunction()) != "aRecordThatIsCalledATombstoneIsCalledLiveAgain"
-                ? schemaWithSegments
-                : firstSchemaVersion;
         start();
         for (int i = 0; i < keys; ++i) {
             SiblingSet set;
@@ -97,33 +92,17 @@ private Q_SLOTS:
         QVERIFY(hasTrueSummaries());
     }
 
-    // Without a commit mark nothing checks the summaries. A key that seemed absent would be written again
-    // without its history.
-    void aDamagedSummaryHidesNoRecord()
-    {
-        QVERIFY(QFile::remove(StorePaths(m_harness->directory()).commit));
-        {
-            auto connection = Connection::open(m_harness->databasePath(), Connection::Access::ReadWrite);
-            QVERIFY(connection);
-            QVERIFY(
-                (*connection)
-                    ->execute(QStringLiteral("UPDATE slots SET summaries = zeroblob(length(summaries))")));
-        }
-        start();
-        QCOMPARE(m_harness->store().totals().objects, quint64{0});
-        QCOMPARE(*m_replica->read(keyNumber(7)), m_sound[7]);
-    }
-
-    // The filter reads a thousand names at a time. Here the last of them sorts after all other keys.
+    // The filter reads a thousand names at a time. Here the last of them sorts after all others.
     void aDamagedNameHidesNoOtherRecord()
     {
         SqliteHarness harness;
         harness.options().hasThread = false; // so the filter is filled at once
         harness.options().checkUpToBytes = 0;
-        harness.options().allowedSchema = firstSchemaVersion;
-        const QByteArray value(100, 'v');
+        constexpr SideTable unwitnessed{200};
+        WriteBatch batch;
         for (int i = 1; i <= 1500; ++i)
-            harness.write(contract::put(1, "name" + QByteArray::number(10'000 + i), value));
+            batch.put(unwitnessed, "name" + QByteArray::number(10'000 + i), "v");
+        harness.write(std::move(batch));
         harness.close();
         QFile file(harness.databasePath());
         QVERIFY(file.open(QIODevice::ReadWrite));
@@ -131,23 +110,14 @@ private Q_SLOTS:
         QVERIFY(whole.contains("name11000") && file.seek(0));
         QCOMPARE(file.write(whole.replace("name11000", "oame11000")), file.size());
         file.close();
-        QCOMPARE(contract::durable(harness.store(), 1, "name11400"), std::optional(value));
-        // The migration stops before the damage.
-        harness.options().allowedSchema = schemaWithSegments;
-        harness.options().stepBytes = 11'600; // a hundred rows
-        harness.options().idleBeforeUpkeep = {};
-        harness.reopen();
-        for (int step = 0; step < 30; ++step)
-            harness.store().workNow();
-        QCOMPARE(harness.store().manifest()->boundary->place().name.toByteArray(), "name10900");
-        for (const char* name : {"name10001", "name10901", "name11400"})
-            QCOMPARE(contract::durable(harness.store(), 1, name), std::optional(value));
+        QCOMPARE(harness.store().side(unwitnessed, "name11400").value(), contract::Bytes("v"));
     }
 
-    // Beside the record stands whether it has a value.
+    // Beside a row of schema 1 stands whether it has a value, without a checksum.
     void aRecordThatIsCalledATombstoneIsCalledLiveAgain()
     {
         const Slot slot = slotOfNumber(7);
+        contract::turnIntoSchema(*m_harness, 1);
         {
             auto connection = Connection::open(m_harness->databasePath(), Connection::Access::ReadWrite);
             QVERIFY(connection);
@@ -177,6 +147,23 @@ private Q_SLOTS:
         QVERIFY(allLive());
         QVERIFY(hasTrueSummaries());
         QCOMPARE(m_harness->store().totals().live, quint64{keys});
+    }
+
+    // Without a commit mark nothing checks the summaries. A key that seemed absent would be written again
+    // without its history.
+    void aDamagedSummaryHidesNoRecord()
+    {
+        QVERIFY(QFile::remove(StorePaths(m_harness->directory()).commit));
+        {
+            auto connection = Connection::open(m_harness->databasePath(), Connection::Access::ReadWrite);
+            QVERIFY(connection);
+            QVERIFY(
+                (*connection)
+                    ->execute(QStringLiteral("UPDATE slots SET summaries = zeroblob(length(summaries))")));
+        }
+        start();
+        QCOMPARE(m_harness->store().totals().objects, quint64{0});
+        QCOMPARE(*m_replica->read(keyNumber(7)), m_sound[7]);
     }
 
     // A scrub reads the disk, also where memory says that all is well.

@@ -84,7 +84,7 @@ private Q_SLOTS:
             readers.emplace_back([&, i] { readSlowly(disk.databasePath(), 3 + i, started, stop); });
         started.wait();
         for (int i = 0; i < 150; ++i)
-            disk.fold(put(1, QByteArray::number(i), QByteArray(50'000, 'v')));
+            disk.fold(put(1, QByteArray::number(i), noise(50'000)));
         QCOMPARE_LT(QFileInfo(StorePaths(disk.directory()).log).size(), 8 * disk.options().checkpointBytes);
     }
 };

@@ -22,13 +22,6 @@ using Tables = std::map<SideTable, Rows>;
 constexpr std::array tablesInUse{SideTable::History, SideTable::Changes, SideTable::Expiry, SideTable::Votes,
                                  SideTable::Index};
 
-QByteArray noise(size_t size, unsigned seed)
-{
-    QByteArray bytes(qsizetype(size), Qt::Uninitialized);
-    std::ranges::generate(bytes, [random = std::mt19937(seed)]() mutable { return char(random()); });
-    return bytes;
-}
-
 QByteArray nameOfRow(size_t number)
 {
     return QByteArray::number(qulonglong{number}).rightJustified(6, '0');
@@ -50,7 +43,7 @@ WriteBatch randomChanges(std::mt19937& random, Tables& model)
             model[table].erase(name);
         } else {
             const size_t size = random() % (random() % 50 == 0 ? 2000 : 150);
-            model[table][name] = noise(size, random()).repeated(qsizetype(1 + random() % 4));
+            model[table][name] = noise(qsizetype(size), random()).repeated(qsizetype(1 + random() % 4));
             batch.put(table, name, model[table][name]);
         }
     }
@@ -72,6 +65,8 @@ void compareRandomReads(std::mt19937& random, Store& store, SideTable table, con
     const auto first = model.upper_bound(name);
     const Rows following(first, std::ranges::next(first, 40, model.end()));
     QVERIFY(rowsOf(store.sideScan(table, name, 40).value()) == following);
+    if (!isLargeTable(areaOf(table)))
+        return;
     const SideRange below{.table = table, .names = {{}, name}, .order = KeyOrder::Descending, .max = 500};
     QVERIFY(rowsOf(entriesOfAllPages(store, below)) == Rows(model.begin(), model.lower_bound(name)));
 }
@@ -88,39 +83,31 @@ class CompanionSegmentsTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void theTablesHoldWhatMapsHoldThroughTheirMigration_data()
+    void theTablesHoldWhatMapsHold_data()
     {
         QTest::addColumn<int>("seed");
         for (int seed = 1; seed <= std::max(2, qEnvironmentVariableIntValue("RINGMASTER_SEEDS")); ++seed)
             QTest::addRow("seed %d", seed) << seed;
     }
-    void theTablesHoldWhatMapsHoldThroughTheirMigration()
+    void theTablesHoldWhatMapsHold()
     {
         QFETCH(const int, seed);
         std::mt19937 random(seed);
         SteppedStore disk;
-        disk.options().allowedSchema = schemaWithIndexSegments;
         disk.options().tableStripeBytes = 40'000;
         disk.options().foldBytes = seed % 2 == 0 ? 1 : 16; // with 16, a heavy load has slack
         Tables model;
-        int roundsInMigration = 0;
         size_t mostStripes = 0;
         for (int round = 0; round < 300 && !QTest::currentTestFailed(); ++round) {
-            if (round >= 60)
-                disk.store().allowSchema(schemaWithAllSegments);
             disk.fold(randomChanges(random, model));
             disk.rest(random() % 10 == 0 ? 10 : 0);
             const auto manifest = disk.store().manifest();
-            const bool isMigrating =
-                manifest->companionBoundary && !manifest->coversAllOf(companionAreasEnd - 1);
-            roundsInMigration += isMigrating ? 1 : 0;
             mostStripes = std::max(mostStripes, manifest->stripes.size() - segments::stripeCount);
-            if (random() % (isMigrating ? 2 : 20) == 0)
+            if (random() % 20 == 0)
                 disk.reopen();
             for (const SideTable table : tablesInUse)
                 compareRandomReads(random, disk.store(), table, model[table]);
         }
-        QVERIFY(roundsInMigration > 0);
         QVERIFY(mostStripes >= 8);
         QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 4);
         QCOMPARE(disk.sql(u"SELECT count(*) FROM records WHERE area BETWEEN 65539 AND 65541"_s).toInt(), 0);
@@ -150,12 +137,11 @@ private Q_SLOTS:
         constexpr int logBytes = 2'000'000;
         const auto entries = static_cast<size_t>(logBytes / entryBytes);
         SteppedStore disk;
-        disk.options().allowedSchema = schemaWithAllSegments;
         disk.rest(20);
         for (size_t number = 0; number < 3 * entries;) {
             WriteBatch batch;
             for (const size_t end = number + entries / 10; number < end; ++number) {
-                batch.put(SideTable::Changes, nameOfRow(number), noise(size_t(entryBytes), unsigned(number)));
+                batch.put(SideTable::Changes, nameOfRow(number), noise(entryBytes, unsigned(number)));
                 if (number >= entries)
                     batch.remove(SideTable::Changes, nameOfRow(number - entries));
             }
@@ -165,20 +151,9 @@ private Q_SLOTS:
         QCOMPARE_LT(usedBytes(disk), logBytes * 3 / 2);
     }
 
-    void valuesArePackedOnlyFromSchema4On_data()
+    void valuesArePacked()
     {
-        QTest::addColumn<quint32>("schema");
-        QTest::addColumn<bool>("beginsInRows");
-        QTest::newRow("3") << schemaWithIndexSegments << false;
-        QTest::newRow("4") << schemaWithAllSegments << false;
-        QTest::newRow("from 1 to 4") << schemaWithAllSegments << true;
-    }
-    void valuesArePackedOnlyFromSchema4On()
-    {
-        QFETCH(const quint32, schema);
-        QFETCH(const bool, beginsInRows);
         SteppedStore disk;
-        disk.options().allowedSchema = beginsInRows ? firstSchemaVersion : schema;
         disk.rest(20);
         const auto valueOf = [](unsigned number) { return noise(200 + 3 * number, number).repeated(8); };
         const auto keyOf = [](unsigned number) { return *Key::fromBytes(nameOfRow(number)); };
@@ -189,10 +164,9 @@ private Q_SLOTS:
             bytes += valueOf(number).size();
         }
         disk.fold(batch);
-        disk.store().allowSchema(schema);
         disk.rest(1000);
         disk.reopen();
-        QCOMPARE(usedBytes(disk) < bytes / 4, schema == schemaWithAllSegments);
+        QCOMPARE_LT(usedBytes(disk), bytes / 4);
         for (unsigned number = 0; number < 500; ++number)
             QCOMPARE(disk.store().durableObject(Slot{7}, keyOf(number)).value(), Bytes(valueOf(number)));
     }

@@ -258,13 +258,12 @@ private Q_SLOTS:
         QCOMPARE(durable(store, 7, "key7"), std::nullopt);
         QCOMPARE(scanAll(store).value().size(), size_t{filledKeys - 1});
         QCOMPARE(store.side(SideTable::Votes, "lock").value(), Bytes("a vote"));
-        QVERIFY(store.manifest()->coversAllObjects());
     }
 
     void damageToTheIndexByKeyCostsOnlyThatIndex_data()
     {
         QTest::addColumn<QString>("harm");
-        QTest::newRow("a stripe") << u"DELETE FROM manifest WHERE id = 66"_s;
+        QTest::newRow("a stripe") << u"DELETE FROM manifest WHERE id = 69"_s;
         QTest::newRow("a segment") << u"DELETE FROM blocks WHERE id = (SELECT max(id) - 1 FROM blocks)"_s;
     }
     void damageToTheIndexByKeyCostsOnlyThatIndex()
@@ -272,7 +271,6 @@ private Q_SLOTS:
         QFETCH(const QString, harm);
         JournalStore disk;
         disk.options().foldBytes = 0;
-        disk.options().allowedSchema = schemaWithIndexSegments;
         disk.fold(put(1, "k", "v"));
         disk.rest();
         disk.fold(indexRowsNamed({"k"}));
@@ -303,30 +301,17 @@ private Q_SLOTS:
     {
         JournalStore disk;
         fill(disk);
-        disk.commit(put(60'000, "large", QByteArray(400'000, 'v')));
+        disk.commit(put(60'000, "large", noise(400'000)));
         disk.close();
         QVERIFY(QFile::resize(disk.databasePath(), QFile(disk.databasePath()).size() - 8192));
         QVERIFY(disk.isRefusedAsDamaged() && rebuildStore(disk.options(), byForce()));
         QVERIFY(durable(disk.store(), 7, "key7") && disk.store().hasLostWrites());
     }
 
-    void aRebuildKeepsSchema1()
-    {
-        JournalStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
-        fill(disk);
-        disk.close();
-        QVERIFY(condemnStore(disk.directory(), u"a test"_s) && disk.isRefusedAsDamaged());
-        QVERIFY(rebuildStore(disk.options(), asOnlyCopy()).value().isComplete);
-        QCOMPARE(scanAll(disk.store()).value().size(), size_t{filledKeys});
-        QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 1);
-    }
-
     // As if the page of the row were an older one.
     void aRebuildBringsNoDeletedValueBack()
     {
         JournalStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
         fill(disk);
         disk.commit(removal(7, "key7"));
         disk.sql(u"INSERT INTO records VALUES(7, CAST('key7' AS BLOB), 1, x'01')"_s);

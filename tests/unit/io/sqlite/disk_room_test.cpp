@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What a store does where there is little room: it refuses values, not what empties it, and gives back what
 // was freed.
+#include "tests/unit/io/sqlite/earlier_schemas.h"
 #include "tests/unit/io/sqlite/small_volume.h"
 #include "tests/unit/io/sqlite/sqlite_harness.h"
 
@@ -56,7 +57,7 @@ WriteBatch tombstones(int first)
 // Whether the store took ten more objects.
 bool writeMore(SqliteHarness& harness, int first, qsizetype bytesEach)
 {
-    return write(harness, objectsFrom(first, QByteArray(bytesEach, 'v'), true));
+    return write(harness, objectsFrom(first, noise(bytesEach), true));
 }
 
 // Writes until the store is full; how many objects it has then, where it had so many before.
@@ -71,7 +72,7 @@ int fill(SqliteHarness& harness, int objects, qsizetype bytesEach)
 // Writes into all of them at the same time until each has refused something; how many objects were tried.
 int fillTogether(std::array<SqliteHarness, 3>& harnesses, qsizetype bytesEach)
 {
-    const QByteArray value(bytesEach, 'v');
+    const QByteArray value = noise(bytesEach);
     std::array<int, 3> refused{};
     const auto isFull = [](int count) { return count > 0; };
     int objects = 0;
@@ -281,14 +282,13 @@ private Q_SLOTS:
         }
     }
 
-    void aFullVolumeOfSmallRowsMigratesAndCanBeEmptied()
+    void aFullVolumeOfSmallRowsIsUpgradedAndCanBeEmptied()
     {
         const std::optional<SmallVolume> volume = SmallVolume::mount(96 * mebibyte);
         if (!volume)
             QSKIP("a small volume cannot be mounted here");
         SqliteHarness harness;
         harness.options().directory = volume->path() + QStringLiteral("/data");
-        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().recoveryInterval = std::chrono::milliseconds(10);
         // 24 MB in one stripe, which is more than all reserves together.
         const auto writeAll = [&harness](const QByteArray& bytes, bool live) {
@@ -300,14 +300,12 @@ private Q_SLOTS:
             }
         };
         harness.options().foldBytes = mebibyte;
-        writeAll(QByteArray(800, 'v'), true);
-        harness.close();
+        writeAll(noise(800), true);
+        turnIntoSchema(harness, 1);
         QFile others(volume->path() + QStringLiteral("/others"));
         QVERIFY(others.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
         while (others.write(QByteArray(4096, 'x')) > 0) {
         }
-        harness.store().allowSchema(schemaWithSegments);
-        QVERIFY(harness.waitFor([&] { return harness.store().manifest()->coversAllObjects(); }));
         QVERIFY(summariesMatch(harness.store()));
         while (others.write(QByteArray(4096, 'x')) > 0) {
         }
@@ -324,7 +322,6 @@ private Q_SLOTS:
             QSKIP("a small volume cannot be mounted here");
         SqliteHarness harness;
         harness.options().directory = volume->path() + QStringLiteral("/data");
-        harness.options().allowedSchema = schemaWithIndexSegments;
         harness.options().recoveryInterval = std::chrono::milliseconds(10);
         harness.options().foldBytes = mebibyte;
         // 30 MB, and each batch is spread over all of it.

@@ -182,7 +182,7 @@ private Q_SLOTS:
         while (stateOf(harness) == StoreHealth::State::Ok) {
             Outcomes outcomes;
             const QByteArray key = QByteArray::number(acknowledged);
-            harness.store().write(put(acknowledged, key, QByteArray(3000, 'v')), outcomes.next());
+            harness.store().write(put(acknowledged, key, noise(3000)), outcomes.next());
             QVERIFY(harness.waitFor([&] { return outcomes.seen.size() == 1; }));
             acknowledged += outcomes.seen[0] == ErrorCode::Absent ? 1 : 0;
             QVERIFY(acknowledged < 1000);
@@ -215,7 +215,7 @@ private Q_SLOTS:
             while (stateOf(harness) == StoreHealth::State::Ok) {
                 Outcomes outcomes;
                 const QByteArray key = QByteArray::number(acknowledged);
-                harness.store().write(put(acknowledged, key, QByteArray(20000, 'v')), outcomes.next());
+                harness.store().write(put(acknowledged, key, noise(20000)), outcomes.next());
                 QVERIFY(harness.waitFor([&] { return outcomes.seen.size() == 1; }));
                 acknowledged += outcomes.seen[0] == ErrorCode::Absent ? 1 : 0;
             }
@@ -236,8 +236,6 @@ private Q_SLOTS:
     void afterAFailedWriteNothingIsEverWrittenAgain()
     {
         SqliteHarness harness;
-        harness.options().allowedSchema =
-            firstSchemaVersion; // the migration's checkpoint would leave room in the log
         QVERIFY(harness.writeAndSettle(put(1, "k", "durable")));
         const QString log = harness.databasePath() + QStringLiteral("-wal");
         Outcomes outcomes;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The rows of the index in segments: their migration, merges, splits and joins.
+// The rows of the index in segments: their merges, splits and joins.
 #include "nodecore/io/sqlite/upkeep/merge.h"
 #include "tests/unit/io/sqlite/stepped_store.h"
 
@@ -21,17 +21,13 @@ using NamedBytes = std::vector<std::pair<QByteArray, QByteArray>>;
 
 class IndexedDisk : public SteppedStore {
 public:
-    IndexedDisk()
-    {
-        options().allowedSchema = schemaWithIndexSegments;
-        options().tableStripeBytes = 60'000;
-    }
+    IndexedDisk() { options().tableStripeBytes = 60'000; }
 
     std::vector<segments::Stripe> indexStripes()
     {
         std::vector<segments::Stripe> stripes;
         const auto manifest = store().manifest();
-        for (const auto& stripe : std::span(manifest->stripes).subspan(segments::stripeCount))
+        for (const auto& stripe : std::span(manifest->stripes).subspan(manifest->stripeOf({indexArea})))
             stripes.push_back(*stripe);
         return stripes;
     }
@@ -42,8 +38,6 @@ public:
             bytes += stripe.bytes();
         return bytes;
     }
-    int schema() { return sql(u"PRAGMA user_version"_s).toInt(); }
-    int keyedRows() { return sql(u"SELECT count(*) FROM records WHERE area = 65543"_s).toInt(); }
 };
 
 QByteArray numberedName(size_t number)
@@ -130,15 +124,12 @@ private Q_SLOTS:
         QFETCH(const int, seed);
         std::mt19937 random(seed);
         IndexedDisk disk;
-        disk.options().allowedSchema = schemaWithSegments;
         disk.options().foldBytes = seed % 2 == 0 ? 1 : 16; // with 16, a heavy load has slack
         IndexModel model;
         int splits = 0;
         int joins = 0;
         int interrupted = 0;
         for (int round = 0; round < 400 && !QTest::currentTestFailed(); ++round) {
-            if (round >= 40)
-                disk.store().allowSchema(schemaWithIndexSegments);
             const size_t before = disk.indexStripes().size();
             disk.fold(randomRows(random, model));
             disk.rest(random() % 10 == 0 ? 10 : 0);
@@ -161,33 +152,7 @@ private Q_SLOTS:
         QCOMPARE(
             disk.sql(u"SELECT (SELECT count(*) FROM blocks) + (SELECT count(*) FROM large_values)"_s).toInt(),
             0);
-        QCOMPARE(disk.sql(u"SELECT max(id) FROM manifest"_s).toInt(), 66);
-    }
-
-    void theSchemaRisesOnlyWhenAllowedAndTheMigrationResumes()
-    {
-        IndexedDisk disk;
-        disk.options().allowedSchema = schemaWithSegments;
-        const QByteArrayList names = numberedNames(0, 1000);
-        WriteBatch batch = indexRowsNamed(names, QByteArray(100, 'v'));
-        batch.put(SideTable::Votes, "before the index", "v");
-        batch.put(SideTable{200}, "after the index", "v");
-        disk.fold(std::move(batch));
-        disk.rest();
-        QCOMPARE(disk.schema(), 2);
-        disk.store().allowSchema(schemaWithIndexSegments);
-        disk.rest(2);
-        QCOMPARE(disk.schema(), 3);
-        const int left = disk.keyedRows();
-        QVERIFY(left > 0 && left < 1000);
-        QCOMPARE(namesOfAllPages(disk.store(), {SideTable::Index, {}, KeyOrder::Ascending, 70}), names);
-        QCOMPARE(namesOfAllPages(disk.store(), {SideTable::Index, {}, KeyOrder::Descending, 70}),
-                 QByteArrayList(names.rbegin(), names.rend()));
-        disk.rest();
-        QCOMPARE(disk.keyedRows(), 0);
-        QCOMPARE(namesOfAllPages(disk.store(), {SideTable::Index, {}, KeyOrder::Ascending, 70}), names);
-        QCOMPARE(disk.store().side(SideTable::Votes, "before the index").value(), Bytes("v"));
-        QCOMPARE(disk.store().side(SideTable{200}, "after the index").value(), Bytes("v"));
+        QCOMPARE(disk.sql(u"SELECT max(id) FROM manifest"_s).toInt(), 69);
     }
 
     void aStripeOfOneRunIsSplitWithoutCopying()

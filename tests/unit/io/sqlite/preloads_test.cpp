@@ -66,13 +66,12 @@ QByteArrayList valuesIn(const ObjectPage& page)
     return values;
 }
 
-// Writes, folds, merges, the migration and the steps of loads, in a random order.
+// Writes, folds, merges and the steps of loads, in a random order.
 class RandomHistory {
 public:
     explicit RandomHistory(quint32 seed)
         : m_random(seed)
     {
-        m_disk.options().allowedSchema = seed % 2 == 0 ? schemaWithSegments : firstSchemaVersion;
         m_disk.options().foldBytes = 600;
         m_disk.options().cacheBytes = qsizetype{below(3)} * 1000;
         m_disk.delayReads();
@@ -81,8 +80,6 @@ public:
     void run()
     {
         for (int turn = 0; turn < 1500; ++turn) {
-            if (turn == 750)
-                m_disk.store().allowSchema(schemaWithSegments);
             const int choice = below(10);
             if (choice < 2)
                 write(QByteArray::number(turn).repeated(10));
@@ -268,16 +265,19 @@ private Q_SLOTS:
     void aLongScanOfRowsGoesOnAfterEachOfItsTransactions()
     {
         LateDisk disk;
-        disk.options().allowedSchema = firstSchemaVersion;
         disk.delayReads();
-        disk.fold(many("k", 300, QByteArray(1000, 'v')));
-        size_t found = 0;
-        disk.preloader->scan(everything,
-                             [&](const Result<ObjectPage>& page) { found = page->records.size(); });
+        WriteBatch hints;
+        for (int i = 0; i < 300; ++i)
+            hints.put(SideTable::Hints, QByteArray::number(i), QByteArray(1000, 'v'));
+        disk.fold(std::move(hints));
+        const Rehearsal reads = [](StoreReader& reader) {
+            std::ignore = reader.sideScan(SideTable::Hints, {}, 1000);
+        };
+        QVERIFY(!disk.store().isLoaded(reads));
+        disk.preloader->load(reads, [] {});
         disk.finishLoads();
-        QCOMPARE(found, 300u);
-        QVERIFY(
-            disk.store().isLoaded([](StoreReader& reader) { std::ignore = reader.scanPrefix(everything); }));
+        QVERIFY(disk.store().isLoaded(reads));
+        QCOMPARE(disk.store().sideScan(SideTable::Hints, {}, 1000).value().size(), 300U);
     }
 
     void aPreloadOfLargeValuesIsBounded()
@@ -323,18 +323,15 @@ private Q_SLOTS:
         QCOMPARE(seen, Bytes("own"));
     }
 
-    void threadsScanBesideFoldsMergesAndTheMigration()
+    void threadsScanBesideFoldsAndMerges()
     {
         SqliteHarness disk;
-        disk.options().allowedSchema = firstSchemaVersion;
         disk.options().foldBytes = 1000;
         disk.options().cacheBytes = 0;
         const Preloader preloader(disk.store());
         QByteArray stored;
         int unanswered = 0;
         for (int round = 0; round < 40; ++round) {
-            if (round == 10)
-                disk.store().allowSchema(schemaWithSegments);
             const QByteArray value = QByteArray::number(round);
             disk.store().write(many("k", 500, value),
                                [&stored, value](const Result<void>&) { stored = value; });

@@ -149,34 +149,26 @@ private Q_SLOTS:
     {
         QTest::addColumn<qsizetype>("foldBytes");
         QTest::addColumn<qsizetype>("cacheBytes");
-        QTest::addColumn<int>("segmentsFrom");
-        QTest::newRow("always folding, no cache") << qsizetype{0} << qsizetype{0} << 0;
-        QTest::newRow("migrating halfway") << qsizetype{0} << qsizetype{0} << 700;
-        QTest::newRow("often folding, small cache") << qsizetype{20000} << qsizetype{10000} << 300;
-        QTest::newRow("rarely folding") << qsizetype{1 << 30} << qsizetype{1 << 30} << 0;
+        QTest::newRow("always folding, no cache") << qsizetype{0} << qsizetype{0};
+        QTest::newRow("often folding, small cache") << qsizetype{20000} << qsizetype{10000};
+        QTest::newRow("rarely folding") << qsizetype{1 << 30} << qsizetype{1 << 30};
     }
 
     void itDoesWhatPlainMapsDo()
     {
         QFETCH(qsizetype, foldBytes);
         QFETCH(qsizetype, cacheBytes);
-        QFETCH(int, segmentsFrom);
         const quint32 seed = testSeed();
         SqliteHarness harness;
         harness.options().foldBytes = foldBytes;
         harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
         harness.options().cacheBytes = cacheBytes;
         harness.options().durability = Durability::Relaxed; // it is not the disk that is tested here
-        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().stepBytes = 500;
         Work work(harness, seed);
-        for (int i = 0; i < 1500 && !QTest::currentTestFailed(); ++i) {
-            if (i == segmentsFrom)
-                harness.store().allowSchema(schemaWithSegments);
+        for (int i = 0; i < 1500 && !QTest::currentTestFailed(); ++i)
             work.step();
-        }
         work.finish();
-        QTRY_VERIFY(harness.store().manifest()->coversAllObjects());
     }
 };
 

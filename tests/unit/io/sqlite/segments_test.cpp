@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Segments, their merges and the migration, step by step on a store without a thread.
+// Segments and their merges, step by step on a store without a thread.
 #include "nodecore/io/sqlite/segments/key_filter.h"
 #include "nodecore/io/sqlite/segments/seal.h"
 #include "nodecore/io/sqlite/tables/journal_codec.h"
@@ -84,7 +84,7 @@ private Q_SLOTS:
     void theLargestInlineRecordHidesNoOther()
     {
         const QByteArray key(Key::maxBytes, 'k');
-        const QByteArray value(segments::maxInlineBytes, 'v');
+        const QByteArray value = noise(segments::maxInlineBytes);
         SteppedStore disk;
         WriteBatch batch = put(1, key, value);
         batch.putObject(Slot{2}, keyOf("next"), "v", true);
@@ -153,7 +153,7 @@ private Q_SLOTS:
     {
         QTest::addColumn<QString>("harm");
         QTest::newRow("a stripe") << u"DELETE FROM manifest WHERE id = 1"_s;
-        QTest::newRow("the boundary") << u"DELETE FROM manifest WHERE id = 65"_s;
+        QTest::newRow("the head") << u"DELETE FROM manifest WHERE id = 65"_s;
         QTest::newRow("the manifest") << u"DELETE FROM manifest"_s;
         QTest::newRow("an index") << u"UPDATE blocks SET bytes = zeroblob(60) WHERE id = 1"_s;
     }
@@ -173,7 +173,7 @@ private Q_SLOTS:
     void aFoldThatIsRepeatedAfterAKillWritesNoRecordTwice()
     {
         SteppedStore disk;
-        const QByteArray value(5000, 'v');
+        const QByteArray value = noise(5000);
         disk.fold(put(1, "k", value));
         JournalEncoder row;
         row.add({.area = 1, .name = "k", .next = {true, true, value}, .delta = {}});
@@ -263,7 +263,7 @@ private Q_SLOTS:
     void theFileShrinksAfterAReaderHasLeft()
     {
         SteppedStore disk;
-        disk.fold(many("k", 100, QByteArray(20'000, 'v')));
+        disk.fold(many("k", 100, noise(20'000)));
         disk.reopen();
         auto reader = Connection::open(disk.databasePath(), Connection::Access::ReadOnly).value();
         QVERIFY(reader->execute(u"BEGIN"_s) && reader->value(u"SELECT count(*) FROM blocks"_s));
@@ -273,25 +273,6 @@ private Q_SLOTS:
         reader.reset();
         disk.rest();
         QVERIFY(QFile(disk.databasePath()).size() < 200'000);
-    }
-
-    void theSchemaRisesOnlyWhenSegmentsAreAllowedAndTheMigrationResumes()
-    {
-        SteppedStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
-        disk.fold(many("k", 1000, QByteArray(100, 'v')));
-        disk.rest();
-        QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 1);
-        disk.store().allowSchema(schemaWithSegments);
-        disk.rest(2);
-        QCOMPARE(disk.sql(u"PRAGMA user_version"_s).toInt(), 2);
-        const QString rows = u"SELECT count(*) FROM records WHERE area < 65536"_s;
-        const int left = disk.sql(rows).toInt();
-        QVERIFY(left > 0 && left < 1000);
-        disk.rest();
-        QCOMPARE(disk.sql(rows).toInt(), 0);
-        QCOMPARE(disk.stripe().runs.size(), size_t{1});
-        QCOMPARE(scanAll(disk.store()).value().size(), size_t{1000});
     }
 
     void itHoldsWhatAMapHoldsAndLeavesNothingBehind_data()
@@ -305,12 +286,9 @@ private Q_SLOTS:
         QFETCH(int, seed);
         std::mt19937 random(seed);
         SteppedStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
         Model model;
         int interrupted = 0;
         for (int round = 0; round < 400 && !QTest::currentTestFailed(); ++round) {
-            if (round == 80)
-                disk.store().allowSchema(schemaWithSegments);
             disk.fold(randomChanges(random, model));
             const bool isMerging = segments::isMerging(disk.stripe());
             if (random() % (isMerging ? 6 : 60) == 0) {

@@ -132,7 +132,7 @@ private:
     {
         bool areStored = true;
         for (int i = 0; i < valueCount; ++i)
-            areStored = areStored && write(i, QByteArray(1000, 'v'), true);
+            areStored = areStored && write(i, noise(1000), true);
         return areStored;
     }
 

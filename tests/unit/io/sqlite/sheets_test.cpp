@@ -167,15 +167,6 @@ private Q_SLOTS:
         QCOMPARE(disk.store().counters().folds, folds);
     }
 
-    void aStoreThatTheLastReleaseMayOpenHasNoFile()
-    {
-        JournalStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
-        disk.rest(5);
-        disk.commit(put(1, "k", QByteArray(6000, 'a')));
-        QVERIFY(!disk.hasSheetFile());
-    }
-
     void aLightLoadGetsNoFile()
     {
         JournalStore disk;
@@ -259,7 +250,7 @@ private Q_SLOTS:
             QSKIP("This system does not let the test mount a volume.");
         JournalStore disk;
         disk.createSheets();
-        const QByteArray value(40'000, 'v');
+        const QByteArray value = noise(40'000);
         disk.commit(put(1, "k", value));
         JournalStore killed;
         killed.options().directory = volume->path() + u"/data"_s;

@@ -24,19 +24,11 @@ class SideRangeTest : public QObject {
     Q_OBJECT
 
 private Q_SLOTS:
-    void pagesEqualASortedSetAmidCommitsFoldsAndRestarts_data()
-    {
-        QTest::addColumn<bool>("inSegments");
-        QTest::newRow("in the keyed table") << false;
-        QTest::newRow("in segments") << true;
-    }
     void pagesEqualASortedSetAmidCommitsFoldsAndRestarts()
     {
-        QFETCH(const bool, inSegments);
         std::mt19937 random(71);
         const auto name = [&random] { return QByteArray(1, static_cast<char>(100 + random() % 60)); };
         SteppedStore disk;
-        disk.options().allowedSchema = inSegments ? schemaWithIndexSegments : schemaWithSegments;
         disk.options().foldBytes = 1500;
         std::set<QByteArray> model;
         for (int turn = 1; turn <= 2000; ++turn) {
@@ -112,8 +104,8 @@ private Q_SLOTS:
     void aDamagedNameDoesNotEndARangeEarly()
     {
         SteppedStore disk;
-        disk.fold(indexRowsNamed({"room/1", "room/2", "room/3"}));
-        disk.replaceInFile("room/2", "zoom/2");
+        disk.fold(indexRowsNamed({"room/1", "room/2 and a long name", "room/3"}));
+        disk.replaceInFile("room/2 and a long name", "ZOOM/2 AND A LONG NAME");
         const auto page = disk.store().sideRange(
             {.table = SideTable::Index, .names = KeyInterval::withPrefix("room/"), .max = 10});
         QVERIFY(!page && page.error().code == ErrorCode::Damaged);

@@ -32,17 +32,6 @@ private Q_SLOTS:
         harness.options().cacheBytes = 0;
         runStoreContract(harness);
     }
-
-    void contractOnTheRowsOfSchema1_data() { storeContractData(); }
-    void contractOnTheRowsOfSchema1()
-    {
-        SqliteHarness harness;
-        harness.options().allowedSchema = firstSchemaVersion;
-        harness.options().foldBytes = 0;
-        harness.options().idleBeforeUpkeep = std::chrono::milliseconds(2);
-        harness.options().cacheBytes = 0;
-        runStoreContract(harness);
-    }
 };
 
 QTEST_GUILESS_MAIN(SqliteContractTest)

@@ -9,15 +9,22 @@
 #include <QDir>
 #include <QTemporaryDir>
 
+#include <algorithm>
+#include <random>
+
 namespace ringmaster {
+
+// Bytes that a fold cannot pack, so they take their size on the disk.
+inline QByteArray noise(qsizetype size, unsigned seed = 1)
+{
+    QByteArray bytes(size, Qt::Uninitialized);
+    std::ranges::generate(bytes, [random = std::mt19937(seed)]() mutable { return char(random()); });
+    return bytes;
+}
 
 class SqliteHarness : public StoreHarness {
 public:
-    SqliteHarness()
-    {
-        m_options.directory = m_folder.filePath(QStringLiteral("data"));
-        m_options.allowedSchema = schemaWithSegments;
-    }
+    SqliteHarness() { m_options.directory = m_folder.filePath(QStringLiteral("data")); }
 
     SqliteStoreOptions& options() { return m_options; }
     const QString& directory() const { return m_options.directory; }

@@ -134,15 +134,15 @@ private Q_SLOTS:
         harness.options().hasThread = false;
         harness.options().durability = Durability::Relaxed;
         harness.options().cacheBytes = 0;
-        harness.options().allowedSchema = firstSchemaVersion;
         harness.options().foldBytes = 200'000;
         const quint64 bytesAtFirst = harness.store().counters().filterBytes;
         for (int round = 0; round < rounds; ++round) {
-            WriteBatch batch = put(round, "kept", "v");
+            WriteBatch batch;
+            batch.put(SideTable::Hints, QByteArray::number(round), "v");
             for (int i = 0; i < 1000; ++i) {
-                const Key key = keyOf("removed " + QByteArray::number(round * 1000 + i));
-                batch.putObject(Slot{static_cast<quint16>(round)}, key, "v", true);
-                batch.removeObject(Slot{static_cast<quint16>(round)}, key);
+                const QByteArray name = "removed " + QByteArray::number(round * 1000 + i);
+                batch.put(SideTable::Hints, name, "v");
+                batch.remove(SideTable::Hints, name);
             }
             harness.write(std::move(batch));
             harness.store().workNow();
@@ -150,9 +150,9 @@ private Q_SLOTS:
         }
         QVERIFY(harness.store().counters().filterBytes < 2 * bytesAtFirst);
         for (int round = 0; round < rounds; ++round)
-            QCOMPARE(durable(harness.store(), round, "kept"), Bytes("v"));
+            QCOMPARE(harness.store().side(SideTable::Hints, QByteArray::number(round)).value(), Bytes("v"));
         const quint64 savedBefore = harness.store().counters().savedReads;
-        QCOMPARE(durable(harness.store(), 0, "removed 5"), Bytes());
+        QCOMPARE(harness.store().side(SideTable::Hints, "removed 5").value(), Bytes());
         QCOMPARE(harness.store().counters().savedReads, savedBefore + 1);
     }
 
@@ -230,23 +230,27 @@ private Q_SLOTS:
     {
         std::chrono::steady_clock::time_point now;
         SteppedStore disk;
-        disk.options().allowedSchema = firstSchemaVersion;
         disk.options().now = [&now] { return now; };
         disk.options().freeBytes = [&now] { // each commit asks
             now += std::chrono::milliseconds(100);
             return qint64{-1};
         };
-        disk.fold(many("k", 2000, QByteArray(100, 'v')));
-        disk.store().allowSchema(schemaWithSegments);
-        for (int i = 0; i < 100; ++i) {
-            disk.write(put(1, "k", "v"));
+        disk.options().foldBytes = 100'000;
+        disk.options().stepBytes = 2000;
+        disk.options().idleBeforeUpkeep = std::chrono::milliseconds(50);
+        for (int round = 0; round < 2; ++round)
+            disk.fold(many("k", 2000, QByteArray(100, 'v')));
+        for (int i = 0; i < 150; ++i) {
+            disk.write(put(2000, "k", "v"));
             disk.store().workNow();
             disk.store().deliverNow();
         }
-        QVERIFY(!disk.store().manifest()->coversAllObjects());
-        now += disk.options().idleBeforeUpkeep;
-        disk.rest(100);
-        QVERIFY(disk.store().manifest()->coversAllObjects());
+        QVERIFY(disk.stripe().deadBytes > 0);
+        for (int i = 0; i < 400; ++i) {
+            now += std::chrono::seconds(1);
+            disk.store().workNow();
+        }
+        QCOMPARE(disk.stripe().deadBytes, 0);
     }
 
     void aBatchThatIsTooLargeIsRefusedWhole()

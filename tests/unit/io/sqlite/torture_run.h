@@ -28,7 +28,6 @@ struct Told {
     std::atomic<int> synced; // batches: so many, as a relaxed store said
     std::atomic<bool> ended; // the image is complete
     bool struck;             // the fault came
-    bool sawMigration;       // half done
     bool sawMerge;           // half done
     bool sawIndexSegments;
     bool sawHistorySegments;
@@ -96,7 +95,6 @@ private:
 
     bool runFreely(const Script::Session& session)
     {
-        m_store->allowSchema(ourSchemaVersion);
         bool going = true;
         for (size_t next = 0; going && next < session.size(); ++next) {
             writeGroup(session[next]);
@@ -113,8 +111,6 @@ private:
         const int held = m_told.submitted;
         const int asked = m_turnstile->asked();
         writeGroup(group);
-        if (++m_groups >= groupsOnRows)
-            m_store->allowSchema(ourSchemaVersion);
         noteLayout();
         if (struck())
             return endure();
@@ -128,10 +124,9 @@ private:
     {
         const auto manifest = m_store->manifest();
         m_told.sawReusedSheet |= m_store->counters().sheetsWritten > tortureOptions({}).sheets.count;
-        m_told.sawMigration |= manifest->boundary && !manifest->coversAllObjects();
         m_told.sawIndexSegments |= !manifest->stripes.back()->runs.empty();
         const segments::Place history{areaOf(SideTable::History)};
-        m_told.sawHistorySegments |= manifest->covers(history) && !manifest->stripeAt(history).runs.empty();
+        m_told.sawHistorySegments |= !manifest->stripeAt(history).runs.empty();
         for (const auto& stripe : manifest->stripes)
             m_told.sawMerge |= segments::isMerging(*stripe);
     }
@@ -356,7 +351,6 @@ private:
     }
 
     static constexpr int syncedEvery = 9;
-    static constexpr int groupsOnRows = 5;
 
     const Script& m_script;
     const Durability m_durability;
@@ -374,7 +368,6 @@ private:
     bool m_wasSound = false;                  // when the store was opened, and it was not closing yet
     int m_released = 0;                       // the writer may have had the first so many in hand
     int m_outstanding = 0;
-    int m_groups = 0;
 
     std::mutex m_mutex; // of the rest
     bool m_listening = false;

@@ -89,8 +89,8 @@ public:
     int runs() const { return m_runs; }
     bool sawUpkeep() const
     {
-        return m_told.sawMigration && m_told.sawMerge && m_told.sawIndexSegments &&
-               m_told.sawHistorySegments && m_told.sawReusedSheet;
+        return m_told.sawMerge && m_told.sawIndexSegments && m_told.sawHistorySegments &&
+               m_told.sawReusedSheet;
     }
     bool sawReusedSheet() const { return m_told.sawReusedSheet; }
     bool struck() const { return m_told.struck; }
@@ -218,7 +218,7 @@ public:
 private Q_SLOTS:
     void initTestCase()
     {
-        // Not every script reuses a sheet, and leaves the migration and a merge half done between commits.
+        // Not every script reuses a sheet, and leaves a merge half done between commits.
         for (int tries = 0;; ++seed) {
             QVERIFY(++tries < 100);
             qInfo("seed %llu", static_cast<unsigned long long>(seed));
