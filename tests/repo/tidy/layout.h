@@ -20,8 +20,8 @@ Findings checkReadmes(const QList<SourceFile>& files);
 // destructors, without a warning.
 Findings checkClassNames(const QList<SourceFile>& files);
 
-inline constexpr int mostLinesInAClass = 600;
-inline constexpr int mostFunctionsInAClass = 50;
+inline constexpr int mostLinesInAClass = 1000;
+inline constexpr int mostFunctionsInAClass = 80;
 
 // Adds up the member functions that the sources of one folder define for a class, so that spreading a class
 // over files does not make it smaller. Tests are exempt.

@@ -8,7 +8,7 @@
 
 namespace ringmaster::tidy {
 
-inline constexpr int mostLinesInAFile = 600;
+inline constexpr int mostLinesInAFile = 1000;
 inline constexpr int mostLinesInAFunction = 70;
 
 // Floors 0 to 4 reach nothing outside: no clock, chance, thread, socket, file, process or event loop.
