@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""The .ring scripts and the example clients of each release still work, and so do programs that call those clients."""
+"""The .ring scripts of each release still work, and so do the last release's example clients and programs that call them."""
 
 import shutil
 import sys
