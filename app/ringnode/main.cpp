@@ -15,6 +15,8 @@
 #include "nodecore/io/eventloop/event_dispatcher.h"
 #include "nodecore/io/os/callers_environment.h"
 #include "nodecore/io/os/this_process.h"
+#include "nodecore/io/sqlite/opening.h"
+#include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 
 #include <QCoreApplication>
 
@@ -76,9 +78,13 @@ int check(const cli::NodeOptions& options)
 {
     cli::EventLog log(options.logFormat, Severity::Error, options.host.node.name);
     // The ports of a running node are taken by that node, which checks new ones before it restarts.
-    const Ports ports = isFolderInUse(options.store.directory) ? Ports::MayBeTaken : Ports::MustBeFree;
+    const bool isRunning = isFolderInUse(options.store.directory);
+    const Ports ports = isRunning ? Ports::MayBeTaken : Ports::MustBeFree;
     if (const auto obstacle = findStartObstacle(options, ports, log))
         return usageError(obstacle->error);
+    const QString database = StorePaths(options.store.directory).database;
+    if (const Result<void> fits = isRunning ? checkRollingUpgrade(database) : Result<void>(); !fits)
+        return usageError(fits.error());
     return print(NextProgram::checkAnswer(options.host.peers.speaks.newest));
 }
 

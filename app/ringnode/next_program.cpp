@@ -23,7 +23,6 @@ namespace {
 
 constexpr std::chrono::seconds checkTimeout{5};
 constexpr qint64 maxCheckOutput = 1024;
-constexpr int lastProtocolWithoutCheck = 7;
 
 // Returns why the ended process is no ringnode to continue with; empty if it is one.
 QString problemOfCheck(QProcess& process, quint16 protocolInUse)
@@ -38,8 +37,7 @@ QString problemOfCheck(QProcess& process, quint16 protocolInUse)
         return u"ends with code %1: %2"_s.arg(process.exitCode()).arg(output.section(u'\n', 0, 0));
     if (!output.startsWith("ringnode "_L1) && !output.contains("\nringnode "_L1))
         return u"is not ringnode."_s;
-    const QRegularExpressionMatch match = protocols.match(output);
-    const int newest = match.hasMatch() ? match.captured(1).toInt() : lastProtocolWithoutCheck;
+    const int newest = protocols.match(output).captured(1).toInt();
     if (newest < protocolInUse)
         return u"speaks peer protocols up to %1, but the cluster uses %2."_s.arg(newest).arg(protocolInUse);
     return {};

@@ -23,7 +23,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int newer = protocolVersion;
-constexpr int older = firstVersionWithTtl - 1;
+constexpr int older = oldestProtocolVersion;
 const QString realProgram = programPath("ringnode");
 
 } // namespace
@@ -45,7 +45,6 @@ private Q_SLOTS:
     void anOlderNodeIsRefusedAfterFinalizing();
     void theRunStopsAtANodeThatDoesNotComeBack();
     void aStoppedNodeAnswersTheRequestInProgress();
-    void aLoneNodeIsFinalizedOnlyWithConsent();
 
 private:
     QString path(int node, const char* suffix) const
@@ -150,7 +149,6 @@ void RollingUpgradeTest::upgradedNodesKeepSpeakingTheOlderProtocol()
     QVERIFY(succeeds(u"cluster restart --rolling --yes"_s));
     QCOMPARE(versionsSpoken(), QList<int>(9, older));
     QVERIFY(ask(u"status"_s).output.contains("All members are upgraded."));
-    QVERIFY(ask(u"put session 1 --ttl 1h"_s).errors.contains("finalize the upgrade"));
 }
 
 void RollingUpgradeTest::aNodeGoesBackBeforeFinalizing()
@@ -171,7 +169,6 @@ void RollingUpgradeTest::finalizingChangesAllLinks()
     QTRY_COMPARE_WITH_TIMEOUT(versionsSpoken(), QList<int>(9, newer), patienceMs);
     QCOMPARE(m_load->retries, retries);
     QVERIFY(ask(u"cluster finalize"_s).output.contains("already uses"));
-    QVERIFY(succeeds(u"put session 1 --ttl 1h"_s));
 }
 
 void RollingUpgradeTest::aRollingRestartKeepsTheFinalizedProtocol()
@@ -278,26 +275,6 @@ void RollingUpgradeTest::aStoppedNodeAnswersTheRequestInProgress()
     QVERIFY(written.has("Connection: close"));
     QVERIFY(m_nodes[0]->waitForEnd());
     QCOMPARE(m_nodes[0]->exitCode(), 0);
-}
-
-void RollingUpgradeTest::aLoneNodeIsFinalizedOnlyWithConsent()
-{
-    RingnodeProcess node(RingnodeProcess::alone(u"lone"_s, m_folder.filePath(u"lone"_s)));
-    QVERIFY(node.waitUntilServing());
-    m_urls = {urlOfAddress(node.listening(u"http"_s))};
-    const auto oldestProtocol = [this] {
-        const QJsonDocument status = QJsonDocument::fromJson(ask(u"status --json"_s).output);
-        return status["members"_L1][0]["oldest_protocol"_L1].toInt(newer + 1);
-    };
-    const RingctlResult unconfirmed = ask(u"cluster finalize"_s);
-    QCOMPARE(unconfirmed.exitCode, 0);
-    QVERIFY(oldestProtocol() < newer);
-    QVERIFY(unconfirmed.output.contains("--yes"));
-    QVERIFY(ask(u"status"_s).output.contains("finalize --yes"));
-    QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("cannot be undone"));
-    QCOMPARE(oldestProtocol(), newer);
-    QVERIFY(!ask(u"status"_s).output.contains("finalize"));
-    QVERIFY(ask(u"cluster finalize --yes"_s).output.contains("already uses"));
 }
 
 QTEST_GUILESS_MAIN(RollingUpgradeTest)

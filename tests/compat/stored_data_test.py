@@ -2,6 +2,7 @@
 """What each release has stored opens whole: this build says about it what the release's own programs said."""
 
 import base64
+import fcntl
 import http.client
 import json
 import os
@@ -260,6 +261,16 @@ class OtherFilesTest(StoredTest):
     def test_no_file_of_a_release_has_changed(self):
         for release in sorted(RELEASES.iterdir()):
             self.assertEqual(checksums_of(release), (release / "SHA256SUMS").read_text())
+
+    def test_only_the_last_release_is_upgraded_while_its_nodes_run(self):
+        for archive in self.stored("stopped.tar.xz"):
+            with self.unpacked(archive, {}) as sandbox, open(sandbox.folder / "n1/ringmaster.lock", "a") as lock:
+                check = ["ringnode", "--check", "--name", "n1", "--data", "n1", "--http", "127.0.0.1:0", "--peer", "127.0.0.1:0"]
+                self.assertEqual(sandbox.run(*check).returncode, 0)
+                fcntl.flock(lock, fcntl.LOCK_EX)
+                done = sandbox.run(*check)
+                is_last = archive.with_name("interface").exists()
+                self.assertEqual((done.returncode, "or stop all nodes" in done.stderr), (0, False) if is_last else (2, True))
 
     def test_a_backup_is_restored_into_a_new_cluster(self):
         for archive in self.stored("backup.tar.xz"):

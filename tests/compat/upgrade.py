@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
-"""Upgrades three nodes of a release to this tree's programs, one by one and under load. Goes back, goes forward again,
-and finalizes. Counters, sets, maps and ranges are part of the load as soon as the protocol has them. After each stage
+"""Upgrades three nodes of the last release to this tree's programs, one by one and under load. Goes back, goes forward again,
+and finalizes. Counters, sets, maps and ranges are part of the load. After each stage
 every node's own disk must hold every acknowledged write. Exit code 1: it does not."""
 
 import argparse
@@ -20,9 +20,6 @@ from release_programs import ROOT, add_release_arguments, build, build_release
 from upgrade_merging import MergingValue, MergingValues, WrongAnswer
 
 CLIENTS = 3
-FIRST_PROTOCOL_WITH_SEGMENTS = 10
-FIRST_PROTOCOL_WITH_INDEXES = 11  # and with counters, sets and maps
-NEED_THAT_PROTOCOL = ("index add a", "counter add c 5", "set add s a", "map add m n 2")
 WRITES_PER_STEP = 40  # acknowledged to each client while a node is down, and again after its return
 MOST_KEYS = 2000  # of one client
 
@@ -168,16 +165,6 @@ class Upgrade:
         self.sandbox.ctl("cluster", "finalize", "--yes", "--url", self.nodes[0].url)
         wait_for(f"all nodes use protocol {newest}", lambda: set(self.protocols()) == {newest})
 
-    def await_segments(self) -> None:
-        wait_for("all nodes have migrated their stores",
-                 lambda: all(b"moved 100 % of" in node.log.read_bytes() for node in self.nodes))
-
-    def expect_refusal(self, programs: Path, *command: str) -> None:
-        self.sandbox.programs = programs.resolve()
-        done = self.sandbox.run("ringctl", *command, "--url", self.nodes[0].url)
-        if done.returncode != 6 or "cluster finalize" not in done.stderr:
-            raise Failure(f"{' '.join(command)} before finalize: exit code {done.returncode}\n{done.stdout}{done.stderr}")
-
     def check_ranges(self) -> None:
         expected = self.expectations()
         for node in self.nodes:
@@ -238,25 +225,6 @@ def check_merging_values_of_single_node(old: Path, new: Path, protocol: int, ind
     print(f"a single node has gone back, with an index from step {indexed_in_step} on", flush=True)
 
 
-def check_single_node(old: Path, new: Path, protocol: int) -> None:
-    """Neither --index nor a newcomer of this tree ends the way back of a node that has never had a peer."""
-    with Sandbox(old) as sandbox:
-        nodes = [Node(sandbox, name, ["--replicas", 1]) for name in ("n1", "n2")]
-        after_join = [(old, 2)] if protocol >= 10 else []  # a join settles on protocol 10 or later
-        for step, (programs, size) in enumerate([(old, 1), (new, 1), (old, 1), (new, 2), *after_join]):
-            for node in nodes[:size]:
-                node.program = programs / "ringnode"
-                node.options[2:] = ["--index", ""] if programs == new else []
-                node.start(nodes[:1])
-            settle(nodes[:size])
-            nodes[0].write(b"%d" % step, b"kept")
-            if not all(nodes[0].read(b"%d" % earlier)["siblings"] for earlier in range(step)):
-                raise Failure(f"the single node has lost a key in step {step}")
-            for node in nodes[:size]:
-                node.stop()
-    print("a single node has gone back", flush=True)
-
-
 def main() -> None:
     parser = argparse.ArgumentParser(prog="packaging/upgrade-test", description=__doc__)
     add_release_arguments(parser)
@@ -267,34 +235,21 @@ def main() -> None:
     new = options.new_programs or build(ROOT, ["ringnode", "ringctl"])
     print(f"seed {options.seed}", flush=True)
     with Sandbox(old) as sandbox:
-        if "--offer-protocol" not in sandbox.run("ringnode", "--help").stdout:
-            sys.exit(f"Nodes of {options.commit} cannot run beside later ones. To upgrade them, stop all nodes together.")
         upgrade = Upgrade(sandbox, options.seed)
         with upgrade.stage(options.commit):
             before = upgrade.protocols()
-            if before[0] >= FIRST_PROTOCOL_WITH_INDEXES:
-                upgrade.add_index_and_merging_values()
+            upgrade.add_index_and_merging_values()
         for title, programs in (("upgraded", new), ("gone back", old), ("upgraded again", new)):
             with upgrade.stage(title):
                 upgrade.replace_programs(programs)
-                if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-                    for command in NEED_THAT_PROTOCOL:
-                        upgrade.expect_refusal(new, *command.split())
             if upgrade.protocols() != before:
                 raise Failure(f"the protocols in use went from {before} to {upgrade.protocols()} without finalize")
         with upgrade.stage("finalized"):
             upgrade.finalize(new)
-            if before[0] < FIRST_PROTOCOL_WITH_SEGMENTS:
-                upgrade.await_segments()
-            if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-                upgrade.add_index_and_merging_values()
         with upgrade.stage("restarted"):
             upgrade.replace_programs(new)
-    if before[0] < FIRST_PROTOCOL_WITH_INDEXES:
-        check_single_node(old.resolve(), new.resolve(), before[0])
-    else:
-        for indexed_in_step in (0, 1, 4):
-            check_merging_values_of_single_node(old.resolve(), new.resolve(), before[0], indexed_in_step)
+    for indexed_in_step in (0, 1, 4):
+        check_merging_values_of_single_node(old.resolve(), new.resolve(), before[0], indexed_in_step)
     print("passed")
 
 

@@ -176,33 +176,21 @@ ExitCode finalizeUpgrade(const Invocation& in)
         return *refused;
     NodeClient client(in.nodes);
     const auto versions = versionsOf(client);
-    const bool isOlderProgram = !versions && versions.error().word == ErrorWord::Absent;
-    if (!versions && !isOlderProgram)
+    if (!versions)
         return fail(versions.error(), in.json);
-    const QString obstacle =
-        versions ? versions->cannotFinalize : u"Upgrade ringnode on the node that was asked first."_s;
-    if (!obstacle.isEmpty())
-        return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + obstacle, in.json);
-    // Without --yes a lone node stays open. That is no error, because scripts rely on exit code 0 here.
-    if (isLoneAndOpen(*versions) ? !in.isSet(u"yes"_s) : !isUpgrading(*versions)) {
-        QString message =
-            isUpgrading(*versions)
-                ? u"The cluster still uses peer protocol %1."_s.arg(versions->inUse)
-                : u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
-                      versions->inUse);
-        if (isLoneAndOpen(*versions))
-            message +=
-                u" Its only node can still go back to the older ringnode. With --yes it gives that up for good, and moves its keys into a faster layout."_s;
-        return reportFinalized(in, *versions, message);
-    }
-    if (!in.json) {
-        const QString change =
-            isUpgrading(*versions)
-                ? u"The cluster will use peer protocol %1 instead of %2."_s.arg(versions->newestProtocol())
-                      .arg(versions->inUse)
-                : u"The node will move its keys into a faster layout."_s;
-        print(change + u" This cannot be undone: afterwards no node can go back to the older ringnode."_s);
-    }
+    if (!versions->cannotFinalize.isEmpty())
+        return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + versions->cannotFinalize,
+                    in.json);
+    if (!isUpgrading(*versions))
+        return reportFinalized(
+            in, *versions,
+            u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
+                versions->inUse));
+    if (!in.json)
+        print(u"The cluster will use peer protocol %1 instead of %2. This cannot be undone: afterwards no "
+              u"node can "
+              "go back to the older ringnode."_s.arg(versions->newestProtocol())
+                  .arg(versions->inUse));
     if (const auto declined = confirm(in))
         return *declined;
     const auto begun =
@@ -257,8 +245,7 @@ QList<Command> upgradeCommands()
          .summary = u"End an upgrade: use the newest peer protocol, and refuse older nodes."_s,
          .help =
              u"Until then upgraded nodes speak the cluster's previous protocol, and each can go back to the "
-             "older ringnode. Exit code 6 while a member is older or unreachable. A node that has never had "
-             "a peer is finalized only with --yes."_s,
+             "older ringnode. Exit code 6 while a member is older or unreachable."_s,
          .options = {yes},
          .run = finalizeUpgrade}};
 }

@@ -48,8 +48,6 @@ QString protocolsText(const std::optional<ClusterVersions>& versions, const QStr
 
 QString upgradeText(const ClusterVersions& versions)
 {
-    if (isLoneAndOpen(versions))
-        return u"The only node can still go back to the older ringnode. \"ringctl cluster finalize --yes\" gives that up for good, for a faster store."_s;
     if (!isUpgrading(versions))
         return {};
     return u"An upgrade is under way: the cluster uses peer protocol %1 until \"ringctl cluster finalize\". %2"_s

@@ -22,9 +22,4 @@ bool isUpgrading(const ClusterVersions& versions)
     return versions.inUse != versions.newestProtocol();
 }
 
-bool isLoneAndOpen(const ClusterVersions& versions)
-{
-    return versions.members.size() == 1 && versions.members.first().oldestProtocol < versions.inUse;
-}
-
 } // namespace ringmaster

@@ -7,15 +7,11 @@
 
 namespace ringmaster {
 
-// Fails with "absent" if the node is too old to know the versions.
 void askVersions(NodeClient& client, QObject* context, ClientCallback<ClusterVersions> done);
 // Answers when one node has stored the decision. ClusterVersions::isFinalized() shows when all have.
 void askToFinalize(NodeClient& client, QObject* context, ClientCallback<QJsonObject> done);
 
 // True if some member knows a newer protocol than the cluster uses.
 bool isUpgrading(const ClusterVersions& versions);
-// A node that has never had a peer still lets older programs join, and keeps its store readable for them. It
-// can be finalized although no upgrade is under way.
-bool isLoneAndOpen(const ClusterVersions& versions);
 
 } // namespace ringmaster

@@ -36,10 +36,6 @@ void RollingRestart::observe(const ClusterSurvey& survey, Time now)
 void RollingRestart::check(const ClusterSurvey& survey, Time now)
 {
     const MemberSurvey own = survey.members.value(node());
-    if (own.answers && own.process.isEmpty())
-        return end(Stage::Stopped,
-                   u"%1 runs an older ringnode, which cannot restart itself. Stop it and start "
-                   "the new program by hand."_s.arg(node()));
     const bool isRingKnown = survey.snapshot.connected && !survey.isRingChanging;
     if (isRingKnown && !survey.couldKeepQuorumsWithout(node()))
         return end(

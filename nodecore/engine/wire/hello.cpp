@@ -14,22 +14,10 @@ constexpr quint32 refusalMagic = 0x524e4752; // "RNGR"
 constexpr quint32 updateMagic = 0x524e474f;  // "RNGO"
 constexpr qsizetype maxTextBytes = 256;
 constexpr qsizetype maxMessageBytes = 1024;
-constexpr quint16 firstVersionWithRange = 7;
-
-bool hasRange(const ProtocolOffer& offer)
-{
-    return offer.newest >= firstVersionWithRange;
-}
 
 ProtocolOffer readOffer(ByteReader& from)
 {
-    ProtocolOffer offer{from.u16(), 0, 0};
-    if (hasRange(offer)) {
-        offer.oldest = from.u16();
-        offer.capabilities = from.u64();
-    } else {
-        offer.oldest = offer.newest;
-    }
+    const ProtocolOffer offer{from.u16(), from.u16(), from.u64()};
     if (offer.oldest > offer.newest)
         from.fail();
     return offer;
@@ -38,10 +26,8 @@ ProtocolOffer readOffer(ByteReader& from)
 void writeOffer(ByteWriter& to, const ProtocolOffer& offer)
 {
     to.u16(offer.newest);
-    if (hasRange(offer)) {
-        to.u16(offer.oldest);
-        to.u64(offer.capabilities);
-    }
+    to.u16(offer.oldest);
+    to.u64(offer.flags);
 }
 
 QString nameOf(const Hello& node)
@@ -54,11 +40,6 @@ QString versionsOf(const ProtocolOffer& offer)
     if (offer.oldest == offer.newest)
         return QString::number(offer.newest);
     return QStringLiteral("%1 to %2").arg(offer.oldest).arg(offer.newest);
-}
-
-bool carriesStoreClaim(const ProtocolOffer& offer)
-{
-    return hasRange(offer) && (offer.capabilities & ProtocolOffer::describesStores) != 0;
 }
 
 void writeStoreClaim(ByteWriter& to, const StoreClaim& claim)
@@ -101,22 +82,13 @@ const StoreClaim::MissingMember* StoreClaim::findMissing(NodeId id) const
     return found == missing.end() ? nullptr : &*found;
 }
 
-ProtocolOffer ProtocolOffer::readableBy(const ProtocolOffer& peer) const
-{
-    const bool isReadable = hasRange(peer) || peer.newest < oldest || peer.newest > newest;
-    return isReadable ? *this : ProtocolOffer{peer.newest, peer.newest, 0};
-}
-
 std::optional<LinkTerms> commonTerms(const ProtocolOffer& a, const ProtocolOffer& b)
 {
     const quint16 newest = std::min(a.newest, b.newest);
     const quint16 oldest = std::max(a.oldest, b.oldest);
     if (newest < oldest)
         return std::nullopt;
-    const bool hasVersionInUse =
-        a.knowsVersionInUse() && b.knowsVersionInUse() && (a.namesVersionInUse() || b.namesVersionInUse());
-    return LinkTerms{hasVersionInUse ? oldest : newest,
-                     a.capabilities & b.capabilities & ~ProtocolOffer::oldestIsInUse};
+    return LinkTerms{a.namesVersionInUse() || b.namesVersionInUse() ? oldest : newest};
 }
 
 Error noCommonVersion(const Hello& self, const Hello& peer)
@@ -146,11 +118,9 @@ QByteArray Hello::encoded() const
     to.u8(replicas);
     to.u8(readQuorum);
     to.u8(writeQuorum);
-    if (carriesStoreClaim(offer)) {
-        to.u8(store ? 1 : 0);
-        if (store)
-            writeStoreClaim(to, *store);
-    }
+    to.u8(store ? 1 : 0);
+    if (store)
+        writeStoreClaim(to, *store);
     return to.take();
 }
 
@@ -164,8 +134,6 @@ Result<Hello> Hello::decode(QByteArrayView bytes)
     }
     Hello hello;
     hello.offer = readOffer(from);
-    if (!from.failed() && hello.offer.newest < oldestProtocolVersion)
-        return hello;
     hello.cluster = from.text(maxTextBytes);
     hello.node = NodeId{from.u64()};
     hello.name = from.text(maxTextBytes);
@@ -179,11 +147,16 @@ Result<Hello> Hello::decode(QByteArrayView bytes)
     hello.replicas = from.u8();
     hello.readQuorum = from.u8();
     hello.writeQuorum = from.u8();
-    if (carriesStoreClaim(hello.offer) && wire::readFlag(from))
+    if (wire::readFlag(from))
         hello.store = readStoreClaim(from);
-    const bool isWhole = hasRange(hello.offer) ? !from.failed() : from.finished();
-    if (!isWhole)
+    // A link with such a node would finalize its cluster, and lock its older members out.
+    const quint16 used = hello.offer.namesVersionInUse() ? hello.offer.oldest : hello.offer.newest;
+    if (used > 0 && used < oldestProtocolVersion) {
+        hello.offer = {used, used, 0};
+        hello.store.reset();
+    } else if (from.failed()) {
         return failure(ErrorCode::Malformed, QStringLiteral("The other side sent an invalid handshake."));
+    }
     return hello;
 }
 
@@ -201,7 +174,7 @@ std::optional<OfferUpdate> OfferUpdate::decode(QByteArrayView bytes)
     if (from.u32() != updateMagic)
         return std::nullopt;
     const ProtocolOffer offer = readOffer(from);
-    return from.finished() && offer.knowsVersionInUse() ? std::optional(OfferUpdate{offer}) : std::nullopt;
+    return from.finished() ? std::optional(OfferUpdate{offer}) : std::nullopt;
 }
 
 QByteArray Refusal::encoded() const

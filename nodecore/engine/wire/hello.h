@@ -1,15 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The handshake: the first frame in each direction on every link, and the answer to it.
 //
-// Each side offers the range of protocol versions that it supports, and its capabilities. The link uses the
-// version of commonTerms() and the common capabilities. Layout: magic "RNGM", newest version (u16), oldest
-// version (u16), capabilities (u64), then the fields of Hello in order. Later versions may only append
-// fields, and readers ignore unknown trailing bytes, so every later hello can be read.
-//
-// Version 6 had no range. A node that offers nothing newer sends a hello without the oldest version and the
-// capabilities, and ends it with the last field.
-//
-// Since version 8 a node offers its cluster's version in use as its oldest one, and links speak that version.
+// Each side offers the range of protocol versions that it supports. A node whose cluster has a version in use
+// offers that as its oldest one. Layout: magic "RNGM", newest version (u16), oldest version (u16), flags
+// (u64), then the fields of Hello in order. Later versions may only append fields, and readers ignore unknown
+// trailing bytes, so every later hello can be read.
 #pragma once
 
 #include "nodecore/base/bytes.h"
@@ -27,28 +22,7 @@ namespace ringmaster {
 // The newest and the oldest version that this program supports. resources/manual/internals/formats.md
 // describes when to raise them.
 inline constexpr quint16 protocolVersion = 13;
-inline constexpr quint16 oldestProtocolVersion = 6;
-// Values get a TTL only in clusters that use this version or a later one.
-inline constexpr quint16 firstVersionWithTtl = 9;
-// From this version on, a context names the expiry of its values, and a write may ask for its own context.
-inline constexpr quint16 firstVersionWithExactContexts = 10;
-// Rounds of reaping get numbers only in clusters that use this version or a later one.
-inline constexpr quint16 firstVersionWithReapRounds = 10;
-// A cluster can have strict prefixes only if it uses this version or a later one.
-inline constexpr quint16 firstVersionWithStrictKeys = 10;
-// From this version on, a write may name its content type and the end of its TTL.
-inline constexpr quint16 firstVersionWithContentTypes = 10;
-inline constexpr quint16 firstVersionWithTurns = 10;
-// An older program would change objects and leave their index as it was.
-inline constexpr quint16 firstVersionWithIndexes = 11;
-// An older program would let the clients of every Redis database use database 0.
-inline constexpr quint16 firstVersionWithRedisDatabases = 12;
-// An older program would show the states of counters, sets and maps as plain values.
-inline constexpr quint16 firstVersionWithCrdts = 11;
-// An older program would take a state whose expiry is unknown for one that never expires.
-inline constexpr quint16 firstVersionWithUnknownExpiry = 12;
-// An older program would not bring back the row of an expired key when it overwrites a large value.
-inline constexpr quint16 firstVersionWithoutExpiredRows = 12;
+inline constexpr quint16 oldestProtocolVersion = 12;
 // From this version on, a member table says whether somebody has chosen N.
 inline constexpr quint16 firstVersionWithReplicaChoice = 13;
 // An older program would take a renewed value for damage, and drop the votes on an ordinary key.
@@ -57,40 +31,21 @@ inline constexpr quint16 firstVersionWithKindsOfWrite = 13;
 struct ProtocolOffer {
     quint16 newest = protocolVersion;
     quint16 oldest = oldestProtocolVersion;
-    // One bit each; unknown bits are ignored.
-    static constexpr quint64 understandsEdits = 1;      // see ForwardRequest::isEdit()
-    static constexpr quint64 understandsOverwrites = 2; // see ForwardRequest::replacesAll
-    static constexpr quint64 describesStores = 4;       // see Hello::store and RingState::store
-    static constexpr quint64 understandsBatches = 8;    // see ReadBatchRequest and WriteBatchRequest
-    static constexpr quint64 confirmsForwards = 16;     // see ForwardCheck
-    static constexpr quint64 understandsStops = 32;     // see StopNotice
-    // 64 is taken: a released program offers it for replies without a set.
-    static constexpr quint64 reportsClocks = 128;       // see VoteReply::clock
-    static constexpr quint64 knowsRedisDatabases = 256; // see Members::redisDatabases
-    static constexpr quint64 catchesUp = 512;           // see request/catch_up.h
-    static constexpr quint64 understandsDeltas = 1024;  // see version/crdt/delta.h, ReadRequest::digest
-    quint64 capabilities = describesStores | understandsEdits | understandsOverwrites | understandsBatches |
-                           confirmsForwards | understandsStops | reportsClocks | knowsRedisDatabases |
-                           catchesUp | understandsDeltas;
-    // Not a feature: this bit says that `oldest` is the version in use of the node's cluster.
+    // A program of version 12 uses a feature only if its peer sets the feature's bit. Unknown bits are
+    // ignored.
+    static constexpr quint64 featuresOfVersion12 = 0x7bf;
+    // Says that `oldest` is the version in use of the node's cluster.
     static constexpr quint64 oldestIsInUse = quint64{1} << 63;
+    quint64 flags = featuresOfVersion12;
 
-    // False for versions before 8, which know no version in use and no OfferUpdate.
-    bool knowsVersionInUse() const { return newest >= 8; }
-    bool namesVersionInUse() const { return (capabilities & oldestIsInUse) != 0; }
+    bool namesVersionInUse() const { return (flags & oldestIsInUse) != 0; }
     // Returns the offer of this program in a cluster that uses `version`.
-    ProtocolOffer withVersionInUse(quint16 version) const
-    {
-        return {newest, version, capabilities | oldestIsInUse};
-    }
-    // Returns the part of this offer that a node with `peer` can read: version 6 refuses a range.
-    ProtocolOffer readableBy(const ProtocolOffer& peer) const;
+    ProtocolOffer withVersionInUse(quint16 version) const { return {newest, version, flags | oldestIsInUse}; }
     friend bool operator==(const ProtocolOffer&, const ProtocolOffer&) = default;
 };
 
-// Returns the version of a link and the common capabilities; nothing if there is no common version. The link
-// speaks the version in use if a node names one, and the later one if both do. If neither does, or if one
-// node knows no version in use, it speaks the newest common version.
+// Returns nothing if there is no common version. A link speaks the version in use if a node names one, and
+// the later one if both do. Otherwise it speaks the newest common version.
 std::optional<LinkTerms> commonTerms(const ProtocolOffer& a, const ProtocolOffer& b);
 
 // What a node says about its own store, and about the members that it misses. From this each side decides
@@ -139,13 +94,13 @@ struct Hello {
     quint8 replicas = 0;
     quint8 readQuorum = 0;
     quint8 writeQuorum = 0;
-    std::optional<StoreClaim> store = {}; // sent only with ProtocolOffer::describesStores
+    std::optional<StoreClaim> store = {};
 
     friend bool operator==(const Hello&, const Hello&) = default;
 
     QByteArray encoded() const;
-    // Returns Malformed if the bytes are no hello. If the node's newest version is older than
-    // oldestProtocolVersion, only the offer is filled in.
+    // Returns Malformed if the bytes are no hello. If the node or its cluster uses a version before
+    // oldestProtocolVersion, the offer has only that version, and other fields may be missing.
     [[nodiscard]] static Result<Hello> decode(QByteArrayView bytes);
 };
 

@@ -13,7 +13,6 @@ namespace {
 constexpr qsizetype linkBufferBytes = 64 * 1024;
 constexpr qint64 lastedMs = 2000;
 constexpr qsizetype maxRemembered = 256;
-constexpr ProtocolOffer versionSix{6, 6, 0};
 
 std::chrono::milliseconds inMs(Duration duration)
 {
@@ -65,14 +64,13 @@ void PeerLinks::adopt(int descriptor, const QString& dialledAddress)
             [this, link] { dropBroken(*link, QStringLiteral("it did not complete the handshake in time")); });
     link->deadline.start(inMs(m_options.helloTimeout));
     if (link->wasDialled())
-        introduceTo(*link, m_takesNoRange.remove(dialledAddress) ? m_options.speaks.readableBy(versionSix)
-                                                                 : m_options.speaks);
+        introduceTo(*link);
 }
 
-void PeerLinks::introduceTo(PeerLink& link, const ProtocolOffer& offer)
+void PeerLinks::introduceTo(PeerLink& link)
 {
     Hello hello = m_handler.hello();
-    hello.offer = link.offered = offer;
+    hello.offer = link.offered = m_options.speaks;
     push(link, hello.encoded());
 }
 
@@ -168,13 +166,8 @@ void PeerLinks::helloArrived(PeerLink& link, QByteArrayView frame)
         return refuse(link, noCommonVersion(m_self, link.peer));
     }
     link.terms = *terms;
-    const ProtocolOffer readable = m_options.speaks.readableBy(link.peer.offer);
-    if (!link.wasDialled()) {
-        introduceTo(link, readable);
-    } else if (link.offered.newest != readable.newest) {
-        m_takesNoRange.insert(link.dialled);
-        return remove(link, {});
-    }
+    if (!link.wasDialled())
+        introduceTo(link);
     if (link.peer.node == m_self.node && link.peer.process == m_self.process) {
         if (!link.wasDialled())
             // The side that dialled learns from the answer that it has reached itself, and closes the

@@ -8,8 +8,7 @@
 // the other side has restarted (another Hello::process) or has evidently lost the link: a member with a link
 // does not complete a handshake that it dialled.
 //
-// The node that dialled sends its Hello first, and the other one answers in a form that the first can read. A
-// node of version 6 cannot read our Hello; it is dialled again with the hello of its version.
+// The node that dialled sends its Hello first.
 #pragma once
 
 #include "nodecore/base/env/transport.h"
@@ -58,7 +57,7 @@ private:
     void frameArrived(PeerConnection& from, QByteArrayView frame) override;
     void connectionLost(PeerConnection& from, const QString& why) override;
 
-    void introduceTo(PeerLink& link, const ProtocolOffer& offer);
+    void introduceTo(PeerLink& link);
     void updateOffer(PeerLink& link);
     void updateArrived(PeerLink& link, const ProtocolOffer& offer);
     bool renewTerms(PeerLink& link);
@@ -97,7 +96,6 @@ private:
     QHash<NodeId, PeerLink*> m_up;
     QHash<QString, NodeId> m_memberAt; // by dialled address
     QSet<QString> m_ownAddresses;
-    QSet<QString> m_takesNoRange;            // addresses to dial with the hello of version 6 next time
     QHash<QString, QString> m_lastRefusal;   // last logged refusal, by PeerLink::identity()
     QHash<QString, QString> m_lastRefusedBy; // the same for refusals by the peer
     std::vector<PeerLink*> m_dirty;

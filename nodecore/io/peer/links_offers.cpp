@@ -13,7 +13,7 @@ void PeerLinks::setOffer(const ProtocolOffer& offer)
 
 void PeerLinks::updateOffer(PeerLink& link)
 {
-    if (!renewTerms(link) || !link.peer.offer.knowsVersionInUse() || link.offered == m_options.speaks)
+    if (!renewTerms(link) || link.offered == m_options.speaks)
         return;
     link.offered = m_options.speaks;
     push(link, OfferUpdate{link.offered}.encoded());

@@ -149,7 +149,6 @@ Result<void> NodeHost::Impl::open()
     if (!inUse)
         return std::unexpected(inUse.error());
     NodeConfig config = options.node;
-    config.doubtsIndex = !inUse->locksOutBefore(firstVersionWithIndexes);
     config.httpAddress = options.advertisedHttp.isEmpty() ? announced(*httpAddress) : options.advertisedHttp;
     config.peerAddress = options.advertisedPeer.isEmpty() ? announced(*peerAddress) : options.advertisedPeer;
     config.awaitsFounding = options.discovery.has_value();
@@ -224,11 +223,7 @@ Result<void> NodeHost::Impl::controlAccess()
 void NodeHost::Impl::serveUpgrades(VersionInUse inUse)
 {
     const ClusterProtocolPorts used{
-        .cluster = node->status(),
-        .transport = peers.transport(),
-        .store = store,
-        .log = log,
-        .settled = [this](quint16 version) { Q_EMIT host->protocolSettled(version); }};
+        .cluster = node->status(), .transport = peers.transport(), .store = store, .log = log};
     protocol = std::make_unique<ClusterProtocol>(used, options.peers.speaks, inUse);
     http->add(upgradeRoutes({.protocol = *protocol,
                              .names = node->status(),
@@ -336,8 +331,6 @@ void NodeHost::Impl::happened(const NodeEvent& event)
         http->announce(event);
     if (discovery && std::holds_alternative<MembersChanged>(event))
         discovery->nodeChanged();
-    if (protocol && std::holds_alternative<MembersChanged>(event))
-        protocol->followPrefixes();
     if (const auto* damaged = std::get_if<StoreDamaged>(&event))
         Q_EMIT host->storeRuined(damaged->reason);
 }

@@ -104,8 +104,6 @@ public:
 Q_SIGNALS:
     // The node serves for the first time.
     void serving();
-    // The cluster uses this peer protocol, so no program that lacks it will run on the store again.
-    void protocolSettled(quint16 version);
     // The cluster has removed this node permanently, so it will not serve again.
     void removed();
     // Node::storeVerdict() is no longer Keep. Emitted once.

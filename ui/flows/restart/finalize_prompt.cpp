@@ -11,11 +11,9 @@ namespace ringmaster {
 void FinalizePrompt::ask(const ClusterVersions& versions, Session& session, QWidget* parent,
                          const std::function<void(const QString&)>& done)
 {
-    const QString change = isLoneAndOpen(versions)
-                               ? tr("The node will move its keys into a faster layout.")
-                               : tr("The cluster will use peer protocol %1 instead of %2.")
-                                     .arg(versions.newestProtocol())
-                                     .arg(versions.inUse);
+    const QString change = tr("The cluster will use peer protocol %1 instead of %2.")
+                               .arg(versions.newestProtocol())
+                               .arg(versions.inUse);
     const Danger danger{
         tr("Finalize the upgrade of %1?").arg(session.mark().name),
         tr("%1 This cannot be undone: afterwards no node can go back to the older ringnode.").arg(change),

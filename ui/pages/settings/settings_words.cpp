@@ -145,10 +145,6 @@ QList<TextRow> versionRows(const ClusterVersions& versions)
 
 QString upgradeWords(const ClusterVersions& versions)
 {
-    if (isLoneAndOpen(versions))
-        return NodeFeatures::tr(
-            "The only node keeps its keys in a layout that the older ringnode can open. "
-            "Finalize to move them into a faster one while it serves. That cannot be undone.");
     if (!isUpgrading(versions))
         return NodeFeatures::
             tr("No upgrade is under way. The cluster uses peer protocol %1, the newest one of its members.")

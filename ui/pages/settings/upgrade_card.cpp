@@ -34,10 +34,7 @@ UpgradeCard::UpgradeCard(const PageContext& context, QWidget* parent)
     m_words->setObjectName(u"upgradeWords"_s);
     m_finalize->setEnabled(false);
     addControls({m_finalize});
-    const auto finalize = [this] {
-        const QStringList words{u"cluster"_s, u"finalize"_s};
-        return isLoneAndOpen(m_versions) ? words + QStringList{u"--yes"_s} : words;
-    };
+    const auto finalize = [] { return QStringList{u"cluster"_s, u"finalize"_s}; };
     new PartCommand(tr("Finalize an upgrade"), context.session.source(), finalize, this);
     connect(m_finalize, &QPushButton::clicked, this, &UpgradeCard::askAndFinalize);
 }
@@ -63,7 +60,7 @@ void UpgradeCard::showVersions(const ClientResult<ClusterVersions>& versions)
                          ? tr("The node that was asked is too old to report the versions. Upgrade it first.")
                          : visibleText(versions.error().message));
     setAllowed(m_finalize, whyNot(m_context.session.source(), UserRole::Admin),
-               (isUpgrading(m_versions) || isLoneAndOpen(m_versions)) && m_versions.cannotFinalize.isEmpty());
+               isUpgrading(m_versions) && m_versions.cannotFinalize.isEmpty());
 }
 
 void UpgradeCard::askAndFinalize()

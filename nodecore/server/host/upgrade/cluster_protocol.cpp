@@ -2,9 +2,8 @@
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include "nodecore/engine/membership/table/member_stages.h"
-#include "nodecore/engine/strict/way_back.h"
 
-#include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
@@ -18,30 +17,16 @@ ClusterProtocol::ClusterProtocol(const ClusterProtocolPorts& ports, const Protoc
 
 ProtocolOffer ClusterProtocol::offer() const
 {
-    if (!m_durable.isSettled || !m_program.knowsVersionInUse())
-        return m_program;
-    return m_program.withVersionInUse(m_durable.version);
-}
-
-// A node with a strict prefix refuses older programs, also before its version is settled.
-ProtocolOffer ClusterProtocol::shownOffer() const
-{
-    ProtocolOffer shown = offer();
-    if (hasStrictPrefixes())
-        shown.oldest = std::max(shown.oldest, firstVersionWithStrictKeys);
-    return shown;
+    return m_durable.isSettled ? m_program.withVersionInUse(m_durable.version) : m_program;
 }
 
 void ClusterProtocol::start()
 {
     m_ports.transport.setOffer(offer());
     m_ports.transport.assumeVersionInUse(m_latest.version);
-    if (m_latest.isSettled)
-        m_ports.settled(m_latest.version);
     QObject::connect(&m_ownDataCheck, &QTimer::timeout, &m_ownDataCheck, [this] { followOwnData(); });
     m_ownDataCheck.start(std::chrono::seconds(1));
-    // A program that does not know the way back may have settled the version, and left that entry.
-    if (!m_latest.isSettled || strict::keepsWayBack(m_ports.store))
+    if (!m_latest.isSettled)
         record(m_latest, [](const Result<void>&) {});
 }
 
@@ -59,7 +44,6 @@ void ClusterProtocol::followPeers()
         next = afterMeeting(next, role, offer);
     if (next != m_latest)
         record(next, [](const Result<void>&) {}); // after a failure the next link tries again
-    followPrefixes();
 }
 
 // A node with addresses of others may have lost its disk. It must not finalize their cluster.
@@ -73,19 +57,12 @@ bool ClusterProtocol::isAlone() const
 // read all of its data, so none may join.
 void ClusterProtocol::followOwnData()
 {
-    if (m_latest.isSettled || m_latest.keepsWayBack)
+    if (m_latest.isSettled)
         return m_ownDataCheck.stop();
     if (isAlone() && m_ports.store.totals().objects > 0) {
         m_ownDataCheck.stop();
         record({m_latest.version, true}, [](const Result<void>&) {});
     }
-}
-
-void ClusterProtocol::followPrefixes()
-{
-    const bool hasPrefixes = hasStrictPrefixes() || !m_ports.cluster.indexedPrefixes().isEmpty();
-    if (!m_latest.isSettled && hasPrefixes && isAlone())
-        record({m_latest.version, true}, [](const Result<void>&) {});
 }
 
 void ClusterProtocol::finalize(Store::WriteDone done)
@@ -98,8 +75,6 @@ void ClusterProtocol::finalize(Store::WriteDone done)
 
 void ClusterProtocol::record(VersionInUse next, Store::WriteDone done)
 {
-    if (!m_program.knowsVersionInUse())
-        return done({});
     m_latest = next;
     WriteBatch batch;
     rememberVersionInUse(batch, next);
@@ -112,8 +87,6 @@ void ClusterProtocol::record(VersionInUse next, Store::WriteDone done)
                                "protocol-in-use",
                                QStringLiteral("the cluster uses peer protocol {version}"),
                                {{"version", next.version}}});
-            if (next.isSettled)
-                m_ports.settled(next.version);
         }
         done(written);
     });
@@ -131,7 +104,7 @@ std::vector<MemberProtocol> ClusterProtocol::members() const
                               .offer = std::nullopt,
                               .link = m_ports.transport.termsWith(id).version};
         if (id == m_ports.cluster.id())
-            member.offer = shownOffer();
+            member.offer = offer();
         else if (view.reachable && m_offers.contains(id))
             member.offer = m_offers.at(id);
         members.push_back(std::move(member));

@@ -21,15 +21,11 @@ struct ClusterProtocolPorts {
     PeerTransport& transport;
     Store& store;
     Log& log;
-    // Gets a version below which no program will have to open the store: the version in use when it is
-    // settled and durable, or the version of a single node's own folder. May be called repeatedly.
-    std::function<void(quint16)> settled;
 };
 
 class ClusterProtocol {
 public:
-    // program: all that this program speaks. If it knows no version in use, nothing is stored or offered.
-    // recalled: from recallVersionInUse().
+    // program: all that this program speaks. recalled: from recallVersionInUse().
     ClusterProtocol(const ClusterProtocolPorts& ports, const ProtocolOffer& program, VersionInUse recalled);
 
     // Call this before the node starts, so that no new store has an actor but no version.
@@ -39,9 +35,6 @@ public:
     void linkDown(NodeId peer) { m_offers.erase(peer); }
     // Applies the peers' offers again. Call this when the node has begun to serve.
     void followPeers();
-    // A strict or indexed prefix settles a single node on its present version, because older programs know
-    // neither. Call this when the prefixes may have changed.
-    void followPrefixes();
 
     quint16 inUse() const { return m_durable.version; }
     std::vector<MemberProtocol> members() const; // by name, including this node
@@ -51,8 +44,6 @@ public:
 
 private:
     ProtocolOffer offer() const;
-    ProtocolOffer shownOffer() const;
-    bool hasStrictPrefixes() const { return !m_ports.cluster.settings().strict.isEmpty(); }
     bool isAlone() const;
     void followOwnData();
     void record(VersionInUse next, Store::WriteDone done);

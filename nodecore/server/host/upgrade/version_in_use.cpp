@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/host/upgrade/version_in_use.h"
 
-#include "nodecore/engine/strict/way_back.h"
-
 #include <QStringList>
 
 #include <algorithm>
@@ -15,11 +13,6 @@ namespace {
 
 // In SideTable::Meta: the version (u16), and whether it is settled (u8).
 constexpr QByteArrayView versionEntryName = "protocol in use";
-// In SideTable::Meta until the version is settled: the version (u16), which older programs must not see.
-constexpr QByteArrayView unsettledEntryName = "unsettled protocol";
-constexpr quint16 lastVersionWithoutUnsettledEntry = 10;
-constexpr quint16 lastUnrecordedVersion = 7;
-constexpr quint16 lastUnsettledVersion = 9;
 
 Result<VersionInUse> decodeVersionInUse(QByteArrayView bytes)
 {
@@ -30,22 +23,19 @@ Result<VersionInUse> decodeVersionInUse(QByteArrayView bytes)
     return inUse;
 }
 
-// Every program with strict keys stores this entry of the membership at its first start.
-bool isFromProgramWithoutStrictKeys(Store& store)
+// A program without indexes may have changed objects since the index was built. An index whose state cannot
+// be read is built anew.
+VersionInUse upgradeNodeState(Store& store)
 {
-    const auto standing = store.side(SideTable::Meta, QByteArrayLiteral("store standing"));
-    return standing && !*standing;
-}
-
-VersionInUse recallUnsettledVersion(Store& store, quint16 newest, bool keepsWayBack)
-{
-    const QByteArray entry = store.side(SideTable::Meta, unsettledEntryName.toByteArray())
-                                 .value_or(std::nullopt)
-                                 .value_or(QByteArray());
-    ByteReader from(entry);
-    const quint16 recorded = from.u16();
-    const quint16 version = from.finished() && !keepsWayBack ? recorded : lastVersionWithoutUnsettledEntry;
-    return {std::min(version, newest), false, keepsWayBack};
+    constexpr VersionInUse oldest{.version = oldestProtocolVersion, .isSettled = true};
+    WriteBatch batch;
+    rememberVersionInUse(batch, oldest);
+    for (const char* const obsolete : {"unsettled protocol", "way back"})
+        batch.remove(SideTable::Meta, obsolete);
+    if (store.side(SideTable::Index, "state").value_or(std::nullopt))
+        batch.put(SideTable::Index, "state", "unknown");
+    store.write(std::move(batch), [](const Result<void>&) {}); // after a failure the next start tries again
+    return oldest;
 }
 
 } // namespace
@@ -56,41 +46,29 @@ Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& progr
     const auto actor = store.side(SideTable::Meta, actorEntryName.toByteArray());
     if (!entry || !actor)
         return std::unexpected(entry ? actor.error() : entry.error());
-    if (!*entry && *actor)
-        return VersionInUse{std::min(lastUnrecordedVersion, program.newest), true};
+    const VersionInUse fresh{.version = program.newest, .isSettled = false};
     if (!*entry)
-        return VersionInUse{program.newest, false};
-    const Result<VersionInUse> inUse = decodeVersionInUse(**entry);
-    if (inUse && !inUse->isSettled)
-        return recallUnsettledVersion(store, program.newest,
-                                      strict::keepsWayBack(store) ||
-                                          (*actor && isFromProgramWithoutStrictKeys(store)));
-    if (!inUse || inUse->version <= program.newest)
-        return inUse;
-    return failure(ErrorCode::Newer,
-                   u"The cluster of this data folder uses peer protocol %1, and this ringnode speaks only up "
-                   "to %2. Nothing was changed. Start the newer ringnode."_s.arg(inUse->version)
-                       .arg(program.newest));
+        return *actor ? upgradeNodeState(store) : fresh;
+    return decodeVersionInUse(**entry).and_then([&](VersionInUse inUse) -> Result<VersionInUse> {
+        // Earlier releases also name such a version until they are settled.
+        if (inUse.version < oldestProtocolVersion)
+            return upgradeNodeState(store);
+        if (inUse.version <= program.newest || !inUse.isSettled)
+            return inUse.version <= program.newest ? inUse : fresh;
+        return failure(
+            ErrorCode::Newer,
+            u"The cluster of this data folder uses peer protocol %1, and this ringnode speaks only up "
+            "to %2. Nothing was changed. Start the newer ringnode."_s.arg(inUse.version)
+                .arg(program.newest));
+    });
 }
 
 void rememberVersionInUse(WriteBatch& batch, VersionInUse inUse)
 {
     ByteWriter to;
-    // An older program refuses a later version than its own, even one that is not settled.
-    to.u16(inUse.isSettled ? inUse.version : std::min(inUse.version, lastUnsettledVersion));
+    to.u16(inUse.version);
     to.u8(inUse.isSettled ? 1 : 0);
     batch.put(SideTable::Meta, versionEntryName.toByteArray(), to.take());
-    if (inUse.isSettled) {
-        batch.remove(SideTable::Meta, unsettledEntryName.toByteArray());
-    } else {
-        ByteWriter unsettled;
-        unsettled.u16(inUse.version);
-        batch.put(SideTable::Meta, unsettledEntryName.toByteArray(), unsettled.take());
-    }
-    if (inUse.keepsWayBack)
-        batch.put(SideTable::Meta, strict::wayBackEntryName.toByteArray(), QByteArray(1, 0));
-    else
-        batch.remove(SideTable::Meta, strict::wayBackEntryName.toByteArray());
     batch.isSynced = true;
 }
 
@@ -99,8 +77,7 @@ VersionInUse afterMeeting(VersionInUse own, OwnRole role, const ProtocolOffer& p
     if (peer.namesVersionInUse())
         return {own.isSettled ? std::max(own.version, peer.oldest) : peer.oldest, true};
     // Two newcomers may both be about to join a cluster that uses an older version.
-    const bool areBothNew = role == OwnRole::Newcomer && peer.knowsVersionInUse();
-    if (own.isSettled || areBothNew)
+    if (own.isSettled || role == OwnRole::Newcomer)
         return own;
     return {std::min(own.version, peer.newest), true};
 }

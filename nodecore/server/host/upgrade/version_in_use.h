@@ -11,19 +11,16 @@ namespace ringmaster {
 struct VersionInUse {
     quint16 version = 0;
     // False from the creation of a data folder until the node has met its cluster; `version` is then the
-    // newest one of the program that created the folder, or 10 for an earlier release. Such a node adapts to
-    // the members that it meets, so a new program on an empty disk cannot finalize a cluster by accident.
+    // newest one of the program. Such a node adapts to the members that it meets, so a new program on an
+    // empty disk cannot finalize a cluster by accident.
     bool isSettled = false;
-    bool keepsWayBack = false; // only before it is settled; see strict/way_back.h
-
-    // True if programs that lack this version refuse the folder.
-    bool locksOutBefore(quint16 first) const { return isSettled && version >= first; }
 
     friend bool operator==(const VersionInUse&, const VersionInUse&) = default;
 };
 
-// Returns what the store records. A store of a program that recorded nothing is settled on version 7. Errors:
-// Damaged, and Newer if `program` does not speak the recorded version.
+// Returns what the store records. Settles a store that names an older version, or none, on
+// oldestProtocolVersion; call this before the node is created. Errors: Damaged, and Newer if `program` does
+// not speak the recorded version.
 [[nodiscard]] Result<VersionInUse> recallVersionInUse(Store& store, const ProtocolOffer& program);
 void rememberVersionInUse(WriteBatch& batch, VersionInUse inUse);
 

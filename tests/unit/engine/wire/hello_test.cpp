@@ -54,55 +54,45 @@ private Q_SLOTS:
         QCOMPARE(Hello::decode("GET / HTTP/1.1\r\n").error().code, ErrorCode::Malformed);
     }
 
-    // As a node of version 6 wrote it.
-    void theHelloOfVersionSixIsUnderstood()
+    void aClusterThatIsNotFinalizedOnTheOldestVersionGetsNoLink()
     {
-        Hello hello = someHello();
-        hello.offer = {6, 6, 0};
-        const QByteArray golden = QByteArray::fromHex(
-            "524e474d00060464656d6f97e4836a79b648b3026e31000000000000000000000005000000000000004d0e3132"
-            "372e302e302e313a373130310e3132372e302e302e313a38313031000000000000000007030201");
-        QCOMPARE(hello.encoded().toHex(), golden.toHex());
-        const Result<Hello> back = Hello::decode(golden);
-        QVERIFY(back);
-        QVERIFY(*back == hello);
-        QVERIFY(!Hello::decode(golden + '\0'));
+        Hello peer = someHello();
+        peer.offer = ProtocolOffer{oldestProtocolVersion, 6}.withVersionInUse(oldestProtocolVersion - 1);
+        const Hello read = Hello::decode(peer.encoded()).value();
+        QCOMPARE(read.name, peer.name);
+        QVERIFY(!commonTerms(ProtocolOffer(), read.offer));
     }
 
     void theNewestCommonVersionIsChosen_data()
     {
         QTest::addColumn<ProtocolOffer>("theirs");
         QTest::addColumn<int>("version"); // 0: none
-        QTest::addColumn<quint64>("capabilities");
-        QTest::newRow("the same program") << ProtocolOffer{9, 7, 6} << 9 << quint64{6};
-        QTest::newRow("its predecessor") << ProtocolOffer{8, 6, 2} << 8 << quint64{2};
-        QTest::newRow("its successor") << ProtocolOffer{10, 8, 15} << 9 << quint64{6};
-        QTest::newRow("the oldest that fits") << ProtocolOffer{7, 3, 1} << 7 << quint64{0};
-        QTest::newRow("one that is too old") << ProtocolOffer{6, 3, 6} << 0 << quint64{0};
-        QTest::newRow("one that is too new") << ProtocolOffer{12, 10, 6} << 0 << quint64{0};
+        QTest::newRow("the same program") << ProtocolOffer{9, 7, 6} << 9;
+        QTest::newRow("its predecessor") << ProtocolOffer{8, 6, 2} << 8;
+        QTest::newRow("its successor") << ProtocolOffer{10, 8, 15} << 9;
+        QTest::newRow("the oldest that fits") << ProtocolOffer{7, 3, 1} << 7;
+        QTest::newRow("one that is too old") << ProtocolOffer{6, 3, 6} << 0;
+        QTest::newRow("one that is too new") << ProtocolOffer{12, 10, 6} << 0;
     }
 
     void theNewestCommonVersionIsChosen()
     {
         QFETCH(ProtocolOffer, theirs);
         QFETCH(int, version);
-        QFETCH(quint64, capabilities);
         const ProtocolOffer ours{9, 7, 6};
         const std::optional<LinkTerms> terms = commonTerms(ours, theirs);
         QVERIFY(terms == commonTerms(theirs, ours));
         QCOMPARE(terms.has_value(), version != 0);
-        QCOMPARE(terms.value_or(LinkTerms()), (LinkTerms{static_cast<quint16>(version), capabilities}));
+        QCOMPARE(terms.value_or(LinkTerms()), (LinkTerms{static_cast<quint16>(version)}));
     }
 
     void aLinkSpeaksTheVersionInUse()
     {
         const ProtocolOffer program{9, 7, 1};
         const ProtocolOffer held = program.withVersionInUse(8);
-        QCOMPARE(*commonTerms(held, held), (LinkTerms{8, 1}));
+        QCOMPARE(*commonTerms(held, held), (LinkTerms{8}));
         QCOMPARE(commonTerms(held, program)->version, 8);
         QCOMPARE(commonTerms(held, program.withVersionInUse(9))->version, 9);
-        // Version 7 does not know the rule, and both ends must agree.
-        QCOMPARE(commonTerms(program.withVersionInUse(6), {7, 6, 1})->version, 7);
         QVERIFY(!commonTerms(held, {7, 6, 1}));
     }
 

@@ -81,12 +81,12 @@ private Q_SLOTS:
     // As in the middle of an upgrade. Every write reaches both versions: W is 3.
     void twoProtocolVersionsAreOneCluster()
     {
-        const auto speaksSixOnly = [](NodeHostOptions& options, MemoryStore&) {
-            options.peers.speaks = {6, 6, 0};
+        const auto speaksTheOldest = [](NodeHostOptions& options, MemoryStore&) {
+            options.peers.speaks.newest = oldestProtocolVersion;
         };
-        HostedNode n1(QStringLiteral("n1"), {}, speaksSixOnly);
+        HostedNode n1(QStringLiteral("n1"), {}, speaksTheOldest);
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()});
-        HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()}, speaksSixOnly);
+        HostedNode n3(QStringLiteral("n3"), {n1.host->peerAddress()}, speaksTheOldest);
         const std::vector<HostedNode*> nodes{&n1, &n2, &n3};
         for (HostedNode* node : nodes) {
             QTRY_COMPARE(node->node().status().ring().nodes().size(), size_t{3});
@@ -140,6 +140,21 @@ private Q_SLOTS:
         HostedNode n2(QStringLiteral("n2"), {n1.host->peerAddress()}, recorded(onPrevious));
         QTRY_COMPARE(recordOf(n2), onNewest);
         QCOMPARE(recordOf(n1), onNewest);
+    }
+
+    // An earlier release names an old version also while its node has met nobody.
+    void aFolderOfAnOldProtocolSettlesOnTheOldestAndDoubtsItsIndex()
+    {
+        for (const bool wasSettled : {false, true}) {
+            MemoryStore store(MemoryStore::Commit::AtOnce);
+            WriteBatch batch;
+            rememberVersionInUse(batch, {9, wasSettled});
+            batch.put(SideTable::Index, "state", "complete");
+            store.write(std::move(batch), [](const Result<void>&) {});
+            for (int start = 0; start < 2; ++start)
+                QCOMPARE(recallVersionInUse(store, {}).value(), (VersionInUse{oldestProtocolVersion, true}));
+            QVERIFY(store.side(SideTable::Index, "state").value() != QByteArray("complete"));
+        }
     }
 
     void aFolderOfALaterProtocolIsRefused()
