@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/wire/message.h"
 
-#include "nodecore/engine/wire/message_codecs.h"
+#include "nodecore/engine/wire/message_layouts.h"
 
 namespace ringmaster::wire {
 
@@ -14,7 +14,8 @@ std::optional<Message> decodeAlternative(size_t index, ByteReader& from)
     if constexpr (Index < std::variant_size_v<Message>) {
         if (index != Index)
             return decodeAlternative<Index + 1>(index, from);
-        auto message = read(from, std::in_place_type<std::variant_alternative_t<Index, Message>>);
+        auto message = layout::blank<std::variant_alternative_t<Index, Message>>();
+        layout::Reader{from}(message);
         if (!from.finished())
             return std::nullopt;
         return std::optional<Message>(std::in_place, std::move(message));
@@ -42,7 +43,7 @@ QByteArray encode(const Message& message)
 {
     ByteWriter to(sizeHint(message));
     to.u8(static_cast<quint8>(message.index() + 1));
-    std::visit([&to](const auto& alternative) { write(to, alternative); }, message);
+    std::visit(layout::Writer{to}, message);
     return to.take();
 }
 

@@ -3,7 +3,6 @@
 // forwarded the request.
 #pragma once
 
-#include "nodecore/base/bytes.h"
 #include "nodecore/base/types.h"
 #include "nodecore/engine/version/version_vector.h"
 
@@ -44,13 +43,5 @@ struct TraceStep {
 
     friend bool operator==(const TraceStep&, const TraceStep&) = default;
 };
-
-namespace wire {
-
-void writeTraceStep(ByteWriter& to, const TraceStep& step);
-// Fails the reader if the bytes are invalid.
-TraceStep readTraceStep(ByteReader& from);
-
-} // namespace wire
 
 } // namespace ringmaster
