@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages of index/README.md. All need firstVersionWithIndexes.
+// The messages of index/README.md.
 #pragma once
 
 #include "nodecore/base/bytes.h"

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages between nodes after the handshake (hello.h): one type byte, then the fields.
+// The messages between nodes after the handshake (hello.h): one type byte, then the fields
+// (message_layouts.h).
 //
 // Requests carry an id of the sender (request_id.h) and their remaining time. A reply names its request:
 // replyTo(request). This layer repeats nothing. Sibling sets are sent encoded, so equal replies can be
@@ -59,9 +60,9 @@ struct ReadRequest {
     Budget budget;
     Key key;
     bool standsIn = false; // the receiver is asked in place of an unreachable replica
-    // A replica that is being refilled answers even if it has no value. Needs ProtocolOffer::catchesUp.
+    // A replica that is being refilled answers even if it has no value.
     bool needsNoProof = false;
-    // checksumOf() the sender's own copy; see request/own_copy.h. Needs ProtocolOffer::understandsDeltas.
+    // checksumOf() the sender's own copy; see request/own_copy.h.
     std::optional<quint64> digest = {};
     friend bool operator==(const ReadRequest&, const ReadRequest&) = default;
 };
@@ -80,7 +81,7 @@ struct WriteRequest {
     RequestId id;
     Budget budget;
     Key key;
-    QByteArray set;                // or, for a primary with ProtocolOffer::understandsDeltas, a delta
+    QByteArray set;                // or, for a primary, a delta
     std::optional<NodeId> hintFor; // the receiver keeps a hint for this primary
     // Of the client's request; the node that keeps the hint reports its delivery.
     TraceId trace = {};
@@ -118,20 +119,18 @@ struct ForwardRequest {
     TraceId trace = {};
     bool wantsSteps = false;       // return the trace's steps with the reply
     QByteArray idempotencyId = {}; // chosen by the client; may be empty
-    // See Edit. If one of them is set, send the request only to nodes with ProtocolOffer::understandsEdits;
-    // with replacesAll also understandsOverwrites.
+    // See Edit.
     Precondition precondition = Precondition::None;
     std::vector<Dot> replaces = {};
     bool replacesAll = false;
-    Ttl ttl = noTtl; // needs firstVersionWithTtl
-    // See PutRequest. Both need firstVersionWithExactContexts.
+    Ttl ttl = noTtl;
+    // See PutRequest.
     std::optional<WallTime> contextExpiry = {};
     bool wantsOwnContext = false;
-    // See PutRequest. Both need firstVersionWithContentTypes.
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};
-    bool isUpdate = false;        // see PutRequest; needs firstVersionWithCrdts
-    ForwarderView forwarder = {}; // only with isEdit(); needs ProtocolOffer::catchesUp
+    bool isUpdate = false;
+    ForwarderView forwarder = {}; // only with isEdit()
     // See PutRequest. These five need firstVersionWithKindsOfWrite.
     std::optional<Dot> renews = {};
     std::optional<Stamp> seenRenewal = {};
@@ -237,7 +236,7 @@ struct RingState {
     bool grantsLease = false;    // for the node that asked; see ringchange/acknowledge_lease.h
     quint32 removeAfterMs = 0;   // length of absence after which the sender expects to be removed; 0: never
     std::vector<Absence> absent; // members that the sender cannot reach
-    std::optional<OwnStore> store = {}; // only on links with ProtocolOffer::describesStores
+    std::optional<OwnStore> store = {};
     friend bool operator==(const RingState&, const RingState&) = default;
 };
 
@@ -248,7 +247,7 @@ struct Members {
     std::vector<QByteArray> records;
     std::vector<QByteArray> secrets = {};
     QByteArray settings = {};
-    quint32 redisDatabases = 0; // see DatabaseSwitch; needs ProtocolOffer::knowsRedisDatabases
+    quint32 redisDatabases = 0; // see DatabaseSwitch
     quint8 replicaChoice = 0;   // see ReplicaChoice; needs firstVersionWithReplicaChoice
     friend bool operator==(const Members&, const Members&) = default;
 };
@@ -369,7 +368,7 @@ struct ReapCheckReply {
     ReplyTo to;
     std::optional<Error> error; // why this node cannot answer; applies to all items
     std::vector<quint8> clear;  // per item: 1 if there is nothing but the tombstone
-    quint64 highestRound = 0;   // that the voter knows; 0 before protocol 10
+    quint64 highestRound = 0;   // that the voter knows
     friend bool operator==(const ReapCheckReply&, const ReapCheckReply&) = default;
 };
 // "All members have confirmed this twice. Remove these sets if they are unchanged."
@@ -406,7 +405,6 @@ struct Echo {
 };
 
 // "Is the TTL of these values over by your count?" Sent to the keys' primaries; see repair/expiry.md.
-// Needs firstVersionWithTtl.
 struct ExpiryCheckRequest {
     struct Item {
         Key key;
@@ -423,7 +421,7 @@ struct ExpiryCheckReply {
     friend bool operator==(const ExpiryCheckReply&, const ExpiryCheckReply&) = default;
 };
 
-// "Do you hold exactly this for these keys?" Needs ProtocolOffer::understandsBatches.
+// "Do you hold exactly this for these keys?"
 struct ReadBatchRequest {
     struct Item {
         Key key;
@@ -432,8 +430,7 @@ struct ReadBatchRequest {
     };
     RequestId id;
     std::vector<Item> items;
-    // The digests are clockDigestOf() the sets instead, and only a complete replica confirms one. Needs
-    // ProtocolOffer::catchesUp.
+    // The digests are clockDigestOf() the sets instead, and only a complete replica confirms one.
     bool comparesClocks = false;
     friend bool operator==(const ReadBatchRequest&, const ReadBatchRequest&) = default;
 };
@@ -443,7 +440,7 @@ struct ReadBatchReply {
     friend bool operator==(const ReadBatchReply&, const ReadBatchReply&) = default;
 };
 
-// Stands for a WriteRequest to a primary for each item, in order. Needs ProtocolOffer::understandsBatches.
+// Stands for a WriteRequest to a primary for each item, in order.
 struct WriteBatchRequest {
     RequestId id;
     Budget budget; // the largest of the writes
@@ -456,7 +453,7 @@ struct WriteBatchReply {
     friend bool operator==(const WriteBatchReply&, const WriteBatchReply&) = default;
 };
 
-// "Lead this request for a strict key." Never repeated. Needs firstVersionWithStrictKeys.
+// "Lead this request for a strict key." Never repeated.
 struct LeadRequest {
     bool isRead = false;
     std::optional<qint64> increment; // this and the next: see PutRequest
@@ -469,7 +466,7 @@ struct LeadReply {
     friend bool operator==(const LeadReply&, const LeadReply&) = default;
 };
 
-// See request/key_turns.h. Needs firstVersionWithTurns.
+// See request/key_turns.h.
 struct Turn {
     enum class Step : quint8 { Ask, Grant, End };
     Step step = Step::Ask;
@@ -477,8 +474,7 @@ struct Turn {
     friend bool operator==(const Turn&, const Turn&) = default;
 };
 
-// "Do you still wait for this ForwardRequest of yours?", and the answer. Needs
-// ProtocolOffer::confirmsForwards.
+// "Do you still wait for this ForwardRequest of yours?", and the answer.
 struct ForwardCheck {
     enum class Step : quint8 { Ask, Awaited, GivenUp };
     RequestId id;
@@ -487,7 +483,7 @@ struct ForwardCheck {
     friend bool operator==(const ForwardCheck&, const ForwardCheck&) = default;
 };
 
-// See node/stop_notices.h. Needs ProtocolOffer::understandsStops.
+// See node/stop_notices.h.
 struct StopNotice {
     enum class Step : quint8 { Announce, Release };
     Step step = Step::Announce;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The messages by which a majority decides (strict/README.md). All need firstVersionWithStrictKeys, and those
-// about an ordinary key firstVersionWithKindsOfWrite.
+// The messages by which a majority decides (strict/README.md). Those about an ordinary key need
+// firstVersionWithKindsOfWrite.
 //
 // A `view` is the digest of the sender's strict::RingHistory; 0 if it has none that is durable.
 #pragma once
@@ -83,7 +83,7 @@ struct VoteReply {
     };
     quint64 highest = 0; // number that the voter has seen
     std::vector<Item> items;
-    // Needs ProtocolOffer::reportsClocks. Without it, `dueVersion` and the receipts' `terms` are not sent.
+    // The voter's wall clock. Without it, `dueVersion` and the receipts' `terms` are not sent.
     std::optional<WallTime> clock = {};
     friend bool operator==(const VoteReply&, const VoteReply&) = default;
 };
