@@ -34,9 +34,7 @@ std::vector<NameQuorum> NameRounds::quorumsOf(const Question& question) const
     const QByteArrayList& strict = m_ports.membership.settings().strict.all();
     std::vector<NameQuorum> quorums;
     if (strict.isEmpty() || !startsWithAny(question.keys.commonPrefix(), strict)) {
-        const auto [now, next] =
-            answersNeeded(rings, withOwnQuorum(question.options, m_ports.peers, &Replication::readQuorum),
-                          &Replication::readQuorum);
+        const auto [now, next] = answersNeeded(rings, question.options, &Replication::readQuorum);
         quorums.push_back({&rings.next(), next});
         if (rings.isChanging() && !isMutant(Mutant::RangeAsksOneRing))
             quorums.push_back({&rings.current(), now});

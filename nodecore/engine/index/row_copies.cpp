@@ -26,9 +26,7 @@ void RowCopies::keepAgreed(const IndexPorts& ports, const RequestOptions& option
     const RingView& rings = ports.peers.rings();
     if (rings.isChanging())
         return m_copies.clear();
-    const int needed = answersNeeded(rings, withOwnQuorum(options, ports.peers, &Replication::readQuorum),
-                                     &Replication::readQuorum)
-                           .most();
+    const int needed = answersNeeded(rings, options, &Replication::readQuorum).most();
     const auto isAgreed = [&](const Key& key, const Copy& copy) {
         const std::vector<NodeId>& primaries = rings.current().preferenceList(ports.replica.slot(key));
         const auto holds = [&copy](NodeId node) { return copy.holders.contains(node); };

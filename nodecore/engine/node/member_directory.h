@@ -3,7 +3,6 @@
 #pragma once
 
 #include "nodecore/engine/membership/membership.h"
-#include "nodecore/engine/membership/records/own_quorums.h"
 #include "nodecore/engine/strict/strict_keys.h"
 
 #include <optional>
@@ -14,12 +13,10 @@ namespace ringmaster {
 class MemberDirectory final : public PeerDirectory {
 public:
     // The references must outlive this object, and need not be constructed yet.
-    MemberDirectory(const Membership& membership, const strict::StrictKeys& strictKeys, const Store& store,
-                    const OwnQuorums& ownQuorums)
+    MemberDirectory(const Membership& membership, const strict::StrictKeys& strictKeys, const Store& store)
         : m_membership(membership)
         , m_strict(strictKeys)
         , m_store(store)
-        , m_ownQuorums(ownQuorums)
     {}
 
     NodeId self() const override { return m_membership.self(); }
@@ -33,7 +30,6 @@ public:
     bool takesValues(NodeId node) const override;
     bool takesHints(NodeId node) const override { return m_membership.vitalsOf(node).takesHints; }
     bool isUnfilled(NodeId node) const override;
-    int leastQuorum(int Replication::*quorum) const override { return m_ownQuorums.atLeast(quorum); }
     std::optional<Error> whyNotToAcknowledge() const override { return m_membership.whyNotToAcknowledge(); }
     bool isOrdinary(QByteArrayView key) const override { return m_membership.settings().isOrdinary(key); }
     bool needsUnownedSlots() const override;
@@ -46,7 +42,6 @@ private:
     const Membership& m_membership;
     const strict::StrictKeys& m_strict;
     const Store& m_store;
-    const OwnQuorums& m_ownQuorums;
 };
 
 } // namespace ringmaster

@@ -147,7 +147,8 @@ RepairService& Node::repair()
 
 void Node::start()
 {
-    m_parts->quorums.update(m_parts->membership.settings());
+    if (m_parts->predatesSettings)
+        noteOwnQuorums(config(), m_parts->ports.store);
     const Store& store = m_parts->ports.store;
     m_parts->strictKeys.start(config().trustsCopy ||
                               (store.isContinuation() && store.holdsAllAcknowledged()));

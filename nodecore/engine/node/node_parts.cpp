@@ -63,7 +63,7 @@ NodeParts::NodeParts(NodeConfig givenConfig, NodePorts givenPorts, StartState st
     , hints(ports.store, config.hintLimits)
     , history(ports.store, ports.clock, timers, config.history)
     , replica(indexedStore, hints, ports.clock, config.partitioner)
-    , quorums(state.quorums)
+    , predatesSettings(state.predatesSettings)
     , membership(membershipConfigOf(config, state.generation),
                  {ports.clock, timers, ports.random, ports.transport, ports.datagrams, ports.store, ports.log,
                   rounds},
@@ -170,7 +170,6 @@ Membership::Events NodeParts::membershipEvents()
 {
     Membership::Events events;
     events.membersChanged = [this] {
-        quorums.update(membership.settings());
         strictKeys.membersChanged();
         warnOfOtherPrefixes();
         publisher.publish(MembersChanged{});

@@ -57,8 +57,8 @@ struct NodeParts {
     IndexedStore indexedStore{tombstoneAges}; // every object is written through it
     Replica replica;
     ReapRounds rounds{ports.store};
-    OwnQuorums quorums;
-    MemberDirectory peers{membership, strictKeys, ports.store, quorums};
+    bool predatesSettings; // see StartState
+    MemberDirectory peers{membership, strictKeys, ports.store};
     Membership membership;
     Readiness readiness{{membership, peers, transport, ports.store}};
     ActorSuccession actors;

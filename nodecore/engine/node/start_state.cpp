@@ -7,6 +7,9 @@ namespace ringmaster {
 
 namespace {
 
+// The entry has two bytes, R and W; 0 stands for an option that was not given.
+constexpr QByteArrayView ownQuorumsEntryName = "own quorums";
+
 Result<void> checkConfig(const NodeConfig& config)
 {
     const auto bad = [](const QString& message) { return failure(ErrorCode::Malformed, message); };
@@ -37,11 +40,21 @@ Result<void> checkConfig(const NodeConfig& config)
 
 // If the folder has no settings, the first node founds the cluster with these. A joining node learns N from
 // the cluster.
-Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config, const OwnQuorums& own)
+Result<void> checkReplication(const ClusterSettings& known, const NodeConfig& config, Store& store, Log& log)
 {
-    const auto why = whyNotFitting(known, own.clusterOptions(), config.name);
-    if (why && !config.keepsSettings)
-        return failure(ErrorCode::Conflict, *why);
+    if (const auto why = whyNotFitting(known, wishOf(config), config.name); why && !config.keepsSettings) {
+        const auto entry = store.side(SideTable::Meta, ownQuorumsEntryName.toByteArray());
+        if (!entry)
+            return std::unexpected(entry.error());
+        if (!*entry)
+            return failure(ErrorCode::Conflict, *why);
+        if (const auto otherN = whyNotFitting(known, {config.replicas, {}, {}}, config.name))
+            return failure(ErrorCode::Conflict, *otherN);
+        log.write({Severity::Warning,
+                   "own-quorums",
+                   QStringLiteral("this node uses the cluster's quorums instead of its own. {why}"),
+                   {{"why", *why}}});
+    }
     const auto founded = changed({}, wishOf(config));
     const bool isWhole = config.join.isEmpty() || config.replicas;
     if (!known.isKnown() && isWhole && !founded)
@@ -77,14 +90,25 @@ Result<StartState> validateStart(NodeConfig& config, Store& store, Log& log)
         checkIdentity(remembered->identity, {config.cluster, config.name, config.partitioner, generation});
     if (!ours)
         return std::unexpected(ours.error());
-    const Result<OwnQuorums> quorums = OwnQuorums::recall(*remembered, wishOf(config), store, log);
-    if (!quorums)
-        return std::unexpected(quorums.error());
-    if (const auto fits = checkReplication(remembered->members.settings(), config, *quorums); !fits)
+    const MemberTable& members = remembered->members;
+    if (const auto fits = checkReplication(members.settings(), config, store, log); !fits)
         return std::unexpected(fits.error());
     if (const auto usable = applyClaim(*remembered, config); !usable)
         return std::unexpected(usable.error());
-    return StartState{std::move(*remembered), *quorums, generation};
+    const bool predatesSettings =
+        remembered->identity && !members.settings().isKnown() && !members.ringMembers().empty();
+    return StartState{std::move(*remembered), generation, predatesSettings};
+}
+
+void noteOwnQuorums(const NodeConfig& config, Store& store)
+{
+    ByteWriter to;
+    to.u8(static_cast<quint8>(config.readQuorum.value_or(0)));
+    to.u8(static_cast<quint8>(config.writeQuorum.value_or(0)));
+    WriteBatch batch;
+    batch.put(SideTable::Meta, ownQuorumsEntryName.toByteArray(), to.take());
+    // Without the entry, a later start fails with a message that names the options.
+    store.write(std::move(batch), [](const Result<void>&) {});
 }
 
 } // namespace ringmaster

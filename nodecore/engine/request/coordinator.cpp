@@ -49,7 +49,6 @@ void Coordinator::get(GetRequest request, GetCallback done)
     if (request.decidesWrite && !validateQuorums(m_ports.peers, request.options, "r") &&
         mustAskEveryone(m_ports, request))
         return getFromEveryone(std::move(request), std::move(done));
-    request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::readQuorum);
     const OperationTime limits = timeLimitsOf(request.options, m_ports.clock.now());
     if (m_largeReads.isSmall(request.key, 0, limits.began) &&
         !validateQuorums(m_ports.peers, request.options, "r") &&
@@ -95,7 +94,6 @@ void Coordinator::beginAnew(Running<ReadOperation> outdated)
 
 void Coordinator::put(PutRequest&& request, PutCallback done)
 {
-    request.options = withOwnQuorum(std::move(request.options), m_ports.peers, &Replication::writeQuorum);
     const OperationTime time = timeLimitsOf(request.options, m_ports.clock.now());
     PendingWrite write{std::move(request), time, std::move(done)};
     if (tryForwardOverwrite(write))

@@ -121,17 +121,6 @@ QuorumTally::Needed inEachRing(const RingView& rings, int needed)
 
 } // namespace
 
-RequestOptions withOwnQuorum(RequestOptions options, const PeerDirectory& peers, int Replication::*quorum)
-{
-    const int own = options.quorum ? 0 : peers.leastQuorum(quorum);
-    if (own == 0)
-        return options;
-    const RingView& rings = peers.rings();
-    options.quorum = std::min(std::max(own, rings.nextReplication().*quorum),
-                              std::max(rings.current().replicas(), rings.next().replicas()));
-    return options;
-}
-
 QuorumTally::Needed answersNeeded(const RingView& rings, const RequestOptions& options,
                                   int Replication::*byDefault)
 {

@@ -58,8 +58,6 @@ QString describeQuorum(const QuorumReport& report, const PeerDirectory& peers);
 // The slot's preference list, followed by its new replicas while the ring changes.
 std::vector<NodeId> replicasOf(const RingView& rings, Slot slot);
 
-// Returns the options with this node's own default quorum, if they name no quorum and the node has one.
-RequestOptions withOwnQuorum(RequestOptions options, const PeerDirectory& peers, int Replication::*quorum);
 // How many answers the request needs in each ring: its own quorum, at most the ring's number of replicas, or
 // else the cluster's default. byDefault: &Replication::readQuorum or &Replication::writeQuorum.
 QuorumTally::Needed answersNeeded(const RingView& rings, const RequestOptions& options,

@@ -184,9 +184,7 @@ void PriorReadOperation::conclude()
     const auto done = std::exchange(m_request.done, nullptr);
     if (std::optional<RequestFailure> why = isComplete() ? std::nullopt : whyNotToWriteUninformed())
         return done(std::unexpected(std::move(*why)));
-    const RequestOptions ofRead = withOwnQuorum({}, m_ports.peers, &Replication::readQuorum);
-    const QuorumTally::Needed readQuorum =
-        answersNeeded(m_ports.peers.rings(), ofRead, &Replication::readQuorum);
+    const QuorumTally::Needed readQuorum = answersNeeded(m_ports.peers.rings(), {}, &Replication::readQuorum);
     done(PriorRead{.found = {.siblings = std::move(siblings),
                              .quorum = completedReport(m_tally, n(), m_ports.peers),
                              .mayLackWrites = !isComplete()},

@@ -35,8 +35,7 @@ RangeListing::RangeListing(const OperationPorts& ports, OwnListings& own, wire::
     , m_request(std::move(request))
     , m_time(time)
     , m_withoutQuorum(withoutQuorum)
-    , m_tally(answersNeeded(ports.peers.rings(), withOwnQuorum({}, ports.peers, &Replication::readQuorum),
-                            &Replication::readQuorum))
+    , m_tally(answersNeeded(ports.peers.rings(), {}, &Replication::readQuorum))
     , m_keys(m_request.last)
 {}
 

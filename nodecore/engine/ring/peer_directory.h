@@ -35,9 +35,6 @@ public:
     virtual bool takesHints(NodeId) const { return true; }
     // Returns true if this node knows that the other one has lost its disk and is not refilled yet.
     virtual bool isUnfilled(NodeId) const { return false; }
-    // Returns the R or W that this node's requests need by default even if the cluster's is smaller; 0 if
-    // none.
-    virtual int leastQuorum(int Replication::* /*quorum*/) const { return 0; }
     // Returns false if only a decision of strict/ may write the key.
     virtual bool isOrdinary(QByteArrayView /*key*/) const { return true; }
     // Returns true if strict/ still needs the slots that this node does not replicate any more.

@@ -12,9 +12,8 @@ namespace ringmaster {
 
 namespace {
 
-bool isOwnCopyEnough(const PeerDirectory& peers, const RequestOptions& given)
+bool isOwnCopyEnough(const PeerDirectory& peers, const RequestOptions& options)
 {
-    const RequestOptions options = withOwnQuorum(given, peers, &Replication::readQuorum);
     const int primaries = options.primaryQuorum.value_or(0);
     return !peers.rings().isChanging() && (primaries == 0 || primaries == 1) &&
            options.quorum.value_or(peers.rings().replication().readQuorum) == 1;
