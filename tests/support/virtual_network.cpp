@@ -174,7 +174,6 @@ void VirtualNetwork::dial(int from, int to)
         direction.peer = peer;
         direction.terms = commonTerms(ofA.offer, ofB.offer).value_or(LinkTerms());
         direction.terms.version = m_versionInUse.value_or(direction.terms.version);
-        direction.terms.capabilities &= ~m_withheld;
         direction.epoch = epoch;
         direction.underWay = 0;
         direction.lastArrival = m_queue.now();

@@ -62,8 +62,6 @@ public:
     void healAll(); // cuts, clogs and slow directions
     // Lets the cluster speak an older peer protocol, as before an upgrade is finalized. Call this first.
     void useVersion(quint16 version) { m_versionInUse = version; }
-    // Links that come up from now on lack these capabilities, as with an older program.
-    void withhold(quint64 capabilities) { m_withheld = capabilities; }
     NetworkFaults& faults() { return m_faults; }
     // A paused node receives nothing; resume() delivers everything that arrived meanwhile.
     void pause(const QString& address);
@@ -125,7 +123,6 @@ private:
     quint64 m_messages = 0;
     qsizetype m_largest = 0;
     std::optional<quint16> m_versionInUse;
-    quint64 m_withheld = 0;
 };
 
 } // namespace ringmaster

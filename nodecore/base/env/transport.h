@@ -34,6 +34,7 @@ public:
 
     // Returns the terms for messages to this node; version 0 if there is no link.
     virtual LinkTerms termsWith(NodeId /*to*/) const { return {}; }
+    bool isLinked(NodeId to) const { return termsWith(to).version != 0; }
 
     // Returns the protocol version that the whole cluster speaks (resources/manual/internals/formats.md);
     // nothing if that is the newest one because the transport knows no versions.

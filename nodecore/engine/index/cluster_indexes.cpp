@@ -2,7 +2,6 @@
 #include "nodecore/engine/index/cluster_indexes.h"
 
 #include "nodecore/engine/storage/checked_bytes.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <chrono>
@@ -15,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr QByteArrayView catalogEntryName = "indexes";
-// News is sent at once. This interval is for lost messages, refused batches, doubts and a finalized cluster.
+// News is sent at once. This interval is for lost messages, refused batches and doubts.
 constexpr Duration indexRefreshInterval = std::chrono::seconds(2);
 
 } // namespace
@@ -45,17 +44,8 @@ void ClusterIndexes::start(const QByteArrayList& founding)
     refresh();
 }
 
-bool ClusterIndexes::isSupported() const
-{
-    return m_ports.notices.versionInUse().value_or(protocolVersion) >= firstVersionWithIndexes;
-}
-
 void ClusterIndexes::add(const QByteArray& prefix, Store::WriteDone done)
 {
-    if (!isSupported())
-        return done(failure(
-            ErrorCode::Conflict,
-            u"An index needs a finalized cluster. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s));
     IndexCatalog next = m_catalog;
     if (const Result<void> added = next.add(prefix); !added)
         return done(added);
@@ -110,8 +100,7 @@ void ClusterIndexes::refresh()
         else
             refresh();
     });
-    if (const QByteArrayList now = isSupported() ? m_catalog.prefixes() : QByteArrayList();
-        std::exchange(m_prefixes, now) != now)
+    if (const QByteArrayList now = m_catalog.prefixes(); std::exchange(m_prefixes, now) != now)
         m_ports.prefixesChanged();
     m_announced = {};
     m_builder.follow(m_prefixes);
@@ -137,7 +126,7 @@ void ClusterIndexes::sendState(const std::vector<NodeId>& peers) const
         return;
     const QByteArray message = wire::encode(ownState());
     for (const NodeId peer : peers) {
-        if (m_ports.membership.isAccepted(peer) && speaksOfIndexes(m_ports.notices, peer))
+        if (m_ports.membership.isAccepted(peer))
             (void)m_ports.notices.send(peer, message);
     }
 }

@@ -24,8 +24,6 @@ public:
     void add(const QByteArray& prefix, Store::WriteDone done);
     void remove(const QByteArray& prefix, Store::WriteDone done);
     std::vector<IndexView> views() const;
-    bool isSupported() const;
-    // None until the cluster uses firstVersionWithIndexes.
     const QByteArrayList& prefixes() const { return m_prefixes; }
 
     IndexBuilder& builder() { return m_builder; }

@@ -24,8 +24,7 @@ ExpiredNames::ExpiredNames(const IndexPorts& ports)
 void ExpiredNames::review()
 {
     m_ports.hints.values().forgetExpired(m_ports.clock.now());
-    const quint16 version = m_ports.notices.versionInUse().value_or(protocolVersion);
-    if (m_isInPass || version < firstVersionWithoutExpiredRows || !areDeletesBlocked())
+    if (m_isInPass || !areDeletesBlocked())
         return;
     const bool wasClockSetBack = !m_place.isEmpty() && steadyWallTime() < ExpiryIndex::dueTimeAt(m_place);
     if (wasClockSetBack || (m_beginsAnewAt && *m_beginsAnewAt <= m_ports.clock.now())) {

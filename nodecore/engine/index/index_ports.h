@@ -9,7 +9,6 @@
 #include "nodecore/engine/repair/pacing.h"
 #include "nodecore/engine/request/client_request.h"
 #include "nodecore/engine/strict/acceptor.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <functional>
 
@@ -32,10 +31,5 @@ struct IndexPorts {
     std::function<void(GetRequest, GetCallback)> get; // like a client's read, without its statistics
     std::function<void()> prefixesChanged;
 };
-
-inline bool speaksOfIndexes(const Transport& transport, NodeId peer)
-{
-    return transport.termsWith(peer).version >= firstVersionWithIndexes;
-}
 
 } // namespace ringmaster

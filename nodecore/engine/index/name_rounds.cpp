@@ -75,8 +75,8 @@ void NameRounds::askMembers(Round& round)
     const bool isMember = members.erase(m_ports.peers.self()) > 0;
     const QByteArray message = wire::encode(round.request);
     for (const NodeId node : members) {
-        const bool hasLink = m_ports.peers.isReachable(node) && speaksOfIndexes(m_ports.requests, node);
-        const SendResult sent = hasLink ? m_ports.requests.send(node, message) : SendResult::NoLink;
+        const SendResult sent =
+            m_ports.peers.isReachable(node) ? m_ports.requests.send(node, message) : SendResult::NoLink;
         if (sent == SendResult::Queued)
             round.tally.markAsked(node);
         else

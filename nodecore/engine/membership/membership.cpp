@@ -3,7 +3,6 @@
 #include "nodecore/engine/membership/membership.h"
 
 #include "nodecore/engine/membership/table/member_stages.h"
-#include "nodecore/engine/wire/numbered_rounds.h"
 
 #include <algorithm>
 
@@ -156,7 +155,7 @@ void Membership::reevaluate()
 {
     m_picture.change().observe(
         rings(), m_watch.linked(), [this](NodeId node) { return isReachable(node); }, m_ports.clock.now());
-    if (!ring().isEmpty() && areRoundsNumbered(m_ports.transport, m_watch.linked()))
+    if (!ring().isEmpty() && !m_watch.linked().empty())
         m_ports.rounds.keepStored();
     m_joining.settleClaims();
     m_joining.joinAgainIfTokensAreTaken();

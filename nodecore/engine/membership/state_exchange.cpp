@@ -43,8 +43,7 @@ void StateExchange::send(NodeId to, bool wantsReply, std::optional<MonoTime> que
                               std::chrono::ceil<std::chrono::milliseconds>(absences.removeAfter()).count()),
                           .absent =
                               absences.ownReport(m_picture.unreachableMembers(), question.has_value(), now)};
-    if ((m_transport.termsWith(to).capabilities & ProtocolOffer::describesStores) != 0)
-        state.store = m_stores.ownStore();
+    state.store = m_stores.ownStore();
     (void)m_transport.send(to, wire::encode(state));
 }
 

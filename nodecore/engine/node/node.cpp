@@ -153,8 +153,6 @@ void Node::start()
     m_parts->strictKeys.start(config().trustsCopy ||
                               (store.isContinuation() && store.holdsAllAcknowledged()));
     m_parts->membership.start();
-    if (config().doubtsIndex)
-        m_parts->indexes.builder().doubt();
     m_parts->indexes.start(config().indexed);
     m_parts->treeCheck.start();
     m_parts->handoff.start();

@@ -70,8 +70,6 @@ struct NodeConfig {
     StrictPrefixes strict = {}; // of a cluster that this node founds
     // The cluster gets these indexes, except those that it has removed. See IndexCatalog::whyNotToFound().
     QByteArrayList indexed = {};
-    // A program without indexes may have used the store since this one did, so the index is built anew.
-    bool doubtsIndex = false;
 };
 
 } // namespace ringmaster

@@ -60,7 +60,7 @@ struct NodeParts {
     bool predatesSettings; // see StartState
     MemberDirectory peers{membership, strictKeys, ports.store};
     Membership membership;
-    Readiness readiness{{membership, peers, transport, ports.store}};
+    Readiness readiness{{membership, peers, ports.store}};
     ActorSuccession actors;
     LargeRequests largeReads; // for clients
     LargeRequests largeWrites;

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/readiness.h"
 
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -46,26 +44,6 @@ std::optional<Error> Readiness::refusalOfClients() const
     return std::nullopt;
 }
 
-std::optional<Error> Readiness::whyVersionMayBeStale() const
-{
-    const quint16 inUse = versionInUse();
-    if (inUse >= protocolVersion)
-        return std::nullopt;
-    if (std::optional<Error> refusal = refusalOfClients())
-        return refusal;
-    // A link has the cluster's version before this node has stored it.
-    const auto isAhead = [this, inUse](NodeId peer) {
-        return peer != m_ports.peers.self() && m_ports.peers.isReachable(peer) &&
-               m_ports.transport.termsWith(peer).version > inUse;
-    };
-    const std::vector<NodeId>& nodes = m_ports.peers.rings().nodes();
-    if (m_ports.membership.hasMetMembers() && !nodes.empty() && std::ranges::none_of(nodes, isAhead))
-        return std::nullopt;
-    return Error{ErrorCode::Unavailable,
-                 QStringLiteral("This node has not learned the cluster's protocol version since its start; "
-                                "nothing was written. Try again in a moment, or ask another node.")};
-}
-
 bool Readiness::reachesQuorum() const
 {
     const std::vector<NodeId>& nodes = m_ports.peers.ring().nodes();
@@ -80,11 +58,6 @@ std::optional<Error> Readiness::refusalOfRequests() const
 {
     const std::optional<Error> refusal = refusalOfClients();
     return refusal ? refusal : m_ports.peers.whyNotToAcknowledge();
-}
-
-quint16 Readiness::versionInUse() const
-{
-    return m_ports.transport.versionInUse().value_or(protocolVersion);
 }
 
 } // namespace ringmaster

@@ -17,7 +17,6 @@ public:
     struct Ports {
         const Membership& membership;
         const PeerDirectory& peers;
-        const Transport& transport;
         const Store& store;
     };
     explicit Readiness(const Ports& ports)
@@ -33,10 +32,6 @@ public:
     std::optional<Error> refusalOfClients() const;
     // Also refuses while this node must not acknowledge.
     std::optional<Error> refusalOfRequests() const;
-    quint16 versionInUse() const;
-    // Returns Unavailable while this node may not have heard of a finalize. A refusal for want of a protocol
-    // version would then name a remedy that the operator has applied already.
-    std::optional<Error> whyVersionMayBeStale() const;
 
 private:
     // Returns true if enough ring members are reachable for the default quorums, or all members of a smaller

@@ -2,7 +2,6 @@
 #include "nodecore/engine/node/request_bounds.h"
 
 #include "nodecore/engine/version/crdt/limits.h"
-#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 
@@ -34,18 +33,6 @@ std::optional<Error> beyondBounds(const PutRequest& request, qsizetype maxValueB
             QStringLiteral("Only a value can have a TTL, of at most %1 seconds. Nothing was written.")
                 .arg(maxTtl.count())};
     return std::nullopt;
-}
-
-std::optional<Error> whyNoTtl(std::optional<quint16> versionInUse)
-{
-    if (!versionInUse || *versionInUse >= firstVersionWithTtl)
-        return std::nullopt;
-    return Error{
-        ErrorCode::Conflict,
-        QStringLiteral("A TTL needs peer protocol %1, and this cluster still uses %2. Nothing was written. "
-                       "Upgrade all nodes and finalize the upgrade, or write without a TTL.")
-            .arg(firstVersionWithTtl)
-            .arg(*versionInUse)};
 }
 
 std::optional<Error> prefixBeyondBounds(QByteArrayView prefix)

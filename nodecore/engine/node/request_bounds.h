@@ -12,7 +12,4 @@ namespace ringmaster {
 std::optional<Error> beyondBounds(const PutRequest& request, qsizetype maxValueBytes);
 std::optional<Error> prefixBeyondBounds(QByteArrayView prefix);
 
-// Returns why a cluster with this version in use (Transport::versionInUse) cannot let a value expire.
-std::optional<Error> whyNoTtl(std::optional<quint16> versionInUse);
-
 } // namespace ringmaster

@@ -41,7 +41,7 @@ public:
     // Returns the secrets that seal context tokens. They are empty until this node has learned them from the
     // cluster; until then it answers no request for a key.
     virtual const ClusterSecrets& secrets() const = 0;
-    virtual TokenIssuer tokens() const { return {secrets()}; }
+    TokenIssuer tokens() const { return {secrets()}; }
     // Returns the largest quorum that a request may ask for. During a change of N this is the larger N.
     virtual int mostReplicas() const = 0;
     virtual bool isStrict(const Key&) const { return false; }
@@ -170,7 +170,7 @@ public:
     [[nodiscard]] virtual Result<void> cancel() = 0;
     [[nodiscard]] virtual Result<void> changeSettings(const ReplicationWish& wish,
                                                       Force force = Force::No) = 0;
-    // Needs a finalized cluster and every member. Moves no key.
+    // Needs every member. Moves no key.
     [[nodiscard]] virtual Result<void> switchRedisDatabases(bool isOn) = 0;
     [[nodiscard]] virtual Result<void> remove(NodeId member, Force force = Force::No) = 0;
     [[nodiscard]] virtual Result<void> writeOff(NodeId member) = 0;

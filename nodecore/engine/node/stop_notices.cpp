@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/stop_notices.h"
 
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -17,22 +15,16 @@ void StopNotices::announce()
 void StopNotices::repeat()
 {
     for (const NodeId peer : m_ports.membership.linkedPeers()) {
-        if (awaitsRelease(peer))
+        if (!m_releasedBy.contains(peer))
             send(peer, wire::StopNotice::Step::Announce);
     }
     m_ports.timers.startAt(m_ports.clock.now() + repeatAfter, [this] { repeat(); });
 }
 
-bool StopNotices::awaitsRelease(NodeId peer) const
-{
-    return !m_releasedBy.contains(peer) &&
-           (m_ports.transport.termsWith(peer).capabilities & ProtocolOffer::understandsStops) != 0;
-}
-
 bool StopNotices::isReleased() const
 {
     return m_isAnnounced && std::ranges::none_of(m_ports.membership.linkedPeers(), [this](NodeId peer) {
-               return m_ports.membership.isReachable(peer) && awaitsRelease(peer);
+               return m_ports.membership.isReachable(peer) && !m_releasedBy.contains(peer);
            });
 }
 

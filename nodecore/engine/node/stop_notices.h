@@ -39,14 +39,13 @@ public:
 
     // Cannot be taken back. Further calls do nothing.
     void announce();
-    // True after announce(), when every reachable peer has released this node or is too old to do so.
+    // True after announce(), when every reachable peer has released this node.
     bool isReleased() const;
 
     void handle(NodeId from, const wire::StopNotice& notice);
     void linkLost(NodeId peer) { m_releasedBy.erase(peer); }
 
 private:
-    bool awaitsRelease(NodeId peer) const;
     void repeat();
     void send(NodeId to, wire::StopNotice::Step step);
 

@@ -24,10 +24,8 @@ SubtotalFolder::SubtotalFolder(Ports ports, ReapRules rules)
 
 void SubtotalFolder::prepare(const Key& key, Edit& update)
 {
-    const std::optional<quint16> inUse = m_node.transport.versionInUse();
     const Slot slot = m_node.replica.slot(key);
-    if ((inUse && *inUse < crdt::firstVersionWithSeals) || m_running.contains(key) ||
-        !m_node.peers.ring().isPrimary(m_node.peers.self(), slot))
+    if (m_running.contains(key) || !m_node.peers.ring().isPrimary(m_node.peers.self(), slot))
         return;
     const QByteArray stored =
         m_ports.store.latestObject(slot, key).value_or(std::nullopt).value_or(QByteArray());

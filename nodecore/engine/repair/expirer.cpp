@@ -3,7 +3,6 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/repair/shared_slots.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 
@@ -139,11 +138,8 @@ QString Expirer::whyNoVote(const Key& key) const
     for (const NodeId primary : primariesOf(key)) {
         if (primary == peers.self())
             continue;
-        const quint16 version = m_ports.transport.termsWith(primary).version;
-        if (!peers.isReachable(primary) || version == 0)
+        if (!peers.isReachable(primary) || !m_ports.transport.isLinked(primary))
             return QStringLiteral("%1 cannot be reached").arg(peers.nameOf(primary));
-        if (version < firstVersionWithTtl)
-            return QStringLiteral("the cluster still uses peer protocol %1").arg(version);
     }
     return {};
 }

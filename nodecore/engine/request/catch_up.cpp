@@ -5,7 +5,6 @@
 #include "nodecore/engine/request/admission.h"
 #include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/reading.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <optional>
@@ -134,17 +133,6 @@ bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read)
     const std::vector<NodeId>& primaries = primariesOf(ports, read.key);
     return isQuorumTooSmall(ports.peers.rings(), read.options, primaries.size()) ||
            (isAnyImpaired(ports.peers, primaries) && !isOverlapEveryone(ports.peers, primaries));
-}
-
-bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,
-                              const PutRequest& write)
-{
-    if (!isUnconditionalOverwrite(write) || !write.context.isEmpty())
-        return false;
-    const NodeId first = primariesOf(ports, write.key).front();
-    return missed.mayHaveMissedAt(first, ports.clock.now()) && first != ports.peers.self() &&
-           ports.peers.isReachable(first) &&
-           (ports.transport.termsWith(first).capabilities & ProtocolOffer::catchesUp) == 0;
 }
 
 CatchUp catchUpFor(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write)

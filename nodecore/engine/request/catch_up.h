@@ -39,10 +39,6 @@ bool hasSignsOfFailure(const OperationPorts& ports, const MissedWrites& missed, 
 bool mustAskEveryone(const OperationPorts& ports, const MissedWrites& missed, const PutRequest& write);
 // The same for a read on any node.
 bool mustAskEveryone(const OperationPorts& ports, const GetRequest& read);
-// True if the first primary may have missed writes, and is too old to be told so. Its overwrites then need
-// the context of a read.
-bool mustReadBeforeForwarding(const OperationPorts& ports, const MissedWrites& missed,
-                              const PutRequest& write);
 
 wire::ForwarderView forwarderViewOf(const OperationPorts& ports, const MissedWrites& missed,
                                     const PutRequest& write, NodeId coordinator);

@@ -91,7 +91,6 @@ struct PutRequest {
     bool wantsOwnContext = false; // the answer will not show the siblings; see Edit
     // Only for strict keys. Adds this to the key's value, a decimal number, instead of writing `content`.
     std::optional<qint64> increment = {};
-    // Both are left out until the cluster uses firstVersionWithContentTypes.
     QByteArray contentType = {};
     std::optional<WallTime> endsAt = {};    // see ttlEndingAt()
     std::optional<ForwardedBy> origin = {}; // set by the coordinator; see late_overwrites.h

@@ -108,8 +108,6 @@ void Coordinator::coordinateOrForward(PendingWrite&& write)
         write.fail(std::move(*refused));
     else if (auto late = refusalIfLate(write.request, m_timers, m_ports.clock.now()))
         write.fail(std::move(*late));
-    else if (mustReadBeforeForwarding(m_ports, m_missed, write.request))
-        readAndForward(std::move(write));
     else if (isCoordinatedAtOnce(m_ports, write.request))
         coordinate(std::move(write));
     else
@@ -235,7 +233,7 @@ void Coordinator::handle(NodeId from, const wire::ReadReply& reply)
         feedReadReply(m_placements, from, reply);
     else if (m_readsBeforeWrites.contains(reply.to.id))
         feedReadReply(m_readsBeforeWrites, from, reply);
-    else if (!m_probes.isProbe(from, reply.to.id))
+    else
         feedReadReply(m_reads, from, reply);
 }
 

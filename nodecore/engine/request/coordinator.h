@@ -176,7 +176,6 @@ private:
     void mintForBatch(BatchedWrites::Ticket ticket);
     Edit preparedEditOf(const PutRequest& request) const;
 
-    void readAndForward(PendingWrite&& write);
     // Runs PriorReadOperations until one succeeds, or the write's deadline is near.
     void askEveryone(const PriorReadOperation::Request& request, MonoTime deadline);
     // Like get(), with the copies of all reachable nodes.

@@ -1,12 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Coordinator: takes the steps by which a write learns what it must replace. catch_up.h chooses them.
 #include "nodecore/engine/request/running_operations.h"
-#include "nodecore/engine/version/read_view.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <chrono>
-#include <limits>
 #include <memory>
 #include <utility>
 
@@ -48,8 +45,7 @@ bool Coordinator::tryForwardOverwrite(PendingWrite& write)
 {
     const PutRequest& request = write.request;
     return request.replacesAll && request.precondition == Precondition::None && write.hasSmallBody() &&
-           !validateQuorums(m_ports.peers, request.options, "w") &&
-           !mustReadBeforeForwarding(m_ports, m_missed, request) && m_forwarder.tryForwardAtOnce(write);
+           !validateQuorums(m_ports.peers, request.options, "w") && m_forwarder.tryForwardAtOnce(write);
 }
 
 void Coordinator::catchUpAndWrite(PendingWrite&& write)
@@ -101,23 +97,7 @@ void Coordinator::readAndWrite(const std::shared_ptr<PendingWrite>& write, const
 void Coordinator::passToMint(PutRequest& write, const GetResponse& read)
 {
     write.priorRead = m_priorReads.add(write.key, read.siblings);
-    write.mayLackWrites = read.mayLackWrites && m_ports.transport.versionInUse().value_or(protocolVersion) >=
-                                                    firstVersionWithUnknownExpiry;
-}
-
-void Coordinator::readAndForward(PendingWrite&& write)
-{
-    const auto waiting = std::make_shared<PendingWrite>(std::move(write));
-    const auto done = [this, waiting](const RequestResult<PriorRead>& read) {
-        if (!read)
-            return waiting->fail(notCaughtUp(read.error()));
-        // Nobody is shown the siblings, so their size does not matter.
-        const ReadLimits limits{.valueBytes = std::numeric_limits<qsizetype>::max()};
-        waiting->request.context = readView(read->found.siblings, limits).context;
-        m_forwarder.forward(std::move(*waiting));
-    };
-    askEveryone({.key = waiting->request.key, .ofWrite = waiting->request.options, .done = done},
-                waiting->time.deadline);
+    write.mayLackWrites = read.mayLackWrites;
 }
 
 // Unless R complete primaries have answered, an ordinary read decides whether the request has its quorum.

@@ -4,7 +4,6 @@
 #include "nodecore/engine/request/forwarding.h"
 #include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/version/crdt/delta.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <memory>
 
@@ -40,8 +39,6 @@ PutCallback ForwardService::replyingTo(NodeId from, const wire::ForwardRequest& 
         if (result && needsNoState)
             result->siblings = crdt::withoutSoleState(key, result->siblings);
         wire::ForwardReply reply = forwardReply(to, result);
-        if (reply.shownAt && m_ports.transport.termsWith(from).version < firstVersionWithTtl)
-            reply.shownAt.reset();
         if (const RequestTrace* traced = wantsSteps ? m_ports.traces.find(trace) : nullptr)
             reply.steps = traced->steps;
         if (!isUntraced(trace))

@@ -9,42 +9,6 @@
 
 namespace ringmaster {
 
-namespace {
-
-quint64 capabilitiesFor(const wire::ForwardRequest& request)
-{
-    return (request.isEdit() ? ProtocolOffer::understandsEdits : 0) |
-           (request.replacesAll ? ProtocolOffer::understandsOverwrites : 0);
-}
-
-bool isUnderstood(const wire::ForwardRequest& request, LinkTerms terms)
-{
-    return (~terms.capabilities & capabilitiesFor(request)) == 0 &&
-           (request.ttl == noTtl || terms.version >= firstVersionWithTtl) &&
-           (!request.isUpdate || terms.version >= firstVersionWithCrdts) &&
-           (!request.contextExpiry || terms.version >= firstVersionWithExactContexts);
-}
-
-// Leaves out of the message what an older peer can do without. Returns false if that is not enough.
-bool adaptTo(LinkTerms terms, const PutRequest& request, wire::ForwardRequest& message)
-{
-    message.wantsOwnContext = request.wantsOwnContext && terms.version >= firstVersionWithExactContexts;
-    if (terms.version < firstVersionWithContentTypes) {
-        message.contentType.clear();
-        message.endsAt.reset();
-    }
-    if (terms.version < firstVersionWithKindsOfWrite) {
-        message.renews.reset();
-        message.seenRenewal.reset();
-        message.began = 0;
-    }
-    if ((terms.capabilities & ProtocolOffer::catchesUp) != 0)
-        message.forwarder = request.forwarder;
-    return isUnderstood(message, terms);
-}
-
-} // namespace
-
 std::expected<void, MissingReason> ForwardedWrites::send(NodeId to, PendingWrite& write,
                                                          const std::vector<NodeId>& damagedPrimaries)
 {
@@ -52,8 +16,12 @@ std::expected<void, MissingReason> ForwardedWrites::send(NodeId to, PendingWrite
     const MonoTime now = m_ports.clock.now();
     wire::ForwardRequest message = forwardRequestOf(
         write.request, id, OperationTime::budgetUntil(write.time.deadline, now), m_ports.replica.stamps());
-    if (!adaptTo(m_ports.transport.termsWith(to), write.request, message))
-        return std::unexpected(MissingReason::Refused);
+    message.forwarder = write.request.forwarder;
+    if (m_ports.transport.termsWith(to).version < firstVersionWithKindsOfWrite) {
+        message.renews.reset();
+        message.seenRenewal.reset();
+        message.began = 0;
+    }
     const quint64 subject = wire::subjectOf(message);
     const SendResult result = m_ports.transport.send(to, wire::encode(wire::Message(std::move(message))));
     if (result != SendResult::Queued)

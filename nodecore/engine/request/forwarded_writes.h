@@ -34,8 +34,7 @@ public:
         , m_deadline(timers, [this] { expire(); })
     {}
 
-    // Takes over the write; or sends nothing, says why, and leaves the write as it is. Refused: the node's
-    // program is too old for this write.
+    // Takes over the write; or sends nothing, says why, and leaves the write as it is.
     [[nodiscard]] std::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
                                                           const std::vector<NodeId>& damagedPrimaries = {});
     // Hands back the write that the reply answers; or counts the reply as dropped.

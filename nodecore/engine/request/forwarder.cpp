@@ -73,10 +73,7 @@ void Forwarder::forwardToFirstAble(PendingWrite&& write, const std::vector<NodeI
         if (sent)
             return;
         // Nothing was sent, so it is safe to try the next node.
-        const bool isTooOld = sent.error() == MissingReason::Refused;
-        tally.markMissing(*next, sent.error(),
-                          isTooOld ? QStringLiteral("its version is too old for this kind of write")
-                                   : QString());
+        tally.markMissing(*next, sent.error());
     }
     write.fail(quorumNotMet(tally, static_cast<int>(primaries.size()), m_ports.node.peers,
                             RequestEffect::NothingWritten));

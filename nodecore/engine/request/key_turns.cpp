@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/key_turns.h"
 
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 #include <utility>
 
@@ -29,7 +27,7 @@ void KeyTurns::ask(const Key& key, Slot slot, std::function<void()> begin)
     const auto leader =
         std::ranges::find_if(primaries, [&peers](NodeId node) { return peers.isReachable(node); });
     if (leader == primaries.end() || m_wishes.contains(key) ||
-        (*leader != peers.self() && m_ports.transport.termsWith(*leader).version < firstVersionWithTurns)) {
+        (*leader != peers.self() && !m_ports.transport.isLinked(*leader))) {
         after({}, std::move(begin));
         return;
     }

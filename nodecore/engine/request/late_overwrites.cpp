@@ -2,7 +2,6 @@
 #include "nodecore/engine/request/late_overwrites.h"
 
 #include "nodecore/engine/request/lateness.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <utility>
@@ -30,9 +29,7 @@ bool LateOverwrites::isInDoubt(const ForwardedBy& origin, OperationTime time) co
         now - time.began >= doubtFor || now - std::max(m_delayedAt, m_timers.lastStall(now)) < doubtFor;
     // The origin's deadline is earlier than this one, by a delay that was too short to be noticed.
     const bool mayHaveExpired = time.deadline - now <= Timers::stallLimit + Lateness::margin;
-    // An older node cannot be asked, and is trusted.
-    return (isDelayed || mayHaveExpired) &&
-           (m_ports.transport.termsWith(origin.node).capabilities & ProtocolOffer::confirmsForwards) != 0;
+    return isDelayed || mayHaveExpired;
 }
 
 void LateOverwrites::confirm(const ForwardedBy& origin, MonoTime deadline, Verdict verdict)

@@ -6,10 +6,8 @@
 // arriving, and a replica waits for its own commit of that set.
 #pragma once
 
-#include "nodecore/base/env/link_terms.h"
 #include "nodecore/engine/storage/replica.h"
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/engine/wire/hello.h"
 #include "nodecore/engine/wire/message.h"
 
 #include <optional>
@@ -27,10 +25,7 @@ public:
         }
     }
 
-    std::optional<quint64> digestFor(LinkTerms peer) const
-    {
-        return (peer.capabilities & ProtocolOffer::understandsDeltas) != 0 ? m_digest : std::nullopt;
-    }
+    std::optional<quint64> digest() const { return m_digest; }
     // Returns the set that the replica holds, or its error.
     Result<QByteArray> setIn(const wire::ReadReply& reply) const
     {

@@ -2,7 +2,6 @@
 #include "nodecore/engine/request/prior_read_operation.h"
 
 #include "nodecore/engine/request/catch_up.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <span>
@@ -79,13 +78,12 @@ void PriorReadOperation::ask(NodeId node)
     if (node == m_ports.peers.self())
         return addReply(node, m_ports.replica.ownWithHints(m_slot, key()));
     // A replica that this node takes for complete must still refuse if it knows better.
-    const bool understands = (m_ports.transport.termsWith(node).capabilities & ProtocolOffer::catchesUp) != 0;
     const wire::ReadRequest message{.id = m_id,
                                     .budget = m_time.budget(m_ports.clock),
                                     .key = key(),
                                     .standsIn = !isReplica(node),
-                                    .needsNoProof = understands && m_ports.peers.isUnfilled(node),
-                                    .digest = m_own.digestFor(m_ports.transport.termsWith(node))};
+                                    .needsNoProof = m_ports.peers.isUnfilled(node),
+                                    .digest = m_own.digest()};
     sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message));
 }
 

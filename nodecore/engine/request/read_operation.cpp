@@ -106,7 +106,7 @@ void ReadOperation::ask(NodeId node)
                                     .budget = m_time.budget(m_ports.clock),
                                     .key = m_request.key,
                                     .standsIn = !isPrimary(node),
-                                    .digest = m_own.digestFor(m_ports.transport.termsWith(node))};
+                                    .digest = m_own.digest()};
     if (sendOrMarkMissing(m_tally, m_ports.transport, node, wire::encode(message)))
         m_ranking.asked(node, m_id, m_ports.clock.now());
     else

@@ -2,7 +2,6 @@
 #include "nodecore/engine/request/replica_probes.h"
 
 #include "nodecore/engine/request/admission.h"
-#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 
@@ -14,20 +13,13 @@ void ReplicaProbes::probeOthers(const Key& key)
             !m_ports.peers.isReachable(peer))
             continue;
         const wire::RequestId id = m_ids.next();
-        if (m_ports.transport.send(peer, wire::encode(probeFor(peer, id, key))) != SendResult::Queued)
+        // The reply to a digest carries no value.
+        const wire::ReadBatchRequest probe{id, {{.key = key, .digest = 0}}};
+        if (m_ports.transport.send(peer, wire::encode(probe)) != SendResult::Queued)
             continue;
         m_latest[peer] = id;
         m_ranking.asked(peer, id, now);
     }
-}
-
-// The reply to a digest carries no value.
-wire::Message ReplicaProbes::probeFor(NodeId peer, wire::RequestId id, const Key& key) const
-{
-    if ((m_ports.transport.termsWith(peer).capabilities & ProtocolOffer::understandsBatches) != 0)
-        return wire::ReadBatchRequest{id, {{.key = key, .digest = 0}}};
-    const MonoTime now = m_ports.clock.now();
-    return wire::ReadRequest{id, OperationTime::budgetUntil(now + ReplicaRanking::lostAfter, now), key};
 }
 
 bool ReplicaProbes::isProbe(NodeId peer, wire::RequestId id) const

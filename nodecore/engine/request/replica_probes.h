@@ -30,8 +30,6 @@ public:
     void forget(NodeId peer) { m_latest.erase(peer); }
 
 private:
-    wire::Message probeFor(NodeId peer, wire::RequestId id, const Key& key) const;
-
     const OperationPorts& m_ports;
     wire::RequestIds& m_ids;
     ReplicaRanking& m_ranking;

@@ -6,7 +6,6 @@
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/clock_digest.h"
 #include "nodecore/engine/version/crdt/delta.h"
-#include "nodecore/engine/wire/hello.h"
 
 namespace ringmaster {
 
@@ -98,7 +97,7 @@ void ReplicaService::answer(NodeId from, const wire::ReadRequest& request, bool 
     if (!held)
         return reply(from, wire::ReadReply{wire::replyTo(request), held.error(), {}});
     wire::ReadReply copy{wire::replyTo(request), std::nullopt, std::move(*held)};
-    if (SiblingSet::hasExpiry(copy.set) && m_ports.transport.termsWith(from).version >= firstVersionWithTtl)
+    if (SiblingSet::hasExpiry(copy.set))
         copy.clock = m_ports.clock.wallNow();
     copy.hasDigest = request.digest && *request.digest == checksumOf(copy.set);
     if (request.digest && !copy.hasDigest && !hasWaited &&

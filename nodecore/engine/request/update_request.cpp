@@ -3,8 +3,6 @@
 
 #include "nodecore/engine/version/crdt/json.h"
 #include "nodecore/engine/version/crdt/limits.h"
-#include "nodecore/engine/version/crdt/not_finalized.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <utility>
 
@@ -18,13 +16,11 @@ void setUpdate(PutRequest& write, const crdt::Update& update)
     write.replacesAll |= update.scope != crdt::Update::Scope::Whole;
 }
 
-Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 versionInUse)
+Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes)
 {
     const std::optional<crdt::Type> assigned = crdt::typeOfContent(write.contentType);
     if (!write.content || (!write.isUpdate && !assigned))
         return {};
-    if (versionInUse < firstVersionWithCrdts)
-        return std::unexpected(crdt::notFinalized());
     Result<crdt::Update> update =
         assigned ? crdt::valueFromJson(*assigned, *write.content).transform(crdt::Update::assigning)
                  : crdt::Update::decode(*write.content);

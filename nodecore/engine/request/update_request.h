@@ -15,6 +15,6 @@ void setUpdate(PutRequest& write, const crdt::Update& update);
 
 // For the node that receives a write. Turns a value with the content type of a counter, a set or a map into
 // an update, and gives an update its limit. Leaves other writes alone.
-[[nodiscard]] Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes, quint16 versionInUse);
+[[nodiscard]] Result<void> admitUpdate(PutRequest& write, qsizetype maxValueBytes);
 
 } // namespace ringmaster

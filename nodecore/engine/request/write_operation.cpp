@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/write_operation.h"
 
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -15,11 +13,9 @@ PutResponse takeResponse(MintedWrite& minted, QuorumReport report)
     return response;
 }
 
-const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const MintedWrite& minted)
+const QByteArray& setOrDeltaOf(const MintedWrite& minted)
 {
-    const bool takesDelta = !minted.delta.isEmpty() && (ports.transport.termsWith(primary).capabilities &
-                                                        ProtocolOffer::understandsDeltas) != 0;
-    return takesDelta ? minted.delta : minted.encoded;
+    return minted.delta.isEmpty() ? minted.encoded : minted.delta;
 }
 
 void keepOwnHint(const OperationPorts& ports, NodeId primary, const PutRequest& request,
@@ -224,7 +220,7 @@ void WriteOperation::sendToReplicas()
         const auto standsIn = m_primaryOfFallback.find(*next);
         const bool isFallback = standsIn != m_primaryOfFallback.end();
         const std::optional<NodeId> hintFor = isFallback ? std::optional(standsIn->second) : std::nullopt;
-        const QByteArray& set = isFallback ? m_minted->encoded : setOrDeltaFor(m_ports, *next, *m_minted);
+        const QByteArray& set = isFallback ? m_minted->encoded : setOrDeltaOf(*m_minted);
         if (!message.set.isSharedWith(set) || message.hintFor != hintFor) {
             message.set = set;
             message.hintFor = hintFor;

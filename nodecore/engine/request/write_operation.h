@@ -22,8 +22,8 @@ namespace ringmaster {
 // Returns the answer to a write that has met its quorum. Takes the set out of `minted`.
 PutResponse takeResponse(MintedWrite& minted, QuorumReport report);
 
-// Returns the delta of a write if it has one that the primary understands, and otherwise its set.
-const QByteArray& setOrDeltaFor(const OperationPorts& ports, NodeId primary, const MintedWrite& minted);
+// Returns the delta of a write if it has one, and otherwise its set.
+const QByteArray& setOrDeltaOf(const MintedWrite& minted);
 inline bool asksForWholeSet(const std::optional<Error>& reply)
 {
     return reply && reply->code == ErrorCode::PreconditionFailed;

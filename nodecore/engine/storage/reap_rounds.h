@@ -42,7 +42,7 @@ public:
     // Takes the numbers of another store as if this one had voted with it. Only for a store that holds
     // nothing older than those rounds.
     void adopt(quint64 voted, quint64 reaped);
-    // Call this periodically while the cluster numbers its rounds. Stores the numbers unless they are stored.
+    // Call this periodically while the node has peers. Stores the numbers unless they are stored.
     void keepStored();
 
 private:

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/strict/prefix_change.h"
 
-#include "nodecore/engine/strict/way_back.h"
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 #include <chrono>
 
@@ -29,14 +26,6 @@ Error nothingChanged(ErrorCode code, const QString& why)
 std::optional<Error> PrefixChange::objection() const
 {
     const Membership& membership = m_ports.membership;
-    if (m_ports.transport.versionInUse().value_or(protocolVersion) < firstVersionWithStrictKeys)
-        return nothingChanged(
-            ErrorCode::Conflict,
-            u"Strict keys need a finalized cluster: upgrade all nodes, then run \"ringctl cluster finalize\"."_s);
-    if (keepsWayBack(m_ports.store))
-        return nothingChanged(
-            ErrorCode::Conflict,
-            u"This node can still go back to the older ringnode, which has no strict keys. Give that up with \"ringctl cluster finalize --yes\" first."_s);
     if (membership.own().state != MemberState::Ready)
         return nothingChanged(ErrorCode::Conflict, u"Only a READY member can change the strict prefixes."_s);
     if (m_request || membership.settings().nextStrict || membership.settings().next ||

@@ -3,7 +3,6 @@
 
 #include "nodecore/base/mutant.h"
 #include "nodecore/engine/strict/version_skip.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <memory>
@@ -255,9 +254,7 @@ void StrictKeys::propose(CallPtr call)
 void StrictKeys::sendReply(NodeId to, wire::VoteReply reply)
 {
     reply.highest = m_voter.promises.highest();
-    if (to == m_ports.peers.self() ||
-        (m_ports.transport.termsWith(to).capabilities & ProtocolOffer::reportsClocks) != 0)
-        reply.clock = m_ports.clock.wallNow();
+    reply.clock = m_ports.clock.wallNow();
     send(to, std::move(reply));
 }
 

@@ -134,8 +134,7 @@ QByteArray encodeContextToken(const VersionVector& context, const Key& key, cons
 
 QByteArray TokenIssuer::tokenOf(const VersionVector& context, const SiblingSet& shown, const Key& key) const
 {
-    return encodeContextToken(context, key, secrets,
-                              namesExpiry ? firstExpiry(shown, context) : std::nullopt);
+    return encodeContextToken(context, key, secrets, firstExpiry(shown, context));
 }
 
 Result<ClientContext> decodeClientContext(QByteArrayView token, const Key& key, const ClusterSecrets& secrets)

@@ -33,7 +33,6 @@ QByteArray encodeContextToken(const VersionVector& context, const Key& key, cons
 // Makes the tokens for the answers of one node.
 struct TokenIssuer {
     const ClusterSecrets& secrets;
-    bool namesExpiry = false; // false while a member may run a program that cannot read such tokens
 
     // shown: the set from which the answer is made.
     QByteArray tokenOf(const VersionVector& context, const SiblingSet& shown, const Key& key) const;

@@ -219,7 +219,7 @@ void CellUpdates::write(const RoundPtr& round)
     // A decision makes a version, which a renewal that only shares its round with a condition must not.
     if (cell.version && cell.needsMajority && round->updates.size() > 1)
         return separate(round);
-    PutRequest request = writeOfCell(*key, cell, keys.tokens());
+    PutRequest request = writeOfCell(*key, cell);
     request.options = writeOptionsOf(round->updates.front());
     request.options.beganAt = round->began;
     for (const CellUpdate& update : round->updates) {

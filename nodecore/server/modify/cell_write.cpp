@@ -48,13 +48,11 @@ std::vector<Dot> valuesOfOtherTypes(const SiblingSet& read, crdt::Type type)
 
 } // namespace
 
-PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& tokens)
+PutRequest writeOfCell(const Key& key, const Cell& cell)
 {
     PutRequest write{
         .key = key, .content = cell.value, .context = {}, .options = {}, .contentType = cell.contentType};
     requireUnchanged(write, cell.read);
-    if (!tokens.namesExpiry)
-        write.contextExpiry.reset();
     write.needsMajority = cell.needsMajority;
     if (!cell.items) {
         write.replacesAll = true;

@@ -3,12 +3,11 @@
 #pragma once
 
 #include "nodecore/engine/request/client_request.h"
-#include "nodecore/engine/version/context_token.h"
 #include "nodecore/server/modify/cell.h"
 
 namespace ringmaster {
 
 // The write has the condition that the key is as it was read, and default options.
-PutRequest writeOfCell(const Key& key, const Cell& cell, const TokenIssuer& tokens);
+PutRequest writeOfCell(const Key& key, const Cell& cell);
 
 } // namespace ringmaster

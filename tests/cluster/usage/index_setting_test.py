@@ -3,7 +3,6 @@
 
 import itertools
 import json
-import shutil
 import signal
 import threading
 import unittest
@@ -127,41 +126,6 @@ class Founding(Usage):
         self.assertIn("all keys are indexed", self.box.run("ringctl", "status", "--dir", "./c").stdout)
         self.assertIn("ringctl index", self.said(2, "cluster", "configure", "--dir", "./c", "--set", "index=a", "--yes"))
 
-    def test_members_of_protocol_10_claim_a_wiped_founder_that_has_settled(self) -> None:
-        founder, *others = nodes = self.cluster("--offer-protocol", 10)
-        founder.write(b"old", b"v", query="?w=3")
-        for node in nodes:
-            node.stop()
-        shutil.rmtree(founder.data)
-        founder.options = ["--index", ""]
-        found([founder])
-        await_complete(founder)
-        for node in others:
-            node.start(nodes)
-        settle(nodes)
-        self.assertEqual(founder.read(b"old")["siblings"][0]["value"], "v")
-        wait_for("the index waits for a finalize", lambda: not prefixes(founder))
-
-    def test_a_single_node_of_protocol_10_can_go_back_until_it_is_finalized(self) -> None:
-        older = ["--offer-protocol", "10"]
-        node = self.serve(*older)
-        node.write(b"old", b"v")
-
-        def restart(*options: str) -> None:
-            node.stop()
-            node.options = list(options)
-            found([node])
-
-        restart("--index", "")
-        self.assertIn("cluster finalize", self.said(6, "index", "add", ""))
-        self.assertIn("can still go back", self.said(0, "cluster", "finalize"))
-        self.said(0, "strict", "add", "lock/")
-        restart(*older)
-        restart()
-        self.said(0, "cluster", "finalize", "--yes")
-        await_complete(node)
-        self.assertEqual(keys(node), ["old"])
-
 
 class Backups(Usage):
     def setUp(self) -> None:
@@ -179,12 +143,6 @@ class Backups(Usage):
             self.assertEqual(report["missing_indexes"], {"added": [{"prefix": added}], "left_out": []})
         await_complete(node)
         self.assertEqual((prefixes(node), keys(node, b"a/")), (["a/", "b/"], ["a/1"]))
-
-    def test_a_cluster_that_is_not_finalized_gets_the_keys_and_a_warning(self) -> None:
-        self.serve("--offer-protocol", 10, name="m1")
-        for option in "--dry-run", "--yes":
-            self.assertRegex(self.said(0, "restore", "saved", option), "restored without it.*cluster finalize")
-        self.assertEqual(self.box.ctl("get", "a/1"), "v")
 
     def test_a_removed_index_returns_only_with_deleted_keys(self) -> None:
         self.said(0, "index", "remove", "a/")

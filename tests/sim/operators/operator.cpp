@@ -23,7 +23,7 @@ std::unique_ptr<VirtualCluster> clusterOf(const OperatorPlan& plan, quint64 seed
     config.clocksDiffer = true;
     auto cluster = std::make_unique<VirtualCluster>(std::move(config));
     if (!plan.isFinalized)
-        cluster->network().useVersion(firstVersionWithReapRounds - 1);
+        cluster->network().useVersion(protocolVersion - 1);
     return cluster;
 }
 

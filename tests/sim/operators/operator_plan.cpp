@@ -25,12 +25,8 @@ OperatorPlan drawOperatorPlan(quint64 seed)
     plan.replicas = random.chance(0.8) ? 3 : 2;
     plan.isFinalized = random.chance(0.8);
     plan.loss = random.chance(0.3) ? 0.01 : 0;
-    for (const quint64 count = 1 + random.below(3); plan.acts.size() < count;) {
-        const auto act = static_cast<OperatorAct>(random.below(kinds));
-        // Before rounds of reaping have numbers, nothing shows that a snapshot of the last start is old.
-        if (act != OperatorAct::RollBack || plan.isFinalized)
-            plan.acts.push_back(act);
-    }
+    for (const quint64 count = 1 + random.below(3); plan.acts.size() < count;)
+        plan.acts.push_back(static_cast<OperatorAct>(random.below(kinds)));
     return plan;
 }
 

@@ -22,7 +22,7 @@ struct OperatorPlan {
     quint64 seed = 0;
     int nodes = 3;
     int replicas = 3;
-    bool isFinalized = true; // false: the cluster still uses peer protocol 9
+    bool isFinalized = true; // false: the cluster still uses the previous peer protocol
     double loss = 0;         // of messages
     // The cluster heals after each act. Empty: the run has no operator.
     std::vector<OperatorAct> acts = {};

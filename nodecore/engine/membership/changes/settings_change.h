@@ -22,7 +22,7 @@ public:
     void grow(const ReplicationWish& options);
     // Cancelling a growth also ends all further growth.
     [[nodiscard]] Result<void> cancel();
-    // See RingChangeService. The cluster must use firstVersionWithRedisDatabases.
+    // See RingChangeService.
     [[nodiscard]] Result<void> switchRedisDatabases(bool isOn);
     // Ends the change if this node is responsible for that. Call it when every receiving node has its data.
     void finish();

@@ -115,11 +115,6 @@ std::optional<Error> Introductions::judgeSettings(const Hello& peer) const
     const ClusterSettings& settings = m_records.settings();
     if (!settings.isKnown())
         return std::nullopt;
-    if (settings.usesStrictKeys() && peer.offer.newest < firstVersionWithStrictKeys)
-        return Error{
-            ErrorCode::Conflict,
-            QStringLiteral("The cluster has strict keys, which the program of %1 does not know. Upgrade it.")
-                .arg(peer.name)};
     const auto asked = [](quint8 number) { return number == 0 ? std::nullopt : std::optional<int>(number); };
     if (peer.settingsVersion == 0) {
         const ReplicationWish wish{asked(peer.replicas), asked(peer.readQuorum), asked(peer.writeQuorum)};

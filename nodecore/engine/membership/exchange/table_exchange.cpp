@@ -74,9 +74,7 @@ void TableExchange::send(NodeId to) const
     const ClusterSettings& settings = m_records.settings();
     wire::Members members{m_records.recordsForPeers(), m_secrets.known().all(),
                           settings.isKnown() ? settings.encoded() : QByteArray()};
-    // The link's version must not decide: two nodes with replaced stores speak an old one at first.
-    if ((m_ports.transport.termsWith(to).capabilities & ProtocolOffer::knowsRedisDatabases) != 0)
-        members.redisDatabases = settings.redisDatabases.number;
+    members.redisDatabases = settings.redisDatabases.number;
     if (m_ports.transport.termsWith(to).version >= firstVersionWithReplicaChoice)
         members.replicaChoice = static_cast<quint8>(settings.replicaChoice);
     // If the link accepts nothing now, the peer gets the table when the next card shows different digests.

@@ -2,7 +2,6 @@
 #include "nodecore/engine/node/services/controls.h"
 
 #include "nodecore/engine/node/node_parts.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <utility>
 
@@ -48,10 +47,6 @@ Result<void> RingControl::changeSettings(const ReplicationWish& wish, Force forc
 
 Result<void> RingControl::switchRedisDatabases(bool isOn)
 {
-    if (isOn && m_parts.readiness.versionInUse() < firstVersionWithRedisDatabases)
-        return std::unexpected(m_parts.readiness.whyVersionMayBeStale().value_or(Error{
-            ErrorCode::Conflict, QStringLiteral("Redis databases need a finalized cluster. Upgrade all "
-                                                "nodes, then run \"ringctl cluster finalize --yes\".")}));
     return m_parts.membership.switchRedisDatabases(isOn);
 }
 
@@ -87,17 +82,12 @@ void StrictControl::finishOpenVotes(std::function<void(Result<void>)> done) cons
 
 void StrictControl::changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done)
 {
-    if (const std::optional<Error> why = m_parts.readiness.whyVersionMayBeStale())
-        return done(std::unexpected(*why));
     m_parts.strictKeys.changePrefixes(wanted, std::move(done));
 }
 
 void IndexControl::addIndex(const QByteArray& prefix, std::function<void(Result<void>)> done)
 {
     if (const std::optional<Error> why = m_parts.readiness.refusalOfClients())
-        return done(std::unexpected(*why));
-    if (const std::optional<Error> why = m_parts.readiness.whyVersionMayBeStale();
-        why && !m_parts.indexes.isSupported())
         return done(std::unexpected(*why));
     m_parts.indexes.add(prefix, std::move(done));
 }

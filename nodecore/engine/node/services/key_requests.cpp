@@ -9,7 +9,6 @@
 #include "nodecore/engine/node/services/local_reads.h"
 #include "nodecore/engine/request/late_requests.h"
 #include "nodecore/engine/request/update_request.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <memory>
@@ -68,19 +67,8 @@ void KeyRequests::put(PutRequest request, PutCallback done)
 {
     if (std::optional<Error> refusal = beyondBounds(request, m_parts.config.maxValueBytes))
         return done(std::unexpected(unanswered(std::move(*refusal))));
-    if (request.ttl != noTtl) {
-        if (std::optional<Error> refusal = whyNoTtl(m_parts.transport.versionInUse()))
-            return done(
-                std::unexpected(unanswered(m_parts.readiness.whyVersionMayBeStale().value_or(*refusal))));
-    }
-    const quint16 inUse = m_parts.readiness.versionInUse();
-    if (const Result<void> admitted = admitUpdate(request, m_parts.config.maxValueBytes, inUse); !admitted) {
-        const std::optional<Error> stale =
-            inUse < firstVersionWithCrdts ? m_parts.readiness.whyVersionMayBeStale() : std::nullopt;
-        return done(std::unexpected(unanswered(stale.value_or(admitted.error()))));
-    }
-    if (inUse < firstVersionWithContentTypes)
-        request.contentType.clear();
+    if (const Result<void> admitted = admitUpdate(request, m_parts.config.maxValueBytes); !admitted)
+        return done(std::unexpected(unanswered(admitted.error())));
     const MonoTime now = m_parts.ports.clock.now();
     request.options.beganAt = std::min(request.options.beganAt.value_or(now), now);
     const RequestTrace::Kind kind = request.content ? RequestTrace::Kind::Put : RequestTrace::Kind::Delete;
@@ -144,12 +132,6 @@ void KeyRequests::range(RangeRequest request, RangeCallback done)
 const ClusterSecrets& KeyRequests::secrets() const
 {
     return m_parts.membership.secrets();
-}
-
-TokenIssuer KeyRequests::tokens() const
-{
-    const quint16 inUse = m_parts.readiness.versionInUse();
-    return {.secrets = secrets(), .namesExpiry = inUse >= firstVersionWithExactContexts};
 }
 
 int KeyRequests::mostReplicas() const

@@ -22,7 +22,6 @@ public:
     void keys(const ListRequest& request, KeysCallback done) override;
     void range(RangeRequest request, RangeCallback done) override;
     const ClusterSecrets& secrets() const override;
-    TokenIssuer tokens() const override;
     int mostReplicas() const override;
     bool isStrict(const Key& key) const override;
     void askForTurn(const Key& key, const std::function<void()>& begin) override;

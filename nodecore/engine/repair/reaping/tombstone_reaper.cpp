@@ -2,8 +2,6 @@
 #include "nodecore/engine/repair/reaping/tombstone_reaper.h"
 
 #include "nodecore/base/mutant.h"
-#include "nodecore/engine/wire/hello.h"
-#include "nodecore/engine/wire/numbered_rounds.h"
 
 #include <algorithm>
 
@@ -161,12 +159,12 @@ void TombstoneReaper::vote(NodeId asker, const wire::ReapCheckRequest& request,
     });
 }
 
-// Returns 0 if the cluster does not number its rounds yet.
+// Returns 0 if this node is the only member: a lone node does not number its rounds.
 quint64 TombstoneReaper::nextRound(quint64 highestOfVoters) const
 {
     std::vector<NodeId> others = m_voter.members();
     std::erase(others, m_ports.peers.self());
-    if (!areRoundsNumbered(m_ports.transport, others))
+    if (others.empty())
         return 0;
     return std::max(highestOfVoters, m_ports.rounds.highestRound()) + 1;
 }
@@ -197,8 +195,7 @@ void TombstoneReaper::handle(NodeId from, const wire::ReapCheckRequest& request)
             reply.clear.assign(vote->begin(), vote->end());
         else
             reply.error = vote.error();
-        if (m_ports.transport.termsWith(from).version >= firstVersionWithReapRounds)
-            reply.highestRound = m_ports.rounds.highestRound();
+        reply.highestRound = m_ports.rounds.highestRound();
         (void)m_ports.transport.send(from, wire::encode(reply));
     };
     vote(from, request, done);

@@ -3,7 +3,6 @@
 
 #include "nodecore/engine/request/trace_budget.h"
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 
@@ -77,10 +76,7 @@ void BatchedReads::compareClocks(GetRequest request, quint64 digest, OperationTi
 {
     const std::optional<UsualCase> usual =
         usualCaseOf(m_ports.node, request.key, request.options, &Replication::readQuorum);
-    const auto understands = [this](NodeId peer) {
-        return (m_ports.node.transport.termsWith(peer).capabilities & ProtocolOffer::catchesUp) != 0;
-    };
-    if (!usual || time.began < m_pausedUntil || !std::ranges::all_of(usual->route.peers, understands))
+    if (!usual || time.began < m_pausedUntil)
         return done(std::unexpected(RequestFailure()));
     enqueue(*usual, Purpose::CompareClocks, digest,
             {.request = std::move(request),

@@ -140,8 +140,7 @@ std::vector<NodeId> BatchedWrites::sendShares(wire::RequestId id, Batch& batch, 
             request.items.reserve(share.writeCount);
             for (const Write& write : batch.writes) {
                 if (write.goesTo(share.peer))
-                    request.items.push_back(
-                        {write.request.key, setOrDeltaFor(m_ports.node, share.peer, *write.minted)});
+                    request.items.push_back({write.request.key, setOrDeltaOf(*write.minted)});
             }
             const quint64 subject = wire::subjectOf(request);
             encoded = {wire::encode(wire::Message(std::move(request))), subject, share.writeCount};

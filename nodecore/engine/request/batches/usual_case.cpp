@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/request/batches/usual_case.h"
 
-#include "nodecore/engine/wire/hello.h"
-
 #include <algorithm>
 
 namespace ringmaster {
@@ -21,8 +19,7 @@ std::optional<UsualCase> usualCaseOf(const OperationPorts& ports, const Key& key
             continue;
         if (!ports.peers.isReachable(node))
             usual.route.away.push_back(node);
-        else if (usual.needed == 1 ||
-                 (ports.transport.termsWith(node).capabilities & ProtocolOffer::understandsBatches) != 0)
+        else if (usual.needed == 1 || ports.transport.isLinked(node))
             usual.route.peers.append(node);
         else
             return std::nullopt;

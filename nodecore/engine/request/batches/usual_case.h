@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The usual case of a request: the ring is not changing, this node is a primary of the key, and the reachable
-// primaries make a quorum and understand batches. Only such requests go in batches.
+// primaries make a quorum. Only such requests go in batches.
 #pragma once
 
 #include "nodecore/base/env/timers.h"

@@ -10,8 +10,6 @@
 
 namespace ringmaster::crdt {
 
-// Nodes of an earlier peer protocol cannot read a state with a seal.
-inline constexpr quint16 firstVersionWithSeals = 12;
 // A fold must save at least this much.
 inline constexpr qsizetype leastFoldedBytes = qsizetype{8} * 1024;
 // What a fold may add to the state's vectors.

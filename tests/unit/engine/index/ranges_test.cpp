@@ -268,21 +268,6 @@ private Q_SLOTS:
         QCOMPARE(cluster.rows(2), keys.size());
         QCOMPARE(cluster.page({}).error().error.code, ErrorCode::Conflict);
     }
-
-    void anIndexThatAnOlderProgramMayHaveMissedIsBuiltAnew()
-    {
-        IndexedCluster cluster(1);
-        const QByteArrayList keys = cluster.fill("k", 3);
-        cluster.stop(0);
-        WriteBatch loss;
-        loss.remove(SideTable::Index, 'k' + keys[1]);
-        cluster.store(0).write(loss, [](const auto&) {});
-        cluster.store(0).commitPending();
-        cluster.configOf(0).doubtsIndex = true;
-        cluster.start(0);
-        cluster.runFor(10s);
-        QCOMPARE(cluster.keysOf(), keys);
-    }
 };
 
 QTEST_GUILESS_MAIN(RangesTest)

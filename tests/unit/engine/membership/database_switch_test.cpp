@@ -24,19 +24,18 @@ int nodesWithDatabases(FolderCluster& cluster)
 class DatabaseSwitchTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
-    void anOlderClusterHasThemOnlyAfterFinalizeAndSwitch()
+    void anOlderClusterHasThemOnlyAfterTheSwitch()
     {
         FolderCluster cluster(3);
-        cluster.network().useVersion(firstVersionWithRedisDatabases - 1);
-        cluster.network().withhold(ProtocolOffer::knowsRedisDatabases);
         QVERIFY(cluster.begin());
-        QCOMPARE(nodesWithDatabases(cluster), 0);
-        QVERIFY(!cluster.node(1).ringChanges().switchRedisDatabases(true));
-
-        cluster.network().useVersion(protocolVersion);
-        cluster.network().withhold(0);
         for (int i = 0; i < cluster.size(); ++i)
             cluster.stop(i);
+        for (int i = 0; i < cluster.size(); ++i) {
+            WriteBatch batch; // An earlier release has stored no switch.
+            batch.remove(SideTable::Meta, "redis databases");
+            cluster.disk(i).store().write(std::move(batch), [](const Result<void>&) {});
+            cluster.disk(i).commitPending();
+        }
         cluster.loseStore(0); // The first node begins as the founder of a new cluster.
         for (int i = 0; i < cluster.size(); ++i)
             cluster.start(i);

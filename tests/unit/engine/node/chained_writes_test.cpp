@@ -51,7 +51,6 @@ private Q_SLOTS:
     void theUnseenSiblingCanBeDeletedWithAnEarlierContext();
     void aChainContinuesAfterARestart();
     void aFallbackMintsNoDotTwiceAfterItsHintIsGone();
-    void aLinkOfTheLastReleaseCarriesAPlainWrite();
 };
 
 void ChainedWritesTest::aChainLeavesAnOlderSiblingOfItsCoordinator_data()
@@ -149,21 +148,6 @@ void ChainedWritesTest::aFallbackMintsNoDotTwiceAfterItsHintIsGone()
         }));
     }
     QCOMPARE(valuesOnAll(cluster, walk[3]), (QByteArrayList{"chain1", "chain2", "unseen1", "unseen2"}));
-}
-
-void ChainedWritesTest::aLinkOfTheLastReleaseCarriesAPlainWrite()
-{
-    int edits = 0;
-    VirtualCluster cluster({.nodes = 4});
-    cluster.network().useVersion(firstVersionWithExactContexts - 1);
-    QVERIFY(cluster.startAll());
-    cluster.network().watch([&edits](int, int, auto, QByteArrayView bytes, MonoTime) {
-        const std::optional<wire::Message> message = wire::decode(bytes);
-        const auto* forward = message ? std::get_if<wire::ForwardRequest>(&*message) : nullptr;
-        edits += forward != nullptr && forward->isEdit() ? 1 : 0;
-    });
-    QCOMPARE(Chain().write(cluster, walkOf(cluster, "k")[3], "v"), size_t(1));
-    QCOMPARE(edits, 0);
 }
 
 QTEST_GUILESS_MAIN(ChainedWritesTest)

@@ -45,7 +45,6 @@ private Q_SLOTS:
     void overwritesThroughAllNodesLeaveNoSiblings();
     void racingWritesOfAPresentKeyLeaveNoSiblings();
     void anExpiryIsAChangeBeforeTheValueIsDeleted();
-    void beforeFinalizeATokenIsOneThatTheLastReleaseReads();
 };
 
 void ConditionalWritesTest::aKeyIsCreatedOnceThroughWhicheverNode()
@@ -288,19 +287,6 @@ void ConditionalWritesTest::anExpiryIsAChangeBeforeTheValueIsDeleted()
     QVERIFY(late.error().present->hidesValue());
     QVERIFY(
         putThrough(cluster, entry, leaseAfter(*late.error().present))); // this client has seen the key absent
-}
-
-void ConditionalWritesTest::beforeFinalizeATokenIsOneThatTheLastReleaseReads()
-{
-    VirtualCluster cluster({});
-    cluster.network().useVersion(firstVersionWithExactContexts - 1);
-    QVERIFY(cluster.startAll());
-    PutRequest lease = conditional("k", "me", Precondition::Absent);
-    lease.ttl = 2s;
-    const SiblingSet shown = putThrough(cluster, 0, lease).value().siblings;
-    const TokenIssuer tokens = cluster.node(0).requests().tokens();
-    QCOMPARE(tokens.tokenOf(shown.context(), shown, lease.key),
-             encodeContextToken(shown.context(), lease.key, tokens.secrets));
 }
 
 QTEST_GUILESS_MAIN(ConditionalWritesTest)

@@ -91,7 +91,7 @@ void addProtocolRows()
 {
     QTest::addColumn<int>("protocol");
     QTest::newRow("finalized") << int{protocolVersion};
-    QTest::newRow("not finalized") << firstVersionWithReapRounds - 1;
+    QTest::newRow("not finalized") << protocolVersion - 1;
 }
 
 } // namespace
@@ -219,7 +219,6 @@ private Q_SLOTS:
     void aRefilledSuccessorIsNotJudgedByWhatALateMemberRemembers()
     {
         FolderCluster cluster(5);
-        cluster.network().useVersion(firstVersionWithReapRounds - 1);
         QVERIFY(cluster.begin() && returnAfterReaping(cluster) && cluster.writeAll("later"));
         cluster.network().clog(cluster.address(4), cluster.address(2));
         cluster.start(2);

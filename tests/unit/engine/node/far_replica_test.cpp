@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Requests avoid a replica that is far away, and follow when distances change. In virtual time.
-#include "nodecore/engine/wire/hello.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QTest>
@@ -16,11 +15,10 @@ namespace {
 class SpreadCluster : public VirtualCluster {
 public:
     // The links of a far node pass their messages only once in `hop`, so a round trip takes one to two hops.
-    explicit SpreadCluster(Duration hop, quint64 withheld = 0)
+    explicit SpreadCluster(Duration hop)
         : VirtualCluster({.nodes = 4})
         , m_hop(hop)
     {
-        network().withhold(withheld);
         QVERIFY(startAll());
         while (node(0).status().ring().isPrimary(node(3).id(), slotOf(Partitioner::Md5, keyOf(key))))
             key += 'k';
@@ -67,19 +65,16 @@ private Q_SLOTS:
     {
         QTest::addColumn<int>("through");
         QTest::addColumn<int>("pauseMs");
-        QTest::addColumn<quint64>("withheld");
-        QTest::newRow("batched, often") << 0 << 1 << quint64{0};
-        QTest::newRow("batched, seldom") << 0 << 400 << quint64{0};
-        QTest::newRow("single, often") << 3 << 1 << quint64{0};
-        QTest::newRow("single, seldom") << 3 << 400 << quint64{0};
-        QTest::newRow("older peers") << 0 << 10 << ProtocolOffer::understandsBatches;
+        QTest::newRow("batched, often") << 0 << 1;
+        QTest::newRow("batched, seldom") << 0 << 400;
+        QTest::newRow("single, often") << 3 << 1;
+        QTest::newRow("single, seldom") << 3 << 400;
     }
     void noReadWaitsForTheFarReplica()
     {
         QFETCH(int, through);
         QFETCH(int, pauseMs);
-        QFETCH(quint64, withheld);
-        SpreadCluster cluster(15ms, withheld);
+        SpreadCluster cluster(15ms);
         cluster.runFor(1s);
         const quint64 dropped = cluster.node(through).status().stats().droppedReplies.late;
         for (const int far : {2, 1, -1}) {

@@ -2,7 +2,6 @@
 // One client sends one write after the other, and the later one's coordinator has missed the earlier one. In
 // virtual time.
 #include "nodecore/engine/request/update_request.h"
-#include "nodecore/engine/wire/hello.h"
 #include "tests/unit/engine/node/key_writes.h"
 
 #include <QtTest>
@@ -37,17 +36,15 @@ PutRequest setField(const QByteArray& name, const QByteArray& value, Ttl ttl = n
 
 // A settled cluster. Its nodes are named by their place on the walk of the key "k".
 struct Shop {
-    explicit Shop(int nodes, quint64 withheld = 0, quint16 version = protocolVersion)
-        : Shop({.nodes = nodes}, withheld, version)
+    explicit Shop(int nodes)
+        : Shop(VirtualClusterConfig{.nodes = nodes})
     {}
 
-    explicit Shop(const VirtualClusterConfig& config, quint64 withheld = 0, quint16 version = protocolVersion)
+    explicit Shop(const VirtualClusterConfig& config)
         : cluster(config)
     {
         for (int node = 0; node < config.nodes; ++node)
             cluster.configOf(node).transferBytesPerSecond = 4000;
-        cluster.network().withhold(withheld);
-        cluster.network().useVersion(version);
         if (!cluster.startAll())
             qFatal("the cluster did not form");
         walk = walkOf(cluster, "k");
@@ -103,18 +100,14 @@ private Q_SLOTS:
     void aSlowLinkHidesNoEarlierWrite_data()
     {
         QTest::addColumn<int>("through");
-        QTest::addColumn<quint64>("withheld");
-        for (const int through : {0, 2, 3}) {
-            QTest::addRow("through %d", through) << through << quint64{0};
-            QTest::addRow("through %d, with older peers", through) << through << ProtocolOffer::catchesUp;
-        }
+        for (const int through : {0, 2, 3})
+            QTest::addRow("through %d", through) << through;
     }
 
     void aSlowLinkHidesNoEarlierWrite()
     {
         QFETCH(int, through);
-        QFETCH(quint64, withheld);
-        Shop shop(4, withheld);
+        Shop shop(4);
         shop.cluster.network().clog(shop.address(1), shop.address(0));
         QVERIFY(shop.put(1, plain("text")));
         QVERIFY(shop.put(size_t(through), overwrite({})));
@@ -245,24 +238,6 @@ private Q_SLOTS:
         QCOMPARE(valuesOf(shop.healed()), QByteArrayList{"last"});
     }
 
-    void anOlderFirstPrimaryGetsTheContextOfWhatItHasMissed()
-    {
-        VersionVector forwarded;
-        Shop shop(3, ProtocolOffer::catchesUp);
-        shop.cluster.crash(shop.walk[0]);
-        QVERIFY(shop.reaches(1, 2));
-        const Dot missed = shop.put(1, overwrite("missed")).value().dot;
-        shop.cluster.start(shop.walk[0]);
-        shop.cluster.runFor(5s);
-        shop.cluster.network().watch([&forwarded](int, int, auto, QByteArrayView bytes, MonoTime) {
-            const wire::Message message = wire::decode(bytes).value();
-            if (const auto* write = std::get_if<wire::ForwardRequest>(&message))
-                forwarded = write->context;
-        });
-        QVERIFY(shop.put(1, overwrite("last")));
-        QVERIFY(forwarded.covers(missed));
-    }
-
     void oneFullDiskStopsNoConditionalDelete()
     {
         Shop shop(3);
@@ -333,14 +308,6 @@ private Q_SLOTS:
         shop.cluster.network().healAll();
         shop.cluster.runFor(30s);
         QCOMPARE(valuesOf(shop.healed()), QByteArrayList{R"({"b":"2"})"});
-    }
-
-    void noExpiryIsUnknownBeforeFinalize()
-    {
-        Shop shop(5, 0, firstVersionWithUnknownExpiry - 1);
-        QVERIFY(shop.put(0, setField("a", "1", 1h)) && shop.cutOffFallbacks());
-        QVERIFY(shop.put(3, setField("b", "2")));
-        QVERIFY(!expiryIn(shop.healed()));
     }
 
     void aWriteThatAPrimaryForwardsNeedsNoFurtherRoundTrip()

@@ -187,27 +187,6 @@ private Q_SLOTS:
         QVERIFY(cluster.put(0, "k", "blind"));
         QVERIFY(primariesHave(cluster, "k", {"blind"}));
     }
-
-    void beforeFinalizingASnapshotFromBeforeAReapedDeleteBringsTheValueBack()
-    {
-        VirtualClusterConfig config;
-        config.node.reap = {.after = 5s, .quiet = 1s};
-        VirtualCluster cluster(config);
-        cluster.network().useVersion(firstVersionWithReapRounds - 1);
-        QVERIFY(cluster.startAll());
-        const auto written = cluster.put(0, "k", "deleted");
-        QVERIFY(written);
-        cluster.runFor(1s);
-        const auto snapshot = cluster.disk(2).backup();
-        QVERIFY(cluster.put(0, "k", std::nullopt, written->siblings.context()));
-        const auto isEmpty = [&](int node) { return cluster.store(node).totals().objects == 0; };
-        QVERIFY(cluster.runUntil([&] { return isEmpty(0) && isEmpty(1) && isEmpty(2); }, 300s));
-
-        cluster.restoreStore(2, *snapshot, VirtualDisk::Restored::RolledBack);
-        cluster.start(2);
-        cluster.runFor(60s);
-        QVERIFY(primariesHave(cluster, "k", {"deleted"}));
-    }
 };
 
 QTEST_GUILESS_MAIN(NotPromisedTest)

@@ -231,17 +231,6 @@ private Q_SLOTS:
         QVERIFY(cluster.creations.front());
     }
 
-    void olderPeersGetNoNoticeAndAreNotAwaited()
-    {
-        StoppingCluster cluster;
-        cluster.network().withhold(ProtocolOffer::understandsStops);
-        QVERIFY(cluster.startAll());
-        cluster.announce(stopping);
-        QVERIFY(cluster.node(stopping).isReleasedByPeers());
-        cluster.runFor(1s);
-        QCOMPARE(cluster.reachedBy(0), nodes);
-    }
-
     void aFrozenPeerDelaysTheReleaseOnlyUntilItIsUnreachable()
     {
         StoppingCluster cluster;

@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Strict keys on full and slow disks, with wrong clocks, and under a reused idempotency id. In virtual time.
-#include "nodecore/engine/wire/hello.h"
 #include "tests/support/virtual_cluster.h"
 
 #include <QTest>
@@ -22,10 +21,9 @@ constexpr int nodeCount = 3;
 // Three nodes on which the keys under "s/" are strict.
 class StrictCluster : public VirtualCluster {
 public:
-    explicit StrictCluster(quint64 withheldCapabilities = 0)
+    StrictCluster()
         : VirtualCluster(config())
     {
-        network().withhold(withheldCapabilities);
         watchWrites([this](int node, const WriteBatch& batch) { onWrite(node, batch); });
         if (!startAll())
             qFatal("the cluster did not form");
@@ -337,15 +335,6 @@ private Q_SLOTS:
         QCOMPARE(cluster.values(leader, "s/n"), QByteArrayList{"2"});
         cluster.runFor(600ms);
         QCOMPARE(cluster.values(leader, "s/n"), QByteArrayList());
-    }
-
-    void aLeaseEndsBesideVotersThatReportNoClock()
-    {
-        StrictCluster cluster(ProtocolOffer::reportsClocks);
-        QVERIFY(cluster.write(0, leaseOn("s/lock", "ann", 200ms)));
-        QVERIFY(!cluster.write(1, leaseOn("s/lock", "bob", 5s)));
-        cluster.runFor(210ms);
-        QVERIFY(cluster.write(1, leaseOn("s/lock", "bob", 5s)));
     }
 
     void anIdIsRefusedForAnyOtherWrite()

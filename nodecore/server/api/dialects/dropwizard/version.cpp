@@ -63,8 +63,7 @@ QByteArray versionOf(const VersionVector& context, const SiblingSet& siblings, c
     const QByteArray token = QByteArray::fromBase64(text, tokenBase64);
     const qsizetype parts = (token.size() + comparablePartBytes - 1) / comparablePartBytes;
     const qsizetype room = mostEntries - 1 - parts;
-    // A member that cannot read a token's expiry knows only the dense form.
-    if (token.isEmpty() || room < 1 || !tokens.namesExpiry)
+    if (token.isEmpty() || room < 1)
         return encodeVersion(text);
     ClientEntries clients;
     quint64 writes = 0;
