@@ -17,7 +17,6 @@
 #include "nodecore/engine/request/batches/batched_reads.h"
 #include "nodecore/engine/request/batches/batched_writes.h"
 #include "nodecore/engine/request/catch_up.h"
-#include "nodecore/engine/request/forward_service.h"
 #include "nodecore/engine/request/forwarder.h"
 #include "nodecore/engine/request/keys_operation.h"
 #include "nodecore/engine/request/large_requests.h"
@@ -61,10 +60,8 @@ public:
     void handle(NodeId from, const wire::ReadBatchReply& reply);
     void handle(NodeId from, const wire::WriteBatchReply& reply) { m_batchedWrites.handle(from, reply); }
     void handle(NodeId from, const wire::KeysReply& reply);
-    void handle(NodeId from, wire::ForwardRequest request)
-    {
-        m_forwardService.handle(from, std::move(request));
-    }
+    // Coordinates a write that another node has forwarded, and sends the result back.
+    void handle(NodeId from, wire::ForwardRequest request);
     void handle(NodeId from, const wire::ForwardReply& reply) { m_forwarder.handle(from, reply); }
     void handle(NodeId from, const wire::ForwardCheck& check);
     void handle(NodeId from, const wire::HintsReturned& returned);
@@ -169,7 +166,11 @@ private:
     bool mayHideFailedWrite(const PutRequest& request, const SiblingSet& read) const;
     void catchUpAndWrite(PendingWrite&& write);
     void readAndWrite(const std::shared_ptr<PendingWrite>& write, const CatchUp& need);
+    void passToMint(PutRequest& write, const GetResponse& read);
     void writeIfAwaited(PendingWrite&& write);
+    // Calls next, unless the write is a forwarded overwrite that its sender no longer awaits. Call this last
+    // before minting.
+    void proceedIfAwaited(PendingWrite&& write, const WriteStep& next);
     // earlier: the version that a previous attempt minted without reaching its quorum; nothing is minted
     // again.
     void beginWrite(PendingWrite&& write, std::optional<MintedWrite> earlier);
@@ -180,7 +181,9 @@ private:
     void askEveryone(const PriorReadOperation::Request& request, MonoTime deadline);
     // Like get(), with the copies of all reachable nodes.
     void getFromEveryone(GetRequest request, GetCallback done);
-    void passToMint(PutRequest& write, const GetResponse& read);
+
+    PutCallback replyingTo(NodeId from, const wire::ForwardRequest& request) const;
+    [[nodiscard]] std::optional<RequestFailure> validateForwarded(const PutRequest& request) const;
 
     OperationPorts m_ports;
     Timers& m_timers;
@@ -203,7 +206,6 @@ private:
     Table<KeysOperation> m_listings;
     Table<PlacementOperation> m_placements;
     Forwarder m_forwarder;
-    ForwardService m_forwardService;
     std::function<void(const Key&, Edit&)> m_prepareUpdate;
     Decisions m_decisions;
 };
