@@ -4,6 +4,8 @@
 #include "nodecore/engine/request/catch_up.h"
 #include "nodecore/engine/request/coordinator_choice.h"
 #include "nodecore/engine/request/forwarding.h"
+#include "nodecore/engine/request/late_requests.h"
+#include "nodecore/engine/wire/hello.h"
 
 #include <algorithm>
 #include <chrono>
@@ -51,13 +53,6 @@ bool Forwarder::tryForwardAtOnce(PendingWrite& write)
     return usual && send(*usual, write);
 }
 
-std::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& write,
-                                                   const std::vector<NodeId>& damagedPrimaries)
-{
-    write.request.forwarder = forwarderViewOf(m_ports.node, m_ports.missed, write.request, to);
-    return m_sent.send(to, write, damagedPrimaries);
-}
-
 void Forwarder::forwardToFirstAble(PendingWrite&& write, const std::vector<NodeId>& damagedPrimaries)
 {
     if (isDecidedByStoppingPrimary(m_ports.node, write.request))
@@ -79,22 +74,65 @@ void Forwarder::forwardToFirstAble(PendingWrite&& write, const std::vector<NodeI
                             RequestEffect::NothingWritten));
 }
 
+std::expected<void, MissingReason> Forwarder::send(NodeId to, PendingWrite& write,
+                                                   const std::vector<NodeId>& damagedPrimaries)
+{
+    write.request.forwarder = forwarderViewOf(m_ports.node, m_ports.missed, write.request, to);
+    const wire::RequestId id = m_ports.ids.next();
+    const MonoTime time = now();
+    wire::ForwardRequest message =
+        forwardRequestOf(write.request, id, OperationTime::budgetUntil(write.time.deadline, time),
+                         m_ports.node.replica.stamps());
+    message.forwarder = write.request.forwarder;
+    if (m_ports.node.transport.termsWith(to).version < firstVersionWithKindsOfWrite) {
+        message.renews.reset();
+        message.seenRenewal.reset();
+        message.began = 0;
+    }
+    const quint64 subject = wire::subjectOf(message);
+    const SendResult result =
+        m_ports.node.transport.send(to, wire::encode(wire::Message(std::move(message))));
+    if (result != SendResult::Queued)
+        return std::unexpected(result == SendResult::NoLink ? MissingReason::Unreachable
+                                                            : MissingReason::Overloaded);
+    m_ports.node.traces.step(write.request.trace, time, {TraceEvent::Forwarded, to});
+    m_deadline.watch(write.time.deadline);
+    const bool isWhole = write.hasSmallBody();
+    if (!isWhole)
+        write.request.content = QByteArray();
+    write.permit = {};
+    const RingView& rings = m_ports.node.peers.rings();
+    m_sent.emplace_hint(
+        m_sent.end(), id,
+        Sent{.to = to,
+             .subject = subject,
+             .at = time,
+             .write = std::move(write),
+             .isWhole = isWhole,
+             .changingRings = rings.isChanging() ? std::optional(rings.digest()) : std::nullopt,
+             .damagedPrimaries = damagedPrimaries});
+    return {};
+}
+
 void Forwarder::handle(NodeId from, const wire::ForwardReply& reply)
 {
-    std::optional<ForwardedWrites::Sent> sent = m_sent.take(from, reply.to);
-    if (!sent)
-        return;
-    const PutRequest& request = sent->write.request;
+    const auto found = m_sent.find(reply.to.id);
+    if (found == m_sent.end())
+        return m_ports.ids.droppedAsUnknown(reply.to.id);
+    if (from != found->second.to || !isAbout(reply.to, found->second.subject))
+        return m_ports.ids.droppedAsMismatched();
+    Sent sent = std::move(m_sent.extract(found).mapped());
+    const PutRequest& request = sent.write.request;
     if (!reply.steps.empty())
-        m_ports.node.traces.append(request.trace, sent->at, reply.steps);
+        m_ports.node.traces.append(request.trace, sent.at, reply.steps);
     RequestResult<PutResponse> result = putResultOf(request.key, reply);
-    if (sent->isWhole && reply.error && !reply.mayExist) {
-        if (reply.error->code == ErrorCode::Unavailable && sent->changingRings)
-            return beginAnewInNextRing(std::move(*sent), std::move(result));
-        if (reply.error->code == ErrorCode::Damaged && tryForwardPastDamage(*sent))
+    if (sent.isWhole && reply.error && !reply.mayExist) {
+        if (reply.error->code == ErrorCode::Unavailable && sent.changingRings)
+            return beginAnewInNextRing(std::move(sent), std::move(result));
+        if (reply.error->code == ErrorCode::Damaged && tryForwardPastDamage(sent))
             return;
     }
-    sent->write.done(std::move(result));
+    sent.write.done(std::move(result));
 }
 
 void Forwarder::beginAnewIfRefusedAsFull(PendingWrite& write)
@@ -127,7 +165,7 @@ void Forwarder::beginAnewAfterStop(PendingWrite&& write)
 
 // The other node may have left the ring while the write was on its way. The news of that comes at about the
 // same time.
-void Forwarder::beginAnewInNextRing(ForwardedWrites::Sent&& sent, RequestResult<PutResponse> refusal)
+void Forwarder::beginAnewInNextRing(Sent&& sent, RequestResult<PutResponse> refusal)
 {
     const auto write = std::make_shared<PendingWrite>(std::move(sent.write));
     const auto lookAgain = [this, write, rings = *sent.changingRings, refusal = std::move(refusal)] {
@@ -138,7 +176,7 @@ void Forwarder::beginAnewInNextRing(ForwardedWrites::Sent&& sent, RequestResult<
     m_ports.timers.startAt(std::min(now() + waitForNews, write->time.deadline), lookAgain);
 }
 
-bool Forwarder::tryForwardPastDamage(ForwardedWrites::Sent& sent)
+bool Forwarder::tryForwardPastDamage(Sent& sent)
 {
     std::vector<NodeId> damaged = sent.damagedPrimaries;
     damaged.push_back(sent.to);
@@ -147,6 +185,55 @@ bool Forwarder::tryForwardPastDamage(ForwardedWrites::Sent& sent)
     admitWrite(m_ports.largeWrites, now(), std::move(sent.write),
                [this, damaged](PendingWrite&& write) { forwardToFirstAble(std::move(write), damaged); });
     return true;
+}
+
+void Forwarder::answerCheck(NodeId from, wire::RequestId id) const
+{
+    using enum wire::ForwardCheck::Step;
+    const auto found = m_sent.find(id);
+    wire::ForwardCheck answer{id, GivenUp};
+    if (found != m_sent.end() && found->second.to == from) {
+        const PendingWrite& write = found->second.write;
+        answer = answerForAwaited(id, write.request, write.time.deadline, m_ports.timers, now());
+    }
+    // Without an answer, the other node writes nothing.
+    (void)m_ports.node.transport.send(from, wire::encode(answer));
+}
+
+bool Forwarder::awaits(NodeId node) const
+{
+    return std::ranges::any_of(m_sent, [node](const auto& entry) { return entry.second.to == node; });
+}
+
+void Forwarder::linkLost(NodeId node)
+{
+    std::vector<wire::RequestId> lost;
+    for (const auto& [id, sent] : m_sent) {
+        if (sent.to == node)
+            lost.push_back(id);
+    }
+    giveUp(lost, ErrorCode::Unavailable, QStringLiteral("was lost before it answered"));
+}
+
+void Forwarder::expire()
+{
+    const MonoTime time = now();
+    std::vector<wire::RequestId> overdue;
+    for (const auto& [id, sent] : m_sent) {
+        if (sent.write.time.deadline <= time)
+            overdue.push_back(id);
+        else
+            m_deadline.watch(sent.write.time.deadline);
+    }
+    giveUp(overdue, ErrorCode::DeadlinePassed, QStringLiteral("did not answer in time"));
+}
+
+void Forwarder::giveUp(const std::vector<wire::RequestId>& ids, ErrorCode code, const QString& whatHappened)
+{
+    for (const wire::RequestId id : ids) {
+        const Sent sent = std::move(m_sent.extract(id).mapped());
+        sent.write.fail(forwardUnanswered(m_ports.node.peers.nameOf(sent.to), code, whatHappened));
+    }
 }
 
 } // namespace ringmaster

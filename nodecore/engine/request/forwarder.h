@@ -3,15 +3,19 @@
 //
 // A write is forwarded once, with its deadline, and never resent, because a resent write could be applied
 // twice. Only a write that was refused unwritten goes to another node: during a change of the ring, or by a
-// primary whose disk is full or whose copy is damaged.
+// primary whose disk is full or whose copy is damaged. A write whose deadline passes or whose link breaks
+// fails as one that may exist.
 //
 // Single-threaded.
 #pragma once
 
-#include "nodecore/engine/request/forwarded_writes.h"
+#include "nodecore/engine/request/admission.h"
+#include "nodecore/engine/request/batches/shared_deadline.h"
 #include "nodecore/engine/request/missed_writes.h"
 #include "nodecore/engine/request/replica_probes.h"
 
+#include <map>
+#include <optional>
 #include <vector>
 
 namespace ringmaster {
@@ -41,24 +45,40 @@ public:
     [[nodiscard]] bool tryForwardAtOnce(PendingWrite& write);
 
     void handle(NodeId from, const wire::ForwardReply& reply);
-    void answerCheck(NodeId from, wire::RequestId id) const { m_sent.answerCheck(from, id); }
-    void linkLost(NodeId node) { m_sent.linkLost(node); }
+    // Tells a coordinator whether the write is still awaited; see late_overwrites.h.
+    void answerCheck(NodeId from, wire::RequestId id) const;
+    void linkLost(NodeId node);
     // True if a write that was forwarded to the node waits for its answer.
-    bool awaits(NodeId node) const { return m_sent.awaits(node); }
+    bool awaits(NodeId node) const;
 
 private:
+    // A write that waits for its coordinator's reply.
+    struct Sent {
+        NodeId to;
+        quint64 subject = 0;
+        MonoTime at;
+        PendingWrite write;                   // without a permit, and so without a large body
+        bool isWhole = true;                  // the body is kept, so the write can begin anew
+        std::optional<quint64> changingRings; // their digest
+        std::vector<NodeId> damagedPrimaries; // that have refused it before
+    };
+
+    // Takes over the write; or sends nothing, says why, and leaves the write as it is.
     [[nodiscard]] std::expected<void, MissingReason> send(NodeId to, PendingWrite& write,
                                                           const std::vector<NodeId>& damagedPrimaries = {});
     void forwardToFirstAble(PendingWrite&& write, const std::vector<NodeId>& damagedPrimaries = {});
     void beginAnewIfRefusedAsFull(PendingWrite& write);
     void beginAnewAfterStop(PendingWrite&& write);
-    void beginAnewInNextRing(ForwardedWrites::Sent&& sent, RequestResult<PutResponse> refusal);
+    void beginAnewInNextRing(Sent&& sent, RequestResult<PutResponse> refusal);
     // Returns false, and leaves the write as it is, if no other primary could coordinate it.
-    bool tryForwardPastDamage(ForwardedWrites::Sent& sent);
+    bool tryForwardPastDamage(Sent& sent);
+    void expire();
+    void giveUp(const std::vector<wire::RequestId>& ids, ErrorCode code, const QString& whatHappened);
     MonoTime now() const { return m_ports.node.clock.now(); }
 
     const Ports m_ports;
-    ForwardedWrites m_sent{m_ports.node, m_ports.timers, m_ports.ids};
+    std::map<wire::RequestId, Sent> m_sent;
+    SharedDeadline m_deadline{m_ports.timers, [this] { expire(); }};
 };
 
 } // namespace ringmaster
