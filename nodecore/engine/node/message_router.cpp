@@ -1,12 +1,56 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/engine/node/message_router.h"
 
+#include "nodecore/engine/index/indexed_store.h"
 #include "nodecore/engine/node/message_rules.h"
 #include "nodecore/engine/node/node_parts.h"
+#include "nodecore/engine/request/local_listing.h"
 
 #include <utility>
+#include <variant>
 
 namespace ringmaster {
+
+void MessageRouter::rehearse(StoreReader& reader, const wire::Message& message) const
+{
+    using namespace wire;
+    using Access = KeyGate::Access;
+    const auto read = [&]<class M>(const M& m) {
+        if constexpr (isAnyOf<M, ReadRequest>) {
+            m_parts.requests.rehearse(reader, m.key, Access::Read);
+        } else if constexpr (isAnyOf<M, WriteRequest, ForwardRequest>) {
+            m_parts.requests.rehearse(reader, m.key, Access::Write);
+        } else if constexpr (isAnyOf<M, LeadRequest>) {
+            m_parts.requests.rehearse(reader, m.write.key, m.isRead ? Access::Read : Access::Write);
+        } else if constexpr (isAnyOf<M, ReadBatchRequest, ReapCheckRequest, ReapRequest>) {
+            for (const auto& item : m.items)
+                m_parts.requests.rehearse(reader, item.key, Access::Read);
+        } else if constexpr (isAnyOf<M, WriteBatchRequest, SyncRequest, SyncReply, HandoffRequest,
+                                     PullReply>) {
+            for (const auto& item : m.items)
+                m_parts.requests.rehearse(reader, item.key, Access::Write);
+        } else if constexpr (isAnyOf<M, VoteRequest>) {
+            for (const auto& item : m.items)
+                m_parts.requests.rehearse(reader, item.key,
+                                          item.phase == Phase::Read ? Access::Read : Access::Write);
+        } else if constexpr (isAnyOf<M, ExpiryCheckRequest>) {
+            const bool isFull = !m_parts.peers.takesValues(m_parts.peers.self());
+            for (const auto& item : m.items) {
+                ExpiryIndex::rehearseKey(reader, item.key);
+                if (isFull)
+                    m_parts.replica.rehearseRead(reader, item.key);
+            }
+        } else if constexpr (isAnyOf<M, KeysRequest>) {
+            rehearseListKeys(reader, m_parts.hints, m);
+            m_parts.strictKeys.rehearseListing(reader, m);
+        } else if constexpr (isAnyOf<M, NamesRequest>) {
+            IndexedStore::rehearseNames(reader, m);
+        } else if constexpr (isAnyOf<M, SlotsReply>) {
+            m_parts.antiEntropy.rehearse(reader, m);
+        }
+    };
+    std::visit(read, message);
+}
 
 void MessageRouter::guardAgainst(const wire::Message& message)
 {
@@ -93,13 +137,13 @@ bool MessageRouter::dispatch(NodeId from, wire::Message&& message)
                                    wire::VoterState, wire::LeadReply>)
             m_parts.strictKeys.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::ForwardRequest, wire::LeadRequest>)
-            m_parts.router.handleInTurn(from, std::forward<decltype(m)>(m));
+            m_parts.requests.handleInTurn(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::NamesRequest, wire::NamesReply>)
             m_parts.names.handle(from, std::forward<decltype(m)>(m));
         else if constexpr (isAnyOf<M, wire::IndexState>)
             m_parts.indexes.handle(from, m);
         else if constexpr (isAnyOf<M, wire::Turn>)
-            m_parts.router.turns().handle(from, m);
+            m_parts.requests.turns().handle(from, m);
         else if constexpr (isAnyOf<M, wire::StopNotice>)
             m_parts.stops.handle(from, m);
         else if constexpr (isAnyOf<M, wire::KeysRequest>)

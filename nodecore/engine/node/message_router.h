@@ -7,6 +7,7 @@
 
 namespace ringmaster {
 
+class StoreReader;
 struct NodeParts;
 
 class MessageRouter {
@@ -16,6 +17,8 @@ public:
         : m_parts(parts)
     {}
 
+    // Reads what dispatch() will read; see Preloader.
+    void rehearse(StoreReader& reader, const wire::Message& message) const;
     // Returns false if the link must be closed.
     bool dispatch(NodeId from, wire::Message&& message);
     void linkUp(NodeId peer) { m_lateness.forget(peer); }

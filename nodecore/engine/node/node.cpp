@@ -5,7 +5,6 @@
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/node/node_parts.h"
 #include "nodecore/engine/node/services/controls.h"
-#include "nodecore/engine/node/services/key_requests.h"
 #include "nodecore/engine/node/services/node_status.h"
 #include "nodecore/engine/node/services/own_copies.h"
 
@@ -54,7 +53,6 @@ void endStartup(NodeParts& parts)
 
 struct Node::Services {
     NodeParts& parts;
-    KeyRequests requests{parts};
     OwnCopies ownCopies{parts};
     NodeStatus status{parts};
     RingControl ringChanges{parts};
@@ -97,12 +95,12 @@ const NodeConfig& Node::config() const
 
 KeyService& Node::requests()
 {
-    return m_services->requests;
+    return m_parts->requests;
 }
 
 const KeyService& Node::requests() const
 {
-    return m_services->requests;
+    return m_parts->requests;
 }
 
 const OwnCopyService& Node::ownCopies() const

@@ -2,7 +2,6 @@
 #include "nodecore/engine/node/node_parts.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/engine/node/gate_passage.h"
 #include "nodecore/engine/node/object_listing.h"
 #include "nodecore/engine/version/logged_key.h"
 
@@ -93,7 +92,7 @@ NodeParts::NodeParts(NodeConfig givenConfig, NodePorts givenPorts, StartState st
           std::bind_front(&NodeParts::hintsReturned, this))
     , reaper({ports.clock, timers, transport, ports.store, hints, replica, peers, ids, rounds, tombstoneAges},
              {[this] { return peers.membersThatMayHold(); },
-              [this](const std::vector<Key>& keys) { return router.areInFlight(keys); }},
+              [this](const std::vector<Key>& keys) { return requests.areInFlight(keys); }},
              config.reap)
     , expirer({ports.clock, timers, transport, ports.store, replica, peers, ids, ports.log}, expiryDelete())
     , treeCheck(
@@ -200,7 +199,7 @@ Membership::Events NodeParts::membershipEvents()
         strictKeys.linkLost(node);
         indexes.linkLost(node);
         names.linkLost(node);
-        router.turns().linkLost(node);
+        requests.turns().linkLost(node);
         stops.linkLost(node);
     };
     events.ownVitals = [this] {
@@ -252,11 +251,7 @@ IndexPorts NodeParts::makeIndexPorts()
             .voter = strictKeys.voter(),
             .ids = ids,
             .pacing = pacing(),
-            .get =
-                [this](GetRequest request, GetCallback done) {
-                    passGate(gate, std::move(request), std::move(done),
-                             std::bind_front(&RequestRouter::get, &router));
-                },
+            .get = std::bind_front(&KeyRequests::getForNode, &requests),
             .prefixesChanged = [this] { publisher.publish(MembersChanged{}); }};
 }
 
@@ -291,7 +286,7 @@ Pacing NodeParts::pacing() const
 Expirer::Delete NodeParts::expiryDelete()
 {
     return [this](const Key& key, const VersionVector& context, std::function<void(bool)> done) {
-        router.put(
+        requests.route(
             {.key = key, .content = std::nullopt, .context = context, .options = {}, .isExpiry = true},
             [done = std::move(done)](const RequestResult<PutResponse>& result) { done(result.has_value()); });
     };

@@ -13,9 +13,8 @@
 #include "nodecore/engine/node/message_router.h"
 #include "nodecore/engine/node/node.h"
 #include "nodecore/engine/node/readiness.h"
-#include "nodecore/engine/node/request_reads.h"
-#include "nodecore/engine/node/request_router.h"
 #include "nodecore/engine/node/request_watch.h"
+#include "nodecore/engine/node/services/key_requests.h"
 #include "nodecore/engine/node/start_state.h"
 #include "nodecore/engine/node/stop_notices.h"
 #include "nodecore/engine/node/subtotal_folder.h"
@@ -74,8 +73,7 @@ struct NodeParts {
     const IndexPorts indexPorts = makeIndexPorts();
     ClusterIndexes indexes{indexPorts};
     NameRounds names{indexPorts, indexes.builder()};
-    RequestRouter router{
-        {ports.clock, timers, ports.transport, peers, replica, inbox, coordinator, strictKeys}};
+    KeyRequests requests{*this};
     StopNotices stops{{ports.clock, timers, transport, membership}, [this](NodeId peer) {
                           return coordinator.hasForwardedTo(peer) || strictKeys.hasForwardedTo(peer);
                       }};
@@ -95,14 +93,11 @@ struct NodeParts {
     SubtotalFolder folder{{timers, ports.store, coordinator, [this] { return peers.membersThatMayHold(); }},
                           config.reap};
     Preloader preloader{ports.store};
-    RequestReads reads{.replica = replica,
-                       .hints = hints,
-                       .peers = peers,
-                       .antiEntropy = antiEntropy,
-                       .strictKeys = strictKeys};
-    KeyGate gate{{ports.clock, timers, ports.store}, reads};
+    KeyGate gate{{ports.clock, timers, ports.store}, std::bind_front(&KeyRequests::rehearse, &requests)};
     MessageRouter messages{*this};
-    Inbox inbox{ports.store, {reads, std::bind_front(&MessageRouter::dispatch, &messages)}};
+    Inbox inbox{ports.store,
+                {std::bind_front(&MessageRouter::rehearse, &messages),
+                 std::bind_front(&MessageRouter::dispatch, &messages)}};
     bool summariesAreSound = false; // TreeCheck has finished
 
 private:
