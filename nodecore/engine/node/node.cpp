@@ -4,7 +4,6 @@
 #include "nodecore/engine/node/data_folder.h"
 #include "nodecore/engine/node/inspection/inspector.h"
 #include "nodecore/engine/node/node_parts.h"
-#include "nodecore/engine/node/services/controls.h"
 #include "nodecore/engine/node/services/node_status.h"
 #include "nodecore/engine/node/services/own_copies.h"
 
@@ -49,16 +48,96 @@ void endStartup(NodeParts& parts)
         parts.replica.actor().markSpent();
 }
 
+// What an operator may ask of a node.
+class OperatorControls final : public RingChangeService,
+                               public StrictService,
+                               public IndexService,
+                               public RepairService {
+public:
+    explicit OperatorControls(NodeParts& parts)
+        : m_parts(parts)
+    {}
+
+    void plan(const std::vector<ChangeWish>& wishes, PlanCallback done) override
+    {
+        PlanTask task{m_parts.membership.table(), wishes, m_parts.membership.settings().now, {}};
+        for (const auto& [id, member] : task.members.members()) {
+            if (!m_parts.peers.isReachable(id))
+                continue;
+            task.reachable.insert(id);
+            if (!m_parts.peers.takesValues(id))
+                task.full.insert(id);
+        }
+        m_parts.planner.plan(std::move(task), std::move(done));
+    }
+    Result<void> join(std::vector<Slot> tokens, Force force) override
+    {
+        return m_parts.membership.join(std::move(tokens), force);
+    }
+    Result<void> leave(Force force) override { return m_parts.membership.leave(force); }
+    Result<void> move(std::vector<Slot> tokens) override
+    {
+        return m_parts.membership.move(std::move(tokens));
+    }
+    Result<void> cancel() override { return m_parts.membership.cancel(); }
+    Result<void> changeSettings(const ReplicationWish& wish, Force force) override
+    {
+        return m_parts.membership.changeSettings(wish, force);
+    }
+    Result<void> switchRedisDatabases(bool isOn) override
+    {
+        return m_parts.membership.switchRedisDatabases(isOn);
+    }
+    Result<void> remove(NodeId member, Force force) override
+    {
+        return m_parts.membership.remove(member, force);
+    }
+    Result<void> writeOff(NodeId member) override { return m_parts.membership.writeOff(member); }
+    Result<void> cancelRemoval(NodeId member) override { return m_parts.membership.cancelRemoval(member); }
+
+    quint64 highestStrictVersion() const override { return m_parts.strictKeys.highestVersion(); }
+    void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override
+    {
+        m_parts.strictKeys.skipVersions(upTo, std::move(done));
+    }
+    void finishOpenVotes(std::function<void(Result<void>)> done) const override
+    {
+        m_parts.strictKeys.finishOpenVotes(std::move(done));
+    }
+    void changeStrictPrefixes(const StrictPrefixes& wanted, std::function<void(Result<void>)> done) override
+    {
+        m_parts.strictKeys.changePrefixes(wanted, std::move(done));
+    }
+
+    void addIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override
+    {
+        if (const std::optional<Error> why = m_parts.readiness.refusalOfClients())
+            return done(std::unexpected(*why));
+        m_parts.indexes.add(prefix, std::move(done));
+    }
+    void removeIndex(const QByteArray& prefix, std::function<void(Result<void>)> done) override
+    {
+        if (const std::optional<Error> why = m_parts.readiness.refusalOfClients())
+            return done(std::unexpected(*why));
+        m_parts.indexes.remove(prefix, std::move(done));
+    }
+    std::vector<IndexView> indexes() const override { return m_parts.indexes.views(); }
+    quint64 mendedIndexRows() const override { return m_parts.indexes.builder().mendedRows(); }
+
+    int repairNow(std::optional<Slot> slot) override { return m_parts.antiEntropy.requestComparison(slot); }
+    void scrubNow() override { m_parts.scrubber.runNow(); }
+
+private:
+    NodeParts& m_parts;
+};
+
 } // namespace
 
 struct Node::Services {
     NodeParts& parts;
     OwnCopies ownCopies{parts};
     NodeStatus status{parts};
-    RingControl ringChanges{parts};
-    StrictControl strictKeys{parts};
-    IndexControl indexing{parts};
-    RepairControl repair{parts};
+    OperatorControls controls{parts};
 };
 
 Result<std::unique_ptr<Node>> Node::create(NodeConfig config, NodePorts ports)
@@ -125,22 +204,22 @@ const NodeHealth& Node::status() const
 
 RingChangeService& Node::ringChanges()
 {
-    return m_services->ringChanges;
+    return m_services->controls;
 }
 
 StrictService& Node::strictKeys()
 {
-    return m_services->strictKeys;
+    return m_services->controls;
 }
 
 IndexService& Node::indexing()
 {
-    return m_services->indexing;
+    return m_services->controls;
 }
 
 RepairService& Node::repair()
 {
-    return m_services->repair;
+    return m_services->controls;
 }
 
 void Node::start()

@@ -2,7 +2,6 @@
 #include "nodecore/engine/node/node_parts.h"
 
 #include "nodecore/base/reserved_keys.h"
-#include "nodecore/engine/node/object_listing.h"
 #include "nodecore/engine/version/logged_key.h"
 
 #include <algorithm>
@@ -203,7 +202,7 @@ Membership::Events NodeParts::membershipEvents()
         stops.linkLost(node);
     };
     events.ownVitals = [this] {
-        return PeerVitals{totalsOfClients().live, watch.meter().perSecond(ports.clock.now()),
+        return PeerVitals{totalsOfClients().live, watch.perSecond(ports.clock.now()),
                           ports.store.health().state == StoreHealth::State::Ok, !hints.isFull()};
     };
     events.holdsNothing = [this] { return ports.store.totals().objects == 0 && hints.isEmptyForGood(); };
@@ -272,7 +271,7 @@ Pacing NodeParts::pacing() const
 {
     constexpr double fewRequests = 20; // per second
     return {[this] {
-        if (watch.meter().perSecond(ports.clock.now()) > fewRequests)
+        if (watch.perSecond(ports.clock.now()) > fewRequests)
             return true;
         const auto& members = membership.table().members();
         return std::any_of(members.begin(), members.end(), [&](const auto& entry) {
@@ -301,10 +300,25 @@ qsizetype NodeParts::sizeOf(const Key& key) const
     return std::max(object && *object ? (*object)->size() : 0, hints.bytesFor(key));
 }
 
+std::vector<Slot> NodeParts::slotsOfReservedKeys() const
+{
+    std::vector<Slot> found;
+    for (const QByteArrayView bytes : allReservedKeys) {
+        const Key key = *Key::fromBytes(bytes.toByteArray());
+        const Slot slot = replica.slot(key);
+        if (ports.store.slotSummary(slot).live == 0)
+            continue;
+        if (const Result<std::optional<QByteArray>> held = ports.store.durableObject(slot, key);
+            held && *held)
+            found.push_back(slot);
+    }
+    return found;
+}
+
 SlotSummary NodeParts::totalsOfClients() const
 {
     SlotSummary totals = ports.store.totals();
-    const size_t reserved = slotsOfHeldReservedKeys(ports.store, replica).size();
+    const size_t reserved = slotsOfReservedKeys().size();
     totals.objects -= reserved;
     totals.live -= reserved;
     return totals;

@@ -38,6 +38,8 @@ struct NodeParts {
     NodeParts(NodeConfig givenConfig, NodePorts givenPorts, StartState state, ActorId actor);
     Q_DISABLE_COPY_MOVE(NodeParts)
 
+    // Returns the slot of each reserved key that the store holds. The counts of keys leave these out.
+    std::vector<Slot> slotsOfReservedKeys() const;
     // The store's totals, with counts that leave out the users' record.
     SlotSummary totalsOfClients() const;
 

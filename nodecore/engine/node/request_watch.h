@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Counts, times and traces the requests of a node's clients, and publishes each that has ended.
+// Counts and traces the requests of a node's clients, measures the latency of those that succeed, and
+// publishes each that has ended.
 #pragma once
 
+#include "nodecore/base/duration_histogram.h"
 #include "nodecore/engine/node/inspection/hot_spots.h"
 #include "nodecore/engine/node/node_event.h"
-#include "nodecore/engine/node/request_meter.h"
 #include "nodecore/engine/node/services.h"
 #include "nodecore/engine/request/trace_budget.h"
 
+#include <map>
 #include <optional>
 #include <vector>
 
@@ -19,7 +21,7 @@ public:
     RequestWatch(const Clock& clock, Random& random, NodePublisher publisher, int tracesPerSecond,
                  quint64 idBase)
         : m_publisher(publisher)
-        , m_began(clock.now())
+        , m_windowBegan(clock.now())
         , m_log(random.next() / 2) // far below firstUntracedId
         , m_budget(m_log, clock, tracesPerSecond, idBase)
     {}
@@ -31,8 +33,12 @@ public:
     // Counts and publishes a request whose trace has ended. Returns the report of the event.
     QuorumReport count(RequestFinished request, Slot slot, std::optional<ErrorCode> failure, MonoTime now);
 
+    // Returns the rate over the last full second, zero if nothing has happened for two seconds.
+    double perSecond(MonoTime now) const;
+    // Fills in the counters, rates and latencies; all other fields keep their defaults.
+    StatsView view(MonoTime now) const;
+
     TraceLog& log() { return m_log; }
-    const RequestMeter& meter() const { return m_meter; }
     HotSpotCounter& hotSpots() { return m_hotSpots; }
 
     std::vector<RequestTrace> traces(size_t most) const override { return m_log.latest(most); }
@@ -40,10 +46,23 @@ public:
     void followTraces() override { m_budget.suspend(); }
 
 private:
+    // failed: why the request failed; nothing if it succeeded.
+    void measure(RequestTrace::Kind kind, Duration took, std::optional<ErrorCode> failed, MonoTime now);
+    void turnWindow(MonoTime now);
+
     NodePublisher m_publisher;
-    MonoTime m_began;
-    RequestMeter m_meter{m_began};
-    HotSpotCounter m_hotSpots{m_began};
+    quint64 m_gets = 0;
+    quint64 m_puts = 0;
+    quint64 m_deletes = 0;
+    std::map<ErrorCode, quint64> m_failures;
+    LatencyHistogram m_getLatency;
+    LatencyHistogram m_putLatency; // includes deletes
+    LatencyHistogram m_allGets;    // these two do not age
+    LatencyHistogram m_allPuts;
+    MonoTime m_windowBegan;
+    quint64 m_inWindow = 0;
+    double m_lastRate = 0;
+    HotSpotCounter m_hotSpots{m_windowBegan};
     TraceLog m_log;
     TraceBudget m_budget;
 };

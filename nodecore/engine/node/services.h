@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The services that a node offers, as small interfaces. Code that answers clients depends only on those it
-// needs, and can be tested without a node. The classes in services/ implement them.
+// needs, and can be tested without a node. services/ and node.cpp implement them.
 //
 // Call them on the node's thread. A callback may run before the call that received it returns.
 #pragma once

@@ -3,53 +3,12 @@
 
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/membership/table/member_stages.h"
-#include "nodecore/engine/node/node_parts.h"
 #include "nodecore/engine/ring/common_ranges.h"
 
 #include <algorithm>
 #include <utility>
 
 namespace ringmaster {
-
-const NodeConfig& NodeStatus::config() const
-{
-    return m_parts.config;
-}
-
-NodeId NodeStatus::id() const
-{
-    return m_parts.peers.self();
-}
-
-QString NodeStatus::nameOf(NodeId node) const
-{
-    return m_parts.peers.nameOf(node);
-}
-
-const HashRing& NodeStatus::ring() const
-{
-    return m_parts.peers.ring();
-}
-
-const RingView& NodeStatus::rings() const
-{
-    return m_parts.peers.rings();
-}
-
-const ClusterSettings& NodeStatus::settings() const
-{
-    return m_parts.membership.settings();
-}
-
-QByteArrayList NodeStatus::indexedPrefixes() const
-{
-    return m_parts.indexes.prefixes();
-}
-
-NodeId NodeStatus::settingsChanger() const
-{
-    return m_parts.membership.table().settingsChanger();
-}
 
 MembersView NodeStatus::members() const
 {
@@ -121,21 +80,6 @@ Availability NodeStatus::availability() const
     return known->availability;
 }
 
-std::optional<QString> NodeStatus::refusedByMembers() const
-{
-    return m_parts.membership.refusedByMembers();
-}
-
-MemberState NodeStatus::state() const
-{
-    return m_parts.membership.own().state;
-}
-
-QString NodeStatus::waitsBecause() const
-{
-    return m_parts.membership.waitsBecause();
-}
-
 ChangeView NodeStatus::change() const
 {
     const Membership& membership = m_parts.membership;
@@ -156,25 +100,10 @@ ChangeView NodeStatus::change() const
     return view;
 }
 
-std::vector<TransferView> NodeStatus::transfers() const
-{
-    return m_parts.antiEntropy.transfers();
-}
-
-std::optional<Error> NodeStatus::whyNotToAcknowledge() const
-{
-    return m_parts.membership.whyNotToAcknowledge();
-}
-
-void NodeStatus::measureLinks()
-{
-    m_parts.membership.measureLinks();
-}
-
 StatsView NodeStatus::stats() const
 {
     const MonoTime now = m_parts.ports.clock.now();
-    StatsView view = m_parts.watch.meter().view(now);
+    StatsView view = m_parts.watch.view(now);
     view.uptime = now - m_parts.began;
     view.totals = m_parts.totalsOfClients();
     view.storage = m_parts.ports.store.health();
@@ -253,21 +182,6 @@ std::vector<LinkView> NodeStatus::linksView() const
         links.push_back(std::move(link));
     }
     return links;
-}
-
-bool NodeStatus::isServing() const
-{
-    return m_parts.readiness.isServing();
-}
-
-std::vector<NodeId> NodeStatus::awaited() const
-{
-    return m_parts.readiness.awaited();
-}
-
-std::optional<Error> NodeStatus::refusalOfClients() const
-{
-    return m_parts.readiness.refusalOfClients();
 }
 
 } // namespace ringmaster

@@ -2,11 +2,9 @@
 // Makes snapshots of the cluster as this node sees it, and of the node itself.
 #pragma once
 
-#include "nodecore/engine/node/services.h"
+#include "nodecore/engine/node/node_parts.h"
 
 namespace ringmaster {
-
-struct NodeParts;
 
 class NodeStatus final : public NodeHealth {
 public:
@@ -15,29 +13,32 @@ public:
         : m_parts(parts)
     {}
 
-    const NodeConfig& config() const override;
-    NodeId id() const override;
-    QString nameOf(NodeId node) const override;
-    const HashRing& ring() const override;
-    const RingView& rings() const override;
-    const ClusterSettings& settings() const override;
-    QByteArrayList indexedPrefixes() const override;
-    NodeId settingsChanger() const override;
+    const NodeConfig& config() const override { return m_parts.config; }
+    NodeId id() const override { return m_parts.peers.self(); }
+    QString nameOf(NodeId node) const override { return m_parts.peers.nameOf(node); }
+    const HashRing& ring() const override { return m_parts.peers.ring(); }
+    const RingView& rings() const override { return m_parts.peers.rings(); }
+    const ClusterSettings& settings() const override { return m_parts.membership.settings(); }
+    QByteArrayList indexedPrefixes() const override { return m_parts.indexes.prefixes(); }
+    NodeId settingsChanger() const override { return m_parts.membership.table().settingsChanger(); }
     MembersView members() const override;
     std::vector<MemberReach> reach() const override;
     Availability availability() const override;
-    std::optional<QString> refusedByMembers() const override;
-    MemberState state() const override;
-    QString waitsBecause() const override;
+    std::optional<QString> refusedByMembers() const override { return m_parts.membership.refusedByMembers(); }
+    MemberState state() const override { return m_parts.membership.own().state; }
+    QString waitsBecause() const override { return m_parts.membership.waitsBecause(); }
     ChangeView change() const override;
-    std::vector<TransferView> transfers() const override;
+    std::vector<TransferView> transfers() const override { return m_parts.antiEntropy.transfers(); }
 
-    bool isServing() const override;
-    std::vector<NodeId> awaited() const override;
-    std::optional<Error> refusalOfClients() const override;
-    std::optional<Error> whyNotToAcknowledge() const override;
+    bool isServing() const override { return m_parts.readiness.isServing(); }
+    std::vector<NodeId> awaited() const override { return m_parts.readiness.awaited(); }
+    std::optional<Error> refusalOfClients() const override { return m_parts.readiness.refusalOfClients(); }
+    std::optional<Error> whyNotToAcknowledge() const override
+    {
+        return m_parts.membership.whyNotToAcknowledge();
+    }
     StatsView stats() const override;
-    void measureLinks() override;
+    void measureLinks() override { m_parts.membership.measureLinks(); }
 
 private:
     struct KnownAvailability {
