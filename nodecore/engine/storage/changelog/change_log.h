@@ -70,7 +70,6 @@ private:
     void noteExceptions(const Pending& committed);
     void notifyListeners();
 
-    // change_log_upkeep.cpp
     quint64 limitFor(const StoreHealth& health);
     bool exceeds(quint64 limit) const;
     void trim(WriteBatch& batch, quint64 limit, Removal most);
@@ -78,7 +77,6 @@ private:
     void sweep(WriteBatch& batch, Removal most);
     void continueUpkeep();
 
-    // change_log_reading.cpp
     std::optional<FeedGap> gapAfter(FeedPosition position) const;
     std::optional<ChangeEntry> entryAt(quint64 number);
     QByteArray currentSetOf(const ChangeEntry& entry);
