@@ -15,8 +15,6 @@ Result<QByteArray> answeredBody(const NodeResult& result, const QString& node)
     if (result->status == 200)
         return result->body;
     const ClientError error = errorFrom(result->status, result->body);
-    if (error.word == ErrorWord::Absent)
-        return failure(ErrorCode::Malformed, u"%1 runs a version without backups. Upgrade it."_s.arg(node));
     const bool mayPass =
         result->status >= 500 || error.word == ErrorWord::Conflict || error.word == ErrorWord::TooSlow;
     return failure(mayPass ? ErrorCode::Unavailable : ErrorCode::Malformed,

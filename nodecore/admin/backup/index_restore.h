@@ -7,8 +7,7 @@
 namespace ringmaster {
 
 // Changes nothing. Leaves out what the prefix of the options excludes.
-IndexGap findIndexGap(ClusterPort& port, const SourceSurvey& target, const Manifest& saved,
-                      const RestoreOptions& options);
+IndexGap findIndexGap(const SourceSurvey& target, const Manifest& saved, const RestoreOptions& options);
 
 // Notes the obstacle of each prefix that the cluster refuses. Does not wait until the indexes are complete.
 IndexGap restoreIndexes(ClusterPort& port, const SourceSurvey& target, const Manifest& saved,

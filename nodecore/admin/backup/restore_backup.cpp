@@ -6,9 +6,6 @@
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/engine/version/crdt/folding.h"
-#include "nodecore/engine/version/crdt/not_finalized.h"
-#include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
@@ -54,7 +51,7 @@ public:
 
     RestoreReport run()
     {
-        if (const Result<void> ready = prepare(); !ready) {
+        if (const Result<void> ready = skipSavedVersions(); !ready) {
             m_report.stoppedBy = {ready.error().code, u"No key was restored. "_s + ready.error().message};
             return m_report;
         }
@@ -75,14 +72,6 @@ public:
     }
 
 private:
-    Result<void> prepare()
-    {
-        return refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {
-            m_refusesMergingValues = refuses;
-            return skipSavedVersions();
-        });
-    }
-
     Result<void> skipSavedVersions()
     {
         const Manifest& saved = m_backup.manifest();
@@ -113,8 +102,6 @@ private:
                 return;
             if (m_report.strict.kindOfKey(key, m_options.mode) == RestoredKind::Refused)
                 return refuse(record.key, u"The key is strict in the backup, and cannot be strict here."_s);
-            if (m_refusesMergingValues && hasMergingValue(record))
-                return refuse(record.key, crdt::notFinalized().message);
             m_queue.push_back(record);
             m_enqueuedBytes += record.set.size();
         });
@@ -239,7 +226,6 @@ private:
     std::deque<SetRecord> m_queue;
     qsizetype m_enqueuedBytes = 0; // since the queue was last empty
     size_t m_turn = 0;
-    bool m_refusesMergingValues = false;
     qint64 m_finished = 0; // keys with an outcome, or refused
     Error m_lastError;
     RestoreReport m_report;
@@ -280,14 +266,6 @@ RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const
 RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup)
 {
     return RestoreRun(port, target, backup, RestoredKeys::Reserved, {.mode = RestoreMode::Replace}).run();
-}
-
-Result<bool> refusesMergingValues(ClusterPort& port, const SourceSurvey& target, const Manifest& saved)
-{
-    if (saved.counts().merging == 0)
-        return false;
-    const int needed = saved.counts().sealed > 0 ? crdt::firstVersionWithSeals : firstVersionWithCrdts;
-    return askForProtocol(port, target).transform([needed](int inUse) { return inUse < needed; });
 }
 
 } // namespace ringmaster

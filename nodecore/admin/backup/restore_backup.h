@@ -73,9 +73,4 @@ RestoreReport restoreBackup(ClusterPort& port, const SourceSurvey& target, const
 // because the caller's own credentials may be invalid afterwards.
 RestoreReport restoreUsers(ClusterPort& port, const SourceSurvey& target, const VerifiedBackup& backup);
 
-// True if the backup has counters, sets or maps, and the cluster is not finalized. A node of an earlier
-// release would write their states as plain values.
-[[nodiscard]] Result<bool> refusesMergingValues(ClusterPort& port, const SourceSurvey& target,
-                                                const Manifest& saved);
-
 } // namespace ringmaster

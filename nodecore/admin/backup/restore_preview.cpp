@@ -60,7 +60,6 @@ bool exceeds(const SiblingSet& saved, qsizetype maxValueBytes)
            });
 }
 
-// Nodes of an earlier release do not tell it.
 qsizetype askMaxValueBytes(ClusterPort& port, const SourceSurvey& target)
 {
     const Result<QByteArray> caller = askAnySource(port, target, {"GET", route::whoAmI.data(), {}, {}});
@@ -113,12 +112,8 @@ public:
         m_preview.noteOnRedisDatabases =
             m_backup.manifest().noteOnRedisDatabases(m_target.members.hasRedisDatabases);
         m_maxValueBytes = askMaxValueBytes(m_port, m_target);
-        m_preview.indexes = findIndexGap(m_port, m_target, m_backup.manifest(), m_options);
-        Result<void> compared =
-            refusesMergingValues(m_port, m_target, m_backup.manifest()).and_then([this](bool refuses) {
-                m_refusesMergingValues = refuses;
-                return compareAll();
-            });
+        m_preview.indexes = findIndexGap(m_target, m_backup.manifest(), m_options);
+        Result<void> compared = compareAll();
         // An obstacle also changes the effects on the keys that were compared before it was found.
         if (compared && m_hasFoundObstacle)
             compared = compareAll();
@@ -201,12 +196,10 @@ private:
     void count(const ComparedKeys& keys)
     {
         for (const auto& [key, sets] : keys) {
-            const bool isRefused = m_refusesMergingValues && sets.saved && crdt::showsJoined(*sets.saved);
             const bool isTooLarge = sets.saved && exceeds(*sets.saved, m_maxValueBytes);
             for (const RestoreMode mode : {RestoreMode::Merge, RestoreMode::Undelete, RestoreMode::Replace}) {
                 if (const auto effect = effectOn(sets, {.mode = mode, .isForeign = m_preview.isForeign},
-                                                 isRefused ? RestoredKind::Refused
-                                                           : m_preview.strict.kindOfKey(key.bytes(), mode)))
+                                                 m_preview.strict.kindOfKey(key.bytes(), mode)))
                     m_preview
                         .byMode[mode][isTooLarge && changesKey(*effect) ? RestoreEffect::Refused : *effect]
                         .add(key.bytes());
@@ -224,7 +217,6 @@ private:
     qsizetype m_maxValueBytes = 0;
     qint64 m_compared = 0;
     bool m_hasFoundObstacle = false;
-    bool m_refusesMergingValues = false;
 };
 
 } // namespace

@@ -33,11 +33,6 @@ bool hasValue(const SetRecord& record)
     return set && set->hasValue();
 }
 
-bool hasMergingValue(const SetRecord& record)
-{
-    return SiblingSet::decode(record.key, record.set).transform(crdt::showsJoined).value_or(false);
-}
-
 Result<BackupCounts> countsOf(const SegmentContents& contents)
 {
     BackupCounts counts;

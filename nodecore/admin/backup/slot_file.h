@@ -21,14 +21,13 @@ struct BackupCounts {
     qint64 siblings = 0; // of these keys, tombstones beside values included
     qint64 reserved = 0; // keys with a value in which the cluster keeps its own records
     qint64 merging = 0;  // keys with a counter, a set or a map; earlier releases do not count them
-    qint64 sealed = 0;   // keys with a state that needs crdt::firstVersionWithSeals
+    qint64 sealed = 0;   // keys with a state for which crdt::hasSeal() is true
     BackupCounts& operator+=(const BackupCounts& other);
     friend bool operator==(const BackupCounts&, const BackupCounts&) = default;
 };
 
 // False for a deleted key, and for a damaged set.
 bool hasValue(const SetRecord& record);
-bool hasMergingValue(const SetRecord& record);
 // Verifies every set. Returns Damaged, with the slot and the key, for the first one that is not sound.
 [[nodiscard]] Result<BackupCounts> countsOf(const SegmentContents& contents);
 

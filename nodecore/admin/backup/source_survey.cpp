@@ -6,7 +6,6 @@
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 #include "nodecore/protocol/words/strict_words.h"
-#include "nodecore/protocol/words/upgrade_words.h"
 
 namespace ringmaster {
 
@@ -183,14 +182,6 @@ Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target, c
             break;
     }
     return body;
-}
-
-Result<int> askForProtocol(ClusterPort& port, const SourceSurvey& target)
-{
-    return askAnySource(port, target, {"GET", route::versions.data(), {}, {}})
-        .transform([](const QByteArray& body) {
-            return objectFrom(body).value_or(QJsonObject()).value(field::protocolInUse).toInt();
-        });
 }
 
 } // namespace ringmaster

@@ -41,7 +41,5 @@ struct SourceSurvey {
 // Asks the sources in turn, until one succeeds.
 [[nodiscard]] Result<QByteArray> askAnySource(ClusterPort& port, const SourceSurvey& target,
                                               const NodeRequest& request);
-// Returns the version of the peer protocol that the cluster uses.
-[[nodiscard]] Result<int> askForProtocol(ClusterPort& port, const SourceSurvey& target);
 
 } // namespace ringmaster

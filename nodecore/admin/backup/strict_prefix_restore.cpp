@@ -29,9 +29,6 @@ Result<void> askToAddPrefix(ClusterPort& port, const SourceSurvey::Source& node,
     const NodeResult result = port.exchange({{node.url, {"PUT", target, {}, {}}}}, timeout)[0];
     if (result && result->status != 200) {
         const ClientError error = errorFrom(result->status, result->body);
-        if (error.word == ErrorWord::Absent)
-            return failure(ErrorCode::Conflict,
-                           u"%1 runs a version without strict keys. Upgrade it."_s.arg(node.name));
         if (error.word == ErrorWord::Conflict || error.word == ErrorWord::TooLarge)
             return failure(ErrorCode::Conflict, error.message);
     }

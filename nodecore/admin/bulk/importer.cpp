@@ -6,12 +6,9 @@
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
 #include "nodecore/engine/version/checksum.h"
-#include "nodecore/engine/version/crdt/not_finalized.h"
 #include "nodecore/engine/version/kinds.h"
-#include "nodecore/engine/wire/hello.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/strict_prefixes_json.h"
-#include "nodecore/protocol/words/upgrade_words.h"
 
 #include <QTimer>
 
@@ -91,15 +88,10 @@ void Importer::askForPrefixes()
         const StrictPrefixes prefixes = strictPrefixesIn(reader);
         if (answer ? !reader.failed() : answer.error().status == httpStatusOf(ErrorWord::Absent))
             m_strict = prefixes;
-        beginAwaiting();
+        const QList<Record> records = *std::exchange(m_awaitingAnswer, std::nullopt);
+        for (const Record& record : records)
+            begin(record);
     });
-}
-
-void Importer::beginAwaiting()
-{
-    const QList<Record> records = *std::exchange(m_awaitingAnswer, std::nullopt);
-    for (const Record& record : records)
-        begin(record);
 }
 
 // The answer to a read says whether the key is strict. A record with two types is refused after the read,
@@ -111,26 +103,6 @@ bool Importer::isReadFirst(const Record& record) const
                (m_options.onConflict != OnConflict::Replace || m_options.skipsEqual || record.isStrict);
     return m_options.onConflict != OnConflict::Sibling || record.isStrict || !m_strict ||
            m_strict->covers(record.key) || !checkHasOneType(record);
-}
-
-// All records wait for the answer.
-void Importer::askWhetherTypesAreStored(const Record& first)
-{
-    m_awaitingAnswer.emplace().append(first);
-    m_cluster.json(route::versions, this, [this](const ClientResult<QJsonObject>& answer) {
-        const int inUse = answer ? answer->value(field::protocolInUse).toInt() : 0;
-        m_dropsTypes = inUse > 0 && inUse < firstVersionWithContentTypes;
-        m_lacksMergingValues = inUse > 0 && inUse < firstVersionWithCrdts;
-        beginAwaiting();
-    });
-}
-
-QString Importer::warning() const
-{
-    if (!m_dropsTypes || m_typed.isEmpty())
-        return {};
-    return u"Only a finalized cluster stores content types, so these keys have none: %1. Run \"ringctl cluster finalize\", and import them again."_s
-        .arg(m_typed.text());
 }
 
 void Importer::add(Record record)
@@ -150,11 +122,6 @@ void Importer::begin(const Record& record)
 {
     if (m_awaitingAnswer)
         return m_awaitingAnswer->append(record);
-    if (!record.contentTypes.isEmpty() && !std::exchange(m_hasAskedAboutTypes, true))
-        return askWhetherTypesAreStored(record);
-    if (m_lacksMergingValues && hasMergingValue(record))
-        return QTimer::singleShot(
-            0, this, [this, job = jobFor(record)] { fail(job, refusalOf(crdt::notFinalized())); });
     // The BulkLoader does not learn whether a key is strict.
     const bool needsKind =
         m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;
@@ -354,8 +321,6 @@ void Importer::wrote(const JobPtr& job)
         return writeNext(job);
     ++m_written;
     job->isWritten = true;
-    if (!job->record.contentTypes.isEmpty())
-        m_typed.add(job->record.key);
     if (job->mayBeDoubled)
         m_doubled.merge(job->record, [this, job] { finish(job); });
     else

@@ -60,8 +60,6 @@ public:
     qint64 failed() const { return m_failed; }
     // Written records with siblings, of which one may be there twice when a node returns.
     qint64 uncertain() const { return m_doubled.uncertain(); }
-    // Sentences if written records have lost their content type; otherwise empty.
-    QString warning() const;
 
 Q_SIGNALS:
     void recordDone();                                    // hasRoom(), isIdle() or a number may have changed
@@ -96,8 +94,6 @@ private:
     using JobPtr = std::shared_ptr<Job>;
 
     void askForPrefixes();
-    void beginAwaiting();
-    void askWhetherTypesAreStored(const Record& first);
     bool isReadFirst(const Record& record) const;
     void begin(const Record& record);
     JobPtr jobFor(const Record& record);
@@ -126,7 +122,7 @@ private:
     NodeClient m_cluster;
     // Only for OnConflict::Sibling, which reads no ordinary key. Nothing: any key may be strict.
     std::optional<StrictPrefixes> m_strict;
-    std::optional<QList<Record>> m_awaitingAnswer; // about the prefixes, or about the types
+    std::optional<QList<Record>> m_awaitingAnswer; // about the prefixes
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
     BulkLoader m_bulk;
@@ -137,10 +133,6 @@ private:
     qint64 m_written = 0;
     qint64 m_skipped = 0;
     qint64 m_failed = 0;
-    KeyTally m_typed;
-    bool m_hasAskedAboutTypes = false;
-    bool m_dropsTypes = false;         // the cluster is not finalized
-    bool m_lacksMergingValues = false; // an earlier release would store them as plain values
 };
 
 } // namespace ringmaster

@@ -49,13 +49,12 @@ class Copies(Kinds):
             self.assertIn(f'"format":{number}', (self.box.folder / folder / "000001.manifest").read_text())
         self.assertEqual([self.restore(), self.restore("--replace"), held(node, ["a/counter"])], [0, 1, {"a/counter": [PLAIN]}])
 
-    def test_nothing_counts_twice_or_reaches_an_older_node(self) -> None:
+    def test_nothing_counts_twice(self) -> None:
         old = self.serve()
         keys = ["own/counter", "restored/counter"]
         for key in keys:
             update(old, key, FIRST)
         self.box.ctl("backup", "saved")
-        self.box.ctl("export", "all.jsonl")
         old.stop()
         node = self.serve(name="m1")
         update(node, "own/counter", SECOND)
@@ -68,11 +67,6 @@ class Copies(Kinds):
             self.box.ctl("cluster", "merge", "m1", "--yes")
             self.assertEqual(held(node, keys), whole(keys))
         self.assert_takes_updates(node, keys)
-        older = self.serve("--offer-protocol", 10, name="o1")
-        shutil.copytree(old.data, older.data / "set-aside-1")
-        for code, command in (1, "restore saved --yes"), (1, "cluster merge o1 --yes"), (6, "import all.jsonl"):
-            self.assertIn("need a finalized cluster", self.said(code, *command.split()))
-        self.assertEqual(older.api("keys")["keys"], [])
 
     def test_a_merge_adds_no_increment_to_its_own_copy(self) -> None:
         old = self.serve()

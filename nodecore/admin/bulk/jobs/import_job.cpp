@@ -94,8 +94,6 @@ void ImportJob::conclude()
 {
     if (const std::optional<FileRefusal>& refusal = m_feed.findings().refusal)
         tally().problem = refusalOf({ErrorCode::Malformed, refusal->cause});
-    if (const QString warning = m_feed.importer().warning(); !warning.isEmpty())
-        tally().warnings.append(warning);
 }
 
 } // namespace ringmaster

@@ -86,9 +86,7 @@ private:
         const RestoreOutcome outcome = std::get<RestoreOutcome>(step);
         if (outcome == RestoreOutcome::Unchanged && !isAtQuorum(replicas))
             return repair();
-        if (m_writes > 0)
-            return endWritten();
-        m_done(outcome);
+        m_done(m_writes > 0 ? RestoreOutcome::Written : outcome);
     }
 
     // An interrupted restore may have left its write on fewer than W replicas.
@@ -162,25 +160,10 @@ private:
 
     void wrote(const PutResponse& written, const AskedCopy& asked)
     {
-        for (const Sibling& version : written.siblings.siblings()) {
-            if (version.dot == written.dot &&
-                contentTypeIn(version.metadata) != contentTypeIn(asked.metadata))
-                m_hasLostType = true;
-        }
         if (m_mostWrites == 1)
-            return endWritten();
+            return m_done(RestoreOutcome::Written);
         m_copies.emplace(written.dot, asked);
         read();
-    }
-
-    void endWritten()
-    {
-        if (!m_hasLostType)
-            return m_done(RestoreOutcome::Written);
-        m_done(failure(ErrorCode::Conflict,
-                       QStringLiteral("The key is restored without its content type, which only a finalized "
-                                      "cluster stores. Run \"ringctl cluster finalize\", then restore the "
-                                      "key with --replace.")));
     }
 
     // Another restore may have added the same version under the same id, with a TTL that was longer then.
@@ -201,7 +184,6 @@ private:
     quint64 m_rings = 0; // their digest when the read began
     size_t m_writes = 0;
     bool m_hadConflict = false;
-    bool m_hasLostType = false;
     RestoredCopies m_copies;
 };
 
