@@ -127,7 +127,6 @@ ClientValue commonValueFrom(JsonReader& reader)
     value.sum = reader.integer(crdt_word::sum, std::numeric_limits<qint64>::min(),
                                std::numeric_limits<qint64>::max());
     value.siblingsLeft = reader.smallIntegerOr(field::siblingsLeft, 0);
-    value.hidesContentTypes = !value.siblings.isEmpty() && !reader.flagOr(field::showsContentTypes, false);
     return value;
 }
 

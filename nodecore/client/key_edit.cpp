@@ -50,7 +50,7 @@ private:
         return options;
     }
 
-    void readKey(Step step) { m_client.get(m_edit.key, {.needsContentTypes = true}, m_context, then(step)); }
+    void readKey(Step step) { m_client.get(m_edit.key, {}, m_context, then(step)); }
 
     // Such a value may be on one replica only, so it is written again.
     bool isEarlierAttempt(const ClientValue& present) const

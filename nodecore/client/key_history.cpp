@@ -16,7 +16,7 @@ namespace {
 constexpr qsizetype maxVersions = 10'000;
 constexpr qsizetype mostDensityParts = 65'536;
 
-ClientVersion versionFrom(JsonReader& from, bool showsTypes)
+ClientVersion versionFrom(JsonReader& from)
 {
     ClientVersion version;
     version.dot = from.requiredText(field::dot, maxWordLength);
@@ -31,7 +31,6 @@ ClientVersion versionFrom(JsonReader& from, bool showsTypes)
     else if (!version.deleted)
         from.reject(field::value);
     version.contentType = contentTypeFrom(from);
-    version.isTypeHidden = !showsTypes && !version.deleted;
     if (from.has(field::seen)) {
         version.seen.emplace();
         JsonReader seen(from.child(field::seen), JsonSource::Answer, field::seen);
@@ -58,10 +57,6 @@ void completeVersion(ClientVersion& known, const ClientVersion& other)
     if (writesSeenBy(other) > writesSeenBy(known)) {
         known.value = other.value;
         known.seen = other.seen;
-    }
-    if (known.isTypeHidden) {
-        known.contentType = other.contentType;
-        known.isTypeHidden = other.isTypeHidden;
     }
 }
 
@@ -104,10 +99,8 @@ Parsed<ClientKeyHistory> keyHistoryFrom(const QJsonObject& object)
     history.keeps = from.smallIntegerOr(field::keeps, 0);
     from.require(field::siblings);
     from.require(field::superseded);
-    const bool showsTypes = from.flagOr(field::showsContentTypes, false);
     for (const QLatin1StringView list : {field::siblings, field::superseded})
-        from.each(list, maxVersions,
-                  [&](JsonReader& one) { history.versions.append(versionFrom(one, showsTypes)); });
+        from.each(list, maxVersions, [&](JsonReader& one) { history.versions.append(versionFrom(one)); });
     if (from.failed())
         return std::unexpected(*from.problem());
     return history;

@@ -26,8 +26,6 @@ struct ClientVersion {
     std::optional<qint64> supersededMs;
     std::chrono::seconds ttl{0}; // the whole TTL that it was written with; 0: none
     QByteArray contentType = {};
-    bool isTypeHidden =
-        false; // only nodes of an earlier release have shown the value, and they show no types
 
     WholeValue whole() const { return {.bytes = value, .contentType = contentType, .ttl = ttl}; }
     friend bool operator==(const ClientVersion&, const ClientVersion&) = default;

@@ -283,22 +283,6 @@ ParseAs<ClientValue> parseRead(const Key& key)
     return read;
 }
 
-// Gives the only value of `read` the type from the answer to a raw read, if that answer has the same bytes.
-ClientResult<ClientValue> withTypeFrom(const NodeAnswer& raw, const QString& node, ClientValue read)
-{
-    if (raw.status >= 500)
-        return std::unexpected(errorOf(false, raw, node));
-    const auto value = std::ranges::find(read.siblings, false, &ClientSibling::deleted);
-    if (raw.status == 200 && value != read.siblings.end() && raw.body == value->value) {
-        value->contentType = storedContentType(raw.contentType).value_or(QByteArray());
-        read.hidesContentTypes = false;
-    }
-    // A release without the route stores no types either.
-    if (raw.status == 404 && !errorFrom(raw.status, raw.body).quorum)
-        read.hidesContentTypes = false;
-    return read;
-}
-
 ClientError unstorableType()
 {
     ClientError error;
@@ -360,27 +344,8 @@ QList<QUrl> NodeClient::nodes() const
 void NodeClient::get(const Key& key, const ClientOptions& options, QObject* context,
                      ClientCallback<ClientValue> done)
 {
-    if (options.needsContentTypes)
-        done = [this, key, options, context, completed = std::move(done)](ClientResult<ClientValue> read) {
-            if (read && read->hidesContentTypes)
-                addContentType(key, std::move(*read), options, context, completed);
-            else
-                completed(std::move(read));
-        };
     m_impl->callFor<ClientValue>({"GET", keyTarget(key, options, false), {}, {}}, answerTimeout(options),
                                  context, std::move(done), parseRead(key));
-}
-
-void NodeClient::addContentType(const Key& key, ClientValue read, const ClientOptions& options,
-                                QObject* context, ClientCallback<ClientValue> done)
-{
-    const QByteArray target = route::filled(route::raw, pathSegment(key.bytes())) + queryOf(options, false);
-    m_impl->call(
-        {"GET", target, {}, {}}, false, answerTimeout(options), context,
-        [read = std::move(read), done = std::move(done)](const std::expected<NodeAnswer, ClientError>& raw,
-                                                         const QString& node) {
-            done(raw.and_then([&](const NodeAnswer& answer) { return withTypeFrom(answer, node, read); }));
-        });
 }
 
 void NodeClient::put(const Key& key, const WholeValue& value, const QByteArray& ringContext,

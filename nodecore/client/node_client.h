@@ -64,7 +64,7 @@ struct ClientSibling {
     QByteArray context;          // replaces only this sibling; empty if it is the only one in the answer
     qint64 bytes = 0;            // size of the value; known in a placement, too
     std::chrono::seconds ttl{0}; // time left when the node answered; 0: the value does not expire
-    QByteArray contentType = {}; // empty: none, or see ClientValue::hidesContentTypes
+    QByteArray contentType = {}; // empty: none
     qint64 expiresMs = 0;        // by the nodes' clocks, like writtenMs; 0: the value does not expire
     bool overwritten = false;    // all siblings are overwrites, and another one is the last
 
@@ -87,8 +87,6 @@ struct ClientValue {
     std::optional<ClientTrace> trace; // the trace at the time of the answer, if ClientOptions::trace is set
     // Of a strict key: the number of its version, or 0 if a read has found no value.
     std::optional<quint64> version = {};
-    // A node of an earlier release has answered, so a sibling may have a content type that is not shown.
-    bool hidesContentTypes = false;
     std::optional<qint64> sum = {}; // after an update with one increment: its result
 
     bool isStrict() const { return version.has_value(); }
@@ -149,8 +147,6 @@ struct ClientOptions {
     // For put(): the value was never in a cluster, so a set or a map does not get the limits of a copy.
     bool isNewValue = false;
     bool isStale = false; // for get(): one replica is enough, also for a strict key
-    // For reads of values that are written again or exported: see NodeClient::addContentType().
-    bool needsContentTypes = false;
 };
 
 // One read or write of a batch; all but the first two are only for writes.
@@ -179,10 +175,6 @@ public:
     // An absent key is a value without siblings, not an error.
     void get(const Key& key, const ClientOptions& options, QObject* context,
              ClientCallback<ClientValue> done);
-    // Completes a read from a node that hides content types, with a raw read of the key. That works only for
-    // a single value: with several, the result still hides their types. REQUIRES: read.hidesContentTypes.
-    void addContentType(const Key& key, ClientValue read, const ClientOptions& options, QObject* context,
-                        ClientCallback<ClientValue> done);
     // To replace a value that was read, use rewrite().
     void put(const Key& key, const WholeValue& value, const QByteArray& ringContext,
              const ClientOptions& options, QObject* context, ClientCallback<ClientValue> done);

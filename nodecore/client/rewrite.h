@@ -14,8 +14,7 @@ WholeValue keptValueOf(const QList<ClientSibling>& siblings);
 // Returns true if the siblings have two different content types, so that keptValueOf() drops one.
 bool haveDifferentTypes(const QList<ClientSibling>& siblings);
 
-// Replaces exactly the siblings of `read` by keptValueOf() them, with the change applied. read: from a get()
-// with ClientOptions::needsContentTypes.
+// Replaces exactly the siblings of `read` by keptValueOf() them, with the change applied.
 //
 // If the key has changed since the read, an ordinary key gets a sibling, unless the options have a condition.
 // A strict key then fails with PreconditionFailed.

@@ -40,7 +40,6 @@ private Q_SLOTS:
     void keysThatAreThereCanBeLeftAsTheyAre();
     void whatIsExportedCanBeImported();
     void anExportThatFailsLeavesTheFile();
-    void aRangeNamesANodeOfAnEarlierRelease();
     void aBenchLeavesNothing();
 };
 
@@ -300,16 +299,6 @@ void RingctlCommandsTest::anExportThatFailsLeavesTheFile()
     QCOMPARE(result.exitCode, 6);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), QByteArray("earlier"));
-}
-
-void RingctlCommandsTest::aRangeNamesANodeOfAnEarlierRelease()
-{
-    FakeStore store;
-    store.values.insert("a", "1");
-    const RingctlResult result = store.run(words("range a"));
-    QCOMPARE(result.exitCode, 1);
-    QVERIFY2(result.errors.contains("earlier release"), result.errors.constData());
-    QCOMPARE(store.run(words("export - --format tsv --prefix a")).output, QByteArray("a\t1\n"));
 }
 
 void RingctlCommandsTest::aBenchLeavesNothing()

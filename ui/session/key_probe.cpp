@@ -83,8 +83,6 @@ void KeyProbe::inspect(const Key& key, std::optional<ClientValue> value)
         m_key = key;
         makeSides();
     }
-    if (value && value->hidesContentTypes && value->siblings.size() == 1)
-        value.reset(); // a read finds the type
     for (const auto& side : m_sides) {
         side->placingProblem.clear();
         if (value && (!side->port || side->members.contains(value->quorum.coordinator))) {

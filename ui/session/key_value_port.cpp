@@ -15,14 +15,7 @@ PendingCall NodeClientPort::write(const WriteOrder& order, ClientCallback<Client
     // key refuses them. So the write is harmless even if the window does not know of the strict prefix yet.
     if (order.context.isEmpty() && !order.ifAbsent)
         options.sloppy = true;
-    const auto take = [type = order.value.contentType,
-                       done = std::move(done)](ClientResult<ClientValue> result) {
-        // A node of an earlier release stores the type, and does not show it.
-        if (result && result->siblings.size() == 1 && std::exchange(result->hidesContentTypes, false))
-            result->siblings.first().contentType = type;
-        done(std::move(result));
-    };
-    m_client.put(order.key, order.value, order.context, options, call.get(), take);
+    m_client.put(order.key, order.value, order.context, options, call.get(), std::move(done));
     return call;
 }
 
@@ -33,7 +26,6 @@ PendingCall NodeClientPort::read(const ReadOrder& order, ClientCallback<ClientVa
     options.trace = true; // also on a busy node
     options.quorum = order.quorum;
     options.isStale = order.isStale;
-    options.needsContentTypes = true;
     m_client.get(order.key, options, call.get(), std::move(done));
     return call;
 }

@@ -64,12 +64,6 @@ ExitCode switchDatabases(const Invocation& in, Members members, bool areOn)
     const auto begun = await<QJsonObject>([&](QObject* context, auto done) {
         client.send(areOn ? "PUT" : "DELETE", route::redisDatabases, {}, context, done);
     });
-    if (!begun && begun.error().word == ErrorWord::Absent)
-        return fail(
-            Error{
-                ErrorCode::Conflict,
-                u"This node runs a version without Redis databases. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s},
-            in.json);
     if (!begun)
         return fail(begun.error(), in.json);
     return awaitSwitch(in, std::move(members), areOn);

@@ -72,8 +72,6 @@ ClientResult<void> printPastFindings(const QList<QUrl>& nodes, bool asJson)
         silent.append(member);
         failure = answer.error();
     }
-    if (failure.word == ErrorWord::Absent)
-        failure.message = u"Nodes of earlier releases keep no history. Upgrade the cluster."_s;
     if (histories.empty())
         return std::unexpected(failure);
     QList<Episode> episodes = mergeHistories(histories).episodes;

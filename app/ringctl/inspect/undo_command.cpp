@@ -158,8 +158,6 @@ ExitCode undoKey(const Invocation& in)
     }
     if (*type)
         earlier->contentType = **type;
-    else if (earlier->isTypeHidden)
-        warnOfHiddenType();
     if (!in.json)
         printUndo(in, call->key, past, *earlier);
     if (in.isSet(u"dry-run"_s)) {

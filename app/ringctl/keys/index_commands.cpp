@@ -23,15 +23,8 @@ using IndexStage = IndexView::Stage;
 ClientResult<QList<ClientIndex>> indexesOfCluster(const Invocation& in)
 {
     NodeClient client(in.nodes);
-    auto all =
-        await<QList<ClientIndex>>([&](QObject* context, auto done) { listIndexes(client, context, done); });
-    if (!all && all.error().word == ErrorWord::Absent) {
-        all.error().word = ErrorWord::Conflict;
-        all.error().message =
-            u"This node runs a version without indexes. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s;
-        all.error().body = {};
-    }
-    return all;
+    return await<QList<ClientIndex>>(
+        [&](QObject* context, auto done) { listIndexes(client, context, done); });
 }
 
 QString indexTitle(const QByteArray& prefix)
@@ -163,9 +156,6 @@ ExitCode runIndexAdd(const Invocation& in)
 
 ExitCode runIndexRemove(const Invocation& in)
 {
-    // An older node answers the removal as if only this prefix were unknown.
-    if (const auto present = indexesOfCluster(in); !present)
-        return fail(present.error(), in.json);
     const QByteArray prefix = in.arguments.first().toUtf8();
     NodeClient client(in.nodes);
     const auto left = await<QList<ClientIndex>>(

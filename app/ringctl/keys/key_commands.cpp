@@ -259,23 +259,6 @@ Result<WholeValue> valueOfOptions(const Invocation& in)
     return WholeValue{.contentType = type->value_or(QByteArray()), .ttl = *ttl};
 }
 
-// Until an upgrade is finalized, nodes accept a write and drop its content type.
-void warnIfTypeIsDropped(NodeClient& client, const Key& key, const WholeValue& sent,
-                         const ClientValue& written)
-{
-    if (sent.contentType.isEmpty() || crdt::typeOfContent(sent.contentType))
-        return;
-    const ClientResult<ClientValue> stored =
-        written.hidesContentTypes ? read(client, {key, {.needsContentTypes = true}}) : written;
-    const auto hasType = [&](const ClientSibling& sibling) {
-        return sibling.contentType == sent.contentType;
-    };
-    if (stored && !stored->hidesContentTypes && stored->siblingsLeft == 0 &&
-        std::ranges::none_of(stored->siblings, hasType))
-        note(u"The value was written without its content type. A cluster stores types once all its nodes are "
-             "upgraded, and the upgrade is finalized."_s);
-}
-
 ExitCode put(const Invocation& in)
 {
     const auto call = keyCallFrom(in);
@@ -307,7 +290,6 @@ ExitCode put(const Invocation& in)
     });
     if (!written)
         return failWithTrace(in, written.error());
-    warnIfTypeIsDropped(client, call->key, *value, *written);
     if (replaced->type && !crdt::typeOfContent(value->contentType))
         note(u"The key was a %1, and now holds a plain value. To write a %1 as JSON, add --content-type %2."_s
                  .arg(crdt::nameOf(*replaced->type),

@@ -151,11 +151,6 @@ void RangeRun::printEnd() const
 
 ExitCode RangeRun::reportFailure(ClientError error) const
 {
-    if (error.word == ErrorWord::Absent)
-        return fail(
-            ExitCode::Failed, u"failed"_s,
-            u"The node is of an earlier release, which has no ranges. Upgrade the cluster, or use \"ringctl keys --sort\"."_s,
-            m_in.json);
     if (m_count > 0 && !counts()) {
         error.message += u"\n  The output is incomplete. Continue with --cursor %1"_s.arg(m_range.cursor);
         error.body.insert(u"next_cursor"_s, m_range.cursor);

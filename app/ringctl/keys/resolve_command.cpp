@@ -154,9 +154,7 @@ ValueChange finalChange(const ShownConflict& conflict, ValueChange change)
 
 void warnOfLostTypes(const ShownConflict& conflict, const ValueChange& change)
 {
-    if (conflict.seen.hidesContentTypes && !conflict.givenType)
-        warnOfHiddenType();
-    else if (!change.contentType && haveDifferentTypes(conflict.seen.siblings))
+    if (!change.contentType && haveDifferentTypes(conflict.seen.siblings))
         note(
             u"The siblings had different content types, and the value has one of them. --content-type sets another."_s);
 }
@@ -272,7 +270,7 @@ ExitCode resolveKey(const Invocation& in)
     if (!type)
         return fail(ExitCode::Usage, u"usage"_s, type.error().message, in.json);
     NodeClient client(in.nodes);
-    const auto seen = readBeforeWrite(client, *call, {.needsContentTypes = true});
+    const auto seen = readBeforeWrite(client, *call);
     if (!seen)
         return fail(seen.error(), in.json);
     ShownConflict conflict{.call = *call, .seen = *seen, .sinceRead = {}, .givenType = *type};

@@ -67,11 +67,6 @@ Result<crdt::Update> updateGiven(const Invocation& in, UpdateKind kind)
 // id: empty unless the update is an increment.
 ExitCode failUpdate(const Invocation& in, ClientError error, const QByteArray& id)
 {
-    if (error.word == ErrorWord::Absent)
-        return fail(
-            ExitCode::Conflict, u"conflict"_s,
-            u"This node runs a version without counters, sets and maps. Upgrade all nodes, then run \"ringctl cluster finalize\"."_s,
-            in.json);
     if (error.mayExist && !id.isEmpty()) {
         error.message +=
             u"\n  A repeat may count twice. With --id %1 it counts once if the key is strict, or if the same node coordinates and remembers the id."_s

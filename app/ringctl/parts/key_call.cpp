@@ -88,12 +88,6 @@ Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in)
     return std::optional(*type);
 }
 
-void warnOfHiddenType()
-{
-    note(u"The node is of an earlier release and does not show whether the value had a content type, so the "
-         "new value has none. --content-type sets one."_s);
-}
-
 Result<QByteArray> bytesOfBase64(const QString& typed)
 {
     auto decoded = QByteArray::fromBase64Encoding(typed.toUtf8(), QByteArray::AbortOnBase64DecodingErrors);
@@ -131,8 +125,9 @@ ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call)
         [&](QObject* context, auto done) { client.get(call.key, call.options, context, done); });
 }
 
-ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write, ClientOptions reading)
+ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write)
 {
+    ClientOptions reading;
     ClientResult<ClientValue> found = read(client, {write.key, reading});
     reading.quorum = write.options.quorum;
     if (!found && found.error().quorum && reading.quorum && *reading.quorum < found.error().quorum->needed) {

@@ -31,14 +31,11 @@ struct KeyCall {
 [[nodiscard]] Result<QByteArray> givenOrNewId(const Invocation& in);
 // Returns the value of --content-type; nothing if the option is not set.
 [[nodiscard]] Result<std::optional<QByteArray>> contentTypeGiven(const Invocation& in);
-// Warns that a value is written without the content type that it may have had.
-void warnOfHiddenType();
 
 ClientResult<ClientValue> read(NodeClient& client, const KeyCall& call);
 // Reads what `write` is going to replace. If the cluster's R cannot be met, a lower --quorum of the write
 // counts for the read too. The error says that nothing was written.
-ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write,
-                                          ClientOptions reading = {});
+ClientResult<ClientValue> readBeforeWrite(NodeClient& client, const KeyCall& write);
 
 // Reads a whole file; "-" is the standard input. The error message says that nothing was written.
 [[nodiscard]] Result<QByteArray> valueOfFile(const QString& path);

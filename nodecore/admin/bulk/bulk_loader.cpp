@@ -14,7 +14,7 @@ constexpr qsizetype largestBulkValue = 8 * 1024;
 constexpr qsizetype fullChunkBytes = 256 * 1024;
 constexpr std::chrono::seconds leftOutFor{5};
 
-// The node is too old, or refuses the client or its options.
+// The node refuses the client or its options.
 bool refusesBulk(const NodeResult& result)
 {
     return result && result->status >= 400 && result->status < 500;

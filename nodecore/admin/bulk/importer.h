@@ -13,7 +13,6 @@
 
 #include "nodecore/admin/bulk/bulk_loader.h"
 #include "nodecore/admin/bulk/doubled_records.h"
-#include "nodecore/admin/bulk/key_tally.h"
 #include "nodecore/admin/bulk/retries.h"
 #include "nodecore/admin/bulk/write_limits.h"
 #include "nodecore/admin/bulk/write_options.h"

@@ -116,7 +116,6 @@ RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& histo
         contentTypes.append(kept->contentType);
         const ValueChange rest{.ttl = std::min(std::chrono::ceil<std::chrono::seconds>(left), maxTtl)};
         plan.values.prepend(rest.appliedTo(kept->whole())); // a read lists the latest sibling first
-        plan.hasHiddenTypes |= kept->isTypeHidden;
     }
     plan.types = mergingTypesOf(contentTypes);
     const qsizetype ofLaterTypes = plan.values.removeIf([&plan](const WholeValue& value) {
@@ -252,8 +251,6 @@ void KeyReviver::retryOrFail(const JobPtr& job, ClientError error)
 void KeyReviver::finish(const JobPtr& job, Revival outcome, const QString& error)
 {
     --m_pending;
-    if (job->next > 0 && job->plan.hasHiddenTypes)
-        ++m_backWithHiddenTypes;
     if (QList<RemovedKey>& waiting = m_inFlight[job->removed.key]; !waiting.isEmpty())
         begin(waiting.takeFirst());
     else

@@ -31,7 +31,6 @@ struct RevivalPlan {
     Revival outcome = Revival::Back; // once the values are written
     QList<WholeValue> values = {};
     QList<crdt::Type> types = {}; // of the removed counters, sets and maps; `values` has only the first
-    bool hasHiddenTypes = false;  // see ClientVersion::isTypeHidden
 };
 // Decides what to write to a key that has no value. history: of one node.
 RevivalPlan planRevival(const RemovedKey& removed, const ClientKeyHistory& history, qint64 nowMs);
@@ -50,9 +49,6 @@ public:
     bool isIdle() const { return m_pending == 0; }
     // REQUIRES: a valid key.
     void add(const RemovedKey& removed);
-    // The number of keys that are back without a content type, because a node of an earlier release has not
-    // shown whether they had one.
-    qint64 backWithHiddenTypes() const { return m_backWithHiddenTypes; }
     // The number of keys with siblings and a write that has failed, but may be stored on a node that does not
     // answer now.
     qint64 unconfirmed() const { return m_doubled.uncertain(); }
@@ -91,7 +87,6 @@ private:
     DoubledRecords m_doubled;
     QHash<QByteArray, QList<RemovedKey>> m_inFlight; // by key: deletes that wait for the running one
     int m_pending = 0;
-    qint64 m_backWithHiddenTypes = 0;
 };
 
 } // namespace ringmaster

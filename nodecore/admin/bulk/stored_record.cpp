@@ -14,12 +14,12 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-bool isCopyOf(const ClientSibling& sibling, const WholeValue& written, const ClientValue& found)
+bool isCopyOf(const ClientSibling& sibling, const WholeValue& written)
 {
-    const bool hasSameType = sibling.contentType == written.contentType || found.hidesContentTypes;
     const bool hasSameExpiry =
         (sibling.ttl.count() == 0) == (written.ttl.count() == 0) && sibling.ttl <= written.ttl;
-    return !sibling.deleted && sibling.value == written.bytes && hasSameType && hasSameExpiry;
+    return !sibling.deleted && sibling.value == written.bytes && sibling.contentType == written.contentType &&
+           hasSameExpiry;
 }
 
 std::optional<crdt::Value> mergingValueIn(const WholeValue& value)
@@ -94,15 +94,15 @@ Result<void> checkFitsBeside(const ClientValue& found, const Record& record)
 
 bool showsValue(const ClientValue& found, const WholeValue& written)
 {
-    return std::ranges::any_of(
-        found.siblings, [&](const ClientSibling& sibling) { return isCopyOf(sibling, written, found); });
+    return std::ranges::any_of(found.siblings,
+                               [&](const ClientSibling& sibling) { return isCopyOf(sibling, written); });
 }
 
 bool showsOnlyValuesOf(const ClientValue& found, const Record& record)
 {
     const auto isOfRecord = [&](const ClientSibling& sibling) {
         for (qsizetype at = 0; at < record.values.size(); ++at) {
-            if (isCopyOf(sibling, record.whole(at), found))
+            if (isCopyOf(sibling, record.whole(at)))
                 return true;
         }
         return false;

@@ -2,10 +2,8 @@
 #include "nodecore/admin/health/health_check.h"
 
 #include "nodecore/admin/health/manager_facts.h"
-#include "nodecore/client/availability.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/member_calls.h"
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/io/httpclient/node_pool.h"
 #include "nodecore/protocol/health/health_json.h"
 #include "nodecore/protocol/route.h"
@@ -21,28 +19,6 @@ namespace {
 
 constexpr std::chrono::seconds healthAnswerTimeout{4};
 
-// Nodes of the release 00c2173e and earlier make no reports, but they name their members and the ring.
-NodeReport reportOfEarlierRelease(const ClusterSnapshot& cluster)
-{
-    const Availability availability = availabilityOf(cluster);
-    NodeReport report{.name = cluster.answeredBy,
-                      .cluster = cluster.cluster,
-                      .replicas = cluster.replicas,
-                      .writeQuorum = cluster.writeQuorum,
-                      .failing = FailingSlots::of(availability),
-                      .isFragile = !availability.critical.isEmpty()};
-    for (const MemberSnapshot& member : cluster.members) {
-        if (member.tokens == 0)
-            continue;
-        report.members.append(member.name);
-        if (!member.reachable)
-            report.silentMs.insert(member.name, member.unreachableMs);
-        else if (!member.takesWrites)
-            report.fullMembers.append(member.name);
-    }
-    return report;
-}
-
 // One call of checkHealth(). It deletes itself at its end.
 class HealthCheck : public QObject {
 public:
@@ -55,7 +31,6 @@ public:
 private:
     void ask(const QUrl& node, const QByteArray& target, const std::function<void(const NodeResult&)>& take);
     void answered();
-    void askEarlierRelease();
     void finish();
     void finish(const ClusterHealth& health);
 
@@ -64,7 +39,6 @@ private:
     QPointer<QObject> m_context;
     std::function<void(ClusterHealth)> m_done; // empty after the end
     int m_awaited = 0;
-    bool m_hasEarlierRelease = false;
     QTimer m_deadline;
 };
 
@@ -94,7 +68,6 @@ void HealthCheck::ask(const QUrl& node, const QByteArray& target,
                [self = QPointer(this), take](const NodeResult& result) {
                    if (!self || !self->m_done)
                        return;
-                   self->m_hasEarlierRelease = self->m_hasEarlierRelease || (result && result->status == 404);
                    take(result);
                    self->answered();
                });
@@ -132,8 +105,6 @@ void HealthCheck::askForList()
     m_client.json(route::findings, this, [this](const ClientResult<QJsonObject>& list) {
         if (const std::optional<ClusterHealth> health = healthFrom(list.value_or(QJsonObject()))) {
             finish(*health);
-        } else if (!list && list.error().status == 404) {
-            askEarlierRelease();
         } else {
             m_snapshot.unheard.insert({},
                                       list ? u"The answer is no list of findings."_s : list.error().message);
@@ -155,29 +126,7 @@ void HealthCheck::answered()
             m_deadline.start(std::min(m_deadline.remainingTimeAsDuration(), waitForUnreachable));
         return;
     }
-    if (m_hasEarlierRelease && m_snapshot.reports.isEmpty())
-        askEarlierRelease();
-    else
-        finish();
-}
-
-void HealthCheck::askEarlierRelease()
-{
-    m_deadline.start(healthAnswerTimeout);
-    askForMembers(m_client, this, [this](const ClientResult<ClusterSnapshot>& members) {
-        m_client.json(route::ring, this, [this, members](const ClientResult<QJsonObject>& answer) {
-            auto ring = ringFrom(answer.value_or(QJsonObject()));
-            if (members && ring) {
-                SnapshotBuilder cluster;
-                cluster.setMembers(m_client.nodes().first(), *members);
-                cluster.setRing(std::move(*ring));
-                m_snapshot.reports = {reportOfEarlierRelease(cluster.snapshot({}))};
-                for (const QString& member : std::as_const(m_snapshot.reports.first().members))
-                    m_snapshot.unheard.insert(member, health_json::ofEarlierRelease());
-            }
-            finish();
-        });
-    });
+    finish();
 }
 
 void HealthCheck::finish()

@@ -35,7 +35,7 @@ Parsed<ClientUser> identityFrom(const QJsonObject& object);
 Parsed<QList<ClientUser>> usersFrom(const QJsonObject& object);
 Parsed<ClientToken> newTokenFrom(const QJsonObject& object);
 Parsed<QList<ClientToken>> accessTokensFrom(const QJsonObject& object);
-// stats: the answer of /api/v1/stats. An earlier version of the node counts as open and not insecure.
+// stats: the answer of /api/v1/stats.
 Parsed<NodeSecurity> securityInStats(const QJsonObject& stats);
 
 } // namespace ringmaster

@@ -48,14 +48,7 @@ void changeOwnPassword(NodeClient& client, const PasswordRequest& request, QObje
                        ClientCallback<QJsonObject> done)
 {
     const QJsonObject body{{field::presentPassword, request.present}, {field::password, request.password}};
-    client.send("PUT", route::whoAmI, body, context,
-                [done = std::move(done)](ClientResult<QJsonObject> answer) {
-                    constexpr int methodNotAllowed = 405;
-                    if (!answer && answer.error().status == methodNotAllowed)
-                        answer.error().message =
-                            u"This node runs an older ringnode, on which only an admin changes passwords."_s;
-                    done(std::move(answer));
-                });
+    client.send("PUT", route::whoAmI, body, context, std::move(done));
 }
 
 } // namespace ringmaster

@@ -12,18 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-// A node of an earlier release does not know the routes.
-ClientCallback<AlertStatus> namingOldNodes(ClientCallback<AlertStatus> done)
-{
-    return [done = std::move(done)](ClientResult<AlertStatus> answer) {
-        if (!answer && answer.error().word == ErrorWord::Absent) {
-            answer.error().word = ErrorWord::Conflict;
-            answer.error().message = u"The node runs a release without alerts. Upgrade the cluster first."_s;
-        }
-        done(std::move(answer));
-    };
-}
-
 void joinAlertChannel(std::optional<AlertChannel>& joined, const std::optional<AlertChannel>& ofNode,
                       bool isInUse)
 {
@@ -78,7 +66,7 @@ void AlertClient::status(QObject* context, ClientCallback<AlertStatus> done)
     askForMembers(m_cluster, context,
                   [this, context, done = std::move(done)](const ClientResult<ClusterSnapshot>& cluster) {
                       if (cluster)
-                          askMembers(reachableMembers(cluster->members), context, namingOldNodes(done));
+                          askMembers(reachableMembers(cluster->members), context, done);
                       else
                           done(std::unexpected(cluster.error()));
                   });
@@ -106,8 +94,7 @@ void AlertClient::askMembers(const MemberList& members, QObject* context, Client
 
 void AlertClient::change(const AlertChange& change, QObject* context, ClientCallback<AlertStatus> done)
 {
-    m_cluster.send("PUT", route::alerts, toJson(change), context,
-                   parsedBy(alertStatusFrom, namingOldNodes(std::move(done))));
+    m_cluster.send("PUT", route::alerts, toJson(change), context, parsedBy(alertStatusFrom, std::move(done)));
 }
 
 void AlertClient::silence(std::chrono::seconds time, QObject* context, ClientCallback<AlertStatus> done)
@@ -115,7 +102,7 @@ void AlertClient::silence(std::chrono::seconds time, QObject* context, ClientCal
     const bool ends = time.count() == 0;
     const QString query = ends ? QString() : u"?%1=%2"_s.arg(parameter::ttlS).arg(time.count());
     m_cluster.send(ends ? "DELETE" : "PUT", route::alertsQuiet + query, {}, context,
-                   parsedBy(alertStatusFrom, namingOldNodes(std::move(done))));
+                   parsedBy(alertStatusFrom, std::move(done)));
 }
 
 void AlertClient::test(QObject* context, ClientCallback<AlertTestResult> done)

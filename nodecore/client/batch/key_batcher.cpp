@@ -49,7 +49,7 @@ KeyBatcher::KeyBatcher(const QList<QUrl>& nodes, ClientOptions reading, ClientOp
 {
     QList<QUrl> order = nodes;
     do {
-        m_nodes.push_back({std::make_unique<NodeClient>(order)});
+        m_nodes.push_back(std::make_unique<NodeClient>(order));
         if (!order.isEmpty())
             order.append(order.takeFirst());
     } while (m_nodes.size() < static_cast<size_t>(nodes.size()));
@@ -109,7 +109,7 @@ void KeyBatcher::remove(const Key& key, const QByteArray& ringContext, const QBy
 void KeyBatcher::add(std::deque<Call>& to, ClientBatchEntry entry, Done done)
 {
     // A batch has no field for the exact end of a TTL.
-    if (!knowsBatches() || bytesOf(entry) > largeEntry || entry.value.expiresMs > 0)
+    if (bytesOf(entry) > largeEntry || entry.value.expiresMs > 0)
         return sendSingly(entry, std::move(done));
     to.push_back({std::move(entry), std::move(done)});
     if (!m_endOfTurn.isActive())
@@ -144,19 +144,14 @@ void KeyBatcher::sendSome(std::deque<Call>& waiting)
     ++m_inFlight;
     batch->clock.start();
     const bool isRead = batch->entries.first().op == RequestTrace::Kind::Get;
-    Node* node = &nextNode();
-    while (!node->knowsBatches && knowsBatches())
-        node = &nextNode();
-    node->client->batch(batch->entries, isRead ? m_reading : m_writing, this,
-                        [this, batch, node](const ClientResult<Results>& results) {
-                            --m_inFlight;
-                            if (!results && results.error().status == httpStatusOf(ErrorWord::Absent))
-                                node->knowsBatches = false;
-                            adaptSize(results, std::chrono::milliseconds(batch->clock.elapsed()));
-                            answered(*batch, results);
-                            if (!m_endOfTurn.isActive())
-                                m_endOfTurn.start(0);
-                        });
+    nextNode().batch(batch->entries, isRead ? m_reading : m_writing, this,
+                     [this, batch](const ClientResult<Results>& results) {
+                         --m_inFlight;
+                         adaptSize(results, std::chrono::milliseconds(batch->clock.elapsed()));
+                         answered(*batch, results);
+                         if (!m_endOfTurn.isActive())
+                             m_endOfTurn.start(0);
+                     });
 }
 
 void KeyBatcher::adaptSize(const ClientResult<Results>& results, std::chrono::milliseconds took)
@@ -179,8 +174,6 @@ void KeyBatcher::answered(Batch& batch, const ClientResult<Results>& results)
                                results->at(i).error().word == ErrorWord::TooLarge;
         if (isLeftOut || (!results && isWorthSendingSingly(results.error())))
             sendSingly(entry, std::move(done));
-        else if (results && lacksWantedType(entry, results->at(i)))
-            nextNode().client->addContentType(entry.key, *results->at(i), m_reading, this, std::move(done));
         else if (results)
             done(results->at(i));
         else
@@ -188,33 +181,22 @@ void KeyBatcher::answered(Batch& batch, const ClientResult<Results>& results)
     }
 }
 
-bool KeyBatcher::lacksWantedType(const ClientBatchEntry& entry, const ClientResult<ClientValue>& result) const
-{
-    return m_reading.needsContentTypes && entry.op == RequestTrace::Kind::Get && result &&
-           result->hidesContentTypes;
-}
-
 void KeyBatcher::sendSingly(const ClientBatchEntry& entry, Done done)
 {
     if (entry.op == RequestTrace::Kind::Get)
-        return nextNode().client->get(entry.key, m_reading, this, std::move(done));
+        return nextNode().get(entry.key, m_reading, this, std::move(done));
     ClientOptions options = m_writing;
     options.idempotencyId = entry.idempotencyId;
     options.ifUnchanged = entry.ifUnchanged;
     options.overwrites = entry.overwrites;
     if (entry.op == RequestTrace::Kind::Delete)
-        return nextNode().client->remove(entry.key, entry.ringContext, options, this, std::move(done));
-    nextNode().client->put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));
+        return nextNode().remove(entry.key, entry.ringContext, options, this, std::move(done));
+    nextNode().put(entry.key, entry.value, entry.ringContext, options, this, std::move(done));
 }
 
-bool KeyBatcher::knowsBatches() const
+NodeClient& KeyBatcher::nextNode()
 {
-    return std::any_of(m_nodes.begin(), m_nodes.end(), [](const Node& node) { return node.knowsBatches; });
-}
-
-KeyBatcher::Node& KeyBatcher::nextNode()
-{
-    return m_nodes.at(m_nextNode++ % m_nodes.size());
+    return *m_nodes.at(m_nextNode++ % m_nodes.size());
 }
 
 } // namespace ringmaster

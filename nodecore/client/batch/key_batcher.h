@@ -3,7 +3,7 @@
 //
 // A batch is sent at the end of a turn of the event loop, if it is full or little is under way. Batches grow
 // while they are answered quickly, and shrink while they are not, so that a slow cluster can answer before
-// the time is over. Large values travel by themselves, and so do all calls if no node knows batches.
+// the time is over. Large values travel by themselves.
 // Each call runs its callback exactly once, unless the batcher is destroyed first.
 #pragma once
 
@@ -58,16 +58,10 @@ private:
     void sendSome(std::deque<Call>& waiting);
     void answered(Batch& batch, const ClientResult<Results>& results);
     void adaptSize(const ClientResult<Results>& results, std::chrono::milliseconds took);
-    bool lacksWantedType(const ClientBatchEntry& entry, const ClientResult<ClientValue>& result) const;
     void sendSingly(const ClientBatchEntry& entry, Done done);
-    struct Node {
-        std::unique_ptr<NodeClient> client; // tries this node first
-        bool knowsBatches = true;
-    };
-    bool knowsBatches() const;
-    Node& nextNode();
+    NodeClient& nextNode();
 
-    std::vector<Node> m_nodes;
+    std::vector<std::unique_ptr<NodeClient>> m_nodes; // each tries another node first
     size_t m_nextNode = 0;
     ClientOptions m_reading;
     ClientOptions m_writing;

@@ -28,7 +28,7 @@ ClusterHistory mergeHistories(const std::map<QString, NodeHistory>& members);
 
 enum class HistoryParts : std::uint8_t { Findings, FindingsAndFigures };
 
-// member: a client for one node. A node of a release without a history answers "absent".
+// member: a client for one node.
 void askForHistory(NodeClient& member, HistoryParts parts, QObject* context,
                    ClientCallback<NodeHistory> done);
 

@@ -91,7 +91,6 @@ void KeySearch::run(const QList<QUrl>& nodes)
     if (m_state == State::Running || m_state == State::Complete)
         return;
     m_state = State::Running;
-    m_nodes = nodes;
     m_calls = new QObject(this);
     if (m_query.pattern.size() > Glob::maxBytes) {
         ClientError error;
@@ -207,18 +206,8 @@ void KeySearch::ask(Part& part)
                          std::bind_front(&KeySearch::advance, this, std::ref(part), listed->page));
         }
         ++part.node;
-        if (listed.error().word != ErrorWord::Malformed || m_parts.size() == 1)
-            return end(State::Failed, listed.error());
-        continueWithoutParts();
+        end(State::Failed, listed.error());
     });
-}
-
-// A node of an earlier release refuses "first" and "last".
-void KeySearch::continueWithoutParts()
-{
-    pause();
-    divideRing(1);
-    run(QList<QUrl>(m_nodes));
 }
 
 void KeySearch::match(QList<QByteArray> keys, const TakeMatches& take)

@@ -107,7 +107,6 @@ private:
     void askIndex();
     void advanceInIndex(const ClientRangePage& page, const QList<QByteArray>& matches);
     void ask(Part& part);
-    void continueWithoutParts();
     void match(QList<QByteArray> keys, const TakeMatches& take);
     void keepThoseWithText(const QList<QByteArray>& keys, const TakeMatches& take);
     void advance(Part& part, const ClientKeysPage& page, const QList<QByteArray>& matches);
@@ -120,7 +119,6 @@ private:
     std::unique_ptr<Glob> m_glob; // null without a pattern
     IndexWalk m_index;
     std::vector<Part> m_parts;
-    QList<QUrl> m_nodes;
     QObject* m_calls = nullptr;     // a child; owns all requests. Null unless the state is Running
     KeyBatcher* m_reader = nullptr; // a child of m_calls; null without a text
     std::vector<std::function<void()>> m_heldRequests;

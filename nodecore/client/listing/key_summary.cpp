@@ -33,37 +33,6 @@ Parsed<KeySummary> keySummaryFrom(const QJsonObject& object)
     });
 }
 
-KeySummary summaryOfRead(const ClientPlacement& placement, const ClientValue& value)
-{
-    KeySummary summary{.placement = placement};
-    for (const ClientSibling& sibling : value.siblings) {
-        if (sibling.deleted)
-            continue;
-        if (summary.siblings == 0) {
-            summary.siblings = static_cast<int>(value.siblings.size()) + value.siblingsLeft;
-            summary.preview = sibling.value.left(KeySummary::previewBytes);
-            summary.ttl = sibling.ttl;
-            summary.contentType = sibling.contentType;
-        }
-        summary.bytes += sibling.value.size();
-    }
-    return summary;
-}
-
-void askSummaryByReading(NodeClient& client, const Key& key, QObject* context,
-                         const ClientCallback<KeySummary>& done)
-{
-    client.placement(
-        key, context, [&client, key, context, done](const ClientResult<ClientPlacement>& placed) {
-            if (!placed)
-                return done(std::unexpected(placed.error()));
-            client.get(key, {}, context, [placement = *placed, done](const ClientResult<ClientValue>& read) {
-                done(read.transform(
-                    [&](const ClientValue& value) { return summaryOfRead(placement, value); }));
-            });
-        });
-}
-
 } // namespace
 
 bool KeySummary::isAbsent() const
@@ -81,13 +50,7 @@ void askKeySummary(NodeClient& client, const Key& key, QObject* context, ClientC
 {
     const QString path = route::filled(route::placement, QString::fromLatin1(pathSegment(key.bytes()))) +
                          u"?preview=%1"_s.arg(KeySummary::previewBytes);
-    const auto answered = [&client, key, context, done = std::move(done)](ClientResult<KeySummary> summary) {
-        if (!summary && summary.error().word == ErrorWord::Malformed)
-            askSummaryByReading(client, key, context, done);
-        else
-            done(std::move(summary));
-    };
-    client.json(path, context, parsedBy<KeySummary>(keySummaryFrom, answered));
+    client.json(path, context, parsedBy<KeySummary>(keySummaryFrom, std::move(done)));
 }
 
 } // namespace ringmaster

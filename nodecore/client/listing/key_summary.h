@@ -21,8 +21,8 @@ struct KeySummary {
     bool isAbsent() const;
 };
 
-// Asks for the key's placement, which transfers no whole value to this program, and repairs nothing. If the
-// node is of an earlier release, this also reads the key. The rules of NodeClient's callbacks hold.
+// Asks for the key's placement, which transfers no whole value to this program, and repairs nothing. The
+// rules of NodeClient's callbacks hold.
 void askKeySummary(NodeClient& client, const Key& key, QObject* context, ClientCallback<KeySummary> done);
 
 } // namespace ringmaster

@@ -39,15 +39,7 @@ Parsed<ListedPage> listedPageFrom(const QJsonObject& object)
 void listPage(NodeClient& client, const PageRequest& request, QObject* context,
               ClientCallback<ListedPage> done)
 {
-    const auto answered = [&client, request, context,
-                           done = std::move(done)](ClientResult<ListedPage> listed) {
-        if (listed || listed.error().word != ErrorWord::Malformed || request.atGap == AtGap::Fail)
-            return done(std::move(listed));
-        PageRequest plain = request; // a node of an earlier release refuses "partial"
-        plain.atGap = AtGap::Fail;
-        listPage(client, plain, context, done);
-    };
-    client.json(pathOfPage(request), context, parsedBy<ListedPage>(listedPageFrom, answered));
+    client.json(pathOfPage(request), context, parsedBy<ListedPage>(listedPageFrom, std::move(done)));
 }
 
 } // namespace ringmaster

@@ -29,8 +29,7 @@ struct ListedPage {
     ListingGaps gaps;
 };
 
-// A node of an earlier release fails at a gap, whatever the request says. The callback follows the rules of
-// NodeClient.
+// The callback follows the rules of NodeClient.
 void listPage(NodeClient& client, const PageRequest& request, QObject* context,
               ClientCallback<ListedPage> done);
 

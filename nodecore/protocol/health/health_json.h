@@ -46,18 +46,11 @@ inline QJsonValue of(const QDateTime& time)
     return time.isValid() ? QJsonValue(time.toUTC().toString(Qt::ISODateWithMs)) : QJsonValue();
 }
 
-inline QString ofEarlierRelease()
-{
-    return QStringLiteral("Nodes of earlier releases make no reports. Upgrade the cluster.");
-}
-
 // The error of these two is a sentence.
 inline std::expected<QJsonObject, QString> answerOf(const QUrl& node, int status, const QByteArray& body)
 {
     if (status == 200)
         return documentFrom(body).object();
-    if (status == 404)
-        return std::unexpected(ofEarlierRelease());
     return std::unexpected(
         QStringLiteral("%1 answers with the status %2.").arg(node.authority()).arg(status));
 }

@@ -106,7 +106,7 @@ void ClientInspectionTest::figuresAreRead()
     QCOMPARE(stats->hints.owed.first().to, QStringLiteral("n3"));
     QCOMPARE(stats->reaper.waitsFor, QStringLiteral("n3"));
     QCOMPARE(stats->mostSiblings, 30);
-    QVERIFY(statsFrom(object(R"({"node": "n1"})"))); // an older node says less
+    QVERIFY(statsFrom(object(R"({"node": "n1"})"))); // all else may be missing
 }
 
 void ClientInspectionTest::whatIsWrongIsRefused_data()

@@ -153,7 +153,7 @@ private Q_SLOTS:
         QVERIFY(node.requests().last().body.size() < first);
     }
 
-    void aNodeWithoutBatchesIsAskedForEachKey()
+    void theKeysOfARefusedBatchAreAskedForSingly()
     {
         FakeNode node([](const FakeRequest& request) {
             return request.path.endsWith("/batch")
@@ -165,9 +165,6 @@ private Q_SLOTS:
         for (int i = 0; i < 10; ++i)
             batcher.get(key(i), answers.counter());
         QTRY_COMPARE(answers.values, 10);
-        for (int i = 0; i < 10; ++i)
-            batcher.get(key(i), answers.counter());
-        QTRY_COMPARE(answers.values, 20);
         QCOMPARE(node.count("/api/v1/batch"), 1);
     }
 

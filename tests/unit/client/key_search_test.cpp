@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Sorted keys against a plain set; the search and the summary of a key on a real node and on an earlier one.
+// Sorted keys against a plain set; the search and the summary of a key on a real node.
 #include "nodecore/client/listing/key_search.h"
 #include "nodecore/client/listing/key_summary.h"
 #include "nodecore/client/listing/sorted_keys.h"
 #include "tests/support/hosted_node.h"
 #include "tests/support/patience.h"
-#include "tests/unit/client/fake_node.h"
 
 #include <QTest>
 
@@ -151,17 +150,6 @@ private Q_SLOTS:
         client.keys("nothing", {}, 1000, this, [&](const auto& answer) { page = answer; });
         QTRY_VERIFY(page && *page);
         QVERIFY((*page)->nextSlot > 0 && (*page)->nextSlot < slotCount);
-    }
-
-    void anEarlierNodeIsListedInOnePart()
-    {
-        const FakeNode node([](const FakeRequest& request) {
-            if (request.query.contains("first="))
-                return FakeAnswer::json(400, {{u"error"_s, u"malformed"_s}, {u"message"_s, u"Unknown."_s}});
-            const QJsonObject key{{u"key"_s, u"a"_s}};
-            return FakeAnswer::json(200, {{u"keys"_s, QJsonArray{key}}, {u"next_cursor"_s, QJsonValue()}});
-        });
-        QCOMPARE(searched(node.url(), {}), QByteArrayList{"a"});
     }
 
     void aSummaryDescribesTheKey()

@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "nodecore/client/batch/key_batcher.h"
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/key_edit.h"
 #include "nodecore/client/rewrite.h"
@@ -56,27 +55,6 @@ FakeNode::Handler typedNode(bool isStrict)
                            : FakeAnswer::json(404, fake::absent(name));
     };
 }
-
-// Shows no types in JSON. Every key has the value "v".
-FakeNode::Handler earlierNode(const FakeAnswer& toRawRead)
-{
-    return [toRawRead](const FakeRequest& request) {
-        if (request.path.startsWith("/api/v1/raw/"))
-            return toRawRead;
-        if (request.path != "/api/v1/batch")
-            return FakeAnswer::json(200, fake::value("v"));
-        QJsonArray results;
-        for (const char* name : {"a", "b"}) {
-            QJsonObject result = fake::value("v", name);
-            result.insert(u"status"_s, 200);
-            results.append(result);
-        }
-        return FakeAnswer::json(200, {{u"results"_s, results}});
-    };
-}
-
-// A FakeNode calls every answer JSON.
-const FakeAnswer rawJson{.body = "v"};
 
 template <class T, class Start>
 ClientResult<T> resultOf(Start start)
@@ -194,62 +172,6 @@ private Q_SLOTS:
                                           .newName = keyNamed("n")});
         QVERIFY(!outcome && outcome.error().message.contains(u"no longer be strict"_s));
         QVERIFY(putAmong(node).method.isEmpty());
-    }
-
-    void anEditThroughAnEarlierNodeKeepsTheType()
-    {
-        FakeNode node(earlierNode(rawJson));
-        const KeyEdit edit{.key = keyNamed("k"), .opened = readFrom(fake::value("v")).value(), .value = "w"};
-        QVERIFY(saved(node, edit));
-        QCOMPARE(putAmong(node).headers.value("content-type"), QByteArray("application/json"));
-
-        FakeNode failing(earlierNode(FakeAnswer::json(503, {{u"error"_s, u"quorum_not_met"_s}})));
-        QVERIFY(!saved(failing, edit));
-        QVERIFY(putAmong(failing).method.isEmpty());
-    }
-
-    void aRawReadTellsOnlyAboutTheSameValue()
-    {
-        const auto hides = [](const FakeAnswer& raw) {
-            FakeNode node(earlierNode(raw));
-            NodeClient client({node.url()});
-            const ClientValue read =
-                resultOf<ClientValue>([&](QObject* context, auto done) {
-                    client.get(keyNamed("k"), {.needsContentTypes = true}, context, done);
-                }).value();
-            return read.hidesContentTypes;
-        };
-        QVERIFY(!hides(rawJson));
-        QVERIFY(!hides(FakeAnswer::json(404, {{u"error"_s, u"absent"_s}}))); // no such route
-        QVERIFY(hides(FakeAnswer::json(404, fake::absent("k"))));
-        QVERIFY(hides({.body = "another value"}));
-        QVERIFY(hides({.status = 300, .body = "v"}));
-    }
-
-    void aBatchFromAnEarlierNodeGetsItsTypes()
-    {
-        FakeNode node(earlierNode(rawJson));
-        KeyBatcher batcher({node.url()}, {.needsContentTypes = true}, {});
-        QByteArrayList types;
-        for (const char* name : {"a", "b"}) {
-            batcher.get(keyNamed(name), [&types](const ClientResult<ClientValue>& read) {
-                types.append(read.value().siblings.first().contentType);
-            });
-        }
-        QTRY_COMPARE(types, QByteArrayList(2, "application/json"));
-    }
-
-    void oneNodeThatShowsTypesCompletesAHistory()
-    {
-        ClientVersion shown;
-        shown.dot = u"a:1"_s;
-        ClientVersion hidden = shown;
-        shown.contentType = "text/css";
-        hidden.isTypeHidden = true;
-        const ClientKeyHistory earlier{u"n1"_s, 1, {hidden}};
-        const ClientKeyHistory later{u"n2"_s, 1, {shown}};
-        QVERIFY(mergedHistory({earlier, later}) == later.versions);
-        QVERIFY(mergedHistory({later, earlier}) == later.versions);
     }
 };
 

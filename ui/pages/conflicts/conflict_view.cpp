@@ -214,7 +214,6 @@ void ConflictView::showValue(const Key& key, const ClientValue& value, const QLi
     const QList<ClientSibling>& siblings = value.siblings;
     const QList<ClientVersion> versions = withSiblings(history, siblings);
     const bool isConflict = siblings.size() > 1;
-    m_hidesTypes = value.hidesContentTypes;
     QList<NamedVersion> named;
     QMap<QString, QString> letters; // of the siblings, by their dots
     if (isConflict) {
@@ -319,8 +318,6 @@ void ConflictView::showFoot()
 {
     const MergeDraft& draft = m_merge->draft();
     QStringList sentences{m_refusal, MergeWords::progress(draft), MergeWords::keptFacts(draft)};
-    if (m_hidesTypes)
-        sentences += tr("A node of an earlier release has answered, so the merge loses any content type.");
     sentences.removeAll(QString());
     m_foot->setText(m_failure.isEmpty() ? sentences.join(u' ') : m_failure);
     setLook(m_foot, "role", m_failure.isEmpty() ? u"secondary"_s : u"bad"_s);

@@ -62,7 +62,6 @@ private:
     QString m_failure;
     bool m_isBusy = false;
     QPointer<QWidget> m_focusBeforeWrite;
-    bool m_hidesTypes = false;
     std::optional<bool> m_wantsGraph; // nothing: the user has not chosen
     QLabel* m_why;
     CausalGraph m_plainGraph;

@@ -220,16 +220,10 @@ void PrefixesCard::changeStrict(const QByteArray& prefix, Change change)
 void PrefixesCard::changeIndex(const QByteArray& prefix, Change change)
 {
     beginChange();
-    const auto done = [this, prefix, change](const ClientResult<QList<ClientIndex>>& indexes) {
-        if (indexes) {
+    const auto done = [this, prefix](const ClientResult<QList<ClientIndex>>& indexes) {
+        if (indexes)
             takeIndexes(*indexes);
-            endChange(prefix, {});
-        } else if (change == Change::Add && indexes.error().word == ErrorWord::Absent) {
-            endChange(prefix,
-                      tr("The node that was asked is too old for indexes. Upgrade the cluster first."));
-        } else {
-            endChange(prefix, indexes.error().message);
-        }
+        endChange(prefix, indexes ? QString() : indexes.error().message);
     };
     const auto call = change == Change::Add ? addIndex : removeIndex;
     call(m_context.session.source().client(), prefix, this, done);

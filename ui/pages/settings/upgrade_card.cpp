@@ -55,10 +55,7 @@ void UpgradeCard::showVersions(const ClientResult<ClusterVersions>& versions)
     m_versions = versions.value_or(ClusterVersions());
     m_table->setRows(versionRows(m_versions));
     m_table->fitHeight(mostVersionRows);
-    m_words->setText(versions ? upgradeWords(*versions)
-                     : versions.error().word == ErrorWord::Absent
-                         ? tr("The node that was asked is too old to report the versions. Upgrade it first.")
-                         : visibleText(versions.error().message));
+    m_words->setText(versions ? upgradeWords(*versions) : visibleText(versions.error().message));
     setAllowed(m_finalize, whyNot(m_context.session.source(), UserRole::Admin),
                isUpgrading(m_versions) && m_versions.cannotFinalize.isEmpty());
 }

@@ -73,13 +73,12 @@ UndoStep stepAfterRead(const Key& key, const std::function<void(const UndoCall&,
     const auto run = [key, revert](NodeClient& client, std::chrono::milliseconds age, QObject* context,
                                    const ClientCallback<ClientValue>& done) {
         const UndoCall call{.client = &client, .key = key, .age = age, .context = context, .done = done};
-        client.get(key, {.needsContentTypes = true}, context,
-                   [call, revert](const ClientResult<ClientValue>& read) {
-                       if (read)
-                           revert(call, *read);
-                       else
-                           call.done(read);
-                   });
+        client.get(key, {}, context, [call, revert](const ClientResult<ClientValue>& read) {
+            if (read)
+                revert(call, *read);
+            else
+                call.done(read);
+        });
     };
     return {key, run};
 }

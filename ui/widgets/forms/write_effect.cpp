@@ -44,8 +44,6 @@ QString expiryWords(std::chrono::seconds ttl, const QList<ClientSibling>& replac
 QString typeWords(const PlannedWrite& write, const QList<ClientSibling>& replaced)
 {
     const QByteArray& type = write.value.contentType;
-    if (write.hidesTypes && !replaced.isEmpty() && type.isEmpty())
-        return EffectWords::tr("Removes any type.");
     if (std::ranges::all_of(replaced, [&](const ClientSibling& each) { return each.contentType == type; }))
         return {};
     return type.isEmpty() ? EffectWords::tr("Removes the type.") : EffectWords::tr("Changes the type.");

@@ -21,7 +21,6 @@ struct PlannedWrite {
     std::optional<QList<ClientSibling>> current; // the key's live siblings; nothing: unknown
     bool isSplit = false;                        // `current` is what one side of the network has
     bool clockIsCondition = false;               // then no clock means "if absent"
-    bool hidesTypes = false;                     // see ClientValue::hidesContentTypes
     bool isAbsent = false;                       // the latest read has found no version at all
 };
 

@@ -105,7 +105,6 @@ PlannedWrite WritePlan::write() const
                          .current = {},
                          .isSplit = facts.sides.size() > 1,
                          .clockIsCondition = traitsOfKey(facts, key).contextIsCondition,
-                         .hidesTypes = known && known->value.hidesContentTypes,
                          .isAbsent = known && known->value.siblings.isEmpty()};
     if (known)
         planned.current = liveSiblings(known->value.siblings, known->age());

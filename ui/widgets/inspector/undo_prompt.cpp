@@ -234,8 +234,6 @@ void UndoPrompt::showPast()
                               .arg(writtenWords(last->writtenMs));
     if (!m_silent.isEmpty())
         state += QLatin1Char(' ') + tr("The history of %1 is missing.").arg(listed(m_silent, tr("and")));
-    if (std::ranges::any_of(m_past->versions, &ClientVersion::isTypeHidden))
-        state += QLatin1Char(' ') + tr("Nodes of an earlier release do not tell the content types.");
     m_state->setText(state);
     showChoice();
 }

@@ -43,7 +43,7 @@ ExportJob::ExportJob(const QList<QUrl>& nodes, std::unique_ptr<KeySource> keys, 
                [this](const QByteArray& bytes) {
                    return this->options().isDryRun ? Result<void>() : m_plan.target->write(bytes);
                })
-    , m_keys(nodes, {.needsContentTypes = true}, {})
+    , m_keys(nodes, {}, {})
 {}
 
 // To open a pipe waits for its reader, and to close it tells the reader that the export has ended.
@@ -118,8 +118,6 @@ void ExportJob::write(const QByteArray& key, const ClientResult<ClientValue>& an
         return leaveOut(key, refusalOf({ErrorCode::Conflict, written.error().message + u'.'}));
     if (!written)
         return stopFor(refusalOf(written.error()));
-    if (answer->hidesContentTypes)
-        m_hiddenTypes.add(key);
     ++tally().done;
 }
 
@@ -150,10 +148,6 @@ void ExportJob::conclude()
         return;
     }
     tally().warnings += m_writer.warnings();
-    if (!m_hiddenTypes.isEmpty())
-        tally().warnings.append(
-            u"A node of an earlier release does not show the content types of siblings, so the file may lack them: %1."_s
-                .arg(m_hiddenTypes.text()));
 }
 
 } // namespace ringmaster

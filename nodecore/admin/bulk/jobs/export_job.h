@@ -6,7 +6,6 @@
 #include "nodecore/admin/bulk/files/record_writer.h"
 #include "nodecore/admin/bulk/jobs/export_target.h"
 #include "nodecore/admin/bulk/jobs/key_job.h"
-#include "nodecore/admin/bulk/key_tally.h"
 
 #include <deque>
 
@@ -52,7 +51,6 @@ private:
     KeyBatcher m_keys;
     std::deque<ReadPtr> m_reads; // in the order of add()
     qint64 m_largest = 0;        // answer so far, in bytes
-    KeyTally m_hiddenTypes;
     bool m_hasOpened = false;
 };
 

@@ -30,9 +30,7 @@ QString caveatsOf(const Resolution& resolution, const MergeRule& rule, const Cli
     QStringList caveats;
     if (resolution.lacksAncestor)
         caveats += u"no ancestor known: removes nothing"_s;
-    if (present.hidesContentTypes)
-        caveats += u"this node's release shows no content types: keeps none"_s;
-    else if (rule.kind == MergeRule::Kind::Union && haveDifferentTypes(present.siblings))
+    if (rule.kind == MergeRule::Kind::Union && haveDifferentTypes(present.siblings))
         caveats += u"the content types differ: keeps the latest"_s;
     return caveats.join(u"; "_s);
 }
@@ -42,7 +40,7 @@ QString caveatsOf(const Resolution& resolution, const MergeRule& rule, const Cli
 ResolveJob::ResolveJob(const ClusterSnapshot& cluster, const QList<QUrl>& nodes, Request request,
                        std::chrono::milliseconds patience)
     : BulkJob(nodes, {.patience = patience, .isDryRun = true})
-    , m_batcher(nodes, {.needsContentTypes = true}, {})
+    , m_batcher(nodes, {}, {})
     , m_histories(std::make_unique<HistoryFinder>(cluster))
     , m_actors(std::move(request.actors))
     , m_rule(std::move(request.rule))
@@ -54,7 +52,7 @@ ResolveJob::ResolveJob(const ClusterSnapshot& cluster, const QList<QUrl>& nodes,
 ResolveJob::ResolveJob(const QList<QUrl>& nodes, QList<KeyResolution> decided,
                        std::chrono::milliseconds patience)
     : BulkJob(nodes, {.patience = patience})
-    , m_batcher(nodes, {.needsContentTypes = true}, optionsWithoutSiblings())
+    , m_batcher(nodes, {}, optionsWithoutSiblings())
     , m_keys(std::move(decided))
 {}
 

@@ -96,10 +96,6 @@ void UndoJob::conclude()
         tally().warnings.append(
             u"A node has failed during the undo. Keys with siblings of which it may hold a second copy, which would also outlast a later delete: %1. When all nodes are up, undo again before you change these keys."_s
                 .arg(keys));
-    if (const qint64 keys = m_reviver.backWithHiddenTypes(); keys > 0)
-        tally().warnings.append(
-            u"%1 came back without a content type: nodes of an earlier release do not show whether a value had one."_s
-                .arg(keys == 1 ? u"1 key"_s : u"%1 keys"_s.arg(keys)));
 }
 
 } // namespace ringmaster

@@ -110,7 +110,7 @@ private Q_SLOTS:
         QTest::newRow("replace") << int(OnConflict::Replace) << true << QByteArray("b");
         QTest::newRow("sibling") << int(OnConflict::Sibling) << true << QByteArray("a b old");
         QTest::newRow("skip") << int(OnConflict::Skip) << true << QByteArray("old");
-        QTest::newRow("an older node") << int(OnConflict::Sibling) << false << QByteArray("a b old");
+        QTest::newRow("bulk is refused") << int(OnConflict::Sibling) << false << QByteArray("a b old");
     }
     void bulkWritesFollowTheRuleForConflicts()
     {
