@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The functions of client_json.h for a node's work: statistics, traces, hints, conflicts.
+// The functions of client_json.h for a node's work: statistics, traces, hints, conflicts, changes.
 #include "nodecore/base/duration_histogram.h"
 #include "nodecore/client/client_json.h"
-#include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/words/field.h"
 
 namespace ringmaster {
@@ -244,6 +244,26 @@ Parsed<int> repairBegunFrom(const QJsonObject& object)
     JsonReader reader(object, JsonSource::Answer);
     reader.require(field::peers);
     return finished(reader, reader.smallIntegerOr(field::peers, 0));
+}
+
+Parsed<ClientPlan> planFrom(const QJsonObject& object)
+{
+    return answerFrom<ClientPlan>(object);
+}
+
+Parsed<ClientProgress> progressFrom(const QJsonObject& object)
+{
+    return answerFrom<ClientProgress>(object);
+}
+
+Parsed<ClientProgress> transfersFrom(const QJsonObject& object)
+{
+    JsonReader reader(object, JsonSource::Answer);
+    FieldReader fields(reader);
+    ClientProgress progress;
+    fields(field::node, progress.node, {.isRequired = true});
+    fields(field::transfers, progress.transfers);
+    return finished(reader, std::move(progress));
 }
 
 } // namespace ringmaster

@@ -13,10 +13,10 @@
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/key_history.h"
 #include "nodecore/client/node_inspection.h"
-#include "nodecore/client/ring_change.h"
 #include "nodecore/client/whole_value.h"
 #include "nodecore/engine/version/crdt/value.h"
 #include "nodecore/io/httpclient/node_request.h"
+#include "nodecore/protocol/answers/ring_change.h"
 #include "nodecore/protocol/words/error_word.h"
 
 #include <QByteArray>

@@ -11,7 +11,7 @@
 #include "nodecore/admin/rolling/cluster_versions.h"
 #include "nodecore/client/availability.h"
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/client/ring_change.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 #include <QJsonObject>
 

@@ -2,6 +2,7 @@
 #include "app/ringctl/ring/change_report.h"
 
 #include "app/ringctl/parts/output.h"
+#include "nodecore/protocol/answers/fields.h"
 
 #include <QJsonArray>
 #include <QLocale>
@@ -63,13 +64,6 @@ QString summary(const ClientPlan& plan)
                                        : u"\nAT RISK: %1."_s.arg(plan.risk));
 }
 
-QJsonObject loadJson(const ClientPlan::Load& load)
-{
-    return {{u"tokens"_s, load.tokens},
-            {u"primary_slots"_s, load.primarySlots},
-            {u"replica_slots"_s, load.replicaSlots}};
-}
-
 // The members that change, as reported by all nodes; sorted by name.
 std::map<QString, ClientProgress::Changing> changingIn(const QList<ClientProgress>& nodes)
 {
@@ -119,34 +113,16 @@ QJsonObject planJson(const ClientPlan& plan)
 {
     QJsonArray nodes;
     for (const ClientPlan::Node& node : plan.nodes) {
-        QJsonArray tokens;
-        for (const Slot slot : node.tokens)
-            tokens.append(slot.value);
-        nodes.append(QJsonObject{{u"node"_s, node.name},
-                                 {u"before"_s, loadJson(node.before)},
-                                 {u"after"_s, loadJson(node.after)},
-                                 {u"slots"_s, tokens}});
+        QJsonObject object = answerJson(node);
+        if (node.tokens.isEmpty())
+            object.insert(u"slots"_s, QJsonArray());
+        nodes.append(object);
     }
-    QJsonArray flows;
-    for (const ClientPlan::Flow& flow : plan.flows)
-        flows.append(QJsonObject{{u"from"_s, flow.from},
-                                 {u"to"_s, flow.to},
-                                 {u"slots"_s, flow.slotCount},
-                                 {u"objects"_s, flow.objects},
-                                 {u"bytes"_s, flow.bytes}});
-    return {{u"digest_before"_s, plan.digestBefore},
-            {u"digest_after"_s, plan.digestAfter},
-            {u"nodes"_s, nodes},
-            {u"flows"_s, flows},
-            {u"objects"_s, plan.objects()},
-            {u"bytes"_s, plan.bytes()},
-            {u"silent"_s, QJsonArray::fromStringList(plan.silent)},
-            {u"estimate_ms"_s, plan.estimateMs},
-            {u"risk"_s, QJsonObject{{u"slots"_s, plan.slotsAtRisk},
-                                    {u"waits_for"_s, QJsonArray::fromStringList(plan.waitsFor)},
-                                    {u"consequence"_s, plan.consequence},
-                                    {u"why"_s, plan.risk},
-                                    {u"caution"_s, plan.caution}}}};
+    QJsonObject json = answerJson(plan);
+    json.insert(u"nodes"_s, nodes);
+    json.insert(u"objects"_s, plan.objects());
+    json.insert(u"bytes"_s, plan.bytes());
+    return json;
 }
 
 // Both nodes of a transfer report it: use the receiver's figures.
@@ -222,17 +198,8 @@ QString progressText(const QList<ClientProgress>& nodes)
 QJsonObject progressJson(const QList<ClientProgress>& nodes)
 {
     QJsonArray members;
-    for (const auto& [name, member] : changingIn(nodes)) {
-        QJsonObject object{{u"node"_s, name},
-                           {u"kind"_s, member.kind.text()},
-                           {u"state"_s, member.state.text()},
-                           {u"tokens"_s, member.tokens}};
-        if (member.targetTokens)
-            object.insert(u"target_tokens"_s, *member.targetTokens);
-        if (!member.replaces.isEmpty())
-            object.insert(u"replaces"_s, member.replaces);
-        members.append(object);
-    }
+    for (const auto& [name, member] : changingIn(nodes))
+        members.append(answerJson(member));
     QJsonArray incoming;
     for (const ClientProgress& node : nodes) {
         if (node.incomingSlots > 0)

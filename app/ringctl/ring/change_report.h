@@ -2,7 +2,7 @@
 // Formats the plan and the progress of a change of the ring as text and as JSON. Pure.
 #pragma once
 
-#include "nodecore/client/ring_change.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 #include <QJsonArray>
 #include <QJsonObject>

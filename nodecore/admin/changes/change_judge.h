@@ -2,7 +2,7 @@
 // Decides from repeated looks at a cluster how one change of the ring has ended. Pure; the time is passed in.
 #pragma once
 
-#include "nodecore/client/ring_change.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 namespace ringmaster {
 

@@ -1,16 +1,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Writes planned and running changes of the ring as JSON; see resources/manual/clients/http-api.md for the
-// format.
+// Makes the answers about planned and running changes of the ring from the views of the engine.
 #pragma once
 
 #include "nodecore/engine/node/services.h"
-#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 namespace ringmaster {
 
-void writePlan(JsonWriter& json, const CountedPlan& plan);
-void writeProgress(JsonWriter& json, const ClusterSight& cluster);
-// Writes the field "transfers": data that is being copied to and from this node.
-void writeTransfers(JsonWriter& json, const ClusterSight& cluster);
+ClientPlan planAnswer(const CountedPlan& counted);
+ClientProgress progressAnswer(const ClusterSight& cluster);
+// The data that is being copied to and from this node.
+QList<ClientTransfer> transfersAnswer(const ClusterSight& cluster);
 
 } // namespace ringmaster

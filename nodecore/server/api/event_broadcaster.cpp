@@ -3,6 +3,7 @@
 
 #include "nodecore/base/build.h"
 #include "nodecore/engine/request/trace_budget.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/server/api/change_json.h"
 #include "nodecore/server/api/node_json.h"
@@ -242,7 +243,8 @@ QByteArray EventBroadcaster::transfers() const
 {
     JsonWriter json = beginEvent(EventType::Transfers);
     json.textField(field::node, m_node.config().name);
-    writeTransfers(json, m_node);
+    FieldWriter fields(json);
+    fields(field::transfers, transfersAnswer(m_node));
     return ended(json);
 }
 

@@ -4,7 +4,7 @@
 
 #include "nodecore/admin/changes/change_request.h"
 #include "nodecore/client/cluster_snapshot.h"
-#include "nodecore/client/ring_change.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 namespace ringmaster {
 

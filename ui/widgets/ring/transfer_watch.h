@@ -2,7 +2,7 @@
 // The data that nodes are copying to each other, by the events of all members.
 #pragma once
 
-#include "nodecore/client/ring_change.h"
+#include "nodecore/protocol/answers/ring_change.h"
 
 #include <QDeadlineTimer>
 #include <QMap>

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for planning and making changes of the ring.
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -61,9 +62,7 @@ void planChange(const ChangePorts& ports, ApiRequest& request, const HttpReply& 
         if (!reply.isAwaited())
             return;
         JsonWriter json(4096);
-        json.beginObject();
-        writePlan(json, *plan);
-        json.endObject();
+        FieldWriter(json).write(planAnswer(*plan));
         reply.send({.body = json.take()});
     });
 }
@@ -105,9 +104,7 @@ void showWhatIf(const ChangePorts& ports, ApiRequest& request, const HttpReply& 
 void showProgress(const ChangePorts& ports, ApiRequest&, const HttpReply& reply)
 {
     JsonWriter json(1024);
-    json.beginObject();
-    writeProgress(json, ports.cluster);
-    json.endObject();
+    FieldWriter(json).write(progressAnswer(ports.cluster));
     reply.send({.body = json.take()});
 }
 
