@@ -4,6 +4,7 @@
 
 #include "nodecore/base/types.h"
 #include "nodecore/engine/version/strict_prefixes.h"
+#include "nodecore/protocol/answers/stats.h"
 #include "nodecore/protocol/words/api_word.h"
 #include "nodecore/protocol/words/member_words.h"
 
@@ -67,12 +68,6 @@ struct TokenSnapshot {
     Slot slot;
     int member = -1; // index in ClusterSnapshot::members
     friend bool operator==(const TokenSnapshot&, const TokenSnapshot&) = default;
-};
-
-struct LatencySnapshot {
-    double p50Ms = 0;
-    double p99Ms = 0;
-    friend bool operator==(const LatencySnapshot&, const LatencySnapshot&) = default;
 };
 
 struct ClusterSnapshot {

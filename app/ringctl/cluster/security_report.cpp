@@ -3,6 +3,7 @@
 
 #include "nodecore/client/access/access_json.h"
 #include "nodecore/io/tls/certificate.h"
+#include "nodecore/protocol/answers/fields.h"
 
 namespace ringmaster::ctl {
 
@@ -57,9 +58,7 @@ QJsonValue SecurityReport::json(const QString& node) const
     const auto security = byNode.find(node);
     if (security == byNode.end())
         return QJsonValue::Null;
-    return QJsonObject{{NodeSecurity::tlsField, security->tls},
-                       {NodeSecurity::insecureField, security->insecure},
-                       {NodeSecurity::expiresField, security->certificateExpires}};
+    return answerJson(*security);
 }
 
 } // namespace ringmaster::ctl

@@ -3,6 +3,7 @@
 #include "app/ringctl/parts/command.h"
 #include "app/ringctl/parts/member_calls.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/protocol/answers/fields.h"
 
 #include <QJsonArray>
 
@@ -23,14 +24,10 @@ QJsonObject hintsJson(const HintAnswers& answers)
             nodes.append(QJsonObject{{u"node"_s, member}, {u"error"_s, answer.error().message}});
             continue;
         }
-        QJsonArray owed;
-        for (const ClientHints::Owed& one : answer->owed)
-            owed.append(QJsonObject{{u"to"_s, one.to},
-                                    {u"hints"_s, one.hints},
-                                    {u"bytes"_s, one.bytes},
-                                    {u"reachable"_s, one.reachable}});
+        QJsonObject object = answerJson(*answer);
+        object.insert(u"node"_s, member);
+        nodes.append(object);
         total += answer->count;
-        nodes.append(QJsonObject{{u"node"_s, member}, {u"count"_s, answer->count}, {u"owed"_s, owed}});
     }
     return {{u"count"_s, total}, {u"nodes"_s, nodes}};
 }

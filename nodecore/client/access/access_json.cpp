@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/access/access_json.h"
 
-#include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/answers/fields.h"
 
 namespace ringmaster {
 
@@ -75,11 +75,10 @@ Parsed<NodeSecurity> securityInStats(const QJsonObject& stats)
 {
     JsonReader from(stats.value(NodeSecurity::objectName).toObject(), JsonSource::Answer,
                     NodeSecurity::objectName);
-    const NodeSecurity security{.tls = from.flagOr(NodeSecurity::tlsField, false),
-                                .insecure = from.flagOr(NodeSecurity::insecureField, false),
-                                .certificateExpires =
-                                    qMax(0, from.object().value(NodeSecurity::expiresField).toInteger())};
-    return finished(from, security);
+    return readAnswer<NodeSecurity>(from).transform([](NodeSecurity security) {
+        security.certificateExpires = qMax<qint64>(0, security.certificateExpires);
+        return security;
+    });
 }
 
 } // namespace ringmaster

@@ -19,9 +19,13 @@ struct NodeSecurity {
     bool expiresSoon(qint64 now) const { return tls && certificateExpires - now <= warningTime.count(); }
 
     static constexpr QLatin1StringView objectName{"security"};
-    static constexpr QLatin1StringView tlsField{"tls"};
-    static constexpr QLatin1StringView insecureField{"insecure"};
-    static constexpr QLatin1StringView expiresField{"certificate_expires"};
+
+    static void fields(auto& json, auto& security)
+    {
+        json("tls", security.tls);
+        json("insecure", security.insecure);
+        json("certificate_expires", security.certificateExpires);
+    }
 
     friend bool operator==(const NodeSecurity&, const NodeSecurity&) = default;
 };

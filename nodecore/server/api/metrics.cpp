@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/metrics.h"
 
+#include "nodecore/protocol/answers/stats.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/protocol/words/backlog_words.h"
 #include "nodecore/protocol/words/error_word.h"

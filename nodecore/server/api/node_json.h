@@ -4,6 +4,7 @@
 
 #include "nodecore/engine/node/services.h"
 #include "nodecore/engine/version/read_view.h"
+#include "nodecore/protocol/answers/stats.h"
 #include "nodecore/protocol/json_writer.h"
 #include "nodecore/server/api/outside_stats.h"
 
@@ -26,8 +27,8 @@ void writeContext(JsonWriter& json, const ShownSet& shown);
 
 // Writes a complete object; without the steps, a summary.
 void writeTrace(JsonWriter& json, const RequestTrace& trace, const NodeNames& names, bool withSteps);
-// Writes "count" and "owed".
-void writeHintsOwed(JsonWriter& json, const StatsView& stats, const NodeNames& names);
+// Leaves the name of the node empty.
+ClientHints hintsAnswer(const StatsView& stats, const NodeNames& names);
 
 void writeReplication(JsonWriter& json, const Replication& replication); // writes "replicas" and the quorums
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The functions of node_json.h for statistics.
 #include "nodecore/base/build.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/member_words.h"
 #include "nodecore/protocol/words/redis_words.h"
@@ -111,31 +112,23 @@ void writeIntegrity(JsonWriter& json, const Figures& figures)
     json.endObject();
 }
 
-void writeLinks(JsonWriter& json, const StatsView& stats, const NodeNames& names)
+QList<ClientLink> linksAnswer(const StatsView& stats, const NodeNames& names)
 {
-    json.name(field::links);
-    json.beginArray();
+    QList<ClientLink> links;
     for (const LinkView& link : stats.links) {
-        json.beginObject();
-        json.textField(field::to, names.nameOf(link.peer));
-        json.booleanField(field::reachable, link.reachable);
-        json.countField(field::measurements, link.measurements);
-        if (link.measurements > 0) {
-            json.name(field::roundTripMs);
-            json.milliseconds(link.roundTrip);
-            json.integerField(field::measuredMsAgo, ageInMs(link.roundTripAge));
-        }
-        if (!link.problem.isEmpty()) {
-            json.textField(field::lastError, link.problem);
-            json.integerField(field::errorMsAgo, ageInMs(link.problemAge));
-        }
-        if (link.comparison) {
-            json.countField(field::slotsLeft, link.comparison->slotsLeft);
-            json.integerField(field::comparedMsAgo, ageInMs(link.comparison->age));
-        }
-        json.endObject();
+        const ComparisonView comparison = link.comparison.value_or(ComparisonView());
+        links.append(
+            {.to = names.nameOf(link.peer),
+             .reachable = link.reachable,
+             .measurements = static_cast<qint64>(link.measurements),
+             .roundTripMs = fractionalMs(link.roundTrip),
+             .measuredMsAgo = ageInMs(link.roundTripAge),
+             .lastError = link.problem,
+             .errorMsAgo = ageInMs(link.problemAge),
+             .slotsLeft = static_cast<qint64>(comparison.slotsLeft),
+             .comparedMsAgo = link.comparison ? std::optional(ageInMs(comparison.age)) : std::nullopt});
     }
-    json.endArray();
+    return links;
 }
 
 void writeDiscovery(JsonWriter& json, const DiscoveryStats& discovery)
@@ -174,26 +167,23 @@ void writeRedisNotices(JsonWriter& json, const RedisStats& stats, const ClusterS
 
 } // namespace
 
-void writeHintsOwed(JsonWriter& json, const StatsView& stats, const NodeNames& names)
+ClientHints hintsAnswer(const StatsView& stats, const NodeNames& names)
 {
-    json.countField(field::count, stats.hints);
-    json.name(field::owed);
-    json.beginArray();
-    for (const HintsView& hints : stats.hintsOwed) {
-        json.beginObject();
-        json.textField(field::to, names.nameOf(hints.owner));
-        json.countField(field::hints, hints.hints);
-        json.countField(field::bytes, hints.bytes);
-        json.booleanField(field::reachable, hints.reachable);
-        json.endObject();
-    }
-    json.endArray();
+    ClientHints answer;
+    answer.count = static_cast<qint64>(stats.hints);
+    for (const HintsView& hints : stats.hintsOwed)
+        answer.owed.append({.to = names.nameOf(hints.owner),
+                            .hints = static_cast<qint64>(hints.hints),
+                            .bytes = static_cast<qint64>(hints.bytes),
+                            .reachable = hints.reachable});
+    return answer;
 }
 
 void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats& outside)
 {
     const StatsView stats = node.stats();
     const Figures figures{stats, outside};
+    FieldWriter fields(json);
     json.textField(field::node, node.config().name);
     json.textField(field::build, buildName());
     writeFigures(json, "", figures);
@@ -213,12 +203,7 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     for (const LatencyMetric& metric : latencyMetrics())
         writeLatency(json, metric.operation, stats.*metric.recent, stats.*metric.sinceStart);
     json.endObject();
-    json.name(NodeSecurity::objectName);
-    json.beginObject();
-    json.booleanField(NodeSecurity::tlsField, figures.outside.security.tls);
-    json.booleanField(NodeSecurity::insecureField, figures.outside.security.insecure);
-    json.integerField(NodeSecurity::expiresField, figures.outside.security.certificateExpires);
-    json.endObject();
+    fields(NodeSecurity::objectName, outside.security);
     json.name(field::storage);
     json.beginObject();
     json.textField(field::state, wordOf(stats.storage.state));
@@ -233,16 +218,13 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.beginObject();
     writeFigures(json, "peers.dropped_replies", figures);
     json.endObject();
-    writeLinks(json, stats, node);
+    fields(field::links, linksAnswer(stats, node));
     json.endObject();
     if (outside.discovery)
         writeDiscovery(json, *outside.discovery);
     writeSection(json, "clients", figures);
     writeRepair(json, figures);
-    json.name(field::hints);
-    json.beginObject();
-    writeHintsOwed(json, stats, node);
-    json.endObject();
+    fields(field::hints, hintsAnswer(stats, node));
     if (outside.kafka)
         writeKafkaStats(json, *outside.kafka);
     if (outside.redis)

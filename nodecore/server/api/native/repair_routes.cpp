@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for repair.
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -17,11 +18,10 @@ struct RepairPorts {
 
 void showHints(const RepairPorts& ports, ApiRequest&, const HttpReply& reply)
 {
+    ClientHints hints = hintsAnswer(ports.node.stats(), ports.node);
+    hints.node = ports.node.config().name;
     JsonWriter json;
-    json.beginObject();
-    json.textField(field::node, ports.node.config().name);
-    writeHintsOwed(json, ports.node.stats(), ports.node);
-    json.endObject();
+    FieldWriter(json).write(hints);
     reply.send({.body = json.take()});
 }
 
