@@ -11,46 +11,7 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr qsizetype maxTraces = 10000;
-constexpr qsizetype maxSteps = 10000;
-constexpr qsizetype maxDots = 1000;
 constexpr qsizetype maxConflictsInPage = 10000;
-
-ClientTraceStep stepFrom(JsonReader& from)
-{
-    ClientTraceStep step;
-    step.ms = from.numberOr(field::ms, 0);
-    step.event = from.requiredWord<TraceEvent>(field::event);
-    step.node = from.textOr(field::node, maxNameLength, {});
-    step.role = from.word<ReplicaRole>(field::role);
-    step.owner = from.textOr(field::owner, maxNameLength, {});
-    step.detail = from.textOr(field::detail, 4096, {});
-    const QJsonArray dots = from.object().value(field::dots).toArray();
-    if (dots.size() > maxDots)
-        from.reject(field::dots);
-    for (qsizetype i = 0; i < dots.size() && !from.failed(); ++i)
-        step.dots.append(dots.at(i).toString().left(64));
-    return step;
-}
-
-ClientTrace readTrace(JsonReader& from)
-{
-    ClientTrace trace;
-    trace.id = from.requiredText(field::id, 16);
-    trace.node = from.textOr(field::node, maxNameLength, {});
-    trace.op = from.word<RequestTrace::Kind>(field::op);
-    if (auto key = bytesField(from.object(), field::key))
-        trace.key = std::move(*key);
-    else
-        from.reject(field::key);
-    trace.beganMs = from.integerOr(field::beganMs, 0);
-    trace.outcome = from.word<RequestTrace::Outcome>(field::outcome);
-    trace.ms = from.numberOr(field::ms, 0);
-    trace.needed = from.smallIntegerOr(field::needed, 0);
-    trace.error = from.textOr(field::error, 8192, {});
-    trace.stepCount = from.smallIntegerOr(field::stepCount, 0);
-    from.each(field::steps, maxSteps, [&](JsonReader& one) { trace.steps.append(stepFrom(one)); });
-    return trace;
-}
 
 } // namespace
 
@@ -62,15 +23,15 @@ Parsed<ClientStats> statsFrom(const QJsonObject& object)
 Parsed<ClientTrace> traceFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Answer, field::trace);
-    return finished(reader, readTrace(reader));
+    return readAnswer<ClientTrace>(reader);
 }
 
 Parsed<QList<ClientTrace>> tracesFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Answer);
     QList<ClientTrace> traces;
-    reader.require(field::traces);
-    reader.each(field::traces, maxTraces, [&](JsonReader& one) { traces.append(readTrace(one)); });
+    FieldReader fields(reader);
+    fields(field::traces, traces, {.most = maxTraces, .isRequired = true});
     return finished(reader, std::move(traces));
 }
 

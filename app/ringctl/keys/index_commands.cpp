@@ -6,6 +6,7 @@
 #include "app/ringctl/parts/output.h"
 #include "nodecore/base/json_document.h"
 #include "nodecore/engine/index/index_catalog.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/words/field.h"
 
 #include <QDeadlineTimer>
@@ -45,23 +46,11 @@ QString indexProgressText(const ClientIndex& index)
     return parts.join(u", "_s);
 }
 
-QJsonObject indexJson(const ClientIndex& index)
-{
-    QJsonArray members;
-    for (const ClientIndex::OnMember& member : index.members)
-        members.append(QJsonObject{{field::node, member.node},
-                                   {field::state, member.stage.text()},
-                                   {range_word::percent, member.percent}});
-    QJsonObject json{{range_word::complete, index.isComplete}, {field::members, members}};
-    setBytesField(json, range_word::prefix, index.prefix);
-    return json;
-}
-
 void printIndexesJson(const QList<ClientIndex>& indexes)
 {
     QJsonArray all;
     for (const ClientIndex& index : indexes)
-        all.append(indexJson(index));
+        all.append(answerJson(index));
     printJson({{range_word::indexes, all}});
 }
 
@@ -121,7 +110,7 @@ ExitCode reportCompleteIndex(const Invocation& in, const ClientIndex& index, con
         }
     }
     if (in.json)
-        printJson(indexJson(index));
+        printJson(answerJson(index));
     else
         print(u"%1 is complete on %2."_s.arg(indexTitle(index.prefix),
                                              membersIn(index, IndexStage::Complete).join(u", "_s)));

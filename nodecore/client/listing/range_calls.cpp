@@ -2,7 +2,7 @@
 #include "nodecore/client/listing/range_calls.h"
 
 #include "nodecore/client/inspection/parsed_by.h"
-#include "nodecore/protocol/json_reader.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -64,17 +64,8 @@ Parsed<QList<ClientIndex>> indexesFrom(const QJsonObject& object)
 {
     JsonReader reader(object, JsonSource::Answer);
     QList<ClientIndex> indexes;
-    reader.require(range_word::indexes);
-    reader.each(range_word::indexes, wire::maxIndexDeclarations, [&indexes](JsonReader& entry) {
-        ClientIndex index{.prefix = entry.bytes(range_word::prefix).value_or(QByteArray()),
-                          .isComplete = entry.flagOr(range_word::complete, false)};
-        entry.each(field::members, wire::maxMembers, [&index](JsonReader& member) {
-            index.members.append({member.requiredText(field::node, maxNameLength),
-                                  member.requiredWord<IndexView::Stage>(field::state),
-                                  member.smallIntegerOr(range_word::percent, 0)});
-        });
-        indexes.append(index);
-    });
+    FieldReader fields(reader);
+    fields(range_word::indexes, indexes, {.most = wire::maxIndexDeclarations, .isRequired = true});
     return finished(reader, std::move(indexes));
 }
 

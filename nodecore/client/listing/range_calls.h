@@ -4,6 +4,7 @@
 #pragma once
 
 #include "nodecore/client/node_client.h"
+#include "nodecore/protocol/answers/indexes.h"
 #include "nodecore/protocol/words/range_words.h"
 
 #include <optional>
@@ -34,16 +35,6 @@ struct ClientRangePage {
 void readRange(NodeClient& client, const ClientRange& range, QObject* context,
                ClientCallback<ClientRangePage> done);
 
-struct ClientIndex {
-    struct OnMember {
-        QString node;
-        ApiWord<IndexView::Stage> stage;
-        int percent = 0;
-    };
-    QByteArray prefix;
-    bool isComplete = false; // on every reachable member
-    QList<OnMember> members = {};
-};
 using IndexesCallback = ClientCallback<QList<ClientIndex>>;
 
 // Each answers with all indexes. A change returns at once, and the members then follow it.

@@ -2,6 +2,7 @@
 // What the client makes of a node's answers about its work: good ones, and those of nobody's node.
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/undo.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QJsonDocument>
@@ -60,6 +61,7 @@ void ClientInspectionTest::aTraceIsReadWhole()
         0.25, TraceEvent::Asked, QStringLiteral("n4"), ReplicaRole::Fallback, QStringLiteral("n3"), {}, {}};
     QCOMPARE(read->steps.first(), asked);
     QCOMPARE(read->steps.last().dots, QStringList{QStringLiteral("bb:3")});
+    QCOMPARE(answerJson(*read), object(trace));
 }
 
 void ClientInspectionTest::aTraceComesWithAValue()

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes that list, add and remove indexes.
-#include "nodecore/protocol/json_writer.h"
+#include "nodecore/protocol/answers/fields.h"
+#include "nodecore/protocol/answers/indexes.h"
 #include "nodecore/protocol/route.h"
-#include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
 #include "nodecore/protocol/words/range_words.h"
 #include "nodecore/server/api/native/routes.h"
@@ -19,35 +19,24 @@ struct IndexRoutePorts {
     const NodeNames& names;
 };
 
-void writeIndex(JsonWriter& json, IndexView index, const NodeNames& names)
+ClientIndex indexAnswer(const IndexView& index, const NodeNames& names)
 {
-    std::ranges::sort(index.members, {},
-                      [&names](const IndexView::OnMember& member) { return names.nameOf(member.node); });
-    json.beginObject();
-    json.bytesField(range_word::prefix, index.prefix);
-    json.booleanField(range_word::complete, index.isComplete);
-    json.name(field::members);
-    json.beginArray();
-    for (const IndexView::OnMember& member : index.members) {
-        json.beginObject();
-        json.textField(field::node, names.nameOf(member.node));
-        json.textField(field::state, wordOf(member.stage));
-        json.integerField(range_word::percent, member.percent);
-        json.endObject();
-    }
-    json.endArray();
-    json.endObject();
+    ClientIndex answer{.prefix = index.prefix, .isComplete = index.isComplete};
+    for (const IndexView::OnMember& member : index.members)
+        answer.members.append({names.nameOf(member.node), member.stage, member.percent});
+    std::ranges::sort(answer.members, {}, &ClientIndex::OnMember::node);
+    return answer;
 }
 
 void sendIndexes(const IndexRoutePorts& ports, const HttpReply& reply)
 {
-    JsonWriter json;
-    json.beginObject();
-    json.name(range_word::indexes);
-    json.beginArray();
+    QList<ClientIndex> indexes;
     for (const IndexView& index : ports.service.indexes())
-        writeIndex(json, index, ports.names);
-    json.endArray();
+        indexes.append(indexAnswer(index, ports.names));
+    JsonWriter json;
+    FieldWriter fields(json);
+    json.beginObject();
+    fields(range_word::indexes, indexes);
     json.countField(range_word::mendedRows, ports.service.mendedIndexRows());
     json.endObject();
     reply.send({.body = json.take()});

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Routes for traces of recent requests.
+#include "nodecore/protocol/answers/fields.h"
+#include "nodecore/protocol/answers/traces.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/field.h"
 #include "nodecore/protocol/words/parameter.h"
@@ -32,29 +34,22 @@ bool hasRole(const TraceStep& step)
     }
 }
 
-void writeStep(JsonWriter& json, const TraceStep& step, const NodeNames& names)
+ClientTraceStep stepAnswer(const TraceStep& step, const NodeNames& names)
 {
-    json.beginObject();
-    json.name(field::ms);
-    json.milliseconds(step.at);
-    json.textField(field::event, wordOf(step.event));
+    ClientTraceStep answer;
+    answer.ms = fractionalMs(step.at);
+    answer.event = step.event;
     if (step.node != NodeId{}) {
-        json.textField(field::node, names.nameOf(step.node));
+        answer.node = names.nameOf(step.node);
         if (hasRole(step))
-            json.textField(field::role, wordOf(step.fallback ? ReplicaRole::Fallback : ReplicaRole::Primary));
+            answer.role = step.fallback ? ReplicaRole::Fallback : ReplicaRole::Primary;
     }
     if (step.owner)
-        json.textField(field::owner, names.nameOf(*step.owner));
-    if (!step.dots.empty()) {
-        json.name(field::dots);
-        json.beginArray();
-        for (const Dot& dot : step.dots)
-            json.hexAndCount(dot.actor.value, dot.counter);
-        json.endArray();
-    }
-    if (!step.detail.isEmpty())
-        json.textField(field::detail, step.detail);
-    json.endObject();
+        answer.owner = names.nameOf(*step.owner);
+    for (const Dot& dot : step.dots)
+        answer.dots.append(dot.actor.toString() + u':' + QString::number(dot.counter));
+    answer.detail = step.detail;
+    return answer;
 }
 
 qint64 microsecondsOf(MonoTime time)
@@ -74,32 +69,25 @@ std::optional<TraceId> traceIdFrom(QByteArrayView text)
 
 void writeTrace(JsonWriter& json, const RequestTrace& trace, const NodeNames& names, bool withSteps)
 {
-    json.beginObject();
-    json.name(field::id);
-    json.hex(trace.id.value);
-    json.textField(field::node, names.config().name);
-    json.textField(field::op, wordOf(trace.kind));
-    writeKey(json, trace.key);
-    json.integerField(field::beganMs, trace.beganWall.msSinceEpoch);
-    json.integerField(field::beganUs, microsecondsOf(trace.beganMono));
-    json.textField(field::outcome, wordOf(trace.outcome));
-    json.name(field::ms);
-    json.milliseconds(trace.took);
-    if (trace.needed > 0)
-        json.integerField(field::needed, trace.needed);
-    if (!trace.error.isEmpty())
-        json.textField(field::error, trace.error);
-    if (!trace.correlation.isEmpty())
-        json.textField("correlation", trace.correlation.text());
-    json.countField(field::stepCount, trace.steps.size());
+    ClientTrace answer{.id = trace.id.toString(),
+                       .node = names.config().name,
+                       .op = trace.kind,
+                       .key = trace.key.bytes(),
+                       .beganMs = trace.beganWall.msSinceEpoch,
+                       .outcome = trace.outcome,
+                       .ms = fractionalMs(trace.took),
+                       .needed = trace.needed,
+                       .error = trace.error,
+                       .stepCount = static_cast<int>(trace.steps.size()),
+                       .steps = {},
+                       .beganUs = microsecondsOf(trace.beganMono),
+                       .correlation = QString::fromLatin1(trace.correlation.text()),
+                       .showsSteps = withSteps};
     if (withSteps) {
-        json.name(field::steps);
-        json.beginArray();
         for (const TraceStep& step : trace.steps)
-            writeStep(json, step, names);
-        json.endArray();
+            answer.steps.append(stepAnswer(step, names));
     }
-    json.endObject();
+    FieldWriter(json).write(answer);
 }
 
 namespace {
