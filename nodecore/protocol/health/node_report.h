@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What one node says of itself, of its links, and of its server. Plain values.
+// What one node says of itself, of its links, and of its server. Plain values. Each struct lists its fields
+// once, for both directions; see answers/fields.h.
 #pragma once
 
 #include <QDateTime>
@@ -23,6 +24,14 @@ struct FailingSlots {
     static FailingSlots of(const Availability& availability);
     bool isAny() const { return reads > 0 || writes > 0 || strictKeys > 0 || ranges > 0; }
     friend bool operator==(const FailingSlots&, const FailingSlots&) = default;
+
+    static void fields(auto& json, auto& failing)
+    {
+        json("reads", failing.reads);
+        json("writes", failing.writes);
+        json("strict_keys", failing.strictKeys);
+        json("ranges", failing.ranges);
+    }
 };
 
 // The last run of a backup, or of its copy.
@@ -31,6 +40,13 @@ struct DutyResult {
     bool hasFailed = false;
     QString reason = {};
     friend bool operator==(const DutyResult&, const DutyResult&) = default;
+
+    static void fields(auto& json, auto& duty)
+    {
+        json("ended", duty.ended);
+        json("failed", duty.hasFailed);
+        json("reason", duty.reason);
+    }
 };
 
 // What a manager has left on the node's server.
@@ -46,6 +62,20 @@ struct ServerReport {
     DutyResult backup = {};
     DutyResult copy = {};
     friend bool operator==(const ServerReport&, const ServerReport&) = default;
+
+    static void fields(auto& json, auto& server)
+    {
+        json("servers", server.servers);
+        json("job_running", server.isJobRunning);
+        json("job_unfinished", server.isJobUnfinished);
+        json("backup_interval_s", server.backupIntervalSeconds);
+        json("backup_servers", server.backupServers);
+        json("timer_set", server.timerSet);
+        json("timer_lost", server.hasLostTimer);
+        json("last_good_backup", server.lastGoodBackup);
+        json("backup", server.backup);
+        json("copy", server.copy);
+    }
 };
 
 struct NodeReport {
@@ -82,6 +112,38 @@ struct NodeReport {
 
     std::optional<ServerReport> server = {}; // nothing unless a manager has installed the node
     friend bool operator==(const NodeReport&, const NodeReport&) = default;
+
+    static void fields(auto& json, auto& report)
+    {
+        json("node", report.name);
+        json("cluster", report.cluster);
+        json("time", report.time);
+        json("not_serving", report.notServing);
+        json("changing", report.isChanging);
+        json("members", report.members);
+        json("silent_ms", report.silentMs);
+        json("slow_members", report.slowMembers);
+        json("full_members", report.fullMembers);
+        json("replicas", report.replicas);
+        json("write_quorum", report.writeQuorum);
+        json("replicas_grow", report.growsReplicas);
+        json("replicas_unsure", report.isReplicasUnsure);
+        json("failing_slots", report.failing);
+        json("fragile", report.isFragile);
+        json("requests", report.requests);
+        json("failures", report.failures);
+        json("disk_bytes", report.diskBytes);
+        json("free_bytes", report.freeBytes);
+        json("stored_bytes", report.storedBytes);
+        json("full_by_fault", report.isFullByFault);
+        json("damage", report.damage);
+        json("damaged_records", report.damagedRecords);
+        json("lost_slots", report.lostSlots);
+        json("refilling", report.isRefilling);
+        json("backlog", report.backlog);
+        json("certificate_expires", report.certificateExpires);
+        json("server", report.server);
+    }
 };
 
 QJsonObject toJson(const NodeReport& report);
