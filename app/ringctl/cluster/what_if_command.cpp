@@ -52,7 +52,7 @@ QStringList rowOf(const QJsonObject& outcome)
             QString::number(fewestCopies(outcome.value(field::slotsByCopies).toArray()))};
 }
 
-// Nodes of earlier releases report none of these shares, and a cluster without strict keys only the first.
+// A cluster without strict keys reports only the first of these shares.
 void addFurtherColumns(const QJsonArray& outcomes, QStringList& headings, QList<QStringList>& rows)
 {
     for (const auto& [name, heading] : {std::pair{reach_word::unlistableSlots, u"LISTABLE"_s},

@@ -181,7 +181,7 @@ QList<Command> indexCommands()
          .argumentCount = 1,
          .summary = u"Keep the keys with a prefix in order; '' means all keys."_s,
          .help =
-             u"The members index existing keys while they serve. The command waits until all reachable members are done; the others follow when they return. It fails if a disk is full, or if too few members are up for a range. The members go on after a failure or Ctrl-C, and the command can be repeated. Exit code 6 if the cluster is not finalized."_s,
+             u"The members index existing keys while they serve. The command waits until all reachable members are done; the others follow when they return. It fails if a disk is full, or if too few members are up for a range. The members go on after a failure or Ctrl-C, and the command can be repeated."_s,
          .options = {{u"timeout"_s, u"Stop waiting after this long without progress (default 120)."_s,
                       u"SECONDS"_s, u"120"_s}},
          .run = runIndexAdd},

@@ -134,7 +134,7 @@ QList<Command> strictCommands()
          .argumentCount = 1,
          .summary = u"Make the keys with a prefix strict; '' means all keys."_s,
          .help =
-             u"A strict key is linearizable: it has no siblings, its versions have fencing numbers, and it fails without a majority of its primaries. Needs every member, and a finalized cluster. Exit code 6 if keys exist under the prefix."_s,
+             u"A strict key is linearizable: it has no siblings, its versions have fencing numbers, and it fails without a majority of its primaries. Needs every member. Exit code 6 if keys exist under the prefix."_s,
          .options = {},
          .run = [](const Invocation& in) { return setStrict(in, true); }},
         {.name = u"strict list"_s,

@@ -143,18 +143,17 @@ QList<QCommandLineOption> optionsOfUpdate(UpdateKind kind)
 Command updateCommand(UpdateKind kind, const QString& usage, const QString& summary, const QString& help)
 {
     const int required = 1 + kind.wordsPerItem();
-    return {
-        .name = usage.section(u' ', 0, 1),
-        .arguments = usage.section(u' ', 2),
-        .argumentCount = required,
-        .summary = summary,
-        .help =
-            help +
-            u" \"ringctl get\" reads the %1. Exit code 6 if the key holds another kind of value, or the cluster is not finalized."_s
-                .arg(crdt::nameOf(kind.type)),
-        .options = optionsOfUpdate(kind),
-        .run = [kind](const Invocation& in) { return runUpdate(in, kind); },
-        .optionalCount = kind.counts() ? 0 : std::numeric_limits<int>::max() - required};
+    return {.name = usage.section(u' ', 0, 1),
+            .arguments = usage.section(u' ', 2),
+            .argumentCount = required,
+            .summary = summary,
+            .help =
+                help +
+                u" \"ringctl get\" reads the %1. Exit code 6 if the key holds another kind of value."_s.arg(
+                    crdt::nameOf(kind.type)),
+            .options = optionsOfUpdate(kind),
+            .run = [kind](const Invocation& in) { return runUpdate(in, kind); },
+            .optionalCount = kind.counts() ? 0 : std::numeric_limits<int>::max() - required};
 }
 
 } // namespace
