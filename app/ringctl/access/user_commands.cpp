@@ -216,7 +216,7 @@ QList<Command> userCommands()
          u"Within seconds every node refuses the user's password, access tokens and certificates, also on "
          u"open "
          "connections. Exit code 3 if there is no such user."_s,
-         {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
+         {yesOption()},
          removeUserCommand}};
 }
 

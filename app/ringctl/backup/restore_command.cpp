@@ -246,7 +246,7 @@ Command restoreCommand()
                      u"Also replace the users, grants and access tokens by those of the backup."_s},
                     {u"dry-run"_s, u"Write nothing; count and name the keys that would change or stay."_s},
                     retryOption(),
-                    {u"yes"_s, u"Do not ask for confirmation."_s}},
+                    yesOption()},
         .run = restoreFromFolder};
 }
 

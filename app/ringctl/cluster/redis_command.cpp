@@ -101,7 +101,7 @@ QList<Command> redisCommands()
          .summary = u"Show or switch whether Redis clients have 16 databases."_s,
          .help =
              u"A new cluster has them. A cluster of an earlier release has only database 0. The switch moves no key, and the clients of an earlier release may have theirs in database 0. Needs every member."_s,
-         .options = {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
+         .options = {yesOption()},
          .run = showOrSwitchDatabases,
          .optionalCount = 1}};
 }

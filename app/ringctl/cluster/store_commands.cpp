@@ -183,7 +183,6 @@ ExitCode acceptLoss(const Invocation& in)
 
 QList<Command> storeCommands()
 {
-    const QCommandLineOption yes({u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s);
     return {
         {.name = u"cluster merge"_s,
          .arguments = u"NODE"_s,
@@ -198,7 +197,7 @@ QList<Command> storeCommands()
              u"is kept; delete it afterwards, unless keys were skipped.\nExit code 6 "
              u"if there is nothing to merge, 1 if keys were skipped."_s,
          .options = {{u"folder"_s, u"Only this folder, for example set-aside-2. Default: all."_s, u"NAME"_s},
-                     yes},
+                     yesOption()},
          .run = mergeSetAside},
         {.name = u"cluster accept-loss"_s,
          .arguments = {},
@@ -208,7 +207,7 @@ QList<Command> storeCommands()
              u"of calling them absent, because the disks may only be unmounted. This command ends that, and "
              u"the report of any loss in \"ringctl status\".\nExit code 6 while a replica that may have the "
              u"data is down."_s,
-         .options = {yes},
+         .options = {yesOption()},
          .run = acceptLoss}};
 }
 

@@ -202,7 +202,6 @@ ExitCode finalizeUpgrade(const Invocation& in)
 
 QList<Command> upgradeCommands()
 {
-    const QCommandLineOption yes({u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s);
     return {
         {.name = u"cluster restart"_s,
          .arguments = u"[NODE]"_s,
@@ -218,7 +217,7 @@ QList<Command> upgradeCommands()
          .options = {{u"rolling"_s, u"Restart all nodes, in the order of their names."_s},
                      {u"timeout"_s, u"How long to wait for a node to come back. Default: 120."_s,
                       u"SECONDS"_s},
-                     yes},
+                     yesOption()},
          .run = restartNodes,
          .optionalCount = 1},
         {.name = u"cluster configure"_s,
@@ -235,7 +234,7 @@ QList<Command> upgradeCommands()
                      {u"unset"_s, u"Give an option its default again. May be repeated."_s, u"OPTION"_s},
                      rollingForceOption(),
                      dryRunOption(),
-                     yes},
+                     yesOption()},
          .run = configureNodes,
          .asksNodes = false,
          .repeatable = {u"set"_s, u"unset"_s},
@@ -246,7 +245,7 @@ QList<Command> upgradeCommands()
          .help =
              u"Until then upgraded nodes speak the cluster's previous protocol, and each can go back to the "
              "older ringnode. Exit code 6 while a member is older or unreachable."_s,
-         .options = {yes},
+         .options = {yesOption()},
          .run = finalizeUpgrade}};
 }
 

@@ -197,7 +197,7 @@ Command undoCommand()
          contentTypeOption(u"Give the value this content type instead of its own; '' for none."_s),
          {u"dry-run"_s, u"Only show what would be undone."_s},
          retryOption(u"With --receipt: "_s),
-         {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
+         yesOption(),
          quorumOption(u"W"_s),
          timeoutOption(),
          keyBase64Option()},

@@ -436,7 +436,7 @@ QList<Command> keyCommands()
          "counts the keys, asks for confirmation, and deletes each key in the same way. After Ctrl-C, run "
          "the command again to delete the remaining keys."_s,
          {{u"prefix"_s, u"Delete all keys that begin with P, instead of one KEY."_s, u"P"_s},
-          {{u"y"_s, u"yes"_s}, u"With --prefix: do not ask for confirmation."_s},
+          yesOption(u"With --prefix: do not ask for confirmation."_s),
           {u"receipt"_s,
            u"With --prefix: append the deleted keys to this file, for \"ringctl undo\" on nodes with --history."_s,
            u"F"_s},

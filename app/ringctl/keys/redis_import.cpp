@@ -187,7 +187,7 @@ QList<QCommandLineOption> redisImportOptions()
     return {{u"prefix"_s, u"From Redis: only keys that begin with P."_s, u"P"_s},
             {u"verify"_s, u"From Redis: write nothing, and name the keys that differ (exit code 6)."_s},
             {u"prune"_s, u"From Redis: also delete the keys that the server does not have."_s},
-            {{u"y"_s, u"yes"_s}, u"With --prune: do not ask for confirmation."_s},
+            yesOption(u"With --prune: do not ask for confirmation."_s),
             {u"source-ca"_s, u"From Redis with TLS: the authority of the server's certificate."_s, u"FILE"_s},
             {u"source-cert"_s, u"From Redis with TLS: a certificate for the server to check."_s, u"FILE"_s},
             {u"source-key"_s, u"The key of --source-cert."_s, u"FILE"_s}};

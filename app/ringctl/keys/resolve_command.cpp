@@ -343,7 +343,7 @@ QList<Command> resolveCommands()
           {u"all"_s, u"With --rule: all keys with siblings."_s},
           {u"dry-run"_s, u"With --rule: only show what would be written."_s},
           retryOption(u"With --rule: "_s),
-          {{u"y"_s, u"yes"_s}, u"With --rule: do not ask for confirmation."_s},
+          yesOption(u"With --rule: do not ask for confirmation."_s),
           quorumOption(u"W"_s),
           timeoutOption(),
           keyBase64Option()},

@@ -216,7 +216,7 @@ QList<Command> scenarioCommands()
                u"Run on the running cluster in this folder. Only on a local one can a script kill nodes."_s,
                u"DIR"_s},
               {u"temporary"_s, u"Run on a temporary cluster, even if $RINGCTL_URL is set."_s},
-              {{u"y"_s, u"yes"_s}, u"Do not ask before breaking the cluster."_s},
+              yesOption(u"Do not ask before breaking the cluster."_s),
               {u"pace"_s, u"Wait so long before each step (default 0)."_s, u"SECONDS"_s, u"0"_s},
               {u"repeat"_s, u"Run so many times, or until a run fails (default 1)."_s, u"N"_s, u"1"_s}},
              runScenarios,

@@ -22,6 +22,11 @@ Result<T> inRange(const QString& name, const QString& text, T value, bool number
 
 } // namespace
 
+QCommandLineOption yesOption(const QString& help)
+{
+    return {{u"y"_s, u"yes"_s}, help};
+}
+
 QString Invocation::value(const QString& name) const
 {
     return pathOptions.contains(name) ? cli::meantPath(options->value(name)) : options->value(name);

@@ -63,6 +63,9 @@ struct Command {
     QString signpost = {};
 };
 
+// -y, --yes
+QCommandLineOption yesOption(const QString& help = QStringLiteral("Do not ask for confirmation."));
+
 QList<Command> keyCommands();         // get, put, delete, placement
 QList<Command> listCommands();        // keys, import, export
 QList<Command> watchCommands();       // watch

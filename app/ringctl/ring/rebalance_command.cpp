@@ -142,7 +142,7 @@ QList<Command> rebalanceCommands()
          "new tokens, so little data moves.\nShows the plan, asks for confirmation, and waits for each move. "
          "You can interrupt the command and run it again: it plans the remaining moves. Exit code 6 if "
          "another change is in progress or a member of the ring is unreachable."_s,
-         {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}},
+         {yesOption()},
          rebalance}};
 }
 

@@ -154,8 +154,7 @@ QCommandLineOption forceOption(const QString& what)
 
 QList<QCommandLineOption> changeOptions()
 {
-    return {{{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
-            {u"no-wait"_s, u"Return as soon as the change has started."_s}};
+    return {yesOption(), {u"no-wait"_s, u"Return as soon as the change has started."_s}};
 }
 
 } // namespace ringmaster::ctl

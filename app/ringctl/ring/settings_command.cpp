@@ -113,7 +113,7 @@ QList<Command> settingsCommands()
                      forceOption(u"Set N even if the cluster has fewer nodes."_s),
                      {u"dir"_s, u"The folder of the local cluster, whose configuration is updated too."_s,
                       u"DIR"_s},
-                     {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s},
+                     yesOption(),
                      {u"no-wait"_s, u"Return as soon as the change has started."_s}},
          .run = set,
          .signpost =

@@ -84,7 +84,7 @@ QCommandLineOption dryRunOption()
 
 QList<QCommandLineOption> jobOptions()
 {
-    return {dryRunOption(), {{u"y"_s, u"yes"_s}, u"Do not ask for confirmation."_s}};
+    return {dryRunOption(), yesOption()};
 }
 
 QCommandLineOption setOption()
