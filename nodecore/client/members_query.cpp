@@ -25,10 +25,7 @@ MembersQuery::MembersQuery(NodePool& pool, QList<QUrl> candidates, QObject* pare
 {
     m_patience.setSingleShot(true);
     m_patience.setInterval(patience);
-    connect(&m_patience, &QTimer::timeout, this, [this] {
-        Q_EMIT nodeUnresponsive(m_lastAsked);
-        askNext();
-    });
+    connect(&m_patience, &QTimer::timeout, this, &MembersQuery::askNext);
 }
 
 void MembersQuery::setRemembered(QList<QUrl> remembered, QList<QUrl> named)
@@ -93,7 +90,6 @@ void MembersQuery::take(const QUrl& node, const NodeResult& result)
 void MembersQuery::lost(const QUrl& node, const QString& why)
 {
     m_problems.append(u"%1: %2"_s.arg(node.authority(), why));
-    Q_EMIT nodeUnresponsive(node);
     if (node == m_lastAsked) {
         m_patience.stop();
         askNext();

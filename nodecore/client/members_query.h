@@ -35,8 +35,6 @@ public:
 Q_SIGNALS:
     void answered(const QUrl& node, const ringmaster::ClusterSnapshot& members);
     void exhausted(const QString& problem);
-    // This node did not answer. May be emitted several times before the end.
-    void nodeUnresponsive(const QUrl& node);
 
 private:
     void askNext();

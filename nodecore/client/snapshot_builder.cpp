@@ -3,7 +3,7 @@
 
 #include "nodecore/client/published_ports.h"
 
-#include <algorithm>
+#include <QHash>
 
 namespace ringmaster {
 
@@ -37,7 +37,6 @@ void SnapshotBuilder::setMembers(const QUrl& answeredBy, const ClusterSnapshot& 
     m_members.connected = true;
     m_members.problem.clear();
     m_answeredBy = answeredBy;
-    noteAnswered(answeredBy);
 }
 
 void SnapshotBuilder::setDisconnected(const QString& problem)
@@ -47,7 +46,6 @@ void SnapshotBuilder::setDisconnected(const QString& problem)
     for (MemberSnapshot& member : m_members.members)
         member.reachable = false;
     m_stats = {};
-    m_unresponsiveSince.clear(); // the whole cluster was unreachable, which says nothing about single nodes
 }
 
 QUrl SnapshotBuilder::urlOf(const MemberSnapshot& member) const
@@ -58,32 +56,12 @@ QUrl SnapshotBuilder::urlOf(const MemberSnapshot& member) const
     return url;
 }
 
-bool SnapshotBuilder::isUnresponsive(const QUrl& node, Time now) const
-{
-    const auto since = m_unresponsiveSince.constFind(node);
-    return since != m_unresponsiveSince.cend() && now - *since <= ownObservationLasts;
-}
-
-QList<QUrl> SnapshotBuilder::unresponsiveNodes(Time now) const
-{
-    QList<QUrl> nodes = m_unresponsiveSince.keys();
-    nodes.removeIf([&](const QUrl& node) { return !isUnresponsive(node, now); });
-    return nodes;
-}
-
-bool SnapshotBuilder::isReachable(const MemberSnapshot& member, Time now) const
-{
-    return member.reachable && !isUnresponsive(urlOf(member), now);
-}
-
-ClusterSnapshot SnapshotBuilder::snapshot(Time now) const
+ClusterSnapshot SnapshotBuilder::snapshot() const
 {
     ClusterSnapshot snapshot = m_members;
     QHash<QString, int> indexOf;
-    for (int i = 0; i < snapshot.members.size(); ++i) {
-        snapshot.members[i].reachable = isReachable(m_members.members.at(i), now);
+    for (int i = 0; i < snapshot.members.size(); ++i)
         indexOf.insert(snapshot.members.at(i).name, i);
-    }
     snapshot.tokens.reserve(m_ring.tokens.size());
     for (const auto& [slot, name] : m_ring.tokens)
         snapshot.tokens.append({slot, indexOf.value(name, -1)});
@@ -93,14 +71,14 @@ ClusterSnapshot SnapshotBuilder::snapshot(Time now) const
     return snapshot;
 }
 
-QList<QUrl> SnapshotBuilder::nodeUrls(Time now) const
+QList<QUrl> SnapshotBuilder::nodeUrls() const
 {
     QList<QUrl> reachable;
     QList<QUrl> others;
     for (const MemberSnapshot& member : m_members.members) {
         const QUrl url = urlOf(member);
         if (url.isValid())
-            (isReachable(member, now) ? reachable : others).append(url);
+            (member.reachable ? reachable : others).append(url);
     }
     return reachable + others;
 }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The live checker and the staleness forecast on real processes.
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "nodecore/lab/check/live_checker.h"
 #include "tests/cluster/cut_cluster.h"
 #include "tests/cluster/mutant_node.h"
@@ -159,11 +159,11 @@ void ClusterCheckTest::killsAndCutsRaiseNoAlarm()
     m_cluster.reset();
     CutCluster cluster(4);
     QCOMPARE(cluster.begin(0), QString());
-    ClusterView view({cluster.url(0)});
+    LiveSurvey view({cluster.url(0)});
     view.start();
     QTRY_COMPARE_WITH_TIMEOUT(check::ringMembers(view.snapshot()).size(), 4, patienceMs);
     LiveChecker checker(view.snapshot(), 400);
-    connect(&view, &ClusterView::changed, &checker, &LiveChecker::follow);
+    connect(&view, &LiveSurvey::changed, &checker, &LiveChecker::follow);
     QVERIFY2(staysGreen(checker, 100), qPrintable(toldBy(checker)));
 
     cluster.node(3)->kill();

@@ -3,8 +3,8 @@
 #include "nodecore/admin/bulk/import_feed.h"
 #include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/client/availability.h"
-#include "nodecore/client/cluster_view.h"
 #include "nodecore/client/node_client.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "tests/cluster/ringctl_runner.h"
 #include "tests/support/paths/paths.h"
 #include "tests/support/patience.h"
@@ -256,13 +256,13 @@ void PackagesTest::aViewLeavesAFrozenNode()
 {
     Cluster cluster;
     QVERIFY(cluster.start());
-    ClusterView view({QUrl(cluster.url(0))});
-    QSignalSpy events(&view, &ClusterView::eventReceived);
+    LiveSurvey view({QUrl(cluster.url(0))});
+    QSignalSpy events(&view, &LiveSurvey::eventReceived);
     view.start();
     QTRY_COMPARE(view.snapshot().answeredBy, QStringLiteral("n1"));
     QTRY_VERIFY(events.size() > 2);
     QTRY_COMPARE(view.snapshot().members.size(), 3);
-    QCOMPARE(availabilityOf(view.snapshot()).level, Availability::Level::Full);
+    QTRY_COMPARE(availabilityOf(view.snapshot()).level, Availability::Level::Full);
 
     ::kill(static_cast<pid_t>(cluster.node(0)->pid()), SIGSTOP);
     QElapsedTimer clock;

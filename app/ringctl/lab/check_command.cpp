@@ -147,11 +147,11 @@ ExitCode runCheck(const Invocation& in)
     const auto rate = in.realValue(u"rate"_s, 1, 1e6);
     if (!seconds || !rate)
         return fail(seconds ? rate.error() : seconds.error(), in.json);
-    const auto view = followedCluster(in);
-    if (!view)
-        return fail(view.error(), in.json);
+    const auto survey = followedCluster(in);
+    if (!survey)
+        return fail(survey.error(), in.json);
     const bool wantsStrict = in.isSet(u"strict"_s);
-    LiveChecker checker((*view)->snapshot(), *rate,
+    LiveChecker checker((*survey)->snapshot(), *rate,
                         wantsStrict ? check::KeyKind::Strict : check::KeyKind::Ordinary);
     if (wantsStrict && checker.kind() != check::KeyKind::Strict)
         return fail(
@@ -176,7 +176,7 @@ ExitCode runCheck(const Invocation& in)
                              history.write(QJsonDocument(line).toJson(QJsonDocument::Compact) + '\n') > 0;
         });
     }
-    QObject::connect(view->get(), &ClusterView::changed, &checker, &LiveChecker::follow);
+    QObject::connect(survey->get(), &LiveSurvey::changed, &checker, &LiveChecker::follow);
     runUntilFinished(checker, *seconds);
     if (in.json)
         printJson(checkJson(checker));

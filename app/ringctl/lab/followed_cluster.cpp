@@ -9,24 +9,24 @@ namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
-ClientResult<std::unique_ptr<ClusterView>> followedCluster(const Invocation& in)
+ClientResult<std::unique_ptr<LiveSurvey>> followedCluster(const Invocation& in)
 {
     if (const auto members = membersOf(in); !members)
         return std::unexpected(members.error());
-    auto view = std::make_unique<ClusterView>(in.nodes);
-    const auto hasRing = [&view] {
-        return check::replicasIn(view->snapshot()) > 0 && !view->snapshot().tokens.isEmpty();
+    auto survey = std::make_unique<LiveSurvey>(in.nodes);
+    const auto hasRing = [&survey] {
+        return check::replicasIn(survey->snapshot()) > 0 && !survey->snapshot().tokens.isEmpty();
     };
     QEventLoop loop;
-    QObject::connect(view.get(), &ClusterView::changed, &loop, [&] {
+    QObject::connect(survey.get(), &LiveSurvey::changed, &loop, [&] {
         if (hasRing())
             loop.quit();
     });
     QTimer::singleShot(std::chrono::seconds(10), &loop, &QEventLoop::quit);
-    view->start();
+    survey->start();
     loop.exec();
     if (hasRing())
-        return view;
+        return survey;
     ClientError error;
     error.word = ErrorWord::Unavailable;
     error.message = u"The cluster has no ring yet. Nothing was written."_s;

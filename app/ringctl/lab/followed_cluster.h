@@ -3,13 +3,13 @@
 #pragma once
 
 #include "app/ringctl/parts/command.h"
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 
 namespace ringmaster::ctl {
 
-// Returns a started view as soon as it knows the members and the ring. Fails if no node answers, or if there
-// is no ring after ten seconds.
-ClientResult<std::unique_ptr<ClusterView>> followedCluster(const Invocation& in);
+// Returns a started survey as soon as it knows the members and the ring. Fails if no node answers, or if
+// there is no ring after ten seconds.
+ClientResult<std::unique_ptr<LiveSurvey>> followedCluster(const Invocation& in);
 
 // Tells the user on stderr how to remove the keys that a run may have left.
 void noteLeftKeys(const QByteArray& prefix);

@@ -50,7 +50,7 @@ ClientResult<ClusterSnapshot> snapshotWithRingOf(NodeClient& client)
     SnapshotBuilder picture;
     picture.setMembers(client.nodes().first(), *members);
     picture.setRing(std::move(*ring));
-    return picture.snapshot({});
+    return picture.snapshot();
 }
 
 ClientResult<Members> membersOf(const Invocation& in)

@@ -65,7 +65,7 @@ void Surveyor::Round::complete()
         SnapshotBuilder builder;
         builder.setMembers(answeredBy, *members);
         builder.setRing(*ring);
-        survey.snapshot = builder.snapshot({});
+        survey.snapshot = builder.snapshot();
     } else {
         survey.snapshot.problem = u"No member has reported the ring."_s;
     }

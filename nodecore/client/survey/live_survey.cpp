@@ -125,7 +125,7 @@ void LiveSurvey::Impl::stop(const QString& reason)
     endSearch();
     followers.clear();
     builder.setDisconnected(reason);
-    publish(builder.snapshot({}));
+    publish(builder.snapshot());
 }
 
 MemberFollower* LiveSurvey::Impl::followerOf(const QString& member) const
@@ -164,7 +164,7 @@ void LiveSurvey::Impl::search()
     if (query || !isOn() || anyAnswers())
         return;
     searchedAt = now();
-    QList<QUrl> candidates = builder.nodeUrls({});
+    QList<QUrl> candidates = builder.nodeUrls();
     for (const QUrl& seed : std::as_const(seeds)) {
         if (!candidates.contains(seed))
             candidates.append(seed);
@@ -184,7 +184,7 @@ void LiveSurvey::Impl::search()
         if (anyAnswers())
             return;
         builder.setDisconnected(problem);
-        publish(builder.snapshot({}));
+        publish(builder.snapshot());
     });
     query->start();
 }
@@ -281,7 +281,7 @@ ClusterSnapshot LiveSurvey::Impl::merged()
         reports.insert(name, follower->report());
     builder.setMembers(followerOf(base)->url(), reports[base].view);
     builder.setStats(reports[base].stats);
-    return merger.merge(builder.snapshot({}), reports, now());
+    return merger.merge(builder.snapshot(), reports, now());
 }
 
 // Until the other members have answered, the view of the first one could be that of a small side.

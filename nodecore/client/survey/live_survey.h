@@ -3,7 +3,8 @@
 // ReportMerger. Ring and settings are those of one member on the largest side.
 //
 // Each answer contains the addresses of all members, so the survey continues even if all original nodes are
-// gone. Lives on one thread.
+// gone. One address is enough: a member that this program cannot reach is shown as the others report it.
+// Lives on one thread.
 #pragma once
 
 #include "nodecore/client/cluster_snapshot.h"

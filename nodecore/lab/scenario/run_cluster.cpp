@@ -36,7 +36,7 @@ void RunCluster::readRing(const QList<QUrl>& nodes, const Done& done)
         SnapshotBuilder builder;
         builder.setMembers(m_anyNode.nodes().value(0), *members);
         builder.setRing(*ring);
-        m_cluster = builder.snapshot({});
+        m_cluster = builder.snapshot();
         for (const MemberSnapshot& member : ringMembers(m_cluster))
             addMember(member);
         return {!m_members.isEmpty(), u"The ring has no members."_s};

@@ -103,7 +103,7 @@ void SightReader::lookAtRing(const Done& done)
                 SnapshotBuilder builder;
                 builder.setMembers(m_cluster.client(node).nodes().first(), *members);
                 builder.setRing(*ring);
-                m_clusterNow = builder.snapshot({});
+                m_clusterNow = builder.snapshot();
             }
             done({});
         });

@@ -222,7 +222,7 @@ void ClusterFinder::askForRing(const QString& place, const ClusterSnapshot& memb
                                 picture.setMembers(node, members);
                                 if (auto ring = answer ? ringFrom(*answer) : Parsed<ClientRing>())
                                     picture.setRing(std::move(*ring));
-                                takeAnswer(place, picture.snapshot(SnapshotBuilder::Time{0}), {});
+                                takeAnswer(place, picture.snapshot(), {});
                             });
 }
 

@@ -116,7 +116,7 @@ void ClusterAccess::takeCheck(const ClientResult<ClientUser>& answer)
         return ask(tooFewRights(*answer));
     m_nextCheck.start();
     if (m_state == State::SignedIn && (!answer || *answer == m_identity))
-        return; // ClusterView reports a cluster that does not answer
+        return; // LiveSurvey reports a cluster that does not answer
     m_problem = answer ? QString() : answer.error().message;
     if (answer) {
         m_state = State::SignedIn;

@@ -30,11 +30,11 @@ recording::Ring recordedRing(const ClusterSnapshot& snapshot)
 
 ClusterRecorder::ClusterRecorder(QList<QUrl> seeds, RecorderOptions options)
     : m_options(std::move(options))
-    , m_view(std::move(seeds))
+    , m_survey(std::move(seeds))
 {
     m_clock.start();
-    connect(&m_view, &ClusterView::changed, this, &ClusterRecorder::takeSnapshot);
-    m_view.start();
+    connect(&m_survey, &LiveSurvey::changed, this, &ClusterRecorder::takeSnapshot);
+    m_survey.start();
 }
 
 void ClusterRecorder::stop()

@@ -5,7 +5,7 @@
 // Asynchronous; lives on one thread. Everything stays in memory until result().
 #pragma once
 
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "nodecore/lab/recording/recorder/node_tap.h"
 
 #include <QDateTime>
@@ -60,7 +60,7 @@ private:
     std::optional<recording::Time> m_stopAsked;
     bool m_hasStopped = false;
     std::map<QString, std::unique_ptr<NodeTap>> m_taps; // by node
-    ClusterView m_view;
+    LiveSurvey m_survey;
 };
 
 } // namespace ringmaster

@@ -27,7 +27,7 @@ std::optional<Revival> undoWith(const FakeAnswer& ofAllPrimaries)
     cluster.setRing(ringFrom(fake::ring(names)).value());
 
     Retries retries(std::chrono::milliseconds(200));
-    KeyReviver reviver(cluster.snapshot({}), {node.url()}, retries);
+    KeyReviver reviver(cluster.snapshot(), {node.url()}, retries);
     std::optional<Revival> outcome;
     QObject::connect(&reviver, &KeyReviver::keyDone, &reviver,
                      [&outcome](const RemovedKey&, Revival done) { outcome = done; });

@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/availability.h"
-#include "nodecore/client/cluster_view.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "nodecore/client/snapshot_builder.h"
 #include "tests/unit/client/fake_node.h"
 
-#include <QElapsedTimer>
 #include <QSignalSpy>
 #include <QTest>
 
@@ -24,6 +23,7 @@ public:
     FakeNode& node(int i) { return *nodes.at(static_cast<size_t>(i)); }
 
     QList<int> frozen; // accept connections and never answer
+    QList<int> missed; // the members report them as unreachable
 
 private:
     FakeAnswer answer(int self, const FakeRequest& request)
@@ -34,7 +34,7 @@ private:
         QStringList names;
         for (size_t i = 0; i < nodes.size(); ++i) {
             names.append(QStringLiteral("n%1").arg(i + 1));
-            list.append(fake::member(names.last(), nodes.at(i)->address(), true));
+            list.append(fake::member(names.last(), nodes.at(i)->address(), !missed.contains(int(i))));
         }
         if (request.path == "/api/v1/members")
             return FakeAnswer::json(200, fake::members(names.at(self), list));
@@ -50,32 +50,32 @@ private:
     std::vector<std::unique_ptr<FakeNode>> nodes;
 };
 
-bool isReachable(const ClusterView& view, int member)
+bool isReachable(const LiveSurvey& view, int member)
 {
     return view.snapshot().members.value(member).reachable;
 }
 
 } // namespace
 
-class ClusterViewTest : public QObject {
+class LiveSurveyTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void itLearnsTheWholeClusterFromOneNode();
     void itOutlivesTheNodeItStartedFrom();
-    void itLeavesAFrozenNodeWithinTwoSeconds();
+    void itLeavesAFrozenNode();
     void itSaysWhenNoNodeAnswersAndComesBack();
     void aClusterThatIsBackIsNeverSaidToServeNothing();
     void aSingleNodeThatIsBackIsAskedAgain();
     void aSeedGivenLaterIsTried();
-    void ourOwnWordOnANodeLastsOnlyAWhile();
+    void oneAddressIsEnough();
     void anAddressIsAUrlOnlyWhereItIsAnAddress();
 };
 
-void ClusterViewTest::itLearnsTheWholeClusterFromOneNode()
+void LiveSurveyTest::itLearnsTheWholeClusterFromOneNode()
 {
     FakeCluster cluster(3);
-    ClusterView view({cluster.node(1).url()});
-    QSignalSpy changed(&view, &ClusterView::changed);
+    LiveSurvey view({cluster.node(1).url()});
+    QSignalSpy changed(&view, &LiveSurvey::changed);
     view.start();
     QTRY_COMPARE(view.snapshot().tokens.size(), 3);
     QTRY_COMPARE(view.snapshot().requestsPerSecond, 12.5);
@@ -84,42 +84,41 @@ void ClusterViewTest::itLearnsTheWholeClusterFromOneNode()
     QCOMPARE(snapshot.answeredBy, QStringLiteral("n2"));
     QCOMPARE(snapshot.members.size(), 3);
     QCOMPARE(snapshot.tokens.at(2).member, 2);
-    QCOMPARE(view.nodeUrls().size(), 3);
+    QTRY_COMPARE(view.nodeUrls().size(), 3);
     QVERIFY(changed.size() >= 1);
 }
 
-void ClusterViewTest::itOutlivesTheNodeItStartedFrom()
+void LiveSurveyTest::itOutlivesTheNodeItStartedFrom()
 {
     FakeCluster cluster(3);
-    ClusterView view({cluster.node(0).url()});
+    LiveSurvey view({cluster.node(0).url()});
     view.start();
     QTRY_VERIFY(view.snapshot().connected);
     cluster.node(0).die();
+    cluster.missed = {0};
     QTRY_VERIFY(view.snapshot().answeredBy != QStringLiteral("n1"));
     QVERIFY(view.snapshot().connected);
-    QVERIFY(!isReachable(view, 0));
+    QTRY_VERIFY(!isReachable(view, 0));
     QVERIFY(isReachable(view, 1));
-    QCOMPARE(view.nodeUrls().last(), cluster.node(0).url());
+    QTRY_VERIFY(!view.nodeUrls().contains(cluster.node(0).url()));
 }
 
-void ClusterViewTest::itLeavesAFrozenNodeWithinTwoSeconds()
+void LiveSurveyTest::itLeavesAFrozenNode()
 {
     FakeCluster cluster(2);
-    ClusterView view({cluster.node(0).url()});
+    LiveSurvey view({cluster.node(0).url()});
     view.start();
     QTRY_COMPARE(view.snapshot().answeredBy, QStringLiteral("n1"));
     cluster.frozen = {0};
-    QElapsedTimer clock;
-    clock.start();
+    cluster.missed = {0};
     QTRY_COMPARE(view.snapshot().answeredBy, QStringLiteral("n2"));
-    qInfo("left the frozen node after %lld ms", clock.elapsed());
-    QVERIFY(!isReachable(view, 0));
+    QTRY_VERIFY(!isReachable(view, 0));
 }
 
-void ClusterViewTest::itSaysWhenNoNodeAnswersAndComesBack()
+void LiveSurveyTest::itSaysWhenNoNodeAnswersAndComesBack()
 {
     FakeCluster cluster(1);
-    ClusterView view({cluster.node(0).url()});
+    LiveSurvey view({cluster.node(0).url()});
     view.start();
     QTRY_VERIFY(view.snapshot().connected);
     const quint16 port = cluster.node(0).port();
@@ -132,16 +131,16 @@ void ClusterViewTest::itSaysWhenNoNodeAnswersAndComesBack()
     QTRY_VERIFY(isReachable(view, 0));
 }
 
-void ClusterViewTest::aClusterThatIsBackIsNeverSaidToServeNothing()
+void LiveSurveyTest::aClusterThatIsBackIsNeverSaidToServeNothing()
 {
     FakeCluster cluster(3);
-    ClusterView view({cluster.node(0).url()});
+    LiveSurvey view({cluster.node(0).url()});
     view.start();
     QTRY_COMPARE(view.snapshot().tokens.size(), 3);
     for (int i = 0; i < 3; ++i)
         cluster.node(i).die();
     QStringList said;
-    connect(&view, &ClusterView::changed, &view, [&](const ClusterSnapshot& snapshot) {
+    connect(&view, &LiveSurvey::changed, &view, [&](const ClusterSnapshot& snapshot) {
         said.append(availabilityOf(snapshot).headline);
         for (int i = 0; i < 3 && !snapshot.connected; ++i)
             cluster.node(i).listen(cluster.node(i).port());
@@ -150,50 +149,46 @@ void ClusterViewTest::aClusterThatIsBackIsNeverSaidToServeNothing()
     QCOMPARE(said.last(), QStringLiteral("Every key can be read and written"));
 }
 
-void ClusterViewTest::aSingleNodeThatIsBackIsAskedAgain()
+void LiveSurveyTest::aSingleNodeThatIsBackIsAskedAgain()
 {
     FakeCluster cluster(2);
-    ClusterView view({cluster.node(0).url()});
+    LiveSurvey view({cluster.node(0).url()});
     view.start();
     QTRY_VERIFY(view.snapshot().connected);
     cluster.node(0).die();
+    cluster.missed = {0};
     QTRY_COMPARE(view.snapshot().answeredBy, QStringLiteral("n2"));
-    QVERIFY(!isReachable(view, 0));
+    QTRY_VERIFY(!isReachable(view, 0));
     const int before = cluster.node(0).count("/api/v1/members");
     QVERIFY(cluster.node(0).listen(cluster.node(0).port()));
     QTRY_VERIFY(cluster.node(0).count("/api/v1/members") > before);
     QTRY_VERIFY(isReachable(view, 0));
 }
 
-void ClusterViewTest::aSeedGivenLaterIsTried()
+void LiveSurveyTest::aSeedGivenLaterIsTried()
 {
     FakeCluster cluster(1);
-    ClusterView view({});
+    LiveSurvey view({});
     view.start();
     QTRY_VERIFY(!view.snapshot().problem.isEmpty());
     view.addSeeds({cluster.node(0).url()});
-    view.refresh();
+    view.refresh(QStringLiteral("n1"));
     QTRY_VERIFY(view.snapshot().connected);
 }
 
-void ClusterViewTest::ourOwnWordOnANodeLastsOnlyAWhile()
+void LiveSurveyTest::oneAddressIsEnough()
 {
-    using std::chrono::milliseconds;
-    SnapshotBuilder picture;
-    const QJsonArray list{fake::member(QStringLiteral("n1"), QStringLiteral("127.0.0.1:1"), true),
-                          fake::member(QStringLiteral("n2"), QStringLiteral("127.0.0.1:2"), true)};
-    picture.noteUnresponsive(QUrl(QStringLiteral("http://127.0.0.1:2")), milliseconds(1000));
-    picture.setMembers(QUrl(QStringLiteral("http://127.0.0.1:1")),
-                       *membersFrom(fake::members(QStringLiteral("n1"), list)));
-    QVERIFY(!picture.snapshot(milliseconds(1000)).members.at(1).reachable);
-    QVERIFY(
-        picture.snapshot(milliseconds(1001) + SnapshotBuilder::ownObservationLasts).members.at(1).reachable);
-    picture.setMembers(QUrl(QStringLiteral("http://127.0.0.1:2")),
-                       *membersFrom(fake::members(QStringLiteral("n2"), list)));
-    QVERIFY(picture.snapshot(milliseconds(1000)).members.at(1).reachable);
+    FakeCluster cluster(3);
+    cluster.node(1).die();
+    cluster.node(2).die();
+    LiveSurvey view({cluster.node(0).url()});
+    view.start();
+    QTRY_COMPARE(view.snapshot().tokens.size(), 3);
+    QVERIFY(isReachable(view, 1) && isReachable(view, 2));
+    QTRY_COMPARE(view.nodeUrls(), QList<QUrl>{cluster.node(0).url()});
 }
 
-void ClusterViewTest::anAddressIsAUrlOnlyWhereItIsAnAddress()
+void LiveSurveyTest::anAddressIsAUrlOnlyWhereItIsAnAddress()
 {
     QCOMPARE(urlOfAddress(QStringLiteral("127.0.0.1:8101")), QUrl(QStringLiteral("http://127.0.0.1:8101")));
     QVERIFY(urlOfAddress(QStringLiteral("[::1]:8101")).isValid());
@@ -202,5 +197,5 @@ void ClusterViewTest::anAddressIsAUrlOnlyWhereItIsAnAddress()
         QVERIFY2(!urlOfAddress(QString::fromLatin1(none)).isValid(), none);
 }
 
-QTEST_GUILESS_MAIN(ClusterViewTest)
-#include "cluster_view_test.moc"
+QTEST_GUILESS_MAIN(LiveSurveyTest)
+#include "live_survey_test.moc"
