@@ -87,7 +87,7 @@ private:
     {
         const auto& nodes = m_cluster.nodes();
         return std::all_of(nodes.begin(), nodes.end(), [this](NodeProcess* each) {
-            return each->state() == NodeProcess::State::Serving || m_leftAlone.contains(each);
+            return each->state() == ProcessState::Serving || m_leftAlone.contains(each);
         });
     }
 

@@ -108,7 +108,7 @@ private:
         const QString state = member[QStringLiteral("state")].toString();
         switch (m_act) {
         case Act::Join:
-            if (state == QStringLiteral("READY") && m_node->state() == NodeProcess::State::Serving) {
+            if (state == QStringLiteral("READY") && m_node->state() == ProcessState::Serving) {
                 m_writers.addNode(QUrl(QStringLiteral("http://") + m_node->spec().httpAddress));
                 m_faults.takeOn(m_node);
                 end(Act::Leave);
@@ -127,7 +127,7 @@ private:
             }
             return;
         case Act::JoinAgain:
-            if (state == QStringLiteral("READY") && m_node->state() == NodeProcess::State::Serving) {
+            if (state == QStringLiteral("READY") && m_node->state() == ProcessState::Serving) {
                 m_faults.takeOn(m_node);
                 end(Act::Remove);
             } else if (state == QStringLiteral("LEFT")) {
@@ -168,7 +168,7 @@ private:
     {
         QList<QUrl> urls;
         for (const NodeProcess* node : m_cluster.nodes()) {
-            if (node->state() == NodeProcess::State::Serving && node != m_faults.struck() && node != m_node)
+            if (node->state() == ProcessState::Serving && node != m_faults.struck() && node != m_node)
                 urls.append(QUrl(QStringLiteral("http://") + node->spec().httpAddress));
         }
         return urls;
@@ -181,8 +181,7 @@ private:
         for (qsizetype tries = nodes.size(); tries > 0; --tries) {
             m_last = 1 + (m_last % static_cast<int>(nodes.size() - 1));
             NodeProcess* const node = nodes.at(m_last);
-            if (node->state() == NodeProcess::State::Serving && node != m_faults.struck() &&
-                !m_gone.contains(node))
+            if (node->state() == ProcessState::Serving && node != m_faults.struck() && !m_gone.contains(node))
                 return node;
         }
         return nullptr;

@@ -143,8 +143,7 @@ void ClusterCheckTest::oneMutantNodeIsCaught()
     NodeProcess* node = m_cluster->node(1);
     const qint64 before = node->pid();
     node->restart();
-    QTRY_VERIFY_WITH_TIMEOUT(node->pid() != before && node->state() == NodeProcess::State::Serving,
-                             patienceMs);
+    QTRY_VERIFY_WITH_TIMEOUT(node->pid() != before && node->state() == ProcessState::Serving, patienceMs);
     const RingctlResult result = m_cluster->ctl(u"check --seconds 100 --rate 1000 --json"_s.split(u' '));
     QVERIFY2(result.exitCode == 1, result.output + result.errors);
     const QJsonObject violation = jsonOf(result)["violation"_L1].toObject();
@@ -168,7 +167,7 @@ void ClusterCheckTest::killsAndCutsRaiseNoAlarm()
 
     cluster.node(3)->kill();
     QVERIFY2(staysGreen(checker, 300), qPrintable(toldBy(checker)));
-    QTRY_COMPARE_WITH_TIMEOUT(cluster.node(3)->state(), NodeProcess::State::Died, patienceMs);
+    QTRY_COMPARE_WITH_TIMEOUT(cluster.node(3)->state(), ProcessState::Died, patienceMs);
     cluster.node(3)->start();
     QVERIFY(becomesWhole(cluster));
 

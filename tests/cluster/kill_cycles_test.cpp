@@ -58,7 +58,7 @@ private Q_SLOTS:
                 cluster.node(victim)->start();
             }
             for (const int victim : std::as_const(victims))
-                QTRY_COMPARE(cluster.node(victim)->state(), NodeProcess::State::Serving);
+                QTRY_COMPARE(cluster.node(victim)->state(), ProcessState::Serving);
         }
         clients.stop();
         QTRY_VERIFY(clients.isIdle());

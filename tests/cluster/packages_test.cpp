@@ -159,7 +159,7 @@ void PackagesTest::everyPackageOutlivesANode()
     qInfo("%s", imported.output.trimmed().constData());
 
     cluster.node(2)->kill();
-    QTRY_COMPARE(cluster.node(2)->state(), NodeProcess::State::Died);
+    QTRY_COMPARE(cluster.node(2)->state(), ProcessState::Died);
     compare(readBack(cluster.url(1)), expected);
 
     QByteArray more;
@@ -171,7 +171,7 @@ void PackagesTest::everyPackageOutlivesANode()
     expected.insert(versionsIn(more));
 
     cluster.node(2)->start();
-    QTRY_COMPARE(cluster.node(2)->state(), NodeProcess::State::Serving);
+    QTRY_COMPARE(cluster.node(2)->state(), ProcessState::Serving);
     compare(readBack(cluster.url(2)), expected);
 }
 
@@ -192,7 +192,7 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
     feed.end();
     QTRY_VERIFY(feed.importer().written() > keyCount / 4);
     ::kill(static_cast<pid_t>(cluster.node(1)->pid()), SIGKILL);
-    QTRY_COMPARE(cluster.node(1)->state(), NodeProcess::State::Died);
+    QTRY_COMPARE(cluster.node(1)->state(), ProcessState::Died);
     QVERIFY2(finished.isEmpty(), "the import ended before the node");
     cluster.node(1)->start();
     QTRY_VERIFY_WITH_TIMEOUT(!finished.isEmpty(), 3 * patienceMs);
@@ -200,7 +200,7 @@ void PackagesTest::anImportDuringWhichANodeDiesStoresEachValueOnce()
     QCOMPARE(feed.importer().written(), keyCount);
     QCOMPARE(feed.importer().uncertain(), 0);
 
-    QTRY_COMPARE(cluster.node(1)->state(), NodeProcess::State::Serving);
+    QTRY_COMPARE(cluster.node(1)->state(), ProcessState::Serving);
     ClientOptions fromAll;
     fromAll.quorum = 3;
     KeyBatcher reader(nodes, fromAll, {});

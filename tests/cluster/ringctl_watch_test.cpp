@@ -164,7 +164,7 @@ void RingctlWatchTest::aWatchThatIsKilledAgainAndAgainMissesNoAcknowledgedWrite(
             QTRY_COMPARE(victim->pid(), 0);
             QVERIFY2(watch->says("Waiting for"), watch->errors());
             victim->start();
-            QTRY_COMPARE(victim->state(), NodeProcess::State::Serving);
+            QTRY_COMPARE(victim->state(), ProcessState::Serving);
         }
         QCOMPARE(watch->end(SIGKILL), -1);
         collect();

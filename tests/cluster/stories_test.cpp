@@ -42,7 +42,7 @@ public:
     Control control() const override { return Control::Members; }
     Naming naming() const override { return names; }
     void prepare(const Script& /*script*/, Ready ready) override { ready(nodes); }
-    void act(ProcessAct act, const QString& node) override { m_cluster.act(act, node); }
+    void act(const QString& node, NodeAct act) override { m_cluster.act(node, act); }
     Result<MemberSnapshot> addNode() override { return m_cluster.addNode(); }
 
     QList<QUrl> nodes;

@@ -215,9 +215,9 @@ void AnnouncedChangesTest::setOutage(Outage outage, const QStringList& nodes, bo
         if (outage == Outage::FullDisks)
             m_source->clientOf(node).post(u"/api/v1/faults"_s, disk, this, [](const auto&) {});
         else if (isOn)
-            m_source->killNode(node);
+            m_source->act(node, NodeAct::Kill);
         else
-            m_source->restartNode(node);
+            m_source->act(node, NodeAct::Restart);
     }
     const auto isShown = [&](const MemberSnapshot& member) {
         const bool works = member.reachable && member.takesWrites && member.cannotReach.isEmpty();

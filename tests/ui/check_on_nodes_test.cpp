@@ -103,11 +103,11 @@ bool CheckOnNodesTest::tabTo(const QString& name)
 
 bool CheckOnNodesTest::restartSecondNode()
 {
-    const auto serves = [this] { return m_source->processes().at(1).state == NodeProcess::State::Serving; };
-    m_source->killNode(u"n2"_s);
+    const auto serves = [this] { return m_source->processes().at(1).state == ProcessState::Serving; };
+    m_source->act(u"n2"_s, NodeAct::Kill);
     if (!QTest::qWaitFor(std::not_fn(serves), patienceMs))
         return false;
-    m_source->restartNode(u"n2"_s);
+    m_source->act(u"n2"_s, NodeAct::Restart);
     return QTest::qWaitFor(serves, patienceMs);
 }
 
@@ -231,7 +231,7 @@ void CheckOnNodesTest::keysThatCannotBeRemovedAreNamedBeforeClosing()
     startCheck();
     const QStringList majority{u"n2"_s, u"n3"_s};
     for (const QString& node : majority)
-        m_source->killNode(node);
+        m_source->act(node, NodeAct::Kill);
     QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().availability.isWhole(), patienceMs);
     m_window->close();
     QTRY_VERIFY_WITH_TIMEOUT(part<QPushButton>("leaveRunning"), patienceMs);
@@ -244,7 +244,7 @@ void CheckOnNodesTest::keysThatCannotBeRemovedAreNamedBeforeClosing()
     part<DangerPrompt>()->reject();
     QVERIFY(m_window->isVisible());
     for (const QString& node : majority)
-        m_source->restartNode(node);
+        m_source->act(node, NodeAct::Restart);
     QTRY_VERIFY_WITH_TIMEOUT(
         m_window->session().facts().availability.sentence.startsWith(u"3 of 3 nodes up."_s), patienceMs);
 }

@@ -222,7 +222,7 @@ private:
     // Returns when all other nodes have noticed it.
     void kill(const QString& victim)
     {
-        m_source->killNode(victim);
+        m_source->act(victim, NodeAct::Kill);
         m_up.removeAll(victim);
         for (const QString& node : std::as_const(m_up)) {
             QVERIFY(comesTrue([&] {

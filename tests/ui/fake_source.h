@@ -15,7 +15,7 @@ public:
     QString place() const override { return QStringLiteral("clusters/demo"); }
     const ClusterSnapshot& snapshot() const override { return nowSnapshot; }
     qint64 snapshotAgeMs() const override { return 0; }
-    QList<ProcessFacts> processes() const override { return nowProcesses; }
+    QList<ProcessStatus> processes() const override { return nowProcesses; }
     ClusterHealth nowHealth;
     bool managesProcesses() const override { return manages; }
     const ServerFacts* serverFacts() const override { return servers; }
@@ -28,12 +28,10 @@ public:
     }
 
     void start() override { asked.append(QStringLiteral("start")); }
-    void stopNode(const QString& name) override { asked.append(QStringLiteral("stop ") + name); }
-    void killNode(const QString& name) override { asked.append(QStringLiteral("kill ") + name); }
-    void restartNode(const QString& name) override { asked.append(QStringLiteral("restart ") + name); }
-    void setPaused(const QString& name, bool isPaused) override
+    void act(const QString& node, NodeAct act) override
     {
-        asked.append((isPaused ? QStringLiteral("pause ") : QStringLiteral("resume ")) + name);
+        static constexpr std::array words{"start", "stop", "restart", "kill", "pause", "resume"};
+        asked.append(QString::fromLatin1(words.at(static_cast<size_t>(act))) + QLatin1Char(' ') + node);
     }
     void startNewNode(const QStringList& arguments) override
     {
@@ -47,7 +45,7 @@ public:
     Phase nowPhase = Phase::Running;
     QString nowProblem;
     ClusterSnapshot nowSnapshot;
-    QList<ProcessFacts> nowProcesses;
+    QList<ProcessStatus> nowProcesses;
     bool manages = true;
     const ServerFacts* servers = nullptr;
     FakePort fakePort;

@@ -273,10 +273,7 @@ void FaultsTest::aPausedNodeIsResumedBeforeOtherFaultsAreHealed()
 {
     FakeSource source;
     source.nowSnapshot = sample::snapshot();
-    ProcessFacts paused;
-    paused.name = u"n1"_s;
-    paused.isPaused = true;
-    source.nowProcesses = {paused};
+    source.nowProcesses = {{.node = u"n1"_s, .state = ProcessState::Paused}};
     Session session(source);
     FaultWatch watch(session, nullptr);
     watch.send({diskOrder(u"n1"_s, true, 0)});

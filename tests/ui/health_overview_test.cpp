@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The findings in the window, on a made-up cluster.
+#include "nodecore/admin/servers/supervisor.h"
 #include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
 #include "tests/ui/sample_cluster.h"
@@ -97,7 +98,8 @@ private Q_SLOTS:
         m_source = std::make_unique<FakeSource>();
         m_source->nowSnapshot = sample::snapshot();
         m_source->servers = &m_servers;
-        m_source->nowProcesses = processesOn(m_servers, m_source->nowSnapshot);
+        m_source->nowProcesses =
+            withServing(processesOn(m_servers.record, m_servers.servers), m_source->nowSnapshot);
         m_theme.setMode(ThemeMode::Light);
         m_window = std::make_unique<MainWindow>(*m_source, m_theme);
         m_window->resize(1366, 768);

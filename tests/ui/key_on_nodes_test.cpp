@@ -240,7 +240,7 @@ void KeyOnNodesTest::aFallbackShowsItsHint()
     const Key key = *Key::fromBytes("cart:4713");
     const QStringList walk = walkOf(key);
     m_session->select(key);
-    m_source->killNode(walk.at(1));
+    m_source->act(walk.at(1), NodeAct::Kill);
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(walk.at(1)), u"down"_s, patienceMs);
     QVERIFY(write(walk.at(0), key, R"({"milk": 3, "jam": 1})"));
     QTRY_COMPARE_WITH_TIMEOUT(stateOf(walk.at(3)), u"hint for "_s + walk.at(1), patienceMs);

@@ -206,8 +206,8 @@ private Q_SLOTS:
         part<QLineEdit>("newPrefix")->setText(u"cart"_s);
         QVERIFY(click("addIndex"));
         QVERIFY(settingsShow(u"cart|no|complete\nlock/|yes|no"_s));
-        m_source->killNode(u"n2"_s);
-        m_source->killNode(u"n3"_s);
+        m_source->act(u"n2"_s, NodeAct::Kill);
+        m_source->act(u"n3"_s, NodeAct::Kill);
         QVERIFY(comesTrue([this] {
             return printed(part<TextTable>("indexProgress")->rows()) ==
                    u"n1|complete\nn2|unreachable\nn3|unreachable";

@@ -225,7 +225,7 @@ private Q_SLOTS:
     void aClientSaysThatItsNodeIsDead()
     {
         const QString node = session().port().through();
-        m_source->killNode(node);
+        m_source->act(node, NodeAct::Kill);
         QVERIFY(comesTrue([&] { return !view().scene().node(node)->isRunning(); }));
         write(u"never"_s);
         QVERIFY(

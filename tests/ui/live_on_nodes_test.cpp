@@ -324,7 +324,7 @@ void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()
     for (const int member : primariesOf(session().facts(), *Key::fromBytes("unknown")))
         primaries.append(session().facts().snapshot.members.at(member).name);
     for (const QString& node : std::as_const(primaries))
-        m_source->killNode(node);
+        m_source->act(node, NodeAct::Kill);
     SOON(session().facts().availability.membersUp == 2);
     m_window->findChild<QLineEdit*>(u"readKey"_s)->setText(u"unknown"_s);
     press(Qt::Key_R, Qt::ControlModifier);
@@ -333,7 +333,7 @@ void LiveOnNodesTest::aFailedReadShowsItsKeyAndWhatWasMissing()
                               patienceMs);
     QCOMPARE(m_view->marks().key->label, u"unknown"_s);
     for (const QString& node : std::as_const(primaries))
-        m_source->restartNode(node);
+        m_source->act(node, NodeAct::Restart);
 }
 
 void LiveOnNodesTest::aNodeIsAddedWithOneClick()
@@ -502,7 +502,7 @@ void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
         }
     });
     SOON(m_view->player().history().busyUntilMs() < m_view->player().nowMs());
-    m_source->killNode(u"n4"_s);
+    m_source->act(u"n4"_s, NodeAct::Kill);
     SOON(!scene().node(u"n4"_s)->isRunning());
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
     const ClusterFacts& facts = session().facts();
@@ -537,7 +537,7 @@ void LiveOnNodesTest::everyDrawnMessageIsAStepOfATrace()
     QVERIFY(!m_hintsDrawn.isEmpty() && m_hintsReturned.contains(m_hintsDrawn));
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
     session().faults().healCuts();
-    m_source->restartNode(u"n4"_s);
+    m_source->act(u"n4"_s, NodeAct::Restart);
 }
 
 void LiveOnNodesTest::trafficRemovesItsKeys()
@@ -555,14 +555,14 @@ void LiveOnNodesTest::productionIsOfferedNothing()
     session().setMark({.name = u"shop"_s, .hue = 0, .production = true});
     for (const QString& name : {u"traffic"_s, u"addSamplesButton"_s, u"showFailoverButton"_s})
         QVERIFY2(!button(name), qPrintable(name));
-    m_source->killNode(u"n2"_s);
+    m_source->act(u"n2"_s, NodeAct::Kill);
     SOON(scene().node(u"n2"_s)->canStart);
     QVERIFY(!button(u"liveOffer"_s));
     m_window->findChild<QAction*>(u"toggleTraffic"_s)->trigger();
     delete m_window->findChild<QDialog*>(u"dangerPrompt"_s);
     QCOMPARE(m_window->findChild<QAction*>(u"toggleTraffic"_s)->text(), u"Start traffic"_s);
     session().setMark({});
-    m_source->restartNode(u"n2"_s);
+    m_source->act(u"n2"_s, NodeAct::Restart);
     m_window->activateWindow();
 }
 

@@ -50,13 +50,13 @@ private Q_SLOTS:
         startTraffic();
         for (int kill = 0; kill < 10; ++kill) {
             const QString node = u"n%1"_s.arg(kill % 5 + 1);
-            m_source->killNode(node);
+            m_source->act(node, NodeAct::Kill);
             COMES_TRUE(stateOf(node) == NodeState::Down);
             QVERIFY(hasMoreWrites());
             QVERIFY2(part<QWidget>("scoreStrip")->toolTip().contains(node + u" down"_s), qPrintable(node));
             if (kill == 9)
                 keepScreenshots(*m_window, m_theme, u"score-failover"_s);
-            m_source->restartNode(node);
+            m_source->act(node, NodeAct::Restart);
             COMES_TRUE(isWhole());
             QCOMPARE(writes().lost, 0);
         }
@@ -72,11 +72,11 @@ private Q_SLOTS:
         QVERIFY(isolate(u"n3"_s));
         startTraffic();
         QVERIFY(hasMoreWrites());
-        m_source->killNode(u"n3"_s);
+        m_source->act(u"n3"_s, NodeAct::Kill);
         COMES_TRUE(stateOf(u"n3"_s) == NodeState::Down && writes().missing > 0);
         QCOMPARE(text("scoreLost"), u"?"_s);
         QVERIFY(QDir(dataFolderIn(m_source->place() + u"/n3"_s)).removeRecursively());
-        m_source->restartNode(u"n3"_s);
+        m_source->act(u"n3"_s, NodeAct::Restart);
         session().faults().healCuts();
         COMES_TRUE(writes().lost > 0 && writes().missing == 0);
         QCOMPARE(text("scoreLost").remove(QChar(0x202f)).toLongLong(), writes().lost);
@@ -98,7 +98,7 @@ private Q_SLOTS:
         COMES_TRUE(traffic().isIdle());
         QCOMPARE(std::ranges::count(traffic().failures(), WriteLedger::Fate::Unknown, &FailedRequest::fate),
                  0);
-        m_source->killNode(u"n3"_s);
+        m_source->act(u"n3"_s, NodeAct::Kill);
         COMES_TRUE(stateOf(u"n3"_s) == NodeState::Down);
         part<QPushButton>("showFailures")->click();
         auto* table = part<TextTable>("failureTable");
@@ -121,7 +121,7 @@ private Q_SLOTS:
         startTraffic();
         QVERIFY(hasMoreWrites());
         for (const QString& node : {u"n1"_s, u"n2"_s, u"n3"_s})
-            m_source->killNode(node);
+            m_source->act(node, NodeAct::Kill);
         COMES_TRUE(traffic().failures().value(0).why == u"No node is up.");
         QVERIFY(traffic().score().failed > 0);
     }
@@ -131,7 +131,7 @@ private Q_SLOTS:
     {
         QVERIFY(open(3));
         QSignalSpy told(m_source.get(), &LocalSource::crashTold);
-        m_source->killNode(u"n1"_s);
+        m_source->act(u"n1"_s, NodeAct::Kill);
         QCOMPARE(QProcess::execute(programPath("ringctl"),
                                    {u"cluster"_s, u"kill"_s, u"n2"_s, u"--dir"_s, m_source->place()}),
                  0);

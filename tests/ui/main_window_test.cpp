@@ -67,12 +67,13 @@ private:
 
 namespace {
 
-QList<ProcessFacts> threeProcesses()
+QList<ProcessStatus> threeProcesses()
 {
-    QList<ProcessFacts> processes;
+    QList<ProcessStatus> processes;
     for (int i = 1; i <= 3; ++i)
-        processes.append({QStringLiteral("n%1").arg(i), NodeProcess::State::Serving, 0,
-                          QStringLiteral("127.0.0.1:%1").arg(8100 + i), QString(), QString()});
+        processes.append({.node = QStringLiteral("n%1").arg(i),
+                          .state = ProcessState::Serving,
+                          .httpAddress = QStringLiteral("127.0.0.1:%1").arg(8100 + i)});
     return processes;
 }
 
@@ -250,8 +251,10 @@ void MainWindowTest::aNodeThatIsDownIsSaidEverywhere()
 void MainWindowTest::aNodeThatCouldNotBeAddedIsSaidAndNotGreen()
 {
     const QString problem = QStringLiteral("Port 8104 is in use by another program, so n4 cannot start.");
-    m_source->nowProcesses.append({QStringLiteral("n4"), NodeProcess::State::Died, 0,
-                                   QStringLiteral("127.0.0.1:8104"), QString(), problem});
+    m_source->nowProcesses.append({.node = QStringLiteral("n4"),
+                                   .state = ProcessState::Died,
+                                   .problem = problem,
+                                   .httpAddress = QStringLiteral("127.0.0.1:8104")});
     m_source->nowHealth.verdict = QStringLiteral("All is well");
     open();
     const auto* status = m_window->findChild<StatusLine*>();
@@ -279,16 +282,16 @@ void MainWindowTest::theButtonsAskForWhatTheySay()
                                            QStringLiteral("kill n2"), QStringLiteral("restart n2")}));
     auto* pause = m_window->findChild<QAction*>(QStringLiteral("pauseNode"));
     pause->trigger();
-    m_source->nowProcesses[1].isPaused = true;
+    m_source->nowProcesses[1].state = ProcessState::Paused;
     m_source->tell();
     pause->trigger();
     QCOMPARE(m_source->asked.mid(4), QStringList({QStringLiteral("pause n2"), QStringLiteral("resume n2")}));
-    m_source->nowProcesses[1].isPaused = false;
+    m_source->nowProcesses[1].state = ProcessState::Serving;
     m_window->openPage(QStringLiteral("plan"), QStringLiteral("join"));
     QVERIFY(button("planProceed")->isVisible());
     QVERIFY(m_window->findChild<PlanPage*>()->editor().draft().orderOf(QStringLiteral("n4")));
     m_window->openPage(QStringLiteral("live"));
-    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->nowProcesses[1].state = ProcessState::Died;
     m_source->tell();
     QVERIFY(!button("killNodeButton")->isEnabled());
     QCOMPARE(button("restartNodeButton")->text(), QStringLiteral("Start"));
@@ -311,8 +314,8 @@ void MainWindowTest::startingSaysWhichNode()
 {
     m_source->nowPhase = ClusterSource::Phase::Starting;
     m_source->nowSnapshot = ClusterSnapshot();
-    m_source->nowProcesses[1].state = NodeProcess::State::Starting;
-    m_source->nowProcesses[2].state = NodeProcess::State::Stopped;
+    m_source->nowProcesses[1].state = ProcessState::Starting;
+    m_source->nowProcesses[2].state = ProcessState::Stopped;
     open();
     QVERIFY(m_window->findChild<StartPage*>()->isVisible());
     QCOMPARE(m_window->focusWidget(), m_window->findChild<StartPage*>());
@@ -331,7 +334,7 @@ void MainWindowTest::aFailedStartSaysWhyAndOffersToTryAgain()
     m_source->nowSnapshot = ClusterSnapshot();
     m_source->nowProblem = QStringLiteral("n2 could not listen on 127.0.0.1:8102: the port is in use.\n\n"
                                           "Its log ends with:\n  error: port 8102 is in use");
-    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->nowProcesses[1].state = ProcessState::Died;
     open(ThemeMode::Dark);
     QVERIFY(m_window->findChild<QPlainTextEdit*>(QStringLiteral("startProblem"))
                 ->toPlainText()

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/ui/sample_cluster.h"
+#include "ui/session/cluster_source.h"
 #include "ui/session/remedy.h"
 #include "ui/theme/palette.h"
 #include "ui/widgets/nodes/node_list_model.h"
@@ -58,10 +59,10 @@ NodeHues huesOf(const QStringList& names)
     return hues;
 }
 
-ProcessFacts process(int number, NodeProcess::State state, qint64 sinceMs = 0)
+ProcessStatus process(int number, ProcessState state, qint64 sinceMs = 0)
 {
-    ProcessFacts facts;
-    facts.name = QStringLiteral("n%1").arg(number);
+    ProcessStatus facts;
+    facts.node = QStringLiteral("n%1").arg(number);
     facts.state = state;
     facts.sinceMs = sinceMs;
     facts.httpAddress = QStringLiteral("127.0.0.1:%1").arg(8100 + number);
@@ -86,9 +87,9 @@ void NodeRowsTest::rowsSayStateAndLoad()
 
 void NodeRowsTest::aProcessThatEndedIsDownBeforeTheClusterKnows()
 {
-    const QList<ProcessFacts> processes{process(1, NodeProcess::State::Serving),
-                                        process(2, NodeProcess::State::Died, 3000),
-                                        process(3, NodeProcess::State::Stopped, 500)};
+    const QList<ProcessStatus> processes{process(1, ProcessState::Serving),
+                                         process(2, ProcessState::Died, 3000),
+                                         process(3, ProcessState::Stopped, 500)};
     const ClusterSnapshot s = withProcesses(sample::snapshot(), processes);
     QVERIFY(s.members.at(0).reachable);
     QVERIFY(!s.members.at(1).reachable);
@@ -101,7 +102,7 @@ void NodeRowsTest::aProcessThatEndedIsDownBeforeTheClusterKnows()
 
 void NodeRowsTest::aNodeThatIsStartingHasARowBeforeItIsAMember()
 {
-    const QList<ProcessFacts> processes{process(1, NodeProcess::State::Starting)};
+    const QList<ProcessStatus> processes{process(1, ProcessState::Starting)};
     const QList<NodeRow> rows = nodeRows(ClusterSnapshot(), processes, huesOf(names));
     QCOMPARE(printed(rows), QStringLiteral("n1 | Starting | 127.0.0.1:8101 |  | hue 0"));
     QVERIFY(canStop(rows.first()));
@@ -110,7 +111,7 @@ void NodeRowsTest::aNodeThatIsStartingHasARowBeforeItIsAMember()
 
 void NodeRowsTest::aNodeOffTheRingHasItsRemedy_data()
 {
-    using State = NodeProcess::State;
+    using State = ProcessState;
     QTest::addColumn<MemberState>("membership");
     QTest::addColumn<State>("processState");
     QTest::addColumn<QString>("said");
@@ -129,10 +130,10 @@ void NodeRowsTest::aNodeOffTheRingHasItsRemedy_data()
 void NodeRowsTest::aNodeOffTheRingHasItsRemedy()
 {
     QFETCH(MemberState, membership);
-    QFETCH(NodeProcess::State, processState);
+    QFETCH(ProcessState, processState);
     ClusterSnapshot snapshot = sample::snapshot();
     snapshot.members[2].state = membership;
-    const QList<ProcessFacts> processes{process(3, processState)};
+    const QList<ProcessStatus> processes{process(3, processState)};
     const NodeRow row = nodeRows(withProcesses(snapshot, processes), processes, huesOf(names)).last();
     QTEST(stateWords(row), "said");
     QTEST(remedyFor(row), "remedy");
@@ -213,7 +214,7 @@ void NodeRowsTest::aNodeThatIsCutOffCanStillBeStopped()
     ClusterSnapshot s = sample::snapshot();
     s.answeredBy = QStringLiteral("n1");
     s.members[1].reachable = false;
-    const NodeRow row = nodeRows(s, {process(2, NodeProcess::State::Serving)}, huesOf(names)).at(1);
+    const NodeRow row = nodeRows(s, {process(2, ProcessState::Serving)}, huesOf(names)).at(1);
     QCOMPARE(viewWords(row), QStringLiteral("Unreachable, as n1 sees it"));
     QVERIFY(canStop(row));
     QVERIFY(!canStart(row));
@@ -241,7 +242,7 @@ void NodeRowsTest::aNodeThatAnswersIsUpAlthoughItsOldProcessHasEnded()
 {
     ClusterSnapshot s = sample::snapshot();
     s.members[1].hasAnswered = true;
-    const QList<ProcessFacts> ended{process(2, NodeProcess::State::Died)};
+    const QList<ProcessStatus> ended{process(2, ProcessState::Died)};
     QCOMPARE(nodeRows(withProcesses(s, ended), ended, huesOf(names)).at(1).state, NodeState::Up);
 }
 
@@ -250,8 +251,7 @@ void NodeRowsTest::aRowSaysWhoseViewItIsAndWhatIsOwed()
     ClusterSnapshot s = sample::snapshot();
     s.answeredBy = QStringLiteral("n1");
     s.members[1].reachable = false;
-    ProcessFacts paused = process(3, NodeProcess::State::Starting);
-    paused.isPaused = true;
+    const ProcessStatus paused = process(3, ProcessState::Paused);
     QList<NodeRow> rows = nodeRows(withProcesses(s, {paused}), {paused}, huesOf(names));
     QCOMPARE(viewWords(rows.at(1)), QStringLiteral("Down, as n1 sees it"));
     QCOMPARE(viewWords(rows.at(2)), QStringLiteral("Paused, as this program sees it"));

@@ -70,7 +70,7 @@ private Q_SLOTS:
     void theKeysPageGoesOnWithoutTwoNodes()
     {
         for (const QString& node : {u"n4"_s, u"n5"_s})
-            m_source->killNode(node);
+            m_source->act(node, NodeAct::Kill);
         QTRY_COMPARE_WITH_TIMEOUT(m_window->session().facts().availability.membersUp, 3, patienceMs);
         m_window->openPage(u"keys"_s);
         const auto* count = m_window->findChild<QLabel*>(u"keysCount"_s);
@@ -80,7 +80,7 @@ private Q_SLOTS:
                      foot->whole().endsWith(u"n4 and n5."_s),
                  qPrintable(foot->whole()));
         keepScreenshot(*m_window, u"keys-with-gaps"_s);
-        m_source->restartNode(u"n4"_s);
+        m_source->act(u"n4"_s, NodeAct::Restart);
         QTRY_COMPARE_WITH_TIMEOUT(count->text(), u"300 keys"_s, patienceMs);
         QVERIFY2(!foot->whole().contains(u"missing"_s), qPrintable(foot->whole()));
     }

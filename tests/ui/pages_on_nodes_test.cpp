@@ -367,7 +367,7 @@ void PagesOnNodesTest::anEventLeadsToItsNode()
 {
     const QString node = QStringLiteral("n3");
     openPage("events");
-    m_source->killNode(node);
+    m_source->act(node, NodeAct::Kill);
     auto* list = part<QListView>("logList");
     const auto eventOfNode = [&] {
         return list->model()

@@ -273,8 +273,7 @@ void PagesTest::thePaletteListsCommandsBeforeOneTypes()
 
 void PagesTest::onlyAWholeCommandComesBeforeTheTypedKey()
 {
-    m_source->nowProcesses = {
-        {QStringLiteral("n2"), NodeProcess::State::Serving, 0, QString(), QString(), QString()}};
+    m_source->nowProcesses = {{.node = QStringLiteral("n2"), .state = ProcessState::Serving}};
     open();
     m_source->asked.clear();
     for (const char* typed : {"kill", "kill n2"}) {

@@ -348,7 +348,7 @@ void PlanOnNodesTest::aLossHappensAsPredicted()
     QVERIFY(primariesOnly > 0.4 && primariesOnly < 0.9);
     shoot(u"loss"_s);
     for (const QString& node : {u"n3"_s, u"n4"_s})
-        m_source->killNode(node);
+        m_source->act(node, NodeAct::Kill);
     QTRY_COMPARE_WITH_TIMEOUT(facts().availability.membersUp, 3, patienceMs);
     for (const RequestTrace::Kind request : {RequestTrace::Kind::Get, RequestTrace::Kind::Put}) {
         QVERIFY(isNear(shareServed(request, false), primariesOnly, shareTolerance));
@@ -424,12 +424,12 @@ void PlanOnNodesTest::anotherRingIsAskedAboutAndAStoppedNodeDoesNotJoin()
 void PlanOnNodesTest::aFailedStepIsTriedAgain()
 {
     PlanRun run(forecastFor(u"join n7"_s), m_window->session());
-    m_source->killNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Kill);
     QTRY_VERIFY_WITH_TIMEOUT(!isStandby(u"n7"_s), patienceMs);
     run.begin();
     QCOMPARE(endOf(run), PlanRun::Phase::Failed);
     QCOMPARE(runReport(run, facts().snapshot).proceed, u"Try again"_s);
-    m_source->restartNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Restart);
     QTRY_VERIFY_WITH_TIMEOUT(isStandby(u"n7"_s), patienceMs);
     run.proceed();
     QVERIFY2(endOf(run) == PlanRun::Phase::Done, qPrintable(run.problem()));
@@ -439,7 +439,7 @@ void PlanOnNodesTest::aFailedStepIsTriedAgain()
 void PlanOnNodesTest::aStoppedReplacementIsNotMadeByAJoin()
 {
     QTRY_COMPARE_WITH_TIMEOUT(facts().ring.hashRing().nodes().size(), size_t{3}, patienceMs);
-    m_source->killNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Kill);
     QTRY_VERIFY_WITH_TIMEOUT(!facts().member(u"n7"_s)->reachable, patienceMs);
     PlanRun replacement(forecastFor(u"replace n7"_s), m_window->session());
     stopAtStart(replacement);
@@ -474,7 +474,7 @@ void PlanOnNodesTest::theQuestionFollowsTheMember()
     QVERIFY(run);
     press(Qt::Key_Return, Qt::ControlModifier);
     QVERIFY(QApplication::activeModalWidget());
-    m_source->restartNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Restart);
     QTRY_VERIFY_WITH_TIMEOUT(!run->needsConsent(), patienceMs);
     QVERIFY(!QApplication::activeModalWidget());
     QCOMPARE(run->phase(), PlanRun::Phase::Asking);
@@ -482,7 +482,7 @@ void PlanOnNodesTest::theQuestionFollowsTheMember()
     QTRY_VERIFY_WITH_TIMEOUT(facts().member(u"n7"_s)->reachable, patienceMs);
     QCOMPARE(runReport(*run, facts().snapshot).loads.rows.at(2).node.sign, NodeSign::Solid); // n7
     shoot(u"back"_s);
-    m_source->killNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Kill);
     QTRY_VERIFY_WITH_TIMEOUT(run->needsConsent(), patienceMs);
 }
 
@@ -496,7 +496,7 @@ void PlanOnNodesTest::anAcceptedMoveEndsWhenTheMemberIsBack()
     question->accept();
     QTRY_VERIFY2_WITH_TIMEOUT(run->change().phase() == ChangeRun::Phase::Changing, qPrintable(run->problem()),
                               patienceMs);
-    m_source->restartNode(u"n7"_s);
+    m_source->act(u"n7"_s, NodeAct::Restart);
     QTRY_COMPARE_WITH_TIMEOUT(run->phase(), PlanRun::Phase::Done, patienceMs);
     const ArrivalWatch& arrivals = run->arrivals();
     QVERIFY(run->forecast().plan.objects() > arrivals.keys() + keysEachBatch / 2); // the tombstones

@@ -129,12 +129,12 @@ void RemediesTest::aNodeWhosePortsAreTakenMovesToFreeOnes()
 {
     QVERIFY(becomes(u"n2"_s, NodeState::Up));
     const MemberSnapshot before = *m_window->session().facts().member(u"n2"_s);
-    m_source->stopNode(u"n2"_s);
+    m_source->act(u"n2"_s, NodeAct::Stop);
     QVERIFY(becomes(u"n2"_s, NodeState::Stopped));
     QTcpServer http;
     QTcpServer peer;
     QVERIFY(occupy(http, before.httpAddress) && occupy(peer, before.peerAddress));
-    m_source->restartNode(u"n2"_s);
+    m_source->act(u"n2"_s, NodeAct::Restart);
     QVERIFY(clickRemedy(u"n2"_s, u"Use free ports"_s));
     QVERIFY(becomes(u"n2"_s, NodeState::Up));
     const MemberSnapshot after = *m_window->session().facts().member(u"n2"_s);
@@ -147,13 +147,13 @@ void RemediesTest::theFounderWithADamagedStoreIsRefilled()
 {
     QTRY_VERIFY_WITH_TIMEOUT(row(u"n1"_s).keys > 0, patienceMs);
     const MemberSnapshot before = *m_window->session().facts().member(u"n1"_s);
-    m_source->stopNode(u"n1"_s);
+    m_source->act(u"n1"_s, NodeAct::Stop);
     QVERIFY(becomes(u"n1"_s, NodeState::Stopped));
     const QByteArray damage(8192, 'x');
     QFile database(dataFile(u"n1"_s, u"ringmaster.db"_s));
     QVERIFY(database.open(QIODevice::WriteOnly | QIODevice::ExistingOnly) && database.write(damage) > 0);
     database.close();
-    m_source->restartNode(u"n1"_s);
+    m_source->act(u"n1"_s, NodeAct::Restart);
     QVERIFY(clickRemedy(u"n1"_s, u"Refill it…"_s));
     m_window->findChild<DangerPrompt*>()->accept();
     const auto isRefilled = [&] {
@@ -189,7 +189,7 @@ void RemediesTest::aNodeThatHasLeftFoldsAwayAndJoinsAgain()
 
 void RemediesTest::aRemovedNodeIsReadmitted()
 {
-    m_source->killNode(u"n4"_s);
+    m_source->act(u"n4"_s, NodeAct::Kill);
     m_window->session().select(SelectedNode{u"n4"_s});
     const auto isMissed = [&] {
         return !row(u"n4"_s).inRing || m_window->session().facts().member(u"n4"_s)->unreachableMs > 3000;
@@ -198,7 +198,7 @@ void RemediesTest::aRemovedNodeIsReadmitted()
     part<QAction>("removeNode")->trigger();
     QVERIFY(commitPlan(*m_window));
     QVERIFY(becomes(u"n4"_s, NodeState::Removed));
-    m_source->restartNode(u"n4"_s);
+    m_source->act(u"n4"_s, NodeAct::Restart);
     QVERIFY(clickRemedy(u"n4"_s, u"Readmit it"_s));
     QVERIFY(clickRemedy(u"n4"_s, u"Let it join…"_s));
     QVERIFY(commitPlan(*m_window));

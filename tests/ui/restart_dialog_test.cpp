@@ -92,7 +92,7 @@ private:
     QList<qint64> pids() const
     {
         QList<qint64> all;
-        for (const ProcessFacts& process : m_source->processes()) {
+        for (const ProcessStatus& process : m_source->processes()) {
             const QString file = QFileInfo(process.logFile).dir().filePath(u"node.pid"_s);
             if (const auto pid = PidFile::read(file); pid && isRunning(pid->process))
                 all.append(pid->process.pid);

@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace {
 
-using Process = NodeProcess::State;
+using Process = ProcessState;
 
 // Three members, and n4 as the cluster and this machine see it.
 ClusterFacts withFourth(std::optional<MemberState> state, std::optional<Process> process)
@@ -26,10 +26,10 @@ ClusterFacts withFourth(std::optional<MemberState> state, std::optional<Process>
         snapshot.members.last().state = *state;
         snapshot.members.last().reachable = process != Process::Died && process != Process::Stopped;
     }
-    QList<ProcessFacts> processes;
+    QList<ProcessStatus> processes;
     if (process) {
-        processes.append(ProcessFacts());
-        processes.last().name = u"n4"_s;
+        processes.append(ProcessStatus());
+        processes.last().node = u"n4"_s;
         processes.last().state = *process;
     }
     NodeHues hues;

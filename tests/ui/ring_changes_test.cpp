@@ -134,7 +134,7 @@ void RingChangesTest::aNodeLeaves()
 
 void RingChangesTest::aDeadNodeIsReplaced()
 {
-    m_source->killNode(QStringLiteral("n3"));
+    m_source->act(QStringLiteral("n3"), NodeAct::Kill);
     QTRY_VERIFY_WITH_TIMEOUT(!member(QStringLiteral("n3")).reachable, patienceMs);
     QVERIFY(ask(QStringLiteral("n3"), "replaceNode"));
     QVERIFY(commitPlan(*m_window));
@@ -163,7 +163,7 @@ void RingChangesTest::withoutAMajorityNoReplacementIsStarted()
             up.append(each.name);
     }
     for (const QString& name : up.mid(1))
-        m_source->killNode(name);
+        m_source->act(name, NodeAct::Kill);
     for (const QString& name : up.mid(1))
         QTRY_VERIFY_WITH_TIMEOUT(!m_window->session().facts().member(name)->reachable, patienceMs);
     QVERIFY(ask(up.last(), "replaceNode"));

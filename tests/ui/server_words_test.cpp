@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // What the page Servers says about nodes, servers, backups and jobs, without a widget.
+#include "nodecore/admin/servers/supervisor.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/engine/ring/partitioner.h"
 #include "tests/ui/sample_cluster.h"
@@ -10,6 +11,7 @@
 #include "ui/pages/servers/job_banner.h"
 #include "ui/pages/servers/schedule_card.h"
 #include "ui/pages/servers/server_delegate.h"
+#include "ui/session/cluster_source.h"
 
 #include <QTest>
 
@@ -31,18 +33,18 @@ private Q_SLOTS:
         QCOMPARE(cell(ServerColumn::Server).detail, u"Debian 13 · through bastion"_s);
         QCOMPARE(cell(ServerColumn::State).text, u"Up 3 min"_s);
         QCOMPARE(cell(ServerColumn::Reboot).text, u"starts by itself"_s);
-        QVERIFY(quickCommandOf(row().node) == NodeCommand::Kill);
+        QVERIFY(quickCommandOf(row().node) == NodeAct::Kill);
         QVERIFY(!row().needsAttention);
     }
 
     void aNodeThatHasEndedSaysWhy()
     {
         m_snapshot.members[1].reachable = false;
-        process().state = ProcessStatus::State::Ended;
+        process().state = ProcessState::Died;
         process().problem = u"n2 has ended: Its port 8102 is in use."_s;
         QCOMPARE(cell(ServerColumn::State).text, u"Has ended"_s);
         QCOMPARE(cell(ServerColumn::State).detail, u"Its port 8102 is in use."_s);
-        QVERIFY(quickCommandOf(row().node) == NodeCommand::Start);
+        QVERIFY(quickCommandOf(row().node) == NodeAct::Start);
     }
 
     void aSilentServerIsNotCalledAnEndedNode()
@@ -58,7 +60,7 @@ private Q_SLOTS:
     void aWipedNodeIsReplacedAndNotStarted()
     {
         m_snapshot.members[1].reachable = false;
-        process().state = ProcessStatus::State::Missing;
+        process().state = ProcessState::Missing;
         QCOMPARE(cell(ServerColumn::State).text, u"Missing"_s);
         QVERIFY(!quickCommandOf(row().node));
         QVERIFY(canBeReplaced(row().node));
@@ -67,7 +69,7 @@ private Q_SLOTS:
     void aNodeOnItsWayToANewServerIsNotCalledMissing()
     {
         m_snapshot.members[1].reachable = false;
-        process().state = ProcessStatus::State::Missing;
+        process().state = ProcessState::Missing;
         m_servers.record.nodes[1].isRefilled = true;
         QCOMPARE(cell(ServerColumn::State).text, u"Not installed yet"_s);
     }
@@ -90,7 +92,7 @@ private Q_SLOTS:
 
     void aKilledNodeStaysDownAndStartsAtOnce()
     {
-        process().state = ProcessStatus::State::Killed;
+        process().state = ProcessState::Killed;
         QCOMPARE(cell(ServerColumn::State).text, u"Killed"_s);
         QCOMPARE(cell(ServerColumn::Reboot).text, u"stays down"_s);
         m_pending.insert(u"n2"_s, NodeAct::Start);
@@ -201,7 +203,8 @@ private:
     // Of n2.
     ServerRow row() const
     {
-        const QList<ProcessFacts> processes = processesOn(m_servers, m_snapshot, m_pending);
+        const QList<ProcessStatus> processes =
+            withServing(processesOn(m_servers.record, m_servers.servers, m_pending), m_snapshot);
         const ClusterFacts facts = clusterFacts(withProcesses(m_snapshot, processes), processes, NodeHues());
         return serverRows({.cluster = facts, .servers = &m_servers}).value(1);
     }

@@ -57,7 +57,7 @@ private Q_SLOTS:
 
     void changesTurnsItsLogOnBesideADeadNode()
     {
-        m_source->killNode(u"n5"_s);
+        m_source->act(u"n5"_s, NodeAct::Kill);
         QVERIFY(comesTrue([this] { return session().facts().availability.membersUp == 4; }));
         m_window->openPage(u"changes"_s);
         QVERIFY(click("turnLogOn"));
@@ -199,13 +199,13 @@ private Q_SLOTS:
 
     void resetLeavesNoKeysFaultsOrDeadNodes()
     {
-        const QList<ProcessFacts> before = m_source->processes();
+        const QList<ProcessStatus> before = m_source->processes();
         part<QAction>("addSamples")->trigger();
         part<QAction>("toggleTraffic")->trigger();
         QVERIFY(comesTrue([this] { return session().selectedKey() && sumOf(&NodeRow::keys) > 0; }));
         QVERIFY(split());
-        m_source->killNode(u"n1"_s);
-        m_source->setPaused(u"n4"_s, true);
+        m_source->act(u"n1"_s, NodeAct::Kill);
+        m_source->act(u"n4"_s, NodeAct::Pause);
         m_window->openPage(u"keys"_s);
         const QPointer<QAction> reset = part<QAction>("resetCluster");
         reset->trigger();
@@ -218,8 +218,8 @@ private Q_SLOTS:
         const auto page = answerTo<ClientKeysPage>(
             [this](QObject* context, auto done) { m_source->client().keys({}, {}, 10, context, done); });
         QVERIFY(page && page->keys.isEmpty());
-        QVERIFY(std::ranges::equal(before, m_source->processes(), {}, &ProcessFacts::httpAddress,
-                                   &ProcessFacts::httpAddress));
+        QVERIFY(std::ranges::equal(before, m_source->processes(), {}, &ProcessStatus::httpAddress,
+                                   &ProcessStatus::httpAddress));
         QVERIFY(part<QWidget>("livePicture")->isVisible() && !session().selectedKey());
         QCOMPARE(m_window->findChildren<QAction*>(u"resetCluster"_s).size(), 1);
     }

@@ -99,12 +99,12 @@ private Q_SLOTS:
     void wholeWordsOfACommandRunIt()
     {
         for (const MemberSnapshot& member : std::as_const(m_source.nowSnapshot.members))
-            m_source.nowProcesses.append({member.name, NodeProcess::State::Serving, 0, {}, {}, {}});
+            m_source.nowProcesses.append({.node = member.name, .state = ProcessState::Serving});
         m_source.tell();
         enter(u"start all"_s);
         QCOMPARE(words()->text(), u"“Start all nodes” is not possible now."_s);
 
-        m_source.nowProcesses[0].state = NodeProcess::State::Died;
+        m_source.nowProcesses[0].state = ProcessState::Died;
         m_source.nowSnapshot = withProcesses(m_source.nowSnapshot, m_source.nowProcesses);
         m_source.tell();
         enter(u"start all"_s);

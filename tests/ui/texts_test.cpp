@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Every page and prompt in a made-up language whose texts are marked and 40 % longer: fails on texts that
 // cannot be translated, and on texts for which there is no room.
+#include "nodecore/admin/servers/supervisor.h"
 #include "nodecore/base/build.h"
 #include "tests/support/patience.h"
 #include "tests/ui/fake_source.h"
@@ -125,9 +126,10 @@ void TextsTest::initTestCase()
     m_source.nowSnapshot = sample::snapshot();
     m_source.nowSnapshot.members[2].reachable = false;
     for (int i = 1; i <= 3; ++i)
-        m_source.nowProcesses.append({QStringLiteral("n%1").arg(i), NodeProcess::State::Serving, 0,
-                                      QStringLiteral("127.0.0.1:%1").arg(8100 + i), QString(), QString()});
-    m_source.nowProcesses[2].state = NodeProcess::State::Died;
+        m_source.nowProcesses.append({.node = QStringLiteral("n%1").arg(i),
+                                      .state = ProcessState::Serving,
+                                      .httpAddress = QStringLiteral("127.0.0.1:%1").arg(8100 + i)});
+    m_source.nowProcesses[2].state = ProcessState::Died;
     m_theme = std::make_unique<Theme>(ThemeMode::Light);
     m_window = std::make_unique<MainWindow>(m_source, *m_theme);
     m_window->resize(1440, 900);
@@ -222,7 +224,7 @@ void TextsTest::aClusterOnServersSpeaksTheLanguageOfTheUser()
     const ServerFacts servers = sample::servers();
     FakeSource source;
     source.servers = &servers;
-    source.nowProcesses = processesOn(servers, source.nowSnapshot);
+    source.nowProcesses = withServing(processesOn(servers.record, servers.servers), source.nowSnapshot);
     MainWindow window(source, *m_theme);
     window.resize(1366, 768);
     window.show();

@@ -181,8 +181,8 @@ void TruthOnNodesTest::cleanupTestCase()
 
 NodeClient& TruthOnNodesTest::node(const QString& name)
 {
-    for (const ProcessFacts& process : m_windows.front()->source.processes()) {
-        if (process.name == name)
+    for (const ProcessStatus& process : m_windows.front()->source.processes()) {
+        if (process.node == name)
             return m_nodes.setAddress(name, QUrl(u"http://"_s + process.httpAddress));
     }
     return m_nodes.of(name);
@@ -251,7 +251,7 @@ QString TruthOnNodesTest::kill()
         ringctl({u"cluster"_s, u"kill"_s, name, u"--dir"_s, m_cluster});
         return u"kill by ringctl"_s;
     }
-    anyWindow().source.killNode(name);
+    anyWindow().source.act(name, NodeAct::Kill);
     return u"kill by a window"_s;
 }
 
@@ -295,7 +295,7 @@ QString TruthOnNodesTest::restart()
     }
     const QString name = oneOf(dead);
     m_ledger.nodes[name] = Life::Up;
-    anyWindow().source.restartNode(name);
+    anyWindow().source.act(name, NodeAct::Restart);
     return u"restart by a window"_s;
 }
 
@@ -306,7 +306,7 @@ QString TruthOnNodesTest::pauseOrResume()
         return {};
     const QString name = oneOf(m_ledger.all(pauses ? Life::Up : Life::Paused));
     m_ledger.nodes[name] = pauses ? Life::Paused : Life::Up;
-    anyWindow().source.setPaused(name, pauses);
+    anyWindow().source.act(name, pauses ? NodeAct::Pause : NodeAct::Resume);
     return pauses ? u"pause"_s : u"resume"_s;
 }
 
@@ -421,9 +421,9 @@ void TruthOnNodesTest::compare(const QString& kind)
         QCOMPARE(pictureOf(window->session.facts()), m_ledger.picture());
         m_delaysMs[kind + u", after the act"_s].append(window->trueSinceMs.value_or(0));
         m_delaysMs[kind + u", after the nodes"_s].append(window->trueSinceMs.value_or(0) - knownMs);
-        for (const ProcessFacts& process : window->source.processes())
-            QTRY_COMPARE_WITH_TIMEOUT(window->session.facts().node(process.name)->state == NodeState::Paused,
-                                      m_ledger.nodes.value(process.name) == Life::Paused, patienceMs);
+        for (const ProcessStatus& process : window->source.processes())
+            QTRY_COMPARE_WITH_TIMEOUT(window->session.facts().node(process.node)->state == NodeState::Paused,
+                                      m_ledger.nodes.value(process.node) == Life::Paused, patienceMs);
     }
     for (const auto& window : m_windows) {
         QVERIFY2(comesTrue([&] { return hintsOfNodes() == hintsOf(window->session.facts()); }),

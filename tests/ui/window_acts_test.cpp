@@ -91,7 +91,7 @@ void WindowActsTest::init()
     m_source->nowSnapshot = sample::snapshot();
     for (const MemberSnapshot& member : std::as_const(m_source->nowSnapshot.members))
         m_source->nowProcesses.append(
-            {member.name, NodeProcess::State::Serving, 0, member.httpAddress, QString(), QString()});
+            {.node = member.name, .state = ProcessState::Serving, .httpAddress = member.httpAddress});
     m_window = std::make_unique<MainWindow>(*m_source, m_theme);
     m_window->show();
     QVERIFY(QTest::qWaitForWindowActive(m_window.get()));
@@ -125,7 +125,7 @@ void WindowActsTest::aProductionNodeIsInterruptedOnlyByName()
 void WindowActsTest::aProductionNodeStartsWithoutAQuestion()
 {
     markAsProduction();
-    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->nowProcesses[1].state = ProcessState::Died;
     m_source->tell();
     m_window->session().select(SelectedNode{QStringLiteral("n2")});
     press("restartNodeButton");
@@ -158,7 +158,7 @@ void WindowActsTest::aNodeOffersTheChangesThatFitItsState()
     QVERIFY(part<QWidget>("leaveRingButton")->isVisible());
     QVERIFY(!part<QWidget>("replaceNodeButton")->isVisible());
     QVERIFY(!part<QWidget>("retireNodeButton")->isVisible());
-    m_source->nowProcesses[1].state = NodeProcess::State::Died;
+    m_source->nowProcesses[1].state = ProcessState::Died;
     m_source->tell();
     QVERIFY(!part<QWidget>("leaveRingButton")->isVisible());
     press("replaceNodeButton");
@@ -268,8 +268,8 @@ void WindowActsTest::startAllStartsTheNodesThatDoNotRun()
 {
     auto* startAll = part<QAction>("startAllNodes");
     QVERIFY(!startAll->isEnabled());
-    m_source->nowProcesses[0].state = NodeProcess::State::Stopped;
-    m_source->nowProcesses[2].state = NodeProcess::State::Died;
+    m_source->nowProcesses[0].state = ProcessState::Stopped;
+    m_source->nowProcesses[2].state = ProcessState::Died;
     m_source->nowSnapshot = withProcesses(m_source->nowSnapshot, m_source->nowProcesses);
     m_source->tell();
     startAll->trigger();

@@ -284,7 +284,7 @@ void WindowTest::anAttachedWindowFollowsTheLogs()
     const auto* problem = window.findChild<QLabel*>(QStringLiteral("logProblem"));
     QTRY_VERIFY_WITH_TIMEOUT(problem->text().startsWith(QStringLiteral("n3 is down.")), patienceMs);
     keepScreenshot(window, QStringLiteral("log-attached"));
-    m_source->restartNode(QStringLiteral("n2"));
+    m_source->act(QStringLiteral("n2"), NodeAct::Restart);
     QTRY_COMPARE_WITH_TIMEOUT(starts(), 3, patienceMs);
 }
 

@@ -70,10 +70,6 @@ private:
     PageBadge m_badge;
 };
 
-// What a page can ask the window to do to a node. The window asks the user first where that is needed. The
-// last two take no node.
-enum class NodeCommand { Kill, Start, Resume, Remedy, StartAll, RestartAll };
-
 // All members outlive the page. When a page is created, it reads the present facts and selection; later it
 // follows the session's signals.
 struct PageContext {
@@ -87,13 +83,17 @@ struct PageContext {
     std::function<void(const Key& key)> writeKey;
     // Shows a sentence in the status line for a few seconds.
     std::function<void(const QString& message)> say;
-    std::function<void(NodeCommand command, const QString& node)> commandNode;
+    // The window asks the user first where that is needed.
+    std::function<void(NodeAct act, const QString& node)> commandNode;
     // Selects the node, and opens the menu of all its acts at this point of the screen.
     std::function<void(const QString& node, QPoint at)> showNodeMenu;
     // Opens the dialog of a job, with the request's values in its fields.
     std::function<void(const JobRequest& request)> askJob = {};
     // Lets the acting client read the typed or selected key, or opens its Write form with that key.
     std::function<void(bool reads)> useSelectedKey = {};
+    std::function<void(const QString& node)> applyRemedy = {};
+    std::function<void()> startAll = {};
+    std::function<void()> restartAll = {};
 };
 
 enum class PageWidth {

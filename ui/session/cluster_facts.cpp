@@ -54,7 +54,7 @@ const MemberSnapshot* ClusterFacts::member(const QString& name) const
     return findMember(snapshot.members, name);
 }
 
-ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFacts>& processes,
+ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessStatus>& processes,
                           const NodeHues& hues, qint64 agedMs, const ClusterFacts& before)
 {
     ClusterFacts facts;

@@ -27,7 +27,7 @@ struct ClusterFacts {
 
 // agedMs: age of the snapshot. before: earlier facts, whose ring and availability are reused where the new
 // ones would be equal. With 1 000 nodes that saves some 50 ms.
-ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessFacts>& processes,
+ClusterFacts clusterFacts(const ClusterSnapshot& snapshot, const QList<ProcessStatus>& processes,
                           const NodeHues& hues, qint64 agedMs = 0, const ClusterFacts& before = {});
 
 // Uses the cluster's partitioner, or md5 until that is known.

@@ -3,11 +3,11 @@
 // thread; calls do not block.
 #pragma once
 
+#include "nodecore/admin/launch/node_processes.h"
 #include "nodecore/admin/servers/job_request.h"
 #include "nodecore/client/member_calls.h"
 #include "ui/session/background_reads.h"
 #include "ui/session/key_value_port.h"
-#include "ui/session/process_facts.h"
 
 #include <QObject>
 
@@ -20,6 +20,15 @@ class ServerShell;
 struct ClusterHealth;
 struct Finding;
 struct ServerFacts;
+
+// A process that has run for longer than this and does not answer is no longer called "starting".
+inline constexpr qint64 longestStartSeconds = 30;
+
+// Turns Running into Starting or Serving, as the members report it.
+QList<ProcessStatus> withServing(QList<ProcessStatus> processes, const ClusterSnapshot& snapshot);
+// Marks members whose process has ended or is paused as unreachable before the other nodes notice. Members
+// whose process is not seen, and members that answer, remain unchanged.
+ClusterSnapshot withProcesses(ClusterSnapshot snapshot, const QList<ProcessStatus>& processes);
 
 class ClusterSource : public QObject {
     Q_OBJECT
@@ -40,7 +49,7 @@ public:
 
     virtual const ClusterSnapshot& snapshot() const = 0;
     virtual qint64 snapshotAgeMs() const = 0;
-    virtual QList<ProcessFacts> processes() const = 0; // empty unless managesProcesses()
+    virtual QList<ProcessStatus> processes() const; // none is Running; empty unless managesProcesses()
     // The window can start and stop the nodes, on this machine or on servers.
     virtual bool managesProcesses() const = 0;
     // Null unless the cluster is managed on servers. Valid as long as the source.
@@ -78,21 +87,16 @@ public:
     // Who the window is for a closed cluster; null for an open one. Valid as long as the source.
     virtual ClusterAccess* access() { return nullptr; }
 
-    virtual void start() = 0; // also to try again after Failed
-    virtual void stopNode(const QString& name) = 0;
-    virtual void killNode(const QString& name) = 0;
-    virtual void restartNode(const QString& name) = 0; // starts the node if it does not run
-    // A paused node keeps its data and its place, and does not answer until it is resumed. Only if
-    // managesProcesses().
-    virtual void setPaused(const QString& name, bool isPaused);
+    virtual void start() = 0;                           // also to try again after Failed
+    virtual void act(const QString& node, NodeAct act); // refused unless managesProcesses()
     // The remedies of LocalCluster; refused() reports a failure. They do nothing unless isLocal().
     virtual void moveToFreePorts() {}
     virtual void setDataAside(const QString& /*name*/) {}
     virtual void readmitNode(const QString& /*name*/) {}
     // Starts a node named nextNodeName() with these additional arguments. Only if isLocal().
-    virtual void startNewNode(const QStringList& arguments) = 0;
-    virtual QString nextNodeName() const = 0;
-    virtual void stopAll() = 0; // phase Stopped follows; only if isLocal()
+    virtual void startNewNode(const QStringList& /*arguments*/) {}
+    virtual QString nextNodeName() const { return {}; }
+    virtual void stopAll() {} // phase Stopped follows; only if isLocal()
     // The last lines of the node's log, also while the node is down. Only if isOnServers().
     virtual void readLog(const QString& /*name*/, QObject* /*context*/,
                          const std::function<void(Result<QStringList>)>& /*done*/)
@@ -108,6 +112,8 @@ Q_SIGNALS:
     void refused(const QString& message);
 
 protected:
+    // Null before start(), and unless managesProcesses().
+    virtual NodeProcesses* nodeProcesses() const { return nullptr; }
     // Where clientOf() sends its requests; invalid if there is no such member.
     virtual QUrl addressOf(const QString& member) const;
 

@@ -3,7 +3,6 @@
 
 #include "nodecore/admin/launch/local/node_log.h"
 #include "nodecore/admin/launch/local/pid_file.h"
-#include "ui/session/process_facts.h"
 
 #include <algorithm>
 #include <utility>
@@ -24,6 +23,7 @@ CrashRestarts::CrashRestarts(NodeProcess& node, std::function<bool()> mayStart)
             m_restart.start();
     });
     connect(&node, &NodeProcess::stateChanged, this, &CrashRestarts::follow);
+    connect(&node, &NodeProcess::killAsked, this, &CrashRestarts::expectEnd);
 }
 
 void CrashRestarts::expectEnd()
@@ -37,7 +37,7 @@ bool CrashRestarts::hasCrashed() const
 {
     const PidFile told =
         PidFile::read(m_node.spec().folder + QStringLiteral("/node.pid")).value_or(PidFile());
-    return m_node.state() == NodeProcess::State::Died && m_node.obstacle() == NodeObstacle::None &&
+    return m_node.state() == ProcessState::Died && m_node.obstacle() == NodeObstacle::None &&
            !told.isKilled && !told.stopping && exitCodeAtEnd(m_node.logFile()) != NodeExitCode::Ok;
 }
 
@@ -45,12 +45,12 @@ void CrashRestarts::follow()
 {
     const QString name = m_node.spec().name;
     m_restart.stop();
-    if (m_node.state() == NodeProcess::State::Serving && !m_sinceServing.isValid()) {
+    if (m_node.state() == ProcessState::Serving && !m_sinceServing.isValid()) {
         m_sinceServing.start();
         if (std::exchange(m_isRestarting, false))
             Q_EMIT said(tr("%1 had crashed, and runs again. Its log may say why.").arg(name));
     }
-    if (isRunning(m_node.state()))
+    if (m_node.status().isAlive())
         return;
     const bool hasServed = m_sinceServing.isValid();
     if (hasServed && std::chrono::milliseconds(m_sinceServing.elapsed()) >= longestDelay)

@@ -25,13 +25,11 @@ public:
     // The node owns this object. mayStart: asked before each start; while it is false, the node waits.
     CrashRestarts(NodeProcess& node, std::function<bool()> mayStart);
 
-    // Call this before a kill: on a full disk, node.pid cannot tell of it.
-    void expectEnd();
-
 Q_SIGNALS:
     void said(const QString& message);
 
 private:
+    void expectEnd();
     void follow();
     bool hasCrashed() const;
 

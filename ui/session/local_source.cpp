@@ -37,25 +37,6 @@ qint64 LocalSource::snapshotAgeMs() const
     return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0;
 }
 
-QList<ProcessFacts> LocalSource::processes() const
-{
-    QList<ProcessFacts> facts;
-    if (!m_cluster)
-        return facts;
-    for (const NodeProcess* node : m_cluster->nodes()) {
-        const QElapsedTimer since = m_sinceState.value(node->spec().name);
-        facts.append({.name = node->spec().name,
-                      .state = node->state(),
-                      .sinceMs = since.isValid() ? since.elapsed() : 0,
-                      .httpAddress = node->spec().httpAddress,
-                      .logFile = node->logFile(),
-                      .problem = node->lastProblem(),
-                      .isPaused = node->isSuspended(),
-                      .obstacle = node->obstacle()});
-    }
-    return facts;
-}
-
 NodeSettings LocalSource::settings() const
 {
     return settingsOf(ClusterFile::read(m_spec.folder).value_or(std::nullopt).value_or(ClusterFile()));
@@ -97,7 +78,7 @@ bool LocalSource::open()
     connect(m_cluster.get(), &LocalCluster::startFailed, this, [this](const QString& message) {
         const QList<NodeProcess*>& nodes = m_cluster->nodes();
         const bool anyServes = std::any_of(nodes.begin(), nodes.end(), [](const NodeProcess* node) {
-            return node->state() == NodeProcess::State::Serving;
+            return node->state() == ProcessState::Serving;
         });
         // If some nodes serve, show the cluster. The rows and the status line explain the problems of the
         // others.
@@ -110,7 +91,7 @@ bool LocalSource::open()
     connect(&m_followOthers, &QTimer::timeout, this, [this] {
         m_cluster->followOthers();
         const bool allServe = std::ranges::all_of(m_cluster->nodes(), [](const NodeProcess* node) {
-            return node->state() == NodeProcess::State::Serving && !node->isSuspended();
+            return node->state() == ProcessState::Serving && !node->isSuspended();
         });
         m_followOthers.setInterval(allServe ? followOthersWhileAllServe : followOthersEvery);
     });
@@ -121,7 +102,6 @@ bool LocalSource::open()
 
 void LocalSource::watch(NodeProcess* node)
 {
-    m_sinceState[node->spec().name].start();
     connect(node, &NodeProcess::stateChanged, this, [this, node] {
         if (m_followOthers.intervalAsDuration() > followOthersEvery)
             m_followOthers.start(followOthersEvery);
@@ -145,17 +125,15 @@ bool LocalSource::mayRestart(const NodeProcess& node) const
 void LocalSource::takeProcess(const NodeProcess& node)
 {
     const QString name = node.spec().name;
-    m_sinceState[name].start();
     if (m_survey) {
-        if (!isRunning(node.state()) || node.isSuspended())
-            m_survey->forget(name);
-        else
+        if (node.status().isAwake())
             m_survey->refresh(name);
+        else
+            m_survey->forget(name);
         m_snapshot = withProcesses(m_survey->snapshot(), processes());
     }
     // Another program has started the node.
-    if (node.state() == NodeProcess::State::Serving &&
-        (m_phase == Phase::Failed || m_phase == Phase::Stopped))
+    if (node.state() == ProcessState::Serving && (m_phase == Phase::Failed || m_phase == Phase::Stopped))
         return setPhase(Phase::Running);
     Q_EMIT changed();
 }
@@ -177,37 +155,6 @@ void LocalSource::follow()
 QUrl LocalSource::addressOf(const QString& member) const
 {
     return m_survey ? m_survey->urlOf(member) : QUrl();
-}
-
-void LocalSource::stopNode(const QString& name)
-{
-    if (NodeProcess* node = nodeNamed(name))
-        node->terminate();
-}
-
-void LocalSource::killNode(const QString& name)
-{
-    if (NodeProcess* node = nodeNamed(name)) {
-        node->findChild<CrashRestarts*>()->expectEnd();
-        node->kill();
-    }
-}
-
-void LocalSource::restartNode(const QString& name)
-{
-    if (NodeProcess* node = nodeNamed(name))
-        node->restart();
-}
-
-void LocalSource::setPaused(const QString& name, bool isPaused)
-{
-    NodeProcess* node = nodeNamed(name);
-    if (!node)
-        return;
-    if (isPaused)
-        node->suspend();
-    else
-        node->resume();
 }
 
 void LocalSource::moveToFreePorts()

@@ -7,7 +7,6 @@
 #include "ui/session/cluster_source.h"
 
 #include <QElapsedTimer>
-#include <QHash>
 #include <QTimer>
 
 namespace ringmaster {
@@ -24,7 +23,6 @@ public:
     QString place() const override { return m_spec.folder; }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
     qint64 snapshotAgeMs() const override;
-    QList<ProcessFacts> processes() const override;
     bool managesProcesses() const override { return true; }
     NodeSettings settings() const override;
     QString redisAddressOf(const QString& node) const override;
@@ -32,10 +30,6 @@ public:
     NodeClient& client() override { return m_client; }
 
     void start() override;
-    void stopNode(const QString& name) override;
-    void killNode(const QString& name) override;
-    void restartNode(const QString& name) override;
-    void setPaused(const QString& name, bool isPaused) override;
     void moveToFreePorts() override;
     void setDataAside(const QString& name) override;
     void readmitNode(const QString& name) override;
@@ -55,6 +49,7 @@ Q_SIGNALS:
     void crashTold(const QString& message);
 
 private:
+    NodeProcesses* nodeProcesses() const override { return m_cluster.get(); }
     QUrl addressOf(const QString& member) const override;
     bool open();
     void watch(NodeProcess* node);
@@ -75,7 +70,6 @@ private:
     NodeClientPort m_port;
     ClusterSnapshot m_snapshot;
     QElapsedTimer m_sinceSnapshot;
-    QHash<QString, QElapsedTimer> m_sinceState; // by node
 };
 
 } // namespace ringmaster

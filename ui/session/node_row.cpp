@@ -115,9 +115,9 @@ bool isOffRing(NodeState state)
            state == NodeState::Standby;
 }
 
-void addProcess(NodeRow& row, const ProcessFacts& process)
+void addProcess(NodeRow& row, const ProcessStatus& process)
 {
-    if (process.isUnseen) {
+    if (!process.isSeen()) {
         row.address = process.httpAddress;
         if (row.state == NodeState::Down)
             row.problem = process.problem;
@@ -127,41 +127,41 @@ void addProcess(NodeRow& row, const ProcessFacts& process)
     row.obstacle = process.obstacle;
     row.address = process.httpAddress;
     const bool isRemoved = row.state == NodeState::Removed || process.obstacle == NodeObstacle::Removed;
-    if (isRemoved && !isRunning(process.state)) {
+    if (isRemoved && !process.isAlive()) {
         row.state = NodeState::Removed;
         row.isFormer = true;
         return;
     }
     // A node that is off the ring, or on its way on or off, does not serve, and that is correct.
     const bool isSilentByDesign =
-        process.state == NodeProcess::State::Starting && row.inRing && isOffRing(row.state);
+        (process.state == ProcessState::Starting || process.state == ProcessState::Paused) && row.inRing &&
+        isOffRing(row.state);
     if (!process.problem.isEmpty() && (!isSilentByDesign || row.state == NodeState::Joining)) {
         row.problem = process.problem;
         row.isProblemGossip = false;
     }
-    if (process.isPaused) {
-        row.state = NodeState::Paused;
-        row.observer.clear();
-        return;
-    }
-    if (process.state != NodeProcess::State::Serving)
+    if (process.state != ProcessState::Serving)
         row.observer.clear();
     switch (process.state) {
-    case NodeProcess::State::Stopped:
+    case ProcessState::Paused:
+        row.state = NodeState::Paused;
+        break;
+    case ProcessState::Stopped:
+    case ProcessState::Killed:
         row.state = NodeState::Stopped;
         break;
-    case NodeProcess::State::Died:
+    case ProcessState::Died:
         row.state = NodeState::Down;
         row.downMs = std::max(row.downMs, process.sinceMs);
         break;
-    case NodeProcess::State::Starting:
+    case ProcessState::Starting:
         if (!isSilentByDesign)
             row.state = NodeState::Starting;
         break;
-    case NodeProcess::State::Stopping:
+    case ProcessState::Stopping:
         row.state = NodeState::Stopping;
         break;
-    case NodeProcess::State::Serving:
+    default:
         if (!row.inRing)
             row.state = NodeState::Joining;
         break;
@@ -170,21 +170,21 @@ void addProcess(NodeRow& row, const ProcessFacts& process)
 
 } // namespace
 
-QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessFacts>& processes,
+QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessStatus>& processes,
                         const NodeHues& hues, qint64 agedMs)
 {
     QList<NodeRow> rows;
     addMembers(rows, snapshot, agedMs);
-    for (const ProcessFacts& process : processes) {
+    for (const ProcessStatus& process : processes) {
         auto row =
-            std::find_if(rows.begin(), rows.end(), [&](const NodeRow& r) { return r.name == process.name; });
+            std::find_if(rows.begin(), rows.end(), [&](const NodeRow& r) { return r.name == process.node; });
         if (row == rows.end()) {
-            rows.append(rowOutsideCluster(process.name, snapshot));
+            rows.append(rowOutsideCluster(process.node, snapshot));
             row = rows.end() - 1;
         }
         // Another program has started the node, and its process is not the one that has ended.
-        const MemberSnapshot* member = findMember(snapshot.members, process.name);
-        if (row->inRing && member != nullptr && member->hasAnswered && !isRunning(process.state))
+        const MemberSnapshot* member = findMember(snapshot.members, process.node);
+        if (row->inRing && member != nullptr && member->hasAnswered && !process.isAlive())
             continue;
         addProcess(*row, process);
     }

@@ -2,8 +2,9 @@
 // A node in the list on the left: the cluster's data about it, combined with the state of its process.
 #pragma once
 
+#include "nodecore/admin/launch/node_processes.h"
+#include "nodecore/client/cluster_snapshot.h"
 #include "ui/session/node_hues.h"
-#include "ui/session/process_facts.h"
 #include "ui/theme/glyphs.h"
 
 #include <QList>
@@ -47,7 +48,7 @@ struct NodeRow {
 
 // Returns all members and processes, sorted by name with numbers in numerical order (n2 before n10). agedMs:
 // age of the snapshot, so that "Down 12 s" continues to count.
-QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessFacts>& processes,
+QList<NodeRow> nodeRows(const ClusterSnapshot& snapshot, const QList<ProcessStatus>& processes,
                         const NodeHues& hues, qint64 agedMs = 0);
 
 // Returns null if there is no such row. likelyAt: where to look first, because two lists of a cluster hardly

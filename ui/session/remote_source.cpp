@@ -59,34 +59,4 @@ void RemoteSource::start()
         m_survey.start();
 }
 
-void RemoteSource::stopNode(const QString&)
-{
-    refuse();
-}
-
-void RemoteSource::killNode(const QString&)
-{
-    refuse();
-}
-
-void RemoteSource::restartNode(const QString&)
-{
-    refuse();
-}
-
-void RemoteSource::startNewNode(const QStringList&)
-{
-    refuse();
-}
-
-void RemoteSource::stopAll()
-{
-    refuse();
-}
-
-void RemoteSource::refuse()
-{
-    Q_EMIT refused(tr("These nodes run elsewhere; they are started and stopped there."));
-}
-
 } // namespace ringmaster

@@ -22,23 +22,15 @@ public:
     QString place() const override { return m_seed.toDisplayString(); }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
     qint64 snapshotAgeMs() const override;
-    QList<ProcessFacts> processes() const override { return {}; }
     bool managesProcesses() const override { return false; }
     KeyValuePort& port() override { return m_port; }
     NodeClient& client() override { return m_client; }
     ClusterAccess* access() override { return m_access.get(); }
 
     void start() override;
-    void stopNode(const QString& name) override;
-    void killNode(const QString& name) override;
-    void restartNode(const QString& name) override;
-    void startNewNode(const QStringList& arguments) override;
-    QString nextNodeName() const override { return {}; }
-    void stopAll() override;
 
 private:
     QUrl addressOf(const QString& member) const override { return m_survey.urlOf(member); }
-    void refuse();
     void followAccess();
 
     QUrl m_seed;

@@ -112,12 +112,12 @@ void Session::typeKey(const std::optional<Key>& key)
 void Session::takeFacts()
 {
     const ClusterSnapshot& snapshot = m_source.snapshot();
-    const QList<ProcessFacts> processes = m_source.processes();
+    const QList<ProcessStatus> processes = m_source.processes();
     QStringList names;
     for (const MemberSnapshot& member : snapshot.members)
         names.append(member.name);
-    for (const ProcessFacts& process : processes)
-        names.append(process.name);
+    for (const ProcessStatus& process : processes)
+        names.append(process.node);
     if (names.isEmpty()) // the actors from before a reset must not give marks to the new ones
         m_facts.actors = {};
     m_hues.assignHues(names);

@@ -37,7 +37,7 @@ NodeActs::NodeActs(Session& session, const Theme& theme, QWidget* window)
     addOtherActs();
     m_startAll->setObjectName(QStringLiteral("startAllNodes"));
     m_restartAll->setObjectName(QStringLiteral("restartAllNodes"));
-    connect(m_startAll, &QAction::triggered, this, [this] { command(NodeCommand::StartAll, {}); });
+    connect(m_startAll, &QAction::triggered, this, &NodeActs::startAll);
     connect(m_restartAll, &QAction::triggered, this,
             [this, &theme] { RestartDialog::showFor(m_session, theme, m_window); });
     connect(&m_session, &Session::factsChanged, this, &NodeActs::update);
@@ -67,23 +67,20 @@ void NodeActs::addProcessActs()
                  return canStart(row) ? std::pair(tr("Start"), tr("Start %1"))
                                       : std::pair(tr("Restart"), tr("Restart %1"));
              },
-         .run = [this](const QString& node) { restart(node); }});
+         .run = [this](const QString& node) { command(NodeAct::Restart, node); }});
     add({.name = "stopNode",
          .group = Group::Process,
          .keys = tr("Ctrl+Shift+S"),
          .isPossible = canStop,
          .words = fixedWords(tr("Stop"), tr("Stop %1")),
-         .run =
-             [this](const QString& node) {
-                 takeDown(node, tr("Stop %1").arg(node), [this, node] { m_session.source().stopNode(node); });
-             }})
+         .run = [this](const QString& node) { command(NodeAct::Stop, node); }})
         ->setToolTip(tr("Ends the node cleanly (Ctrl+Shift+S)"));
     add({.name = "killNode",
          .group = Group::Process,
          .keys = tr("Ctrl+Shift+K"),
          .isPossible = canStop,
          .words = fixedWords(tr("Kill"), tr("Kill %1")),
-         .run = [this](const QString& node) { command(NodeCommand::Kill, node); }})
+         .run = [this](const QString& node) { command(NodeAct::Kill, node); }})
         ->setToolTip(tr("Ends the node at once, as a crash would (Ctrl+Shift+K)"));
     add({.name = "pauseNode",
          .group = Group::Process,
@@ -97,10 +94,7 @@ void NodeActs::addProcessActs()
          .run =
              [this](const QString& node) {
                  const NodeRow* row = m_session.facts().node(node);
-                 if (row && row->state == NodeState::Paused)
-                     return command(NodeCommand::Resume, node);
-                 takeDown(node, tr("Pause %1").arg(node),
-                          [this, node] { m_session.source().setPaused(node, true); });
+                 command(row && row->state == NodeState::Paused ? NodeAct::Resume : NodeAct::Pause, node);
              }});
 }
 
@@ -290,37 +284,36 @@ QStringList NodeActs::stoppedNodes() const
     return names;
 }
 
-void NodeActs::command(NodeCommand command, const QString& node)
-{
-    ClusterSource& source = m_session.source();
-    switch (command) {
-    case NodeCommand::Kill:
-        return takeDown(node, tr("Kill %1").arg(node), [&source, node] { source.killNode(node); });
-    case NodeCommand::Start: // a second click must not restart the node
-        if (stoppedNodes().contains(node))
-            source.restartNode(node);
-        return;
-    case NodeCommand::Resume:
-        return source.setPaused(node, false);
-    case NodeCommand::Remedy:
-        return applyRemedy(node);
-    case NodeCommand::StartAll:
-        if (source.isOnServers())
-            return Q_EMIT jobAsked({.kind = JobKind::Start});
-        for (const QString& stopped : stoppedNodes())
-            source.restartNode(stopped);
-        return;
-    case NodeCommand::RestartAll:
-        return m_restartAll->trigger();
-    }
-}
-
-void NodeActs::restart(const QString& node)
+void NodeActs::command(NodeAct act, const QString& node)
 {
     const NodeRow* row = m_session.facts().node(node);
-    if (row && canStart(*row))
-        return m_session.source().restartNode(node);
-    takeDown(node, tr("Restart %1").arg(node), [this, node] { m_session.source().restartNode(node); });
+    const auto run = [this, act, node] { m_session.source().act(node, act); };
+    if (act == NodeAct::Start) { // a second click must not restart the node
+        if (stoppedNodes().contains(node))
+            m_session.source().act(node, NodeAct::Restart);
+        return;
+    }
+    if (act == NodeAct::Resume || (act == NodeAct::Restart && row && canStart(*row)))
+        return run();
+    const QString what = act == NodeAct::Stop    ? tr("Stop %1").arg(node)
+                         : act == NodeAct::Kill  ? tr("Kill %1").arg(node)
+                         : act == NodeAct::Pause ? tr("Pause %1").arg(node)
+                                                 : tr("Restart %1").arg(node);
+    if (!askIfQuorumEnds(m_session, node, what, m_window, run))
+        interrupt(what, run);
+}
+
+void NodeActs::startAll()
+{
+    if (m_session.source().isOnServers())
+        return Q_EMIT jobAsked({.kind = JobKind::Start});
+    for (const QString& stopped : stoppedNodes())
+        m_session.source().act(stopped, NodeAct::Restart);
+}
+
+void NodeActs::restartAll()
+{
+    m_restartAll->trigger();
 }
 
 void NodeActs::applyRemedy(const QString& node)
@@ -354,12 +347,6 @@ void NodeActs::applyRemedy(const QString& node)
     case NodeRemedy::None:
         break;
     }
-}
-
-void NodeActs::takeDown(const QString& node, const QString& what, const std::function<void()>& run)
-{
-    if (!askIfQuorumEnds(m_session, node, what, m_window, run))
-        interrupt(what, run);
 }
 
 void NodeActs::interrupt(const QString& what, const std::function<void()>& run)

@@ -32,7 +32,11 @@ public:
     void showMenu(const QString& node, QPoint at);
     // Returns an entry such as "Kill n2" for each act that is possible, on any node.
     QList<PaletteEntry> paletteEntries() const;
-    void command(NodeCommand command, const QString& node);
+    // Before a node goes down, asks as interrupt() does, and on servers also if requests would then fail.
+    void command(NodeAct act, const QString& node);
+    void applyRemedy(const QString& node);
+    void startAll();
+    void restartAll();
     // Calls run at once, or for a production cluster after the user has typed its name. what: "Kill n2".
     void interrupt(const QString& what, const std::function<void()>& run);
 
@@ -62,10 +66,6 @@ private:
     void update();
     bool canIsolate(const NodeRow& row) const;
     QStringList stoppedNodes() const;
-    // Like interrupt(), but on servers also asks if requests would fail without the node.
-    void takeDown(const QString& node, const QString& what, const std::function<void()>& run);
-    void restart(const QString& node);
-    void applyRemedy(const QString& node);
 
     Session& m_session;
     QWidget* m_window;

@@ -92,10 +92,13 @@ void PageArea::addPages(const QList<PageSpec>& pages, NodeActs& acts)
                 m_forms->beginChange(textFromUtf8(key.bytes()));
             },
         .say = [this](const QString& message) { m_status.say(message); },
-        .commandNode = [&acts](NodeCommand command, const QString& node) { acts.command(command, node); },
+        .commandNode = [&acts](NodeAct act, const QString& node) { acts.command(act, node); },
         .showNodeMenu = [&acts](const QString& node, QPoint at) { acts.showMenu(node, at); },
         .askJob = [this](const JobRequest& request) { openJob(request); },
         .useSelectedKey = [this](bool reads) { useSelectedKey(reads); },
+        .applyRemedy = [&acts](const QString& node) { acts.applyRemedy(node); },
+        .startAll = [&acts] { acts.startAll(); },
+        .restartAll = [&acts] { acts.restartAll(); },
     };
     connect(m_deck, &PageDeck::opened, this,
             [this] { m_forms->setVisible(m_deck->current().spec.width == PageWidth::BesideInspector); });

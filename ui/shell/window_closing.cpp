@@ -17,12 +17,12 @@ namespace ringmaster {
 
 namespace {
 
-QStringList runningNames(const QList<ProcessFacts>& processes)
+QStringList runningNames(const QList<ProcessStatus>& processes)
 {
     QStringList names;
-    for (const ProcessFacts& process : processes) {
-        if (isRunning(process.state))
-            names.append(process.name);
+    for (const ProcessStatus& process : processes) {
+        if (process.isAlive())
+            names.append(process.node);
     }
     return names;
 }

@@ -34,7 +34,7 @@ void printHints(const LocalCluster& cluster, bool detached)
 {
     QStringList serving;
     for (const NodeProcess* node : cluster.nodes()) {
-        if (node->state() == NodeProcess::State::Serving)
+        if (node->state() == ProcessState::Serving)
             serving << node->spec().httpAddress;
     }
     const QString first = serving.first();
@@ -238,8 +238,8 @@ void watchUntilInterrupted(LocalCluster& cluster, cli::Interrupt& interrupt)
         QObject::connect(
             node, &NodeProcess::stateChanged, &loop,
             [&cluster, node, last = u"%1 is %2"_s.arg(node->spec().name, stateName(cluster, *node))](
-                NodeProcess::State state) mutable {
-                const QString news = state == NodeProcess::State::Died
+                ProcessState state) mutable {
+                const QString news = state == ProcessState::Died
                                          ? node->lastProblem()
                                          : u"%1 is %2"_s.arg(node->spec().name, stateName(cluster, *node));
                 if (news != std::exchange(last, news))
@@ -278,7 +278,7 @@ ExitCode startLocally(const Invocation& in)
         printJson(clusterJson(local));
     } else {
         for (const NodeProcess* node : local.nodes()) {
-            if (node->state() == NodeProcess::State::Serving && !node->lastProblem().isEmpty())
+            if (node->state() == ProcessState::Serving && !node->lastProblem().isEmpty())
                 note(u"%1 serves, but: %2"_s.arg(node->spec().name, node->lastProblem()));
         }
         const qsizetype serving = servingNodes(local);

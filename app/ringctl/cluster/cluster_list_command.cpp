@@ -33,7 +33,7 @@ Listed listed(const LocalCluster& cluster)
     Listed one{cluster.spec().cluster, {}, 0, 0, {}, cluster.spec().folder};
     for (const NodeProcess* node : cluster.nodes()) {
         one.running += node->pid() != 0 ? 1 : 0;
-        one.serving += node->state() == NodeProcess::State::Serving ? 1 : 0;
+        one.serving += node->state() == ProcessState::Serving ? 1 : 0;
         one.addresses.append(node->spec().httpAddress);
     }
     return one;

@@ -5,7 +5,6 @@
 #include "app/ringctl/cluster/node_states.h"
 #include "app/ringctl/parts/output.h"
 #include "nodecore/admin/launch/local/node_services.h"
-#include "nodecore/admin/servers/local_status.h"
 #include "nodecore/client/snapshot_builder.h"
 
 #include <QEventLoop>
@@ -97,17 +96,13 @@ bool awaitProcess(const NodeProcess& node, const std::function<bool()>& isThere)
 
 bool carryOutLocally(NodeProcess& node, NodeAct act)
 {
-    if (act == NodeAct::Pause || act == NodeAct::Resume) {
-        act == NodeAct::Pause ? node.suspend() : node.resume();
+    node.act(act);
+    if (act == NodeAct::Pause || act == NodeAct::Resume)
         return node.isSuspended() == (act == NodeAct::Pause);
-    }
-    if (act == NodeAct::Stop) {
-        node.terminate();
+    if (act == NodeAct::Stop)
         return awaitProcess(node, [&node] { return node.pid() == 0; });
-    }
-    node.start();
-    const auto isUp = [&node] { return node.state() == NodeProcess::State::Serving || node.isOutsideRing(); };
-    return awaitProcess(node, [&] { return isUp() || node.state() == NodeProcess::State::Died; }) && isUp();
+    const auto isUp = [&node] { return node.state() == ProcessState::Serving || node.isOutsideRing(); };
+    return awaitProcess(node, [&] { return isUp() || node.state() == ProcessState::Died; }) && isUp();
 }
 
 } // namespace
@@ -116,12 +111,9 @@ QString stateName(const LocalCluster& cluster, const NodeProcess& node)
 {
     if (cluster.isRemoved(node))
         return u"removed"_s;
-    if (node.state() == NodeProcess::State::Stopping)
-        return u"stopping"_s;
-    if (node.isOutsideRing() && !node.isSuspended())
+    if (node.isOutsideRing() && !node.isSuspended() && node.state() != ProcessState::Stopping)
         return u"outside the ring"_s;
-    return stateWordOf(processStatusOf(node).state,
-                       node.state() == NodeProcess::State::Serving && !node.isSuspended());
+    return stateWordOf(node.status().state);
 }
 
 QJsonObject clusterJson(const LocalCluster& cluster)
@@ -176,9 +168,8 @@ void stopAndWait(const QList<NodeProcess*>& nodes)
 
 qsizetype servingNodes(const LocalCluster& cluster)
 {
-    return std::count_if(cluster.nodes().begin(), cluster.nodes().end(), [](const NodeProcess* node) {
-        return node->state() == NodeProcess::State::Serving;
-    });
+    return std::count_if(cluster.nodes().begin(), cluster.nodes().end(),
+                         [](const NodeProcess* node) { return node->state() == ProcessState::Serving; });
 }
 
 ExitCode stopLocalCluster(const Invocation& in)
@@ -218,7 +209,7 @@ ExitCode showLocalCluster(const Invocation& in)
         printCluster(**cluster);
     const auto& nodes = (*cluster)->nodes();
     const bool allServe = std::all_of(nodes.begin(), nodes.end(), [&cluster](const NodeProcess* node) {
-        return node->state() == NodeProcess::State::Serving || node->isOutsideRing() ||
+        return node->state() == ProcessState::Serving || node->isOutsideRing() ||
                (*cluster)->isRemoved(*node);
     });
     return allServe ? ExitCode::Ok : ExitCode::Failed;
@@ -237,7 +228,7 @@ ExitCode actOnLocalNode(const Invocation& in, NodeAct act)
         return fail(Error{ErrorCode::Conflict, u"%1 is not running in %2. Nothing was %3."_s.arg(
                                                    name, (*cluster)->spec().folder, participleOf(act))},
                     in.json);
-    if (takesNodeDown(act) && processStatusOf(*node).state == ProcessStatus::State::Running) {
+    if (takesNodeDown(act) && node->status().isAwake()) {
         NodeClient own({urlOfAddress(node->spec().httpAddress)});
         warnIfQuorumEnds(own, name, localProcessesIn((*cluster)->spec().folder));
     }

@@ -15,11 +15,12 @@ namespace ringmaster::ctl {
 
 using namespace Qt::StringLiterals;
 
-QString stateWordOf(ProcessStatus::State state, bool serves)
+QString stateWordOf(ProcessState state)
 {
-    // In the order of ProcessStatus::State.
-    static const QStringList words = u"unknown missing starting paused stopped killed died"_s.split(u' ');
-    return serves ? u"serving"_s : words.at(static_cast<int>(state));
+    // In the order of ProcessState.
+    static const QStringList words =
+        u"unknown missing starting starting serving stopping paused stopped killed died"_s.split(u' ');
+    return words.at(static_cast<int>(state));
 }
 
 bool takesNodeDown(NodeAct act)
@@ -31,7 +32,7 @@ void warnIfQuorumEnds(NodeClient& client, const QString& node, const QList<Proce
 {
     QStringList down;
     for (const ProcessStatus& process : processes) {
-        if (process.state != ProcessStatus::State::Running)
+        if (!process.isAwake())
             down.append(process.node);
     }
     const QString warning = quorumWarning(snapshotWithRingOf(client).value_or(ClusterSnapshot()), node, down);
@@ -45,7 +46,7 @@ void awaitNodeStates(const QList<NodeProcess*>& nodes)
     QEventLoop loop;
     const auto quitWhenKnown = [&] {
         if (std::none_of(nodes.begin(), nodes.end(), [](const NodeProcess* node) {
-                return node->state() == NodeProcess::State::Starting && !node->isOutsideRing() &&
+                return node->state() == ProcessState::Starting && !node->isOutsideRing() &&
                        !node->isSuspended();
             }))
             loop.quit();

@@ -10,7 +10,7 @@
 namespace ringmaster::ctl {
 
 // The word of "cluster status".
-QString stateWordOf(ProcessStatus::State state, bool serves);
+QString stateWordOf(ProcessState state);
 
 bool takesNodeDown(NodeAct act);
 // Says on standard error which requests fail without the node; nothing if the node does not answer. client:

@@ -11,7 +11,7 @@
 #include "nodecore/admin/health/health_check.h"
 #include "nodecore/admin/health/server_survey.h"
 #include "nodecore/admin/launch/local/cluster_file.h"
-#include "nodecore/admin/servers/local_status.h"
+#include "nodecore/admin/launch/local/local_cluster.h"
 
 namespace ringmaster::ctl {
 

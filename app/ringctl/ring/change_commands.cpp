@@ -72,7 +72,7 @@ Result<void> startStandby(Local& local, const QString& name, const QStringList& 
     QElapsedTimer clock;
     clock.start();
     while (clock.elapsed() < startTimeoutMs) {
-        if ((*added)->state() == NodeProcess::State::Died)
+        if ((*added)->state() == ProcessState::Died)
             return failure(ErrorCode::Unavailable, (*added)->lastProblem());
         const auto member = memberNamed(local.in, name);
         if (member && member->reachable && member->state == MemberState::Standby)

@@ -41,7 +41,7 @@ void warnOnServer(const Invocation& in, const ClusterRecord& record, const Serve
     const ServerFindings found = agent.look(record.revision);
     const Result<SharedCredentials> login =
         Credentials::load(loginFilesIn(folderFrom(in).value_or(QString())));
-    if (found.processOf(node.name, record.id).state != ProcessStatus::State::Running || !login ||
+    if (found.processOf(node.name, record.id).state != ProcessState::Running || !login ||
         !openRoute(*agent.shell, record, node, {}))
         return;
     NodeClient own({node.url()});

@@ -38,8 +38,8 @@ struct NodeLine {
 void askWhetherItServes(NodeLine& report, ServerShell& shell, const ClusterRecord& record,
                         const Result<SharedCredentials>& login)
 {
-    const bool isUnknown = report.process.state == ProcessStatus::State::Unknown;
-    if (isUnknown ? !isReachedDirectly(report.node) : report.process.state != ProcessStatus::State::Running)
+    const bool isUnknown = report.process.state == ProcessState::Unknown;
+    if (isUnknown ? !isReachedDirectly(report.node) : report.process.state != ProcessState::Running)
         return;
     const Result<NodeRoute> route =
         login.and_then([&](const auto&) { return openRoute(shell, record, report.node, {}); });
@@ -70,7 +70,7 @@ QJsonObject nodeReportJson(const NodeLine& report)
         {u"server"_s, report.node.server},
         {u"system"_s, report.server.system},
         {u"url"_s, report.node.url().toString()},
-        {u"state"_s, stateWordOf(report.process.state, report.serves)},
+        {u"state"_s, stateWordOf(report.serves ? ProcessState::Serving : report.process.state)},
         {u"pid"_s, report.process.pid},
         {u"uptime_seconds"_s, report.process.uptimeSeconds},
         {u"log"_s, u"%1/%2/node.log"_s.arg(report.node.folder, report.node.name)},
@@ -116,13 +116,12 @@ QJsonObject serversJson(const QString& folder, const ClusterRecord& record, cons
 
 QStringList rowOf(const NodeLine& report)
 {
-    const bool isKnown = report.process.state != ProcessStatus::State::Unknown &&
-                         report.process.state != ProcessStatus::State::Missing;
+    const bool isKnown = report.process.isSeen();
     const QDateTime expires = report.node.certificateExpires();
     const qint64 days = QDateTime::currentDateTimeUtc().daysTo(expires);
     return {report.node.name,
             report.node.server,
-            stateWordOf(report.process.state, report.serves),
+            stateWordOf(report.serves ? ProcessState::Serving : report.process.state),
             report.node.url().toString(),
             report.node.build,
             report.server.answers

@@ -15,18 +15,21 @@ ManagedNode::State managedStateOf(const ProcessStatus& process)
 {
     using enum ManagedNode::State;
     switch (process.state) {
-    case ProcessStatus::State::Unknown:
+    case ProcessState::Unknown:
         break;
-    case ProcessStatus::State::Missing:
+    case ProcessState::Missing:
         return Missing;
-    case ProcessStatus::State::Running:
+    case ProcessState::Running:
+    case ProcessState::Starting:
+    case ProcessState::Serving:
+    case ProcessState::Stopping:
         return Running;
-    case ProcessStatus::State::Paused:
+    case ProcessState::Paused:
         return Paused;
-    case ProcessStatus::State::Stopped:
-    case ProcessStatus::State::Killed:
+    case ProcessState::Stopped:
+    case ProcessState::Killed:
         return Stopped;
-    case ProcessStatus::State::Ended:
+    case ProcessState::Died:
         return process.needsRejoin ? Damaged : Ended;
     }
     return Unknown;

@@ -34,15 +34,15 @@ QString whyProcessEnded(const QString& node, const QString& server, const ToldFa
 
 NodeFindings nodeFindingsFrom(const QString& node, const ServerFindings& server, const ToldFacts& told)
 {
-    using enum ProcessStatus::State;
+    using enum ProcessState;
     const auto line = [&](const char* key) { return told.line(node + u'.' + QLatin1StringView(key)); };
     const auto has = [&](const char* key) { return told.has(node + u'.' + QLatin1StringView(key)); };
     ProcessStatus process{.node = node};
     if (has("pid"))
         process.state = has("paused") ? Paused : Running;
     else
-        process.state = line("down") == u"stopped" ? Stopped : line("down") == u"killed" ? Killed : Ended;
-    if (process.state == Ended)
+        process.state = line("down") == u"stopped" ? Stopped : line("down") == u"killed" ? Killed : Died;
+    if (process.state == Died)
         process.problem = line("down") == u"restarting" ? u"%1 has stopped for a restart."_s.arg(node)
                                                         : whyProcessEnded(node, server.status.server, told);
     process.needsRejoin = asksForRejoin(process.problem);
@@ -141,18 +141,18 @@ QByteArray ToldFacts::file(const QString& key) const
 ProcessStatus ServerFindings::processOf(const QString& node, const QString& cluster) const
 {
     if (!status.answers)
-        return {.node = node, .state = ProcessStatus::State::Unknown, .problem = status.problem};
+        return {.node = node, .state = ProcessState::Unknown, .problem = status.problem};
     if (clusterId == cluster && nodes.value(node).hasKey)
         return nodes.value(node).process;
     if (!clusterId.isEmpty() && clusterId != cluster)
         return {
             .node = node,
-            .state = ProcessStatus::State::Missing,
+            .state = ProcessState::Missing,
             .problem =
                 u"%1 now holds another cluster in that folder. If this one was destroyed elsewhere, destroying it here removes only its record."_s
                     .arg(status.server)};
     return {.node = node,
-            .state = ProcessStatus::State::Missing,
+            .state = ProcessState::Missing,
             .problem = u"%1 does not hold %2. If the server was wiped, replace or retire %2."_s.arg(
                 status.server, node)};
 }

@@ -10,6 +10,8 @@
 #include <QThreadPool>
 #include <QTimer>
 
+#include <algorithm>
+
 namespace ringmaster {
 
 using namespace Qt::StringLiterals;
@@ -48,7 +50,43 @@ ChosenRoutes keepRoutesOpen(ServerShell& shell, const ClusterRecord& record, con
     return routes;
 }
 
+ProcessState stateDuring(NodeAct act, const ProcessStatus& process)
+{
+    if (!process.isSeen() || process.state == ProcessState::Paused)
+        return process.state;
+    if (act == NodeAct::Start || act == NodeAct::Restart)
+        return ProcessState::Starting;
+    const bool isEnding = process.isAlive() && (act == NodeAct::Stop || act == NodeAct::Kill);
+    return isEnding ? ProcessState::Stopping : process.state;
+}
+
 } // namespace
+
+QList<ProcessStatus> processesOn(const ClusterRecord& record, const QList<ServerStatus>& servers,
+                                 const QHash<QString, NodeAct>& pending)
+{
+    QList<ProcessStatus> processes;
+    for (const NodeRecord& node : record.activeNodes()) {
+        const auto server = std::ranges::find(servers, node.server, &ServerStatus::server);
+        if (server == servers.end())
+            continue;
+        const auto found = std::ranges::find(server->nodes, node.name, &ProcessStatus::node);
+        ProcessStatus process = found != server->nodes.end() ? *found : ProcessStatus{.node = node.name};
+        if (process.state == ProcessState::Unknown && server->problem.isEmpty())
+            continue;
+        if (process.state == ProcessState::Missing && node.phase == NodeRecord::Phase::New)
+            continue; // its job has not installed it yet
+        if (pending.contains(node.name))
+            process.state = stateDuring(pending.value(node.name), process);
+        if (process.state == ProcessState::Unknown)
+            process.problem = u"Its server %1 does not answer.\n%2"_s.arg(node.server, server->problem);
+        else if (process.state != ProcessState::Missing && process.state != ProcessState::Died)
+            process.problem.clear();
+        process.httpAddress = node.url().authority();
+        processes.append(process);
+    }
+    return processes;
+}
 
 class Supervisor::Impl {
 public:
@@ -93,6 +131,7 @@ public:
     ClusterRecord record;
     std::shared_ptr<ServerShell> shell;
     QMap<QString, Server> servers;
+    QHash<QString, NodeAct> pending; // by node
     QTimer timer;
     std::stop_source stop;
     QThreadPool pool;
@@ -179,22 +218,33 @@ void Supervisor::refresh()
         Q_EMIT changed();
 }
 
-void Supervisor::act(const QString& node, NodeAct act, QObject* context,
-                     std::function<void(Result<void>)> done)
+void Supervisor::act(const QString& node, NodeAct act)
 {
+    if (act == NodeAct::Restart && !processOf(node).isAlive())
+        act = NodeAct::Start;
     using Outcome = std::pair<Result<void>, std::optional<ServerFindings>>;
     const auto work = [agent = m_impl->agentOf(node), node, act, revision = record().revision]() -> Outcome {
         const Result<void> acted = agent.and_then([&](const ServerAgent& on) { return on.act(node, act); });
         return {acted, acted ? std::optional(agent->look(revision)) : std::nullopt};
     };
-    m_impl->inBackground(work, [this, context = QPointer(context), done](const Outcome& outcome) {
+    m_impl->pending.insert(node, act);
+    m_impl->inBackground(work, [this, node, act](const Outcome& outcome) {
         if (outcome.second) {
             ++m_impl->servers[outcome.second->status.server].acts;
             m_impl->take(*outcome.second);
         }
-        if (context && done)
-            done(outcome.first);
+        if (m_impl->pending.value(node) == act)
+            m_impl->pending.remove(node);
+        Q_EMIT changed();
+        if (!outcome.first)
+            Q_EMIT actFailed(outcome.first.error().message);
     });
+    Q_EMIT changed();
+}
+
+QList<ProcessStatus> Supervisor::status() const
+{
+    return processesOn(record(), servers(), m_impl->pending);
 }
 
 void Supervisor::readLog(const QString& node, int lines, QObject* context,

@@ -8,6 +8,7 @@
 #include "nodecore/admin/servers/server_shell.h"
 #include "nodecore/admin/servers/server_status.h"
 
+#include <QHash>
 #include <QObject>
 
 #include <functional>
@@ -15,7 +16,12 @@
 
 namespace ringmaster {
 
-class Supervisor : public QObject {
+// Returns the nodes whose server has been looked at. pending: by node, the acts that the servers have not
+// confirmed yet.
+QList<ProcessStatus> processesOn(const ClusterRecord& record, const QList<ServerStatus>& servers,
+                                 const QHash<QString, NodeAct>& pending = {});
+
+class Supervisor : public QObject, public NodeProcesses {
     Q_OBJECT
 public:
     // Begins at once. record: the content of the folder, which the supervisor reads again when it changes.
@@ -30,14 +36,16 @@ public:
     // Looks at all servers now, instead of in a few seconds.
     void refresh();
 
-    // The callbacks run once, unless their context or the supervisor is destroyed first.
-    void act(const QString& node, NodeAct act, QObject* context, std::function<void(Result<void>)> done);
-    // The last lines of the node's log, also while it is down.
+    void act(const QString& node, NodeAct act) override;
+    QList<ProcessStatus> status() const override;
+    // The last lines of the node's log, also while it is down. Calls done once, unless the context or the
+    // supervisor is destroyed first.
     void readLog(const QString& node, int lines, QObject* context,
                  std::function<void(Result<QStringList>)> done);
 
 Q_SIGNALS:
     void changed();
+    void actFailed(const QString& message);
 
 private:
     class Impl;

@@ -3,6 +3,7 @@
 // Everything else goes through the HTTP API. Calls do not block.
 #pragma once
 
+#include "nodecore/admin/launch/node_processes.h"
 #include "nodecore/base/result.h"
 #include "nodecore/client/cluster_snapshot.h"
 #include "nodecore/client/faults/injection.h"
@@ -14,8 +15,6 @@ namespace ringmaster::scenario {
 
 inline constexpr QByteArrayView storyKeyPrefix = "ringmaster-story-";
 inline constexpr QByteArrayView shortKeyPrefix = "demo:";
-
-enum class ProcessAct { Kill, Restart, Pause, Resume };
 
 // How much a port may do; each level includes those before it.
 enum class Control {
@@ -42,7 +41,7 @@ public:
     // Called before each run. Calls ready once, now or later, with the addresses of some nodes.
     virtual void prepare(const Script& script, Ready ready) = 0;
     // Begins the act; the runner finds out through the API when it has taken effect.
-    virtual void act(ProcessAct /*act*/, const QString& /*node*/) {}
+    virtual void act(const QString& /*node*/, NodeAct /*act*/) {}
     // Starts a node that joins the ring. Returns its name and HTTP address.
     [[nodiscard]] virtual Result<MemberSnapshot> addNode();
 };

@@ -11,22 +11,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-void actOn(NodeProcess* process, ProcessAct act)
-{
-    if (process == nullptr)
-        return;
-    switch (act) {
-    case ProcessAct::Kill:
-        return process->kill();
-    case ProcessAct::Restart:
-        return process->restart();
-    case ProcessAct::Pause:
-        return process->suspend();
-    case ProcessAct::Resume:
-        return process->resume();
-    }
-}
-
 // With a history, each version says what its writer had seen.
 QStringList clusterArguments(const Script& script)
 {
@@ -56,11 +40,6 @@ FolderCluster::FolderCluster(std::unique_ptr<LocalCluster> cluster)
 {
     for (NodeProcess* process : m_cluster->nodes())
         process->adoptRunning();
-}
-
-void FolderCluster::act(ProcessAct act, const QString& node)
-{
-    actOn(m_cluster->node(node), act);
 }
 
 int TemporaryCluster::nodesFor(const Script& script)
@@ -111,11 +90,6 @@ Result<void> TemporaryCluster::create(const Script& script)
     QObject::connect(cluster, &LocalCluster::startFailed, cluster,
                      [=](const QString& message) { answer(failure(ErrorCode::Unavailable, message)); });
     return {};
-}
-
-void TemporaryCluster::act(ProcessAct act, const QString& node)
-{
-    actOn(m_cluster->node(node), act);
 }
 
 Result<MemberSnapshot> TemporaryCluster::addNode()

@@ -27,7 +27,7 @@ public:
     explicit FolderCluster(std::unique_ptr<LocalCluster> cluster);
     Control control() const override { return Control::Processes; }
     void prepare(const Script&, Ready ready) override { ready(m_cluster->urls()); }
-    void act(ProcessAct act, const QString& node) override;
+    void act(const QString& node, NodeAct act) override { m_cluster->act(node, act); }
 
 private:
     const std::unique_ptr<LocalCluster> m_cluster;
@@ -50,7 +50,7 @@ public:
     Control control() const override { return Control::Members; }
     Naming naming() const override { return Naming::AsWritten; }
     void prepare(const Script& script, Ready ready) override;
-    void act(ProcessAct act, const QString& node) override;
+    void act(const QString& node, NodeAct act) override { m_cluster->act(node, act); }
     [[nodiscard]] Result<MemberSnapshot> addNode() override;
 
     // Kills the nodes and removes the folder. A pending prepare() is never answered.

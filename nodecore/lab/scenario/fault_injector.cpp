@@ -36,7 +36,7 @@ void FaultInjector::apply(Verb verb, const QStringList& nodes, double number, co
     case Verb::Pause:
         if (m_cluster.faults().isRunning(nodes.first())) {
             m_cluster.faults().setProcess(nodes.first(), NodeDamage::Process::Paused);
-            m_cluster.port().act(ProcessAct::Pause, nodes.first());
+            m_cluster.port().act(nodes.first(), NodeAct::Pause);
         }
         return done({});
     case Verb::Restart:
@@ -155,7 +155,7 @@ void FaultInjector::sendFaults(const Done& done)
 void FaultInjector::kill(const QString& node, const Done& done)
 {
     m_cluster.faults().setProcess(node, NodeDamage::Process::Killed);
-    m_cluster.port().act(ProcessAct::Kill, node);
+    m_cluster.port().act(node, NodeAct::Kill);
     m_isNoticed = false;
     const Task hasEnded = [this, node](const Done& checked) {
         m_cluster.client(node).json(route::health, this, [checked](const ClientResult<QJsonObject>& answer) {
@@ -175,7 +175,7 @@ void FaultInjector::bringBack(const QStringList& nodes, const Done& done)
     for (const QString& node : std::as_const(away)) {
         const bool isPaused = m_cluster.faults().of(node).process == NodeDamage::Process::Paused;
         m_cluster.faults().setProcess(node, NodeDamage::Process::Running);
-        m_cluster.port().act(isPaused ? ProcessAct::Resume : ProcessAct::Restart, node);
+        m_cluster.port().act(node, isPaused ? NodeAct::Resume : NodeAct::Restart);
         m_isNoticed = false;
     }
     const NodeTask serves = [this](const QString& node, const Done& checked) {

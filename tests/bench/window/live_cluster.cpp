@@ -149,10 +149,10 @@ void measureTruth(LiveWindow& live)
     QList<double> restarts;
     QList<double> cuts;
     for (const QString& node : {u"n2"_s, u"n5"_s, u"n9"_s}) {
-        live.source.killNode(node);
+        live.source.act(node, NodeAct::Kill);
         kills.append(until([&] { return !live.scene().node(node)->isRunning(); }));
         live.untilSees(u"n1"_s, node, false);
-        live.source.restartNode(node);
+        live.source.act(node, NodeAct::Restart);
         live.untilSees(u"n1"_s, node, true);
         restarts.append(until([&] { return live.isWhole(); }));
         live.window.session().faults().split({node});

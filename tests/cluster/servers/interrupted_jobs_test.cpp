@@ -199,7 +199,7 @@ private Q_SLOTS:
     {
         VERIFY_DONE(finish({.kind = JobKind::Stop}));
         for (const NodeRecord& node : m_cluster.record().activeNodes())
-            QCOMPARE(m_cluster.processOf(node.name).state, ProcessStatus::State::Stopped);
+            QCOMPARE(m_cluster.processOf(node.name).state, ProcessState::Stopped);
         VERIFY_DONE(finish({.kind = JobKind::Start}));
         QTRY_COMPARE(m_cluster.ready().size(), 3);
     }

@@ -10,7 +10,7 @@ using namespace ringmaster;
 
 class ServerJobsTest : public QObject {
     Q_OBJECT
-    using State = ProcessStatus::State;
+    using State = ProcessState;
 
 private Q_SLOTS:
     void init() { m_cluster = std::make_unique<ServerCluster>(); }
@@ -265,7 +265,7 @@ private Q_SLOTS:
         VERIFY_DONE(m_cluster->run(m_cluster->creation()));
         Supervisor supervisor(m_cluster->folder(), m_cluster->record(), m_cluster->shell);
         QTRY_COMPARE(supervisor.processOf(u"n2"_s).state, State::Running);
-        supervisor.act(u"n1"_s, NodeAct::Kill, this, {});
+        supervisor.act(u"n1"_s, NodeAct::Kill);
         QTRY_COMPARE(supervisor.processOf(u"n1"_s).state, State::Killed);
         const qint64 pid = supervisor.processOf(u"n2"_s).pid;
         QCOMPARE(::kill(static_cast<pid_t>(pid), SIGKILL), 0);
@@ -274,10 +274,10 @@ private Q_SLOTS:
         QVERIFY(m_cluster->agentOf(u"n1"_s).readLog(u"n1"_s, 100)->join(u'\n').contains(u" n1 serving "_s));
 
         QVERIFY(QFile::remove(m_cluster->pathOn(u"db1"_s, u"n1/tls/node.crt"_s)));
-        supervisor.act(u"n1"_s, NodeAct::Start, this, {});
+        supervisor.act(u"n1"_s, NodeAct::Start);
         QVERIFY(m_cluster->lose(u"db3"_s));
         QTRY_VERIFY(supervisor.processOf(u"n1"_s).problem.contains(u"node.crt"_s));
-        QCOMPARE(supervisor.processOf(u"n1"_s).state, State::Ended);
+        QCOMPARE(supervisor.processOf(u"n1"_s).state, State::Died);
         QTRY_COMPARE(supervisor.processOf(u"n3"_s).problem, u"db3 does not answer."_s);
         QCOMPARE(supervisor.processOf(u"n3"_s).state, State::Unknown);
     }

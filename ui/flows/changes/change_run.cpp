@@ -64,14 +64,11 @@ void ChangeRun::begin(bool isAccepted)
 bool ChangeRun::startNode()
 {
     ClusterSource& source = m_session.source();
-    const QList<ProcessFacts> processes = source.processes();
-    const auto earlier =
-        std::find_if(processes.begin(), processes.end(),
-                     [this](const ProcessFacts& process) { return process.name == m_order.node; });
+    const QList<ProcessStatus> processes = source.processes();
+    const auto earlier = std::ranges::find(processes, m_order.node, &ProcessStatus::node);
     if (earlier != processes.end()) {
-        using State = NodeProcess::State;
-        if (earlier->state == State::Died || earlier->state == State::Stopped)
-            source.restartNode(m_order.node);
+        if (!earlier->isAlive())
+            source.act(m_order.node, NodeAct::Restart);
         return true;
     }
     if (source.nextNodeName() != m_order.node)
@@ -90,9 +87,9 @@ void ChangeRun::lookForNode()
     const MemberSnapshot* node = m_session.facts().member(m_order.node);
     if (node != nullptr && node->reachable && node->state == MemberState::Standby)
         return drive();
-    const QList<ProcessFacts> processes = m_session.source().processes();
-    for (const ProcessFacts& process : processes) {
-        if (process.name == m_order.node && process.state == NodeProcess::State::Died)
+    const QList<ProcessStatus> processes = m_session.source().processes();
+    for (const ProcessStatus& process : processes) {
+        if (process.node == m_order.node && process.state == ProcessState::Died)
             return fail(tr("%1 could not start: %2").arg(m_order.node, process.problem));
     }
     if (m_sinceStarted.elapsed() > startTimeoutMs)

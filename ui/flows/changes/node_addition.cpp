@@ -13,8 +13,7 @@ NodeAddition::NodeAddition(Session& session)
 bool NodeAddition::isOneClick() const
 {
     ClusterSource& source = m_session.source();
-    return source.isLocal() && source.managesProcesses() && !m_session.mark().production &&
-           whyNot(source, UserRole::Admin).isEmpty();
+    return source.isLocal() && !m_session.mark().production && whyNot(source, UserRole::Admin).isEmpty();
 }
 
 bool NodeAddition::isRunning() const

@@ -32,10 +32,10 @@ LogFeed::LogFeed(ClusterSource& source, QObject* parent)
 
 void LogFeed::ask(const QList<NodeRow>& nodes)
 {
-    const QList<ProcessFacts> processes = m_source.processes();
+    const QList<ProcessStatus> processes = m_source.processes();
     QStringList elsewhere;
     for (const NodeRow& node : nodes) {
-        const auto process = std::ranges::find(processes, node.name, &ProcessFacts::name);
+        const auto process = std::ranges::find(processes, node.name, &ProcessStatus::node);
         if (process != processes.end() && m_source.isOnServers())
             askServer(node.name);
         else if (process != processes.end())

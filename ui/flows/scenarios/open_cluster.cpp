@@ -22,18 +22,12 @@ void OpenCluster::prepare(const scenario::Script&, Ready ready)
     ready(m_source.client().nodes());
 }
 
-void OpenCluster::act(scenario::ProcessAct act, const QString& node)
+void OpenCluster::act(const QString& node, NodeAct act)
 {
     using Phase = ClusterSource::Phase;
     // The user has stopped all nodes, so a script must not start one again.
-    if (m_source.phase() == Phase::Stopping || m_source.phase() == Phase::Stopped)
-        return;
-    if (act == scenario::ProcessAct::Kill)
-        m_source.killNode(node);
-    else if (act == scenario::ProcessAct::Restart)
-        m_source.restartNode(node);
-    else
-        m_source.setPaused(node, act == scenario::ProcessAct::Pause);
+    if (m_source.phase() != Phase::Stopping && m_source.phase() != Phase::Stopped)
+        m_source.act(node, act);
 }
 
 } // namespace ringmaster

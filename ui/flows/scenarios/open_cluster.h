@@ -17,7 +17,7 @@ public:
     scenario::Control control() const override;
     scenario::Naming naming() const override;
     void prepare(const scenario::Script& script, Ready ready) override;
-    void act(scenario::ProcessAct act, const QString& node) override;
+    void act(const QString& node, NodeAct act) override;
 
 private:
     ClusterSource& m_source;

@@ -30,33 +30,33 @@ NodeFaultButtons::NodeFaultButtons(Session& session, AskFirst askFirst, QWidget*
     auto* grid = new QGridLayout(this);
     grid->setContentsMargins(0, 0, 0, 0);
     grid->setSpacing(4);
-    grid->addWidget(makeNodeButton(tr("Pause a node"), u"pauseMenu"_s, NodeAct::Pause), 0, 0);
-    grid->addWidget(makeNodeButton(tr("Turn a clock"), u"clockMenu"_s, NodeAct::TurnClock), 0, 1);
-    grid->addWidget(makeNodeButton(tr("Fill a disk"), u"fillMenu"_s, NodeAct::FillDisk), 1, 0);
-    grid->addWidget(makeNodeButton(tr("Slow a disk"), u"slowMenu"_s, NodeAct::SlowDisk), 1, 1);
+    grid->addWidget(makeNodeButton(tr("Pause a node"), u"pauseMenu"_s, Trouble::Pause), 0, 0);
+    grid->addWidget(makeNodeButton(tr("Turn a clock"), u"clockMenu"_s, Trouble::TurnClock), 0, 1);
+    grid->addWidget(makeNodeButton(tr("Fill a disk"), u"fillMenu"_s, Trouble::FillDisk), 1, 0);
+    grid->addWidget(makeNodeButton(tr("Slow a disk"), u"slowMenu"_s, Trouble::SlowDisk), 1, 1);
 }
 
-QPushButton* NodeFaultButtons::makeNodeButton(const QString& text, const QString& name, NodeAct act)
+QPushButton* NodeFaultButtons::makeNodeButton(const QString& text, const QString& name, Trouble trouble)
 {
     auto* button = new QPushButton(text, this);
     auto* menu = new QMenu(button);
     menu->setObjectName(name);
     button->setMenu(menu);
-    if (act == NodeAct::Pause && !m_session.source().managesProcesses()) {
+    if (trouble == Trouble::Pause && !m_session.source().managesProcesses()) {
         button->setEnabled(false);
         button->setToolTip(plainToolTip(tr("A window can pause only nodes that it has started itself.")));
     }
-    connect(menu, &QMenu::aboutToShow, this, [this, menu, act] { fillMenu(menu, act); });
+    connect(menu, &QMenu::aboutToShow, this, [this, menu, trouble] { fillMenu(menu, trouble); });
     return button;
 }
 
-void NodeFaultButtons::fillMenu(QMenu* menu, NodeAct act)
+void NodeFaultButtons::fillMenu(QMenu* menu, Trouble trouble)
 {
     menu->clear();
     qDeleteAll(menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly));
     const ClusterFacts& facts = m_session.facts();
     for (const QString& node : m_watch.members()) {
-        if (act == NodeAct::TurnClock) {
+        if (trouble == Trouble::TurnClock) {
             addClockMenu(menu, node);
             continue;
         }
@@ -64,33 +64,34 @@ void NodeFaultButtons::fillMenu(QMenu* menu, NodeAct act)
         const NodeRow* row = facts.node(node);
         QAction* entry = menu->addAction(node);
         entry->setCheckable(true);
-        entry->setEnabled(act == NodeAct::Pause ? row != nullptr && canPause(*row)
-                                                : m_watch.injection(node) == Injection::Enabled);
-        entry->setChecked(act == NodeAct::Pause      ? row != nullptr && row->state == NodeState::Paused
-                          : act == NodeAct::FillDisk ? report.diskFull
-                                                     : report.diskSlowMs > 0);
-        connect(entry, &QAction::triggered, this, [this, act, node](bool on) { doToNode(act, node, on); });
+        entry->setEnabled(trouble == Trouble::Pause ? row != nullptr && canPause(*row)
+                                                    : m_watch.injection(node) == Injection::Enabled);
+        entry->setChecked(trouble == Trouble::Pause      ? row != nullptr && row->state == NodeState::Paused
+                          : trouble == Trouble::FillDisk ? report.diskFull
+                                                         : report.diskSlowMs > 0);
+        connect(entry, &QAction::triggered, this,
+                [this, trouble, node](bool on) { doToNode(trouble, node, on); });
     }
 }
 
-void NodeFaultButtons::doToNode(NodeAct act, const QString& node, bool isOn)
+void NodeFaultButtons::doToNode(Trouble trouble, const QString& node, bool isOn)
 {
-    const auto change = [this, act, node, isOn] {
+    const auto change = [this, trouble, node, isOn] {
         const FaultReport report = m_watch.board().reportOf(node);
-        if (act == NodeAct::Pause)
-            m_session.source().setPaused(node, isOn);
-        else if (act == NodeAct::FillDisk)
+        if (trouble == Trouble::Pause)
+            m_session.source().act(node, isOn ? NodeAct::Pause : NodeAct::Resume);
+        else if (trouble == Trouble::FillDisk)
             m_watch.send({diskOrder(node, isOn, report.diskSlowMs)});
         else
             m_watch.send({diskOrder(node, report.diskFull, isOn ? slowDiskMs : 0)});
     };
     if (!isOn)
         return change();
-    if (act == NodeAct::Pause && askIfQuorumEnds(m_session, node, tr("Pause %1").arg(node), this, change))
+    if (trouble == Trouble::Pause && askIfQuorumEnds(m_session, node, tr("Pause %1").arg(node), this, change))
         return;
-    m_askFirst(act == NodeAct::Pause      ? tr("Pause %1?").arg(node)
-               : act == NodeAct::FillDisk ? tr("Fill the disk of %1?").arg(node)
-                                          : tr("Slow the disk of %1?").arg(node),
+    m_askFirst(trouble == Trouble::Pause      ? tr("Pause %1?").arg(node)
+               : trouble == Trouble::FillDisk ? tr("Fill the disk of %1?").arg(node)
+                                              : tr("Slow the disk of %1?").arg(node),
                change);
 }
 

@@ -20,11 +20,11 @@ public:
     NodeFaultButtons(Session& session, AskFirst askFirst, QWidget* parent);
 
 private:
-    enum class NodeAct { Pause, FillDisk, SlowDisk, TurnClock };
+    enum class Trouble { Pause, FillDisk, SlowDisk, TurnClock };
 
-    QPushButton* makeNodeButton(const QString& text, const QString& name, NodeAct act);
-    void fillMenu(QMenu* menu, NodeAct act);
-    void doToNode(NodeAct act, const QString& node, bool isOn);
+    QPushButton* makeNodeButton(const QString& text, const QString& name, Trouble trouble);
+    void fillMenu(QMenu* menu, Trouble trouble);
+    void doToNode(Trouble trouble, const QString& node, bool isOn);
     void addClockMenu(QMenu* menu, const QString& node);
     void turnClock(const QString& node, qint64 offsetMs);
 

@@ -73,9 +73,9 @@ void ScenarioBox::record()
     if (!m_recorder)
         return;
     QStringList ended;
-    for (const ProcessFacts& process : m_context.session.source().processes()) {
-        if (!isRunning(process.state) && m_watch.members().contains(process.name))
-            ended.append(process.name);
+    for (const ProcessStatus& process : m_context.session.source().processes()) {
+        if (!process.isAlive() && m_watch.members().contains(process.node))
+            ended.append(process.node);
     }
     m_recorder->take(m_watch.board().faults(), ended, m_clock.elapsed());
     showNow();

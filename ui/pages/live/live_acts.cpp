@@ -194,7 +194,7 @@ LiveActs::Offer LiveActs::nextOffer()
         std::ranges::find_if(facts.nodes, [](const NodeRow& row) { return row.inRing && canStart(row); });
     const auto startAway = [&] {
         return Offer{tr("Start %1").arg(away->name),
-                     [this, name = away->name] { m_context.commandNode(NodeCommand::Start, name); }};
+                     [this, name = away->name] { m_context.commandNode(NodeAct::Start, name); }};
     };
     if (m_session.source().isOnServers()) // sample keys stay, so only a local cluster gets them unasked
         return away != facts.nodes.end() ? startAway() : Offer();

@@ -38,18 +38,17 @@ SceneButtons::SceneButtons(SceneView& view, const PageContext& context)
             const QString name = m_startable.value(i);
             const ShownNode* node = m_view.scene().node(name);
             if (node != nullptr)
-                m_context.commandNode(
-                    node->state == NodeState::Paused ? NodeCommand::Resume : NodeCommand::Start, name);
+                m_context.commandNode(node->state == NodeState::Paused ? NodeAct::Resume : NodeAct::Start,
+                                      name);
         });
     }
     connect(m_kill, &QPushButton::clicked, this,
-            [this] { m_context.commandNode(NodeCommand::Kill, QString(m_chosen)); });
+            [this] { m_context.commandNode(NodeAct::Kill, QString(m_chosen)); });
     connect(m_menu, &QPushButton::clicked, this, [this] {
         m_context.showNodeMenu(QString(m_chosen), m_menu->mapToGlobal(m_menu->rect().bottomLeft()));
     });
     connect(m_heal, &QPushButton::clicked, &context.session.faults(), &FaultWatch::healCuts);
-    connect(m_startAll, &QPushButton::clicked, this,
-            [this] { m_context.commandNode(NodeCommand::StartAll, {}); });
+    connect(m_startAll, &QPushButton::clicked, this, [this] { m_context.startAll(); });
     connect(&view, &SceneView::arranged, this, &SceneButtons::arrange);
     connect(&context.session.faults(), &FaultWatch::changed, this, &SceneButtons::arrangeHeal);
     connect(&view.player(), &ScenePlayer::moved, this, [this] {

@@ -140,7 +140,7 @@ void JobStrip::carryOut(BannerAct act)
     case BannerAct::GiveUp:
         return m_context.askJob({.kind = JobKind::Abandon});
     case BannerAct::StartAll:
-        return m_context.commandNode(NodeCommand::StartAll, {});
+        return m_context.startAll();
     case BannerAct::Finalize:
         return FinalizePrompt::ask(m_versions, m_context.session, this, [this](const QString& result) {
             m_context.say(result);

@@ -53,8 +53,7 @@ NodeLogCard::NodeLogCard(const PageContext& context, QWidget* parent)
     });
     connect(all, &QPushButton::clicked, this,
             [this] { m_context.openPage(u"logs"_s, m_lines->filter().node); });
-    connect(m_remedy, &QPushButton::clicked, this,
-            [this] { m_context.commandNode(NodeCommand::Remedy, m_lines->filter().node); });
+    connect(m_remedy, &QPushButton::clicked, this, [this] { m_context.applyRemedy(m_lines->filter().node); });
     connect(m_feed, &LogFeed::received, m_lines, &LogModel::add);
     connect(&context.session, &Session::selectionChanged, this, &NodeLogCard::follow);
     connect(&m_timer, &QTimer::timeout, this, &NodeLogCard::follow);

@@ -29,13 +29,13 @@ QColor textColourOf(Health health, const Palette& palette)
 
 } // namespace
 
-std::optional<NodeCommand> quickCommandOf(const NodeRow& node)
+std::optional<NodeAct> quickCommandOf(const NodeRow& node)
 {
     if (node.state == NodeState::Paused)
-        return NodeCommand::Resume;
+        return NodeAct::Resume;
     if (canStart(node))
-        return node.isFormer ? std::nullopt : std::optional(NodeCommand::Start);
-    return canStop(node) ? std::optional(NodeCommand::Kill) : std::nullopt;
+        return node.isFormer ? std::nullopt : std::optional(NodeAct::Start);
+    return canStop(node) ? std::optional(NodeAct::Kill) : std::nullopt;
 }
 
 ServerDelegate::ServerDelegate(const ServerModel& model, const Theme& theme, QObject* parent)
@@ -132,11 +132,11 @@ void ServerDelegate::paintButtons(QPainter& painter, const QRect& cell, const No
     };
     painter.setFont(m_theme.font(FontRole::Secondary));
     paintButton(moreButtonIn(cell), tr("More ▾"), palette.text);
-    const std::optional<NodeCommand> command = quickCommandOf(node);
-    if (command == NodeCommand::Kill)
+    const std::optional<NodeAct> command = quickCommandOf(node);
+    if (command == NodeAct::Kill)
         paintButton(quickButtonIn(cell), tr("Kill"), palette.text);
     else if (command)
-        paintButton(quickButtonIn(cell), command == NodeCommand::Start ? tr("Start") : tr("Resume"),
+        paintButton(quickButtonIn(cell), command == NodeAct::Start ? tr("Start") : tr("Resume"),
                     palette.accentText);
 }
 

@@ -10,7 +10,7 @@
 namespace ringmaster {
 
 // What the first button of a row does; nothing if the window cannot act on the node's process.
-std::optional<NodeCommand> quickCommandOf(const NodeRow& node);
+std::optional<NodeAct> quickCommandOf(const NodeRow& node);
 
 class ServerDelegate : public QStyledItemDelegate {
     Q_OBJECT

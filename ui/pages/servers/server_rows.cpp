@@ -62,16 +62,16 @@ ServerCell stateCell(const NodeRow& node, const NodeOnServer& on, qint64 uptime)
         if (isDown && on.server != nullptr && !on.server->problem.isEmpty())
             cell = {ServerRow::tr("Unknown"), ServerRow::tr("its server does not answer"), Health::Bad,
                     cell.tip};
-    } else if (isDown && on.process->state == ProcessStatus::State::Missing && on.record != nullptr &&
+    } else if (isDown && on.process->state == ProcessState::Missing && on.record != nullptr &&
                on.record->isRefilled) {
         cell = {ServerRow::tr("Not installed yet"), ServerRow::tr("its replacement is not finished"),
                 Health::Warning};
     } else if (isDown && !on.process->isAlive()) {
-        const bool isMissing = on.process->state == ProcessStatus::State::Missing;
+        const bool isMissing = on.process->state == ProcessState::Missing;
         cell.text = isMissing ? ServerRow::tr("Missing") : ServerRow::tr("Has ended");
         cell.detail =
             firstLineOf(on.process->problem).remove(QRegularExpression(QStringLiteral("^\\S+ has ended: ")));
-    } else if (node.state == NodeState::Stopped && on.process->state == ProcessStatus::State::Killed) {
+    } else if (node.state == NodeState::Stopped && on.process->state == ProcessState::Killed) {
         cell.text = ServerRow::tr("Killed");
     } else if (node.state == NodeState::Starting && on.process->uptimeSeconds > longestStartSeconds) {
         cell.text = ServerRow::tr("Runs, does not serve");
@@ -97,10 +97,10 @@ void addDisk(ServerRow& row, const ServerStatus* server, qint64 reportedFree)
 
 void addReboot(ServerRow& row, const ProcessStatus* process)
 {
-    if (process == nullptr || process->state == ProcessStatus::State::Missing)
+    if (process == nullptr || process->state == ProcessState::Missing)
         return;
     const bool isOnPurpose =
-        process->state == ProcessStatus::State::Stopped || process->state == ProcessStatus::State::Killed;
+        process->state == ProcessState::Stopped || process->state == ProcessState::Killed;
     row.hasRebootRemedy = !process->returnsAfterReboot && !isOnPurpose && !process->rebootRemedy.isEmpty();
     ServerCell& cell = row.cells[ServerColumn::Reboot];
     cell.text = process->returnsAfterReboot && !isOnPurpose ? ServerRow::tr("starts by itself")

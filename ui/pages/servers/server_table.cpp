@@ -142,7 +142,7 @@ ServerTable::Target ServerTable::targetAt(QPoint point) const
         return {};
     if (ServerDelegate::moreButtonIn(visualRect(index)).contains(point))
         return {Target::Kind::Menu, row.node.name};
-    const std::optional<NodeCommand> command = quickCommandOf(row.node);
+    const std::optional<NodeAct> command = quickCommandOf(row.node);
     if (command && ServerDelegate::quickButtonIn(visualRect(index)).contains(point))
         return {Target::Kind::Command, row.node.name, *command};
     return {};

@@ -28,7 +28,7 @@ public:
 
 Q_SIGNALS:
     void chosen(const QString& node);
-    void commandAsked(ringmaster::NodeCommand command, const QString& node);
+    void commandAsked(ringmaster::NodeAct command, const QString& node);
     void menuAsked(const QString& node, QPoint at); // on the screen
     void rebootRemedyAsked();
 
@@ -48,7 +48,7 @@ private:
         enum class Kind { Nothing, Command, Menu, RebootRemedy };
         Kind kind = Kind::Nothing;
         QString node = {};
-        NodeCommand command = NodeCommand::Kill;
+        NodeAct command = NodeAct::Kill;
         friend bool operator==(const Target&, const Target&) = default;
     };
 

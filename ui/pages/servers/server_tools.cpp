@@ -26,8 +26,7 @@ ServerTools::ServerTools(const PageContext& context, Page* page)
     m_row->setSpacing(8);
     const ClusterSource& source = context.session.source();
     if (!source.managesProcesses()) {
-        addButton(tr("Restart all…"), "restartAllNodesButton",
-                  [this] { m_context.commandNode(NodeCommand::RestartAll, {}); });
+        addButton(tr("Restart all…"), "restartAllNodesButton", [this] { m_context.restartAll(); });
         return;
     }
     const auto addJobButton = [this](const QString& text, const char* name, QAction* action) {
@@ -85,9 +84,8 @@ void ServerTools::fillMenu(QMenu& menu)
     const bool isOnServers = m_context.session.source().isOnServers();
     menu.setToolTipsVisible(true);
     m_startAll = menu.addAction(isOnServers ? tr("Start all nodes…") : tr("Start all nodes"), this,
-                                [this] { m_context.commandNode(NodeCommand::StartAll, {}); });
-    menu.addAction(tr("Restart all nodes, one at a time…"), this,
-                   [this] { m_context.commandNode(NodeCommand::RestartAll, {}); });
+                                [this] { m_context.startAll(); });
+    menu.addAction(tr("Restart all nodes, one at a time…"), this, [this] { m_context.restartAll(); });
     if (isOnServers) {
         menu.addAction(addJob(tr("Stop all nodes…"), "stopAllNodes", JobKind::Stop));
         m_goBack = addJob(tr("Go back to the earlier program…"), "goBackToEarlier", JobKind::GoBack);

@@ -75,11 +75,11 @@ void ServicesCard::refresh()
     m_options->setText(options.isEmpty() ? tr("All options have their defaults.")
                                          : visibleText(options.join(u", "_s)));
     QList<TextRow> ports;
-    for (const ProcessFacts& node : source.processes()) {
+    for (const ProcessStatus& process : source.processes()) {
         // A closed cluster needs TLS and a login too, which the page Servers has in its snippets.
-        if (const QString address = source.redisAddressOf(node.name); !address.isEmpty())
-            ports.append({node.name.toUtf8(),
-                          {{node.name},
+        if (const QString address = source.redisAddressOf(process.node); !address.isEmpty())
+            ports.append({process.node.toUtf8(),
+                          {{process.node},
                            {source.access() != nullptr ? u"rediss://"_s + address : redisCliLine(address)}}});
     }
     m_ports->setRows(ports);

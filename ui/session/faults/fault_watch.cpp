@@ -264,9 +264,9 @@ void FaultWatch::healCuts()
 void FaultWatch::heal(const Fault& fault)
 {
     if (fault.kind == Fault::Kind::Paused)
-        m_session.source().setPaused(fault.node, false);
+        m_session.source().act(fault.node, NodeAct::Resume);
     else if (fault.kind == Fault::Kind::Killed)
-        m_session.source().restartNode(fault.node);
+        m_session.source().act(fault.node, NodeAct::Restart);
     else
         send(m_board.toHeal(fault));
 }

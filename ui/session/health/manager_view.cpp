@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "ui/session/health/manager_view.h"
 
+#include "nodecore/admin/launch/local/local_cluster.h"
 #include "nodecore/admin/servers/cluster_login.h"
-#include "nodecore/admin/servers/local_status.h"
 #include "nodecore/io/tls/certificate.h"
 #include "ui/session/cluster_source.h"
 #include "ui/session/servers/server_facts.h"
@@ -27,7 +27,7 @@ ManagerView managerViewOf(const ClusterSource& source)
 QList<QUrl> localUrlsOf(const ClusterSource& source)
 {
     QList<QUrl> urls;
-    for (const ProcessFacts& process : source.isLocal() ? source.processes() : QList<ProcessFacts>())
+    for (const ProcessStatus& process : source.isLocal() ? source.processes() : QList<ProcessStatus>())
         urls.append(QUrl(QStringLiteral("http://") + process.httpAddress));
     return urls;
 }

@@ -4,9 +4,6 @@
 
 #include "nodecore/admin/servers/cluster_record.h"
 #include "nodecore/admin/servers/server_status.h"
-#include "ui/session/process_facts.h"
-
-#include <QHash>
 
 namespace ringmaster {
 
@@ -22,13 +19,5 @@ struct ServerFacts {
     bool areAllSeen() const;
     bool isAnyAlive() const;
 };
-
-// A process that has run for longer than this and does not answer is no longer called "starting".
-inline constexpr qint64 longestStartSeconds = 30;
-
-// Returns the nodes whose server has been looked at, in the words of local processes. pending: by node, the
-// acts that the servers have not confirmed yet.
-QList<ProcessFacts> processesOn(const ServerFacts& facts, const ClusterSnapshot& snapshot,
-                                const QHash<QString, NodeAct>& pending = {});
 
 } // namespace ringmaster

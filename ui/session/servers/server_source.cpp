@@ -16,7 +16,7 @@ constexpr qint64 firstAnswerMs = 8000; // then the window shows the servers, alt
 
 bool isAwake(const ProcessStatus* process)
 {
-    return process != nullptr && process->state == ProcessStatus::State::Running;
+    return process != nullptr && process->isAwake();
 }
 
 } // namespace
@@ -56,6 +56,7 @@ void ServerSource::start()
         return m_supervisor->refresh();
     m_supervisor = std::make_unique<Supervisor>(m_folder, m_facts.record, m_shell);
     connect(m_supervisor.get(), &Supervisor::changed, this, &ServerSource::takeServers);
+    connect(m_supervisor.get(), &Supervisor::actFailed, this, &ClusterSource::refused);
     m_facts.servers = m_supervisor->servers();
     publish();
     followLoginFiles();
@@ -117,8 +118,7 @@ void ServerSource::takeServers()
 
 void ServerSource::publish()
 {
-    m_processes = processesOn(m_facts, m_survey.snapshot(), m_pending);
-    m_snapshot = withProcesses(m_survey.snapshot(), m_processes);
+    m_snapshot = withProcesses(m_survey.snapshot(), processes());
     if (m_snapshot.cluster.isEmpty())
         m_snapshot.cluster = m_facts.record.name;
     const bool isHopeless = m_facts.areAllSeen() && !m_facts.isAnyAlive();
@@ -142,42 +142,6 @@ QString ServerSource::problem() const
 qint64 ServerSource::snapshotAgeMs() const
 {
     return m_sinceSnapshot.isValid() ? m_sinceSnapshot.elapsed() : 0;
-}
-
-void ServerSource::act(const QString& name, NodeAct act)
-{
-    if (!m_supervisor)
-        return;
-    m_pending.insert(name, act);
-    m_supervisor->act(name, act, this, [this, name, act](const Result<void>& done) {
-        if (m_pending.value(name) == act)
-            m_pending.remove(name);
-        takeServers();
-        if (!done)
-            Q_EMIT refused(done.error().message);
-    });
-    publish();
-}
-
-void ServerSource::restartNode(const QString& name)
-{
-    const ProcessStatus* process = m_facts.process(name);
-    act(name, process != nullptr && process->isAlive() ? NodeAct::Restart : NodeAct::Start);
-}
-
-void ServerSource::setPaused(const QString& name, bool isPaused)
-{
-    act(name, isPaused ? NodeAct::Pause : NodeAct::Resume);
-}
-
-void ServerSource::startNewNode(const QStringList& /*arguments*/)
-{
-    Q_EMIT refused(tr("A new node needs a server. Use \"Add server\" on the page Servers."));
-}
-
-void ServerSource::stopAll()
-{
-    Q_EMIT refused(tr("Nodes on servers are stopped on the page Servers."));
 }
 
 void ServerSource::readLog(const QString& name, QObject* context,

@@ -27,7 +27,6 @@ public:
     QString place() const override { return m_folder; }
     const ClusterSnapshot& snapshot() const override { return m_snapshot; }
     qint64 snapshotAgeMs() const override;
-    QList<ProcessFacts> processes() const override { return m_processes; }
     bool managesProcesses() const override { return true; }
     const ServerFacts* serverFacts() const override { return &m_facts; }
     std::shared_ptr<ServerShell> shell() const override { return m_shell; }
@@ -38,20 +37,14 @@ public:
     ClusterAccess* access() override { return m_access.get(); }
 
     void start() override;
-    void stopNode(const QString& name) override { act(name, NodeAct::Stop); }
-    void killNode(const QString& name) override { act(name, NodeAct::Kill); }
-    void restartNode(const QString& name) override;
-    void setPaused(const QString& name, bool isPaused) override;
-    void startNewNode(const QStringList& arguments) override;
     QString nextNodeName() const override { return m_facts.record.nextNodeName(); }
-    void stopAll() override;
     void readLog(const QString& name, QObject* context,
                  const std::function<void(Result<QStringList>)>& done) override;
     void refreshServers() override;
 
 private:
+    NodeProcesses* nodeProcesses() const override { return m_supervisor.get(); }
     QUrl addressOf(const QString& member) const override { return m_survey.urlOf(member); }
-    void act(const QString& name, NodeAct act);
     void takeServers();
     void followLoginFiles();
     void followAccess();
@@ -67,8 +60,6 @@ private:
     NodeClientPort m_port;
     Phase m_phase = Phase::Starting;
     ClusterSnapshot m_snapshot;
-    QList<ProcessFacts> m_processes;
-    QHash<QString, NodeAct> m_pending; // by node
     QElapsedTimer m_sinceSnapshot;
     QElapsedTimer m_sinceAnswer; // of the first server
     QTimer m_second;

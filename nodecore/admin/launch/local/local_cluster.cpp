@@ -151,8 +151,8 @@ void LocalCluster::Impl::startNextNodes(bool all)
 {
     while (startedCount < nodes.size()) {
         const NodeProcess* before = startedCount > 0 ? nodes.at(startedCount - 1) : nullptr;
-        if (!all && before != nullptr && before->state() != NodeProcess::State::Serving &&
-            before->state() != NodeProcess::State::Died && !before->isOutsideRing())
+        if (!all && before != nullptr && before->state() != ProcessState::Serving &&
+            before->state() != ProcessState::Died && !before->isOutsideRing())
             return;
         NodeProcess* next = nodes.at(startedCount++);
         if (isFounding && next->pid() == 0)
@@ -177,7 +177,7 @@ bool LocalCluster::Impl::isDone(const NodeProcess& node) const
 
 bool LocalCluster::Impl::isReady(const NodeProcess& node) const
 {
-    return node.state() == NodeProcess::State::Serving || node.isOutsideRing() || isDone(node);
+    return node.state() == ProcessState::Serving || node.isOutsideRing() || isDone(node);
 }
 
 // The start ends when each node is ready or has failed.
@@ -200,7 +200,7 @@ void LocalCluster::Impl::updateStart(bool isTimeOver)
     for (const NodeProcess* node : std::as_const(nodes)) {
         if (isReady(*node))
             failures.remove(node); // it may have failed before and been started again
-        else if (node->state() == NodeProcess::State::Died)
+        else if (node->state() == ProcessState::Died)
             fail(node, node->lastProblem());
         else
             waiting << node;
@@ -242,7 +242,7 @@ void LocalCluster::Impl::finishStart()
 bool LocalCluster::Impl::startForgotten()
 {
     for (NodeProcess* node : std::as_const(nodes)) {
-        if (node->state() != NodeProcess::State::Stopped || isDone(*node))
+        if (node->state() != ProcessState::Stopped || isDone(*node))
             continue;
         starting = true;
         node->start();
@@ -320,7 +320,7 @@ void LocalCluster::Impl::nodeChanged(NodeProcess* node)
         rereadFile();
         updateSpec(nodes.indexOf(node));
     }
-    if (node->state() == NodeProcess::State::Serving && !file.hasServed) {
+    if (node->state() == ProcessState::Serving && !file.hasServed) {
         rereadFile();
         ClusterFile next = file;
         next.hasServed = true;
@@ -328,7 +328,7 @@ void LocalCluster::Impl::nodeChanged(NodeProcess* node)
             file = next;
     }
     // An adopted process was still stopping, or another program has stopped the node: start it again.
-    if (starting && node->state() == NodeProcess::State::Stopped && !isDone(*node))
+    if (starting && node->state() == ProcessState::Stopped && !isDone(*node))
         node->start();
     else if (starting)
         updateStart(false);
@@ -476,6 +476,20 @@ const QList<NodeProcess*>& LocalCluster::nodes() const
     return m_impl->nodes;
 }
 
+void LocalCluster::act(const QString& name, NodeAct act)
+{
+    if (NodeProcess* process = node(name))
+        process->act(act);
+}
+
+QList<ProcessStatus> LocalCluster::status() const
+{
+    QList<ProcessStatus> processes;
+    for (const NodeProcess* process : nodes())
+        processes.append(process->status());
+    return processes;
+}
+
 NodeProcess* LocalCluster::node(const QString& name) const
 {
     for (NodeProcess* node : m_impl->nodes) {
@@ -546,6 +560,20 @@ const ClusterFile& LocalCluster::file() const
 Result<void> LocalCluster::replaceFile(const ClusterFile& next)
 {
     return next.write(spec().folder).transform([&] { m_impl->file = next; });
+}
+
+QList<ProcessStatus> localProcessesIn(const QString& folder)
+{
+    const ClusterFile file = ClusterFile::read(folder).value_or(std::nullopt).value_or(ClusterFile());
+    QList<ProcessStatus> processes;
+    for (qsizetype index = 0; index < file.nodes.size(); ++index) {
+        if (file.nodes.at(index).isDone)
+            continue;
+        NodeProcess node(processSpecOf(file, index, folder), {});
+        node.adoptRunning();
+        processes.append(node.status());
+    }
+    return processes;
 }
 
 } // namespace ringmaster

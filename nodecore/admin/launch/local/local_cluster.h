@@ -33,7 +33,7 @@ struct LocalClusterSpec {
     QList<QStringList> ownArguments = {}; // for each node in turn; not saved in cluster.json
 };
 
-class LocalCluster : public QObject {
+class LocalCluster : public QObject, public NodeProcesses {
     Q_OBJECT
 public:
     // Opens the cluster in spec.folder. If there is a cluster.json, its nodes and ports replace those of the
@@ -41,6 +41,9 @@ public:
     // files.
     [[nodiscard]] static Result<std::unique_ptr<LocalCluster>> open(LocalClusterSpec spec);
     ~LocalCluster() override; // does not stop the processes; see stopAll()
+
+    void act(const QString& name, NodeAct act) override;
+    QList<ProcessStatus> status() const override;
 
     const LocalClusterSpec& spec() const;
     QString program() const;                  // the ringnode that is started
@@ -99,5 +102,9 @@ private:
 
     std::unique_ptr<Impl> m_impl;
 };
+
+// Returns the nodes that are still started, in the order of cluster.json; none if the folder holds no local
+// cluster. Reads a few small files for each node, and waits for no node, so none is Serving.
+QList<ProcessStatus> localProcessesIn(const QString& folder);
 
 } // namespace ringmaster

@@ -54,7 +54,7 @@ Result<void> LocalCluster::moveToFreePorts()
 Result<QString> LocalCluster::setDataAside(NodeProcess& node)
 {
     const bool canBeFilled = std::any_of(nodes().begin(), nodes().end(), [&node](const NodeProcess* other) {
-        return other != &node && other->state() == NodeProcess::State::Serving;
+        return other != &node && other->state() == ProcessState::Serving;
     });
     if (!canBeFilled)
         return failure(ErrorCode::Unavailable,

@@ -17,6 +17,7 @@
 #include <QCoreApplication>
 #include <QDeadlineTimer>
 #include <QDir>
+#include <QElapsedTimer>
 #include <QProcess>
 #include <QTimer>
 
@@ -50,13 +51,13 @@ public:
     void terminate();
     void kill();
     void setSuspended(bool suspend);
-    void setState(State next);
+    void setState(ProcessState next);
     void updateFromHealth();
 
     NodeProcess* q;
     NodeProcessSpec spec;
     QString program;
-    State state = State::Stopped;
+    ProcessState state = ProcessState::Stopped;
     QString problem;
     NodeObstacle obstacle = NodeObstacle::None; // of the last failure
     std::unique_ptr<ProcessWatch> watch;
@@ -64,6 +65,7 @@ public:
     bool suspended = false;
     bool isNew = false; // until the next launch
     HealthProbe probe;
+    QElapsedTimer sinceChange;
 
     QString file(const QString& name) const { return QDir(spec.folder).filePath(name); }
     QString logFile() const { return file(u"node.log"_s); }
@@ -88,6 +90,7 @@ NodeProcess::Impl::Impl(NodeProcess* self, NodeProcessSpec nodeSpec, QString pro
     , program(std::move(programPath))
     , probe(urlOfAddress(spec.httpAddress), spec.name)
 {
+    sinceChange.start();
     stopTimer.setSingleShot(true);
     stopTimer.setInterval(stopTimeout);
     QObject::connect(&stopTimer, &QTimer::timeout, q, [this] { kill(); });
@@ -104,11 +107,11 @@ void NodeProcess::Impl::updateFromHealth()
         problem = probe.health().trouble.isEmpty()
                       ? u"%1 runs, but does not answer."_s.arg(spec.name)
                       : u"%1 runs, but does not serve: %2"_s.arg(spec.name, probe.health().trouble);
-    state = isServing ? State::Serving : State::Starting;
+    state = isServing ? ProcessState::Serving : ProcessState::Starting;
     Q_EMIT q->stateChanged(state);
 }
 
-void NodeProcess::Impl::setState(State next)
+void NodeProcess::Impl::setState(ProcessState next)
 {
     if (state == next)
         return;
@@ -120,7 +123,7 @@ void NodeProcess::Impl::fail(const QString& why, NodeObstacle cause)
 {
     problem = why;
     obstacle = cause;
-    state = State::Died; // emit the signal even if it was Died before: this is a new failure
+    state = ProcessState::Died; // emit the signal even if it was Died before: this is a new failure
     Q_EMIT q->stateChanged(state);
 }
 
@@ -141,7 +144,7 @@ bool NodeProcess::Impl::adoptRunning()
     watchProcess(pidFile->process);
     if (pidFile->stopping) {
         probe.stop();
-        setState(State::Stopping);
+        setState(ProcessState::Stopping);
     }
     return true;
 }
@@ -151,7 +154,7 @@ void NodeProcess::Impl::reportUnwatchedEnd()
 {
     const auto pidFile = PidFile::read(file(u"node.pid"_s));
     const auto self = identityOf(QCoreApplication::applicationPid());
-    if (state == State::Stopped && pidFile && !pidFile->stopping && self &&
+    if (state == ProcessState::Stopped && pidFile && !pidFile->stopping && self &&
         pidFile->process.boot == self->boot)
         fail(pidFile->isKilled
                  ? killedWords(spec.name)
@@ -169,7 +172,7 @@ void NodeProcess::Impl::followOthers()
         return;
     }
     // A signal takes effect a moment after it was sent.
-    if (state == State::Stopping || !ownSignalSettles.hasExpired())
+    if (state == ProcessState::Stopping || !ownSignalSettles.hasExpired())
         return;
     const bool isSuspendedNow = ringmaster::isSuspended(watch->process());
     if (std::exchange(suspended, isSuspendedNow) != isSuspendedNow)
@@ -185,7 +188,7 @@ void NodeProcess::Impl::watchProcess(const ProcessIdentity& process)
     watch = std::make_unique<ProcessWatch>(process);
     QObject::connect(watch.get(), &ProcessWatch::ended, q, [this] { ended(); });
     probe.start();
-    setState(State::Starting);
+    setState(ProcessState::Starting);
 }
 
 void NodeProcess::Impl::start(const QStringList& onceArguments)
@@ -202,7 +205,7 @@ void NodeProcess::Impl::start(const QStringList& onceArguments)
         if (!adoptRunning())
             launch(onceArguments);
     } else if (lock.error().code == ErrorCode::Conflict) {
-        setState(State::Starting); // another program is starting the node
+        setState(ProcessState::Starting); // another program is starting the node
         QTimer::singleShot(lockRetryInterval, q, [this, onceArguments] { start(onceArguments); });
     } else {
         fail(whyNotWritable(spec.folder).message);
@@ -267,7 +270,7 @@ void NodeProcess::Impl::ended()
 
     if (requested == Requested::Stop || told.stopping) {
         problem.clear();
-        setState(State::Stopped);
+        setState(ProcessState::Stopped);
     } else if (requested == Requested::Kill || told.isKilled) {
         fail(killedWords(spec.name));
     } else {
@@ -287,7 +290,7 @@ void NodeProcess::Impl::terminate()
             std::ignore = PidFile{.process = ended->process, .stopping = true}.write(file(u"node.pid"_s));
         return;
     }
-    if (state == State::Stopping)
+    if (state == ProcessState::Stopping)
         return;
     requested = Requested::Stop;
     suspended = false;
@@ -295,7 +298,7 @@ void NodeProcess::Impl::terminate()
     // Tells other programs that watch this node that its end is expected. If the file cannot be written, they
     // report an unexpected end, which does no harm.
     std::ignore = PidFile{watch->process(), true}.write(file(u"node.pid"_s));
-    setState(State::Stopping);
+    setState(ProcessState::Stopping);
     stopTimer.start();
     watch->signal(SIGTERM);
     watch->signal(SIGCONT); // a suspended process handles SIGTERM only after it continues
@@ -308,16 +311,17 @@ void NodeProcess::Impl::kill()
     if (requested == Requested::Nothing) {
         requested = Requested::Kill;
         // Otherwise a window would take the end for a crash, and start the node again.
-        std::ignore =
-            PidFile{.process = watch->process(), .stopping = state == State::Stopping, .isKilled = true}
-                .write(file(u"node.pid"_s));
+        std::ignore = PidFile{.process = watch->process(),
+                              .stopping = state == ProcessState::Stopping,
+                              .isKilled = true}
+                          .write(file(u"node.pid"_s));
     }
     watch->signal(SIGKILL);
 }
 
 void NodeProcess::Impl::setSuspended(bool suspend)
 {
-    if (!watch || state == State::Stopping || !watch->signal(suspend ? SIGSTOP : SIGCONT))
+    if (!watch || state == ProcessState::Stopping || !watch->signal(suspend ? SIGSTOP : SIGCONT))
         return;
     suspended = suspend;
     ownSignalSettles.setRemainingTime(signalDelay);
@@ -327,7 +331,9 @@ void NodeProcess::Impl::setSuspended(bool suspend)
 NodeProcess::NodeProcess(NodeProcessSpec spec, QString program, QObject* parent)
     : QObject(parent)
     , m_impl(std::make_unique<Impl>(this, std::move(spec), std::move(program)))
-{}
+{
+    connect(this, &NodeProcess::stateChanged, this, [this] { m_impl->sinceChange.start(); });
+}
 
 NodeProcess::~NodeProcess() = default;
 
@@ -342,9 +348,22 @@ void NodeProcess::setSpec(NodeProcessSpec spec)
     m_impl->spec = std::move(spec);
 }
 
-NodeProcess::State NodeProcess::state() const
+ProcessState NodeProcess::state() const
 {
     return m_impl->state;
+}
+
+ProcessStatus NodeProcess::status() const
+{
+    return {.node = spec().name,
+            .state = isSuspended() ? ProcessState::Paused : state(),
+            .problem = lastProblem(),
+            .httpAddress = spec().httpAddress,
+            .pid = pid(),
+            .needsRejoin = obstacle() == NodeObstacle::DamagedData,
+            .sinceMs = m_impl->sinceChange.elapsed(),
+            .logFile = logFile(),
+            .obstacle = obstacle()};
 }
 
 qint64 NodeProcess::pid() const
@@ -369,7 +388,7 @@ QString NodeProcess::lastProblem() const
 
 NodeObstacle NodeProcess::obstacle() const
 {
-    return m_impl->state == State::Died ? m_impl->obstacle : NodeObstacle::None;
+    return m_impl->state == ProcessState::Died ? m_impl->obstacle : NodeObstacle::None;
 }
 
 bool NodeProcess::isOutsideRing() const
@@ -413,6 +432,7 @@ void NodeProcess::terminate()
 
 void NodeProcess::kill()
 {
+    Q_EMIT killAsked();
     m_impl->kill();
 }
 
@@ -433,6 +453,24 @@ void NodeProcess::restart()
         m_impl->terminate();
     else
         m_impl->start();
+}
+
+void NodeProcess::act(NodeAct act)
+{
+    switch (act) {
+    case NodeAct::Start:
+        return start();
+    case NodeAct::Stop:
+        return terminate();
+    case NodeAct::Restart:
+        return restart();
+    case NodeAct::Kill:
+        return kill();
+    case NodeAct::Pause:
+        return suspend();
+    case NodeAct::Resume:
+        return resume();
+    }
 }
 
 } // namespace ringmaster

@@ -5,6 +5,7 @@
 // same folder adopts it. Its output goes to node.log in its folder.
 #pragma once
 
+#include "nodecore/admin/launch/node_processes.h"
 #include "nodecore/base/result.h"
 
 #include <QObject>
@@ -28,33 +29,18 @@ struct NodeProcessSpec {
 // The command line of ringnode.
 QStringList argumentsOf(const NodeProcessSpec& spec);
 
-// A cause of a node's end that starting it again does not cure. LocalCluster has a remedy for each.
-enum class NodeObstacle {
-    None,
-    PortInUse,
-    DamagedData,
-    Removed, // from the cluster
-};
-
 class NodeProcess : public QObject {
     Q_OBJECT
 public:
-    enum class State {
-        Stopped,  // not running: stopped on request, or never started
-        Starting, // running, but not serving
-        Serving,  // /health answers 200
-        Stopping, // asked to stop, but still running
-        Died,     // ended without a request, or could not start; see lastProblem()
-    };
-    Q_ENUM(State)
-
     NodeProcess(NodeProcessSpec spec, QString program, QObject* parent = nullptr);
     ~NodeProcess() override; // does not stop the process
 
     const NodeProcessSpec& spec() const;
     // REQUIRES: the process does not run, and name and folder stay the same.
     void setSpec(NodeProcessSpec spec);
-    State state() const;
+    // Stopped, Starting, Serving, Stopping or Died. Unlike status(), it keeps its value during a pause.
+    ProcessState state() const;
+    ProcessStatus status() const;
     qint64 pid() const; // 0 if not running
     QString logFile() const;
     // What is wrong, in words for the user, with the end of the log if the process died. Empty if there is no
@@ -84,10 +70,13 @@ public:
     void restart();   // terminates the process if it runs, then starts it
     void suspend();   // SIGSTOP: to the others it seems to hang. It can still be terminated and killed
     void resume();
+    void act(NodeAct act);
 
 Q_SIGNALS:
     // Also emitted when the state stays the same and lastProblem() or whyNotServing() changes.
-    void stateChanged(ringmaster::NodeProcess::State state);
+    void stateChanged(ringmaster::ProcessState state);
+    // kill() was called. On a full disk, node.pid cannot tell of it.
+    void killAsked();
 
 private:
     class Impl;

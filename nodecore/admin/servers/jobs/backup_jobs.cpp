@@ -19,7 +19,7 @@ QString obstacleToBackup(const ManagedCluster& cluster, const QString& server)
         if (node.phase != NodeRecord::Phase::Member)
             continue;
         const ProcessStatus process = cluster.processOf(node);
-        if (process.state != ProcessStatus::State::Unknown && process.state != ProcessStatus::State::Missing)
+        if (process.isSeen())
             return {};
         obstacle = process.problem;
     }

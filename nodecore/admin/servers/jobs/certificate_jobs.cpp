@@ -29,7 +29,7 @@ Result<QStringList> nodesWithinReach(ManagedCluster& cluster)
         problems.append(problem);
         if (problem.isEmpty())
             names.append(node.name);
-        else if (cluster.processOf(node).state == ProcessStatus::State::Missing)
+        else if (cluster.processOf(node).state == ProcessState::Missing)
             cluster.job.addNote(problem);
         else
             cluster.job.addNote(
@@ -128,7 +128,7 @@ void addForRunningNodes(ManagedCluster& cluster, const QString& text, const Node
 {
     QList<Job::Task> tasks;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
-        if (cluster.processOf(node).state == ProcessStatus::State::Running &&
+        if (cluster.processOf(node).state == ProcessState::Running &&
             cluster.whyUnchangeable(node).isEmpty() &&
             !hasLostAddress(node, cluster.found.value(node.server).status) &&
             !listensElsewhere(node, cluster.processOf(node)))

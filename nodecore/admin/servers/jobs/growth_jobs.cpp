@@ -51,7 +51,7 @@ Result<void> planJoining(ManagedCluster& cluster, const ClusterSnapshot& members
         const NodeRecord node = *cluster.record.node(name);
         // The cluster knows the node from an earlier run, so its name must not get a new key.
         if (findMember(members.members, name) != nullptr &&
-            cluster.processOf(node).state == ProcessStatus::State::Missing)
+            cluster.processOf(node).state == ProcessState::Missing)
             return failure(ErrorCode::Conflict, cluster.processOf(node).problem);
         const ChangeRequest change{.kind = node.replaces.isEmpty() ? ChangeWish::Kind::Join
                                                                    : ChangeWish::Kind::Replace,

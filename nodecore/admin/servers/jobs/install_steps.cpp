@@ -156,8 +156,7 @@ Result<void> superviseNodesOn(const ManagedCluster& cluster, const QString& serv
 {
     QStringList words{u"supervise"_s};
     for (const NodeRecord& node : cluster.record.nodesOn(server)) {
-        if (node.phase == NodeRecord::Phase::New ||
-            cluster.processOf(node).state != ProcessStatus::State::Missing)
+        if (node.phase == NodeRecord::Phase::New || cluster.processOf(node).state != ProcessState::Missing)
             words.append(node.name);
     }
     return cluster.agent(server).ask(words).transform([&](const ToldFacts& told) {

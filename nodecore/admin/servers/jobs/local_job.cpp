@@ -13,7 +13,6 @@
 #include "nodecore/admin/servers/jobs/retire_steps.h"
 #include "nodecore/admin/servers/jobs/rolling_steps.h"
 #include "nodecore/admin/servers/local_settings.h"
-#include "nodecore/admin/servers/local_status.h"
 #include "nodecore/admin/servers/store_remedies.h"
 #include "nodecore/io/os/process_table.h"
 
@@ -35,7 +34,7 @@ void awaitEndOf(const NodeProcess& node)
 {
     QEventLoop loop;
     QObject::connect(&node, &NodeProcess::stateChanged, &loop, &QEventLoop::quit);
-    while (node.state() == NodeProcess::State::Stopping)
+    while (node.state() == ProcessState::Stopping)
         loop.exec();
 }
 
@@ -79,9 +78,9 @@ NodeTurn localTurn(LocalCluster& cluster, qsizetype index, const ClusterFile& wa
     const QStringList arguments = processSpecOf(wanted, index, folder).extraArguments;
     const auto look = [&node, index, folder, arguments, request] {
         const std::optional<ClusterFile> stored = ClusterFile::read(folder).value_or(std::nullopt);
-        ProcessStatus process = processStatusOf(node);
+        ProcessStatus process = node.status();
         if (!process.isAlive()) // nothing supervises a local node, so it stays down however it has ended
-            process.state = ProcessStatus::State::Stopped;
+            process.state = ProcessState::Stopped;
         return NodeTurn::State{
             .process = process,
             .isStored = stored && index < stored->nodes.size() &&

@@ -82,7 +82,7 @@ void noteRiskOfLoss(ManagedCluster& cluster, const ClusterSnapshot& ring, const 
             continue;
         const ProcessStatus process = cluster.processOf(node);
         Holder holder{.name = node.name, .zone = node.zone, .data = process.isAlive() ? Present : Away};
-        if (process.state == ProcessStatus::State::Missing)
+        if (process.state == ProcessState::Missing)
             holder.data = Lost;
         else if (const MemberSnapshot* member = findMember(ring.members, node.name))
             holder.data = dataOf(*member);

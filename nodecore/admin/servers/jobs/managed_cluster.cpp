@@ -162,8 +162,8 @@ Result<void> ManagedCluster::checkAllPresent(const QString& remedy) const
     for (const NodeRecord& node : record.activeNodes()) {
         const ProcessStatus process = processOf(node);
         const bool isMissing =
-            process.state == ProcessStatus::State::Missing && node.phase == NodeRecord::Phase::Member;
-        if (isMissing || process.state == ProcessStatus::State::Unknown)
+            process.state == ProcessState::Missing && node.phase == NodeRecord::Phase::Member;
+        if (isMissing || process.state == ProcessState::Unknown)
             problems.append(QString(process.problem + u' ' + remedy).trimmed());
         else
             problems.append(found.value(node.server).problemOfDisk());
@@ -236,8 +236,7 @@ Result<void> ManagedCluster::save()
         QList<NodeRecord> nodes = record.nodesOn(server);
         // A member that its server has lost gets nothing: somebody else may own that server now.
         nodes.removeIf([&](const NodeRecord& node) {
-            return node.phase == NodeRecord::Phase::Member &&
-                   processOf(node).state == ProcessStatus::State::Missing;
+            return node.phase == NodeRecord::Phase::Member && processOf(node).state == ProcessState::Missing;
         });
         return agent(server).put(record, nodes).transform([&] { isShared = true; });
     };
@@ -279,8 +278,7 @@ bool ManagedCluster::holdsCluster(const QString& server) const
 QString ManagedCluster::whyUnchangeable(const NodeRecord& node) const
 {
     const ProcessStatus process = processOf(node);
-    const bool isAbsent =
-        process.state == ProcessStatus::State::Unknown || process.state == ProcessStatus::State::Missing;
+    const bool isAbsent = !process.isSeen();
     return isAbsent ? process.problem : found.value(node.server).problemOfDisk();
 }
 
@@ -312,7 +310,7 @@ QList<QUrl> ManagedCluster::memberUrls() const
     for (const NodeRecord& node : record.activeNodes()) {
         // Those that are known to run come first.
         if (node.phase == NodeRecord::Phase::Member)
-            urls.insert(processOf(node).state == ProcessStatus::State::Running ? 0 : urls.size(), node.url());
+            urls.insert(processOf(node).state == ProcessState::Running ? 0 : urls.size(), node.url());
     }
     return urls;
 }
@@ -326,9 +324,9 @@ ProcessCheck ManagedCluster::checkOf(const QString& node) const
     return [this, node, seen = std::make_shared<Seen>()]() -> Result<void> {
         const NodeRecord& known = *record.node(node);
         const ProcessStatus process = agent(known.server).look(record.revision).processOf(node, record.id);
-        if (process.state == ProcessStatus::State::Unknown)
+        if (process.state == ProcessState::Unknown)
             return failure(ErrorCode::Unavailable, process.problem);
-        if (process.state == ProcessStatus::State::Stopped || process.state == ProcessStatus::State::Killed)
+        if (process.state == ProcessState::Stopped || process.state == ProcessState::Killed)
             return failure(ErrorCode::Unavailable, u"Somebody has ended %1 during the job."_s.arg(node));
         if (!process.isAlive())
             return failure(ErrorCode::PreconditionFailed, u"On %1, %2"_s.arg(known.server, process.problem));

@@ -184,8 +184,7 @@ QString placeOnSite(ManagedCluster& cluster, const Site& site, BuildChooser& cho
 {
     const QList<NodeRecord> before = nodesOfSite(cluster, site);
     for (const NodeRecord& node : before) {
-        if (node.phase == NodeRecord::Phase::Member &&
-            cluster.processOf(node).state == ProcessStatus::State::Missing)
+        if (node.phase == NodeRecord::Phase::Member && cluster.processOf(node).state == ProcessState::Missing)
             return cluster.processOf(node).problem;
     }
     const auto earlier = std::ranges::find(before, NodeRecord::Phase::New, &NodeRecord::phase);

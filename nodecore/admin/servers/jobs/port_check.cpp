@@ -76,7 +76,7 @@ Result<void> checkWhileListening(const ManagedCluster& cluster, const EndpointsB
         return allOf(problems, ErrorCode::Conflict);
     const EndpointsByServer fresh = open;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
-        if (cluster.processOf(node).state == ProcessStatus::State::Running)
+        if (cluster.processOf(node).state == ProcessState::Running)
             open[node.server] += tcpEndpointsOf(node);
     }
     EndpointsByServer toTry;

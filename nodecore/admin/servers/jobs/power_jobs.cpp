@@ -18,8 +18,8 @@ namespace {
 Job::Task absentNodeTask(const ProcessStatus& process)
 {
     return {process.node,
-            process.state == ProcessStatus::State::Missing ? u"Not possible: its server does not hold it"_s
-                                                           : u"Not possible: its server does not answer"_s,
+            process.state == ProcessState::Missing ? u"Not possible: its server does not hold it"_s
+                                                   : u"Not possible: its server does not answer"_s,
             [problem = process.problem](const Step&) {
                 return Result<void>(failure(ErrorCode::Unavailable, problem));
             }};
@@ -73,7 +73,7 @@ struct StartTasks {
 
 void addStartOf(ManagedCluster& cluster, const NodeRecord& before, StartTasks& tasks)
 {
-    using enum ProcessStatus::State;
+    using enum ProcessState;
     const NodeRecord& node = *cluster.record.node(before.name);
     const ProcessStatus process = cluster.processOf(node);
     if (node.phase == NodeRecord::Phase::New && !node.isRefilled && !process.hasData)
@@ -153,11 +153,11 @@ Result<void> planStop(ManagedCluster& cluster)
 {
     QList<Job::Task> stops;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
-        using enum ProcessStatus::State;
+        using enum ProcessState;
         const ProcessStatus process = cluster.processOf(node);
         if (process.state == Unknown)
             stops.append(absentNodeTask(process));
-        else if (process.isAlive() || process.state == Ended)
+        else if (process.isAlive() || process.state == Died)
             stops.append(
                 {node.name, u"Stop on %1, and stay down"_s.arg(node.server), [&cluster, node](const Step&) {
                      return cluster.agent(node.server).act(node.name, NodeAct::Stop);

@@ -124,8 +124,7 @@ void addWaitForRefill(ManagedCluster& cluster, const QStringList& nodes)
     QStringList down;
     for (const NodeRecord& node : cluster.record.activeNodes()) {
         const bool isOnRing = node.phase == NodeRecord::Phase::Member || node.isRefilled;
-        if (isOnRing && !nodes.contains(node.name) &&
-            cluster.processOf(node).state != ProcessStatus::State::Running)
+        if (isOnRing && !nodes.contains(node.name) && cluster.processOf(node).state != ProcessState::Running)
             down.append(node.name);
     }
     if (!down.isEmpty())
@@ -182,7 +181,7 @@ Result<void> checkSomeMemberStays(const ManagedCluster& cluster, const QStringLi
 {
     const bool stays = std::ranges::any_of(cluster.record.activeNodes(), [&](const NodeRecord& node) {
         return node.phase == NodeRecord::Phase::Member && !emptied.contains(node.name) &&
-               cluster.processOf(node).state == ProcessStatus::State::Running;
+               cluster.processOf(node).state == ProcessState::Running;
     });
     return stays ? Result<void>() : nobodyCouldRefill(emptied);
 }

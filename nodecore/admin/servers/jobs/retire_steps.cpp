@@ -83,7 +83,7 @@ Result<void> addRetirementOfDead(ManagedCluster& cluster, const ClusterSnapshot&
 {
     for (const QString& name : dead) {
         if (!hasReachableMajority(members.members) &&
-            cluster.processOf(*cluster.record.node(name)).state == ProcessStatus::State::Running)
+            cluster.processOf(*cluster.record.node(name)).state == ProcessState::Running)
             return failure(
                 ErrorCode::Conflict,
                 u"%1 runs, but is cut off, and may serve on the other side of a split. Repair the network, or stop %1 first."_s

@@ -11,8 +11,7 @@ namespace {
 
 bool staysDown(const NodeTurn::State& node)
 {
-    return node.process.state == ProcessStatus::State::Stopped ||
-           node.process.state == ProcessStatus::State::Killed;
+    return node.process.state == ProcessState::Stopped || node.process.state == ProcessState::Killed;
 }
 
 // stopped: nodes that stay down. Any other node may be back when its turn comes.
@@ -101,7 +100,7 @@ Result<void> checkRolling(const Job& job, const Rollout& rollout)
     QStringList restarting;
     QStringList stopped;
     for (const NodeTurn& turn : rollout.turns) {
-        if (turn.planned.process.state == ProcessStatus::State::Paused)
+        if (turn.planned.process.state == ProcessState::Paused)
             return failure(ErrorCode::Conflict, u"%1 is paused. Resume it first."_s.arg(turn.name));
         if (turn.planned.process.isAlive() && !turn.planned.isApplied)
             restarting.append(turn.name);
@@ -118,9 +117,8 @@ Result<void> checkRolling(const Job& job, const Rollout& rollout)
 void addRestarts(Job& job, Rollout rollout, const RestartRecovery& recover)
 {
     // The others can restart only when those that have ended are back.
-    std::ranges::stable_partition(rollout.turns, [](const NodeTurn& turn) {
-        return turn.planned.process.state == ProcessStatus::State::Ended;
-    });
+    std::ranges::stable_partition(
+        rollout.turns, [](const NodeTurn& turn) { return turn.planned.process.state == ProcessState::Died; });
     for (const NodeTurn& turn : std::as_const(rollout.turns)) {
         const QString text = staysDown(turn.planned)  ? u"Stay down, and start later with %1"_s
                              : turn.planned.isApplied ? u"Serve with %1"_s

@@ -15,7 +15,7 @@
 
 using namespace ringmaster;
 using namespace Qt::StringLiterals;
-using State = NodeProcess::State;
+using State = ProcessState;
 
 namespace {
 

@@ -11,7 +11,7 @@
 #include <QTemporaryDir>
 
 using namespace ringmaster;
-using State = NodeProcess::State;
+using State = ProcessState;
 
 namespace {
 

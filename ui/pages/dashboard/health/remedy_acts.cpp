@@ -20,12 +20,12 @@ QString remedyText(const char* text)
     return QCoreApplication::translate("Remedies", text);
 }
 
-std::optional<NodeCommand> nodeCommandFor(const Remedy& remedy)
+std::optional<NodeAct> nodeCommandFor(const Remedy& remedy)
 {
     if (remedy.action == RemedyAction::StartNodes)
-        return NodeCommand::Start;
+        return NodeAct::Start;
     if (remedy.action == RemedyAction::ResumeNodes)
-        return NodeCommand::Resume;
+        return NodeAct::Resume;
     return std::nullopt;
 }
 
@@ -60,7 +60,7 @@ void runRemedy(const Remedy& remedy, const PageContext& context, QWidget* parent
 {
     if (remedy.action == RemedyAction::AcceptLoss)
         return acceptLossOnMembers(context, parent);
-    if (const std::optional<NodeCommand> command = nodeCommandFor(remedy)) {
+    if (const std::optional<NodeAct> command = nodeCommandFor(remedy)) {
         for (const QString& node : remedy.targets)
             context.commandNode(*command, node);
     } else if (const std::optional<JobRequest> job = jobFor(remedy)) {
