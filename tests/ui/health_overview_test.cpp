@@ -116,7 +116,7 @@ private Q_SLOTS:
         QCOMPARE(part<ElidedLabel>("verdict")->whole(), m_source->nowHealth.verdict);
         QCOMPARE(
             shown(),
-            u"Warning: The last good backup is 2 days old, for 1 d [Back up now…]|Warning: n2 is paused, just now [Resume n2]"_s);
+            u"Warning: The last good backup is 2 days old, for 1 day [Back up now…]|Warning: n2 is paused, just now [Resume n2]"_s);
         QCOMPARE(part<QWidget>("healthSectionButton")->accessibleName(), u"Health, 2"_s);
         const auto* status = m_window->findChild<StatusLine*>();
         QCOMPARE(part<QLabel>("statusWords")->text(), u"Some requests fail."_s);

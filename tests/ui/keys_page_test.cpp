@@ -169,7 +169,7 @@ private Q_SLOTS:
         m_search->setMode(SearchBar::Mode::Pattern);
         m_search->field()->setText(u"*:1"_s);
         QTRY_COMPARE_WITH_TIMEOUT(count(), u"2 keys"_s, patienceMs);
-        QTRY_COMPARE(cell(1, KeyTableModel::ExpiresColumn), u"in 2 d"_s);
+        QTRY_COMPARE(cell(1, KeyTableModel::ExpiresColumn), u"in 2 days"_s);
     }
 
 private:

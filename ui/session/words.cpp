@@ -33,42 +33,6 @@ QString grouped(qint64 number)
     return digits;
 }
 
-QString durationWords(qint64 ms)
-{
-    const qint64 seconds = ms / 1000;
-    if (seconds < 1)
-        return unitText("now");
-    // The next unit begins at two, or at exactly one: neither "1 h" nor "2 h" describes 90 minutes.
-    const auto staysInUnit = [](qint64 count, qint64 inNext) {
-        return count != inNext && count < 2 * inNext;
-    };
-    const auto rounded = [seconds](qint64 unit) { return (seconds + unit / 2) / unit; };
-    if (staysInUnit(seconds, 60))
-        return unitText("%1 s").arg(seconds);
-    if (staysInUnit(rounded(60), 60))
-        return unitText("%1 min").arg(rounded(60));
-    if (staysInUnit(rounded(3600), 24))
-        return unitText("%1 h").arg(rounded(3600));
-    return unitText("%1 d").arg(rounded(86400));
-}
-
-QString ageWords(qint64 seconds)
-{
-    constexpr qint64 secondsADay = 86'400;
-    if (seconds < 2 * secondsADay)
-        return durationWords(std::max<qint64>(seconds, 1) * 1000);
-    return unitText("%1 days").arg(grouped((seconds + secondsADay / 2) / secondsADay));
-}
-
-QString latencyWords(double ms)
-{
-    if (ms >= 1000)
-        return unitText("%1 s").arg(ms / 1000, 0, 'f', 1);
-    if (ms > 0 && ms < 0.05)
-        return unitText("%1 ms").arg(std::max(ms, 0.01), 0, 'f', 2);
-    return unitText("%1 ms").arg(ms, 0, 'f', ms < 100 ? 1 : 0);
-}
-
 QString rateWords(double perSecond)
 {
     if (perSecond > 0 && perSecond < 9.95)

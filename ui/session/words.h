@@ -2,6 +2,8 @@
 // Formats numbers and bytes for the window.
 #pragma once
 
+#include "nodecore/base/duration_text.h"
+
 #include <QByteArray>
 #include <QString>
 
@@ -9,12 +11,6 @@ namespace ringmaster {
 
 // 12 408, with narrow no-break spaces.
 QString grouped(qint64 number);
-// "12 s", "3 min" or "2 h"; "now" for less than a second.
-QString durationWords(qint64 ms);
-// "12 s", "3 min", "5 h" or "41 days".
-QString ageWords(qint64 seconds);
-// "2.8 ms", "140 ms" or "1.2 s".
-QString latencyWords(double ms);
 // "0.4", "12" or "1 204": requests per second.
 QString rateWords(double perSecond);
 // "1 key", "2 keys".

@@ -4,7 +4,7 @@
 #include "app/ringctl/servers/job_command.h"
 #include "nodecore/admin/health/remedies.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
-#include "nodecore/protocol/health/time_span.h"
+#include "nodecore/base/duration_text.h"
 
 #include <QJsonArray>
 

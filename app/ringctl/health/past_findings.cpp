@@ -3,9 +3,9 @@
 
 #include "app/ringctl/parts/await.h"
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/duration_text.h"
 #include "nodecore/client/history/cluster_history.h"
 #include "nodecore/client/member_calls.h"
-#include "nodecore/protocol/health/time_span.h"
 
 #include <algorithm>
 

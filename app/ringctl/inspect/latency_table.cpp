@@ -2,6 +2,7 @@
 #include "app/ringctl/inspect/latency_table.h"
 
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/duration_text.h"
 
 #include <QJsonArray>
 
@@ -17,15 +18,6 @@ namespace {
 QString msText(double ms)
 {
     return QString::number(ms, 'f', ms < 1 ? 2 : ms < 10 ? 1 : 0);
-}
-
-QString agoText(qint64 ms)
-{
-    const qint64 seconds = ms / 1000;
-    if (seconds < 120)
-        return u"%1 s ago"_s.arg(seconds);
-    const qint64 minutes = seconds / 60;
-    return minutes < 120 ? u"%1 min ago"_s.arg(minutes) : u"%1 h ago"_s.arg(minutes / 60);
 }
 
 } // namespace
@@ -103,7 +95,8 @@ QString LatencyTable::problemsText() const
         return {};
     QList<QStringList> rows;
     for (auto it = problems.begin(); it != problems.end(); ++it)
-        rows.append({it.key().first, it->seenBy.join(u", "_s), agoText(it->latestMsAgo), it.key().second});
+        rows.append({it.key().first, it->seenBy.join(u", "_s), ageWords(it->latestMsAgo / 1000) + u" ago"_s,
+                     it.key().second});
     return u"\n\n"_s + table({u"LINK WITH"_s, u"SEEN BY"_s, u"WHEN"_s, u"LAST ERROR"_s}, rows);
 }
 

@@ -2,6 +2,7 @@
 #include "app/ringctl/ring/change_report.h"
 
 #include "app/ringctl/parts/output.h"
+#include "nodecore/base/duration_text.h"
 #include "nodecore/protocol/answers/fields.h"
 
 #include <QJsonArray>
@@ -89,13 +90,7 @@ QString changingText(const ClientProgress::Changing& member)
 
 QString timeText(double ms)
 {
-    constexpr double second = 1000;
-    constexpr double minute = 60 * second;
-    if (ms < second)
-        return u"under a second"_s;
-    if (ms < 2 * minute)
-        return u"about %1"_s.arg(counted(qRound64(ms / second), u"second"_s));
-    return u"about %1"_s.arg(counted(qRound64(ms / minute), u"minute"_s));
+    return ms < 1000 ? u"under a second"_s : u"about "_s + spanText(qRound64(ms / 1000));
 }
 
 QString planText(const ClientPlan& plan)

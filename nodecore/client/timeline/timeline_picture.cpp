@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/timeline/timeline_picture.h"
 
+#include "nodecore/base/duration_text.h"
+
 #include <algorithm>
 #include <cmath>
 
@@ -13,13 +15,6 @@ namespace {
 constexpr double longPause = 8;   // times what happened before it
 constexpr double leastPause = 20; // ms
 constexpr double tickDistance = 70;
-
-QString durationWords(double ms)
-{
-    if (ms >= 1000)
-        return u"%1 s"_s.arg(ms / 1000, 0, 'g', 4);
-    return u"%1 ms"_s.arg(ms, 0, 'g', 3);
-}
 
 class PictureMaker {
 public:
@@ -232,7 +227,7 @@ QList<TimeAxis::Tick> TimeAxis::ticks() const
         const double count = qMax(1.0, (part.right - part.left) / tickDistance);
         const double step = roundStep((part.to - part.from) / count);
         for (double ms = std::ceil(part.from / step) * step; ms <= part.to; ms += step)
-            ticks.append({at(ms), durationWords(ms)});
+            ticks.append({at(ms), roundTimeWords(ms)});
     }
     return ticks;
 }

@@ -3,8 +3,8 @@
 // this folder.
 #pragma once
 
+#include "nodecore/base/duration_text.h"
 #include "nodecore/protocol/health/diagnosis.h"
-#include "nodecore/protocol/health/time_span.h"
 
 #include <functional>
 

@@ -33,13 +33,6 @@ QString countWords(double value)
     return grouped(std::llround(value));
 }
 
-QString latencyMark(double ms)
-{
-    if (ms >= 1000)
-        return chartText("%1 s").arg(grouped(std::llround(ms / 1000)));
-    return chartText("%1 ms").arg(ms, 0, 'g', 3);
-}
-
 ChartWords describeRequests(const FigurePoint& now, const QList<FigurePoint>&, bool isOneNode)
 {
     if (!isOneNode)
@@ -202,7 +195,7 @@ QList<ChartSpec> chartSpecs()
          .title = chartText("Read latency"),
          .isLogarithmic = true,
          .curves = {{&P::readP50, true}, {&P::readP99}},
-         .axisWords = latencyMark,
+         .axisWords = roundTimeWords,
          .words =
              [](const P& now, const QList<P>& all, bool) {
                  return std::isnan(now.readP99) ? describePause(now, all, &P::readP99,
@@ -214,7 +207,7 @@ QList<ChartSpec> chartSpecs()
          .title = chartText("Write latency"),
          .isLogarithmic = true,
          .curves = {{&P::writeP50, true}, {&P::writeP99}},
-         .axisWords = latencyMark,
+         .axisWords = roundTimeWords,
          .words =
              [](const P& now, const QList<P>& all, bool) {
                  return std::isnan(now.writeP99) ? describePause(now, all, &P::writeP99,

@@ -14,15 +14,11 @@ namespace {
 
 TextCell expiryCell(qint64 expires, const QDateTime& now)
 {
-    constexpr qint64 day = 24 * 3600;
     const qint64 left = expires - now.toSecsSinceEpoch();
     const QString date = QDateTime::fromSecsSinceEpoch(expires).toString(u"yyyy-MM-dd"_s);
     if (left <= 0)
         return {.text = Accounts::tr("%1, expired").arg(date), .health = Health::Bad, .number = expires};
-    const QString time = left < day
-                             ? durationWords(left * 1000)
-                             : counted((left + day / 2) / day, Accounts::tr("day"), Accounts::tr("days"));
-    return {.text = Accounts::tr("%1, in %2").arg(date, time),
+    return {.text = Accounts::tr("%1, in %2").arg(date, ageWords(left)),
             .health = left <= NodeSecurity::warningTime.count() ? Health::Warning : Health::Good,
             .number = expires};
 }

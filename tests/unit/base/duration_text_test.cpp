@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "ui/session/words.h"
+#include "nodecore/base/duration_text.h"
 
 #include <QTest>
 
@@ -8,7 +8,7 @@
 using namespace ringmaster;
 using namespace std::chrono_literals;
 
-class DurationWordsTest : public QObject {
+class DurationTextTest : public QObject {
     Q_OBJECT
 private Q_SLOTS:
     void aDurationIsRoundedToTheNearest_data()
@@ -25,10 +25,10 @@ private Q_SLOTS:
         add(1h - 2s, "1 h");
         add(90min, "90 min");
         add(2h - 2s, "2 h");
-        add(24h - 2s, "1 d");
+        add(24h - 2s, "1 day");
         add(36h, "36 h");
-        add(48h - 2s, "2 d");
-        add(72h + 2s, "3 d");
+        add(48h - 2s, "2 days");
+        add(72h + 2s, "3 days");
     }
     void aDurationIsRoundedToTheNearest()
     {
@@ -37,5 +37,5 @@ private Q_SLOTS:
     }
 };
 
-QTEST_MAIN(DurationWordsTest)
-#include "duration_words_test.moc"
+QTEST_GUILESS_MAIN(DurationTextTest)
+#include "duration_text_test.moc"
