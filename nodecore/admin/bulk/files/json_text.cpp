@@ -2,6 +2,7 @@
 #include "nodecore/admin/bulk/files/json_text.h"
 
 #include "nodecore/base/json_document.h"
+#include "nodecore/base/json_tokens.h"
 #include "nodecore/client/merge/json_spacing.h"
 #include "nodecore/protocol/json_writer.h"
 
@@ -10,18 +11,6 @@
 namespace ringmaster::jsontext {
 
 using namespace Qt::StringLiterals;
-
-namespace {
-
-// Returns the position after the string that begins at `at`.
-qsizetype endOfString(QByteArrayView text, qsizetype at)
-{
-    for (++at; at < text.size() && text[at] != '"'; ++at)
-        at += text[at] == '\\' ? 1 : 0;
-    return std::min(at + 1, text.size());
-}
-
-} // namespace
 
 qsizetype Nesting::find(QByteArrayView text, Until until)
 {
@@ -68,10 +57,10 @@ Members membersOf(QByteArrayView object)
 {
     Members members;
     for (const QByteArrayView item : itemsOf(object.startsWith('{') ? object : QByteArrayView())) {
-        const qsizetype end = endOfString(item, 0);
-        const QByteArrayView rest = item.sliced(end).trimmed();
-        if (rest.startsWith(':')) {
-            members.names.append(bytesOf(item.first(end)).value_or(QByteArray()));
+        const JsonToken name = JsonTokens(item).next().value_or(JsonToken());
+        const QByteArrayView rest = item.sliced(name.text.size()).trimmed();
+        if (name.kind == JsonToken::Kind::String && rest.startsWith(':')) {
+            members.names.append(bytesOf(name.text).value_or(QByteArray()));
             members.values.append(rest.sliced(1).trimmed());
         }
     }
