@@ -37,15 +37,8 @@ bool isSwitch(const QString& name, const QList<OptionSpec>& known)
 QString withoutComment(const QString& line)
 {
     static const QRegularExpression comment(QStringLiteral("(^|\\s)#"));
-    static const QRegularExpression quoted(
-        QStringLiteral(R"(^[^#=]*=(?:(?:[^#"']*[,;\[])?\s*("[^"]*"|'[^']*'))+)"));
+    static const QRegularExpression quoted(QStringLiteral(R"(^[^#=]*=\s*("[^"]*"|'[^']*'))"));
     return line.left(line.indexOf(comment, quoted.match(line).capturedLength())).trimmed();
-}
-
-QString meantValue(const QString& name, const QString& text, const QList<OptionSpec>& known)
-{
-    const auto spec = std::ranges::find(known, name, &OptionSpec::name);
-    return namesPath(spec->argument) ? meantPath(text) : withoutQuotes(text);
 }
 
 QString variableName(const QString& prefix, const QString& option)
@@ -79,7 +72,7 @@ Result<OptionValues> optionsFromArguments(const QStringList& arguments, const QL
         const QString text = isAlone  ? QStringLiteral("true")
                              : isNext ? arguments[++i]
                                       : argument.mid(equals + 1);
-        values.insert(name, {meantValue(name, text, known), where});
+        values.insert(name, {withoutQuotes(text), where});
     }
     return values;
 }
@@ -106,7 +99,7 @@ Result<OptionValues> optionsFromFile(const QString& content, const QString& file
                                          .arg(name.left(longestShown), suggestion(name, names)));
         if (values.contains(name))
             return malformed(place + QStringLiteral("%1 is given twice.").arg(name));
-        values.insert(name, {meantValue(name, line.mid(equals + 1).trimmed(), known), place + name});
+        values.insert(name, {withoutQuotes(line.mid(equals + 1).trimmed()), place + name});
     }
     return values;
 }
@@ -120,7 +113,7 @@ OptionValues optionsFromEnvironment(const QMap<QString, QString>& environment, c
         variables.append(variableName(prefix, spec.name));
         const auto found = environment.constFind(variables.last());
         if (found != environment.constEnd())
-            values.insert(spec.name, {meantValue(spec.name, found.value(), known), variables.last()});
+            values.insert(spec.name, {withoutQuotes(found.value()), variables.last()});
     }
     for (auto it = environment.begin(); it != environment.end(); ++it) {
         if (it.key().startsWith(prefix + QLatin1Char('_')) && !variables.contains(it.key()))

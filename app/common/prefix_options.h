@@ -2,8 +2,8 @@
 // Reads the options --strict and --index.
 #pragma once
 
+#include "app/common/written_path.h"
 #include "nodecore/base/prefix_slip.h"
-#include "nodecore/base/typed_text.h"
 #include "nodecore/engine/index/index_catalog.h"
 #include "nodecore/engine/version/strict_prefixes.h"
 
@@ -27,7 +27,7 @@ inline QByteArrayList prefixesInItem(const QByteArray& item)
 // refused, because it would mean all keys. kind: "strict" or "indexed".
 inline Result<QByteArrayList> prefixesInOption(const QString& typed, QStringView kind)
 {
-    const QString text = withoutItemQuotes(typed);
+    const QString text = withoutQuotes(typed);
     QByteArrayList prefixes;
     for (const QByteArray& item : text.toUtf8().split(',')) {
         if (!text.isEmpty() && (item.isEmpty() || item != item.trimmed() || item.endsWith('*')))

@@ -123,8 +123,10 @@ QString ValueReader::address(const QString& name, const QString& byDefault)
     return byDefault;
 }
 
-QStringList ValueReader::list(const QString& name) const
+QStringList ValueReader::list(const QString& name)
 {
+    if (text(name).contains(QRegularExpression(QStringLiteral("[\"';]"))))
+        fail(name, QStringLiteral("write a list as in a,b without quotes or semicolons."));
     return typedList(text(name));
 }
 

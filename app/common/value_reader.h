@@ -33,8 +33,8 @@ public:
     bool flag(const QString& name);
     // "host:port".
     QString address(const QString& name, const QString& byDefault);
-    // See typedList().
-    QStringList list(const QString& name) const;
+    // See typedList(). Fails for quotes and semicolons.
+    QStringList list(const QString& name);
     // Fails if the option is set and isValid returns false. what: completes "... is not".
     QString checked(const QString& name, const QString& byDefault,
                     const std::function<bool(const QString&)>& isValid, const QString& what);

@@ -3,8 +3,6 @@
 
 #include <QDir>
 
-#include <pwd.h>
-
 namespace ringmaster::cli {
 
 bool namesPath(const QString& argument)
@@ -20,15 +18,13 @@ QString withoutQuotes(const QString& text)
     return isQuoted ? text.sliced(1).chopped(1) : text;
 }
 
-QString meantPath(const QString& written)
+Result<void> checkNeedsNoShell(const QString& path)
 {
-    QString path = withoutQuotes(written);
-    const QString first = path.section(u'/', 0, 0);
-    if (first == u"~" || first == u"$HOME" || first == u"${HOME}")
-        path.replace(0, first.size(), QDir::homePath());
-    else if (const passwd* user = first.startsWith(u'~') ? ::getpwnam(first.sliced(1).toUtf8()) : nullptr)
-        path.replace(0, first.size(), QFile::decodeName(user->pw_dir));
-    return path != written && QFileInfo::exists(written) ? written : path;
+    if (path.isEmpty() || !QStringView(u"~$\"'").contains(path.front()) || QFileInfo::exists(path))
+        return {};
+    return failure(
+        ErrorCode::Malformed,
+        QStringLiteral("No shell has read the path %1. Write it in full, or begin it with ./").arg(path));
 }
 
 Result<void> checkFoldersAreUtf8(const QString& path)

@@ -15,9 +15,10 @@ bool namesPath(const QString& argument);
 // Removes one pair of quotes around the whole text.
 QString withoutQuotes(const QString& text);
 
-// Removes quotes, and replaces "~", "~USER" and "$HOME" at the beginning. A path that exists as it is written
-// stays, because it may hold data.
-QString meantPath(const QString& written);
+// Fails with Malformed if the path begins with "~", "$" or a quote, which only a shell understands: it would
+// name another folder than the meant one. A path that exists as it is written passes, because it may hold
+// data.
+[[nodiscard]] Result<void> checkNeedsNoShell(const QString& path);
 
 // Fails with Malformed if the path lies below a folder whose name is not UTF-8, such as the working folder or
 // the home. Qt cannot name that folder, and would make another one beside it.

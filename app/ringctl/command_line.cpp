@@ -21,6 +21,7 @@
 #include <QScopeGuard>
 
 #include <algorithm>
+#include <ranges>
 #include <unistd.h>
 
 namespace ringmaster::ctl {
@@ -165,22 +166,31 @@ bool isCommonOptionWithValue(const QString& word)
 Invocation invocationOf(const Command& command, const QCommandLineParser& parser)
 {
     Invocation invocation;
-    const QStringList names = command.arguments.split(u' ');
-    for (const QString& argument : parser.positionalArguments()) {
-        const bool isPath = cli::namesPath(names.value(invocation.arguments.size()));
-        invocation.arguments.append(isPath ? cli::meantPath(argument) : argument);
-    }
+    invocation.arguments = parser.positionalArguments();
     invocation.json = parser.isSet(u"json"_s);
     invocation.isOnTerminal = cli::terminalSize(STDOUT_FILENO).has_value();
     invocation.options = &parser;
     for (const QCommandLineOption& option : optionsOf(command)) {
-        if (!parser.isSet(option))
-            continue;
-        invocation.setOptions += option.names();
-        if (cli::namesPath(option.valueName()))
-            invocation.pathOptions += option.names();
+        if (parser.isSet(option))
+            invocation.setOptions += option.names();
     }
     return invocation;
+}
+
+// The error for a path that only a shell understands; empty if there is none.
+QString slipInPath(const Command& command, const QCommandLineParser& parser)
+{
+    QStringList paths;
+    for (const auto& [name, argument] :
+         std::views::zip(command.arguments.split(u' '), parser.positionalArguments()))
+        paths.append(cli::namesPath(name) ? argument : QString());
+    for (const QCommandLineOption& option : optionsOf(command))
+        paths += cli::namesPath(option.valueName()) ? parser.values(option) : QStringList();
+    for (const QString& path : std::as_const(paths)) {
+        if (const Result<void> plain = cli::checkNeedsNoShell(path); !plain)
+            return plain.error().message;
+    }
+    return {};
 }
 
 // The error for an option of which only the last value would count; empty if there is none.
@@ -274,6 +284,8 @@ ExitCode run(const Command& command, const QStringList& arguments)
         return usage(repeated + seeHelp, json);
     if (const QString mistaken = mistakenSubcommand(command, invocation.arguments); !mistaken.isEmpty())
         return usage(mistaken, json);
+    if (const QString slip = slipInPath(command, parser); !slip.isEmpty())
+        return usage(slip, json);
     if (const QString slip = slipInPrefix(command, invocation); !slip.isEmpty())
         return usage(slip, json);
     if (command.arguments == u"FILE" && invocation.arguments == QStringList{QString()})

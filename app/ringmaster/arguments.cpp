@@ -160,7 +160,7 @@ Result<std::optional<Screenshot>> screenshotFrom(const QCommandLineParser& parse
 // A number is a seed; a file with such a name is given as ./NAME.
 Result<std::optional<ReplaySubject>> replayFrom(const QCommandLineParser& parser)
 {
-    const QString given = cli::meantPath(parser.value(QStringLiteral("replay")));
+    const QString given = parser.value(QStringLiteral("replay"));
     const QString mutant = parser.value(QStringLiteral("mutant"));
     bool isSeed = false;
     const quint64 seed = given.toULongLong(&isSeed);
@@ -189,8 +189,8 @@ Result<scenario::Script> scriptNamed(const QString& given)
 {
     if (const scenario::Story* story = scenario::storyNamed(given))
         return story->script;
-    if (const QString path = cli::meantPath(given); QFileInfo::exists(path))
-        return scenario::readScript(path);
+    if (QFileInfo::exists(given))
+        return scenario::readScript(given);
     QStringList names;
     for (const scenario::Story& story : scenario::stories())
         names.append(story.name);
@@ -233,13 +233,15 @@ Result<Arguments> withCluster(Arguments parsed, const QCommandLineParser& parser
     parsed.basePort = parser.value(QStringLiteral("base-port")).toInt(&isNumber);
     if (!isNumber || parsed.basePort < 0 || parsed.basePort > highestBasePort)
         return wrong(QStringLiteral("--base-port needs a number from 0 to %1.").arg(highestBasePort));
-    const QString folder = cli::meantPath(parser.value(QStringLiteral("dir")));
+    const QString folder = parser.value(QStringLiteral("dir"));
     if (folder.isEmpty() && !isSet("attach"))
         return wrong(
             isSet("dir")
                 ? QStringLiteral("--dir needs a folder.")
                 : QStringLiteral(
                       "The default folder is unknown, because $HOME is not set. Name a folder with --dir."));
+    if (const Result<void> plain = cli::checkNeedsNoShell(folder); !plain)
+        return wrong(plain.error().message);
     parsed.folder = QDir(clusterFolderNamed(folder)).absolutePath();
     if (const Result<void> named = cli::checkFoldersAreUtf8(parsed.folder); !named && !isSet("attach"))
         return wrong(named.error().message);

@@ -7,18 +7,10 @@
 
 namespace ringmaster {
 
-// Turns "a", 'b' and ["a", "b"] into a,b. Returns any text that is no list with a quoted item unchanged.
-QString withoutItemQuotes(const QString& text);
-
-// For lists of names, addresses and numbers. Commas, semicolons and white space all separate; no item is
-// empty.
-inline QStringList typedList(const QString& text)
+// For lists of names, addresses and numbers. Commas and white space separate; no item is empty.
+inline QStringList typedList(QString text)
 {
-    return withoutItemQuotes(text)
-        .replace(u',', u' ')
-        .replace(u';', u' ')
-        .simplified()
-        .split(u' ', Qt::SkipEmptyParts);
+    return text.replace(u',', u' ').simplified().split(u' ', Qt::SkipEmptyParts);
 }
 
 // A line ends with LF, CRLF or CR.

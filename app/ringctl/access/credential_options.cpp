@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/access/credential_options.h"
 
-#include "app/common/written_path.h"
 #include "app/ringctl/access/password_prompt.h"
 #include "nodecore/admin/servers/cluster_login.h"
 #include "nodecore/io/httpclient/keyring.h"
@@ -19,7 +18,7 @@ namespace {
 
 QString optionOrVariable(const Invocation& in, const QString& option, const char* variable)
 {
-    return in.isSet(option) ? in.value(option) : cli::meantPath(qEnvironmentVariable(variable));
+    return in.isSet(option) ? in.value(option) : qEnvironmentVariable(variable);
 }
 
 // A command such as watch outlives its certificate. While the files do not fit together, as in the middle of

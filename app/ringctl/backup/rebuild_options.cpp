@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/backup/rebuild_options.h"
 
-#include "app/common/written_path.h"
 #include "app/ringctl/backup/backup_parts.h"
 #include "nodecore/admin/servers/lost_cluster.h"
 
@@ -37,7 +36,7 @@ Result<JobRequest> withBackup(const Invocation& in, Result<JobRequest> creation)
         return std::unexpected(number.error());
     creation->rebuilds = true;
     // The record keeps the request, and a later command may run in another folder.
-    creation->backupFolder = QFileInfo(cli::meantPath(in.value(u"from-backup"_s))).absoluteFilePath();
+    creation->backupFolder = QFileInfo(in.value(u"from-backup"_s)).absoluteFilePath();
     creation->backupNumber = *number;
     if (!creation->cluster.isEmpty() || in.isSet(u"dir"_s))
         return creation;

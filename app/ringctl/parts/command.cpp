@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/parts/command.h"
 
-#include "app/common/written_path.h"
 #include "nodecore/admin/servers/ssh/shell_words.h"
 
 namespace ringmaster::ctl {
@@ -29,7 +28,7 @@ QCommandLineOption yesOption(const QString& help)
 
 QString Invocation::value(const QString& name) const
 {
-    return pathOptions.contains(name) ? cli::meantPath(options->value(name)) : options->value(name);
+    return options->value(name);
 }
 
 QString Invocation::nextCommand(const QString& words) const

@@ -31,8 +31,7 @@ struct Invocation {
     std::shared_ptr<ServerShell>
         shell; // set if `nodes` are those of a cluster on servers; it has the tunnels
     const QCommandLineParser* options = nullptr;
-    QStringList setOptions;  // with all their aliases
-    QStringList pathOptions; // those of them that name a file or a folder
+    QStringList setOptions; // with all their aliases
 
     // Also false if the command has no such option.
     bool isSet(const QString& name) const { return setOptions.contains(name); }

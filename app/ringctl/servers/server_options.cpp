@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "app/ringctl/servers/server_options.h"
 
-#include "app/common/written_path.h"
 #include "app/ringctl/cluster/local_options.h"
 #include "nodecore/admin/launch/local/base_ports.h"
 #include "nodecore/admin/servers/cluster_record.h"
@@ -28,7 +27,7 @@ QString valueOf(const Invocation& in, const QString& option)
 // The record keeps the request, and a later command may run in another folder.
 QString wholePath(const QString& path)
 {
-    return path.isEmpty() ? path : QFileInfo(cli::meantPath(path)).absoluteFilePath();
+    return path.isEmpty() ? path : QFileInfo(path).absoluteFilePath();
 }
 
 QMap<QString, QString> addressesOf(const Invocation& in, const QString& option)

@@ -4,6 +4,7 @@
 #include "app/common/nearest_word.h"
 #include "app/common/prefix_options.h"
 #include "app/common/value_reader.h"
+#include "app/common/written_path.h"
 #include "app/ringnode/options/kafka_option_reader.h"
 #include "app/ringnode/options/node_access_options.h"
 #include "app/ringnode/options/node_discovery_options.h"
@@ -357,7 +358,7 @@ OptionValues readEnvironment(const QMap<QString, QString>& environment, QStringL
 void refuseEmptyOverrides(ValueReader& from, const OptionValues& overridden)
 {
     for (const auto& [name, value] : overridden.asKeyValueRange()) {
-        if (from.list(name).isEmpty() && from.where(name) != value.where && !value.text.isEmpty())
+        if (typedList(from.text(name)).isEmpty() && from.where(name) != value.where && !value.text.isEmpty())
             from.fail(name,
                       QStringLiteral("is empty, and would cancel %1. Remove one of them.").arg(value.where));
     }
@@ -414,6 +415,11 @@ Result<NodeCommand> parseNodeCommand(const QStringList& arguments, const QMap<QS
 
     const OptionValues values = mergedOptions({given, *fromFile});
     ValueReader reader(values);
+    for (const OptionSpec& spec : nodeOptionSpecs()) {
+        const QString path = namesPath(spec.argument) ? reader.text(spec.name) : QString();
+        if (const Result<void> plain = checkNeedsNoShell(path); !plain)
+            reader.fail(spec.name, plain.error().message);
+    }
     refuseEmptyOverrides(reader, mergedOptions({fromEnvironment, *fromFile}));
     readIdentity(reader, command.options);
     readAddresses(reader, command.options);

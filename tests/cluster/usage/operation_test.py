@@ -14,13 +14,17 @@ from usage import WAIT_SECONDS, Node, Usage, wait_for
 
 
 class Operation(Usage):
-    def test_quotes_and_tilde_name_the_meant_file_and_an_empty_variable_is_unset(self):
+    def test_quotes_enclose_a_value_and_an_empty_variable_is_unset(self):
         self.box.environment["RINGNODE_AUDIT_LOG"] = ""
-        node = self.serve("--config", self.save("a.conf", 'audit-log = "~/audit #1" # why\n'))
+        node = self.serve("--config", self.save("a.conf", f'audit-log = "{self.box.folder}/audit #1" # why\n'))
         self.assertTrue((self.box.folder / "audit #1").exists())
         self.assertIn("RINGNODE_AUDIT_LOG is empty", node.log.read_text())
-        self.said(0, "backup", "~/saved")
-        self.assertTrue((self.box.folder / "saved").exists())
+
+    def test_a_path_that_needs_a_shell_is_refused(self):
+        self.assertIn("in full", self.said(2, "--name", "n1", "--data", "~/data", program="ringnode"))
+        self.assertIn("in full", self.said(2, "backup", "$HOME/saved"))
+        self.assertIn("in full", self.said(2, "cluster", "start", "--dir=~/shop"))
+        self.assertFalse((self.box.folder / "~").exists())
 
     def test_all_programs_and_status_name_the_same_version_and_build(self):
         node = self.serve()

@@ -18,7 +18,7 @@ class TypedOptions(Usage):
 
     def test_each_host_of_a_certificate_stays_a_name_of_its_own(self):
         self.said(0, "pki", "init", "pki")
-        for number, gap in enumerate([" ", ", ", ";", "\t", "\n"]):
+        for number, gap in enumerate([" ", ", ", "\t", "\n"]):
             made = self.box.ctl("pki", "issue", "pki", "--node", f"n{number}", "--host", f"a.example{gap}b.example", "--json")
             self.assertEqual(json.loads(made)["certificates"][0]["hosts"][:2], ["a.example", "b.example"])
 
@@ -34,14 +34,9 @@ class TypedOptions(Usage):
         self.assertEqual(self.said(0, "cluster", "whatif", "--lose", "n1 n2"),
                          self.said(0, "cluster", "whatif", "--lose", "n1,n2"))
 
-    def test_the_items_of_a_list_may_be_quoted(self):
-        for number, form in enumerate(['"{}","{}"', "'{}', '{}' # both", '"{}" "{}"', '[ "{}", "{}" ]', '{},"{}"']):
-            lists = {"strict": ("a/", "b#"), "index": ("a/", "b#"), "allow-host": ("a.example", "b.example")}
-            lines = "\n".join(f"{name} = {form.format(*items)}" for name, items in lists.items())
-            node = self.serve("--config", self.save("a.conf", lines), name=f"n{number}")
-            members = node.api("members", headers={"Host": "b.example"})
-            for field in "strict_prefixes", "indexed_prefixes":
-                self.assertEqual([each["prefix"] for each in members[field]], ["a/", "b#"], form)
+    def test_a_list_with_quotes_or_semicolons_is_refused(self):
+        for hosts in '"a.example","b.example"', '["a.example"]', "a.example;b.example":
+            self.assertIn("semicolons", self.said(2, "--name", "n1", "--data", "n1", "--allow-host", hosts, program="ringnode"))
 
     def test_a_slip_founds_nothing(self):
         node = ["--name", "n1", "--data", "n1"]
