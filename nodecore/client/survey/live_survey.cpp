@@ -5,16 +5,10 @@
 #include "nodecore/client/members_query.h"
 #include "nodecore/client/published_ports.h"
 #include "nodecore/client/sides.h"
-#include "nodecore/client/snapshot_builder.h"
 #include "nodecore/client/survey/member_follower.h"
-#include "nodecore/client/survey/report_merger.h"
 #include "nodecore/protocol/route.h"
 
-#include <QElapsedTimer>
-#include <QTimer>
-
 #include <algorithm>
-#include <map>
 
 namespace ringmaster {
 namespace {
@@ -48,205 +42,156 @@ ClusterSnapshot withoutFigures(ClusterSnapshot snapshot)
 
 } // namespace
 
-class LiveSurvey::Impl {
-public:
-    Impl(LiveSurvey* self, QList<QUrl> seedUrls);
-
-    void start();
-    void stop(const QString& reason);
-    void search();
-    void update();
-    QList<QUrl> nodeUrls() const;
-    QUrl urlOf(const MemberSnapshot& member) const;
-    MemberFollower* followerOf(const QString& member) const;
-    bool isOn() const { return turns.isActive(); }
-
-    QList<QUrl> seeds;
-    QList<QUrl> remembered;
-    ClusterSnapshot snapshot;
-
-private:
-    SurveyTime now() const { return SurveyTime(clock.elapsed()); }
-    bool answers(const QString& member) const;
-    bool anyAnswers() const;
-    void turn();
-    void takeFound(const QUrl& node, const ClusterSnapshot& view);
-    void endSearch();
-    MemberFollower& follow(const QString& member, const QUrl& url);
-    void followMembers();
-    void chooseBase(const QStringList& among);
-    ClusterSnapshot merged();
-    bool isFirstLookIncomplete() const;
-    void fetchRing();
-    void publish(ClusterSnapshot next);
-
-    LiveSurvey* q;
-    QElapsedTimer clock;
-    QTimer turns;
-    QTimer soon;
-    NodePool pool;
-    std::unique_ptr<MembersQuery> query;
-    std::map<QString, std::unique_ptr<MemberFollower>> followers;
-    QString base; // the member whose view is in `builder`
-    SnapshotBuilder builder;
-    ReportMerger merger;
-    QList<QUrl> addresses;
-    SurveyTime searchedAt = longAgo;
-    SurveyTime foundAt = longAgo;
-    SurveyTime ringAskedAt = longAgo;
-    SurveyTime updatedAt = longAgo;
-    SurveyTime publishedAt = longAgo;
-    QUrl ringAskedOf; // empty: no request is running
-    bool areFiguresDue = false;
-};
-
-LiveSurvey::Impl::Impl(LiveSurvey* self, QList<QUrl> seedUrls)
-    : seeds(std::move(seedUrls))
-    , q(self)
+LiveSurvey::LiveSurvey(QList<QUrl> seeds, QObject* parent)
+    : QObject(parent)
+    , m_seeds(std::move(seeds))
 {
-    clock.start();
-    turns.setInterval(turnEvery);
-    soon.setInterval(gatherViewsFor);
-    soon.setSingleShot(true);
-    QObject::connect(&turns, &QTimer::timeout, q, [this] { turn(); });
-    QObject::connect(&soon, &QTimer::timeout, q, [this] { update(); });
+    m_clock.start();
+    m_turns.setInterval(turnEvery);
+    m_soon.setInterval(gatherViewsFor);
+    m_soon.setSingleShot(true);
+    connect(&m_turns, &QTimer::timeout, this, [this] { turn(); });
+    connect(&m_soon, &QTimer::timeout, this, [this] { update(); });
 }
 
-void LiveSurvey::Impl::start()
+LiveSurvey::~LiveSurvey() = default;
+
+void LiveSurvey::start()
 {
-    turns.start();
+    m_turns.start();
     search();
 }
 
-void LiveSurvey::Impl::stop(const QString& reason)
+void LiveSurvey::stop(const QString& reason)
 {
-    turns.stop();
-    soon.stop();
+    m_turns.stop();
+    m_soon.stop();
     endSearch();
-    followers.clear();
-    builder.setDisconnected(reason);
-    publish(builder.snapshot());
+    m_followers.clear();
+    m_builder.setDisconnected(reason);
+    publish(m_builder.snapshot());
 }
 
-MemberFollower* LiveSurvey::Impl::followerOf(const QString& member) const
+MemberFollower* LiveSurvey::followerOf(const QString& member) const
 {
-    const auto found = followers.find(member);
-    return found == followers.end() ? nullptr : found->second.get();
+    const auto found = m_followers.find(member);
+    return found == m_followers.end() ? nullptr : found->second.get();
 }
 
-bool LiveSurvey::Impl::answers(const QString& member) const
+bool LiveSurvey::answers(const QString& member) const
 {
     const MemberFollower* follower = followerOf(member);
     return follower != nullptr && follower->report().isAnswering;
 }
 
-bool LiveSurvey::Impl::anyAnswers() const
+bool LiveSurvey::anyAnswers() const
 {
-    return std::ranges::any_of(followers, [](const auto& each) { return each.second->report().isAnswering; });
+    return std::ranges::any_of(m_followers,
+                               [](const auto& each) { return each.second->report().isAnswering; });
 }
 
-void LiveSurvey::Impl::turn()
+void LiveSurvey::turn()
 {
-    for (const auto& [name, follower] : followers)
-        follower->turn(merger.undecided().contains(name));
+    for (const auto& [name, follower] : m_followers)
+        follower->turn(m_merger.undecided().contains(name));
     if (!anyAnswers()) {
-        if (now() - searchedAt >= searchEvery)
+        if (now() - m_searchedAt >= searchEvery)
             search();
-    } else if (!snapshot.connected || (areFiguresDue && now() - updatedAt >= figuresEvery)) {
+    } else if (!m_snapshot.connected || (m_areFiguresDue && now() - m_updatedAt >= figuresEvery)) {
         update();
     } else {
         fetchRing();
     }
 }
 
-void LiveSurvey::Impl::search()
+void LiveSurvey::search()
 {
-    if (query || !isOn() || anyAnswers())
+    if (m_query || !isOn() || anyAnswers())
         return;
-    searchedAt = now();
-    QList<QUrl> candidates = builder.nodeUrls();
-    for (const QUrl& seed : std::as_const(seeds)) {
+    m_searchedAt = now();
+    QList<QUrl> candidates = m_builder.nodeUrls();
+    for (const QUrl& seed : std::as_const(m_seeds)) {
         if (!candidates.contains(seed))
             candidates.append(seed);
     }
-    query = std::make_unique<MembersQuery>(pool, candidates + remembered, nullptr);
-    query->setRemembered(remembered, seeds);
-    QObject::connect(
-        query.get(), &MembersQuery::answered, q, [this](const QUrl& node, const ClusterSnapshot& view) {
-            for (const QUrl& seed : std::as_const(seeds)) {
-                if (std::ranges::count(withSchemeOf(node, view).members, seed, &MemberSnapshot::url) == 0)
-                    published::learn(seed, q, [] {});
-            }
-            takeFound(node, view);
-        });
-    QObject::connect(query.get(), &MembersQuery::exhausted, q, [this](const QString& problem) {
+    m_query = std::make_unique<MembersQuery>(m_pool, candidates + m_remembered, nullptr);
+    m_query->setRemembered(m_remembered, m_seeds);
+    connect(m_query.get(), &MembersQuery::answered, this,
+            [this](const QUrl& node, const ClusterSnapshot& view) {
+                for (const QUrl& seed : std::as_const(m_seeds)) {
+                    if (std::ranges::count(withSchemeOf(node, view).members, seed, &MemberSnapshot::url) == 0)
+                        published::learn(seed, this, [] {});
+                }
+                takeFound(node, view);
+            });
+    connect(m_query.get(), &MembersQuery::exhausted, this, [this](const QString& problem) {
         endSearch();
         if (anyAnswers())
             return;
-        builder.setDisconnected(problem);
-        publish(builder.snapshot());
+        m_builder.setDisconnected(problem);
+        publish(m_builder.snapshot());
     });
-    query->start();
+    m_query->start();
 }
 
-void LiveSurvey::Impl::endSearch()
+void LiveSurvey::endSearch()
 {
-    if (!query)
+    if (!m_query)
         return;
-    query->disconnect(q);
-    query->setParent(&pool); // the query must not outlive the pool
-    query.release()->deleteLater();
+    m_query->disconnect(this);
+    m_query->setParent(&m_pool); // the query must not outlive the pool
+    m_query.release()->deleteLater();
 }
 
 // The node may belong to another cluster than the one that was followed before.
-void LiveSurvey::Impl::takeFound(const QUrl& node, const ClusterSnapshot& view)
+void LiveSurvey::takeFound(const QUrl& node, const ClusterSnapshot& view)
 {
     endSearch();
     if (anyAnswers())
         return;
-    remembered.clear();
-    followers.clear();
-    merger = {};
-    foundAt = now();
-    base = view.answeredBy;
-    follow(base, node).takeView(view);
+    m_remembered.clear();
+    m_followers.clear();
+    m_merger = {};
+    m_foundAt = now();
+    m_base = view.answeredBy;
+    follow(m_base, node).takeView(view);
     update();
 }
 
-MemberFollower& LiveSurvey::Impl::follow(const QString& member, const QUrl& url)
+MemberFollower& LiveSurvey::follow(const QString& member, const QUrl& url)
 {
     const auto isMember = [this, member](const ClusterSnapshot& view) {
-        return isViewOfMember(view, member, builder.members());
+        return isViewOfMember(view, member, m_builder.members());
     };
-    auto& follower = followers[member];
+    auto& follower = m_followers[member];
     follower = std::make_unique<MemberFollower>(
         member, url, [this] { return now(); }, isMember);
-    QObject::connect(follower.get(), &MemberFollower::viewChanged, q, [this] {
-        if (!soon.isActive())
-            soon.start();
+    connect(follower.get(), &MemberFollower::viewChanged, this, [this] {
+        if (!m_soon.isActive())
+            m_soon.start();
     });
-    QObject::connect(follower.get(), &MemberFollower::figuresChanged, q, [this] { areFiguresDue = true; });
-    QObject::connect(follower.get(), &MemberFollower::eventReceived, q, &LiveSurvey::eventReceived);
+    connect(follower.get(), &MemberFollower::figuresChanged, this, [this] { m_areFiguresDue = true; });
+    connect(follower.get(), &MemberFollower::eventReceived, this, &LiveSurvey::eventReceived);
     follower->poll();
     return *follower;
 }
 
-void LiveSurvey::Impl::followMembers()
+void LiveSurvey::followMembers()
 {
     QMap<QString, QUrl> wanted;
-    for (const MemberSnapshot& member : builder.members().members) {
-        const QUrl url = builder.urlOf(member);
+    for (const MemberSnapshot& member : m_builder.members().members) {
+        const QUrl url = m_builder.urlOf(member);
         if (url.isValid() && (member.reachable || !hasLeftRing(member)))
             wanted.insert(member.name, url);
     }
-    if (const QList<QUrl> urls = wanted.values(); std::exchange(addresses, urls) != urls)
-        Q_EMIT q->addressesChanged(urls);
+    if (const QList<QUrl> urls = wanted.values(); std::exchange(m_addresses, urls) != urls)
+        Q_EMIT addressesChanged(urls);
     if (wanted.size() > mostFollowed) {
         const qsizetype step = (wanted.size() + sampleSize - 1) / sampleSize;
         wanted.removeIf([step, at = qsizetype(0)](const auto&) mutable { return at++ % step != 0; });
     }
-    std::erase_if(followers,
-                  [&](const auto& each) { return each.first != base && !wanted.contains(each.first); });
+    std::erase_if(m_followers,
+                  [&](const auto& each) { return each.first != m_base && !wanted.contains(each.first); });
     for (auto each = wanted.cbegin(); each != wanted.cend(); ++each) {
         MemberFollower* follower = followerOf(each.key());
         if (follower == nullptr)
@@ -257,9 +202,9 @@ void LiveSurvey::Impl::followMembers()
 }
 
 // Keeps the base if possible, because another member may not have heard the latest news yet.
-void LiveSurvey::Impl::chooseBase(const QStringList& among)
+void LiveSurvey::chooseBase(const QStringList& among)
 {
-    if (among.contains(base) && answers(base))
+    if (among.contains(m_base) && answers(m_base))
         return;
     qsizetype most = -1;
     for (const QString& member : among) {
@@ -269,105 +214,105 @@ void LiveSurvey::Impl::chooseBase(const QStringList& among)
         if (const qsizetype reached = std::ranges::count_if(listed, &MemberSnapshot::reachable);
             reached > most) {
             most = reached;
-            base = member;
+            m_base = member;
         }
     }
 }
 
-ClusterSnapshot LiveSurvey::Impl::merged()
+ClusterSnapshot LiveSurvey::merged()
 {
     MemberReports reports;
-    for (const auto& [name, follower] : followers)
+    for (const auto& [name, follower] : m_followers)
         reports.insert(name, follower->report());
-    builder.setMembers(followerOf(base)->url(), reports[base].view);
-    builder.setStats(reports[base].stats);
-    return merger.merge(builder.snapshot(), reports, now());
+    m_builder.setMembers(followerOf(m_base)->url(), reports[m_base].view);
+    m_builder.setStats(reports[m_base].stats);
+    return m_merger.merge(m_builder.snapshot(), reports, now());
 }
 
 // Until the other members have answered, the view of the first one could be that of a small side.
-bool LiveSurvey::Impl::isFirstLookIncomplete() const
+bool LiveSurvey::isFirstLookIncomplete() const
 {
     const auto hasTried = [](const auto& each) { return each.second->hasTried(); };
-    return now() - foundAt < MembersQuery::patience &&
-           (!std::ranges::all_of(followers, hasTried) || ringAskedOf.isValid());
+    return now() - m_foundAt < MembersQuery::patience &&
+           (!std::ranges::all_of(m_followers, hasTried) || m_ringAskedOf.isValid());
 }
 
-void LiveSurvey::Impl::update()
+void LiveSurvey::update()
 {
-    updatedAt = now();
-    areFiguresDue = false;
+    m_updatedAt = now();
+    m_areFiguresDue = false;
     QStringList followed;
-    for (const auto& each : followers)
+    for (const auto& each : m_followers)
         followed.append(each.first);
     chooseBase(followed);
-    if (!answers(base)) { // the search tells whether the cluster is gone
-        ClusterSnapshot next = snapshot;
+    if (!answers(m_base)) { // the search tells whether the cluster is gone
+        ClusterSnapshot next = m_snapshot;
         for (MemberSnapshot& member : next.members)
             member.hasAnswered = false;
-        if (now() - foundAt >= searchEvery)
+        if (now() - m_foundAt >= searchEvery)
             search();
         return publish(next);
     }
-    builder.setMembers(followerOf(base)->url(), followerOf(base)->report().view);
+    m_builder.setMembers(followerOf(m_base)->url(), followerOf(m_base)->report().view);
     followMembers();
     fetchRing();
     if (isFirstLookIncomplete())
-        return soon.start();
+        return m_soon.start();
     ClusterSnapshot next = merged();
     chooseBase(groupsOf(next).value(0));
-    publish(base == next.answeredBy ? next : merged());
+    publish(m_base == next.answeredBy ? next : merged());
 }
 
-void LiveSurvey::Impl::fetchRing()
+void LiveSurvey::fetchRing()
 {
-    if (!answers(base) || !builder.ringIsStale() || now() - ringAskedAt < fetchRingEvery)
+    if (!answers(m_base) || !m_builder.ringIsStale() || now() - m_ringAskedAt < fetchRingEvery)
         return;
-    const QUrl node = followerOf(base)->url();
-    if (std::exchange(ringAskedOf, node) == node)
+    const QUrl node = followerOf(m_base)->url();
+    if (std::exchange(m_ringAskedOf, node) == node)
         return;
-    ringAskedAt = now();
-    pool.send(node, {"GET", route::ring.data(), {}, {}}, MembersQuery::giveUp,
-              [this, node](const NodeResult& result) {
-                  if (node != ringAskedOf)
-                      return;
-                  ringAskedOf.clear();
-                  if (!isOn() || !result || result->status != 200)
-                      return;
-                  if (auto ring = objectFrom(result->body).and_then(ringFrom)) {
-                      builder.setRing(std::move(*ring));
-                      update();
-                  }
-              });
+    m_ringAskedAt = now();
+    m_pool.send(node, {"GET", route::ring.data(), {}, {}}, MembersQuery::giveUp,
+                [this, node](const NodeResult& result) {
+                    if (node != m_ringAskedOf)
+                        return;
+                    m_ringAskedOf.clear();
+                    if (!isOn() || !result || result->status != 200)
+                        return;
+                    if (auto ring = objectFrom(result->body).and_then(ringFrom)) {
+                        m_builder.setRing(std::move(*ring));
+                        update();
+                    }
+                });
 }
 
-void LiveSurvey::Impl::publish(ClusterSnapshot next)
+void LiveSurvey::publish(ClusterSnapshot next)
 {
-    if (withoutTimes(next) == withoutTimes(snapshot))
+    if (withoutTimes(next) == withoutTimes(m_snapshot))
         return;
-    if (now() - publishedAt < figuresEvery && withoutFigures(next) == withoutFigures(snapshot)) {
-        areFiguresDue = true;
+    if (now() - m_publishedAt < figuresEvery && withoutFigures(next) == withoutFigures(m_snapshot)) {
+        m_areFiguresDue = true;
         return;
     }
-    publishedAt = now();
-    snapshot = std::move(next);
-    Q_EMIT q->changed(snapshot);
+    m_publishedAt = now();
+    m_snapshot = std::move(next);
+    Q_EMIT changed(m_snapshot);
 }
 
-QUrl LiveSurvey::Impl::urlOf(const MemberSnapshot& member) const
+QUrl LiveSurvey::urlOf(const MemberSnapshot& member) const
 {
     const MemberFollower* follower = followerOf(member.name);
     if (follower != nullptr && follower->report().isAnswering)
         return follower->url();
-    return follower != nullptr && follower->hasFoundStranger() ? QUrl() : builder.urlOf(member);
+    return follower != nullptr && follower->hasFoundStranger() ? QUrl() : m_builder.urlOf(member);
 }
 
-QList<QUrl> LiveSurvey::Impl::nodeUrls() const
+QList<QUrl> LiveSurvey::nodeUrls() const
 {
-    const QList<QStringList> groups = groupsOf(snapshot);
+    const QList<QStringList> groups = groupsOf(m_snapshot);
     QList<QUrl> answering;
     QList<QUrl> running;
     QList<QUrl> others;
-    for (const MemberSnapshot& member : snapshot.members) {
+    for (const MemberSnapshot& member : m_snapshot.members) {
         const QUrl url = urlOf(member);
         if (!url.isValid() || (groups.size() > 1 && !groups.first().contains(member.name)))
             continue;
@@ -380,67 +325,35 @@ QList<QUrl> LiveSurvey::Impl::nodeUrls() const
     }
     // A client stays with the node that answered it last, and a write would wait for a frozen one.
     const QList<QUrl> all = answering.isEmpty() ? running + others : answering;
-    return all.isEmpty() ? seeds : all;
-}
-
-LiveSurvey::LiveSurvey(QList<QUrl> seeds, QObject* parent)
-    : QObject(parent)
-    , m_impl(std::make_unique<Impl>(this, std::move(seeds)))
-{}
-
-LiveSurvey::~LiveSurvey() = default;
-
-void LiveSurvey::setRemembered(const QList<QUrl>& addresses)
-{
-    m_impl->remembered = addresses;
+    return all.isEmpty() ? m_seeds : all;
 }
 
 void LiveSurvey::addSeeds(const QList<QUrl>& seeds)
 {
     for (const QUrl& seed : seeds) {
-        if (!m_impl->seeds.contains(seed))
-            m_impl->seeds.append(seed);
+        if (!m_seeds.contains(seed))
+            m_seeds.append(seed);
     }
-}
-
-void LiveSurvey::start()
-{
-    m_impl->start();
-}
-
-void LiveSurvey::stop(const QString& reason)
-{
-    m_impl->stop(reason);
-}
-
-const ClusterSnapshot& LiveSurvey::snapshot() const
-{
-    return m_impl->snapshot;
-}
-
-QList<QUrl> LiveSurvey::nodeUrls() const
-{
-    return m_impl->nodeUrls();
 }
 
 QUrl LiveSurvey::urlOf(const QString& member) const
 {
     const MemberSnapshot* found = findMember(snapshot().members, member);
-    return found != nullptr ? m_impl->urlOf(*found) : QUrl();
+    return found != nullptr ? urlOf(*found) : QUrl();
 }
 
 void LiveSurvey::refresh(const QString& member)
 {
-    if (MemberFollower* follower = m_impl->followerOf(member))
+    if (MemberFollower* follower = followerOf(member))
         follower->poll();
-    m_impl->search();
+    search();
 }
 
 void LiveSurvey::forget(const QString& member)
 {
-    if (MemberFollower* follower = m_impl->followerOf(member)) {
+    if (MemberFollower* follower = followerOf(member)) {
         follower->forget();
-        m_impl->update();
+        update();
     }
 }
 

@@ -7,14 +7,22 @@
 // Lives on one thread.
 #pragma once
 
-#include "nodecore/client/cluster_snapshot.h"
+#include "nodecore/client/snapshot_builder.h"
+#include "nodecore/client/survey/report_merger.h"
+#include "nodecore/io/httpclient/node_pool.h"
 
+#include <QElapsedTimer>
 #include <QJsonObject>
 #include <QObject>
+#include <QTimer>
 
+#include <map>
 #include <memory>
 
 namespace ringmaster {
+
+class MemberFollower;
+class MembersQuery;
 
 class LiveSurvey : public QObject {
     Q_OBJECT
@@ -30,12 +38,12 @@ public:
     // Adds addresses to try.
     void addSeeds(const QList<QUrl>& seeds);
     // Addresses that members once had. They are tried last, until the cluster is found: see hasTwoOf().
-    void setRemembered(const QList<QUrl>& addresses);
+    void setRemembered(const QList<QUrl>& addresses) { m_remembered = addresses; }
     void start();
     // Asks nothing more until start(), and reports the cluster as not connected. reason: for people.
     void stop(const QString& reason);
 
-    const ClusterSnapshot& snapshot() const;
+    const ClusterSnapshot& snapshot() const { return m_snapshot; }
     // The URLs for a NodeClient, of the members that answer if there are any. In a split, only those of the
     // largest side.
     QList<QUrl> nodeUrls() const;
@@ -57,8 +65,45 @@ Q_SIGNALS:
     void addressesChanged(const QList<QUrl>& urls);
 
 private:
-    class Impl;
-    std::unique_ptr<Impl> m_impl;
+    SurveyTime now() const { return SurveyTime(m_clock.elapsed()); }
+    bool isOn() const { return m_turns.isActive(); }
+    MemberFollower* followerOf(const QString& member) const;
+    QUrl urlOf(const MemberSnapshot& member) const;
+    bool answers(const QString& member) const;
+    bool anyAnswers() const;
+    void turn();
+    void search();
+    void takeFound(const QUrl& node, const ClusterSnapshot& view);
+    void endSearch();
+    MemberFollower& follow(const QString& member, const QUrl& url);
+    void followMembers();
+    void chooseBase(const QStringList& among);
+    ClusterSnapshot merged();
+    bool isFirstLookIncomplete() const;
+    void update();
+    void fetchRing();
+    void publish(ClusterSnapshot next);
+
+    QList<QUrl> m_seeds;
+    QList<QUrl> m_remembered;
+    ClusterSnapshot m_snapshot;
+    QElapsedTimer m_clock;
+    QTimer m_turns;
+    QTimer m_soon;
+    NodePool m_pool;
+    std::unique_ptr<MembersQuery> m_query;
+    std::map<QString, std::unique_ptr<MemberFollower>> m_followers;
+    QString m_base; // the member whose view is in m_builder
+    SnapshotBuilder m_builder;
+    ReportMerger m_merger;
+    QList<QUrl> m_addresses;
+    SurveyTime m_searchedAt = longAgo;
+    SurveyTime m_foundAt = longAgo;
+    SurveyTime m_ringAskedAt = longAgo;
+    SurveyTime m_updatedAt = longAgo;
+    SurveyTime m_publishedAt = longAgo;
+    QUrl m_ringAskedOf; // empty: no request is running
+    bool m_areFiguresDue = false;
 };
 
 } // namespace ringmaster
