@@ -35,7 +35,7 @@ class Repository(Case):
         self.assert_none(links.missing_paths(SOURCE))
 
     def test_the_tests_behind_the_guarantees_exist(self) -> None:
-        self.assert_none(links.missing_tests(MANUAL / "guarantees.md", SOURCE / "tests"))
+        self.assert_none(links.missing_tests(MANUAL / "internals/promises.md", SOURCE / "tests"))
 
 
 class InstalledManual(Case):
