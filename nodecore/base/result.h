@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Errors as values. Functions that can fail return a Result; no exception leaves a room.
+// Errors as values. Functions that can fail return a Result; no exception leaves a module.
 #pragma once
 
 #include <QString>

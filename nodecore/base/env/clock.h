@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// The port to time. Floors 1 to 4 get the time only from here.
+// The port to time. The engine gets the time only from here.
 #pragma once
 
 #include "nodecore/base/types.h"

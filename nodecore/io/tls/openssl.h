@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Ownership of OpenSSL's objects, and their conversion from and to PEM. For the sources of this room only.
+// Ownership of OpenSSL's objects, and their conversion from and to PEM. For the sources of this folder only.
 #pragma once
 
 #include "nodecore/io/tls/certificate.h"

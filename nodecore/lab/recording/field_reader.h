@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The reading `Io` of line_fields.h: stores what a JsonReader reads into the fields of a value. Private to
-// this room.
+// this folder.
 #pragma once
 
 #include "nodecore/lab/recording/line_fields.h"

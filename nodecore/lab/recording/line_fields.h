@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // The fields of each line of a file. One list of fields serves both directions: `Io` is the writer's or the
-// reader's. Private to this room.
+// reader's. Private to this folder.
 #pragma once
 
 #include "nodecore/lab/recording/recording.h"

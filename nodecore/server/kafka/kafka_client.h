@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// All that this room needs of librdkafka. The calls block, so a node makes them on a ClientThread. Callbacks
-// run on the calling thread, within the call.
+// All that this folder needs of librdkafka. The calls block, so a node makes them on a ClientThread.
+// Callbacks run on the calling thread, within the call.
 //
 // rdkafka_client.cpp implements this. In a build without the library missing_client.cpp does, and every
 // function returns an error that says so.
