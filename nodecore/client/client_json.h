@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Converts the API's JSON (resources/manual/clients/http-api.md) to the values of this room. Pure functions.
+// Converts the API's JSON (resources/manual/clients/http-api.md) to the client's values. Pure functions.
 //
 // The input is untrusted. If a field has the wrong type or is too large, the whole answer is refused, with a
 // sentence that names the field. Unknown fields are ignored, so this program understands newer nodes.
