@@ -98,9 +98,7 @@ void Surveyor::askMember(const std::shared_ptr<Round>& round, const QString& nam
 {
     round->survey.members[name].answers = true;
     ask(round, name, route::versions, [this, round, name](MemberSurvey& member, const SurveyAnswer& answer) {
-        const bool isOlderProgram = !answer && answer.error().word == ErrorWord::Absent;
-        if (!isOlderProgram)
-            member.process = surveyed(member, answer, versionsFrom).value_or(ClusterVersions()).process;
+        member.process = surveyed(member, answer, versionsFrom).value_or(ClusterVersions()).process;
         // Behind a tunnel, a member's address may lead to another node, which must not be restarted.
         if (const QString other = answer ? answer->value(field::node).toString() : name; other != name)
             member = {.problem = u"%1 answers at its address."_s.arg(other.left(maxNameLength)),
