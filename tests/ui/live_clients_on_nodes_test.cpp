@@ -80,6 +80,7 @@ private Q_SLOTS:
         QCOMPARE(session().port().name(), u"Bob"_s);
         QVERIFY(comesTrue([this] { return view().scene().clients.size() == 2; }));
         QCOMPARE(held(1), QString());
+        QVERIFY(comesTrue([this] { return part<QPushButton>(u"readAsBob"_s) != nullptr; }));
         part<QPushButton>(u"readAsBob"_s)->click();
         QVERIFY(comesTrue([this] { return held(1) == u"100"; }));
         part<QPushButton>(u"writeAsAlice"_s)->click();

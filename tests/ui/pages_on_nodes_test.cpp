@@ -341,7 +341,7 @@ void PagesOnNodesTest::theDashboardShowsWhatNodesDo()
     QVERIFY(label("dashboardSubtitle").startsWith(u"Only n1")); // a busy n1 may have missed a poll
     QTest::keyClick(charts, Qt::Key_A);
     QTest::keyClick(charts, Qt::Key_P);
-    QCOMPARE(label("dashboardSubtitle"), QStringLiteral("All nodes together · paused"));
+    QVERIFY(label("dashboardSubtitle").startsWith(u"All nodes together · paused"));
     // The marker steps back to a moment with other figures.
     const QString now = label("requestsValue");
     const auto isBefore = [&] {

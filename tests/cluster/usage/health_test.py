@@ -6,6 +6,7 @@ import signal
 import unittest
 
 from usage import Usage, settle, wait_for
+from processes import Refused
 
 
 def listed(health):
@@ -14,7 +15,12 @@ def listed(health):
 
 class Health(Usage):
     def await_findings(self, node, *wanted):
-        wait_for(f"{node.name} finds {wanted}", lambda: listed(node.api("findings")) == list(wanted))
+        def finds_them():
+            health = node.api("findings")
+            if listed(health) != list(wanted):
+                raise Refused(f"it finds {health['findings']}")
+            return True
+        wait_for(f"{node.name} finds {wanted}", finds_them)
 
     def test_dead_nodes_of_a_closed_cluster(self):
         self.box.use_tls()
