@@ -7,6 +7,8 @@
 #include "nodecore/io/sqlite/segments/seal.h"
 #include "nodecore/io/sqlite/tables/schema.h"
 
+#include <QFile>
+#include <QScopeGuard>
 #include <QSqlError>
 
 #include <algorithm>
@@ -29,9 +31,6 @@ constexpr qint64 roomForUpgrade = qint64{4} << 20;
 struct AreaSpan {
     Area first = 0;
     Area end = 0;
-
-    // No lower bound for objects, so that a row whose area is damaged shows as disorder.
-    QString condition() const { return first > 0 ? u"area >= %1"_s.arg(first) : u"TRUE"_s; }
 };
 constexpr std::array areasToMove{AreaSpan{0, firstSideArea}, AreaSpan{firstCompanionArea, companionAreasEnd},
                                  AreaSpan{indexArea, indexArea + 1}};
@@ -67,35 +66,41 @@ std::unexpected<Error> disorderIn(const Connection& connection)
                    u"The database \"%1\" is damaged: its rows are out of order."_s.arg(connection.path()));
 }
 
-// Returns about `bytes` of rows. Names in rows have no checksum, and removing up to a damaged name would
-// remove sound rows. So a row is taken only if it is in order with both of its neighbours.
+// Damage must show while the earlier release can still open the file. Names in rows have no checksum, and
+// removing the rows up to a damaged name would remove sound ones.
+Result<void> checkRows(Connection& connection)
+{
+    segments::Bound previous;
+    const QString sql = u"SELECT area, name, bytes FROM records ORDER BY area, name"_s;
+    return connection.forEachRow(sql, [&](const QSqlQuery& row) -> Result<void> {
+        const QByteArray name = row.value(1).toByteArray();
+        const segments::Place place{row.value(0).toUInt(), name};
+        const qsizetype longest = isSlot(place.area) ? Key::maxBytes : segments::maxNameBytes;
+        if (place <= previous.place() ||
+            (segments::isInSegments(place.area) && (name.isEmpty() || name.size() > longest)))
+            return disorderIn(connection);
+        previous = segments::Bound(place);
+        return {};
+    });
+}
+
+// Returns about `bytes` of rows.
 Result<std::vector<Change>> firstRowsOf(Connection& connection, AreaSpan areas, qint64 bytes)
 {
     Result<QSqlQuery> query = connection.prepare(
-        u"SELECT area, name, live, bytes FROM records WHERE %1 ORDER BY area, name"_s.arg(areas.condition()));
+        u"SELECT area, name, live, bytes FROM records WHERE area >= %1 AND area < %2 ORDER BY area, name"_s
+            .arg(areas.first)
+            .arg(areas.end));
     if (!query)
         return std::unexpected(query.error());
-    const auto placeOf = [](const Change& row) { return segments::Place{row.area, row.name}; };
     std::vector<Change> rows;
-    for (const bool isRunning = query->exec(); isRunning && query->next();) {
-        Change row{.area = query->value(0).toUInt(),
-                   .name = query->value(1).toByteArray(),
-                   .next = {true, query->value(2).toBool(), query->value(3).toByteArray()},
-                   .delta = {},
-                   .replacedWeight = 0};
-        if (row.area >= areas.end) {
-            if (query->next() && query->value(0).toUInt() < areas.end)
-                return disorderIn(connection);
-            break;
-        }
-        const qsizetype longest = isSlot(row.area) ? Key::maxBytes : segments::maxNameBytes;
-        if (row.name.size() > longest || row.name.isEmpty() ||
-            (!rows.empty() && placeOf(row) <= placeOf(rows.back())))
-            return disorderIn(connection);
-        if (bytes <= 0)
-            break;
-        bytes -= weightOf(row.name, row.next);
-        rows.push_back(std::move(row));
+    for (const bool isRunning = query->exec(); isRunning && bytes > 0 && query->next();) {
+        rows.push_back({.area = query->value(0).toUInt(),
+                        .name = query->value(1).toByteArray(),
+                        .next = {true, query->value(2).toBool(), query->value(3).toByteArray()},
+                        .delta = {},
+                        .replacedWeight = 0});
+        bytes -= weightOf(rows.back().name, rows.back().next);
     }
     if (query->lastError().isValid())
         return std::unexpected(sqliteError(connection.path(), query->lastError()));
@@ -107,7 +112,7 @@ Result<void> moveRows(Connection& connection, segments::Editor& editor, AreaSpan
                       const std::vector<Change>& rows)
 {
     Result<QSqlQuery> query = connection.prepare(
-        u"DELETE FROM records WHERE %1 AND (area, name) <= (?, ?)"_s.arg(areas.condition()));
+        u"DELETE FROM records WHERE area >= %1 AND (area, name) <= (?, ?)"_s.arg(areas.first));
     if (!query)
         return std::unexpected(query.error());
     query->bindValue(0, rows.back().area);
@@ -196,7 +201,8 @@ Result<void> upgradeDatabase(Connection& reader, const SqliteStoreOptions& optio
     if (isUpToDate(reader))
         return {};
     segments::BlobTables tables(reader);
-    const Result<segments::Manifest> stored = segments::loadManifest(tables);
+    const Result<segments::Manifest> stored =
+        checkRows(reader).and_then([&] { return segments::loadManifest(tables); });
     if (!stored)
         return std::unexpected(stored.error());
     const qint64 freeBytes = options.freeBytes ? options.freeBytes() : freeBytesAt(options.directory);
@@ -215,21 +221,27 @@ Result<void> upgradeDatabase(Connection& reader, const SqliteStoreOptions& optio
 
 bool needsUpgrade(const QString& database)
 {
+    // Any connection creates an empty log, which would hide that the log is missing.
+    const QString log = database + u"-wal"_s;
+    const auto tidy = qScopeGuard([&log, hadLog = QFile::exists(log)] {
+        if (!hadLog)
+            QFile::remove(log);
+    });
     const auto connection = checkHeader(database).and_then(
         [&](quint32) { return Connection::open(database, Connection::Access::ReadOnly); });
     return connection && !isUpToDate(**connection);
 }
 
-// A release raised the schema to 4 as soon as its cluster used peer protocol 12.
+// 0.3.0 raises the schema to 4 when its cluster uses peer protocol 12, and an earlier migration has ended.
 Result<void> checkRollingUpgrade(const QString& database)
 {
     if (checkHeader(database).value_or(ourSchemaVersion) >= ourSchemaVersion)
         return {};
     return failure(
         ErrorCode::Conflict,
-        u"A rolling upgrade to %1 needs a cluster that runs 0.3.0 and is finalized. Upgrade to 0.3.0 "
-        "and run \"ringctl cluster finalize --yes\" first, or stop all nodes, install, and start "
-        "them."_s.arg(releaseVersion()));
+        u"A rolling upgrade to %1 needs a cluster that runs 0.3.0 and is finalized. Upgrade to 0.3.0, run "
+        "\"ringctl cluster finalize --yes\" and let the nodes migrate their stores, or stop all nodes, install, and start them."_s
+            .arg(releaseVersion()));
 }
 
 } // namespace ringmaster

@@ -7,6 +7,7 @@
 #include "nodecore/engine/strict/version_skip.h"
 #include "nodecore/engine/version/crdt/overlap.h"
 #include "nodecore/engine/wire/hello.h"
+#include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 #include "nodecore/server/api/side_by_side.h"
 #include "nodecore/server/host/stores/counter_check.h"
@@ -36,6 +37,16 @@ SqliteStoreOptions sourceOptions(const QString& folder)
     options.checkUpToBytes = 0; // the check would block the node; each set is verified anyway
     options.reserveBytes = 0;
     return options;
+}
+
+// Only a rebuild upgrades a damaged store. Returns false if that has left records out.
+Result<bool> upgradeWhatIsLeft(const SqliteStoreOptions& options)
+{
+    const Result<bool> upgraded = SqliteStore::open(options).transform([](const auto&) { return true; });
+    if (upgraded || upgraded.error().code != ErrorCode::Damaged)
+        return upgraded;
+    return rebuildStore(options, {.isForced = true, .hasOtherReplicas = [](Store&) { return false; }})
+        .transform([](const RebuiltStore& rebuilt) { return rebuilt.isComplete; });
 }
 
 } // namespace
@@ -72,9 +83,9 @@ void SetAsideMerge::upgradeSource()
     m_upgrade = std::jthread([this, options = sourceOptions(m_path)](const std::stop_token& stop) mutable {
         options.hasThread = false;
         options.upgrading = [stop](int) { return !stop.stop_requested(); };
-        const Result<void> upgraded = SqliteStore::open(options).transform([](const auto&) {});
-        QMetaObject::invokeMethod(&m_timers, [this, upgraded] {
-            if (const Result<void> opened = upgraded.and_then([this] { return openSource(); }); !opened)
+        QMetaObject::invokeMethod(&m_timers, [this, isWhole = upgradeWhatIsLeft(options)] {
+            m_progress.skipped += isWhole == false ? 1 : 0;
+            if (const Result<void> opened = isWhole.and_then([this](bool) { return openSource(); }); !opened)
                 finish(opened);
         });
     });

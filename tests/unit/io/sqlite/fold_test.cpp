@@ -47,7 +47,7 @@ bool foldPartly(const QString& path, int steps, size_t most)
 {
     auto connection = Connection::open(path, Connection::Access::ReadWrite);
     auto tables = KeyedTables::on(**connection);
-    segments::SharedManifest manifest(segments::Manifest{});
+    segments::SharedManifest manifest(segments::emptyManifest());
     const auto editor = segments::Editor::on(**connection, **tables, manifest);
     FoldBuffer buffer;
     quint64 seq = 0;
@@ -117,7 +117,7 @@ private Q_SLOTS:
         QTest::newRow("a large value: alone, and it counts as many rows") << 10 << 40'960 << 11;
     }
 
-    // The table has 100 pages, all in slot 0. Each key is written three times.
+    // The keyed table has 100 pages. Each row is written three times.
     void aStepEndsWhenItHasAddedEnoughToTheLog()
     {
         QFETCH(int, keys);
@@ -128,15 +128,16 @@ private Q_SLOTS:
         QVERIFY(createDatabase(path, 0));
         const auto connection = Connection::open(path, Connection::Access::ReadWrite);
         const auto tables = KeyedTables::on(**connection);
-        segments::SharedManifest manifest(segments::Manifest{});
+        segments::SharedManifest manifest(segments::emptyManifest());
         const auto editor = segments::Editor::on(**connection, **tables, manifest);
         FoldBuffer buffer;
         buffer.addRow(1, 1000);
         for (int i = 0; i < 3 * keys; ++i)
-            buffer.addChange(
-                {0, QByteArray::number(i % keys), {true, true, QByteArray(valueBytes, 'v')}, {}});
+            buffer.addChange({areaOf(SideTable::Hints),
+                              QByteArray::number(i % keys),
+                              {true, true, QByteArray(valueBytes, 'v')},
+                              {}});
         std::vector<SlotSummary> slotSums(slotCount);
-        slotSums[0].objects = 4095;
         Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 100 * 4096});
         QCOMPARE(fold.step(**editor, noMark, {.rows = 512, .logBytes = 4 * 4096})->rows, size_t(rows));
     }
@@ -156,7 +157,7 @@ private Q_SLOTS:
         QVERIFY(createDatabase(path, 0));
         const auto connection = Connection::open(path, Connection::Access::ReadWrite);
         const auto tables = KeyedTables::on(**connection);
-        segments::SharedManifest manifest(segments::Manifest{});
+        segments::SharedManifest manifest(segments::emptyManifest());
         const auto editor = segments::Editor::on(**connection, **tables, manifest);
         FoldBuffer buffer;
         QVERIFY((*tables)->begin());

@@ -203,7 +203,7 @@ private Q_SLOTS:
         SteppedStore disk;
         for (char round = 0; round < 10; ++round) {
             disk.fold(many("small", 1000, QByteArray(200, round)));
-            disk.fold(many("large", 20, QByteArray(20'000, round)));
+            disk.fold(many("large", 20, noise(20'000, static_cast<unsigned>(round))));
         }
         disk.rest();
         QCOMPARE(disk.sql(u"SELECT count(*) FROM large_values"_s).toInt(), 20);

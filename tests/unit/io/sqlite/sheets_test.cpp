@@ -149,7 +149,7 @@ private Q_SLOTS:
         disk.options().sheets = {.count = 400, .mostBacklog = 100, .createAtBytes = 1000};
         disk.reopen();
         QVERIFY(writeUntilOnSheets(disk));
-        QVERIFY(disk.writeAndSettle(put(1, "k", QByteArray(80'000, 'v'))));
+        QVERIFY(disk.writeAndSettle(put(1, "k", noise(80'000))));
         QVERIFY(disk.waitFor([&] { return isFolded(disk, 80'000); }));
     }
 

@@ -170,6 +170,7 @@ private Q_SLOTS:
         disk.replaceInFile("name11000", "oame11000");
         disk.options().checkUpToBytes = 0;
         QCOMPARE(SqliteStore::open(disk.options()).error().code, ErrorCode::Damaged);
+        QCOMPARE(checkHeader(disk.databasePath()).value(), 1U); // so its release can still open it
         QVERIFY(rebuildStore(disk.options(),
                              {.isForced = false, .hasOtherReplicas = [](Store&) { return true; }}));
         QVERIFY(disk.store().hasLostWrites());
