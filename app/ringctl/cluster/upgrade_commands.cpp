@@ -181,12 +181,13 @@ ExitCode finalizeUpgrade(const Invocation& in)
     if (!versions->cannotFinalize.isEmpty())
         return fail(ExitCode::Conflict, u"conflict"_s, u"Nothing was changed. "_s + versions->cannotFinalize,
                     in.json);
-    if (!isUpgrading(*versions))
+    // A node that has never had a peer has not settled on its protocol yet.
+    if (!isUpgrading(*versions) && (versions->isFinalized() || !in.isSet(u"yes"_s)))
         return reportFinalized(
             in, *versions,
             u"The cluster already uses peer protocol %1, the newest one of its members."_s.arg(
                 versions->inUse));
-    if (!in.json)
+    if (!in.json && isUpgrading(*versions))
         print(u"The cluster will use peer protocol %1 instead of %2. This cannot be undone: afterwards no "
               u"node can "
               "go back to the older ringnode."_s.arg(versions->newestProtocol())

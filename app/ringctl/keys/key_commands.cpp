@@ -12,6 +12,7 @@
 #include "nodecore/client/client_json.h"
 #include "nodecore/client/client_ttl.h"
 #include "nodecore/client/merging_value.h"
+#include "nodecore/client/old_cluster.h"
 #include "nodecore/protocol/route.h"
 
 namespace ringmaster::ctl {
@@ -281,6 +282,12 @@ ExitCode put(const Invocation& in)
     NodeClient client(in.nodes);
     if (const auto refused = refuseEmptyCondition(in, client, *call))
         return *refused;
+    if (!value->contentType.isEmpty()) {
+        const auto versions = await<QJsonObject>(
+            [&](QObject* context, auto done) { client.json(route::versions, context, done); });
+        if (const Result<void> keepsTypes = checkProtocolInUse(versions.value_or(QJsonObject())); !keepsTypes)
+            return fail(keepsTypes.error(), in.json);
+    }
     const auto replaced = replacedBy(in, client, *call, in.isSet(u"replace"_s));
     if (!replaced)
         return fail(replaced.error(), in.json);

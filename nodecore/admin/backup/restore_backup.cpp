@@ -6,6 +6,7 @@
 #include "nodecore/admin/backup/strict_versions.h"
 #include "nodecore/base/reserved_keys.h"
 #include "nodecore/client/client_json.h"
+#include "nodecore/client/old_cluster.h"
 #include "nodecore/protocol/route.h"
 #include "nodecore/protocol/words/backup_words.h"
 
@@ -51,7 +52,8 @@ public:
 
     RestoreReport run()
     {
-        if (const Result<void> ready = skipSavedVersions(); !ready) {
+        if (const Result<void> ready = checkProtocol().and_then([this] { return skipSavedVersions(); });
+            !ready) {
             m_report.stoppedBy = {ready.error().code, u"No key was restored. "_s + ready.error().message};
             return m_report;
         }
@@ -72,6 +74,16 @@ public:
     }
 
 private:
+    Result<void> checkProtocol()
+    {
+        if (m_backup.manifest().counts().merging == 0)
+            return {};
+        return askAnySource(m_port, m_target, {"GET", route::versions.data(), {}, {}})
+            .and_then([](const QByteArray& body) {
+                return checkProtocolInUse(objectFrom(body).value_or(QJsonObject()));
+            });
+    }
+
     Result<void> skipSavedVersions()
     {
         const Manifest& saved = m_backup.manifest();

@@ -5,6 +5,7 @@
 #include "nodecore/admin/bulk/stored_record.h"
 #include "nodecore/admin/bulk/strict_record.h"
 #include "nodecore/admin/bulk/write_name.h"
+#include "nodecore/client/old_cluster.h"
 #include "nodecore/engine/version/checksum.h"
 #include "nodecore/engine/version/kinds.h"
 #include "nodecore/protocol/route.h"
@@ -88,10 +89,24 @@ void Importer::askForPrefixes()
         const StrictPrefixes prefixes = strictPrefixesIn(reader);
         if (answer ? !reader.failed() : answer.error().status == httpStatusOf(ErrorWord::Absent))
             m_strict = prefixes;
-        const QList<Record> records = *std::exchange(m_awaitingAnswer, std::nullopt);
-        for (const Record& record : records)
-            begin(record);
+        beginAwaiting();
     });
+}
+
+void Importer::askForProtocol(const Record& first)
+{
+    m_awaitingAnswer.emplace().append(first);
+    m_cluster.json(route::versions, this, [this](const ClientResult<QJsonObject>& answer) {
+        m_keepsTypes = checkProtocolInUse(answer.value_or(QJsonObject()));
+        beginAwaiting();
+    });
+}
+
+void Importer::beginAwaiting()
+{
+    const QList<Record> records = *std::exchange(m_awaitingAnswer, std::nullopt);
+    for (const Record& record : records)
+        begin(record);
 }
 
 // The answer to a read says whether the key is strict. A record with two types is refused after the read,
@@ -122,6 +137,12 @@ void Importer::begin(const Record& record)
 {
     if (m_awaitingAnswer)
         return m_awaitingAnswer->append(record);
+    if (!record.contentTypes.isEmpty() && !m_keepsTypes)
+        return askForProtocol(record);
+    if (!record.contentTypes.isEmpty() && !*m_keepsTypes)
+        return QTimer::singleShot(0, this, [this, job = jobFor(record), why = m_keepsTypes->error()] {
+            fail(job, refusalOf(why));
+        });
     // The BulkLoader does not learn whether a key is strict.
     const bool needsKind =
         m_options.onConflict == OnConflict::Sibling ? isReadFirst(record) : record.isStrict;

@@ -93,6 +93,8 @@ private:
     using JobPtr = std::shared_ptr<Job>;
 
     void askForPrefixes();
+    void askForProtocol(const Record& first);
+    void beginAwaiting();
     bool isReadFirst(const Record& record) const;
     void begin(const Record& record);
     JobPtr jobFor(const Record& record);
@@ -121,7 +123,8 @@ private:
     NodeClient m_cluster;
     // Only for OnConflict::Sibling, which reads no ordinary key. Nothing: any key may be strict.
     std::optional<StrictPrefixes> m_strict;
-    std::optional<QList<Record>> m_awaitingAnswer; // about the prefixes
+    std::optional<QList<Record>> m_awaitingAnswer; // about the prefixes, or about the protocol
+    std::optional<Result<void>> m_keepsTypes;      // nothing before the first record with a content type
     KeyBatcher m_keys;
     DoubledRecords m_doubled;
     BulkLoader m_bulk;
