@@ -35,7 +35,7 @@ private Q_SLOTS:
     void removingOneselfOrTheLastAdminIsExplained();
     void nodesThatDifferGetRowsOfTheirOwn();
 
-    void aLoneNodeIsFinalizedAfterAQuestion();
+    void aNewNodeHasNothingToFinalize();
     void rootAddsAUserWithAGrantAndAToken();
     void aNewUserIsSignedInAtOnce();
     void aUserChangesThePasswordOnlyWithThePresentOne();
@@ -153,18 +153,13 @@ void AdminPagesTest::nodesThatDifferGetRowsOfTheirOwn()
     QCOMPARE(rows.at(3).cells.at(2).text, u"cannot deliver to t: no broker"_s);
 }
 
-// Before the first user, because a lone node that has data finalizes itself.
-void AdminPagesTest::aLoneNodeIsFinalizedAfterAQuestion()
+void AdminPagesTest::aNewNodeHasNothingToFinalize()
 {
     open(std::make_unique<RemoteSource>(QUrl(m_nodes->url())));
     WAIT_FOR(part("signInPage"));
     m_source->access()->signIn({.files = {m_nodes->authority(), m_nodes->file(u"root.crt"_s), {}}});
     WAIT_FOR(m_window->session().facts().snapshot.connected);
     m_window->openPage(u"settings"_s);
-    WAIT_FOR(shown("upgradeWords").startsWith(u"The only node"));
-    click("finalizeUpgrade");
-    QVERIFY(part("dangerPrompt"));
-    m_window->findChildren<DangerPrompt*>().last()->accept();
     WAIT_FOR(shown("upgradeWords").startsWith(u"No upgrade"));
     QVERIFY(!part("finalizeUpgrade")->isEnabled());
 }

@@ -44,10 +44,8 @@ class Commands(Usage):
         for key in b"a/2", b"b", b"a/1":
             node.write(key, b"v")
         self.assertIn("No key is indexed", self.said(0, "index", "list"))
-        self.assertIn("can still go back", self.box.ctl("status"))
         self.assertEqual(self.box.ctl("index", "add", "a/"), 'The index of "a/" is complete on n1.\n')
         self.assertEqual(keys(node, b"a/"), ["a/1", "a/2"])
-        self.assertNotIn("can still go back", self.box.ctl("status"))
         self.assertIn('indexed prefixes: "a/"', self.box.ctl("status"))
         index = {"prefix": "a/", "complete": True, "members": [{"node": "n1", "state": "complete", "percent": 100}]}
         self.assertEqual(json.loads(self.box.ctl("index", "add", "a/", "--json")), index)
@@ -103,7 +101,6 @@ class Founding(Usage):
         node = self.serve("--index", "b/,a/")
         self.assertEqual(prefixes(node), ["a/", "b/"])
         self.said(0, "index", "remove", "a/")
-        self.assertNotIn("can still go back", self.box.ctl("status"))
         node.stop()
         node.options.remove("--first-start")
         found([node])

@@ -3,10 +3,8 @@
 
 import json
 import signal
-import sqlite3
 import unittest
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import closing
 
 from usage import Usage, found, settle, wait_for
 
@@ -135,31 +133,6 @@ class StrictKeys(Usage):
         self.serve("--strict", "", name="m1")
         self.box.ctl("restore", "saved", "--yes")
         self.assertEqual(self.box.ctl("get", key), "paid")
-
-    def test_a_new_single_node_promises_no_way_back_once_it_has_a_prefix(self):
-        self.serve()
-        self.assertIn("can still go back", self.box.ctl("status"))
-        self.said(0, "strict", "add", "lock/")
-        self.assertNotIn("can still go back", self.box.ctl("status"))
-        self.serve("--strict", "lock/", name="m1")
-        self.assertNotIn("can still go back", self.box.ctl("status"))
-
-    def test_a_single_node_from_an_older_release_keeps_its_way_back(self):
-        node = self.serve()
-        node.options.remove("--first-start")
-        node.stop(signal.SIGTERM)
-        with closing(sqlite3.connect(node.data / "ringmaster.db")) as store, store:  # releases without strict keys lack these
-            names = [b"store standing", b"digest"]
-            self.assertEqual(store.execute("DELETE FROM records WHERE name IN (?, ?)", names).rowcount, 2)
-        (node.data / "store.commit").unlink()
-        for _ in range(2):
-            found([node])
-            self.assertIn("finalize --yes", self.said(6, "strict", "add", "lock/"))
-            self.assertIn("can still go back", self.box.ctl("status"))
-            node.stop(signal.SIGTERM)
-        found([node])
-        self.said(0, "cluster", "finalize", "--yes")
-        self.said(0, "strict", "add", "lock/")
 
     def test_a_join_ends_when_the_votes_have_moved(self):
         one, two, three = nodes = [self.node_with_redis(name, "--strict", "") for name in ("n1", "n2", "n3")]

@@ -329,6 +329,7 @@ static QList<Room> roomsOfCore()
         {QStringLiteral("nodecore/lab/check"), 7},
         {QStringLiteral("nodecore/server/health"), 7},
         {QStringLiteral("nodecore/server/host"), 7},
+        {QStringLiteral("nodecore/admin/launch"), 6},
         {QStringLiteral("nodecore/admin/launch/local"), 7},
         {QStringLiteral("nodecore/admin/rolling"), 7},
         {QStringLiteral("nodecore/admin/servers"), 8},

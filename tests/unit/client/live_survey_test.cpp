@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/client/availability.h"
-#include "nodecore/client/survey/live_survey.h"
 #include "nodecore/client/snapshot_builder.h"
+#include "nodecore/client/survey/live_survey.h"
 #include "tests/unit/client/fake_node.h"
 
 #include <QSignalSpy>

@@ -127,7 +127,6 @@ private Q_SLOTS:
         QTest::addColumn<QString>("words");
         row("W is N", u"W=3"_s, [](ClusterSurvey& s) { s.snapshot.writeQuorum = 3; });
         row("one node", u"too few replicas"_s, [](ClusterSurvey& s) { s = wellCluster({u"n1"_s}); });
-        row("an older program", u"by hand"_s, [](ClusterSurvey& s) { s.members[u"n1"_s].process.clear(); });
     }
     void whatWaitingCannotChangeStopsTheRunAtOnce()
     {
