@@ -6,10 +6,11 @@ import fcntl
 import http.client
 import json
 import os
+import sqlite3
 import time
 import unittest
 import urllib.parse
-from contextlib import contextmanager
+from contextlib import closing, contextmanager
 from pathlib import Path
 
 from processes import WAIT_SECONDS, Answer, Node, Sandbox, found, quoted, settle, wait_for
@@ -271,6 +272,23 @@ class OtherFilesTest(StoredTest):
                 done = sandbox.run(*check)
                 is_last = archive.with_name("interface").exists()
                 self.assertEqual((done.returncode, "or stop all nodes" in done.stderr), (0, False) if is_last else (2, True))
+
+    def test_a_store_of_the_first_release_that_was_set_aside_is_merged_also_if_it_is_damaged(self):
+        archive = RELEASES / "e744c91b/stopped.tar.xz"
+        merged = []
+        for harm in "SELECT 1", "UPDATE records SET name = x'' WHERE area = (SELECT min(area) FROM records)":
+            with self.unpacked(archive, {}) as sandbox:
+                with closing(sqlite3.connect(sandbox.folder / "n1/ringmaster.db")) as store, store:
+                    store.execute(harm)
+                node = Node(sandbox, "new", ["--replicas", 1])
+                found([node])
+                (sandbox.folder / "n1").rename(node.data / "set-aside-1")
+                code = sandbox.run("ringctl", "cluster", "merge", "new", "--yes", "--url", node.url).returncode
+                stats = node.api("stats")
+                merged.append((code, stats["keys"] + stats["tombstones"]))
+        whole = merged[0][1]
+        self.assertGreater(whole, 20)
+        self.assertEqual(merged, [(0, whole), (1, whole - 1)])
 
     def test_a_backup_is_restored_into_a_new_cluster(self):
         for archive in self.stored("backup.tar.xz"):

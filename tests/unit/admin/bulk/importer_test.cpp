@@ -205,6 +205,23 @@ private Q_SLOTS:
         QCOMPARE(importer.failed(), 1);
     }
 
+    void aClusterThatIsTooOldGetsNoRecordWithAContentType()
+    {
+        FakeNode proxy([&](const FakeRequest& request) {
+            return request.path.endsWith("/versions")
+                       ? FakeAnswer{FakeAnswer::Kind::Answer, 200, R"({"protocol_in_use":9})"}
+                       : forward(request);
+        });
+        Retries retries;
+        Importer importer({proxy.url()}, {}, retries);
+        Record typed{"typed", {"v"}, 0};
+        typed.contentTypes = {"text/plain"};
+        importer.add(typed);
+        importer.add({"plain", {"v"}, 0});
+        QTRY_VERIFY(importer.isIdle());
+        QCOMPARE(std::pair(importer.failed(), importer.written()), std::pair(qint64{1}, qint64{1}));
+    }
+
     void aFailedRecordSaysThatAnEarlierAttemptMayBeStored()
     {
         int writes = 0;

@@ -65,7 +65,8 @@ bool foldPartly(const QString& path, int steps, size_t most)
     std::vector<SlotSummary> slotSums(slotCount);
     Fold fold(std::move(buffer), slotSums, {.pageBytes = 4096, .databaseBytes = 0});
     for (; steps > 0; --steps) {
-        const Result<Fold::Work> done = fold.step(**editor, noMark, {.rows = most, .logBytes = 1 << 20});
+        const Result<Fold::Work> done =
+            fold.step(**editor, noMark, {.rows = most, .logBytes = 10 * static_cast<qint64>(most)});
         if (!done)
             qFatal("%s", qPrintable(done.error().message));
         if (fold.isDone())
