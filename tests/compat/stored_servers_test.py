@@ -25,8 +25,9 @@ class ServersTest(StoredTest):
                 laptop = Laptop(sandbox)
                 laptop.revive(archive)
                 self.check_cluster(laptop)
-                promised = set((archive.parent / "interface/servers.txt").read_text().splitlines())
-                self.assertEqual(promised - laptop.facts, set())
+                # Only the last release has a recorded interface.
+                for facts in archive.parent.glob("interface/servers.txt"):
+                    self.assertEqual(set(facts.read_text().splitlines()) - laptop.facts, set())
 
     def check_cluster(self, laptop):
         file = laptop.sandbox.folder / "record/cluster.json"
