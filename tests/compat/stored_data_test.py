@@ -6,6 +6,7 @@ import fcntl
 import http.client
 import json
 import os
+import shutil
 import sqlite3
 import time
 import unittest
@@ -323,6 +324,19 @@ class OtherFilesTest(StoredTest):
                 node.http = url.removeprefix("http://")
                 self.assertEqual(ring_of(node), record["ring"])
                 self.assertEqual(node.api("stats")["change_log"]["capacity_bytes"], record["change_log_bytes"])
+
+    def test_no_local_node_is_upgraded_beside_a_running_node_that_is_too_old(self):
+        with self.unpacked(RELEASES / "1a3720ab/local.tar.xz", {}) as sandbox:
+            local = sandbox.folder / "local"
+            self.move_to_free_ports(sandbox, local / "cluster.json")
+            sandbox.callback(sandbox.run, "ringctl", "cluster", "stop", "--dir", "local")
+            before = (local / "n1/data/ringmaster.db").read_bytes()
+            with open(shutil.copytree(local / "n1/data", local / "other/data") / "ringmaster.lock", "a") as lock:
+                fcntl.flock(lock, fcntl.LOCK_EX)
+                done = sandbox.run("ringctl", "cluster", "start", "--dir", "local", "--detach")
+            self.assertNotEqual(done.returncode, 0)
+            self.assertIn("or stop all nodes", done.stdout + done.stderr)
+            self.assertEqual((local / "n1/data/ringmaster.db").read_bytes(), before)
 
     @staticmethod
     def move_to_free_ports(sandbox, path):
