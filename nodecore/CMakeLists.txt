@@ -22,7 +22,7 @@ ringmaster_group(engine HEADERS engine USES ringmaster_base PRIVATELY OpenSSL::C
 ringmaster_group(protocol HEADERS engine USES ringmaster_engine HOT .)
 
 ringmaster_group(io HEADERS network USES ringmaster_engine Qt6::Network Qt6::Sql Abseil::btree
-    PRIVATELY OpenSSL::SSL "${RINGMASTER_ZSTD}"
+    PRIVATELY OpenSSL::SSL "${RINGMASTER_ZSTD}" Beast::headers
     HOT .+sqlite/segments+tls sqlite+files)
 
 ringmaster_optional(server RdKafka::rdkafka WITH kafka/rdkafka_client.cpp WITHOUT kafka/missing_client.cpp)

@@ -1,233 +1,176 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/httpclient/response_parser.h"
 
-#include <QList>
+#include <algorithm>
+#include <boost/beast/http/basic_parser.hpp>
 
 namespace ringmaster {
 
 namespace {
 
-constexpr qsizetype maxLineBytes = 8 * 1024; // for a chunk's size line or a trailer
+namespace beast = boost::beast;
+namespace http = beast::http;
+
+constexpr qsizetype maxChunkFramingBytes = 8 * 1024; // a size line, or the last one with all trailers
 
 } // namespace
 
+// One answer, which may be an interim one (1xx).
+class HttpResponseParser::Message : public http::basic_parser<false> {
+public:
+    explicit Message(qsizetype maxBodyBytes)
+    {
+        header_limit(maxHeadBytes);
+        body_limit(static_cast<std::uint64_t>(maxBodyBytes));
+    }
+
+    bool expectsBodyBytes() const { return is_header_done() && (!chunked() || m_chunkLeft > 0); }
+
+    int status = 0;
+    bool isHttp11 = false;
+    QByteArray contentType;
+    QByteArray body;
+
+private:
+    using Text = beast::string_view;
+    using Code = beast::error_code;
+
+    void on_response_impl(int number, Text, int version, Code& code) override
+    {
+        status = number;
+        isHttp11 = version == 11;
+        if (status < 100 || status > 599)
+            code = http::error::bad_status;
+    }
+    void on_field_impl(http::field name, Text, Text value, Code& code) override
+    {
+        if (name == http::field::content_type && !is_header_done())
+            contentType = QByteArray(value.data(), std::ssize(value));
+        else if (name == http::field::transfer_encoding && !beast::iequals(value, "chunked"))
+            code = http::error::bad_transfer_encoding;
+        else if (name == http::field::content_length && value.find(',') != Text::npos)
+            code = http::error::bad_content_length;
+    }
+    std::size_t on_body_impl(Text bytes, Code&) override
+    {
+        body.append(bytes.data(), std::ssize(bytes));
+        return bytes.size();
+    }
+    void on_chunk_header_impl(std::uint64_t size, Text, Code&) override { m_chunkLeft = size; }
+    std::size_t on_chunk_body_impl(std::uint64_t, Text bytes, Code& code) override
+    {
+        m_chunkLeft -= bytes.size();
+        return on_body_impl(bytes, code);
+    }
+    void on_request_impl(http::verb, Text, Text, int, Code&) override {}
+    void on_header_impl(Code&) override {}
+    void on_body_init_impl(const boost::optional<std::uint64_t>&, Code&) override {}
+    void on_finish_impl(Code&) override {}
+
+    std::uint64_t m_chunkLeft = 0;
+};
+
+HttpResponseParser::HttpResponseParser(qsizetype maxBodyBytes)
+    : m_maxBodyBytes(maxBodyBytes)
+    , m_message(std::make_unique<Message>(maxBodyBytes))
+{}
+
+HttpResponseParser::~HttpResponseParser() = default;
+
 void HttpResponseParser::reset()
 {
-    *this = HttpResponseParser(m_maxBodyBytes);
-}
-
-void HttpResponseParser::fail(const char* problem)
-{
-    m_state = State::Failed;
-    m_problem = QString::fromLatin1(problem);
-    m_buffer.clear();
-    m_body.clear();
+    m_message = std::make_unique<Message>(m_maxBodyBytes);
+    m_problem.clear();
+    m_unparsed.clear();
+    m_searched = 0;
 }
 
 void HttpResponseParser::feed(const QByteArray& bytes)
 {
-    if (bytes.isEmpty() || failed())
+    if (failed())
         return;
-    m_begun = true;
-    m_buffer.append(bytes);
-    while (!failed() && !finished() && step()) {
+    m_unparsed.append(bytes);
+    QByteArrayView rest = m_unparsed;
+    while (!failed() && rest.size() > m_searched) {
+        if (finished())
+            m_problem = QStringLiteral("there are bytes after the end of the answer");
+        else
+            rest = rest.sliced(parsePiece(rest));
     }
-    if (finished() && !m_buffer.isEmpty())
-        fail("there are bytes after the end of the answer");
+    if (failed() || rest.isEmpty())
+        m_unparsed.clear();
+    else
+        m_unparsed.remove(0, m_unparsed.size() - rest.size());
+}
+
+// Gives Beast the next piece, and returns the number of bytes that Beast has consumed. A piece is a whole
+// head, a whole line between chunks, or bytes of the body. Beast has no limit for those lines, and its
+// verdict on part of a head or a line can depend on where the bytes were cut.
+qsizetype HttpResponseParser::parsePiece(QByteArrayView bytes)
+{
+    if (!m_message->expectsBodyBytes()) {
+        const bool isHead = !m_message->is_header_done();
+        const QByteArrayView ending = isHead ? QByteArrayView("\r\n\r\n") : QByteArrayView("\r\n");
+        const qsizetype at = bytes.indexOf(ending, std::max<qsizetype>(0, m_searched - ending.size() + 1));
+        m_searched = at < 0 ? bytes.size() : at + ending.size();
+        if (m_searched > (isHead ? maxHeadBytes : maxChunkFramingBytes))
+            m_problem = isHead ? QStringLiteral("the head of the answer is too large")
+                               : QStringLiteral("a line of the chunked answer is too long");
+        if (at < 0 || failed())
+            return 0;
+        bytes.truncate(m_searched);
+        if (isHead && (bytes.contains("\r\n ") || bytes.contains("\r\n\t"))) { // Beast would join the lines
+            m_problem = QStringLiteral("a header of the answer continues on a second line");
+            return 0;
+        }
+    }
+    beast::error_code code;
+    const auto used =
+        static_cast<qsizetype>(m_message->put(boost::asio::const_buffer(bytes.data(), bytes.size()), code));
+    m_searched = std::max<qsizetype>(0, m_searched - used);
+    if (code == http::error::body_limit)
+        m_problem = QStringLiteral("the body of the answer is too large");
+    else if (code && (code != http::error::need_more || !m_message->is_header_done()))
+        m_problem = QStringLiteral("the answer is not HTTP (%1)").arg(QString::fromStdString(code.message()));
+    else if (m_message->is_done() && m_message->status < 200)
+        m_message = std::make_unique<Message>(m_maxBodyBytes);
+    return used;
 }
 
 void HttpResponseParser::end()
 {
-    if (m_state == State::BodyToEnd)
-        m_state = State::Done;
-    else if (!finished() && !failed())
-        fail("the connection ended in the middle of the answer");
+    if (failed() || finished())
+        return;
+    beast::error_code code;
+    if (m_message->need_eof())
+        m_message->put_eof(code);
+    else
+        m_problem = QStringLiteral("the connection ended in the middle of the answer");
 }
 
-bool HttpResponseParser::step()
+bool HttpResponseParser::finished() const
 {
-    switch (m_state) {
-    case State::Head:
-        return readHead();
-    case State::Body:
-    case State::ChunkData:
-    case State::BodyToEnd:
-        return readBody();
-    case State::ChunkSize:
-        return readChunkSize();
-    case State::ChunkEnd:
-        return readChunkEnd();
-    case State::Trailers:
-        return readTrailers();
-    case State::Done:
-    case State::Failed:
-        break;
-    }
-    return false;
+    return !failed() && m_message->is_done();
 }
 
-bool HttpResponseParser::readHead()
+int HttpResponseParser::status() const
 {
-    const qsizetype end = m_buffer.indexOf("\r\n\r\n");
-    if (end > maxHeadBytes || (end < 0 && m_buffer.size() > maxHeadBytes)) {
-        fail("the head of the answer is too large");
-        return false;
-    }
-    if (end < 0)
-        return false;
-
-    const QByteArray head = m_buffer.left(end);
-    m_buffer.remove(0, end + 4);
-    m_contentLength = -1;
-    m_chunked = false;
-    bool first = true;
-    qsizetype at = 0;
-    while (at <= head.size()) {
-        qsizetype lineEnd = head.indexOf("\r\n", at);
-        if (lineEnd < 0)
-            lineEnd = head.size();
-        const QByteArray line = head.mid(at, lineEnd - at);
-        if (first ? !parseStatusLine(line) : !parseHeader(line))
-            return false;
-        first = false;
-        at = lineEnd + 2;
-    }
-    if (m_status >= 200)
-        chooseBody();
-    return true;
+    return m_message->status;
 }
 
-bool HttpResponseParser::parseStatusLine(const QByteArray& line)
+bool HttpResponseParser::keepAlive() const
 {
-    bool number = false;
-    m_status = line.mid(9, 3).toInt(&number);
-    const bool http = line.startsWith("HTTP/1.1 ") || line.startsWith("HTTP/1.0 ");
-    if (!http || !number || m_status < 100 || m_status > 599) {
-        fail("the answer is not HTTP");
-        return false;
-    }
-    m_keepAlive = line.startsWith("HTTP/1.1 ");
-    return true;
+    return m_message->isHttp11 && m_message->keep_alive();
 }
 
-bool HttpResponseParser::parseHeader(const QByteArray& line)
+const QByteArray& HttpResponseParser::contentType() const
 {
-    const qsizetype colon = line.indexOf(':');
-    if (colon <= 0) {
-        fail("a header of the answer has no name");
-        return false;
-    }
-    const QByteArray name = line.left(colon).toLower();
-    const QByteArray value = line.mid(colon + 1).trimmed();
-    if (name == "content-length") {
-        bool number = false;
-        const qint64 length = value.toLongLong(&number);
-        if (!number || length < 0 || (m_contentLength >= 0 && m_contentLength != length)) {
-            fail("the answer's Content-Length is invalid");
-            return false;
-        }
-        m_contentLength = length;
-    } else if (name == "transfer-encoding") {
-        if (value.toLower() != "chunked") {
-            fail("the answer's transfer encoding is not supported");
-            return false;
-        }
-        m_chunked = true;
-    } else if (name == "content-type") {
-        m_contentType = value;
-    } else if (name == "connection") {
-        m_keepAlive = m_keepAlive && value.toLower() != "close";
-    }
-    return true;
+    return m_message->contentType;
 }
 
-void HttpResponseParser::chooseBody()
+QByteArray HttpResponseParser::takeBody()
 {
-    if (m_status == 204 || m_status == 304) {
-        m_state = State::Done;
-    } else if (m_chunked) {
-        m_state = State::ChunkSize;
-    } else if (m_contentLength > m_maxBodyBytes) {
-        fail("the body of the answer is too large");
-    } else if (m_contentLength >= 0) {
-        m_remaining = m_contentLength;
-        m_state = m_remaining > 0 ? State::Body : State::Done;
-    } else {
-        m_keepAlive = false;
-        m_state = State::BodyToEnd;
-    }
-}
-
-bool HttpResponseParser::readBody()
-{
-    if (m_buffer.isEmpty())
-        return false;
-    const bool toEnd = m_state == State::BodyToEnd;
-    const qsizetype n = toEnd ? m_buffer.size() : qMin(m_remaining, m_buffer.size());
-    if (m_body.size() + n > m_maxBodyBytes) {
-        fail("the body of the answer is too large");
-        return false;
-    }
-    m_body.append(m_buffer.constData(), n);
-    m_buffer.remove(0, n);
-    if (toEnd)
-        return false;
-    m_remaining -= n;
-    if (m_remaining > 0)
-        return false;
-    m_state = m_state == State::ChunkData ? State::ChunkEnd : State::Done;
-    return true;
-}
-
-bool HttpResponseParser::takeLine(QByteArray* line)
-{
-    const qsizetype end = m_buffer.indexOf("\r\n");
-    if (end > maxLineBytes || (end < 0 && m_buffer.size() > maxLineBytes))
-        fail("a line of the chunked answer is too long");
-    if (end < 0 || failed())
-        return false;
-    *line = m_buffer.left(end);
-    m_buffer.remove(0, end + 2);
-    return true;
-}
-
-bool HttpResponseParser::readChunkSize()
-{
-    QByteArray line;
-    if (!takeLine(&line))
-        return false;
-    bool number = false;
-    const qulonglong size = line.split(';').first().trimmed().toULongLong(&number, 16);
-    if (!number || size > static_cast<qulonglong>(m_maxBodyBytes)) {
-        fail("a chunk of the answer is invalid or too large");
-        return false;
-    }
-    m_remaining = static_cast<qsizetype>(size);
-    m_state = m_remaining > 0 ? State::ChunkData : State::Trailers;
-    return true;
-}
-
-bool HttpResponseParser::readChunkEnd()
-{
-    QByteArray line;
-    if (!takeLine(&line))
-        return false;
-    if (!line.isEmpty()) {
-        fail("a chunk of the answer is longer than its size");
-        return false;
-    }
-    m_state = State::ChunkSize;
-    return true;
-}
-
-bool HttpResponseParser::readTrailers()
-{
-    QByteArray line;
-    if (!takeLine(&line))
-        return false;
-    if (line.isEmpty())
-        m_state = State::Done;
-    return true;
+    return std::move(m_message->body);
 }
 
 } // namespace ringmaster

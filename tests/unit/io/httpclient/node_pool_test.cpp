@@ -71,6 +71,12 @@ void ClientHttpTest::whatIsNoAnswerIsRefused_data()
         "HTTP/1.1 200 OK\r\nContent-Length: 18446744073709551615\r\n\r\n");
     QTest::newRow("two lengths") << QByteArray(
         "HTTP/1.1 200 OK\r\nContent-Length: 1\r\nContent-Length: 2\r\n\r\n");
+    QTest::newRow("a list of lengths") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length: 1, 1\r\n\r\n");
+    QTest::newRow("folded header") << QByteArray("HTTP/1.1 200 OK\r\nContent-Length:\r\n 1\r\n\r\n");
+    QTest::newRow("short head") << QByteArray("x\r\n\r\n");
+    QTest::newRow("endless trailer") << QByteArray(
+                                            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n") +
+                                            QByteArray(100000, 'a');
     QTest::newRow("unknown encoding") << QByteArray("HTTP/1.1 200 OK\r\nTransfer-Encoding: gzip\r\n\r\n");
     QTest::newRow("bad chunk") << QByteArray("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n");
     QTest::newRow("huge chunk") << QByteArray(
