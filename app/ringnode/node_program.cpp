@@ -6,12 +6,18 @@
 #include "app/ringnode/start_check.h"
 #include "app/ringnode/stop_signals.h"
 #include "app/ringnode/systemd/long_step.h"
+#include "nodecore/engine/node/data_folder.h"
 #include "nodecore/engine/wire/hello.h"
 #include "nodecore/io/files/file_system.h"
 #include "nodecore/io/sqlite/damage/rebuild.h"
+#include "nodecore/io/sqlite/set_aside.h"
 #include "nodecore/server/health/process_stats.h"
+#include "nodecore/server/host/stores/set_aside_reader.h"
+#include "nodecore/server/host/system_random.h"
 
 #include <QCoreApplication>
+#include <QDeadlineTimer>
+#include <QDir>
 #include <QRegularExpression>
 #include <QStorageInfo>
 
@@ -51,6 +57,11 @@ void warnOfNetworkFileSystem(const QString& folder, Log& log)
                                   "syncs: data may be lost or damaged. Use a local disk or a block device"),
                    {{"type", QString::fromLatin1(type)}}});
 }
+
+// Together shorter than the 10 s after which a supervisor kills a node.
+constexpr std::chrono::seconds drainTimeout{6}; // longer than a request's default deadline
+constexpr std::chrono::seconds releaseTimeout{2};
+constexpr std::chrono::milliseconds drainCheckInterval{5};
 
 } // namespace
 
@@ -311,6 +322,268 @@ void NodeProgram::close()
         m_store->close();
     m_host.reset();
     m_store.reset();
+}
+
+// ---- replacing the store, when the members reject it or a removed node joins again ------------------------
+
+Result<QString> NodeProgram::replaceStore(WriteBatch batch)
+{
+    m_refusalTimer.stop();
+    m_store->close(); // before the host, as in close()
+    m_host.reset();
+    m_store.reset();
+    auto folder = setStoreAside(m_options.store.directory);
+    if (!folder)
+        return folder;
+    auto store = SqliteStore::open(m_options.store);
+    if (!store)
+        return std::unexpected(store.error());
+    m_store = std::move(*store);
+    m_store->write(std::move(batch),
+                   [](const Result<void>&) {}); // committed before anything that serve() writes
+    return folder;
+}
+
+void NodeProgram::followStoreVerdict()
+{
+    if (!m_host || m_drainTimer.isActive())
+        return;
+    const auto remembered = recall(*m_store);
+    if (!remembered)
+        return stop(refuse(NodeExitCode::DataRefused, remembered.error()));
+    if (m_host->node().storeVerdict() == StoreVerdict::Stop)
+        return stop(refuse(NodeExitCode::DataRefused,
+                           claimedStoreError(remembered->standing, m_options.host.node.name)));
+    if (const auto failed = serveFromSuccessor(*remembered))
+        stop(*failed);
+}
+
+std::optional<NodeExitCode> NodeProgram::serveFromSuccessor(const Remembered& old)
+{
+    const bool isDiscarded = m_host && m_host->node().storeVerdict() == StoreVerdict::Discard &&
+                             recordsOfClientsIn(*m_store) == quint64{0};
+    SystemRandom random;
+    const auto folder = replaceStore(successorOf(old, random));
+    if (!folder)
+        return refuse(NodeExitCode::DataRefused, folder.error());
+    if (isDiscarded) {
+        QDir(*folder).removeRecursively();
+        m_log.write(
+            {Severity::Warning,
+             "founding-undone",
+             QStringLiteral("this node has founded a cluster, but the cluster of the node at {member} has "
+                            "it as a member: it has lost its disk. It has taken no writes, and joins that "
+                            "cluster again"),
+             {{"member", old.standing.claimantAddress}}});
+    } else {
+        m_log.write({Severity::Warning,
+                     "copy-set-aside",
+                     QStringLiteral("this node has set its data aside, and gets the cluster's data from the "
+                                    "members. \"ringctl cluster merge {node}\" merges the folder back"),
+                     {{"node", m_options.host.node.name}, {"folder", *folder}}});
+    }
+    return serve();
+}
+
+Identity NodeProgram::identityIn(const Remembered& remembered) const
+{
+    const NodeConfig& config = m_options.host.node;
+    return {config.cluster, config.name, config.partitioner,
+            remembered.identity ? remembered.identity->generation : 0};
+}
+
+std::optional<NodeExitCode> NodeProgram::rejoin()
+{
+    const auto remembered = recall(*m_store);
+    if (!remembered)
+        return refuse(NodeExitCode::DataRefused, remembered.error());
+    const Identity identity = identityIn(*remembered);
+    const bool isWithheld = remembered->standing.isClaimed || remembered->standing.isOutdated;
+    if (isWithheld && checkIdentity(remembered->identity, identity)) {
+        m_joinsAgainWhenRemoved = true; // an outdated store cannot have learned of a removal
+        return serveFromSuccessor(*remembered);
+    }
+    if (const auto generation = generationToRejoin(*remembered, identity); !generation)
+        return refuse(NodeExitCode::DataRefused, generation.error());
+    const Member* removed = remembered->members.find(nodeIdFor(identity.name, identity.generation));
+    if (!removed->mayGiveBack)
+        return joinAgain(*remembered);
+    m_log.write({Severity::Warning, "gives-back-before-rejoining",
+                 QStringLiteral("%1 was removed from the cluster: it hands its data to the current owners, "
+                                "then joins again as a new member")
+                     .arg(identity.name)});
+    m_joinsAgainWhenRemoved = true;
+    return serve();
+}
+
+// Creates a store with the next generation of the node's name, and therefore a new node id.
+std::optional<NodeExitCode> NodeProgram::joinAgain(const Remembered& removed)
+{
+    Identity identity = identityIn(removed);
+    const auto generation = generationToRejoin(removed, identity);
+    if (!generation)
+        return refuse(NodeExitCode::DataRefused, generation.error());
+    const Result<quint64> left = recordsOfClientsIn(*m_store);
+    if (!left)
+        return refuse(NodeExitCode::DataRefused, left.error());
+    identity.generation = *generation;
+    SystemRandom random;
+    WriteBatch batch;
+    rememberIdentity(batch, identity, ActorId{random.next()});
+    rememberMembers(batch, removed.members);
+    rememberSecrets(batch, removed.secrets);
+    const auto folder = replaceStore(std::move(batch));
+    if (!folder)
+        return refuse(NodeExitCode::DataRefused, folder.error());
+    if (*left == 0)
+        std::ignore = markAsMerged(*folder); // without the mark, ringctl status names the folder
+    const QString what = *left == 0 ? QStringLiteral("the current owners hold all its data")
+                                    : QStringLiteral("the cluster had stopped waiting for its data, so %1 "
+                                                     "keys were set aside and are not served")
+                                          .arg(*left);
+    m_log.write({Severity::Warning,
+                 "joins-again",
+                 QStringLiteral(
+                     "%1 was removed and now joins as a new member: %2. Leave out --rejoin at the next start")
+                     .arg(identity.name, what),
+                 {{"folder", *folder}}});
+    return serve();
+}
+
+// Runs from the event loop, because it destroys the node whose signal asked for it.
+void NodeProgram::joinAgainNow()
+{
+    m_joinsAgainWhenRemoved = false;
+    const auto remembered = recall(*m_store);
+    const auto failed =
+        remembered ? joinAgain(*remembered) : refuse(NodeExitCode::DataRefused, remembered.error());
+    if (failed)
+        stop(*failed);
+}
+
+// ---- draining before a stop, and restarts with another program or a rebuilt store -------------------------
+
+cli::ListeningAddresses NodeProgram::listeningAddresses() const
+{
+    return {.http = m_host->httpAddress(),
+            .peer = m_host->peerAddress(),
+            .avro = m_host->avroAddress(),
+            .redis = m_host->redisAddress()};
+}
+
+void NodeProgram::restartIfPossible(quint16 protocolInUse, const std::function<void(Result<void>)>& answer)
+{
+    if (m_isCheckingProgram || m_drainTimer.isActive())
+        return answer(
+            failure(ErrorCode::Conflict, QStringLiteral("The node is already restarting or stopping.")));
+    if (m_joinsAgainWhenRemoved)
+        return answer(
+            failure(ErrorCode::Conflict,
+                    QStringLiteral("The node is handing over its data in order to join again. Restart "
+                                   "it when it has joined.")));
+    const QStringList arguments = cli::restartArguments(m_arguments, m_options, listeningAddresses());
+    // Options that this program cannot read may be those of a later one, which checks them below.
+    if (const auto command = readNodeCommand(arguments)) {
+        const auto fits =
+            checkSuccession(command->options, *m_host, m_options.store.directory, *m_store, m_log);
+        if (!fits) {
+            const QString why = QStringLiteral("The node keeps running, because it could not start again: ") +
+                                fits.error().message;
+            m_log.write({Severity::Warning, "restart-refused", why});
+            return answer(failure(ErrorCode::Conflict, why));
+        }
+    }
+    const NextProgram next(arguments);
+    m_isCheckingProgram = true;
+    // The host is the context, because `answer` uses it.
+    next.check(protocolInUse, m_host.get(), [this, next, answer](const Result<void>& checked) {
+        m_isCheckingProgram = false;
+        answer(checked);
+        if (!checked)
+            return m_log.write({Severity::Warning, "restart-refused", checked.error().message});
+        m_log.write({Severity::Info, "restarting", {}, {{"program", next.path()}}});
+        m_next = next;
+        drainAndStop();
+    });
+}
+
+void NodeProgram::drainAndStop()
+{
+    if (!m_host)
+        return stop(NodeExitCode::Ok);
+    if (m_drainTimer.isActive())
+        return;
+    if (m_options.drainDelay == std::chrono::seconds(0))
+        return drainNow();
+    m_host->announceStop();
+    connect(&m_drainTimer, &QTimer::timeout, this, &NodeProgram::drainNow, Qt::SingleShotConnection);
+    m_drainTimer.start(m_options.drainDelay);
+}
+
+void NodeProgram::drainNow()
+{
+    if (m_host)
+        m_host->drain();
+    waitUntil([this] { return !m_host || m_host->isDrained(); }, drainTimeout,
+              [this](bool isDrained) {
+                  if (!isDrained)
+                      m_log.write({Severity::Warning, "not-drained",
+                                   QStringLiteral("stopping although clients still wait for an answer")});
+                  stopWhenReleased();
+              });
+}
+
+void NodeProgram::stopWhenReleased()
+{
+    if (m_host)
+        m_host->node().announceStopToPeers();
+    waitUntil([this] { return !m_host || m_host->node().isReleasedByPeers(); }, releaseTimeout,
+              [this](bool isReleased) {
+                  if (!isReleased)
+                      m_log.write({Severity::Warning, "not-released",
+                                   QStringLiteral(
+                                       "stopping although a peer may still wait for the answer to a write")});
+                  if (std::exchange(m_drainsToRebuild, false) && !m_next && !StopSignals::wasStopAsked())
+                      return rebuildStoreNow();
+                  stop(NodeExitCode::Ok);
+              });
+}
+
+void NodeProgram::rebuildStoreNow()
+{
+    m_drainTimer.stop();
+    m_refusalTimer.stop();
+    if (m_host)
+        m_addressesBeforeRebuild = listeningAddresses();
+    close();
+    auto store = m_recovery.rebuildAndOpen();
+    if (!store)
+        return stop(refuse(NodeExitCode::StoreFailed, store.error()));
+    useStore(std::move(*store));
+    if (const auto failed = serve())
+        stop(*failed);
+}
+
+void NodeProgram::rebuildRuinedStore(const QString& reason)
+{
+    if (m_drainTimer.isActive() || !m_recovery.mayRebuildNow() ||
+        !condemnStore(m_options.store.directory, reason))
+        return stop(refuse(NodeExitCode::StoreFailed, {ErrorCode::Damaged, reason}));
+    rebuildStoreNow();
+}
+
+void NodeProgram::waitUntil(const std::function<bool()>& holds, std::chrono::seconds timeout,
+                            const std::function<void(bool holds)>& proceed)
+{
+    const auto check = [this, holds, proceed, deadline = QDeadlineTimer(timeout)] {
+        const bool isMet = holds();
+        if (!isMet && !deadline.hasExpired())
+            return;
+        disconnect(&m_drainTimer, &QTimer::timeout, this, nullptr);
+        proceed(isMet);
+    };
+    connect(&m_drainTimer, &QTimer::timeout, this, check);
+    m_drainTimer.start(drainCheckInterval);
 }
 
 } // namespace ringmaster

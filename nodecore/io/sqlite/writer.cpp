@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/io/sqlite/writer.h"
 
+#include <QFileInfo>
+
 namespace ringmaster {
 
 using std::chrono::milliseconds;
@@ -14,6 +16,15 @@ SqliteStoreOptions withDefaults(SqliteStoreOptions options)
     options.sheets.hasThread &= options.hasThread;
     return options;
 }
+
+constexpr milliseconds idleBeforeFold{500};
+// Pause between two steps of a merge at rest, which leaves time to reads.
+constexpr milliseconds betweenUpkeep{1};
+// Pause between two steps that release free pages, so that they use less than half of the disk's time.
+constexpr milliseconds betweenGivingBack{10};
+
+// Written and removed to check whether there is space.
+constexpr int probeBytes = 256 * 1024;
 
 } // namespace
 
@@ -255,6 +266,266 @@ void Writer::stopAfter(const Error& error)
 {
     if (error.code != ErrorCode::ReadOnly)
         m_state = State::Failed;
+}
+
+// ---- the time between two commits: folds, merges, and giving back space -----------------------------------
+
+std::optional<milliseconds> Writer::patience() const
+{
+    if (m_state == State::Failed)
+        return std::nullopt;
+    const bool isPaused = m_options.now() < m_noFoldBefore;
+    // On a full disk the clients wait for the space that this work frees.
+    const bool hurries = m_wasIdle || m_state == State::Full;
+    if (m_folds->isRunning() && !isPaused)
+        return hurries ? milliseconds(0) : m_options.idleBeforeUpkeep;
+    if (m_merges->canWork())
+        return hurries ? betweenUpkeep : m_options.idleBeforeUpkeep;
+    if ((m_sheets->canDrop() || m_workspace->freePages->hasExcess()) && !isPaused)
+        return hurries ? betweenGivingBack : m_options.idleBeforeUpkeep;
+    if (m_folds->isRunning() || m_merges->hasWork() || m_workspace->freePages->hasExcess() || m_mustShrink ||
+        m_state == State::Full)
+        return m_options.recoveryInterval;
+    if (m_folds->isWorthWaking() || m_merges->hasSlack())
+        return idleBeforeFold;
+    if (m_sheets->isRetired())
+        return m_options.recoveryInterval; // the disk was too full for its fold or its drop
+    if (m_sheets->hasCommitter())
+        return std::max(idleBeforeFold,
+                        std::chrono::ceil<milliseconds>(m_sheets->wantedUntil() - m_options.now()));
+    return std::nullopt;
+}
+
+void Writer::reviewSheets()
+{
+    const auto now = m_options.now();
+    if (m_sheets->hasCommitter() && (now >= m_sheets->wantedUntil() || room() != Room::Ample))
+        takeOver(m_sheets->retire(now));
+    if (m_state != State::Failed && now >= m_noFoldBefore && m_sheets->canDrop()) {
+        if (const auto dropped = m_sheets->drop(); !dropped)
+            pauseOrFail(dropped.error());
+        m_mustShrink = true; // frees the blocks that were reserved for the committer's backlog
+    }
+}
+
+// On a full disk, commits may still find space; otherwise they report the error.
+void Writer::pauseOrFail(const Error& error)
+{
+    if (error.code != ErrorCode::ReadOnly)
+        return fail(error);
+    m_noFoldBefore = m_options.now() + m_options.recoveryInterval;
+    m_workspace->log.noteLackOfRoom();
+}
+
+void Writer::workBetween(bool idle)
+{
+    // A wait that was cut short for other work does not show that the clients have gone.
+    const bool hasPaused = m_options.now() - m_lastGroup >= idleBeforeFold;
+    const bool mayGiveBack = idle && (hasPaused || !m_merges->hasWork());
+    const bool isResting = mayGiveBack && (hasPaused || !m_workspace->freePages->hasExcess());
+    reviewSheets();
+    mergeWhatIsDue();
+    // A retired sheet file takes space and makes a relaxed store sync.
+    const bool freesSheets = m_sheets->isRetired() && !m_sheets->canDrop();
+    if (m_state != State::Failed && m_options.now() >= m_noFoldBefore) {
+        if (isResting || freesSheets || m_folds->isDue(room()))
+            m_folds->begin();
+        if (idle || freesSheets || m_state == State::Full)
+            m_folds->hurry();
+        if (m_folds->isRunning())
+            foldWhatIsDue();
+        else if (mayGiveBack && m_workspace->freePages->hasExcess())
+            giveBackPages();
+        else if (isResting && m_mustShrink && !m_merges->hasWork())
+            shrinkFile();
+    }
+    // The slack follows the load. A running fold reviews the merges when it ends.
+    if (!m_folds->isRunning() && m_merges->needsReview())
+        m_merges->review(room());
+    checkpointIfDue();
+    if (m_state == State::Full)
+        tryToRecover();
+}
+
+void Writer::foldWhatIsDue()
+{
+    while (m_folds->isBehind() && m_state != State::Failed && m_options.now() >= m_noFoldBefore) {
+        if (const auto stepped = stepFold(); !stepped)
+            pauseOrFail(stepped.error());
+        if (!m_folds->isRunning()) {
+            m_merges->review(room());
+            m_workspace->freePages->recount(m_state == State::Full);
+        }
+        checkpointIfDue();
+    }
+}
+
+Result<void> Writer::stepFold()
+{
+    return m_folds->step(room(), [this](quint64 seq) { return m_sheets->markFolded(seq); })
+        .and_then([this](std::optional<FoldScheduler::Folded> folded) -> Result<void> {
+            if (!folded)
+                return {};
+            m_mailbox.post({WriterEvent::Kind::Folded, {}, folded->lastSeq, {}});
+            return m_sheets->foldEnded(folded->lastSeq, folded->sheets);
+        });
+}
+
+void Writer::mergeWhatIsDue()
+{
+    if (m_state == State::Full)
+        m_merges->review(room());
+    for (int steps = 0; m_state != State::Failed && m_merges->isDue(steps, m_lastGroup, room()); ++steps) {
+        if (const Result<void> done = m_merges->step(room()); !done)
+            return fail(done.error());
+        if (const std::optional<Error> damage = m_merges->takeDamage())
+            m_mailbox.post({WriterEvent::Kind::Damaged, {}, 0, *damage});
+        checkpointIfDue();
+    }
+}
+
+void Writer::giveBackPages()
+{
+    const Result<int> given = m_workspace->freePages->giveBackSome(m_options.now);
+    if (!given) {
+        pauseOrFail(given.error());
+    } else {
+        // Each released page is replaced by another one, and the file becomes shorter only with a checkpoint.
+        const qint64 logged = *given * 2 * m_workspace->freePages->pageBytes();
+        m_workspace->log.count({logged, logged});
+        m_mustShrink = true;
+        if (!m_workspace->freePages->hasExcess())
+            shrinkFile();
+    }
+}
+
+// A reader keeps the checkpoint from completing, which SQLite does not report as an error.
+void Writer::shrinkFile()
+{
+    if (isCheckpointWorthwhile())
+        checkpoint();
+    m_mustShrink = surplusFileBytes() > 0;
+}
+
+// ---- when the store is full, and when it has room again ---------------------------------------------------
+
+Error Writer::almostFull() const
+{
+    return {ErrorCode::ReadOnly,
+            QStringLiteral("The disk of \"%1\" is almost full (less than %2 MiB free), so the node stores no "
+                           "more values. Acknowledged data is kept, and can be read and deleted. Delete some "
+                           "keys or free some space, and the node accepts writes again.")
+                .arg(m_paths.database, QString::number(m_options.reserveBytes / (1024 * 1024)))};
+}
+
+// When the store becomes full, nothing is refused yet: running batches may use a part of the reserve, and the
+// owner accepts no more values. The rest is enough to fold the journal.
+void Writer::checkReserve(qsizetype rowBytes)
+{
+    if (m_state == State::Ok && !hasRoomForValues(m_options.reserveBytes, rowBytes)) {
+        m_state = State::Full;
+        m_mailbox.post({WriterEvent::Kind::Full, {}, 0, almostFull()});
+    }
+    const qint64 twice = 2 * m_options.reserveBytes;
+    m_isNearlyFull = m_volume.freeBytes() < twice && !m_volume.has(twice, *m_workspace->freePages);
+}
+
+void Writer::reviewReserve()
+{
+    m_isReserveLow = !m_volume.hold(m_options.reserveBytes / 16, *m_workspace->freePages);
+}
+
+Result<void> Writer::checkRoom(bool storesValue, qsizetype rowBytes)
+{
+    checkReserve(rowBytes);
+    if (m_state == State::Ok)
+        return {};
+    reviewReserve();
+    // A delete needs room in the journal, in the fold, and for the merge that frees the space. That merge
+    // needs no more than its stripe has.
+    const qint64 toMerge = std::min(m_options.reserveBytes / 32,
+                                    m_workspace->freePages->databaseBytes() / qint64{segments::stripeCount});
+    const bool hasRoom = storesValue
+                             ? hasRoomForValues(m_options.reserveBytes * 3 / 4 + rowBytes, rowBytes)
+                             : m_volume.holdForDelete(2 * rowBytes + toMerge, *m_workspace->freePages);
+    return hasRoom ? Result<void>() : std::unexpected(almostFull());
+}
+
+// Others may take the free space on the volume, but not the blocks reserved by the database file.
+bool Writer::hasRoomForValues(qint64 freeBytes, qsizetype rowBytes)
+{
+    return m_volume.has(freeBytes, *m_workspace->freePages) &&
+           m_volume.hold(bytesToHold(rowBytes), *m_workspace->freePages);
+}
+
+// Space for a new row, for a fold of the journal (half as much again, because pages are not full), and for
+// later deletes. A committer does not ask for space: it may add a backlog while the writer takes over
+// another.
+qint64 Writer::bytesToHold(qsizetype rowBytes) const
+{
+    const auto backlog = static_cast<qint64>(m_options.sheets.mostBacklog) * sheets::partBytes;
+    const qint64 unreported = m_sheets->hasCommitter() ? 2 * backlog : 0;
+    const qint64 toFold = unreported + m_folds->bytesLeft() + rowBytes;
+    return rowBytes + toFold * 3 / 2 + m_options.reserveBytes / 8;
+}
+
+Room Writer::room() const
+{
+    if (m_state == State::Full)
+        return Room::Full;
+    constexpr qint64 folds = 32;
+    const bool isAmple = m_state == State::Ok && m_options.maxPages == 0 &&
+                         m_volume.freeBytes() >= m_options.reserveBytes + folds * m_options.foldBytes;
+    return isAmple ? Room::Ample : Room::Enough;
+}
+
+// A checkpoint also frees the blocks that the database file has reserved for deletes. On a full volume others
+// may take them at once, so there a checkpoint must gain more than a few pages.
+bool Writer::isCheckpointWorthwhile()
+{
+    return m_state != State::Full || m_workspace->log.lacksRoom() || m_volume.isLogWorthCutting() ||
+           surplusFileBytes() >= m_options.reserveBytes / 64;
+}
+
+qint64 Writer::surplusFileBytes()
+{
+    return QFileInfo(m_paths.database).size() - m_workspace->freePages->databaseBytes();
+}
+
+void Writer::tryToRecover()
+{
+    // Require more space than when the store became full, so that it does not stop again at once.
+    if (!hasRoomForValues(m_options.reserveBytes + m_options.reserveBytes / 2, 0)) {
+        if (m_options.now() < m_nextSpaceCheck)
+            return;
+        m_nextSpaceCheck = m_options.now() + m_options.recoveryInterval;
+        m_workspace->freePages->recount(true);
+        if (!m_workspace->log.isEmpty() && isCheckpointWorthwhile())
+            checkpoint();
+        else
+            m_volume.holdAgain(bytesToHold(0),
+                               *m_workspace->freePages); // space taken by others may be free again
+        reviewReserve();
+        return;
+    }
+    Result<void> done = probe();
+    if (!done && done.error().code == ErrorCode::ReadOnly) {
+        checkpoint(); // after a complete checkpoint the log can be reused from its beginning
+        return;
+    }
+    if (!done)
+        return fail(done.error());
+    m_state = State::Ok;
+    m_isReserveLow = false;
+    m_merges->review(room());
+    m_workspace->freePages->recount(false);
+    m_mailbox.post({WriterEvent::Kind::Recovered, {}, 0, {}});
+}
+
+Result<void> Writer::probe()
+{
+    Result<void> done = m_workspace->tables->appendJournal(0, QByteArray(probeBytes, '\0'));
+    return done ? m_workspace->tables->removeJournalTo(0) : done;
 }
 
 } // namespace ringmaster

@@ -77,7 +77,7 @@ private:
     void finish();
     void stopAfter(const Error& error);
 
-    // writer_background.cpp
+    // Work between commits
     std::optional<std::chrono::milliseconds> patience() const;
     void reviewSheets();
     void workBetween(bool idle);
@@ -88,7 +88,7 @@ private:
     void shrinkFile();
     void pauseOrFail(const Error& error);
 
-    // writer_room.cpp
+    // Free space on the disk
     Room room() const;
     void checkReserve(qsizetype rowBytes);
     void reviewReserve();

@@ -44,7 +44,7 @@ private:
         Closed,
     };
 
-    // In stream_handshake.cpp.
+    // The handshake
     void beginHandshake(StreamSide side);
     void continueHandshake();
     void finishHandshake();

@@ -7,6 +7,22 @@
 
 namespace ringmaster {
 
+namespace {
+
+ReplicaChoice choiceOfFounder(const MembershipConfig& config)
+{
+    if (config.growsReplicas)
+        return ReplicaChoice::Growing;
+    // The settings file of earlier packages has N=1 with keep-settings, and many servers still use that file.
+    // ringctl and the window pass keep-settings too, but they also say that the node is new.
+    const int replicas = config.replication.replicas.value_or(Replication().replicas);
+    const bool mayBeOfPackage = replicas == 1 && config.keepsSettings && !config.isFirstStart;
+    return replicas < Replication().replicas && !mayBeOfPackage ? ReplicaChoice::Chosen
+                                                                : ReplicaChoice::Unknown;
+}
+
+} // namespace
+
 MemberRecords::MemberRecords(const MembershipConfig& config, MembershipPorts ports, Events events,
                              const Remembered& found, ActorId actor)
     : m_config(config)
@@ -262,7 +278,7 @@ void MemberRecords::changeOther(Member record)
                                       QStringLiteral("Cannot store the record of {member}: {why}"),
                                       {{"member", record.name}, {"why", stored.error().message}}});
         // A member that is itself removed meanwhile must not remove others; its removals are void
-        // (ringchange/opposing_removals.h).
+        // (rules/opposing_removals.h).
         if (record.removedBy == id() && isGone(self()))
             return store();
         if (take(record))
@@ -312,6 +328,150 @@ void MemberRecords::store()
                            {{"why", stored.error().message}}});
         if (stored.error().code == ErrorCode::ReadOnly && !settingsAreStored())
             m_ports.timers.startAt(m_ports.clock.now() + storeRetry, [this] { store(); });
+    });
+}
+
+// ---- the cluster's settings -------------------------------------------------------------------------------
+
+// The first node of a cluster creates the settings. A member whose folder was written by a version without
+// settings assumes those that it was started with. Any other node receives them with its first member table.
+// (Node::create has checked the wish.)
+void MemberRecords::foundSettings()
+{
+    const bool isMember = !self().tokens.empty();
+    if (settings().isKnown() || !(isFirstOfItsCluster() || isMember))
+        return;
+    ClusterSettings founded;
+    const bool hasOthers = isMember && !addressesOfOthers().isEmpty();
+    founded.version = hasOthers ? ClusterSettings::assumedVersion : ClusterSettings::foundedVersion;
+    ReplicationWish wish = m_config.replication;
+    if (m_config.growsReplicas && !hasOthers)
+        wish.replicas = std::max(wish.readQuorum.value_or(1), wish.writeQuorum.value_or(1));
+    founded.now = changed({}, wish).value_or(Replication());
+    if (!isMember) {
+        founded.replicaChoice = choiceOfFounder(m_config);
+        founded.strict = m_config.strict;
+        founded.redisDatabases = DatabaseSwitch::ofNewCluster();
+    }
+    m_table.takeSettings(founded);
+}
+
+void MemberRecords::settleAssumedSettings()
+{
+    ClusterSettings founded = settings();
+    founded.version = ClusterSettings::foundedVersion;
+    m_table.takeSettings(founded);
+    store();
+    m_events.changed();
+}
+
+// Until the settings are durable, this node agrees to no other change of the ring. A change that begins at
+// the same moment waits and sees these settings first.
+void MemberRecords::changeSettings(const ClusterSettings& settings)
+{
+    m_newSettings = settings;
+    WriteBatch batch;
+    rememberMembers(batch, tableAsWritten());
+    m_ports.store.write(std::move(batch), [this, settings](const Result<void>& stored) {
+        m_newSettings.reset();
+        if (!stored)
+            return m_ports.log.write(
+                {Severity::Error,
+                 "settings-not-stored",
+                 QStringLiteral("Cannot store the cluster's settings, so they remain unchanged: {why}"),
+                 {{"why", stored.error().message}}});
+        const bool isOfPrefixes = settings.nextStrict != m_table.settings().nextStrict;
+        if (!m_table.takeSettings(settings))
+            return store(); // later settings have arrived meanwhile
+        m_storedSettings = settings;
+        if (settings.next)
+            m_ports.log.write({Severity::Info,
+                               "settings-changing",
+                               QStringLiteral("the cluster changes from {now} to {next}"),
+                               {{"now", describe(settings.now)}, {"next", describe(*settings.next)}}});
+        else if (!isOfPrefixes)
+            m_ports.log.write({Severity::Info,
+                               "settings-changed",
+                               QStringLiteral("the cluster has {now}"),
+                               {{"now", describe(settings.now)}}});
+        m_events.changed();
+    });
+}
+
+// ---- what this node's record and its standing say about its own store -------------------------------------
+
+// Uses only what the store itself shows. The members may know more; see exchange/store_check.h.
+void MemberRecords::judgeStoreAtStart(bool isNewStore)
+{
+    m_standing.process = self().process;
+    if (m_config.isFirstStart && m_table.members().size() <= 1) {
+        m_standing.isFoundedOnPurpose = true;
+        m_standing.isClaimed = false;
+    }
+    if (isNewStore && !self().tokens.empty())
+        diskWasLost(); // the member table in this new store was copied from the old one
+    if (m_ports.store.hasLostWrites())
+        markUnfilled(StoreCondition::Older);
+    if (m_config.trustsCopy) {
+        if (std::exchange(m_standing.isOutdated, false))
+            markUnfilled(StoreCondition::Older);
+        else if (m_standing.whyUnfilled == StoreCondition::Unverified)
+            m_self.now.isUnfilled = false;
+        return;
+    }
+    if (isNewStore || m_ports.store.isContinuation() || !hasOtherReplicas(m_table))
+        return;
+    if (markUnfilled(StoreCondition::Unverified))
+        m_ports.log.write(
+            {Severity::Info, "copy-used",
+             QStringLiteral("the data folder was moved or copied, or has another owner or mode. The "
+                            "node keeps all its data, and confirms that a key is absent as soon as "
+                            "it has been compared with the other replicas")});
+}
+
+// Returns true if the condition has become worse. A node without tokens is no replica, so it lacks nothing.
+bool MemberRecords::markUnfilled(StoreCondition why)
+{
+    const bool isKnown = self().isUnfilled && m_standing.whyUnfilled >= why;
+    if (isKnown || (self().tokens.empty() && why != StoreCondition::Emptied))
+        return false;
+    m_self.now.isUnfilled = true;
+    m_standing.whyUnfilled = why;
+    return true;
+}
+
+void MemberRecords::diskWasLost()
+{
+    if (markUnfilled(StoreCondition::Emptied))
+        m_ports.log.write(
+            {Severity::Warning, "disk-lost",
+             QStringLiteral("this node has tokens, but its data folder is new: its disk was lost. The other "
+                            "members refill it. Until then it cannot confirm that a key is absent")});
+}
+
+void MemberRecords::storeIsOlder()
+{
+    if (markUnfilled(StoreCondition::Older) && m_isStarted)
+        storeOwn({});
+}
+
+StoreCondition MemberRecords::condition() const
+{
+    return self().isUnfilled ? m_standing.whyUnfilled : StoreCondition::Complete;
+}
+
+void MemberRecords::changeStanding(StoreStanding standing, Store::WriteDone done)
+{
+    m_standing = std::move(standing);
+    WriteBatch batch;
+    rememberStanding(batch, m_standing);
+    batch.isSynced = true;
+    m_ports.store.write(std::move(batch), [this, done = std::move(done)](const Result<void>& stored) {
+        if (!stored && stored.error().code == ErrorCode::ReadOnly)
+            m_ports.timers.startAt(m_ports.clock.now() + storeRetry,
+                                   [this, done] { changeStanding(m_standing, done); });
+        else if (done)
+            done(stored);
     });
 }
 

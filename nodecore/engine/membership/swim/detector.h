@@ -141,7 +141,7 @@ private:
         TimerId timer;
     };
 
-    // Probing: detector_probing.cpp
+    // Probing
     void tick();
     void judgeProbe();
     void probeNext();
@@ -161,7 +161,7 @@ private:
     // use the normal time.
     int slowness() const { return m_probe.isSecret ? 1 : m_health.multiplier(); }
 
-    // Messages: detector.cpp
+    // Messages
     void handle(const Route& route, const SwimMessage& message);
     void answerPing(const Route& route, const SwimMessage& ping);
     void takeAck(const Route& route, const SwimMessage& ack);
@@ -171,7 +171,7 @@ private:
     void addAccusation(SwimMessage& message, NodeId to) const;
     void send(const Route& route, SwimMessage message);
 
-    // States of the members: detector_view.cpp
+    // States of the members
     void apply(const Route& route, const SwimUpdate& update, NodeId toldBy);
     bool isCredible(const Route& route, NodeId member, quint64 incarnation) const;
     void answered(NodeId member, quint64 incarnation);
