@@ -5,21 +5,25 @@
 #include "app/common/prefix_options.h"
 #include "app/common/value_reader.h"
 #include "app/common/written_path.h"
-#include "app/ringnode/options/kafka_option_reader.h"
-#include "app/ringnode/options/node_access_options.h"
-#include "app/ringnode/options/node_discovery_options.h"
+#include "app/ringnode/options/tls_plugin.h"
 #include "nodecore/base/typed_text.h"
 #include "nodecore/engine/membership/rules/absence_watch.h"
 #include "nodecore/engine/membership/table/member.h"
+#include "nodecore/io/httpclient/node_request.h"
 #include "nodecore/io/os/this_process.h"
 #include "nodecore/io/stream/address.h"
 #include "nodecore/protocol/node_option_specs.h"
+#include "nodecore/server/discovery/listing.h"
 
+#include <QDir>
+#include <QHostAddress>
 #include <QRegularExpression>
 
 #include <algorithm>
 
 namespace ringmaster::cli {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -334,6 +338,169 @@ void readLogging(ValueReader& from, NodeOptions& to)
     const QStringList levels{QStringLiteral("debug"), QStringLiteral("info"), QStringLiteral("warning")};
     to.logFormat = static_cast<EventLog::Format>(from.choice(QStringLiteral("log-format"), formats, 0));
     to.logLevel = static_cast<Severity>(from.choice(QStringLiteral("log-level"), levels, 1));
+}
+
+void readAllowedOrigins(ValueReader& from, NodeOptions& to)
+{
+    static const QRegularExpression form(uR"(^https?://([a-zA-Z0-9._-]+|\[[0-9a-fA-F:]+\])(:\d{1,5})?$)"_s);
+    to.host.http.allowedOrigins = from.list(u"allow-origin"_s);
+    for (const QString& origin : to.host.http.allowedOrigins) {
+        if (!form.match(origin).hasMatch())
+            from.fail(u"allow-origin"_s,
+                      u"\"%1\" is not an origin such as https://app.example.org, without a path."_s.arg(
+                          origin.left(64)));
+    }
+}
+
+void readTrustedProxies(ValueReader& from, NodeOptions& to)
+{
+    const QString option = u"trusted-proxy"_s;
+    for (const QString& text : from.list(option)) {
+        const QHostAddress address(text);
+        if (address.isNull())
+            from.fail(option, u"\"%1\" is not a numeric address such as 10.0.0.9."_s.arg(text.left(64)));
+        else if (!to.host.tls)
+            from.fail(option,
+                      u"without TLS the node does not identify its clients: leave this option out, or "
+                      "add --tls-cert, --tls-key and --tls-ca."_s);
+        to.host.access.trustedProxies.append(address);
+    }
+}
+
+// Who may do what, and the audit log. Call this after the data folder and the options of TLS are read.
+void readAccessOptions(ValueReader& from, NodeOptions& to)
+{
+    using std::chrono::seconds;
+    AccessOptions& access = to.host.access;
+    const bool isClosed = to.host.tls.has_value();
+    if (const QString anonymous = u"anonymous"_s; from.has(anonymous)) {
+        const bool isWriter = from.choice(anonymous, {u"reader"_s, u"writer"_s}, 0) == 1;
+        access.anonymous = isWriter ? UserRole::Writer : UserRole::Reader;
+        if (!isClosed)
+            from.fail(anonymous, u"without TLS every client may do everything: add --tls-cert, --tls-key "
+                                 "and --tls-ca."_s);
+    }
+    access.grace = from.duration(u"access-grace"_s, std::chrono::duration_cast<seconds>(access.grace),
+                                 seconds(5), std::chrono::days(7));
+    access.maxUnauthenticated =
+        static_cast<int>(from.number(u"max-unauthenticated"_s, access.maxUnauthenticated, 0, 1'000'000));
+    access.auditsKeys = from.flag(u"audit-keys"_s);
+    const bool isAudited = isClosed || access.auditsKeys;
+    access.auditFile =
+        from.text(u"audit-log"_s, isAudited ? QDir(to.store.directory).filePath(u"audit.log"_s) : QString());
+    if (from.has(u"audit-log"_s) && access.auditFile.isEmpty())
+        from.fail(u"audit-log"_s, u"is empty. Name a file, or /dev/null for no audit."_s);
+    readAllowedOrigins(from, to);
+    readTrustedProxies(from, to);
+}
+
+// A name server may list only the nodes that it has heard of so far.
+constexpr int expectedWithDns = 3;
+
+bool keepsSecretsPrivate(const QUrl& server)
+{
+    return usesTls(server) || server.host() == u"localhost" || QHostAddress(server.host()).isLoopback();
+}
+
+void readRegistrySecret(ValueReader& from, const ReadFile& readFile, DiscoveryOptions& to)
+{
+    static const QRegularExpression token(uR"(\A[!-~]{1,4096}\z)"_s);
+    static const QRegularExpression password(uR"(\A[^:\n]{1,256}:.{1,1024}\z)"_s);
+    const QString option = u"discover-secret"_s;
+    if (!from.has(option))
+        return;
+    if (!to.source.storesEntries())
+        return from.fail(option, u"has no effect with %1:."_s.arg(to.source.kindName()));
+    if (!std::ranges::all_of(to.source.servers, keepsSecretsPrivate))
+        return from.fail(option, u"needs https://, unless the registry is on this machine."_s);
+    const auto content = readFile(from.text(option));
+    if (!content)
+        return from.fail(option, content.error().message);
+    const bool isToken = to.source.kind == RegistrySource::Kind::Consul;
+    if (!(isToken ? token : password).match(content->trimmed()).hasMatch())
+        return from.fail(option, u"%1 must contain one line: %2."_s.arg(
+                                     from.text(option), isToken ? u"an ACL token"_s : u"USER:PASSWORD"_s));
+    to.secret = content->trimmed().toUtf8();
+}
+
+void readRegistryTls(ValueReader& from, DiscoveryOptions& to)
+{
+    if (std::ranges::any_of(to.source.servers, usesTls) && !requireTlsPlugin(from, u"discover"_s))
+        return;
+    const QString authority = u"discover-ca"_s;
+    const QString certificate = u"discover-cert"_s;
+    const QString given = from.has(certificate) ? certificate : authority;
+    if (!from.has(given))
+        return;
+    if (std::ranges::none_of(to.source.servers, usesTls))
+        return from.fail(given, u"has no effect without a registry at https://."_s);
+    const auto loaded = Credentials::load({from.text(authority), from.text(certificate), {}});
+    if (!loaded)
+        return from.fail(given, loaded.error().message);
+    to.tls = *loaded;
+}
+
+// --discover and the options that go with it. REQUIRES: --join, --standby and --replace have been read into
+// `to`.
+void readDiscovery(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
+                   NodeHostOptions& to)
+{
+    const QString discover = u"discover"_s;
+    if (!from.has(discover)) {
+        for (const OptionSpec& spec : discoverySpecs()) {
+            if (from.has(spec.name))
+                from.fail(spec.name, u"has no effect without --discover."_s);
+        }
+        return;
+    }
+    const auto source = RegistrySource::parse(from.text(discover), environment.value(u"ZOOKEEPER_HOSTS"_s));
+    if (!source)
+        return from.fail(discover, source.error().message);
+
+    DiscoveryOptions options{.source = *source};
+    options.ttl =
+        from.duration(u"discover-ttl"_s, options.ttl, std::chrono::seconds(3), std::chrono::hours(1));
+    const int byDefault = source->kind == RegistrySource::Kind::Dns ? expectedWithDns : options.expected;
+    options.expected = static_cast<int>(from.number(u"discover-expect"_s, byDefault, 0, Listing::maxEntries));
+    if (!to.node.join.isEmpty() || to.node.standby || !to.node.replaces.isEmpty())
+        options.expected = 0; // each of these options says that a cluster exists
+    readRegistrySecret(from, readFile, options);
+    readRegistryTls(from, options);
+    to.discovery = std::move(options);
+}
+
+// Call this after the data folder and the change log's size have been read.
+void readKafkaOptions(ValueReader& from, const QMap<QString, QString>& environment, const ReadFile& readFile,
+                      NodeOptions& to)
+{
+    using namespace std::chrono_literals;
+    const QString log = u"log"_s;
+    const QString properties = u"kafka-properties"_s;
+    const QString load = u"kafka-load"_s;
+    const QString changeLog = u"change-log"_s;
+    for (const QString& option : {properties, load}) {
+        if (from.has(option) && !from.has(log))
+            from.fail(option, u"has no effect without --log kafka:BROKERS/TOPIC."_s);
+    }
+    if (!from.has(log))
+        return;
+    Result<KafkaOptions> kafka = parseKafkaTarget(from.text(log), environment.value(u"BROKER_LIST"_s));
+    if (!kafka)
+        return from.fail(log, kafka.error().message);
+    if (from.has(properties)) {
+        const auto parsed = readFile(from.text(properties)).and_then(parseKafkaProperties);
+        if (!parsed)
+            return from.fail(properties, parsed.error().message);
+        kafka->properties = *parsed;
+    }
+    kafka->loadWithin = from.duration(load, 0s, 1s, 24h);
+    kafka->spoolFolder = to.store.directory;
+    to.host.kafka = *kafka;
+
+    if (!from.has(changeLog))
+        to.host.changeLogBytes = qint64{1} << 30;
+    else if (to.host.changeLogBytes == 0)
+        from.fail(changeLog, u"cannot be 0 with --log: changes wait there for the brokers."_s);
 }
 
 // Compose files and units set a variable to nothing if its source is unset, so an empty one counts as unset.

@@ -10,18 +10,21 @@
 #include "nodecore/io/sqlite/damage/rebuild.h"
 #include "nodecore/io/sqlite/upgrade/store_upgrade.h"
 #include "nodecore/server/api/side_by_side.h"
-#include "nodecore/server/host/stores/counter_check.h"
 #include "nodecore/server/host/upgrade/cluster_protocol.h"
 
 #include <QPointer>
 #include <QTimer>
 
 #include <algorithm>
+#include <functional>
 #include <iterator>
 #include <memory>
+#include <optional>
 #include <utility>
 
 namespace ringmaster {
+
+using namespace Qt::StringLiterals;
 
 namespace {
 
@@ -47,6 +50,66 @@ Result<bool> upgradeWhatIsLeft(const SqliteStoreOptions& options)
         return upgraded;
     return rebuildStore(options, {.isForced = true, .hasOtherReplicas = [](Store&) { return false; }})
         .transform([](const RebuiltStore& rebuilt) { return rebuilt.isComplete; });
+}
+
+std::optional<KeyMerge> outcomeOfOverlap(crdt::Overlap overlap)
+{
+    const QString remedy =
+        u" The key keeps its value. To take the folder's value, delete the key, wait until it is reaped, and merge again."_s;
+    switch (overlap) {
+    case crdt::Overlap::Known:
+        break;
+    case crdt::Overlap::Copied:
+        return KeyMerge{};
+    case crdt::Overlap::MaybeCopied:
+        return KeyMerge{
+            u"A number was written whole, as by a restore, an undo or an import, so a merge could count increments twice."_s +
+            remedy};
+    case crdt::Overlap::Diverged:
+        return KeyMerge{
+            u"The key was restored or written anew, and the folder has other fields, members or another expiry. A merge could undo the later change."_s +
+            remedy};
+    case crdt::Overlap::Folded:
+        return KeyMerge{
+            u"Old increments were added up since the two copies parted, so a merge could miscount."_s +
+            remedy};
+    }
+    return std::nullopt;
+}
+
+bool isUnfilled(const Node& node, NodeId id)
+{
+    return std::ranges::any_of(node.status().members().members, [id](const MemberView& each) {
+        return each.member.id == id && each.member.isUnfilled;
+    });
+}
+
+// Compares a saved counter or map with the key's replicas, so that the merge neither counts an increment
+// twice nor drops one. Calls done once: with nothing if the set is to be merged, otherwise with the outcome
+// for the key. The node must outlive the call.
+void checkCounters(Node& node, const Key& key, SiblingSet saved,
+                   std::function<void(std::optional<KeyMerge>)> done)
+{
+    node.requests().placement(key, [&node, saved = std::move(saved),
+                                    done = std::move(done)](const PlacementView& placement) mutable {
+        SiblingSet live;
+        int unheard = 0;
+        for (const PlacementReplica& replica : placement.preferenceList) {
+            live.merge(replica.set);
+            if (replica.siblings)
+                continue;
+            // A replica that is damaged or emptied answers with an error, and may be waiting for this merge.
+            const bool hasNothing =
+                replica.isDamaged || (replica.reachable && isUnfilled(node, replica.node));
+            unheard += hasNothing ? 0 : 1;
+        }
+        if (unheard >= node.status().settings().now.writeQuorum)
+            return done(KeyMerge{
+                u"Too few replicas of this counter, set or map have answered. Start or remove the nodes that are down, and merge again."_s});
+        live.hideExpired(placement.at);
+        saved.hideExpired(placement.at);
+        done(outcomeOfOverlap(crdt::overlapOf(saved, live)));
+    });
 }
 
 } // namespace

@@ -3,7 +3,7 @@
 //
 // Keys and hints are merged as repair merges them, so no later write is replaced, and merging twice does no
 // harm. But a value whose delete has been reaped returns. Users and tokens are left out: a revoked token must
-// not return. Strict keys go through strict_merge.h, and counters and maps through counter_check.h. The
+// not return. Strict keys go through strict_merge.h, and counters and maps through checkCounters(). The
 // folder is kept, and marked as merged if nothing was skipped.
 //
 // Runs on the node's thread.

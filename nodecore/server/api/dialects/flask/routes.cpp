@@ -2,11 +2,11 @@
 #include "nodecore/server/api/dialects/flask/routes.h"
 
 #include "nodecore/protocol/json_writer.h"
-#include "nodecore/server/api/dialects/flask/held_values.h"
 #include "nodecore/server/api/dialects/flask/ring_changer.h"
 #include "nodecore/server/api/dialects/flask/ring_request.h"
 #include "nodecore/server/api/dialects/flask/token_position.h"
 #include "nodecore/server/api/dialects/form_fields.h"
+#include "nodecore/server/api/dialects/own_objects.h"
 #include "nodecore/server/api/dialects/single_value.h"
 
 #include <map>
@@ -74,9 +74,64 @@ void showFirstNode(const FlaskPorts& ports, ApiRequest& request, const HttpReply
                 QStringLiteral("This node does not know the address of %1 yet.").arg(node.nameOf(owner))});
 }
 
+QByteArray entryOf(const OwnObject& object)
+{
+    const std::optional<Sibling> latest = object.siblings ? latestValue(*object.siblings) : std::nullopt;
+    JsonWriter json;
+    json.beginArray();
+    json.text(listedName(object.key));
+    if (latest && latest->value.isValidUtf8())
+        json.text(latest->value);
+    else
+        json.null();
+    json.endArray();
+    return json.take();
+}
+
+void clearPage(const ClientKeys& keys, const std::vector<OwnObject>& page, const HttpReply& reply,
+               const std::function<void()>& goOn)
+{
+    // Counted down by each answer, and once here.
+    const auto awaited = std::make_shared<size_t>(page.size() + 1);
+    const auto oneIsDone = [awaited, goOn] {
+        if (--*awaited == 0)
+            goOn();
+    };
+    for (const OwnObject& object : page) {
+        replaceValue(keys, object.key, std::nullopt, {},
+                     [reply, oneIsDone](const RequestResult<PutResponse>& result) {
+                         if (!result)
+                             return reply.fail(result.error().error);
+                         oneIsDone();
+                     });
+    }
+    oneIsDone();
+}
+
+// Answers [[key, value], ...] with all that this node holds. The value is null if it is not text. TooLarge
+// beyond OwnListing::mostBytes.
 void fetchKeys(const FlaskPorts& ports, ApiRequest&, const HttpReply& reply)
 {
-    showHeldValues(ports.node, reply);
+    listOwnObjects(ports.node, reply, entryOf, [reply](const OwnListing& listing) {
+        if (listing.isWhole)
+            return reply.send({.body = '[' + listing.entries + ']'});
+        reply.fail(
+            Error{ErrorCode::TooLarge,
+                  QStringLiteral("This node holds more than one answer can show. List the keys in pages "
+                                 "with GET /api/v1/keys.")});
+    });
+}
+
+// Deletes every key that the node is a replica of, on all its replicas, and answers "OK". Stops at the first
+// key that cannot be deleted, and answers with that error.
+void clearHeldValues(const DialectPorts& ports, const HttpReply& reply)
+{
+    const auto clear = [keys = ports.keys, reply](const std::vector<OwnObject>& page,
+                                                  const std::function<void()>& goOn) {
+        clearPage(keys, page, reply, goOn);
+    };
+    walkOwnObjects(ports.copies, reply, clear,
+                   [reply] { reply.send({.contentType = "text/plain", .body = "OK"}); });
 }
 
 void showHashRing(const FlaskPorts& ports, ApiRequest&, const HttpReply& reply)

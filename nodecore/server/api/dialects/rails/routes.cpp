@@ -1,13 +1,20 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "nodecore/server/api/dialects/rails/routes.h"
 
+#include "nodecore/engine/request/client_request.h"
+#include "nodecore/engine/request/update_request.h"
+#include "nodecore/engine/version/crdt/marks.h"
+#include "nodecore/engine/version/crdt/reading.h"
+#include "nodecore/engine/version/read_view.h"
 #include "nodecore/server/api/dialects/rails/answers.h"
-#include "nodecore/server/api/dialects/rails/assignment.h"
 #include "nodecore/server/api/dialects/rails/calls.h"
 #include "nodecore/server/api/dialects/rails/form_fields.h"
 #include "nodecore/server/api/dialects/rails/listing.h"
 
 #include <QJsonDocument>
+
+#include <algorithm>
+#include <optional>
 
 namespace ringmaster::rails {
 
@@ -53,6 +60,34 @@ void readKey(const DialectPorts& ports, ApiRequest& request, const HttpReply& re
                            return reply.fail(answer.error());
                        reply.send(*answer);
                    });
+}
+
+// Returns true for a write of a whole counter, set or map with a clock.
+bool isAssignment(const PutRequest& write)
+{
+    return !write.replaces.empty() && crdt::typeOfContent(write.contentType);
+}
+
+// Dots replace only whole states. The result has a context too, which also removes from a later state what
+// the clock has seen. If the value is the present one, the result changes only the TTL, and so undoes no
+// concurrent removal. present: from a read of the key. REQUIRES: isAssignment(write)
+PutRequest completeAssignment(PutRequest write, const SiblingSet& present)
+{
+    const std::optional<crdt::Type> type = crdt::soleTypeOf(present);
+    if (!type)
+        return write;
+    const ReadView view = readView(present);
+    if (type == crdt::typeOfContent(write.contentType) && write.content == view.siblings.front().value) {
+        write.replaces.clear();
+        write.precondition = Precondition::Present;
+        setUpdate(write, {.type = *type, .scope = crdt::Update::Scope::ItemsAndTtl});
+        return write;
+    }
+    // A clock has no seal, so it counts only as far as the read confirms it.
+    for (const Dot dot : write.replaces)
+        write.context.raise(dot.actor, std::min(dot.counter, view.context.counterOf(dot.actor)));
+    write.context = crdt::withMark(write.context, crdt::Mark::Seen);
+    return write;
 }
 
 void put(const ClientKeys& keys, PutRequest write, PutCallback done)
