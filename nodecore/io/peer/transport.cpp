@@ -29,82 +29,63 @@ protected:
 
 } // namespace
 
-class PeerTransport::Impl {
-public:
-    explicit Impl(PeerTransportOptions given)
-        : options(given)
-    {
-        listener.accepted = [this](int descriptor) { accept(descriptor); };
-        QObject::connect(&listener, &QTcpServer::acceptError, &listener, [this] {
-            QTimer::singleShot(acceptPause, &listener, [this] { updateAccepting(); });
-        });
-    }
-
-    void accept(int descriptor)
-    {
-        if (!links) {
-            ::close(descriptor);
-            return;
-        }
-        prepareSocket(descriptor);
-        links->adopt(descriptor, {});
-    }
-
-    void updateAccepting()
-    {
-        if (links)
-            listener.resumeAccepting();
-        else
-            listener.pauseAccepting();
-    }
-
-    void updateDialer()
-    {
-        if (dialer)
-            dialer->setAddresses(addresses + seeds);
-    }
-
-    void attach(PeerHandler& handler);
-
-    PeerTransportOptions options;
-    std::optional<quint16> assumedVersion;
-    QString host;
-    QList<QString> addresses;
-    QList<QString> seeds;
-    // The dialer uses the links, so it is destroyed first.
-    std::unique_ptr<PeerLinks> links;
-    std::unique_ptr<PeerDialer> dialer;
-    Listener listener;
-};
-
-void PeerTransport::Impl::attach(PeerHandler& handler)
-{
-    links = std::make_unique<PeerLinks>(options, handler);
-    dialer = std::make_unique<PeerDialer>([this](const QString& address) { return !links->nodeAt(address); },
-                                          options.helloTimeout, nullptr);
-    QObject::connect(dialer.get(), &PeerDialer::connected, links.get(), &PeerLinks::adopt);
-    QObject::connect(
-        dialer.get(), &PeerDialer::failed, links.get(),
-        [&handler](const QString& address, const QString& why) { handler.linkFailed(address, why); });
-    QObject::connect(dialer.get(), &PeerDialer::keepsFailing, links.get(),
-                     [&handler](const QString& address, const QString& why) {
-                         handler.logged({Severity::Warning,
-                                         "peer-unreachable",
-                                         QStringLiteral("no connection to {address}: {why}; trying again"),
-                                         {{"address", address}, {"why", why}}});
-                     });
-    QObject::connect(links.get(), &PeerLinks::dialledConnectionEnded, dialer.get(),
-                     &PeerDialer::connectionEnded);
-    QObject::connect(links.get(), &PeerLinks::linkLost, dialer.get(), &PeerDialer::wake);
-    updateDialer();
-}
-
 PeerTransport::PeerTransport(PeerTransportOptions options, QObject* parent)
     : QObject(parent)
-    , m_impl(std::make_unique<Impl>(options))
-{}
+    , m_options(std::move(options))
+{
+    auto listener = std::make_unique<Listener>();
+    listener->accepted = [this](int descriptor) { accept(descriptor); };
+    m_listener = std::move(listener);
+    connect(m_listener.get(), &QTcpServer::acceptError, m_listener.get(),
+            [this] { QTimer::singleShot(acceptPause, m_listener.get(), [this] { updateAccepting(); }); });
+}
 
 PeerTransport::~PeerTransport() = default;
+
+void PeerTransport::accept(int descriptor)
+{
+    if (!m_links) {
+        ::close(descriptor);
+        return;
+    }
+    prepareSocket(descriptor);
+    m_links->adopt(descriptor, {});
+}
+
+void PeerTransport::updateAccepting()
+{
+    if (m_links)
+        m_listener->resumeAccepting();
+    else
+        m_listener->pauseAccepting();
+}
+
+void PeerTransport::updateDialer()
+{
+    if (m_dialer)
+        m_dialer->setAddresses(m_addresses + m_seeds);
+}
+
+void PeerTransport::startLinks(PeerHandler& handler)
+{
+    m_links = std::make_unique<PeerLinks>(m_options, handler);
+    m_dialer =
+        std::make_unique<PeerDialer>([this](const QString& address) { return !m_links->nodeAt(address); },
+                                     m_options.helloTimeout, nullptr);
+    connect(m_dialer.get(), &PeerDialer::connected, m_links.get(), &PeerLinks::adopt);
+    connect(m_dialer.get(), &PeerDialer::failed, m_links.get(),
+            [&handler](const QString& address, const QString& why) { handler.linkFailed(address, why); });
+    connect(m_dialer.get(), &PeerDialer::keepsFailing, m_links.get(),
+            [&handler](const QString& address, const QString& why) {
+                handler.logged({Severity::Warning,
+                                "peer-unreachable",
+                                QStringLiteral("no connection to {address}: {why}; trying again"),
+                                {{"address", address}, {"why", why}}});
+            });
+    connect(m_links.get(), &PeerLinks::dialledConnectionEnded, m_dialer.get(), &PeerDialer::connectionEnded);
+    connect(m_links.get(), &PeerLinks::linkLost, m_dialer.get(), &PeerDialer::wake);
+    updateDialer();
+}
 
 Result<void> PeerTransport::listen(const QString& address)
 {
@@ -114,106 +95,106 @@ Result<void> PeerTransport::listen(const QString& address)
     const auto resolved = wanted->resolved();
     if (!resolved)
         return std::unexpected(resolved.error());
-    if (!m_impl->listener.listen(*resolved, wanted->port))
+    if (!m_listener->listen(*resolved, wanted->port))
         return failure(ErrorCode::Unavailable,
                        QStringLiteral("Cannot accept peers on %1: %2. If another node uses this address, "
                                       "stop it, or choose another address.")
-                           .arg(address, m_impl->listener.errorString()));
-    m_impl->host = wanted->host;
-    m_impl->updateAccepting();
+                           .arg(address, m_listener->errorString()));
+    m_host = wanted->host;
+    updateAccepting();
     return {};
 }
 
 void PeerTransport::stopListening()
 {
-    m_impl->listener.close();
+    m_listener->close();
 }
 
 QString PeerTransport::listeningAddress() const
 {
-    if (!m_impl->listener.isListening())
+    if (!m_listener->isListening())
         return {};
-    return HostPort{m_impl->host, m_impl->listener.serverPort()}.toString();
+    return HostPort{m_host, m_listener->serverPort()}.toString();
 }
 
 void PeerTransport::attach(PeerHandler* handler)
 {
-    m_impl->dialer.reset();
-    m_impl->links.reset();
+    m_dialer.reset();
+    m_links.reset();
     if (handler)
-        m_impl->attach(*handler);
-    if (m_impl->listener.isListening())
-        m_impl->updateAccepting();
+        startLinks(*handler);
+    if (m_listener->isListening())
+        updateAccepting();
 }
 
 SendResult PeerTransport::send(NodeId to, const QByteArray& message)
 {
-    return m_impl->links ? m_impl->links->send(to, message) : SendResult::NoLink;
+    return m_links ? m_links->send(to, message) : SendResult::NoLink;
 }
 
 void PeerTransport::setPeers(const QList<QString>& addresses)
 {
-    m_impl->addresses = addresses;
-    m_impl->updateDialer();
+    m_addresses = addresses;
+    updateDialer();
 }
 
 void PeerTransport::setSeeds(const QList<QString>& addresses)
 {
-    m_impl->seeds = addresses;
-    m_impl->updateDialer();
+    m_seeds = addresses;
+    updateDialer();
 }
 
 std::optional<NodeId> PeerTransport::nodeAt(const QString& address) const
 {
-    return m_impl->links ? m_impl->links->nodeAt(address) : std::nullopt;
+    return m_links ? m_links->nodeAt(address) : std::nullopt;
 }
 
 void PeerTransport::setOffer(const ProtocolOffer& offer)
 {
-    m_impl->options.speaks = offer;
-    if (m_impl->links)
-        m_impl->links->setOffer(offer);
+    m_options.speaks = offer;
+    if (m_links)
+        m_links->setOffer(offer);
 }
 
 std::optional<quint16> PeerTransport::versionInUse() const
 {
-    const ProtocolOffer& offer = m_impl->options.speaks;
-    return offer.namesVersionInUse() ? offer.oldest : m_impl->assumedVersion.value_or(offer.newest);
+    const ProtocolOffer& offer = m_options.speaks;
+    return offer.namesVersionInUse() ? offer.oldest : m_assumedVersion.value_or(offer.newest);
 }
 
 void PeerTransport::assumeVersionInUse(quint16 version)
 {
-    m_impl->assumedVersion = version;
+    m_assumedVersion = version;
 }
 
 int PeerTransport::linkCount() const
 {
-    return m_impl->links ? m_impl->links->linkCount() : 0;
+    return m_links ? m_links->linkCount() : 0;
 }
 
 LinkTerms PeerTransport::termsWith(NodeId to) const
 {
-    return m_impl->links ? m_impl->links->termsWith(to) : LinkTerms();
+    return m_links ? m_links->termsWith(to) : LinkTerms();
 }
 
 qint64 PeerTransport::queuedBytes(NodeId to) const
 {
-    return m_impl->links ? m_impl->links->queuedBytes(to) : 0;
+    return m_links ? m_links->queuedBytes(to) : 0;
 }
 
 qint64 PeerTransport::queuedBytes() const
 {
-    return m_impl->links ? m_impl->links->queuedBytes() : 0;
+    return m_links ? m_links->queuedBytes() : 0;
 }
 
 HeldStats PeerTransport::held() const
 {
-    return m_impl->links ? m_impl->links->held() : HeldStats();
+    return m_links ? m_links->held() : HeldStats();
 }
 
 int PeerTransport::connectionCount() const
 {
-    return m_impl->links ? m_impl->links->connectionCount() : 0;
+    return m_links ? m_links->connectionCount() : 0;
 }
 
 } // namespace ringmaster

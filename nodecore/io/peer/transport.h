@@ -23,9 +23,13 @@
 
 #include <memory>
 
+class QTcpServer;
+
 namespace ringmaster {
 
 class DatagramKeys;
+class PeerDialer;
+class PeerLinks;
 
 struct PeerTransportOptions {
     qsizetype maxFrameBytes = 72 * 1024 * 1024; // a sibling set of maximum size, and its envelope
@@ -85,8 +89,20 @@ public:
     int connectionCount() const;
 
 private:
-    class Impl;
-    std::unique_ptr<Impl> m_impl;
+    void accept(int descriptor);
+    void updateAccepting();
+    void updateDialer();
+    void startLinks(PeerHandler& handler);
+
+    PeerTransportOptions m_options;
+    std::optional<quint16> m_assumedVersion;
+    QString m_host;
+    QList<QString> m_addresses;
+    QList<QString> m_seeds;
+    // The dialer uses the links, so it is destroyed first.
+    std::unique_ptr<PeerLinks> m_links;
+    std::unique_ptr<PeerDialer> m_dialer;
+    std::unique_ptr<QTcpServer> m_listener;
 };
 
 } // namespace ringmaster

@@ -2,62 +2,13 @@
 #include "nodecore/server/telemetry/outbox.h"
 
 #include "nodecore/server/telemetry/outbox_channel.h"
-#include "nodecore/server/telemetry/outbox_queue.h"
 
-#include <QDeadlineTimer>
-#include <QThread>
-#include <QTimer>
-
-#include <condition_variable>
-#include <mutex>
+#include <algorithm>
+#include <utility>
 
 namespace ringmaster {
 
-// While messages are queued, the thread polls its lookup and its channel: no signal tells that the receiver
-// has acknowledged a batch. With an empty queue, and between attempts, the thread sleeps.
-class Outbox::Impl {
-public:
-    Impl(Destination destination, OutboxOptions options);
-    ~Impl();
-
-    void post(QByteArray message);
-    OutboxStats stats() const;
-    bool flush(QDeadlineTimer deadline);
-
-private:
-    static constexpr std::chrono::milliseconds pollInterval{10};
-    enum class Phase : quint8 { Connecting, Sending, Delivered }; // of m_channel
-
-    // These run on m_thread.
-    void step();
-    void openChannel();
-    void awaitProgress(qint64 unconfirmedBytes);
-    void confirmBatch();
-    void sendBatch();
-    void channelFailed(const QString& why);
-    void attemptFailed(const QString& why);
-
-    const Destination m_destination;
-    const OutboxOptions m_options;
-    QThread m_thread;
-
-    mutable std::mutex m_mutex; // guards the next two members
-    OutboxQueue m_queue;
-    bool m_isIdle = true; // step() is not scheduled
-    std::condition_variable m_attemptEnded;
-
-    // Used only on m_thread.
-    QTimer m_timer; // calls step()
-    NameLookup m_lookup;
-    QList<QHostAddress> m_untried; // the addresses that the current attempt has yet to try
-    std::unique_ptr<OutboxChannel> m_channel;
-    Phase m_phase = Phase::Connecting;
-    qint64 m_unconfirmedBytes = 0; // at the last poll
-    QDeadlineTimer m_stall;
-    std::chrono::milliseconds m_retryDelay;
-};
-
-Outbox::Impl::Impl(Destination destination, OutboxOptions options)
+Outbox::Outbox(Destination destination, OutboxOptions options)
     : m_destination(std::move(destination))
     , m_options(std::move(options))
     , m_queue(m_options.maxQueuedBytes)
@@ -70,7 +21,7 @@ Outbox::Impl::Impl(Destination destination, OutboxOptions options)
     m_thread.start();
 }
 
-Outbox::Impl::~Impl()
+Outbox::~Outbox()
 {
     QMetaObject::invokeMethod(&m_timer, [this, owner = QThread::currentThread()] {
         m_timer.stop();
@@ -81,7 +32,7 @@ Outbox::Impl::~Impl()
     m_thread.wait();
 }
 
-void Outbox::Impl::post(QByteArray message)
+void Outbox::post(QByteArray message)
 {
     std::unique_lock lock(m_mutex);
     m_queue.push(std::move(message));
@@ -92,13 +43,13 @@ void Outbox::Impl::post(QByteArray message)
             &m_timer, [this] { m_timer.start(0); }, Qt::QueuedConnection);
 }
 
-OutboxStats Outbox::Impl::stats() const
+OutboxStats Outbox::stats() const
 {
     const std::lock_guard lock(m_mutex);
     return m_queue.stats();
 }
 
-bool Outbox::Impl::flush(QDeadlineTimer deadline)
+bool Outbox::flush(QDeadlineTimer deadline)
 {
     const quint64 failures = stats().failures;
     QMetaObject::invokeMethod(
@@ -109,7 +60,9 @@ bool Outbox::Impl::flush(QDeadlineTimer deadline)
     return m_queue.stats().queued == 0;
 }
 
-void Outbox::Impl::step()
+// While messages are queued, the thread polls its lookup and its channel: no signal tells that the receiver
+// has acknowledged a batch. With an empty queue, and between attempts, the thread sleeps.
+void Outbox::step()
 {
     {
         const std::lock_guard lock(m_mutex);
@@ -131,7 +84,7 @@ void Outbox::Impl::step()
 }
 
 // Each attempt resolves the name again, because the receiver may have moved.
-void Outbox::Impl::openChannel()
+void Outbox::openChannel()
 {
     if (m_untried.isEmpty()) {
         if (!m_lookup.valid())
@@ -149,7 +102,7 @@ void Outbox::Impl::openChannel()
     m_stall.setRemainingTime(m_options.stallTimeout);
 }
 
-void Outbox::Impl::awaitProgress(qint64 unconfirmedBytes)
+void Outbox::awaitProgress(qint64 unconfirmedBytes)
 {
     if (unconfirmedBytes != std::exchange(m_unconfirmedBytes, unconfirmedBytes))
         m_stall.setRemainingTime(m_options.stallTimeout);
@@ -157,7 +110,7 @@ void Outbox::Impl::awaitProgress(qint64 unconfirmedBytes)
         channelFailed(QStringLiteral("the receiver does not respond"));
 }
 
-void Outbox::Impl::confirmBatch()
+void Outbox::confirmBatch()
 {
     m_phase = Phase::Delivered;
     m_untried.clear();
@@ -167,7 +120,7 @@ void Outbox::Impl::confirmBatch()
     m_attemptEnded.notify_all();
 }
 
-void Outbox::Impl::sendBatch()
+void Outbox::sendBatch()
 {
     std::unique_lock lock(m_mutex);
     const QByteArrayList batch = m_queue.batch(m_channel->maxBatchBytes());
@@ -179,7 +132,7 @@ void Outbox::Impl::sendBatch()
     m_channel->send(batch);
 }
 
-void Outbox::Impl::channelFailed(const QString& why)
+void Outbox::channelFailed(const QString& why)
 {
     // Receivers and load balancers close idle connections. That is a failure only if no new one can be made.
     m_channel.reset();
@@ -187,34 +140,13 @@ void Outbox::Impl::channelFailed(const QString& why)
         attemptFailed(why);
 }
 
-void Outbox::Impl::attemptFailed(const QString& why)
+void Outbox::attemptFailed(const QString& why)
 {
     m_timer.start(m_retryDelay);
     m_retryDelay = std::min(2 * m_retryDelay, m_options.maxRetryDelay);
     const std::lock_guard lock(m_mutex);
     m_queue.fail(why);
     m_attemptEnded.notify_all();
-}
-
-Outbox::Outbox(Destination destination, OutboxOptions options)
-    : m_impl(std::make_unique<Impl>(std::move(destination), std::move(options)))
-{}
-
-Outbox::~Outbox() = default;
-
-void Outbox::post(QByteArray message)
-{
-    m_impl->post(std::move(message));
-}
-
-OutboxStats Outbox::stats() const
-{
-    return m_impl->stats();
-}
-
-bool Outbox::flush(QDeadlineTimer deadline)
-{
-    return m_impl->flush(deadline);
 }
 
 } // namespace ringmaster

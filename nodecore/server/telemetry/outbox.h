@@ -6,15 +6,21 @@
 
 #include "nodecore/io/stream/name_lookup.h"
 #include "nodecore/server/telemetry/destination.h"
-#include "nodecore/server/telemetry/outbox_stats.h"
+#include "nodecore/server/telemetry/outbox_queue.h"
 
 #include <QDeadlineTimer>
+#include <QThread>
+#include <QTimer>
 
 #include <chrono>
+#include <condition_variable>
 #include <functional>
 #include <memory>
+#include <mutex>
 
 namespace ringmaster {
+
+class OutboxChannel;
 
 struct OutboxOptions {
     qint64 maxQueuedBytes = 4 * 1024 * 1024;
@@ -42,8 +48,36 @@ public:
     bool flush(QDeadlineTimer deadline);
 
 private:
-    class Impl;
-    std::unique_ptr<Impl> m_impl;
+    static constexpr std::chrono::milliseconds pollInterval{10};
+    enum class Phase : quint8 { Connecting, Sending, Delivered }; // of m_channel
+
+    // These run on m_thread.
+    void step();
+    void openChannel();
+    void awaitProgress(qint64 unconfirmedBytes);
+    void confirmBatch();
+    void sendBatch();
+    void channelFailed(const QString& why);
+    void attemptFailed(const QString& why);
+
+    const Destination m_destination;
+    const OutboxOptions m_options;
+    QThread m_thread;
+
+    mutable std::mutex m_mutex; // guards the next two members
+    OutboxQueue m_queue;
+    bool m_isIdle = true; // step() is not scheduled
+    std::condition_variable m_attemptEnded;
+
+    // Used only on m_thread.
+    QTimer m_timer; // calls step()
+    NameLookup m_lookup;
+    QList<QHostAddress> m_untried; // the addresses that the current attempt has yet to try
+    std::unique_ptr<OutboxChannel> m_channel;
+    Phase m_phase = Phase::Connecting;
+    qint64 m_unconfirmedBytes = 0; // at the last poll
+    QDeadlineTimer m_stall;
+    std::chrono::milliseconds m_retryDelay;
 };
 
 } // namespace ringmaster
