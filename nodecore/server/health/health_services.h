@@ -11,7 +11,6 @@
 
 namespace ringmaster {
 
-class AccessControl;
 class HttpServer;
 class Log;
 class MetricWriter;
@@ -22,7 +21,6 @@ public:
     // All must outlive this object.
     struct Ports {
         Node& node;
-        AccessControl& access;
         HttpServer& http; // gets the routes, so it must not listen yet
         const Clock& clock;
         Log& log;

@@ -15,7 +15,6 @@
 #include "nodecore/server/health/process_stats.h"
 #include "nodecore/server/host/announced_address.h"
 #include "nodecore/server/host/due_timer.h"
-#include "nodecore/server/host/host_watch.h"
 #include "nodecore/server/host/node_doors.h"
 #include "nodecore/server/host/node_faults.h"
 #include "nodecore/server/host/peer_port.h"
@@ -89,9 +88,16 @@ private:
     void runDueTimers();
     void wake();
     void turnEnded();
+    void lookAtNode();
+    void lookAtStore();
 
     DueTimer m_timer{clock, [this] { wake(); }};
-    std::optional<HostWatch> m_watch; // from start() on
+    // At the end of the last turn.
+    bool m_wasServing = false;
+    bool m_wasRemoved = false;
+    bool m_wasRejected = false;
+    bool m_wasDamaged = false;
+    StoreHealth::State m_lastHealth = StoreHealth::State::Ok;
     std::unique_ptr<TurnEnd> m_turnEnd;
 };
 
@@ -198,7 +204,6 @@ void NodeHost::Impl::serveHttp()
     httpOptions.writeFindings = [this](MetricWriter& to) { findings->writeMetrics(to); };
     http = std::make_unique<HttpServer>(*node, httpOptions);
     findings = std::make_unique<HealthServices>(HealthServices::Ports{.node = *node,
-                                                                      .access = *access,
                                                                       .http = *http,
                                                                       .clock = ports().clock,
                                                                       .log = log,
@@ -264,7 +269,6 @@ void NodeHost::Impl::startDiscovery()
 
 void NodeHost::Impl::start()
 {
-    m_watch.emplace(*host, storeWithFaults(), log);
     // After a turn of the event loop nextDue() cannot change any more: requests, messages of peers, timers
     // and callbacks of the store all run before its end.
     m_turnEnd = std::make_unique<TurnEnd>([this] { turnEnded(); });
@@ -315,7 +319,61 @@ void NodeHost::Impl::turnEnded()
     m_timer.armFor(node->nextDue());
     if (faults)
         m_timer.armFor(faults->nextDue());
-    m_watch->look();
+    lookAtStore();
+    lookAtNode();
+}
+
+// Emits the signal for each change of the node that the program must act on. Cheap if nothing has changed.
+void NodeHost::Impl::lookAtNode()
+{
+    if (!m_wasServing && node->status().isServing()) {
+        m_wasServing = true;
+        Q_EMIT host->serving();
+    }
+    if (!m_wasRemoved && node->isDismissed()) {
+        m_wasRemoved = true;
+        Q_EMIT host->removed();
+    }
+    if (!m_wasRejected && node->storeVerdict() != StoreVerdict::Keep) {
+        m_wasRejected = true;
+        Q_EMIT host->storeRejected();
+    }
+}
+
+// The same for the health of the store, whose changes are also logged.
+void NodeHost::Impl::lookAtStore()
+{
+    const StoreHealth health = storeWithFaults().health();
+    if (!health.damage.isEmpty() && !m_wasDamaged) {
+        m_wasDamaged = true;
+        logEvent(StoreDamaged{health.damage}, log);
+        Q_EMIT host->storeDamaged();
+    }
+    if (health.state == m_lastHealth)
+        return;
+    m_lastHealth = health.state;
+    const QString subject = QStringLiteral("the store");
+    switch (health.state) {
+    case StoreHealth::State::Ok:
+        return log.write(
+            {Severity::Info, "store-writable", QStringLiteral("the store takes writes again"), {}, subject});
+    case StoreHealth::State::ReadOnly:
+        return log.write({Severity::Warning,
+                          "store-read-only",
+                          QStringLiteral("the store takes no writes: {why}"),
+                          {{"why", health.reason}},
+                          subject});
+    case StoreHealth::State::Failed:
+        log.write({Severity::Error,
+                   "store-failed",
+                   QStringLiteral("the store failed: {why}"),
+                   {{"why", health.reason}},
+                   subject});
+        if (m_wasDamaged)
+            Q_EMIT host->storeRuined(health.reason);
+        else
+            Q_EMIT host->storeFailed(health.reason);
+    }
 }
 
 void NodeHost::Impl::beganServing()
