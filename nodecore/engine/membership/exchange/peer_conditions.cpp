@@ -7,7 +7,6 @@ void PeerConditions::linked(const Hello& peer)
 {
     Peer added;
     added.process = peer.process;
-    added.sendsReports = peer.store.has_value();
     m_peers[peer.node] = added;
 }
 
@@ -21,12 +20,10 @@ std::optional<StoreCondition> PeerConditions::conditionOf(const Peer& peer, cons
 {
     if (peer.reported != StoreCondition::Complete)
         return peer.reported;
-    if (record == nullptr || record->process != peer.process)
+    // If the record is unfilled, the peer has yet to report why.
+    if (record == nullptr || record->process != peer.process || record->isUnfilled)
         return std::nullopt;
-    if (!record->isUnfilled)
-        return StoreCondition::Complete;
-    // A program that sends no reports is unfilled only after it has lost its store.
-    return peer.sendsReports ? std::nullopt : std::optional(StoreCondition::Emptied);
+    return StoreCondition::Complete;
 }
 
 std::vector<NodeId> PeerConditions::refresh(const MemberTable& table, MonoTime now)

@@ -31,7 +31,6 @@ public:
 private:
     struct Peer {
         quint64 process = 0;
-        bool sendsReports = false;
         StoreCondition reported = StoreCondition::Complete;
         std::optional<StoreCondition> condition;
         MonoTime since;
