@@ -79,7 +79,6 @@ public:
     Verdict verdict() const { return verdict(m_primariesNeeded); }
     // The verdict for a different number of answers from primaries.
     Verdict verdict(Needed primariesNeeded) const;
-    int answeredCount() const { return static_cast<int>(m_answers.size()); }
     // True if the node was asked and has neither answered nor failed.
     bool isWaiting(NodeId node) const;
     int waitingCount() const;

@@ -7,7 +7,6 @@
 #include <QtEndian>
 
 #include <algorithm>
-#include <openssl/crypto.h>
 
 namespace ringmaster {
 
@@ -18,11 +17,6 @@ QByteArray sealOf(const Hmac& mac, QByteArrayView bytes)
     QByteArray seal = mac.of(bytes);
     seal.truncate(ClusterSecrets::sealBytes);
     return seal;
-}
-
-bool equalInConstantTime(QByteArrayView a, QByteArrayView b)
-{
-    return a.size() == b.size() && CRYPTO_memcmp(a.data(), b.data(), static_cast<size_t>(a.size())) == 0;
 }
 
 } // namespace

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <openssl/core_names.h>
+#include <openssl/crypto.h>
 #include <openssl/evp.h>
 
 namespace ringmaster {
@@ -58,6 +59,11 @@ QByteArray Hmac::of(QByteArrayView message) const
     EVP_MAC_update(m_state.get(), asOctets(message), static_cast<size_t>(message.size()));
     EVP_MAC_final(m_state.get(), reinterpret_cast<uchar*>(mac.data()), nullptr, macBytes);
     return mac;
+}
+
+bool equalInConstantTime(QByteArrayView a, QByteArrayView b)
+{
+    return a.size() == b.size() && CRYPTO_memcmp(a.data(), b.data(), static_cast<size_t>(a.size())) == 0;
 }
 
 } // namespace ringmaster

@@ -32,4 +32,7 @@ private:
     std::unique_ptr<EVP_MAC_CTX, Free> m_state;
 };
 
+// The time depends only on the lengths.
+bool equalInConstantTime(QByteArrayView a, QByteArrayView b);
+
 } // namespace ringmaster

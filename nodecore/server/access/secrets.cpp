@@ -32,11 +32,6 @@ quint64 randomRecordId()
     return std::max<quint64>(1, qFromUnaligned<quint64>(secretBytes(sizeof(quint64)).constData()));
 }
 
-bool equalInConstantTime(QByteArrayView a, QByteArrayView b)
-{
-    return a.size() == b.size() && CRYPTO_memcmp(a.data(), b.data(), static_cast<size_t>(a.size())) == 0;
-}
-
 QByteArray newTokenText(AccessTokenId id)
 {
     return tokenText(id, secretBytes(tokenSecretBytes));

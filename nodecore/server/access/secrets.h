@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Makes and compares tokens and the hashes of passwords, with OpenSSL and libargon2. Thread-safe.
+// Makes tokens, and makes and verifies the hashes of passwords, with OpenSSL and libargon2. Thread-safe.
 #pragma once
 
+#include "nodecore/engine/version/hmac.h"
 #include "nodecore/server/access/principal.h"
 
 namespace ringmaster {
@@ -9,9 +10,6 @@ namespace ringmaster {
 // From the operating system's generator.
 QByteArray secretBytes(qsizetype count);
 quint64 randomRecordId(); // never 0
-
-// The time depends only on the lengths.
-bool equalInConstantTime(QByteArrayView a, QByteArrayView b);
 
 // Returns a token with 256 random bits.
 QByteArray newTokenText(AccessTokenId id);
