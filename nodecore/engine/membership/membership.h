@@ -69,52 +69,17 @@ public:
     const ActorHistory& actors() const { return m_records.actors(); }
 
     // ---- changes of the ring ----
-    // Each change is durable before another member learns of it. Errors: Conflict, with the reason, if the
-    // node's state does not allow the change, or if the new ring would lack data, quorums or replicas
-    // (ChangeRisk::consequence) and force is No.
+    // RingChangeService describes the changes that an operator may ask for.
 
-    // Allowed in STANDBY and LEFT. Joins with these tokens, or chooses some if the list is empty. A node that
-    // replaces a member joins under the conditions of remove(), and force applies to them.
-    [[nodiscard]] Result<void> join(std::vector<Slot> tokens, Force force)
-    {
-        return m_ownChanges.join(std::move(tokens), force);
-    }
-    // Allowed in READY, except for the last node of the ring. Copies its data to the other members, leaves
-    // the ring, hands over the rest and its hints, and then becomes LEFT.
-    [[nodiscard]] Result<void> leave(Force force = Force::No) { return m_ownChanges.leave(force); }
-    // Allowed in READY. Moves to these tokens.
-    [[nodiscard]] Result<void> move(std::vector<Slot> tokens) { return m_ownChanges.move(std::move(tokens)); }
-    // Undoes a join, leave or move of this node, or a change of the cluster's settings that it began. A
-    // removal of this node is undone by cancelRemoval() on another member.
+    OwnChanges& ownChanges() { return m_ownChanges; }
+    SettingsChange& settingsChange() { return m_settingsChange; }
+    Removals& removals() { return m_removals; }
+    // Undoes this node's own change, or else the change of the settings that it began.
     [[nodiscard]] Result<void> cancel();
-    // Changes the cluster's N, R and W. Allowed in READY. Takes effect at once if no data has to be compared,
-    // otherwise as a change of the ring. A wish that names N chooses it, even if it stays the same.
-    [[nodiscard]] Result<void> changeSettings(const ReplicationWish& wish, Force force)
-    {
-        return m_settingsChange.begin(wish, force);
-    }
-    [[nodiscard]] Result<void> switchRedisDatabases(bool isOn)
-    {
-        return m_settingsChange.switchRedisDatabases(isOn);
-    }
     // For strict/prefix_change.h. Requires settingsAreStored().
     void storeSettings(const ClusterSettings& settings) { m_records.changeSettings(settings); }
     bool settingsAreStored() const { return m_records.settingsAreStored(); }
-    // Removes another member that a majority of the ring's members cannot reach
-    // (ringchange/removal_majority.h). The others rebuild its data, then it becomes REMOVED. If it returns
-    // before that, one of them cancels the removal; if it returns later, it gives back its data. Force::Yes
-    // removes it without a majority, even if it holds the only copy of some data.
-    [[nodiscard]] Result<void> remove(NodeId member, Force force) { return m_removals.remove(member, force); }
-    // Cancels a removal that is not complete, so that the member keeps its place on the ring. Only a member
-    // that the removal waits for can do this (ringchange/removal_vetoes.h); any other returns Conflict.
-    [[nodiscard]] Result<void> cancelRemoval(NodeId member) { return m_removals.cancel(member); }
-    // Stops waiting for data that a REMOVED member may still give back. Returns Conflict if there is no such
-    // member.
-    [[nodiscard]] Result<void> writeOff(NodeId member) { return m_removals.writeOff(member); }
 
-    // Call this when this node is REMOVED and holds nothing any more. The other members learn of it after the
-    // commit.
-    void returnedAllData() { m_ownChanges.returnedAllData(); }
     // Returns true if this node is REMOVED, has nothing left to give back, and the others know that.
     bool isDismissed() const;
     // Call this when an anti-entropy round that started at `began` found no difference between this node and
@@ -138,7 +103,7 @@ public:
     // ---- what this node knows ----
 
     // Returns why this node must not acknowledge writes or answer reads: it was removed, or may have been.
-    // Nothing if it may (ringchange/acknowledge_lease.h).
+    // Nothing if it may (rules/acknowledge_lease.h).
     std::optional<Error> whyNotToAcknowledge() const { return m_absences.whyNotToAcknowledge(); }
     // Returns why this node does not take over the tokens of --replace; empty if nothing prevents it.
     const QString& waitsBecause() const { return m_replacement.waitsBecause(); }

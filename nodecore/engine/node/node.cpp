@@ -72,28 +72,31 @@ public:
     }
     Result<void> join(std::vector<Slot> tokens, Force force) override
     {
-        return m_parts.membership.join(std::move(tokens), force);
+        return m_parts.membership.ownChanges().join(std::move(tokens), force);
     }
-    Result<void> leave(Force force) override { return m_parts.membership.leave(force); }
+    Result<void> leave(Force force) override { return m_parts.membership.ownChanges().leave(force); }
     Result<void> move(std::vector<Slot> tokens) override
     {
-        return m_parts.membership.move(std::move(tokens));
+        return m_parts.membership.ownChanges().move(std::move(tokens));
     }
     Result<void> cancel() override { return m_parts.membership.cancel(); }
     Result<void> changeSettings(const ReplicationWish& wish, Force force) override
     {
-        return m_parts.membership.changeSettings(wish, force);
+        return m_parts.membership.settingsChange().begin(wish, force);
     }
     Result<void> switchRedisDatabases(bool isOn) override
     {
-        return m_parts.membership.switchRedisDatabases(isOn);
+        return m_parts.membership.settingsChange().switchRedisDatabases(isOn);
     }
     Result<void> remove(NodeId member, Force force) override
     {
-        return m_parts.membership.remove(member, force);
+        return m_parts.membership.removals().remove(member, force);
     }
-    Result<void> writeOff(NodeId member) override { return m_parts.membership.writeOff(member); }
-    Result<void> cancelRemoval(NodeId member) override { return m_parts.membership.cancelRemoval(member); }
+    Result<void> writeOff(NodeId member) override { return m_parts.membership.removals().writeOff(member); }
+    Result<void> cancelRemoval(NodeId member) override
+    {
+        return m_parts.membership.removals().cancel(member);
+    }
 
     quint64 highestStrictVersion() const override { return m_parts.strictKeys.highestVersion(); }
     void skipStrictVersions(quint64 upTo, std::function<void(Result<void>)> done) override

@@ -114,7 +114,7 @@ NodeParts::NodeParts(NodeConfig givenConfig, NodePorts givenPorts, StartState st
                     return own.state == MemberState::Removed && own.mayGiveBack;
                 },
                 [this] { return summariesAreSound; }},
-               [this] { membership.returnedAllData(); })
+               [this] { membership.ownChanges().returnedAllData(); })
 {
     connectReplica(actor);
 }

@@ -148,7 +148,8 @@ public:
     // member accepts acknowledges nothing. Neither does a node that has just started and has not met a member
     // yet, because members might refuse it.
     virtual std::optional<Error> refusalOfClients() const = 0;
-    // Returns why this node acknowledges nothing although it is READY; see ringchange/acknowledge_lease.h.
+    // Returns why this node acknowledges nothing although it is READY; see
+    // membership/rules/acknowledge_lease.h.
     virtual std::optional<Error> whyNotToAcknowledge() const = 0;
     virtual StatsView stats() const = 0;
     // Pings every linked peer, to update the round trips in StatsView::links.
@@ -158,22 +159,42 @@ protected:
     ~NodeHealth() = default;
 };
 
-// Plans and makes changes of the ring. Each change returns when it is accepted, not when it is complete.
+// Plans and makes changes of the ring. Each change returns when it is accepted, not when it is complete, and
+// is durable before another member learns of it. Errors: Conflict, with the reason, if the node's state does
+// not allow the change, or if the new ring would lack data, quorums or replicas (ChangeRisk::consequence) and
+// force is No.
 class RingChangeService {
 public:
     // Reports the effects of a change without making it. Errors: Malformed, Conflict or Absent if the change
     // is impossible, DeadlinePassed if planning takes too long. See ChangePlanner::plan.
     virtual void plan(const std::vector<ChangeWish>& wishes, PlanCallback done) = 0;
+    // Allowed in STANDBY and LEFT. Joins with these tokens, or chooses some if the list is empty. A node that
+    // replaces a member joins under the conditions of remove(), and force applies to them.
     [[nodiscard]] virtual Result<void> join(std::vector<Slot> tokens, Force force = Force::No) = 0;
+    // Allowed in READY, except for the last node of the ring. Copies its data to the other members, leaves
+    // the ring, hands over the rest and its hints, and then becomes LEFT.
     [[nodiscard]] virtual Result<void> leave(Force force = Force::No) = 0;
+    // Allowed in READY. Moves to these tokens.
     [[nodiscard]] virtual Result<void> move(std::vector<Slot> tokens) = 0;
+    // Undoes a join, leave or move of this node, or a change of the cluster's settings that it began. A
+    // removal of this node is undone by cancelRemoval() on another member.
     [[nodiscard]] virtual Result<void> cancel() = 0;
+    // Changes the cluster's N, R and W. Allowed in READY. Takes effect at once if no data has to be compared,
+    // otherwise as a change of the ring. A wish that names N chooses it, even if it stays the same.
     [[nodiscard]] virtual Result<void> changeSettings(const ReplicationWish& wish,
                                                       Force force = Force::No) = 0;
     // Needs every member. Moves no key.
     [[nodiscard]] virtual Result<void> switchRedisDatabases(bool isOn) = 0;
+    // Removes another member that a majority of the ring's members cannot reach
+    // (membership/rules/removal_majority.h). The others rebuild its data, then it becomes REMOVED. If it
+    // returns before that, one of them cancels the removal; if it returns later, it gives back its data.
+    // Force::Yes removes it without a majority, even if it holds the only copy of some data.
     [[nodiscard]] virtual Result<void> remove(NodeId member, Force force = Force::No) = 0;
+    // Stops waiting for data that a REMOVED member may still give back. Returns Conflict if there is no such
+    // member.
     [[nodiscard]] virtual Result<void> writeOff(NodeId member) = 0;
+    // Cancels a removal that is not complete, so that the member keeps its place on the ring. Only a member
+    // that the removal waits for can do this (membership/rules/removal_vetoes.h); any other returns Conflict.
     [[nodiscard]] virtual Result<void> cancelRemoval(NodeId member) = 0;
 
 protected:

@@ -233,7 +233,7 @@ struct RingState {
     bool wantsReply = false;
     quint64 asked = 0;           // the sender's clock, repeated in the answer; 0: no answer is wanted
     quint64 answers = 0;         // value of `asked` in the question that this message answers; 0: no answer
-    bool grantsLease = false;    // for the node that asked; see ringchange/acknowledge_lease.h
+    bool grantsLease = false;    // for the node that asked; see membership/rules/acknowledge_lease.h
     quint32 removeAfterMs = 0;   // length of absence after which the sender expects to be removed; 0: never
     std::vector<Absence> absent; // members that the sender cannot reach
     std::optional<OwnStore> store = {};

@@ -228,7 +228,7 @@ const QList<Agreement>& agreements()
             {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/swim"),
              QStringLiteral("a Membership has a failure detector")},
             {QStringLiteral("nodecore/engine/membership"), QStringLiteral("nodecore/engine/membership/rules"),
-             QStringLiteral("a Membership carries out what ringchange/ decides")},
+             QStringLiteral("a Membership carries out what rules/ decides")},
             {QStringLiteral("nodecore/io/sqlite"), QStringLiteral("nodecore/io/files"),
              QStringLiteral("a store's folder has files besides the database")},
             {QStringLiteral("nodecore/io/tls"), QStringLiteral("nodecore/io/files"),

@@ -28,7 +28,7 @@ public:
         , m_questions(std::move(questions))
     {}
 
-    // See Membership.
+    // See RingChangeService.
     [[nodiscard]] Result<void> join(std::vector<Slot> tokens, Force force);
     [[nodiscard]] Result<void> leave(Force force);
     [[nodiscard]] Result<void> move(std::vector<Slot> tokens);
@@ -43,7 +43,8 @@ public:
     void finish();
     // Changes LEAVING to LEFT once this node holds nothing. Call it periodically.
     void endLeavingIfEmpty();
-    // Call this when this node is REMOVED and holds nothing any more.
+    // Call this when this node is REMOVED and holds nothing any more. The other members learn of it after the
+    // commit.
     void returnedAllData();
 
 private:

@@ -3,8 +3,8 @@
 // ending them, and writing off data that a removed member may still hold.
 //
 // Several members see a removal at the same time. Exactly one of them ends it, and one that still waits for
-// data may cancel it; see ringchange/removal_vetoes.h. Removals end only if their consequences are
-// still those that were accepted; see ringchange/removal_limit.h.
+// data may cancel it; see rules/removal_vetoes.h. Removals end only if their consequences are
+// still those that were accepted; see rules/removal_limit.h.
 #pragma once
 
 #include "nodecore/engine/membership/changes/change_objections.h"
@@ -39,7 +39,7 @@ public:
         , m_events(std::move(events))
     {}
 
-    // See Membership.
+    // See RingChangeService.
     [[nodiscard]] Result<void> remove(NodeId member, Force force);
     [[nodiscard]] Result<void> cancel(NodeId member);
     [[nodiscard]] Result<void> writeOff(NodeId member);

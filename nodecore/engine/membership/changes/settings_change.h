@@ -15,7 +15,7 @@ public:
         , m_objections(objections)
     {}
 
-    // See Membership::changeSettings().
+    // See RingChangeService::changeSettings().
     [[nodiscard]] Result<void> begin(const ReplicationWish& wish, Force force);
     // Raises an N that nobody has chosen to defaultReplicasOf() the ring, if that is due and this node is
     // responsible. The quorums that this node was started with stay.

@@ -6,7 +6,7 @@
 // written-off record wins over REMOVED, and REMOVED over any other state; then the larger version wins, then
 // the larger encoding. This is a total order, so tables merge to the same result in any order, and equal
 // tables have equal digests. (Removals that oppose each other are not merged; see
-// ringchange/opposing_removals.h.)
+// rules/opposing_removals.h.)
 #pragma once
 
 #include "nodecore/base/result.h"
@@ -27,7 +27,7 @@ public:
     // node alike.
     bool merge(const Member& member);
 
-    // Replaces the existing record unconditionally (ringchange/opposing_removals.h).
+    // Replaces the existing record unconditionally (rules/opposing_removals.h).
     void restore(const Member& member);
 
     const Member* find(NodeId id) const; // null if unknown; valid until the next merge
