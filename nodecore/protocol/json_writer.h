@@ -66,6 +66,32 @@ public:
     void integerField(QByteArrayView plainName, qint64 value);
     void countField(QByteArrayView plainName, quint64 value);
     void booleanField(QByteArrayView plainName, bool value);
+    // writeFields() writes the fields of the object.
+    void objectField(QByteArrayView plainName, const auto& writeFields)
+    {
+        name(plainName);
+        beginObject();
+        writeFields();
+        endObject();
+    }
+    // writeValue(item) writes the entries of the array that stand for the item.
+    void arrayField(QByteArrayView plainName, const auto& items, const auto& writeValue)
+    {
+        name(plainName);
+        beginArray();
+        for (const auto& item : items)
+            writeValue(item);
+        endArray();
+    }
+    // Writes an array with one object for each item; writeFields(item) writes the fields of the object.
+    void objectsField(QByteArrayView plainName, const auto& items, const auto& writeFields)
+    {
+        arrayField(plainName, items, [&](const auto& item) {
+            beginObject();
+            writeFields(item);
+            endObject();
+        });
+    }
 
     QByteArray take()
     {

@@ -38,18 +38,14 @@ void writeLatencyCounts(JsonWriter& json, QLatin1StringView operation, const Lat
 {
     LatencyHistogram histogram;
     latencies.addTo(histogram);
-    json.name(operation);
-    json.beginObject();
-    json.name(field::p99);
-    json.milliseconds(histogram.percentile(0.99));
-    json.name(field::counts);
-    json.beginArray();
-    for (const LatencyCounts::Bucket& bucket : latencies.buckets()) {
-        json.count(bucket.number);
-        json.count(bucket.count);
-    }
-    json.endArray();
-    json.endObject();
+    json.objectField(operation, [&] {
+        json.name(field::p99);
+        json.milliseconds(histogram.percentile(0.99));
+        json.arrayField(field::counts, latencies.buckets(), [&](const LatencyCounts::Bucket& bucket) {
+            json.count(bucket.number);
+            json.count(bucket.count);
+        });
+    });
 }
 
 LatencyCounts readLatencyCounts(JsonReader& span, QLatin1StringView operation)
@@ -136,18 +132,16 @@ QByteArray jsonTextOf(const FigureSpan& span)
     json.integerField(field::ms, span.figures.ms);
     for (const auto& [name, figure] : plainFigures)
         json.integerField(name, span.figures.*figure);
-    json.name(field::failures);
-    json.beginObject();
-    for (const auto& [kind, word] : wordsOf<FailureKind>) {
-        if (const qint64 count = span.figures.failures.at(static_cast<size_t>(kind)); count > 0)
-            json.integerField(word, count);
-    }
-    json.endObject();
-    json.name(field::latencyMs);
-    json.beginObject();
-    writeLatencyCounts(json, field::get, span.figures.readLatencies);
-    writeLatencyCounts(json, field::put, span.figures.writeLatencies);
-    json.endObject();
+    json.objectField(field::failures, [&] {
+        for (const auto& [kind, word] : wordsOf<FailureKind>) {
+            if (const qint64 count = span.figures.failures.at(static_cast<size_t>(kind)); count > 0)
+                json.integerField(word, count);
+        }
+    });
+    json.objectField(field::latencyMs, [&] {
+        writeLatencyCounts(json, field::get, span.figures.readLatencies);
+        writeLatencyCounts(json, field::put, span.figures.writeLatencies);
+    });
     json.endObject();
     return json.take();
 }

@@ -75,20 +75,18 @@ void writeSamples(MetricWriter& to, const std::vector<KafkaFigure>& figures)
 
 void writeKafkaStats(JsonWriter& json, const KafkaStats& stats)
 {
-    json.name(kafka_word::section);
-    json.beginObject();
-    json.textField(kafka_word::topic, stats.topic);
-    json.textField(kafka_word::problem, stats.producer.problem);
-    writeFields(json, figuresOf(stats.producer));
-    if (stats.load) {
-        json.name(kafka_word::load);
-        json.beginObject();
-        json.textField(field::state, kafka_word::loadStates[static_cast<size_t>(stats.load->state)]);
-        json.textField(kafka_word::problem, stats.load->problem);
-        writeFields(json, figuresOf(*stats.load));
-        json.endObject();
-    }
-    json.endObject();
+    json.objectField(kafka_word::section, [&] {
+        json.textField(kafka_word::topic, stats.topic);
+        json.textField(kafka_word::problem, stats.producer.problem);
+        writeFields(json, figuresOf(stats.producer));
+        if (stats.load) {
+            json.objectField(kafka_word::load, [&] {
+                json.textField(field::state, kafka_word::loadStates[static_cast<size_t>(stats.load->state)]);
+                json.textField(kafka_word::problem, stats.load->problem);
+                writeFields(json, figuresOf(*stats.load));
+            });
+        }
+    });
 }
 
 void writeKafkaMetrics(MetricWriter& to, const KafkaStats& stats)

@@ -180,14 +180,8 @@ namespace {
 
 void writePrefixList(JsonWriter& json, QLatin1StringView name, const QByteArrayList& prefixes)
 {
-    json.name(name);
-    json.beginArray();
-    for (const QByteArray& prefix : prefixes) {
-        json.beginObject();
-        json.bytesField(strict_word::prefix, prefix);
-        json.endObject();
-    }
-    json.endArray();
+    json.objectsField(name, prefixes,
+                      [&](const QByteArray& prefix) { json.bytesField(strict_word::prefix, prefix); });
 }
 
 } // namespace

@@ -35,81 +35,63 @@ void writeCounts(JsonWriter& json, const LatencyHistogram& latencies)
 void writeLatency(JsonWriter& json, QByteArrayView operation, const LatencyView& latency,
                   const LatencyHistogram& all)
 {
-    json.name(operation);
-    json.beginObject();
-    json.name(field::p50);
-    json.milliseconds(latency.p50);
-    json.name(field::p99);
-    json.milliseconds(latency.p99);
-    writeCounts(json, all);
-    json.endObject();
+    json.objectField(operation, [&] {
+        json.name(field::p50);
+        json.milliseconds(latency.p50);
+        json.name(field::p99);
+        json.milliseconds(latency.p99);
+        writeCounts(json, all);
+    });
 }
 
 void writeRepair(JsonWriter& json, const Figures& figures)
 {
     const RepairView& repair = figures.node.repair;
-    json.name(field::repair);
-    json.beginObject();
-    writeFigures(json, "repair", figures);
-    json.booleanField(field::busy, repair.busy);
-    json.name("skipped");
-    json.beginArray();
-    for (const Key& key : repair.skipped) {
-        json.beginObject();
-        json.bytesField(field::key, key.bytes());
-        json.endObject();
-    }
-    json.endArray();
-    json.endObject();
+    json.objectField(field::repair, [&] {
+        writeFigures(json, "repair", figures);
+        json.booleanField(field::busy, repair.busy);
+        json.objectsField("skipped", repair.skipped,
+                          [&](const Key& key) { json.bytesField(field::key, key.bytes()); });
+    });
 }
 
 void writeReaper(JsonWriter& json, const Figures& figures)
 {
-    json.name(field::reaper);
-    json.beginObject();
-    json.booleanField(field::enabled, figures.node.reaper.enabled);
-    writeFigures(json, "reaper", figures);
-    json.textField(field::waitsFor, figures.node.reaper.waitsFor);
-    json.endObject();
+    json.objectField(field::reaper, [&] {
+        json.booleanField(field::enabled, figures.node.reaper.enabled);
+        writeFigures(json, "reaper", figures);
+        json.textField(field::waitsFor, figures.node.reaper.waitsFor);
+    });
 }
 
 void writeExpiry(JsonWriter& json, const Figures& figures)
 {
-    json.name(field::expiry);
-    json.beginObject();
-    writeFigures(json, "expiry", figures);
-    json.textField(field::waitsFor, figures.node.expiry.waitsFor);
-    json.endObject();
+    json.objectField(field::expiry, [&] {
+        writeFigures(json, "expiry", figures);
+        json.textField(field::waitsFor, figures.node.expiry.waitsFor);
+    });
 }
 
 void writeScrub(JsonWriter& json, const Figures& figures)
 {
     const Scrubber::Progress& scrub = figures.node.integrity.scrub;
-    json.name(field::scrub);
-    json.beginObject();
-    json.booleanField(field::running, scrub.isRunning);
-    json.booleanField("urgent", scrub.isUrgent);
-    writeFigures(json, "integrity.scrub", figures);
-    if (scrub.lastEnded)
-        json.integerField("last_ended_ms", scrub.lastEnded->msSinceEpoch);
-    json.endObject();
+    json.objectField(field::scrub, [&] {
+        json.booleanField(field::running, scrub.isRunning);
+        json.booleanField("urgent", scrub.isUrgent);
+        writeFigures(json, "integrity.scrub", figures);
+        if (scrub.lastEnded)
+            json.integerField("last_ended_ms", scrub.lastEnded->msSinceEpoch);
+    });
 }
 
 void writeIntegrity(JsonWriter& json, const Figures& figures)
 {
-    json.name(field::integrity);
-    json.beginObject();
-    writeFigures(json, "integrity", figures);
-    json.name(field::keys);
-    json.beginArray();
-    for (const Key& key : figures.node.integrity.damagedKeys) {
-        json.beginObject();
-        writeKey(json, key);
-        json.endObject();
-    }
-    json.endArray();
-    writeScrub(json, figures);
-    json.endObject();
+    json.objectField(field::integrity, [&] {
+        writeFigures(json, "integrity", figures);
+        json.objectsField(field::keys, figures.node.integrity.damagedKeys,
+                          [&](const Key& key) { writeKey(json, key); });
+        writeScrub(json, figures);
+    });
 }
 
 QList<ClientLink> linksAnswer(const StatsView& stats, const NodeNames& names)
@@ -133,36 +115,31 @@ QList<ClientLink> linksAnswer(const StatsView& stats, const NodeNames& names)
 
 void writeDiscovery(JsonWriter& json, const DiscoveryStats& discovery)
 {
-    json.name(DiscoveryStats::objectName);
-    json.beginObject();
-    json.textField(DiscoveryStats::registryField, discovery.registry);
-    json.booleanField(DiscoveryStats::upField, discovery.isUp);
-    json.textField(DiscoveryStats::problemField, discovery.problem);
-    json.countField(DiscoveryStats::failuresField, discovery.failures);
-    json.integerField(DiscoveryStats::listedField, discovery.listed);
-    json.integerField(DiscoveryStats::ignoredField, discovery.ignored);
-    json.textField(DiscoveryStats::complaintField, discovery.complaint);
-    json.textField(DiscoveryStats::waitsField, discovery.waitsFor);
-    json.endObject();
+    json.objectField(DiscoveryStats::objectName, [&] {
+        json.textField(DiscoveryStats::registryField, discovery.registry);
+        json.booleanField(DiscoveryStats::upField, discovery.isUp);
+        json.textField(DiscoveryStats::problemField, discovery.problem);
+        json.countField(DiscoveryStats::failuresField, discovery.failures);
+        json.integerField(DiscoveryStats::listedField, discovery.listed);
+        json.integerField(DiscoveryStats::ignoredField, discovery.ignored);
+        json.textField(DiscoveryStats::complaintField, discovery.complaint);
+        json.textField(DiscoveryStats::waitsField, discovery.waitsFor);
+    });
 }
 
 void writeSection(JsonWriter& json, QByteArrayView name, const Figures& figures)
 {
-    json.name(name);
-    json.beginObject();
-    writeFigures(json, name, figures);
-    json.endObject();
+    json.objectField(name, [&] { writeFigures(json, name, figures); });
 }
 
 void writeRedisNotices(JsonWriter& json, const RedisStats& stats, const ClusterSettings& settings)
 {
-    json.name(redis_word::section);
-    json.beginObject();
-    json.integerField(redis_word::ordinaryLocks, 0); // such locks need no warning
-    json.integerField(redis_word::crossSlot, stats.hasCrossSlot ? 1 : 0);
-    json.integerField(redis_word::selectRefused,
-                      stats.hasRefusedSelect && !settings.redisDatabases.isOn() ? 1 : 0);
-    json.endObject();
+    json.objectField(redis_word::section, [&] {
+        json.integerField(redis_word::ordinaryLocks, 0); // such locks need no warning
+        json.integerField(redis_word::crossSlot, stats.hasCrossSlot ? 1 : 0);
+        json.integerField(redis_word::selectRefused,
+                          stats.hasRefusedSelect && !settings.redisDatabases.isOn() ? 1 : 0);
+    });
 }
 
 } // namespace
@@ -187,39 +164,31 @@ void writeStatsInto(JsonWriter& json, const NodeHealth& node, const OutsideStats
     json.textField(field::node, node.config().name);
     json.textField(field::build, buildName());
     writeFigures(json, "", figures);
-    json.name(field::requests);
-    json.beginObject();
-    writeFigures(json, "requests", figures);
-    json.name(field::perSecond);
-    json.real(stats.requestsPerSecond);
-    json.name(field::failures);
-    json.beginObject();
-    for (const auto& [error, count] : failuresByWord(stats))
-        json.countField(error, count);
-    json.endObject();
-    json.endObject();
-    json.name(field::latencyMs);
-    json.beginObject();
-    for (const LatencyMetric& metric : latencyMetrics())
-        writeLatency(json, metric.operation, stats.*metric.recent, stats.*metric.sinceStart);
-    json.endObject();
+    json.objectField(field::requests, [&] {
+        writeFigures(json, "requests", figures);
+        json.name(field::perSecond);
+        json.real(stats.requestsPerSecond);
+        json.objectField(field::failures, [&] {
+            for (const auto& [error, count] : failuresByWord(stats))
+                json.countField(error, count);
+        });
+    });
+    json.objectField(field::latencyMs, [&] {
+        for (const LatencyMetric& metric : latencyMetrics())
+            writeLatency(json, metric.operation, stats.*metric.recent, stats.*metric.sinceStart);
+    });
     fields(NodeSecurity::objectName, outside.security);
-    json.name(field::storage);
-    json.beginObject();
-    json.textField(field::state, wordOf(stats.storage.state));
-    json.textField(field::reason, stats.storage.reason);
-    json.textField("damage", stats.storage.damage);
-    writeFigures(json, "storage", figures);
-    json.endObject();
-    json.name(field::peers);
-    json.beginObject();
-    writeFigures(json, "peers", figures);
-    json.name("dropped_replies");
-    json.beginObject();
-    writeFigures(json, "peers.dropped_replies", figures);
-    json.endObject();
-    fields(field::links, linksAnswer(stats, node));
-    json.endObject();
+    json.objectField(field::storage, [&] {
+        json.textField(field::state, wordOf(stats.storage.state));
+        json.textField(field::reason, stats.storage.reason);
+        json.textField("damage", stats.storage.damage);
+        writeFigures(json, "storage", figures);
+    });
+    json.objectField(field::peers, [&] {
+        writeFigures(json, "peers", figures);
+        json.objectField("dropped_replies", [&] { writeFigures(json, "peers.dropped_replies", figures); });
+        fields(field::links, linksAnswer(stats, node));
+    });
     if (outside.discovery)
         writeDiscovery(json, *outside.discovery);
     writeSection(json, "clients", figures);

@@ -12,7 +12,6 @@ namespace {
 
 void writeOutcome(JsonWriter& json, const LossOutcome& outcome, const Availability& availability)
 {
-    json.beginObject();
     writeReplication(json, outcome.replication);
     json.integerField(field::unreadableSlots, outcome.losses.unreadable);
     json.integerField(field::unwritableSlots, outcome.losses.unwritable);
@@ -23,12 +22,7 @@ void writeOutcome(JsonWriter& json, const LossOutcome& outcome, const Availabili
         json.integerField(reach_word::strictKeysUnreadableSlots, outcome.losses.strictKeysUnreadable);
         json.integerField(reach_word::strictKeysUnwritableSlots, outcome.losses.strictKeysUnwritable);
     }
-    json.name(field::slotsByCopies);
-    json.beginArray();
-    for (const int slots : outcome.slotsByCopies)
-        json.integer(slots);
-    json.endArray();
-    json.endObject();
+    json.arrayField(field::slotsByCopies, outcome.slotsByCopies, [&](int slots) { json.integer(slots); });
 }
 
 QLatin1StringView wordOfEffect(NextLoss::Effect effect)
@@ -46,26 +40,15 @@ QLatin1StringView wordOfEffect(NextLoss::Effect effect)
 
 void writeNextLoss(JsonWriter& json, const NextLoss& next)
 {
-    json.beginObject();
     json.integerField("size", next.members);
     json.booleanField("any", next.isAny);
-    json.name("groups");
-    json.beginArray();
-    for (const NextLoss::Group& group : next.groups) {
-        json.beginObject();
-        json.name(field::nodes);
-        json.beginArray();
-        for (const QString& name : group.members)
-            json.text(name);
-        json.endArray();
+    json.objectsField("groups", next.groups, [&](const NextLoss::Group& group) {
+        json.arrayField(field::nodes, group.members, [&](const QString& name) { json.text(name); });
         json.integerField(field::slots, group.slots);
         json.textField(reach_word::stops, wordOfEffect(group.effect));
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.integerField("group_count", next.groupCount);
     json.textField(field::why, next.sentence);
-    json.endObject();
 }
 
 } // namespace
@@ -75,13 +58,10 @@ void writeForecast(JsonWriter& json, const LossForecast& forecast)
     json.textField(field::availability, forecast.availability.sentence);
     if (const std::optional<int> served = forecast.availability.strictSlots)
         json.integerField(strict_word::slotsServed, *served);
-    json.name(field::outcomes);
-    json.beginArray();
-    for (const LossOutcome& outcome : forecast.outcomes)
+    json.objectsField(field::outcomes, forecast.outcomes, [&](const LossOutcome& outcome) {
         writeOutcome(json, outcome, forecast.availability);
-    json.endArray();
-    json.name(field::nextLoss);
-    writeNextLoss(json, forecast.next);
+    });
+    json.objectField(field::nextLoss, [&] { writeNextLoss(json, forecast.next); });
 }
 
 } // namespace ringmaster

@@ -23,12 +23,10 @@ void answerAct(const HttpReply& reply, const Result<void>& done, const NodeNames
 {
     if (!done)
         return reply.fail(done.error());
-    JsonWriter json;
-    json.beginObject();
-    json.textField(field::node, names.config().name);
-    json.textField("begun", act);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, names.config().name);
+        json.textField("begun", act);
+    });
 }
 
 // Returns the member with this name or id. Prefers present members to those that are gone for good.
@@ -61,9 +59,7 @@ void planChange(const ChangePorts& ports, ApiRequest& request, const HttpReply& 
             return reply.fail(plan.error());
         if (!reply.isAwaited())
             return;
-        JsonWriter json(4096);
-        FieldWriter(json).write(planAnswer(*plan));
-        reply.send({.body = json.take()});
+        replyWithAnswer(reply, planAnswer(*plan));
     });
 }
 
@@ -89,23 +85,15 @@ void showWhatIf(const ChangePorts& ports, ApiRequest& request, const HttpReply& 
     const LossForecast forecast = whatIf.without(*lost);
     if (forecast.availability.level == Availability::Level::Unknown)
         return reply.fail(HttpRefusal{ErrorWord::Unavailable, forecast.availability.sentence});
-    JsonWriter json(1024);
-    json.beginObject();
-    json.name(field::lost);
-    json.beginArray();
-    for (const NodeId member : *lost)
-        json.text(ports.cluster.nameOf(member));
-    json.endArray();
-    writeForecast(json, forecast);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.arrayField(field::lost, *lost, [&](NodeId member) { json.text(ports.cluster.nameOf(member)); });
+        writeForecast(json, forecast);
+    });
 }
 
 void showProgress(const ChangePorts& ports, ApiRequest&, const HttpReply& reply)
 {
-    JsonWriter json(1024);
-    FieldWriter(json).write(progressAnswer(ports.cluster));
-    reply.send({.body = json.take()});
+    replyWithAnswer(reply, progressAnswer(ports.cluster));
 }
 
 void joinRing(const ChangePorts& ports, ApiRequest& request, const HttpReply& reply)

@@ -18,26 +18,17 @@ void showRing(const ClusterSight& cluster, const HttpReply& reply)
     json.integerField(field::slots, slotCount);
     json.integerField(field::replicas, cluster.ring().replicas());
     json.textField(field::digest, ring.digest());
-    json.name(field::tokens);
-    json.beginArray();
-    for (const Token& token : ring.tokens()) {
-        json.beginObject();
+    json.objectsField(field::tokens, ring.tokens(), [&](const Token& token) {
         json.integerField(field::slot, token.slot.value);
         json.textField(field::node, cluster.nameOf(token.node));
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.endObject();
     reply.send({.body = json.take()});
 }
 
 void showMembers(const ClusterSight& cluster, const HttpReply& reply)
 {
-    JsonWriter json(4096);
-    json.beginObject();
-    writeMembersInto(json, cluster);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) { writeMembersInto(json, cluster); });
 }
 
 } // namespace

@@ -31,11 +31,7 @@ void showFaults(const FaultPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     if (!ports.faults)
         return reply.send(notEnabled());
-    JsonWriter json;
-    json.beginObject();
-    ports.faults->writeInto(json, ports.cluster);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) { ports.faults->writeInto(json, ports.cluster); });
 }
 
 void setFaults(const FaultPorts& ports, ApiRequest& request, const HttpReply& reply)

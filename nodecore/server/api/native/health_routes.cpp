@@ -104,11 +104,7 @@ QString troubleOf(const StoreHealth& storage)
 
 void showStats(const HealthPorts& ports, ApiRequest&, const HttpReply& reply)
 {
-    JsonWriter json(1024);
-    json.beginObject();
-    writeStatsInto(json, ports.node, ports.outside());
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) { writeStatsInto(json, ports.node, ports.outside()); });
     ports.node.measureLinks(); // for the next request
 }
 

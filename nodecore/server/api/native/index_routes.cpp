@@ -33,13 +33,11 @@ void sendIndexes(const IndexRoutePorts& ports, const HttpReply& reply)
     QList<ClientIndex> indexes;
     for (const IndexView& index : ports.service.indexes())
         indexes.append(indexAnswer(index, ports.names));
-    JsonWriter json;
-    FieldWriter fields(json);
-    json.beginObject();
-    fields(range_word::indexes, indexes);
-    json.countField(range_word::mendedRows, ports.service.mendedIndexRows());
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        FieldWriter fields(json);
+        fields(range_word::indexes, indexes);
+        json.countField(range_word::mendedRows, ports.service.mendedIndexRows());
+    });
 }
 
 void listIndexes(const IndexRoutePorts& ports, ApiRequest&, const HttpReply& reply)

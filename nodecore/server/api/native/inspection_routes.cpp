@@ -18,12 +18,10 @@ struct InspectionPorts {
 template <class... Fields>
 void sendInspected(const InspectionPorts& ports, const HttpReply& reply, const Fields&... fields)
 {
-    JsonWriter json(4096);
-    json.beginObject();
-    json.textField(field::node, ports.cluster.config().name);
-    writeFields(json, fields...);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, ports.cluster.config().name);
+        writeFields(json, fields...);
+    });
 }
 
 // list: passes the page that begins at the request's cursor to its second argument.

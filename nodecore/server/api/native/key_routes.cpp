@@ -74,40 +74,20 @@ void getRaw(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
 
 void writeGaps(JsonWriter& json, const std::vector<ListingGap>& gaps, const NodeNames& names)
 {
-    json.name(reach_word::gaps);
-    json.beginArray();
-    for (const ListingGap& gap : gaps) {
-        json.beginObject();
+    json.objectsField(reach_word::gaps, gaps, [&](const ListingGap& gap) {
         json.integerField(reach_word::first, gap.first.value);
         json.integerField(reach_word::last, gap.last.value);
-        json.name(field::missing);
-        json.beginArray();
-        for (const NodeId node : gap.missing)
-            json.text(names.nameOf(node));
-        json.endArray();
-        json.endObject();
-    }
-    json.endArray();
+        json.arrayField(field::missing, gap.missing, [&](NodeId node) { json.text(names.nameOf(node)); });
+    });
 }
 
-QByteArray keysBody(const PageOfKeys& page, const NodeNames& names)
+void writeKeysPage(JsonWriter& json, const PageOfKeys& page, const NodeNames& names)
 {
-    JsonWriter json(4096);
-    json.beginObject();
-    json.name(field::keys);
-    json.beginArray();
-    for (const Key& key : page.keys) {
-        json.beginObject();
-        writeKey(json, key);
-        json.endObject();
-    }
-    json.endArray();
+    json.objectsField(field::keys, page.keys, [&](const Key& key) { writeKey(json, key); });
     writeNextCursor(json, page.next);
     json.integerField(field::nextSlot, page.next ? page.next->slot.value : slotCount);
     if (!page.gaps.empty())
         writeGaps(json, page.gaps, names);
-    json.endObject();
-    return json.take();
 }
 
 void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -135,7 +115,8 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
                         if (!reply.isAwaited())
                             return;
                         if (page)
-                            return reply.send({.body = keysBody(*page, ports.names)});
+                            return replyWithObject(
+                                reply, [&](JsonWriter& json) { writeKeysPage(json, *page, ports.names); });
                         JsonWriter json;
                         const int status = beginFailure(json, page.error(), nullptr, {}, ports);
                         json.endObject();
@@ -145,7 +126,6 @@ void listKeys(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply
 
 void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeNames& names)
 {
-    json.beginObject();
     json.textField(field::node, names.nameOf(replica.node));
     json.name(field::id);
     json.hex(replica.node.value);
@@ -153,24 +133,20 @@ void writeReplica(JsonWriter& json, const PlacementReplica& replica, const NodeN
     json.booleanField(field::reachable, replica.reachable);
     json.booleanField("asked", replica.reachable || replica.siblings.has_value());
     if (replica.siblings) {
-        json.name(field::siblings);
-        json.beginArray();
         // Beside a value, what has expired would look like a conflict, or like a replica that is behind.
-        for (const Sibling& sibling : replica.set.hasValue() ? replica.set.siblings() : *replica.siblings) {
-            json.beginObject();
-            json.name(field::dot);
-            json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
-            json.booleanField(field::deleted, sibling.tombstone);
-            json.integerField(field::bytes, sibling.value.size());
-            writeContentType(json, sibling);
-            writeClockOfJoin(json, sibling, replica.set);
-            json.endObject();
-        }
-        json.endArray();
+        json.objectsField(field::siblings,
+                          replica.set.hasValue() ? replica.set.siblings() : *replica.siblings,
+                          [&](const Sibling& sibling) {
+                              json.name(field::dot);
+                              json.hexAndCount(sibling.dot.actor.value, sibling.dot.counter);
+                              json.booleanField(field::deleted, sibling.tombstone);
+                              json.integerField(field::bytes, sibling.value.size());
+                              writeContentType(json, sibling);
+                              writeClockOfJoin(json, sibling, replica.set);
+                          });
     } else {
         json.textField(field::error, replica.error);
     }
-    json.endObject();
 }
 
 // Returns at most `most` bytes. Does not end within a character of UTF-8, so that text remains text.
@@ -195,44 +171,33 @@ void writeSummary(JsonWriter& json, const PlacementView& view, const NodeNames& 
     qint64 bytes = 0;
     for (const Sibling& value : values)
         bytes += value.value.size();
-    json.name(field::summary);
-    json.beginObject();
-    json.countField(field::siblings, values.empty() ? 0 : merged.siblingCount());
-    json.integerField(field::bytes, bytes);
-    json.name(field::behind);
-    json.beginArray();
-    for (const PlacementReplica& replica : view.preferenceList) {
-        if (replica.siblings && (!replica.set.context().descends(merged.context()) ||
-                                 replica.set.lastRenewal() < merged.lastRenewal()))
-            json.text(names.nameOf(replica.node));
-    }
-    json.endArray();
-    if (!values.empty()) {
-        json.bytesField(field::preview, beginningOf(values.front().value, previewBytes));
-        writeContentType(json, values.front());
-        if (const Ttl left = timeLeft(values.front(), view.at); left != noTtl)
-            json.integerField(field::ttlS, std::chrono::ceil<std::chrono::seconds>(left).count());
-    }
-    json.endObject();
+    json.objectField(field::summary, [&] {
+        json.countField(field::siblings, values.empty() ? 0 : merged.siblingCount());
+        json.integerField(field::bytes, bytes);
+        json.arrayField(field::behind, view.preferenceList, [&](const PlacementReplica& replica) {
+            if (replica.siblings && (!replica.set.context().descends(merged.context()) ||
+                                     replica.set.lastRenewal() < merged.lastRenewal()))
+                json.text(names.nameOf(replica.node));
+        });
+        if (!values.empty()) {
+            json.bytesField(field::preview, beginningOf(values.front().value, previewBytes));
+            writeContentType(json, values.front());
+            if (const Ttl left = timeLeft(values.front(), view.at); left != noTtl)
+                json.integerField(field::ttlS, std::chrono::ceil<std::chrono::seconds>(left).count());
+        }
+    });
 }
 
-QByteArray placementBody(const Key& key, const PlacementView& view, const NodeNames& names,
-                         std::optional<int> previewBytes)
+void writePlacement(JsonWriter& json, const Key& key, const PlacementView& view, const NodeNames& names,
+                    std::optional<int> previewBytes)
 {
-    JsonWriter json(1024);
-    json.beginObject();
     writeKey(json, key);
     json.textField(field::position, QByteArray("0x" + view.position.toString().toLatin1()));
     json.integerField(field::slot, view.slot.value);
-    json.name(field::preferenceList);
-    json.beginArray();
-    for (const PlacementReplica& replica : view.preferenceList)
-        writeReplica(json, replica, names);
-    json.endArray();
+    json.objectsField(field::preferenceList, view.preferenceList,
+                      [&](const PlacementReplica& replica) { writeReplica(json, replica, names); });
     if (previewBytes)
         writeSummary(json, view, names, *previewBytes);
-    json.endObject();
-    return json.take();
 }
 
 void showPlacement(const KeyPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -243,7 +208,9 @@ void showPlacement(const KeyPorts& ports, ApiRequest& request, const HttpReply& 
                              if (!view)
                                  reply.fail(view.error());
                              else if (reply.isAwaited())
-                                 reply.send({.body = placementBody(key, *view, ports.names, preview)});
+                                 replyWithObject(reply, [&](JsonWriter& json) {
+                                     writePlacement(json, key, *view, ports.names, preview);
+                                 });
                          });
 }
 

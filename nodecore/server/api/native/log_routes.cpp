@@ -29,22 +29,15 @@ std::optional<RecentLog::Cursor> logCursorFrom(const QByteArray& text)
 
 void writeLogPage(JsonWriter& json, const RecentLog::Page& page, const QString& node)
 {
-    json.beginObject();
     json.textField(field::node, node);
-    json.name(field::entries);
-    json.beginArray();
-    for (const RecentLog::Line& line : page.lines) {
-        json.beginObject();
+    json.objectsField(field::entries, page.lines, [&](const RecentLog::Line& line) {
         json.integerField(field::atMs, line.atMs);
         json.textField(field::level, QLatin1StringView(nameOf(line.severity)));
         json.textField(field::message, line.text);
-        json.endObject();
-    }
-    json.endArray();
+    });
     json.countField(field::dropped, page.dropped);
     json.name(field::nextCursor);
     json.hexAndCount(page.next.run, page.next.linesRead);
-    json.endObject();
 }
 
 void showLog(const LogPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -60,9 +53,8 @@ void showLog(const LogPorts& ports, ApiRequest& request, const HttpReply& reply)
         return reply.fail(Error{ErrorCode::Malformed,
                                 QStringLiteral("The cursor must be the \"next_cursor\" of an earlier answer. "
                                                "Leave it out to get all lines that the node keeps.")});
-    JsonWriter json;
-    writeLogPage(json, ports.log->linesAfter(*cursor), node);
-    reply.send({.body = json.take()});
+    replyWithObject(reply,
+                    [&](JsonWriter& json) { writeLogPage(json, ports.log->linesAfter(*cursor), node); });
 }
 
 } // namespace

@@ -26,20 +26,13 @@ void sendConflicts(const HttpReply& reply, const Result<PageOfConflicts>& page)
 {
     if (!page)
         return reply.fail(page.error());
-    JsonWriter json(1024);
-    json.beginObject();
-    json.name(field::conflicts);
-    json.beginArray();
-    for (const Conflict& conflict : page->conflicts) {
-        json.beginObject();
-        writeKey(json, conflict.key);
-        json.countField(field::siblings, conflict.siblings);
-        json.endObject();
-    }
-    json.endArray();
-    writeNextCursor(json, page->next);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.objectsField(field::conflicts, page->conflicts, [&](const Conflict& conflict) {
+            writeKey(json, conflict.key);
+            json.countField(field::siblings, conflict.siblings);
+        });
+        writeNextCursor(json, page->next);
+    });
 }
 
 void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -51,10 +44,8 @@ void listConflicts(const OwnDataPorts& ports, ApiRequest& request, const HttpRep
                            std::bind_front(sendConflicts, reply));
 }
 
-// The members of the version's object; the caller ends it.
-void beginVersion(JsonWriter& json, const Sibling& version)
+void writeVersionFields(JsonWriter& json, const Sibling& version)
 {
-    json.beginObject();
     json.name(field::dot);
     json.hexAndCount(version.dot.actor.value, version.dot.counter);
     json.integerField(field::writtenMs, version.written.msSinceEpoch);
@@ -66,13 +57,12 @@ void beginVersion(JsonWriter& json, const Sibling& version)
         json.bytesField(field::value, version.value);
     writeContentType(json, version);
     if (const std::optional<VersionVector> seen = seenByWriterOf(version)) {
-        json.name(field::seen);
-        json.beginObject();
-        for (const VersionVector::Entry& entry : seen->entries()) {
-            json.hexName(entry.actor.value);
-            json.count(entry.counter);
-        }
-        json.endObject();
+        json.objectField(field::seen, [&] {
+            for (const VersionVector::Entry& entry : seen->entries()) {
+                json.hexName(entry.actor.value);
+                json.count(entry.counter);
+            }
+        });
     }
 }
 
@@ -81,29 +71,18 @@ void sendHistory(const OwnDataPorts& ports, const Key& key, const HttpReply& rep
     const Result<KeyHistory> history = ports.copies.history(key);
     if (!history)
         return reply.fail(history.error());
-    JsonWriter json(1024);
-    json.beginObject();
-    json.textField(field::node, ports.cluster.config().name);
-    writeKey(json, key);
-    json.integerField(field::keeps, history->hasRoom ? ports.cluster.config().history.versions : 0);
-    json.booleanField(field::showsContentTypes, true);
-    json.name(field::siblings);
-    json.beginArray();
-    for (const Sibling& sibling : history->siblings) {
-        beginVersion(json, sibling);
-        json.endObject();
-    }
-    json.endArray();
-    json.name(field::superseded);
-    json.beginArray();
-    for (const PastVersion& past : history->superseded) {
-        beginVersion(json, past.version);
-        json.integerField(field::supersededMs, past.superseded.msSinceEpoch);
-        json.endObject();
-    }
-    json.endArray();
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, ports.cluster.config().name);
+        writeKey(json, key);
+        json.integerField(field::keeps, history->hasRoom ? ports.cluster.config().history.versions : 0);
+        json.booleanField(field::showsContentTypes, true);
+        json.objectsField(field::siblings, history->siblings,
+                          [&](const Sibling& sibling) { writeVersionFields(json, sibling); });
+        json.objectsField(field::superseded, history->superseded, [&](const PastVersion& past) {
+            writeVersionFields(json, past.version);
+            json.integerField(field::supersededMs, past.superseded.msSinceEpoch);
+        });
+    });
 }
 
 void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -114,17 +93,13 @@ void showHistory(const OwnDataPorts& ports, ApiRequest& request, const HttpReply
 
 void showDensity(const OwnDataPorts& ports, ApiRequest& request, const HttpReply& reply)
 {
-    JsonWriter json(1024);
-    json.beginObject();
-    json.textField(field::node, ports.cluster.config().name);
-    json.name(field::keys);
-    json.beginArray();
-    for (const quint64 keys :
-         ports.copies.density(request.parameters.number(parameter::parts).value_or(defaultParts)))
-        json.count(keys);
-    json.endArray();
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, ports.cluster.config().name);
+        json.arrayField(
+            field::keys,
+            ports.copies.density(request.parameters.number(parameter::parts).value_or(defaultParts)),
+            [&](quint64 keys) { json.count(keys); });
+    });
 }
 
 } // namespace

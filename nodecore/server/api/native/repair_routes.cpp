@@ -20,9 +20,7 @@ void showHints(const RepairPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     ClientHints hints = hintsAnswer(ports.node.stats(), ports.node);
     hints.node = ports.node.config().name;
-    JsonWriter json;
-    FieldWriter(json).write(hints);
-    reply.send({.body = json.take()});
+    replyWithAnswer(reply, hints);
 }
 
 void repairNow(const RepairPorts& ports, ApiRequest& request, const HttpReply& reply)
@@ -30,25 +28,21 @@ void repairNow(const RepairPorts& ports, ApiRequest& request, const HttpReply& r
     const std::optional<int> number = request.parameters.number(parameter::slot);
     const std::optional<Slot> slot =
         number ? std::optional(Slot{static_cast<quint16>(*number)}) : std::nullopt;
-    JsonWriter json;
-    json.beginObject();
-    json.textField(field::node, ports.node.config().name);
-    json.integerField(field::peers, ports.repair.repairNow(slot));
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, ports.node.config().name);
+        json.integerField(field::peers, ports.repair.repairNow(slot));
+    });
 }
 
 void scrubNow(const RepairPorts& ports, ApiRequest&, const HttpReply& reply)
 {
     const quint64 passes = ports.node.stats().integrity.scrub.passes;
     ports.repair.scrubNow();
-    JsonWriter json;
-    json.beginObject();
-    json.textField(field::node, ports.node.config().name);
-    json.countField(field::objects, ports.node.stats().totals.objects);
-    json.countField(field::passes, passes);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        json.textField(field::node, ports.node.config().name);
+        json.countField(field::objects, ports.node.stats().totals.objects);
+        json.countField(field::passes, passes);
+    });
 }
 
 } // namespace

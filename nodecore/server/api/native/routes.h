@@ -6,6 +6,7 @@
 #pragma once
 
 #include "nodecore/engine/node/services.h"
+#include "nodecore/protocol/answers/fields.h"
 #include "nodecore/server/api/outside_stats.h"
 #include "nodecore/server/http/hosts.h"
 #include "nodecore/server/http/routing/route.h"
@@ -45,6 +46,24 @@ Routes faultRoutes(FaultPort* faults, const ClusterSight& cluster); // null: fau
 Routes logRoutes(const RecentLog* log, const NodeNames& names);     // null: the node keeps no lines
 // "/", the files of the web page, and the path of the event stream.
 Routes frontRoutes(WebGui& gui, const NodeNames& names, HostPolicy::Scheme scheme);
+
+// Answers with a struct of protocol/answers.
+void replyWithAnswer(const HttpReply& reply, const auto& answer)
+{
+    JsonWriter json(4096);
+    FieldWriter(json).write(answer);
+    reply.send({.body = json.take()});
+}
+
+// Answers with an object whose fields writeFields(JsonWriter&) writes.
+void replyWithObject(const HttpReply& reply, const auto& writeFields)
+{
+    JsonWriter json(4096);
+    json.beginObject();
+    writeFields(json);
+    json.endObject();
+    reply.send({.body = json.take()});
+}
 
 // Returns the parameter "prefix" of a change of the cluster. The empty prefix must be asked for.
 [[nodiscard]] Result<QByteArray> prefixIn(const ApiRequest& request);

@@ -25,11 +25,8 @@ struct StrictPorts {
 
 void sendPrefixes(const StrictPorts& ports, const HttpReply& reply)
 {
-    JsonWriter json;
-    json.beginObject();
-    writeStrictPrefixes(json, ports.cluster.settings().strict);
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply,
+                    [&](JsonWriter& json) { writeStrictPrefixes(json, ports.cluster.settings().strict); });
 }
 
 void changePrefixes(const StrictPorts& ports, const QByteArrayList& prefixes, const HttpReply& reply)

@@ -111,19 +111,17 @@ void listTraces(const TracePorts& ports, ApiRequest& request, const HttpReply& r
                       "since_us must be a whole number from 0 on, such as now_us of an earlier answer.")});
     if (follows)
         ports.traces.followTraces();
-    JsonWriter json(4096);
-    json.beginObject();
-    if (ports.clock)
-        json.integerField(field::nowUs, microsecondsOf(ports.clock->now()));
-    json.name(field::traces);
-    json.beginArray();
-    for (const RequestTrace& trace : ports.traces.traces(static_cast<size_t>(limit))) {
-        if (!follows || microsecondsOf(trace.beganMono) >= since)
-            writeTrace(json, trace, ports.names, follows);
-    }
-    json.endArray();
-    json.endObject();
-    reply.send({.body = json.take()});
+    replyWithObject(reply, [&](JsonWriter& json) {
+        if (ports.clock)
+            json.integerField(field::nowUs, microsecondsOf(ports.clock->now()));
+        json.name(field::traces);
+        json.beginArray();
+        for (const RequestTrace& trace : ports.traces.traces(static_cast<size_t>(limit))) {
+            if (!follows || microsecondsOf(trace.beganMono) >= since)
+                writeTrace(json, trace, ports.names, follows);
+        }
+        json.endArray();
+    });
 }
 
 void showTrace(const TracePorts& ports, ApiRequest& request, const HttpReply& reply)
